@@ -80,7 +80,9 @@ function see(view: View): void {
 function chosen(): object {
   const data = new FormData(form);
   const numberOf = (name: string): number | null => Number(data.get(name)) || null;
+  const latencyMs = numberOf("latency");
   return {
+    latency: latencyMs && `${latencyMs}ms`,
     ...{ strategies: data.getAll("strategies"), scenarios: data.getAll("scenarios") },
     ...{ rounds: numberOf("rounds"), seconds: numberOf("seconds"), watch: data.has("watch") },
   };

@@ -82,6 +82,8 @@ export interface Scenario {
   readonly destructive?: boolean;
   /** Whether it needs POSIX signals or commands. Such a scenario is reported as not measured on Windows. */
   readonly needsPosix?: boolean;
+  /** Whether it connects from outside the agent processes, where `--latency` does not apply. */
+  readonly ignoresLatency?: boolean;
   readonly secondsDefault: number;
   readonly roundsDefault: number;
   readonly metrics: readonly Metric[];

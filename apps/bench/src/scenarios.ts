@@ -1,12 +1,14 @@
 import type { Scenario } from "./scenario.ts";
 import { contended } from "./scenarios/contended.ts";
 import { crash } from "./scenarios/crash.ts";
+import { crossProcess } from "./scenarios/cross-process.ts";
 import { fairness } from "./scenarios/fairness.ts";
 import { handoff } from "./scenarios/handoff.ts";
 import { holding } from "./scenarios/holding.ts";
 import { local } from "./scenarios/local.ts";
 import { loss } from "./scenarios/loss.ts";
 import { memberDown, memberHung } from "./scenarios/member-fault.ts";
+import { multiple } from "./scenarios/multiple.ts";
 import { packageScenario } from "./scenarios/package.ts";
 import { pause } from "./scenarios/pause.ts";
 import { readers } from "./scenarios/readers.ts";
@@ -21,9 +23,11 @@ export const scenarios: readonly Scenario[] = [
   contended,
   handoff,
   local,
+  crossProcess,
   fairness,
   semaphore,
   readers,
+  multiple,
   holding,
   crash,
   pause,

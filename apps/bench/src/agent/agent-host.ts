@@ -34,6 +34,7 @@ export class AgentHost {
   stageOf(scenario: Scenario, strategy: Strategy, params: Params): Stage {
     const servers = this.servers.of(strategy);
     const target = this.servers.targetOf(strategy);
+    const routes = "latencyMs" in params ? this.servers.relay?.routes : undefined;
     return {
       ...{ strategy, params, servers, target, pinning: this.#pinning },
       meter: new ServerMeter(servers),
@@ -41,7 +42,7 @@ export class AgentHost {
         const asked = { scenarioId: scenario.id, strategyId: strategy.id };
         const watch = this.#onLocks !== undefined;
         return this.#start(processes, {
-          ...{ ask: "open", ...asked, target: { ...target, ...options }, watch },
+          ...{ ask: "open", ...asked, target: { ...target, ...options }, routes, watch },
         });
       },
     };

@@ -1,5 +1,6 @@
 import { strategies } from "@holdfast/backends/bench/strategies";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
+import { routeConnections } from "../network/routing.ts";
 import type { Scenario } from "../scenario.ts";
 import { scenarios } from "../scenarios.ts";
 import type { AgentMessage, AgentQuestion } from "./agent.ts";
@@ -31,7 +32,8 @@ async function answer(question: AgentQuestion): Promise<unknown> {
     if (step === undefined || client === undefined) throw new Error(`no step ${question.step}`);
     return step(client, question.argument as never);
   }
-  const { scenarioId, strategyId, target, watch } = question;
+  const { scenarioId, strategyId, target, routes, watch } = question;
+  if (routes !== undefined) routeConnections(routes);
   const strategy = strategies.find(({ id }) => id === strategyId);
   if (strategy === undefined) throw new Error(`no strategy ${strategyId}`);
   scenario = scenarios.find(({ id }) => id === scenarioId);
@@ -43,11 +45,12 @@ async function answer(question: AgentQuestion): Promise<unknown> {
 /** A client whose lock names all begin with `prefix`. */
 function prefixed(unprefixed: LockClient, prefix = ""): LockClient {
   if (prefix === "") return unprefixed;
-  const { inspect, using } = unprefixed;
+  const { inspect, using, acquireAll } = unprefixed;
   return {
     ...unprefixed,
     acquire: (name, options) => unprefixed.acquire(prefix + name, options),
     release: (name, holding) => unprefixed.release(prefix + name, holding),
+    ...(acquireAll && { acquireAll: (names) => acquireAll(names.map((name) => prefix + name)) }),
     ...(inspect && { inspect: (name) => inspect(prefix + name) }),
     ...(using && { using: (name, work) => using(prefix + name, work) }),
   };

@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import type { Target } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
+import type { Routes } from "../network/routing.ts";
 
 const AGENT_FILE = fileURLToPath(new URL("./agent-main.js", import.meta.url));
 
@@ -13,6 +14,8 @@ export type AgentQuestion =
       readonly scenarioId: string;
       readonly strategyId: string;
       readonly target: Target;
+      /** Present if connections go through the latency relay. */
+      readonly routes: Routes | undefined;
       /** Whether to tell of its locks from now on. */
       readonly watch: boolean;
     }

@@ -9,10 +9,11 @@ import {
   UsageError,
 } from "@holdfast/command-line";
 import { ReportError, readReport } from "../compare/read-report.ts";
+import { planItems, serverUsers, withLatency } from "../method/plan.ts";
 import type { Report } from "../report/report.ts";
 import type { Scenario } from "../scenario.ts";
 import { scenarios } from "../scenarios.ts";
-import { readIds, readList, readOutput } from "./flag-values.ts";
+import { readIds, readLatency, readList, readOutput } from "./flag-values.ts";
 import { QUICK_ROUNDS, QUICK_SECONDS, quickScenarios, quickStrategies } from "./quick.ts";
 import type { RunRequest } from "./run-command.ts";
 import { readServerUrls, type ServerUrl } from "./server-url.ts";
@@ -41,6 +42,7 @@ const FLAGS = {
   gate: undefined,
   seconds: "<n>",
   rounds: "<n>",
+  latency: "<time>",
   url: "<url>",
   destructive: undefined,
   json: "<file>",
@@ -86,11 +88,12 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
     readIds("scenarios", flags.scenarios, scenarios) ??
     (quick ? quickScenarios(scenarios) : scenarios);
   if (flags.gate === true) refuseTooLittle(asked, { seconds, rounds });
-  return {
+  const request = {
     strategies: chosenStrategies(flags),
     scenarios: asked,
     seconds: seconds ?? (quick ? QUICK_SECONDS : undefined),
     rounds: rounds ?? (quick ? QUICK_ROUNDS : undefined),
+    latencyMs: readLatency(flags.latency),
     gate: flags.gate === true,
     urls: readUrls(flags),
     quick,
@@ -99,6 +102,24 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
     flags: repeatFlags(flags),
     compareWith,
   };
+  if (request.latencyMs !== undefined) checkLatencyApplies(request);
+  return request;
+}
+
+function checkLatencyApplies(request: RunRequest): void {
+  if (request.gate) {
+    throw new UsageError(
+      "--gate and --latency cannot be combined: the targets are defined without added latency",
+    );
+  }
+  const delayed = planItems(request.scenarios, request.strategies)
+    .map((item) => withLatency(item, request.latencyMs))
+    .filter(({ latencyMs }) => latencyMs !== undefined);
+  if (serverUsers(delayed).length === 0) {
+    throw new UsageError(
+      "--latency applies to none of the selected strategies and scenarios; select a backend with a server and a scenario such as uncontended, or remove the latency",
+    );
+  }
 }
 
 /** Peers take part where they are named, or with `--peers`: all, or those on the backends of the named strategies. */

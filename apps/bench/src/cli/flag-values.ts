@@ -4,6 +4,22 @@ import { nearestWord } from "@holdfast/config";
 /** As a path: the standard output, in place of the tables. */
 export const STDOUT = "-";
 
+const LATENCY_MS_MIN = 0.1;
+/** Above this, scenarios with a TTL of one or two seconds cannot keep their leases. */
+const LATENCY_MS_MAX = 100;
+
+/** Reads `--latency` as milliseconds. Returns undefined if the flag is absent or zero. */
+export function readLatency(value: unknown): number | undefined {
+  if (value === undefined || value === 0) return undefined;
+  const latencyMs = Number(/^(\d*\.?\d+) ?ms$/.exec(String(value))?.[1]);
+  if (latencyMs === 0) return undefined;
+  if (latencyMs >= LATENCY_MS_MIN && latencyMs <= LATENCY_MS_MAX) return latencyMs;
+  const given = value === true ? "" : `, not ${JSON.stringify(value)}`;
+  throw new UsageError(
+    `--latency takes one round-trip time from ${LATENCY_MS_MIN}ms to ${LATENCY_MS_MAX}ms with its unit, such as 2ms${given}`,
+  );
+}
+
 /** Those of `known` that a list names, in the order of `known`; undefined without a wish. */
 export function readIds<Item extends { readonly id: string }>(
   flag: string,

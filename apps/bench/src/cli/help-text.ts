@@ -20,6 +20,8 @@ Selection
   --rounds n         number of rounds; each measures every strategy once (default: per scenario)
 
 Servers
+  --latency TIME     add this time, such as 2ms, to every round trip between a client and a server,
+                     also with --url. Strategies without a server are skipped (default: none)
   --url URL          use your own server; repeat the flag for each server. The benchmark prefixes
                      its keys, removes them afterwards, and never kills or pauses your servers
   --destructive      run scenarios that kill or pause servers (the default; not allowed with --url)

@@ -63,6 +63,7 @@ export async function measure(
       notMeasured.map((gap) => ({ ...gap, why: redacted(gap.why, secrets) })),
     ),
     ...(servers.note && { givenServers: servers.note }),
+    ...(servers.relay && { latency: servers.relay.latency }),
     ...(onLocks && { watched: true }),
   });
   const host = new AgentHost(pinning, servers, onLocks);
@@ -70,6 +71,8 @@ export async function measure(
   process.once("exit", end);
   signal.addEventListener("abort", end, { once: true });
   try {
+    const [latencyMs] = plan.items.flatMap((item) => item.latencyMs ?? []);
+    if (latencyMs !== undefined) await servers.addLatency(latencyMs, pinning);
     for (const item of plan.items) {
       if (signal.aborted) break;
       const options = { host, signal, listener: progress };

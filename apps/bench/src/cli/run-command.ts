@@ -4,7 +4,7 @@ import { Interruption } from "@holdfast/command-line";
 import { compareReports } from "../compare/compare-reports.ts";
 import { gatePlanItems, judge } from "../gates/judge.ts";
 import { isShut } from "../gates/judgement.ts";
-import { type PlanItem, planItems } from "../method/plan.ts";
+import { type PlanItem, planItems, withLatency } from "../method/plan.ts";
 import { createProgress } from "../report/progress.ts";
 import type { Report } from "../report/report.ts";
 import { reportJson } from "../report/report-json.ts";
@@ -23,6 +23,8 @@ export interface RunRequest {
   /** Override every scenario's own. */
   readonly seconds: number | undefined;
   readonly rounds: number | undefined;
+  /** Added to each round trip between a client and a server. */
+  readonly latencyMs: number | undefined;
   /** Measure what the gates need, and judge them. */
   readonly gate: boolean;
   /** The user's own servers; none for servers that the run starts. */
@@ -91,8 +93,14 @@ export async function runCommand(request: RunRequest): Promise<number> {
 }
 
 /** What is measured of whom; with `--gate`, what the targets need. */
-export function itemsOf({ gate, scenarios, strategies }: RunRequest): readonly PlanItem[] {
-  return (gate ? gatePlanItems : planItems)(scenarios, strategies);
+export function itemsOf({
+  gate,
+  scenarios,
+  strategies,
+  latencyMs,
+}: RunRequest): readonly PlanItem[] {
+  const items = (gate ? gatePlanItems : planItems)(scenarios, strategies);
+  return items.map((item) => withLatency(item, latencyMs));
 }
 
 function exitCodeOf({ gates: judged, givenServers }: Report): number {

@@ -93,12 +93,19 @@ function comparableIn({ strategy, scenario, variant, params, metrics, ratios }: 
   });
 }
 
+function latencyText({ latency }: Report): string {
+  return latency ? `${latency.requestedMs} ms` : "none";
+}
+
 function differencesOf({ before, after }: ReportPair): readonly string[] {
   /** What only one of them used is behind no figure that both have. */
   const change = (what: string, old: unknown, now: unknown): readonly string[] =>
     (old ?? now) === (now ?? old) ? [] : [`${what} ${old} → ${now}`];
   const [effortBefore, effortAfter] = [effortWords(before), effortWords(after)];
   return [
+    ...change("added latency:", latencyText(before), latencyText(after)).map(
+      (text) => `${text}; results with different latencies are not compared`,
+    ),
     ...TRAITS.flatMap((trait) =>
       change(`machine: ${trait}`, before.machine[trait], after.machine[trait]),
     ),

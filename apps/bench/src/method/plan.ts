@@ -1,11 +1,14 @@
+import { serverCountOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
-import type { Scenario, Variant } from "../scenario.ts";
+import type { Params, Scenario, Variant } from "../scenario.ts";
 
 /** One table to measure: a variant of a scenario, and the strategies that are asked. */
 export interface PlanItem {
   readonly scenario: Scenario;
   readonly variant: Variant;
   readonly strategies: readonly Strategy[];
+  /** Added to each round trip. All delayed items of a plan have the same latency. */
+  readonly latencyMs?: number;
 }
 
 /** How long and how often to measure. */
@@ -34,11 +37,27 @@ export function planItems(
   );
 }
 
+/** Adds latency to an item. The title changes too, so that its results are never matched with undelayed results. */
+export function withLatency(item: PlanItem, latencyMs: number | undefined): PlanItem {
+  const { scenario, variant } = item;
+  if (latencyMs === undefined || !scenario.usesServer || scenario.ignoresLatency) return item;
+  const title = `${variant.title}, ${latencyMs} ms latency`;
+  return { ...item, latencyMs, variant: { ...variant, title } };
+}
+
+/** The parameters with which an item measures a strategy, or undefined if the item does not apply to it. */
+export function paramsOf(item: PlanItem, strategy: Strategy): Params | undefined {
+  const { scenario, variant, latencyMs } = item;
+  const params = scenario.paramsFor(strategy, variant);
+  if (params === undefined || latencyMs === undefined) return params;
+  return serverCountOf(strategy) === 0 ? undefined : { ...params, latencyMs };
+}
+
 /** The strategies that are measured on their servers, where they have any. */
 export function serverUsers(items: readonly PlanItem[]): readonly Strategy[] {
-  return items.flatMap(({ scenario, variant, strategies }) =>
-    scenario.usesServer
-      ? strategies.filter((strategy) => scenario.paramsFor(strategy, variant) !== undefined)
+  return items.flatMap((item) =>
+    item.scenario.usesServer
+      ? item.strategies.filter((strategy) => paramsOf(item, strategy) !== undefined)
       : [],
   );
 }
@@ -60,7 +79,7 @@ export function sliceSeconds(plan: Plan): number {
   return plan.items.reduce((sum, item) => {
     const { seconds, rounds } = effortOf(plan, item);
     const able = item.strategies.filter(
-      (strategy) => item.scenario.paramsFor(strategy, item.variant) !== undefined,
+      (strategy) => paramsOf(item, strategy) !== undefined,
     ).length;
     const isCompared = item.scenario.metrics.some(({ compared }) => compared);
     const control = isCompared && able > 1 && rounds > 1 ? 1 : 0;

@@ -3,7 +3,7 @@ import type { AgentHost } from "../agent/agent-host.ts";
 import type { Params, Scenario } from "../scenario.ts";
 import { noisyMetrics } from "./noise.ts";
 import type { Control, Gap, Inability, Outcome, Result, ResultKey } from "./outcome.ts";
-import type { Effort, PlanItem } from "./plan.ts";
+import { type Effort, type PlanItem, paramsOf } from "./plan.ts";
 import { type Entrant, messageOf, type RunListener, runRounds } from "./rounds.ts";
 import { ratios, summarise } from "./summary.ts";
 
@@ -41,7 +41,7 @@ export async function measureVariant(
   };
   for (const strategy of strategies) {
     if (signal.aborted) break;
-    const params = scenario.paramsFor(strategy, variant);
+    const params = paramsOf(item, strategy);
     const why = obstacleTo(scenario, strategy, host);
     if (params === undefined) cannot.push(keyOf(item, strategy));
     else if (why === undefined) await open(strategy, params);

@@ -10,7 +10,8 @@ export function flatTitle(title: string): string {
 
 /** Variant titles are keys in stored results and cannot change, so some have a separate label. */
 export function variantLabel(title: string): string {
-  return (VARIANT_LABELS.get(title) ?? title)
+  return title
+    .replace(/^[^,]+/, (start) => VARIANT_LABELS.get(start) ?? start)
     .replace(/\bttl\b/, "TTL")
     .replace(/\bplaces\b/, "permits");
 }

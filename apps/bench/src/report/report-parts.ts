@@ -4,6 +4,7 @@ import { scenarios } from "../scenarios.ts";
 import { byReason } from "./by-reason.ts";
 import { comparisonPart } from "./comparison-part.ts";
 import { figureParts } from "./figure-parts.ts";
+import { formatNumber } from "./format-number.ts";
 import type { Part, Words } from "./part.ts";
 import { repeatCommand } from "./repeat-command.ts";
 import type { Report } from "./report.ts";
@@ -24,7 +25,10 @@ export function noteParts(report: Report): readonly Part[] {
   return [
     ...gapParts(notMeasured),
     ...(comparison === undefined ? [] : [comparisonPart(comparison)]),
-    { title: "Machine and command", content: [...givenLines(report), ...machineLines(report)] },
+    {
+      title: "Machine and command",
+      content: [...givenLines(report), ...latencyLines(report), ...machineLines(report)],
+    },
   ];
 }
 
@@ -58,6 +62,14 @@ export function warningsOf(report: Report): readonly string[] {
       : []),
     ...(watched ? ["Live lock monitoring was enabled, and all figures include its overhead."] : []),
     ...(complete ? [] : ["Interrupted: only finished rounds are shown."]),
+  ];
+}
+
+function latencyLines({ latency }: Report): readonly string[] {
+  if (latency === undefined) return [];
+  const { requestedMs, measuredMs } = latency;
+  return [
+    `In results marked “${requestedMs} ms latency”, a relay added a measured ${formatNumber(measuredMs, "ms")} to each round trip.`,
   ];
 }
 

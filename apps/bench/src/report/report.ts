@@ -1,6 +1,7 @@
 import type { Judgement } from "../gates/judgement.ts";
 import type { Outcome, ResultKey } from "../method/outcome.ts";
 import type { Spread } from "../method/spread.ts";
+import type { AddedLatency } from "../network/relay.ts";
 import type { Machine } from "./machine.ts";
 import type { Versions } from "./versions.ts";
 
@@ -51,6 +52,8 @@ export interface Report extends Outcome {
   readonly startedAt?: string;
   /** The flags that make such a run again, without passwords; absent as well. */
   readonly flags?: readonly string[];
+  /** Present with `--latency`. It applies to the results that have `latencyMs` in their `params`. */
+  readonly latency?: AddedLatency;
   /** Present with `--url`. */
   readonly givenServers?: GivenServersNote;
   /** Present with `--gate`. */

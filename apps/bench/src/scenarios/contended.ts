@@ -41,10 +41,15 @@ export const contended: Scenario = {
  * caller alone: no sharing of the lock can be faster than that, which makes it the limit.
  */
 function paramsFor({ waits, backend }: Strategy, { params }: Variant): Params {
-  const { processes = 1, contenders = 1 } = params;
+  const { processes = 1, contenders = 1, writers } = params;
   if (!waits) return { ...params, processes: 1, contenders: 1 };
   if (backend !== "process") return params;
-  return { ...params, processes: 1, contenders: processes * contenders };
+  return {
+    ...params,
+    processes: 1,
+    contenders: processes * contenders,
+    ...(writers && { writers: processes * writers }),
+  };
 }
 
 /** Head start of the request over the slice, so that every process begins at the same moment. */
@@ -54,6 +59,7 @@ const START_DELAY_US = 20_000;
 export async function openCrowd({ strategy, params, meter, start }: Stage): Promise<Probe> {
   const { processes = 1, contenders = 1, writers = 0, places, holdMs = 0 } = params;
   const { localHandoffMax } = params;
+  const isReadWrite = params["readWrite"] === 1;
   const options = localHandoffMax === undefined ? {} : { localHandoffMax };
   let fleet = await start(processes, options);
   /** Of each contender, over all measured slices. */
@@ -62,7 +68,7 @@ export async function openCrowd({ strategy, params, meter, start }: Stage): Prom
     const fromUs = hostUs() + START_DELAY_US;
     const name = `bench:${strategy.id}:${fleet.id}`;
     const untilUs = fromUs + seconds * 1e6;
-    const wish = { name, contenders, writers, places, holdMs, fromUs, untilUs };
+    const wish = { name, contenders, writers, places, isReadWrite, holdMs, fromUs, untilUs };
     return fleet.runAll(contend, wish, seconds * 1000);
   };
   /** Whoever still waits would go on while others are measured, so new processes take over. */

@@ -3,6 +3,7 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
 import { hostUs } from "../host-clock.ts";
 import type { PauseCourse } from "../method/details.ts";
+import { routeDirectly } from "../network/routing.ts";
 import type { Scenario } from "../scenario.ts";
 import { openStore, type StoreValues } from "./parts/store.ts";
 import { acquirePatiently, type Claim } from "./parts/turns.ts";
@@ -95,6 +96,7 @@ interface Wish extends Claim {
  */
 async function write(client: LockClient, request: Wish) {
   const { name, storeUrl, thinkMs, writes, listenMs } = request;
+  routeDirectly(storeUrl);
   // The first requests of a process take it milliseconds, in which it could not be told of anything.
   for (let count = 0; count < REHEARSAL_COUNT; count += 1) {
     await (await fetch(storeUrl, { method: "POST", body: "{}" })).json();

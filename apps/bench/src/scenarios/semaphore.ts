@@ -1,5 +1,5 @@
 import type { Scenario } from "../scenario.ts";
-import { openCrowd } from "./contended.ts";
+import { contended, openCrowd } from "./contended.ts";
 import { contend } from "./parts/contend.ts";
 
 /** How a lock with 8 places is shared by many who want one. */
@@ -10,7 +10,7 @@ export const semaphore: Scenario = {
   secondsDefault: 1.5,
   roundsDefault: 8,
   metrics: [
-    { id: "acquisitionsPerSecond", title: "acquired\n/s", kind: "per-second" },
+    { id: "acquisitionsPerSecond", title: "acquired\n/s", kind: "per-second", compared: true },
     { id: "waitP99Ms", title: "wait\np99", kind: "ms", openIn: "waitP99Open" },
     { id: "starved", title: "starved", kind: "count" },
     { id: "failures", title: "failed", kind: "count" },
@@ -23,7 +23,8 @@ export const semaphore: Scenario = {
       params: { processes: 4, contenders: 16, writers: 0, places: 8, holdMs: 1 },
     },
   ],
-  paramsFor: ({ shares }, { params }) => (shares === true ? params : undefined),
+  paramsFor: (strategy, variant) =>
+    strategy.shares === true ? contended.paramsFor(strategy, variant) : undefined,
   work: [contend],
   open: openCrowd,
 };

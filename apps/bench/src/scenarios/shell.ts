@@ -25,6 +25,7 @@ export const shell: Scenario = {
   about: "CPU time of “holdfast run NAME -- true” compared with “node -e 0”",
   usesServer: true,
   needsPosix: true,
+  ignoresLatency: true,
   secondsDefault: 0,
   roundsDefault: 8,
   metrics: [

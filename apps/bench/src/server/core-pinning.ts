@@ -37,6 +37,12 @@ export class CorePinning {
     if (this.core === undefined || pid === undefined) return false;
     return taskset("-acp", String(this.core), String(pid)) !== undefined;
   }
+
+  /** Moves a process to the first allowed core, so that it does not compete with the measured processes. */
+  pinElsewhere(pid: number | undefined): void {
+    const first = /: (\d+)/.exec(taskset("-cp", String(process.pid)) ?? "")?.[1];
+    if (first !== undefined && pid !== undefined) taskset("-acp", first, String(pid));
+  }
 }
 
 function taskset(...args: readonly string[]): string | undefined {

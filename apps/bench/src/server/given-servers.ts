@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { fixtureOf } from "@holdfast/backends";
 import { serverCountOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
+import type { ServerAddress } from "@holdfast/test-servers";
 import { type ServerUrl, userServerOf } from "../cli/server-url.ts";
 import type { GivenServersNote } from "../report/report.ts";
 import type { Scenario } from "../scenario.ts";
@@ -44,6 +45,16 @@ export class GivenServers extends Servers {
       }
     }
     return servers;
+  }
+
+  protected override addresses(): readonly ServerAddress[] {
+    return this.#urls.map(({ url, backend }) => {
+      const { hostname, port } = new URL(url);
+      return {
+        host: hostname.replace(/^\[(.*)\]$/, "$1"),
+        port: Number(port || userServerOf(backend).defaultPort),
+      };
+    });
   }
 
   override missing(strategy: Strategy, scenario?: Scenario): string | undefined {

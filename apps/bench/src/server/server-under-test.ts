@@ -1,5 +1,5 @@
 import type { BackendFixture } from "@holdfast/backends";
-import { processTree } from "@holdfast/test-servers";
+import { processTree, type ServerAddress } from "@holdfast/test-servers";
 import { hostUs } from "../host-clock.ts";
 import type { CorePinning } from "./core-pinning.ts";
 import { processCpuUs } from "./process-cpu.ts";
@@ -19,6 +19,8 @@ export interface ServerUnderTest {
   readonly fixture: BackendFixture;
   /** What drivers connect to. */
   readonly urls: readonly string[];
+  /** Every server, including those that drivers discover. */
+  readonly addresses: readonly ServerAddress[];
   /** Whether it shares the clients' core. Containers cannot be pinned. */
   readonly pinned: boolean;
   version(): Promise<string>;
@@ -50,6 +52,7 @@ export async function startUnderTest(
   return {
     fixture,
     urls: fixture.driverUrls?.(url) ?? [url],
+    addresses: servers.map(({ address: { host, port } }) => ({ host, port })),
     get pinned() {
       return pinned;
     },

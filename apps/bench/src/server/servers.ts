@@ -1,6 +1,8 @@
 import { type BackendFixture, fixtures } from "@holdfast/backends";
 import { serverCountOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
+import type { ServerAddress } from "@holdfast/test-servers";
+import { type Relay, startRelay } from "../network/relay.ts";
 import type { GivenServersNote } from "../report/report.ts";
 import type { Scenario } from "../scenario.ts";
 import type { CorePinning } from "./core-pinning.ts";
@@ -12,6 +14,8 @@ export class Servers {
   readonly versions: Record<string, string> = {};
   /** Present if the user supplied the servers. */
   readonly note?: GivenServersNote;
+  /** Present after {@link addLatency}. */
+  relay: Relay | undefined;
   readonly #started: ServerUnderTest[] = [];
   readonly #missing = new Map<string, string>();
 
@@ -33,6 +37,15 @@ export class Servers {
         say(`skipping ${fixture.title}: no server is available`);
       }
     }
+  }
+
+  /** Starts a relay that adds `latencyMs` to each round trip. Direct connections remain possible. */
+  async addLatency(latencyMs: number, pinning: CorePinning): Promise<void> {
+    this.relay = await startRelay(this.addresses(), latencyMs, pinning);
+  }
+
+  protected addresses(): readonly ServerAddress[] {
+    return this.#started.flatMap(({ addresses }) => addresses);
   }
 
   /** Whether all servers share the clients' core. Undefined if the run started no server. */
@@ -57,6 +70,7 @@ export class Servers {
   }
 
   async stop(): Promise<void> {
+    this.relay?.stop();
     await Promise.all(this.#started.map((server) => server.stop()));
   }
 

@@ -12,7 +12,13 @@ const RUN_FILE = fileURLToPath(new URL("./run-main.js", import.meta.url));
 /** Longest a run that was told to stop may take to end its servers and write what it has. */
 const STOP_MS_MAX = 12_000;
 /** What the page calls them. */
-const FLAGS = { strategies: "strategy", scenarios: "scenario", seconds: "second", rounds: "round" };
+const FLAGS = {
+  strategies: "strategy",
+  scenarios: "scenario",
+  seconds: "second",
+  rounds: "round",
+  latency: "latency",
+};
 
 /** Where pages ask for runs. One goes on at a time; whoever listens hears of every change. */
 export class RunManager extends EventEmitter<{ change: [] }> {

@@ -68,8 +68,12 @@ function choices(): Markup {
 <fieldset><legend>Duration</legend>
 <label>Rounds <input type="number" name="rounds" min="1" max="1000" value="${QUICK_ROUNDS}"></label>
 <label>Seconds per slice <input type="number" name="seconds" min="0.01" max="600" step="any"></label>
-<small>Leave empty to use each scenario’s default, as the published figures do.</small>
+<small>Leave empty to use each scenario’s default.</small>
 <label><input type="checkbox" name="watch"> <span>Monitor locks <small>Shows holders, waiters and tokens during the run. The overhead distorts the results.</small></span></label>
+</fieldset>
+<fieldset><legend>Network</legend>
+<label>Added latency (ms) <input type="number" name="latency" min="0" max="100" step="any"></label>
+<small>Added to every round trip between a client and a server. Strategies without a server are skipped.</small>
 </fieldset>
 ${boxes("Scenarios", "scenarios", scenarios)}
 ${[...groups].map((title) =>
@@ -117,6 +121,7 @@ function titleOf({ report }: StoredResult): string {
     timeOf(report),
     locks.length === 1 ? locks.join() : `${locks.length} strategies`,
     asked.length > SCENARIOS_MAX ? `${asked.length} scenarios` : asked.join(", "),
+    ...(report.latency ? [`${report.latency.requestedMs} ms latency`] : []),
   ]
     .join(", ")
     .concat(report.complete ? "" : " (incomplete)");

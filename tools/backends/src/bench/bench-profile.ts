@@ -31,6 +31,8 @@ export interface BenchProfile<Started extends HasServers = HasServers> {
 /** How the benchmark uses a server that the user names with `--url`. */
 export interface UserServer {
   readonly schemes: readonly string[];
+  /** The port that drivers use if the URL has none. */
+  readonly defaultPort: number;
   /** Set if the strategies cannot use credentials in the URL. */
   readonly rejectsCredentials?: boolean;
   /** Connects once and returns the server's version. Rejects if the server is unusable. */

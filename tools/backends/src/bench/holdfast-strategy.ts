@@ -1,4 +1,4 @@
-import type { Lease, LockProvider, Locks } from "@holdfast/core";
+import { acquireAll, createLocks, type Lease, type LockProvider, type Locks } from "@holdfast/core";
 import { openProvider, type UrlOptions, withOptions } from "../connect.ts";
 import type { LockSightState } from "./lock-sight.ts";
 import {
@@ -40,10 +40,11 @@ export function holdfastStrategy({ url = urlOf, connect, ...fields }: HoldfastSt
     comparedWith: [],
     handsOffLocally: true,
     waits: true,
+    shares: true,
+    acquiresSets: true,
     ...fields,
     abilities,
     async open(target) {
-      const { createLocks } = await import("@holdfast/core");
       const connected = await connect?.(target);
       const provider = connected?.provider ?? (await openProvider(url(target)));
       const { localHandoffMax } = target;
@@ -79,8 +80,10 @@ export function clientOfLocks<Token extends bigint | undefined>(
     acquire(name, options) {
       const share = options?.share;
       if (share === undefined) return locks.acquire(name, options);
-      return share.units === share.atMost ? locks.acquire(name) : locks.acquire(name, share);
+      if (share.units === share.atMost) return locks.acquire(name);
+      return locks.acquire(name, options?.isReadWrite ? { shared: true } : share);
     },
+    acquireAll: (names) => acquireAll(locks, names),
     release: (_name, lease) => lease.release(),
     inspect: (name) => sightOf(locks, name),
     onLost: ({ signal }, tell) => tellOnAbort(signal, tell),

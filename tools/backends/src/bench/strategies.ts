@@ -37,7 +37,5 @@ function isServerPeer(strategy: Strategy): boolean {
 
 function strategiesOf({ id, title, bench }: BackendFixture): readonly Strategy[] {
   const about = `Holdfast on ${title}`;
-  return (
-    bench?.strategies ?? [holdfastStrategy({ id, about, backend: id, shares: true, cliUrl: urlOf })]
-  );
+  return bench?.strategies ?? [holdfastStrategy({ id, about, backend: id, cliUrl: urlOf })];
 }

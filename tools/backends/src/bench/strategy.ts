@@ -56,8 +56,10 @@ export interface Strategy {
   readonly waits: boolean;
   /** Whether it writes keys that do not contain the lock name, which the cleanup would miss. */
   readonly writesStrayKeys?: boolean;
-  /** Whether it supports {@link AcquireOptions.share}. */
-  readonly shares?: boolean;
+  /** Whether it supports {@link AcquireOptions.share}. With `"readers"`, it has read locks but no semaphores. */
+  readonly shares?: boolean | "readers";
+  /** Whether its client has {@link LockClient.acquireAll}. */
+  readonly acquiresSets?: boolean;
   /** Whether each held lock needs a process, which rules out scenario `holding`. */
   readonly hasProcessPerLock?: boolean;
   /** The npm package whose size and import time stand for this strategy in scenario `package`. */
@@ -84,6 +86,8 @@ export interface AcquireOptions {
   readonly ttlMs?: number;
   /** The semaphore's capacity and the permits to take. Taking all permits means an exclusive lock. */
   readonly share?: { readonly atMost: number; readonly units: number };
+  /** Whether `share` describes a read-write lock. A library without read locks uses its semaphore. */
+  readonly isReadWrite?: boolean;
   /** Aborts the strategy's own retry loop. It is not passed to the library. */
   readonly signal?: AbortSignal;
 }
@@ -95,6 +99,8 @@ export interface LockClient<Holding = unknown> {
    * renewed by itself where the library does that. `ttlMs` defaults to {@link LEASE_TTL_MS}.
    */
   acquire(name: string, options?: AcquireOptions): Promise<Holding>;
+  /** Acquires several names in one call, all or none. */
+  acquireAll?(names: readonly string[]): Promise<{ release(): Promise<unknown> }>;
   /** Releases a lock. Returns undefined if the library releases synchronously. */
   release(name: string, holding: Holding): Promise<unknown> | undefined;
   /**

@@ -31,7 +31,6 @@ export function tableStrategies(backend: TableBackend): readonly Strategy[] {
       abilities: { waitsWithoutPolling: false },
       comparedWith: [`raw-${id}`],
       packageName,
-      shares: true,
       cliUrl: urlOf,
     }),
     {

@@ -39,6 +39,7 @@ pause · ttl 2 s
   calls: async (server) => etcdCallsFrom(await server.metrics()),
   userServer: {
     schemes: ["http", "https"],
+    defaultPort: 443,
     rejectsCredentials: true,
     versionOf: (url) =>
       withClient(url, async (client) => (await client.maintenance.status()).version),

@@ -42,7 +42,7 @@ export const fixture: BackendFixture<FileDeployment> = {
         about: "Holdfast on local files, for the processes of one host",
         backend: "file",
         abilities: { fairness: false },
-        comparedWith: ["proper-lockfile-tuned", "flock"],
+        comparedWith: ["proper-lockfile", "proper-lockfile-tuned", "flock"],
         url: folderUrl,
         cliUrl: folderUrl,
       }),

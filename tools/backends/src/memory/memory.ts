@@ -14,6 +14,8 @@ export const memory: Strategy = {
   cliUrl: () => "memory:",
   comparedWith: ["async-mutex", "async-lock"],
   waits: true,
+  shares: true,
+  acquiresSets: true,
   packageName: "@holdfast/core",
   async open(): Promise<LockClient<Lease>> {
     const { createLocks, memory: memoryProvider } = await import("@holdfast/core");

@@ -117,6 +117,7 @@ loss · session terminated
   },
   userServer: {
     schemes: ["postgres", "postgresql"],
+    defaultPort: 5432,
     async versionOf(url) {
       const { default: pg } = await import("pg");
       const client = new pg.Client({

@@ -34,6 +34,7 @@ pause · ttl 2 s
   scriptCommandsDuring,
   userServer: {
     schemes: ["redis", "rediss"],
+    defaultPort: 6379,
     versionOf: (url) =>
       withClient(url, async (client) => {
         // Cleanup needs SCAN, so check the permission before writing anything.

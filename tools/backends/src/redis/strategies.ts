@@ -12,7 +12,6 @@ import { rawNodeRedis, reportToStderr } from "./raw-node-redis.ts";
 const IOREDIS = {
   backend: "redis",
   comparedWith: ["raw-ioredis"],
-  shares: true,
   packageName: "@holdfast/redis",
 };
 
@@ -21,6 +20,7 @@ export const redisStrategies: readonly Strategy[] = [
     ...IOREDIS,
     id: "redis-ioredis",
     about: "Holdfast on one Redis server, with ioredis",
+    comparedWith: ["raw-ioredis", "node-redlock-5", "redis-semaphore", "redis-semaphore-tuned"],
     cliUrl: urlOf,
     connect: (target) => connectIoredis(target, true),
   }),
@@ -37,7 +37,6 @@ export const redisStrategies: readonly Strategy[] = [
     about: "Holdfast on one Redis server, with node-redis",
     backend: "redis",
     comparedWith: ["raw-node-redis"],
-    shares: true,
     connect: connectNodeRedis,
   }),
   rawNodeRedis,

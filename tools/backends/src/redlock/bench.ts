@@ -10,7 +10,8 @@ import { rawQuorum5NodeRedis } from "./raw-quorum-node-redis.ts";
 const QUORUM = {
   backend: "redis",
   abilities: { waitsWithoutPolling: false, fairness: false, quorum: true },
-};
+  shares: "readers",
+} as const;
 
 export const redlockBench: BenchProfile = {
   strategies: [
@@ -30,7 +31,7 @@ export const redlockBench: BenchProfile = {
       id: "redlock-5",
       about: "Holdfast on a quorum of 5 Redis servers, with ioredis",
       servers: 5,
-      comparedWith: ["raw-quorum-5"],
+      comparedWith: ["raw-quorum-5", "redis-semaphore-x5"],
       connect: connectIoredis,
     }),
     rawQuorum5,

@@ -11,6 +11,8 @@ interface Wish {
   readonly writers?: number;
   /** How many may have the lock at once; absent for a lock that one has alone. */
   readonly places?: number | undefined;
+  /** Whether callers other than the writers take read locks instead of permits. */
+  readonly isReadWrite?: boolean;
   readonly holdMs: number;
   /** Host time when to begin, the same in every process of the slice. */
   readonly fromUs: number;
@@ -49,7 +51,16 @@ const WRITER_REST_MS = 20;
 
 /** Lets all contenders of one process loose on the lock and reports every lease they had. */
 export async function contend(client: LockClient, request: Wish): Promise<ContenderReply> {
-  const { name, contenders, writers = 0, places, holdMs, fromUs, untilUs } = request;
+  const {
+    name,
+    contenders,
+    writers = 0,
+    places,
+    isReadWrite = false,
+    holdMs,
+    fromUs,
+    untilUs,
+  } = request;
   const tenures: Tenure[] = [];
   const counts = { abandonedCount: contenders, lateCount: 0, failureCount: 0 };
   /** Who waits, and since when; through acquires that rejected, too. */
@@ -57,7 +68,7 @@ export async function contend(client: LockClient, request: Wish): Promise<Conten
   const takeTurn = async (contender: number, askedUs: number): Promise<void> => {
     const isWriter = contender < writers;
     const share = places && { units: isWriter ? places : 1, atMost: places };
-    const holding = await client.acquire(name, share ? { share } : undefined);
+    const holding = await client.acquire(name, share ? { share, isReadWrite } : undefined);
     const grantedUs = hostUs();
     if (grantedUs > untilUs) counts.lateCount += 1;
     else {

@@ -11,6 +11,7 @@ export interface IoredisPeer<Settings> {
   readonly servers: 1 | 5;
   readonly abilities: Omit<Abilities, "quorum">;
   readonly shares?: boolean;
+  readonly acquiresSets?: boolean;
   readonly defaults: Settings;
   /** Between two attempts, when tuned. */
   readonly pauseMs?: number;
@@ -59,7 +60,7 @@ export function ioredisPeer<Settings>(peer: IoredisPeer<Settings>): readonly Str
 type Common = Omit<Strategy, "id" | "about" | "open">;
 
 function common<Settings>(peer: IoredisPeer<Settings>): Common {
-  const { servers, abilities, shares = false, packageName } = peer;
+  const { servers, abilities, shares = false, acquiresSets = false, packageName } = peer;
   return {
     isPeer: true,
     backend: "redis",
@@ -68,6 +69,7 @@ function common<Settings>(peer: IoredisPeer<Settings>): Common {
     comparedWith: [servers > 1 ? `raw-quorum-${servers}` : "raw-ioredis"],
     waits: true,
     shares,
+    acquiresSets,
     ...(packageName === undefined ? {} : { packageName }),
   };
 }

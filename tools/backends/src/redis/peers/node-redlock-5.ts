@@ -12,6 +12,7 @@ import { type IoredisPeer, ioredisPeer } from "./ioredis-peer.ts";
 
 /** What this benchmark uses of the package, whose own types its manifest hides from the compiler. */
 interface Redlock {
+  acquire(names: readonly string[], ttlMs: number): Promise<{ release(): Promise<unknown> }>;
   using(
     names: readonly string[],
     ttlMs: number,
@@ -53,6 +54,7 @@ const peer = {
     renewal: true,
     fairness: false,
   },
+  acquiresSets: true,
   defaults: { client: {}, acquire: {} },
   tuned: (pauseMs, servers) => ({
     client: { retryCount: 2, retryDelay: pauseMs, retryJitter: pauseMs / 2 },
@@ -97,6 +99,7 @@ async function open(
   };
   return {
     acquire: (name, options = {}) => acquire(name, options),
+    acquireAll: (names) => redlock.acquire(names, LEASE_TTL_MS),
     release: (_name, held) => held.end(),
     onLost: ({ given }, tell) => tellOnAbort(given, tell),
     close: async () => {},

@@ -15,7 +15,7 @@ interface Holding {
 }
 
 /**
- * Package redis-semaphore: `Mutex` on one server, or `MultiSemaphore` where several hold it, `RedlockMutex` on five. Its defaults are attempts
+ * Package redis-semaphore: `Mutex` on one server, its semaphores for shared locks, `RedlockMutex` on five. Its defaults are attempts
  * every 10 ms for 10 s, and a refresh after 80 % of the ttl. Tuned: attempts for a minute, on one server
  * every 2 ms, and three refreshes a ttl. It knows no jitter.
  */
@@ -58,12 +58,13 @@ async function open(
   clients: readonly Redis[],
   { refreshesPerTtl, ...settings }: SemaphoreSettings,
 ): Promise<LockClient<Holding>> {
-  const { MultiSemaphore, Mutex, RedlockMutex } = await import("redis-semaphore");
+  const { MultiSemaphore, Mutex, RedlockMutex, Semaphore } = await import("redis-semaphore");
   const [only, second] = clients;
   const create = (name: string, options: LockOptions, share: Share): Holding["mutex"] => {
     if (only === undefined || second !== undefined)
       return new RedlockMutex([...clients], name, options);
     if (share === undefined) return new Mutex(only, name, options);
+    if (share.units === 1) return new Semaphore(only, name, share.atMost, options);
     return new MultiSemaphore(only, name, share.atMost, share.units, options);
   };
   const refresh = (ttlMs: number): LockOptions =>
