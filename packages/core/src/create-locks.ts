@@ -35,6 +35,7 @@ import { checkBoolean, checkFunction, checkKeys, checkName } from "./validation.
 import type { NameQueue } from "./waiting/name-queue.ts";
 import { NameQueues } from "./waiting/name-queues.ts";
 import { outerLease, reenter, warnOfSelfWait } from "./waiting/reentrancy.ts";
+import { attemptAhead, isFulfilled, maySpeculate } from "./waiting/speculation.ts";
 import type { WaiterKind } from "./waiting/waiter.ts";
 
 /** The type of a provider's fencing tokens, derived from its declared `fencing` capability. */
@@ -47,6 +48,11 @@ export type TokenOf<Provider extends LockProvider> =
 
 /** The result of every `tryAcquire` that is refused without a request. */
 const NOT_ACQUIRED: Promise<undefined> = Promise.resolve(undefined);
+
+interface Call {
+  readonly kind: WaiterKind;
+  readonly isReentrant: boolean;
+}
 
 class ProviderLocks implements Locks {
   readonly #settings: Settings;
@@ -243,11 +249,28 @@ class ProviderLocks implements Locks {
 
   /** Throws synchronously if the call is invalid or exceeds a limit. */
   #acquire(name: string, options: AcquireOptions, isTry: boolean): Promise<Lease | undefined> {
-    const isReentrant = receiveContext(options, this.#settings)?.isReentrant === true;
+    const context = receiveContext(options, this.#settings);
+    const isReentrant = context?.isReentrant === true;
     const outer = isReentrant ? outerLease(this.#settings, name) : undefined;
     if (outer !== undefined) return Promise.resolve(this.#reenter(outer, options));
     const settings = resolveAcquireOptions(this.#settings, options);
-    const call = { isTry, isReentrant };
+    const speculation = context?.speculation;
+    if (speculation === undefined || isTry || !maySpeculate(settings)) {
+      const waitKind = settings.waitMs === 0 ? "no-wait" : "wait";
+      return this.#traced(name, settings, { kind: isTry ? "try" : waitKind, isReentrant });
+    }
+    if (speculation.isAhead) {
+      const call: Call = { kind: "timed-try", isReentrant };
+      const attempt = attemptAhead(name, () => this.#traced(name, settings, call));
+      speculation.isGranted = isFulfilled(attempt);
+      return attempt;
+    }
+    const pending = this.#traced(name, settings, { kind: "wait", isReentrant });
+    speculation.isGranted = this.#queues.find(name)?.watchAttempt();
+    return pending;
+  }
+
+  #traced(name: string, settings: AcquireSettings, call: Call): Promise<Lease | undefined> {
     const trace = traceCall(this.#settings, settings.share);
     if (trace === undefined) return this.#request(name, settings, call);
     return trace.observe(name, () => this.#request(name, { ...settings, trace }, call));
@@ -256,14 +279,12 @@ class ProviderLocks implements Locks {
   #request(
     name: string,
     settings: AcquireSettings,
-    { isTry, isReentrant }: { readonly isTry: boolean; readonly isReentrant: boolean },
+    { kind, isReentrant }: Call,
   ): Promise<Lease | undefined> {
     const queue = this.#admit(name);
     throwIfAborted(name, settings);
-    const { share, waitMs } = settings;
+    const { share } = settings;
     if (share !== undefined) checkSharing(this.#settings.provider, name, share);
-    const waitKind = waitMs === 0 ? "no-wait" : "wait";
-    const kind = isTry ? "try" : waitKind;
     if (kind !== "wait") {
       if (queue?.wouldWait(share)) return this.#refuseLocally(name, kind);
     } else if (queue !== undefined && (isReentrant || isContextTracked())) {
@@ -301,7 +322,7 @@ class ProviderLocks implements Locks {
 
   #refuseLocally(lockName: string, kind: WaiterKind): Promise<undefined> {
     const turn = eventLoopTurn(this.#settings.clock);
-    if (kind === "try") return turn?.then(() => undefined) ?? NOT_ACQUIRED;
+    if (kind !== "no-wait") return turn?.then(() => undefined) ?? NOT_ACQUIRED;
     const message = `lock ${JSON.stringify(lockName)} was not acquired within 0 ms: another caller in this process holds it or is waiting for it`;
     const error = new LockError("WAIT_TIMEOUT", message, { lockName });
     return turn?.then(() => Promise.reject(error)) ?? Promise.reject(error);

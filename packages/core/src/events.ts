@@ -32,7 +32,7 @@ export interface AttemptEvent extends LockEvent {
 /** The outcome of a call that acquires a lock. Every valid call publishes exactly one. */
 export interface WaitEvent extends LockEvent {
   readonly waitedMs: number;
-  /** `held`: `tryAcquire` found the lock held. `reentered`: the call used an outer lease. `failed`: see `code`. */
+  /** `held`: a single attempt found the lock held. `reentered`: the call used an outer lease. `failed`: see `code`. */
   readonly result?: "granted" | "reentered" | "held" | "failed";
   readonly code?: LockErrorCode;
 }

@@ -1,12 +1,10 @@
-import { type CallContext, withContext } from "../call-context.ts";
 import { anySignal } from "../lease/signals.ts";
-import { unwrap } from "../lease/unwrap.ts";
 import type { Lease } from "../lease.ts";
 import type { Locks } from "../locks.ts";
 import type { AcquireOptions, UsingOptions } from "../locks-options.ts";
-import { systemClock } from "../time/clock.ts";
 import { checkBoolean, checkFunction, checkName } from "../validation.ts";
 import { runLocked } from "./run-locked.ts";
+import { SetAcquisition } from "./set-acquisition.ts";
 
 /** Leases on several names that are held and released together. */
 export interface LeaseSet<Token extends bigint | undefined = bigint | undefined>
@@ -22,8 +20,8 @@ export interface LeaseSet<Token extends bigint | undefined = bigint | undefined>
 }
 
 /**
- * Acquires several locks, all or none. The call waits for the names in sorted order, so overlapping sets cannot
- * deadlock. `waitMs` applies to the whole set.
+ * Acquires several locks, all or none. Free names are requested together. The call waits for held names in sorted
+ * order, so overlapping sets cannot deadlock. `waitMs` applies to the whole set.
  *
  * @example
  * ```ts
@@ -37,7 +35,7 @@ export function acquireAll<Token extends bigint | undefined>(
   names: readonly string[],
   options: AcquireOptions = {},
 ): Promise<LeaseSet<Token>> {
-  return acquireSet(locks, names, { options, context: { isReentrant: false } });
+  return acquireSet(new SetAcquisition(locks, options, false), names);
 }
 
 /**
@@ -59,8 +57,7 @@ export async function usingAll<Token extends bigint | undefined, Result>(
   const { reentrant = false, ...rest } = options;
   checkFunction(work, "work");
   checkBoolean(reentrant, "reentrant");
-  const context = { isReentrant: reentrant };
-  const set = await acquireSet(locks, names, { options: rest, context });
+  const set = await acquireSet(new SetAcquisition(locks, rest, reentrant), names);
   try {
     return await runLocked([...new Set(set.leases)], () => work(set), reentrant);
   } finally {
@@ -68,39 +65,18 @@ export async function usingAll<Token extends bigint | undefined, Result>(
   }
 }
 
-interface SetCall {
-  readonly options: AcquireOptions;
-  readonly context: CallContext;
-}
-
 async function acquireSet<Token extends bigint | undefined>(
-  locks: Pick<Locks<Token>, "acquire">,
+  acquisition: SetAcquisition<Token>,
   names: readonly string[],
-  call: SetCall,
 ): Promise<LeaseSet<Token>> {
   checkNames(names);
-  const startedAtMs = systemClock.monotonicMs();
-  const held = new Map<string, Lease<Token>>();
+  const held = await acquisition.run(names);
   const assertValid = (): void => {
     for (const lease of held.values()) lease.assertValid();
   };
   const release = async (): Promise<void> => {
     await Promise.all([...held.values()].map((lease) => lease.release()));
   };
-  try {
-    // The default sort compares code units, so the order does not depend on the locale.
-    for (const name of [...new Set<string>(names)].sort()) {
-      // The first acquire receives the caller's options unchanged, so that it validates them.
-      const options = held.size === 0 ? call.options : withRemainingWait(call, startedAtMs);
-      held.set(name, await locks.acquire(name, withContext(options, call.context)));
-    }
-    assertValid();
-  } catch (error) {
-    // No work ran under these locks, so their minimum hold does not apply.
-    for (const lease of held.values()) unwrap(lease)?.cancelMinHold();
-    await release();
-    throw error;
-  }
   let signal: AbortSignal | undefined;
   return {
     leases: names.map((name) => held.get(name) as Lease<Token>),
@@ -112,15 +88,6 @@ async function acquireSet<Token extends bigint | undefined>(
     release,
     [Symbol.asyncDispose]: release,
   };
-}
-
-/** Uses the clock and the default `waitMs` of the `Locks` if they are known, and otherwise the system clock. */
-function withRemainingWait({ options, context }: SetCall, systemStartMs: number): AcquireOptions {
-  const { settings, startedAtMs = systemStartMs } = context.receiver ?? {};
-  const waitMs = options.waitMs ?? settings?.defaults.waitMs;
-  if (waitMs === undefined) return options;
-  const waitedMs = (settings?.clock ?? systemClock).monotonicMs() - startedAtMs;
-  return { ...options, waitMs: Math.max(0, Math.ceil(waitMs - waitedMs)) };
 }
 
 function checkNames(names: readonly string[]): void {

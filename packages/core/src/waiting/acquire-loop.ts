@@ -42,6 +42,7 @@ export class AcquireLoop {
   /** When polling began for a lock that other libraries also use. */
   #pollingSinceMs: number | undefined;
   #unwatch: (() => void) | undefined;
+  #onAttemptEnd: (() => void) | undefined;
 
   constructor(owner: AcquireLoopOwner) {
     this.#owner = owner;
@@ -77,6 +78,14 @@ export class AcquireLoop {
       if (!(result instanceof Holding)) void this.#run(result);
       else if (owner.onGrant(result)) this.#end();
       else void owner.acquirer.discard(result).then(() => this.#run("cancelled"));
+    });
+  }
+
+  /** Resolves when the single attempt in flight has ended. Undefined if there is none, or if it is already observed. */
+  attemptEnd(): Promise<void> | undefined {
+    if (this.#state !== "attempting" || this.#onAttemptEnd !== undefined) return undefined;
+    return new Promise((resolve) => {
+      this.#onAttemptEnd = resolve;
     });
   }
 
@@ -167,6 +176,7 @@ export class AcquireLoop {
       if (join) owner.isContended = showsContention(result);
       this.#state = "idle";
       next(result);
+      this.#onAttemptEnd?.();
     };
     const fail = (error: LockError): void => {
       this.#state = "idle";

@@ -8,6 +8,7 @@ import { fitsBeside, isReadLock, isSameShare, unitsOf } from "../share-options.t
 import { eventLoopTurn } from "../time/event-loop.ts";
 import { AcquireLoop, type AcquireLoopOwner } from "./acquire-loop.ts";
 import type { Acquirer } from "./acquirer.ts";
+import { isFulfilled } from "./speculation.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
 import type { Waiter } from "./waiter.ts";
 
@@ -107,6 +108,16 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     }
     this.#isDispatching = false;
     if (!this.isBusy) this.#owner.onDispatcherIdle(this);
+  }
+
+  /** Whether the attempt in flight grants the lock to the only waiter. Undefined if that waiter is in any other state. */
+  watchAttempt(): Promise<boolean> | undefined {
+    const { head, size } = this.line;
+    if (head === undefined || size > 1 || this.#loops.length > 1) return undefined;
+    const attemptEnd = this.#loops[0]?.attemptEnd();
+    if (attemptEnd === undefined) return undefined;
+    const isServed = isFulfilled(head.promise);
+    return Promise.race([isServed, attemptEnd]).then(() => this.line.head !== head && isServed);
   }
 
   /** Rejects every waiter. Resolves when all requests have ended. */

@@ -76,6 +76,11 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
     return promise;
   }
 
+  /** See {@link Dispatcher.watchAttempt}. */
+  watchAttempt(): Promise<boolean> | undefined {
+    return this.#waiting.watchAttempt();
+  }
+
   /** Rejects every pending acquire. Resolves when the requests that were sent for them have ended. */
   async rejectWaiters(error: () => LockError): Promise<void> {
     const dispatchers = [this.#waiting, ...(this.#attempts ?? [])];

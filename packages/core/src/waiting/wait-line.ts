@@ -63,7 +63,7 @@ export class WaitLine {
     const owner = this.#owner;
     const responseMark = owner.responseMark(settings.share);
     const waiter = new Waiter(kind, settings, { responseMark, callSite });
-    const waitMs = kind === "wait" ? settings.waitMs : undefined;
+    const waitMs = kind === "wait" || kind === "timed-try" ? settings.waitMs : undefined;
     if (waitMs !== undefined || settings.signal !== undefined) this.#watch(waiter, waitMs);
     waiter.previous = this.#tail;
     if (this.#tail === undefined) this.#head = waiter;
@@ -82,8 +82,8 @@ export class WaitLine {
 
   /** Ends a single attempt because the lock is held. Has no effect on a caller that waits. */
   deny(waiter: Waiter): void {
-    if (waiter.kind === "try") this.serve(waiter, undefined);
-    else if (waiter.kind === "no-wait") this.#timeOut(waiter);
+    if (waiter.kind === "no-wait") this.#timeOut(waiter);
+    else if (waiter.kind !== "wait") this.serve(waiter, undefined);
   }
 
   reject(waiter: Waiter, error: LockError): void {

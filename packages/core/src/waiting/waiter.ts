@@ -7,8 +7,11 @@ import { isSameShare } from "../share-options.ts";
 import type { Timer } from "../time/clock.ts";
 import { onAbort } from "./on-abort.ts";
 
-/** If the lock is held, `try` resolves with undefined, `no-wait` rejects with `WAIT_TIMEOUT`, and `wait` keeps waiting. */
-export type WaiterKind = "try" | "no-wait" | "wait";
+/**
+ * If the lock is held, `try` resolves with undefined, `no-wait` rejects with `WAIT_TIMEOUT`, and `wait` keeps waiting.
+ * `timed-try` is a `try` that waits at most `waitMs` for the backend's response.
+ */
+export type WaiterKind = "try" | "timed-try" | "no-wait" | "wait";
 
 /** One pending acquire, and a node of its name's linked list. */
 export class Waiter {
