@@ -115,3 +115,9 @@ test("G-01 a new lock that is lost while the switch is read is not granted", asy
   await clock.advance(50);
   expect((await result).error?.code).toBe("BACKEND_UNAVAILABLE");
 });
+
+test("a bridge counts readers only if both backends do", () => {
+  const to = faultyProvider();
+  const from = { ...to, capabilities: { ...to.capabilities, countsReaders: false } };
+  expect(bridge({ id: "move", from, to }).capabilities.countsReaders).toBe(false);
+});

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { createLocks, extend, type Lease, manualClock, quorum } from "../src/index.ts";
+import { bridge, createLocks, extend, type Lease, manualClock, quorum } from "../src/index.ts";
 import { type FaultyProvider, faultyProvider } from "./faulty-provider.ts";
 import { after, twoClients } from "./two-clients.ts";
 
@@ -103,6 +103,19 @@ test("G-02 a quorum does not rely on a member that a late renewal can shorten", 
   await deliver();
   expect((await b.inspect?.("a"))?.remainingMs).toBe(60_000);
   expect((await c.inspect?.("a"))?.remainingMs).toBe(60_000);
+});
+
+test("G-02 a bridge refuses if a renewal from its wait could still shorten the old lock", async () => {
+  const clock = manualClock();
+  const [from, to] = [faultyProvider(clock), faultyProvider(clock)];
+  const holder = await createLocks({ provider: to }).acquire("a");
+  delayNextRenewal(from);
+  const waiting = createLocks({ provider: bridge({ id: "move", from, to: to.inner }) }).acquire(
+    "a",
+  );
+  await clock.advance(8_000);
+  await holder.release();
+  await expect(extend(await waiting, 60_000)).rejects.toMatchObject({ code: "LIMIT_EXCEEDED" });
 });
 
 test("accepts wrappers, and rejects invalid TTLs, sessions and independent leases", async () => {

@@ -69,8 +69,10 @@ function keepRenewed(
   const renew = async (): Promise<void> => {
     const outcome = await renewOne(from, claimOf(request, first));
     if (outcome.status === "renewed") {
-      grant = { ...first, sentAtMs: outcome.sentAtMs, validMs: outcome.validMs };
+      grant = { ...grant, sentAtMs: outcome.sentAtMs, validMs: outcome.validMs };
     }
+    // Core does not see this renewal, which could arrive late and undo an extension.
+    if (outcome.status !== "renewed" || outcome.mayRepeat) grant = { ...grant, mayRepeat: true };
     if (outcome.status === "lost") loss = `${from.name}: ${outcome.why}`;
     else if (!isStopped) timer = schedule();
   };

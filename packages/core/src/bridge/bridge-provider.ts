@@ -228,6 +228,7 @@ function commonCapabilities(from: Capabilities, to: Capabilities): Capabilities 
     partialLoss: true,
     modes: ["exclusive"],
     sharing: (["none", "any"] as const).find((level) => sharing.includes(level)) ?? "counted",
+    ...([from.countsReaders, to.countsReaders].includes(false) && { countsReaders: false }),
   };
 }
 
