@@ -74,3 +74,12 @@ test("an offer does not make a short wait for a free lock time out", async () =>
   await clock.advance(50);
   expect(await result).toBe("done");
 });
+
+test("an offer does not make a caller time out that has already used most of waitMs", async () => {
+  const { clock, open } = mixedFleet();
+  const locks = open();
+  const turn = () => locks.using("a", () => after(clock, 200), { waitMs: 1_000 });
+  const results = Promise.allSettled(Array.from({ length: 5 }, turn));
+  await clock.advance(2_000);
+  expect((await results).filter(({ status }) => status === "rejected")).toEqual([]);
+});

@@ -104,16 +104,16 @@ export class AcquireLoop {
   }
 
   /**
-   * Leaves the lock free for other libraries, then acquires it. The pause is limited to half of `waitMs`, so that the
-   * caller does not time out on a free lock.
+   * Leaves the lock free for other libraries, then acquires it. The pause is limited to half of the remaining `waitMs`,
+   * so that the caller does not time out on a free lock.
    */
   async #runAfterOffer(foreignTurns: ForeignTurns, waiter: Waiter): Promise<void> {
     const owner = this.#owner;
-    const { elapsed } = owner.settings;
-    const endsAtMs = elapsed.nowMs() + (waiter.settings.waitMs ?? Number.POSITIVE_INFINITY) / 2;
+    const { clock } = owner.settings;
+    const endsAtMs = (clock.monotonicMs() + (waiter.timeoutAtMs ?? Number.POSITIVE_INFINITY)) / 2;
     await foreignTurns.offer(owner.name, async (delayMs) => {
       await this.#sleep(delayMs);
-      return owner.waiterFor(this) === waiter && elapsed.nowMs() < endsAtMs;
+      return owner.waiterFor(this) === waiter && clock.monotonicMs() < endsAtMs;
     });
     await this.#run("cancelled");
   }

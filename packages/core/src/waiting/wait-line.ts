@@ -154,6 +154,7 @@ export class WaitLine {
 
   #watch(waiter: Waiter, waitMs: number | undefined): void {
     const { clock } = this.#owner.settings;
+    if (waitMs !== undefined) waiter.timeoutAtMs = clock.monotonicMs() + waitMs;
     const timer =
       waitMs === undefined ? undefined : clock.setTimer(waitMs, () => this.#timeOut(waiter));
     waiter.watch(timer, () => this.#abort(waiter));

@@ -24,6 +24,8 @@ export class Waiter {
   readonly callSite: CallSite | undefined;
   /** When the current series of failed requests began for this waiter. */
   unavailableSinceMs: number | undefined = undefined;
+  /** When `waitMs` ends, on the monotonic clock. Undefined without a timeout. */
+  timeoutAtMs: number | undefined = undefined;
   previous: Waiter | undefined = undefined;
   next: Waiter | undefined = undefined;
   #timer: Timer | undefined;
