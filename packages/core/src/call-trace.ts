@@ -5,7 +5,8 @@ import type { Share } from "./provider/provider.ts";
 import type { Settings } from "./settings.ts";
 import { isReadLock } from "./share-options.ts";
 
-let lastLeaseId = 0;
+/** Global, because all copies of this package in a process publish on the same channels. */
+const LAST_LEASE_ID = Symbol.for("holdfast.lastLeaseId");
 
 /** The identity and async context of one call, for its events. It exists only while a channel has subscribers. */
 export class CallTrace {
@@ -14,19 +15,25 @@ export class CallTrace {
   readonly #resource: AsyncResource;
   readonly #startedAtMs: number;
   #grantedAtMs = 0;
-  #heldMs = 0;
+  #closedAtMs = 0;
 
   constructor(settings: Settings, share: Share | undefined) {
     const sharedMode = isReadLock(share) ? "shared" : "semaphore";
-    lastLeaseId += 1;
-    this.fields = { leaseId: lastLeaseId, mode: share === undefined ? "exclusive" : sharedMode };
+    const leaseId: number = (Reflect.get(globalThis, LAST_LEASE_ID) ?? 0) + 1;
+    Reflect.set(globalThis, LAST_LEASE_ID, leaseId);
+    this.fields = { leaseId, mode: share === undefined ? "exclusive" : sharedMode };
     this.#settings = settings;
     this.#resource = new (process.getBuiltinModule("node:async_hooks").AsyncResource)("holdfast");
     this.#startedAtMs = settings.elapsed.nowMs();
   }
 
   get heldMs(): number {
-    return this.#heldMs;
+    return this.#closedAtMs - this.#grantedAtMs;
+  }
+
+  /** When the caller's lease ended, in `Elapsed` milliseconds. */
+  get closedAtMs(): number {
+    return this.#closedAtMs;
   }
 
   run<Result>(work: () => Result): Result {
@@ -38,7 +45,7 @@ export class CallTrace {
   }
 
   leaseClosed(): void {
-    this.#heldMs = this.#settings.elapsed.nowMs() - this.#grantedAtMs;
+    this.#closedAtMs = this.#settings.elapsed.nowMs();
   }
 
   /** Publishes how the call ended. */

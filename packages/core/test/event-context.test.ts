@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { LockEvent } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
 import { after, twoClients } from "./two-clients.ts";
@@ -74,4 +74,25 @@ test("detached and lost leases report their hold time to their own caller", asyn
     { channel: "detached", request: "A", heldMs: 100 },
     { channel: "lost", request: "B", heldMs: 200 },
   ]);
+});
+
+test("a lease that expires in a blocked event loop and is then released is reported as lost", async () => {
+  const { clock, locks } = twoClients();
+  const seen = record("lost", "released");
+  const lease = await locks.acquire("a");
+  clock.stall(12_000);
+  await lease.release();
+  await clock.advance(0);
+  expect(seen).toMatchObject([{ channel: "lost", why: "expired", heldMs: 12_000 }]);
+});
+
+test("two copies of the package do not use the same lease id", async () => {
+  const seen = record("granted");
+  for (let copy = 0; copy < 2; copy += 1) {
+    vi.resetModules();
+    const { createLocks, memory } = await import("../src/index.ts");
+    await using locks = createLocks({ provider: memory() });
+    await locks.using("a", () => undefined);
+  }
+  expect(new Set(seen.map(({ leaseId }) => leaseId)).size).toBe(2);
 });

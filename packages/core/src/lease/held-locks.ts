@@ -319,9 +319,15 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     this.#onChange?.();
   }
 
+  /** A release after the deadline is published as a loss. A blocked event loop can keep the renewer from noticing it. */
   #publishReleased(holding: Holding, outcome: ReleaseOutcome, handedOn: boolean): void {
-    if (!events.released.hasSubscribers) return;
-    events.released.publish({ ...this.#endEvent(holding), outcome, handedOn }, holding.trace);
+    const { trace } = holding;
+    if (trace !== undefined && trace.closedAtMs >= holding.deadlineMs) {
+      const why = trace.closedAtMs >= holding.maxHoldAtMs ? "max-hold" : "expired";
+      events.lost.publish({ ...this.#endEvent(holding), why }, trace);
+    } else if (events.released.hasSubscribers) {
+      events.released.publish({ ...this.#endEvent(holding), outcome, handedOn }, trace);
+    }
   }
 
   #endEvent({ name, trace }: Holding): LeaseEndEvent {
