@@ -59,3 +59,10 @@ test.each(["", "lock:"])(
     expect(await namesOf(locks, "ours}")).toEqual(["ours}%25"]);
   },
 );
+
+test("an empty lockPrefix does not list the keys, and thus the holder IDs, of a provider without it", async () => {
+  await using plain = createLocks({ provider: redis({ url: server.url }) });
+  await using mixed = createLocks({ provider: redis({ url: server.url, lockPrefix: "" }) });
+  await using _lease = await plain.acquire("a", { shared: true });
+  expect(await namesOf(mixed)).toEqual([]);
+});

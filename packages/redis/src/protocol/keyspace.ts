@@ -107,7 +107,10 @@ export class Keyspace {
   nameOf(key: string): string | undefined {
     const { foreignPrefix } = this;
     if (foreignPrefix !== undefined) {
-      const isOwn = this.#isReserved(key) || key.startsWith(`${this.#prefix}turn:{`);
+      // A provider without `lockPrefix` may use the same database. Some of its keys contain holder IDs.
+      const isOwn =
+        this.#isReserved(key) ||
+        ["{", "turn:{"].some((start) => key.startsWith(this.#prefix + start));
       return isOwn ? undefined : key.slice(foreignPrefix.length) || undefined;
     }
     const encoded = key.slice(this.lockStart("").length, -1);
