@@ -38,6 +38,9 @@ export function checkModuleOptions(options: HoldfastModuleOptions): void {
   if (options.config !== undefined && options.locks !== undefined) {
     throw new TypeError("set either config or locks in the HoldfastModule options, not both");
   }
+  if (options.locks !== undefined && typeof options.locks?.using !== "function") {
+    throw new TypeError("locks must be the result of createLocks() or await connectLocks()");
+  }
   for (const key of ["drainMs", "timeoutMs"] as const) {
     if (options[key] !== undefined)
       checkInteger(options[key], key, { min: 0, max: SHUTDOWN_MS_MAX });

@@ -85,6 +85,7 @@ test.each([
   [{ url: "memory:" }, "valid options: config"],
   [{ config: "memory:", drainMs: -1 }, "drainMs"],
   [{ config: "memory:", locks: {} }, "not both"],
+  [{ locks: memory() }, "createLocks"],
 ])("startup fails with the options %j", async (options, message) => {
   await expect(start(options as never)).rejects.toThrow(message);
 });
