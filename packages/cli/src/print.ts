@@ -22,7 +22,16 @@ export function jsonLine(value: unknown): string {
   return textLines(text);
 }
 
+let hasWriteFailed = false;
+
+/** False once a write to stdout has failed, as it does after `| head` has exited. */
+export function hasReader(): boolean {
+  return !hasWriteFailed;
+}
+
 /** Writes to stdout. */
 export function print(text: string): void {
-  process.stdout.write(text);
+  process.stdout.write(text, (error) => {
+    if (error) hasWriteFailed = true;
+  });
 }

@@ -99,6 +99,12 @@ describe("list", () => {
     }
     expect(json.stdout.trimEnd().split("\n")).toHaveLength(2);
   });
+
+  test.each(["list", "inspect"])("%s --watch ends when its reader has gone", async (command) => {
+    const watcher = start([command, "piped", "--watch"], { url });
+    watcher.child.stdout?.destroy();
+    expect(await watcher.finished()).toMatchObject({ code: 0, stderr: "" });
+  });
 });
 
 describe("break", () => {

@@ -1,6 +1,7 @@
 import { type LockState, systemClock } from "@holdfast/core";
+import { hasReader } from "../print.ts";
 
-/** Waits for one polling interval. Resolves with false if interrupted. */
+/** Waits for one polling interval. Resolves with false if interrupted, or if stdout has no reader. */
 export function pause(intervalMs: number, aborted: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     const stop = () => {
@@ -9,7 +10,7 @@ export function pause(intervalMs: number, aborted: AbortSignal): Promise<boolean
     };
     const timer = systemClock.setTimer(intervalMs, () => {
       aborted.removeEventListener("abort", stop);
-      resolve(true);
+      resolve(hasReader());
     });
     aborted.addEventListener("abort", stop, { once: true });
     if (aborted.aborted) stop();
