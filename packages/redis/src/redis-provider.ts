@@ -22,7 +22,6 @@ import {
 import { examine } from "./diagnostics/doctor.ts";
 import { inspectOtherType } from "./diagnostics/foreign-lock.ts";
 import { listHeld } from "./diagnostics/listing.ts";
-import { Coalescer } from "./locks/coalescer.ts";
 import type { Runner } from "./locks/command-runner.ts";
 import { CommandRunner } from "./locks/command-runner.ts";
 import { DOUBTFUL, unsupported, valueTail } from "./locks/grant.ts";
@@ -105,10 +104,6 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   readonly capabilities: RedisProvider<"none" | "monotonic">["capabilities"];
   readonly clock: Clock;
   readonly #runner: Runner;
-  /** Undefined on a cluster, where calls cannot be batched. */
-  readonly #coalescer: Coalescer | undefined;
-  /** Sends acquires and releases, with or without batching. */
-  #sender: Pick<Coalescer, "run">;
   readonly #keyspace: Keyspace;
   readonly #settings: RedisSettings;
   readonly #waitQueue: WaitQueue;
@@ -127,8 +122,6 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     this.#keyspace = keyspace;
     const { commandTimeoutMs, random } = settings;
     this.#runner = runner;
-    if (runner instanceof CommandRunner) this.#coalescer = new Coalescer(runner);
-    this.#sender = this.#coalescer ?? runner;
     this.#waitQueue = new WaitQueue({
       runner: this.#runner,
       clock,
@@ -149,7 +142,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     const { mode, share } = request;
     if (mode !== "exclusive") return Promise.reject(unsupported(request));
     if (share !== undefined) return this.#sharing.tryAcquire(request);
-    return this.#sender.run(new AcquireCall(this.#acquiring, request, this.#proposal()));
+    return this.#runner.runBatched(new AcquireCall(this.#acquiring, request, this.#proposal()));
   }
 
   /** Returns the token to propose, or undefined if fencing is disabled. */
@@ -169,10 +162,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
 
   /** A quorum's turn locks: a separate keyspace on the same connection. */
   get turns(): TurnQueue {
-    if (this.#turns !== undefined) return this.#turns;
-    this.#turns = new RedisLockProvider(this.#runner, this.#settings, this.#keyspace.ofTurns());
-    // Quorum requests are never batched.
-    this.#turns.#sender = this.#runner;
+    this.#turns ??= new RedisLockProvider(this.#runner, this.#settings, this.#keyspace.ofTurns());
     return this.#turns;
   }
 
@@ -223,7 +213,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   }
 
   #releaseConfirmed(request: ReleaseRequest): Promise<ReleaseOutcome> {
-    return this.#sender.run(new ReleaseCall(this.#keyspace, request));
+    return this.#runner.runBatched(new ReleaseCall(this.#keyspace, request));
   }
 
   /** Releases with a tombstone, unbatched. Uses EVAL: replies are being lost, so a NOSCRIPT reply could be lost too. */
@@ -238,8 +228,6 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   async asMember(membership: Membership): Promise<Member> {
     const runner = this.#runner;
     if (!(runner instanceof CommandRunner)) throw notOneServer();
-    // Disable batching: the next vote for a name could overtake its buffered release.
-    this.#sender = runner;
     return await joinAsMember(membership, {
       provider: this,
       runner,
@@ -301,7 +289,6 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
       kept.#sharing.close();
     }
     this.#runner.close();
-    this.#coalescer?.close();
   }
 }
 

@@ -279,7 +279,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     }
   });
 
-  test("without a reply, each call fails within two timeouts, because its timeout starts on send", async () => {
+  test("without a reply, each call of a batch times out with an unknown outcome", async () => {
     proxy.drop("to-client");
     const filled = Promise.all(
       ["a", "b"].map((name) => faultOf(provider.tryAcquire(request(name)))),
@@ -288,7 +288,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     const behind = [request("c"), request("d")];
     const errors = await Promise.all(behind.map((each) => faultOf(provider.tryAcquire(each))));
     const tookMs = performance.now() - startedAtMs;
-    expect(tookMs).toBeGreaterThanOrEqual(2 * COMMAND_TIMEOUT_MS - 5);
+    expect(tookMs).toBeGreaterThanOrEqual(COMMAND_TIMEOUT_MS - 5);
     expect(tookMs).toBeLessThan(4 * COMMAND_TIMEOUT_MS);
     for (const error of [...errors, ...(await filled)]) {
       expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
@@ -321,7 +321,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
 });
 
 describe.each(drivers)("a server that dies under a batch, through $name", (driver) => {
-  test("sent calls are unknown, and queued calls are not applied", async () => {
+  test("sent calls are unknown, and later calls are not applied", async () => {
     const mortal = await startRedis();
     const path = await startFaultProxy({ target: mortal });
     await using client = await driver.open(path);
@@ -331,7 +331,6 @@ describe.each(drivers)("a server that dies under a batch, through $name", (drive
     path.hold("to-client");
     const ask = (asked: AcquireRequest) => faultOf(doomed.tryAcquire(asked));
     const sent = Array.from({ length: SINGLES + BATCH_ITEMS }, (_, at) => ask(request(`s-${at}`)));
-    const gathered = Array.from({ length: 5 }, (_, at) => ask(request(`g-${at}`)));
     await until("the singles were done", async () => {
       return (await mortal.command("EXISTS", "holdfast:{s-1}")) === 1;
     });
@@ -340,7 +339,8 @@ describe.each(drivers)("a server that dies under a batch, through $name", (drive
     for (const error of await Promise.all(sent)) {
       expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
     }
-    for (const error of await Promise.all(gathered)) {
+    const later = Array.from({ length: 5 }, (_, at) => ask(request(`l-${at}`)));
+    for (const error of await Promise.all(later)) {
       expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
     }
     await path.heal();
@@ -368,7 +368,7 @@ describe("other kinds of providers", () => {
     await unfenced[Symbol.asyncDispose]();
   });
 
-  test("a quorum's member sends each vote and each release by itself, in their order", async () => {
+  test("a member's vote does not overtake the batched release of the same name", async () => {
     const membership = {
       fingerprint: "1:10000",
       restartGuardMs: 0,
@@ -384,7 +384,7 @@ describe("other kinds of providers", () => {
     const released = Promise.all(asked.map((each) => member.release({ ...each, inDoubt: false })));
     expect(await member.tryAcquire(request("n-19"))).toMatchObject({ granted: true });
     expect(new Set(await released)).toEqual(new Set(["released"]));
-    expect(await commandCount()).toBe(2 * asked.length + 1);
+    expect(await commandCount()).toBeLessThanOrEqual(2 * (SINGLES + 1) + 1);
     expect(await server.command("KEYS", "holdfast:{n-*}")).toEqual(["holdfast:{n-19}"]);
   });
 });

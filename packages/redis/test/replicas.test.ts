@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { createLocks } from "@holdfast/core";
 import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
 import { Redis } from "ioredis";
@@ -54,6 +55,23 @@ describe.each(["ioredis", "redis"] as const)("G-01 with replicas, by %s", (drive
     expect(await giveBack(provider, held)).toBe("released");
   });
 
+  test("batched read locks are granted only if a replica has them", async () => {
+    await using provider = redis({ url: master.url, driver, replicas: 2, commandTimeoutMs: 200 });
+    await until("it is connected", () =>
+      provider.ping().then(
+        () => true,
+        () => false,
+      ),
+    );
+    const share = { atMost: Number.POSITIVE_INFINITY, units: 1 };
+    const faults = Array.from({ length: 5 }, () =>
+      faultOf(provider.tryAcquire(request("e", { share }))),
+    );
+    for (const fault of await Promise.all(faults)) {
+      expect(fault).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
+    }
+  });
+
   test("doctor reports missing replicas", async () => {
     await using provider = redis({ url: master.url, driver, replicas: 2 });
     const told = (await provider.doctor()).map(({ severity, what }) => `${severity}: ${what}`);
@@ -68,8 +86,14 @@ test("G-01 a grant waits for replicas also where the client answers numbers as t
   await using replica = await startRedis({ replicaOf: master });
   const client = new Redis(master.url, { stringNumbers: true });
   await using provider = redis({ client, replicas: 1, commandTimeoutMs: 400 });
-  // The first request reads the server's time, so that the next can propose a token.
-  await giveBack(provider, await take(provider, request("d")));
+  // The first grant reads the server's time, so that the next request can propose a token. A new replica can take a
+  // second to send its first acknowledgement.
+  await until("the replica acknowledges a grant", () =>
+    provider.tryAcquire(request(randomUUID())).then(
+      ({ granted }) => granted,
+      () => false,
+    ),
+  );
   await replica.pause();
   const fault = await faultOf(provider.tryAcquire(request("d")));
   await replica.resume();

@@ -1,7 +1,8 @@
+import { type EventEmitter, once } from "node:events";
 import type { Clock, EnqueueRequest, Grant, Refusal, Timer } from "@holdfast/core";
 import { createLocks, systemClock } from "@holdfast/core";
 import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { redis } from "../src/index.ts";
 import { type DriverClient, drivers, ioredis6, nodeRedis6 } from "./drivers.ts";
 import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
@@ -316,6 +317,24 @@ describe("what is believed", () => {
     const grant = await granted(answer);
     expect(grant.fencingToken).toBeGreaterThan(held.fencingToken as bigint);
     expect(String(await server.command("GET", KEY))).toContain(`:${grant.fencingToken}:`);
+  });
+
+  test("G-01 a grant that arrives during a heartbeat waits for the heartbeat's reply", async () => {
+    await using proxy = await startFaultProxy({ target: server });
+    const holder = await provide();
+    const waiter = await provide(ioredis6, {}, { at: proxy, commandTimeoutMs: 10_000 });
+    const duplicate = vi.spyOn(opened.at(-1)?.client as { duplicate(): unknown }, "duplicate");
+    const held = await take(holder, request("a"));
+    const { answer } = await wait(waiter);
+    await waiter.ping();
+    proxy.hold("to-server");
+    await until("a heartbeat is in flight", () => proxy.traffic("to-server").waitingBytes > 0);
+    const subscriber = duplicate.mock.results[0]?.value as EventEmitter;
+    await Promise.all([once(subscriber, "message"), giveBack(holder, held)]);
+    // The heartbeat would reset the TTL of a lease that its holder had extended in the meantime.
+    expect(await Promise.race([answer, "pending"])).toBe("pending");
+    proxy.deliver("to-server");
+    expect(await answer).toMatchObject({ granted: true, validMs: 10_000 });
   });
 
   test("a notified grant is valid from the entry's last heartbeat, not from receipt", async () => {

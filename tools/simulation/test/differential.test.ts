@@ -3,7 +3,7 @@ import { type RedisServer, startRedis } from "@holdfast/test-servers";
 import { assert, asyncProperty } from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { SimulatedRedis } from "../src/redis/simulated-redis.ts";
-import { steps } from "./differential/steps.ts";
+import { batchSteps, steps } from "./differential/steps.ts";
 import { difference } from "./differential/two-servers.ts";
 
 type RealClient = Awaited<ReturnType<RedisServer["connect"]>>;
@@ -11,6 +11,7 @@ type RealClient = Awaited<ReturnType<RedisServer["connect"]>>;
 const EXPIRY_ROUNDS = 20;
 const EXPIRY_MS = 12;
 const ABSENT = -2;
+const BATCH_RUNS = 200;
 const RUNS = 1_500;
 
 let server: RedisServer;
@@ -30,6 +31,14 @@ describe("the simulated server", () => {
       expect(await difference(client, sequence)).toBe(undefined);
     });
     await assert(property, { numRuns: RUNS });
+  }, 120_000);
+
+  test("matches a real server on batches of shared locks and of votes", async () => {
+    await using client = await server.connect();
+    const property = asyncProperty(batchSteps, async (sequence) => {
+      expect(await difference(client, sequence)).toBe(undefined);
+    });
+    await assert(property, { numRuns: BATCH_RUNS });
   }, 120_000);
 
   test("reads the clock as TIME tells it", async () => {

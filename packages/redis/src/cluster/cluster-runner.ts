@@ -74,6 +74,11 @@ export class ClusterRunner implements Runner {
     }
   }
 
+  /** A script cannot access keys in different slots, so each call is sent alone. */
+  runBatched<Result>(call: Call<Result>): Promise<Result> {
+    return this.run(call);
+  }
+
   /** Sends the command to one node and returns the result or the redirection. */
   async #send<Result>(
     { address, isAsking }: Target,

@@ -1,28 +1,28 @@
+import type { Clock } from "@holdfast/core";
 import type { CommandRunner } from "./command-runner.ts";
+import { atEndOfIteration } from "./end-of-iteration.ts";
 import type { LockCall } from "./lock-call.ts";
 import { aborted, PendingCall } from "./sent-command.ts";
 
 /** The number of individual calls in flight before batching starts. */
 const SINGLES_MAX = 2;
-/** Limits a batch to about 1 ms of server time, so that it does not delay other clients. */
+/** Limits a batch to a few milliseconds of server time, so that it does not delay other clients. */
 const BATCH_ITEMS_MAX = 100;
 /** Microtasks to wait after a batch, so that callers that release their new locks immediately join the next batch. */
 const TURNS_AFTER_BATCH = 20;
 
 /**
  * Batches acquires and releases under load. A call is sent immediately if at most one other is in flight.
- * Otherwise it is buffered until an in-flight command settles or the batch is full. Each caller gets its own
- * outcome, with validity counted from when the batch was sent. A call that is aborted while buffered is never
- * sent.
+ * Otherwise it is buffered until the end of the event loop iteration at most, so batching never costs a round trip.
+ * Each caller gets its own outcome, with validity counted from when the batch was sent. A call that is aborted while
+ * buffered is never sent.
  *
- * Buffered calls keep their order, but other commands may overtake them.
- *
- * The threshold of two was measured with 64 callers on one core: with one, every second caller waits a round trip
- * for no gain; with four, batching saves nothing. Quorum members never batch, because buffering would use up a
- * vote's timeout.
+ * Calls are sent in order, and the runner flushes the buffer before any other command. A quorum relies on this: its
+ * next vote for a name, and the release of its turn, must follow the release of the lock.
  */
 export class Coalescer {
   readonly #runner: CommandRunner;
+  readonly #clock: Clock;
   /** Buffered calls that have not been sent. */
   readonly #buffered: PendingCall<unknown>[] = [];
   #singleCount = 0;
@@ -31,8 +31,10 @@ export class Coalescer {
     this.#singleCount -= 1;
     this.#flushIfIdle();
   };
+  readonly #onEndOfIteration = (): void => this.flush();
 
-  constructor(runner: CommandRunner) {
+  constructor(runner: CommandRunner, clock: Clock) {
+    this.#clock = clock;
     this.#runner = runner;
   }
 
@@ -40,14 +42,23 @@ export class Coalescer {
     const { current, hasRoom } = this.#runner;
     // Without a usable connection, the runner waits for one or rejects the call.
     if (current === undefined || !hasRoom || call.signal?.aborted) return this.#runner.run(call);
-    if (!this.#isOpen) return this.#buffer(call);
+    if (!this.#isOpen || this.#buffered.length > 0) return this.#buffer(call);
     this.#singleCount += 1;
     return this.#runner.send(current, call, this.#onSingleSettled);
   }
 
-  /** Rejects the buffered calls. The runner must be closed first. */
-  close(): void {
-    this.#flush();
+  /** Sends the buffered calls. Consecutive calls with the same batch header share a command. */
+  flush(): void {
+    if (this.#buffered.length === 0) return;
+    const buffered = this.#buffered.splice(0);
+    for (const asked of buffered) asked.forget();
+    const wanted = buffered.filter(isWanted);
+    let from = 0;
+    for (let to = 1; to <= wanted.length; to += 1) {
+      if (headerOf(wanted[to]) === headerOf(wanted[from])) continue;
+      this.#send(wanted.slice(from, to));
+      from = to;
+    }
   }
 
   /** Whether a call can be sent immediately. */
@@ -56,7 +67,7 @@ export class Coalescer {
   }
 
   #flushIfIdle(): void {
-    if (this.#buffered.length > 0 && this.#isOpen) this.#flush();
+    if (this.#isOpen) this.flush();
   }
 
   /** Lets the batch's callers issue their next calls first, so that those are batched too. */
@@ -71,7 +82,8 @@ export class Coalescer {
       const asked = new PendingCall(call, resolve, reject) as PendingCall<unknown>;
       if (call.signal !== undefined) asked.listen(() => this.#leave(asked));
       this.#buffered.push(asked);
-      if (this.#buffered.length >= BATCH_ITEMS_MAX) this.#flush();
+      if (this.#buffered.length === 1) atEndOfIteration(this.#clock, this.#onEndOfIteration);
+      if (this.#buffered.length >= BATCH_ITEMS_MAX) this.flush();
     });
   }
 
@@ -81,10 +93,7 @@ export class Coalescer {
     asked.reject(aborted(asked.call, "not-applied"));
   }
 
-  #flush(): void {
-    const buffered = this.#buffered.splice(0);
-    for (const asked of buffered) asked.forget();
-    const wanted = buffered.filter(isWanted);
+  #send(wanted: readonly PendingCall<unknown>[]): void {
     const { current, hasRoom } = this.#runner;
     if (wanted.length > 1 && current !== undefined && hasRoom) {
       this.#batchCount += 1;
@@ -92,9 +101,13 @@ export class Coalescer {
       return;
     }
     for (const { call, resolve, reject } of wanted) {
-      this.run(call as LockCall<unknown>).then(resolve, reject);
+      this.#runner.run(call).then(resolve, reject);
     }
   }
+}
+
+function headerOf(asked: PendingCall<unknown> | undefined): unknown {
+  return (asked?.call as LockCall<unknown> | undefined)?.batch;
 }
 
 /**

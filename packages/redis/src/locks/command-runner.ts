@@ -13,6 +13,8 @@ import {
   type RedisFault,
 } from "../protocol/classify-error.ts";
 import type { RedisSettings } from "../redis-options.ts";
+import { Coalescer } from "./coalescer.ts";
+import type { LockCall } from "./lock-call.ts";
 import { Replicas } from "./replicas.ts";
 import { batchOf, SentBatch } from "./sent-batch.ts";
 import {
@@ -58,6 +60,7 @@ export class CommandRunner implements Runner {
   readonly namesMax: number = Number.POSITIVE_INFINITY;
   readonly #source: ConnectionSource;
   readonly #clock: Clock;
+  readonly #coalescer: Coalescer;
   readonly #replicas: Replicas;
   readonly #replies: TimeLimit;
   /** Time limits for the first connection and for reconnects. */
@@ -80,6 +83,7 @@ export class CommandRunner implements Runner {
     const { clock, commandTimeoutMs: timeoutMs, connectTimeoutMs } = settings;
     this.#source = source;
     this.#clock = clock;
+    this.#coalescer = new Coalescer(this, clock);
     this.#replicas = new Replicas(settings);
     this.#replies = new TimeLimit(clock, timeoutMs, { ref: false });
     this.#connecting = new TimeLimit(clock, connectTimeoutMs);
@@ -89,9 +93,16 @@ export class CommandRunner implements Runner {
 
   /** Sends one command, first waiting for a ready connection if necessary. */
   run<Result>(call: Call<Result>): Promise<Result> {
+    const isAborted = call.signal?.aborted;
+    if (!isAborted) this.#coalescer.flush();
     const { current } = this;
-    if (current !== undefined && !call.signal?.aborted) return this.send(current, call);
+    if (current !== undefined && !isAborted) return this.send(current, call);
     return this.ready(call).then((ready) => this.send(ready, call));
+  }
+
+  /** Like `run`, but under load the call shares a command with other calls. */
+  runBatched<Result>(call: LockCall<Result>): Promise<Result> {
+    return this.#coalescer.run(call);
   }
 
   servers(): Promise<readonly CommandRunner[]> {
@@ -125,12 +136,13 @@ export class CommandRunner implements Runner {
     return this.current ?? (await this.#openReady(purpose));
   }
 
-  /** Rejects new commands and those waiting for a connection. In-flight commands still settle by reply or timeout. */
+  /** Rejects every command that has not been sent. In-flight commands still settle by reply or timeout. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     // Reject them first, so that they get PROVIDER_CLOSED instead of a connection error.
     for (const end of this.#waiting) end();
+    this.#coalescer.flush();
     this.#source.close();
     if (this.#inFlight === 0) this.#replies.stop();
   }
@@ -331,7 +343,8 @@ function tooMany({ lockName }: Purpose): LockError {
 }
 
 /** Sends commands to a single server, or routes them to the nodes of a cluster. */
-export interface Runner extends Pick<CommandRunner, "run" | "ready" | "isClientEnded" | "close"> {
+export interface Runner
+  extends Pick<CommandRunner, "run" | "runBatched" | "ready" | "isClientEnded" | "close"> {
   /** The maximum number of lock names in one command. */
   readonly namesMax: number;
   /** Returns a separate runner for each server. */

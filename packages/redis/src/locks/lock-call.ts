@@ -6,6 +6,7 @@ import type {
   ReleaseOutcome,
   ReleaseRequest,
 } from "@holdfast/core/provider";
+import type { BatchHeader } from "../protocol/batch-script.ts";
 import { type Keyspace, type NameKeys, tombstoneKey } from "../protocol/keyspace.ts";
 import { acquireReply } from "../protocol/reply.ts";
 import { ACQUIRE_UNFENCED, evalsha, type Script } from "../protocol/scripts.ts";
@@ -22,12 +23,12 @@ import { type Proposal, type TokenProposals, tokenOf } from "./token-proposals.t
  * a busy client's time.
  */
 export interface LockCall<Result> extends Call<Result> {
-  readonly script: Script;
+  readonly batch: BatchHeader;
   /** Identifies the script within a batch. */
   readonly letter: string;
-  readonly fence: string;
-  /** Appends the script's keys in order, except the fence counter. */
+  /** Appends the script's keys in order, except the batch's common key. */
   addKeys(operands: string[]): void;
+  /** Appends the script's arguments in order, except the batch's common arguments. */
   addArgs(operands: string[]): void;
 }
 
@@ -56,6 +57,10 @@ export class AcquireCall implements LockCall<Grant | Refusal> {
     return this.#proposal ? this.#parts.keyspace.scripts.acquire : ACQUIRE_UNFENCED;
   }
 
+  get batch(): BatchHeader {
+    return this.#parts.keyspace.batch;
+  }
+
   get letter(): string {
     return this.#proposal === undefined ? "u" : "a";
   }
@@ -74,10 +79,6 @@ export class AcquireCall implements LockCall<Grant | Refusal> {
     const command = evalsha(this.script, "5", lock, fence, tombstone, queue, waiters);
     this.addArgs(command);
     return command;
-  }
-
-  get fence(): string {
-    return this.#keys[1];
   }
 
   addKeys(operands: string[]): void {
@@ -120,11 +121,13 @@ export class AcquireCall implements LockCall<Grant | Refusal> {
 export class ReleaseCall implements LockCall<ReleaseOutcome> {
   readonly script: Script;
   readonly #keys: NameKeys;
+  readonly batch: BatchHeader;
   readonly letter = "r";
   readonly #request: ReleaseRequest;
 
   constructor(keyspace: Keyspace, request: ReleaseRequest) {
     this.script = keyspace.scripts.release;
+    this.batch = keyspace.batch;
     this.#request = request;
     this.#keys = keyspace.keysOf(request.name);
   }
@@ -135,10 +138,6 @@ export class ReleaseCall implements LockCall<ReleaseOutcome> {
 
   get command(): string[] {
     return evalsha(this.script, "4", ...this.#keys, `${this.#request.holderId}:`);
-  }
-
-  get fence(): string {
-    return this.#keys[1];
   }
 
   addKeys(operands: string[]): void {

@@ -1,5 +1,5 @@
 import { textOf } from "../protocol/reply.ts";
-import { BATCH, type Script } from "../protocol/scripts.ts";
+import type { Script } from "../protocol/scripts.ts";
 import type { LockCall } from "./lock-call.ts";
 import type { PendingCall, Sent, SentCommand } from "./sent-command.ts";
 
@@ -49,20 +49,21 @@ function problemOf(reply: unknown): Error | undefined {
 
 const KEY_COUNT_AT = 2;
 
-/** Builds one BATCH command for the calls, in order. They must share a fence counter. */
+/** Builds one command for the calls, in order. They must have the same batch header. */
 export function batchOf(asked: readonly PendingCall<unknown>[]): {
   command: string[];
-  script: Script;
+  script: Script | undefined;
 } {
   const calls = asked.map(({ call }) => call as LockCall<unknown>);
-  const command = ["evalsha", BATCH.sha, "", calls[0]?.fence ?? ""];
+  const { sha, script, commonKey, commonArgs } = (calls[0] as LockCall<unknown>).batch;
+  const command = ["evalsha", sha, "", commonKey];
   let letters = "";
   for (const call of calls) {
     call.addKeys(command);
     letters += call.letter;
   }
   command[KEY_COUNT_AT] = String(command.length - KEY_COUNT_AT - 1);
-  command.push(letters);
+  command.push(letters, ...commonArgs);
   for (const call of calls) call.addArgs(command);
-  return { command, script: BATCH };
+  return { command, script };
 }

@@ -15,20 +15,13 @@ import type {
   RenewRequest,
 } from "@holdfast/core/provider";
 import type { CommandRunner } from "../locks/command-runner.ts";
-import { RedisGrant, refusalOf, tombstoned, unsupported, valueTail } from "../locks/grant.ts";
+import { unsupported } from "../locks/grant.ts";
 import { renewAll, renewByMode } from "../locks/renewal.ts";
-import type { Answer } from "../locks/sent-command.ts";
 import { reasonOf } from "../protocol/classify-error.ts";
-import {
-  detailsKey,
-  type Keyspace,
-  nameFenceKey,
-  permitsKey,
-  tombstoneKey,
-} from "../protocol/keyspace.ts";
-import { type AcquireReply, acquireReply, renewReply, textOf } from "../protocol/reply.ts";
-import { evalsha } from "../protocol/scripts.ts";
+import { type Keyspace, nameFenceKey } from "../protocol/keyspace.ts";
+import { renewReply, textOf } from "../protocol/reply.ts";
 import { type RestartGuard, unverified, type Verification } from "./restart-guard.ts";
+import { abstaining, VoteCall, type VoteParts } from "./vote-call.ts";
 
 /** The standalone provider for the same server, to which the member delegates. */
 type ServerProvider = Omit<RedisMember, "tryAcquire" | "renew">;
@@ -51,13 +44,13 @@ export class RedisMember implements LockProvider {
   readonly capabilities: Capabilities;
   readonly clock: Clock;
   readonly #parts: MemberParts;
-  /** The keys of the turn locks, which order contending clients. */
-  readonly #turns: Keyspace;
+  readonly #voting: VoteParts;
 
   constructor(parts: MemberParts) {
     this.#parts = parts;
-    this.#turns = parts.keyspace.ofTurns();
     this.clock = parts.provider.clock;
+    const { keyspace, guard } = parts;
+    this.#voting = { clock: this.clock, keyspace, turns: keyspace.ofTurns(), guard };
     // Waiting in the queues of several members could deadlock.
     this.capabilities = {
       ...parts.provider.capabilities,
@@ -92,12 +85,7 @@ export class RedisMember implements LockProvider {
     otherwise: () => Refusal | Promise<Grant | Refusal>,
   ): Promise<Grant | Refusal> {
     const { guard, runner } = this.#parts;
-    const asked = runner.run({
-      command: this.#acquireCommand(request, verification),
-      lockName: request.name,
-      signal: request.signal,
-      decode: (answer) => this.#vote(request, verification, answer),
-    });
+    const asked = runner.runBatched(new VoteCall(this.#voting, request, verification));
     return asked.then(
       (vote) => vote ?? otherwise(),
       (error: unknown) => {
@@ -108,56 +96,6 @@ export class RedisMember implements LockProvider {
         return otherwise();
       },
     );
-  }
-
-  #vote(
-    request: AcquireRequest,
-    verification: Verification,
-    answer: Answer,
-  ): Grant | Refusal | undefined {
-    const { guard } = this.#parts;
-    if (!guard.covers(verification, answer)) throw unverified(request.name);
-    const reply = acquireReply(answer.reply);
-    switch (reply.kind) {
-      case "granted":
-        return voteOf(request, answer, reply);
-      case "held":
-        return refusalOf(reply.remainingMs);
-      case "unverified":
-        guard.invalidate();
-        return undefined;
-      case "ahead":
-        return abstaining(reply.remainingMs);
-      case "tombstoned":
-        throw tombstoned(request.name);
-    }
-  }
-
-  /** Builds the acquire command. To renew a shared lock, pass the script's extra argument in `more`. */
-  #acquireCommand(
-    request: AcquireRequest,
-    { marker, acquire, share }: Verification,
-    ...more: string[]
-  ): string[] {
-    const { keyspace, membership } = this.#parts;
-    const { name, holderId, ttlMs, restore, proposal = restore } = request;
-    const slackUs = restore === undefined ? String(membership.proposalSlackMs * 1_000) : "";
-    const lock = keyspace.lock(name);
-    const stem = keyspace.stem(lock);
-    const keys = [lock, nameFenceKey(stem), tombstoneKey(stem, holderId), keyspace.member];
-    const args = [
-      String(ttlMs),
-      valueTail(request, this.clock),
-      proposal === undefined ? "" : String(proposal),
-      slackUs,
-      String(membership.fenceTtlMs),
-      marker,
-    ];
-    if (request.share === undefined) {
-      return evalsha(acquire, "4", ...keys, `${holderId}:`, ...args);
-    }
-    keys.push(permitsKey(lock), this.#turns.lock(name), detailsKey(lock, holderId));
-    return evalsha(share, "7", ...keys, holderId, ...args, String(request.share.units), ...more);
   }
 
   renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
@@ -174,7 +112,9 @@ export class RedisMember implements LockProvider {
     try {
       const verification = guard.present ?? (await guard.verified());
       const asked = { ...request, mode: "exclusive", renewable: true } as const;
-      const command = this.#acquireCommand(asked, verification, String(raiseFenceTo ?? 0));
+      const { command } = new VoteCall(this.#voting, asked, verification);
+      // The extra argument turns the acquire into a renewal.
+      command.push(String(raiseFenceTo ?? 0));
       return await runner.run({
         command,
         lockName: name,
@@ -240,21 +180,6 @@ export class RedisMember implements LockProvider {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#parts.provider[Symbol.asyncDispose]();
   }
-}
-
-function voteOf(
-  request: AcquireRequest,
-  answer: Answer,
-  { token, serverTimeMs }: AcquireReply & { readonly kind: "granted" },
-): Grant {
-  const grant = new RedisGrant(request, answer, token ?? request.proposal ?? request.restore);
-  if (serverTimeMs !== undefined) grant.serverTimeMs = serverTimeMs;
-  return grant;
-}
-
-function abstaining(retryAfterMs: number | undefined): Refusal {
-  const refusal = { granted: false, why: "abstaining" } as const;
-  return retryAfterMs === undefined ? refusal : { ...refusal, retryAfterMs };
 }
 
 function abstains(abstainMs: number): Finding {

@@ -4,9 +4,11 @@ import { serverInfo } from "../diagnostics/server-info.ts";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import type { CommandRunner } from "../locks/command-runner.ts";
 import type { Answer } from "../locks/sent-command.ts";
+import type { BatchHeader } from "../protocol/batch-script.ts";
 import { textOf } from "../protocol/reply.ts";
 import {
   ACQUIRE_AS_MEMBER,
+  BATCH_AS_MEMBER,
   evalInFull,
   evalsha,
   JOIN,
@@ -20,12 +22,14 @@ export interface Verification {
   readonly connection: RedisConnection;
   readonly epoch: number;
   readonly runId: string;
-  /** The marker that the acquire script must find unchanged. */
-  readonly marker: string;
   /** A variant of ACQUIRE_AS_MEMBER that only this server has cached. Call it with EVALSHA only. */
   readonly acquire: Script;
   /** The same for SHARE_AS_MEMBER, which is loaded on the first shared request. */
   readonly share: Script;
+  /** The same for BATCH_AS_MEMBER, with the marker that every acquire must find unchanged. */
+  readonly votes: BatchHeader;
+  /** Like `votes`, for requests that restore a lock with its original token. */
+  readonly repairs: BatchHeader;
 }
 
 interface GuardParts {
@@ -118,7 +122,7 @@ export class RestartGuard {
   }
 
   async #verify(): Promise<Verification> {
-    const { runner, clock, membership } = this.#parts;
+    const { runner, clock, markerKey, membership } = this.#parts;
     const connection = await runner.ready();
     const { epoch } = connection;
     const info = await serverInfo(runner, ["server"]);
@@ -128,12 +132,21 @@ export class RestartGuard {
     const uptimeMs = Math.max(0, Number(info.get("uptime_in_seconds") ?? 0) - 1) * 1_000;
     const acquire = scriptOfServer(ACQUIRE_AS_MEMBER, runId);
     const share = scriptOfServer(SHARE_AS_MEMBER, runId);
+    const batch = scriptOfServer(BATCH_AS_MEMBER, runId);
     const [{ marker, abstainMs, answer }] = await Promise.all([
       this.#join(runId),
       this.#loadScript(acquire, 4),
+      this.#loadScript(batch, 1),
       this.#isShared ? this.#loadScript(share, 6) : undefined,
     ]);
-    const verification = { connection, epoch, runId, marker, acquire, share };
+    const header = (slackUs: string): BatchHeader => ({
+      sha: batch.sha,
+      script: undefined,
+      commonKey: markerKey,
+      commonArgs: [slackUs, String(membership.fenceTtlMs), marker],
+    });
+    const votes = header(String(membership.proposalSlackMs * 1_000));
+    const verification = { connection, epoch, runId, acquire, share, votes, repairs: header("") };
     if (!this.covers(verification, answer)) throw unverified(undefined);
     const guardMs = membership.restartGuardMs;
     const hasChanged = this.#runId !== "" && this.#runId !== runId;
@@ -153,7 +166,7 @@ export class RestartGuard {
     return clock.monotonicMs() - this.#markerKeptMs < membership.fenceTtlMs * share;
   }
 
-  /** Caches the script on the server by running it with an empty marker, which makes it a no-op. */
+  /** Caches the script on the server by running it with empty arguments, which make it a no-op. */
   async #loadScript(script: Script, keyCount: number): Promise<void> {
     const { runner, markerKey } = this.#parts;
     const keys = Array.from({ length: keyCount }, () => markerKey);

@@ -1,7 +1,7 @@
 import { RELEASED, TAKEN } from "./script-parts.ts";
 
 /**
- * The fast path for a typical batch: acquires of free locks and releases by their holders, with distinct names and
+ * The fast path for a typical batch: exclusive acquires of free locks and releases by their holders, with distinct names and
  * no waiters. It checks all items with two commands and releases with one, instead of running three or four
  * commands per item.
  *
@@ -10,6 +10,7 @@ import { RELEASED, TAKEN } from "./script-parts.ts";
  */
 export const BATCH_FAST_PATH: string = `
 local function usual()
+  if string.find(letters, '[^aur]') then return end
   local call, fence = redis.call, KEYS[1]
   local seen, free, read, holders = {}, {}, {fence}, {}
   local keysDone, argsDone, freeCount, readCount = 1, 1, 0, 1

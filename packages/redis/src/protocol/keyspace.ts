@@ -1,6 +1,8 @@
 import { LockError } from "@holdfast/core";
 import { hashTagFor } from "../cluster/slot-of.ts";
+import type { BatchHeader } from "./batch-script.ts";
 import { type LockScripts, lockScripts } from "./lock-scripts.ts";
+import { BATCH } from "./scripts.ts";
 
 interface KeyspaceOptions {
   /** Separates a quorum's turn locks from user locks. */
@@ -37,6 +39,8 @@ export class Keyspace {
   readonly hasOwnFences: boolean;
   /** The script variants for this kind of fence counter. */
   readonly scripts: LockScripts;
+  /** Unused on a cluster, where each name has its own fence counter and calls are not batched. */
+  readonly batch: BatchHeader;
   readonly #prefix: string;
   readonly #lockPrefix: string;
   readonly #ownPrefix: string;
@@ -53,6 +57,7 @@ export class Keyspace {
     this.#prefix = prefix;
     this.#lockPrefix = prefix + kind;
     this.serverFence = `${prefix}fence`;
+    this.batch = { sha: BATCH.sha, script: BATCH, commonKey: this.serverFence, commonArgs: [] };
     this.member = `${prefix}member`;
     this.inbox = `${ownPrefix}in:`;
   }

@@ -1,4 +1,5 @@
 import { BATCH_FAST_PATH } from "./batch-fast-path.ts";
+import { type BatchScript, batchScript } from "./batch-script.ts";
 import { type Script, script } from "./script.ts";
 import {
   each,
@@ -13,7 +14,9 @@ import {
   serveTheQueue,
   TAKEN,
 } from "./script-parts.ts";
+import { SHARE, SHARE_AS_MEMBER, UNSHARE } from "./share-scripts.ts";
 
+export type { BatchScript } from "./batch-script.ts";
 export { HEARTBEAT, JOIN_QUEUE } from "./queue-scripts.ts";
 export { evalInFull, evalsha, type Script, scriptOfServer } from "./script.ts";
 export { RELEASED, TAKEN } from "./script-parts.ts";
@@ -321,54 +324,28 @@ local ended = tostring(redis.call('DEL', lock))
 ${PASS_ON}
 return ended`);
 
-/** A script that can run in a batch, with its identifying letter and its numbers of keys and arguments. */
-export interface BatchedScript {
-  readonly letter: string;
-  readonly script: Script;
-  readonly keyCount: number;
-  readonly argCount: number;
-}
+/** Runs several acquires and confirmed releases. All items share the fence counter. */
+export const BATCH: BatchScript = batchScript(
+  {
+    parts: [
+      { letter: "a", script: ACQUIRE, keyCount: 5, argCount: 4 },
+      { letter: "u", script: ACQUIRE_UNFENCED, keyCount: 5, argCount: 3 },
+      { letter: "r", script: RELEASE, keyCount: 4, argCount: 1 },
+      { letter: "s", script: SHARE, keyCount: 7, argCount: 5 },
+      { letter: "n", script: UNSHARE, keyCount: 7, argCount: 2 },
+    ],
+    commonKey: 2,
+    commonArgs: [],
+  },
+  BATCH_FAST_PATH,
+);
 
-export const BATCHED: readonly BatchedScript[] = [
-  { letter: "a", script: ACQUIRE, keyCount: 5, argCount: 4 },
-  { letter: "u", script: ACQUIRE_UNFENCED, keyCount: 5, argCount: 3 },
-  { letter: "r", script: RELEASE, keyCount: 4, argCount: 1 },
-];
-
-/** Rewrites a script as a Lua function that takes offsets into KEYS and ARGV. All items share the fence counter. */
-function asFunction({ text }: Script): string {
-  const body = text
-    .replaceAll("KEYS[2]", "fenceOfAll")
-    .replaceAll(/KEYS\[(\d)\]/g, (_, at: string) => `KEYS[k + ${Math.max(1, Number(at) - 1)}]`)
-    .replaceAll(/ARGV\[(\d)\]/g, "ARGV[a + $1]")
-    .replaceAll("call('TIME')", "now()");
-  return `function(k, a)\n${body}\nend`;
-}
-
-/**
- * Runs several scripts in order, each with its own result. The scripts are embedded unchanged, except that they
- * use offsets into KEYS and ARGV and share one reading of the clock.
- *
- * KEYS: fence, then each item's other keys. ARGV: a string with one letter per item, then each item's arguments.
- * Each item returns its script's reply, or '!' and an error.
- */
-export const BATCH: Script = script(`
-local letters = ARGV[1]
-local count = #letters
-${BATCH_FAST_PATH}
-local time, fenceOfAll = nil, KEYS[1]
-local function now()
-  time = time or redis.call('TIME')
-  return time
-end
-local runs = {${BATCHED.map(({ letter, script: part }) => `${letter} = ${asFunction(part)}`).join(",\n")}}
-local keyCounts = {${BATCHED.map(({ letter, keyCount }) => `${letter} = ${keyCount - 1}`).join(", ")}}
-local argCounts = {${BATCHED.map(({ letter, argCount }) => `${letter} = ${argCount}`).join(", ")}}
-local keysDone, argsDone = 1, 1
-local function item(i)
-  local letter, k, a = string.sub(letters, i, i), keysDone, argsDone
-  keysDone, argsDone = k + keyCounts[letter], a + argCounts[letter]
-  local reply = runs[letter](k, a)
-  return type(reply) == 'table' and '!' .. reply.err or reply
-end
-${each("item")}`);
+/** Runs several acquires on a quorum member. All items share the marker's key, slackUs, fenceTtlMs and the marker. */
+export const BATCH_AS_MEMBER: BatchScript = batchScript({
+  parts: [
+    { letter: "a", script: ACQUIRE_AS_MEMBER, keyCount: 4, argCount: 7 },
+    { letter: "s", script: SHARE_AS_MEMBER, keyCount: 7, argCount: 8 },
+  ],
+  commonKey: 4,
+  commonArgs: [5, 6, 7],
+});

@@ -29,6 +29,7 @@ import { evalInFull, evalsha } from "../protocol/scripts.ts";
 import type { RedisSettings } from "../redis-options.ts";
 import { LIVE_MS } from "./queue-entry.ts";
 import { renewDuringMigration } from "./renew-during-migration.ts";
+import { ShareCall } from "./share-call.ts";
 import { KEEP_MS, WaitQueue } from "./wait-queue.ts";
 
 type SharedClaim = Claim & { readonly share: Share };
@@ -63,10 +64,12 @@ export class Sharing {
 
   tryAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
     const { name, signal } = request;
-    const script = this.#keyspace.scripts.share;
-    return this.#runner.run({
-      script,
-      command: evalsha(script, "7", ...this.#keys(request), ...this.#enterArgs(request)),
+    const call = new ShareCall<Grant | Refusal>({
+      script: this.#keyspace.scripts.share,
+      batch: this.#keyspace.batch,
+      letter: "s",
+      keys: this.#keys(request),
+      args: this.#enterArgs(request),
       lockName: name,
       signal,
       decode: (answer) => {
@@ -79,6 +82,7 @@ export class Sharing {
         return refusalOf(reply.remainingMs);
       },
     });
+    return this.#runner.runBatched(call);
   }
 
   enqueue(request: EnqueueRequest): Promise<Grant | Refusal> {
@@ -94,13 +98,16 @@ export class Sharing {
   release(request: ReleaseRequest, isDoubtful: boolean): Promise<ReleaseOutcome> {
     const { name: lockName, holderId, ttlMs, share } = request;
     const script = this.#keyspace.scripts.unshare;
-    const operands = ["7", ...this.#keys(request), holderId, String(share?.units)];
+    const keys = this.#keys(request);
+    const args = [holderId, String(share?.units)];
     if (!isDoubtful) {
-      const command = evalsha(script, ...operands);
-      return this.#runner.run({ script, command, lockName, decode: releaseReply });
+      const { batch } = this.#keyspace;
+      return this.#runner.runBatched(
+        new ShareCall({ script, batch, letter: "n", keys, args, lockName, decode: releaseReply }),
+      );
     }
     // Use EVAL: replies are being lost, so a NOSCRIPT reply could be lost too.
-    const command = evalInFull(script, ...operands, String(tombstoneMs(ttlMs)));
+    const command = evalInFull(script, "7", ...keys, ...args, String(tombstoneMs(ttlMs)));
     return this.#runner.run({ command, lockName, decode: releaseReply });
   }
 

@@ -3,6 +3,7 @@ import {
   ACQUIRE_AS_MEMBER,
   ACQUIRE_UNFENCED,
   BATCH,
+  BATCH_AS_MEMBER,
   BREAK,
   HEARTBEAT,
   INSPECT,
@@ -19,7 +20,7 @@ import {
   UNSHARE,
 } from "@holdfast/redis/scripts";
 import { acquire, acquireAsMember, acquireUnfenced } from "./acquire-machines.ts";
-import { batch } from "./batch-machine.ts";
+import { batch, batchAsMember } from "./batch-machine.ts";
 import { breakLock, inspect } from "./inspect-machines.ts";
 import { join } from "./join-machine.ts";
 import { heartbeat, joinQueue } from "./queue-machines.ts";
@@ -77,7 +78,12 @@ export const knownScripts: readonly KnownScript[] = [
     machine: renewAndRaise,
     writtenAfter: "f82afd5114fb1793cd185c1ad54a28b03ab94501",
   },
-  { script: BATCH, machine: batch, writtenAfter: "f6f75ad13b37830e081c8d11de69895c73c3d123" },
+  { script: BATCH, machine: batch, writtenAfter: "f51d47252d8104aa29e7ab25a220e8024918ab11" },
+  {
+    script: BATCH_AS_MEMBER,
+    machine: batchAsMember,
+    writtenAfter: "fe305fa779df0a29c468bc2e1b8f7cfb2700cc5e",
+  },
   { script: INSPECT, machine: inspect, writtenAfter: "491d5de74e31699a8c9a0eabe23d6a14e08aa64c" },
   { script: SHARE, machine: share, writtenAfter: "dd4fe2a3a0f2e82b25e8a1c43f346bfb0f0914eb" },
   { script: UNSHARE, machine: unshare, writtenAfter: "15f4ab1d9ea8f01c8037162799b4753286a88674" },

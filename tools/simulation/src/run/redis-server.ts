@@ -1,6 +1,8 @@
 import {
   ACQUIRE,
   ACQUIRE_AS_MEMBER,
+  BATCH,
+  BATCH_AS_MEMBER,
   JOIN_QUEUE,
   RELEASE,
   RELEASE_IN_DOUBT,
@@ -8,6 +10,7 @@ import {
   SHARE_AS_MEMBER,
   UNSHARE,
 } from "@holdfast/redis/scripts";
+import { itemsOf } from "../redis/batch-machine.ts";
 import { type CrashLoss, SimulatedRedis } from "../redis/simulated-redis.ts";
 import type { Wire } from "../redis/wire.ts";
 import { Connection, ServerPort } from "../world/connection.ts";
@@ -154,11 +157,24 @@ export class RedisServer implements Server {
     return this.#redis.keys().filter((key) => !MAY_STAY.test(key));
   }
 
-  /** Scripts that take a lock answer a number, or `+` with a token; all have the holder as first operand, some with a colon. */
   #audit([, name = "", keyCount, ...operands]: readonly string[], reply: unknown): void {
     if (reply instanceof Error) return;
     const script = this.#redis.scriptOf(name);
-    const holderId = operands[Number(keyCount)]?.replace(":", "") ?? "";
+    const argv = operands.slice(Number(keyCount));
+    const batch = [BATCH, BATCH_AS_MEMBER].find((each) => each === script);
+    if (batch === undefined) {
+      this.#auditCall(script, argv, reply);
+      return;
+    }
+    for (const [at, item] of itemsOf(batch, operands, argv).entries()) {
+      const itemReply = (reply as readonly unknown[])[at];
+      if (!String(itemReply).startsWith("!")) this.#auditCall(item.script, item.argv, itemReply);
+    }
+  }
+
+  /** A grant is a number, or `+` and a token. The first argument is the holder ID, which may end with a colon. */
+  #auditCall(script: unknown, argv: readonly string[], reply: unknown): void {
+    const holderId = argv[0]?.replace(":", "") ?? "";
     if (RELEASES.has(script)) this.auditor.released(holderId);
     else if (ACQUIRES.has(script) && (typeof reply === "number" || String(reply).startsWith("+"))) {
       this.auditor.granted(holderId);

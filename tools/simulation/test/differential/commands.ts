@@ -3,7 +3,8 @@ import {
   ACQUIRE_AS_MEMBER,
   ACQUIRE_UNFENCED,
   BATCH,
-  BATCHED,
+  BATCH_AS_MEMBER,
+  type BatchScript,
   BREAK,
   evalsha,
   HEARTBEAT,
@@ -121,7 +122,15 @@ function scriptCall(step: ScriptStep, memory: Memory): Asked {
     case "renewAndRaise":
       return raising(step, memory);
     case "batch":
-      return batched(step.parts.map((part) => scriptCall(part, memory)));
+      return batched(
+        BATCH,
+        step.parts.map((part) => scriptCall(part as ScriptStep, memory)),
+      );
+    case "batchAsMember":
+      return batched(
+        BATCH_AS_MEMBER,
+        step.parts.map((part) => scriptCall(part as ScriptStep, memory)),
+      );
     case "share": {
       const { claim, share, waiting } = step;
       const [, ttl = "", tail = ""] = takeArgs(claim);
@@ -167,18 +176,23 @@ function called(script: Script, keys: readonly string[], args: readonly string[]
   return { command: evalsha(script, String(keys.length), ...keys, ...args), script };
 }
 
-/** The scripts of these commands as one. */
-function batched(parts: readonly Asked[]): Asked {
+/** Combines the commands into a batch. The first command supplies the common operands. */
+function batched(batch: BatchScript, parts: readonly Asked[]): Asked {
   const operands = parts.map(({ command }) => {
     const keysEnd = 3 + Number(command[2]);
     return { keys: command.slice(3, keysEnd), args: command.slice(keysEnd) };
   });
-  const letters = parts.map(({ script }) => BATCHED.find((part) => part.script === script)?.letter);
-  return called(
-    BATCH,
-    ["fence", ...operands.flatMap(({ keys: [lock = "", , ...others] }) => [lock, ...others])],
-    [letters.join(""), ...operands.flatMap(({ args }) => args)],
+  const merged = (kind: "keys" | "args", common: readonly number[]): string[] => [
+    ...common.map((at) => operands[0]?.[kind][at - 1] ?? ""),
+    ...operands.flatMap((each) => each[kind].filter((_, index) => !common.includes(index + 1))),
+  ];
+  const letters = parts.map(
+    ({ script }) => batch.parts.find((part) => part.script === script)?.letter,
   );
+  return called(batch, merged("keys", [batch.commonKey]), [
+    letters.join(""),
+    ...merged("args", batch.commonArgs),
+  ]);
 }
 
 function raising({ raises }: Extract<Step, { kind: "renewAndRaise" }>, memory: Memory): Asked {

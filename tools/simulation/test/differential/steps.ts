@@ -44,7 +44,7 @@ export type Step =
     }
   | { readonly kind: "renew"; readonly claims: readonly Claim[] }
   | { readonly kind: "renewAndRaise"; readonly raises: readonly Raise[] }
-  | { readonly kind: "batch"; readonly parts: readonly Part[] }
+  | { readonly kind: "batch" | "batchAsMember"; readonly parts: readonly Step[] }
   | { readonly kind: "inspect"; readonly name: string }
   | { readonly kind: "break"; readonly name: string; readonly incarnation: Incarnation }
   | { readonly kind: "setFence"; readonly fence: string; readonly value: Counter }
@@ -62,9 +62,6 @@ export type Step =
 type OwnClaim =
   | { readonly kind: "acquire"; readonly claim: Claim; readonly proposal?: Counter | undefined }
   | { readonly kind: "acquireUnfenced"; readonly claim: Claim };
-
-/** What can go out with others. */
-type Part = OwnClaim | { readonly kind: "release"; readonly claim: Claim };
 
 export interface Claim {
   readonly name: string;
@@ -321,4 +318,40 @@ export const steps: Arbitrary<readonly Step[]> = array(
     { weight: 3, arbitrary: disturbing },
   ),
   { minLength: 1, maxLength: 40, size: "max" },
+);
+
+const sharingTogether: Arbitrary<Step> = record({
+  kind: constant("batch"),
+  parts: array(
+    oneof(
+      ownClaiming,
+      releasing,
+      record({ kind: constant("share"), claim, share, waiting: constant(undefined) }),
+      record({ kind: constant("unshare"), claim, share, isDoubtful: constant(false) }),
+    ),
+    { minLength: 1, maxLength: 6 },
+  ),
+});
+/** The first item decides whether a batch restores locks, which needs a proposal in every item. */
+const proposing = ballot.filter(({ proposalUs }) => proposalUs !== undefined);
+const votingTogether: Arbitrary<Step> = record({
+  kind: constant("batchAsMember"),
+  parts: array(
+    oneof(
+      record({ kind: constant("acquireAsMember"), claim, ballot: proposing }),
+      record({
+        kind: constant("shareAsMember"),
+        claim,
+        ballot: proposing,
+        raiseTo: constant(undefined),
+      }),
+    ),
+    { minLength: 1, maxLength: 6 },
+  ),
+});
+
+/** Batches of shared locks and of votes, between the steps that change their outcomes. */
+export const batchSteps: Arbitrary<readonly Step[]> = array(
+  oneof(sharingTogether, votingTogether, joining, waiting, sharing, ending, disturbing),
+  { minLength: 1, maxLength: 30, size: "max" },
 );

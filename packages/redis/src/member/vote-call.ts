@@ -1,0 +1,122 @@
+import type { Clock } from "@holdfast/core";
+import type { AcquireRequest, Grant, Refusal } from "@holdfast/core/provider";
+import { RedisGrant, refusalOf, tombstoned, valueTail } from "../locks/grant.ts";
+import type { LockCall } from "../locks/lock-call.ts";
+import type { Answer } from "../locks/sent-command.ts";
+import type { BatchHeader } from "../protocol/batch-script.ts";
+import {
+  detailsKey,
+  type Keyspace,
+  nameFenceKey,
+  permitsKey,
+  tombstoneKey,
+} from "../protocol/keyspace.ts";
+import { type AcquireReply, acquireReply } from "../protocol/reply.ts";
+import { evalsha } from "../protocol/scripts.ts";
+import { type RestartGuard, unverified, type Verification } from "./restart-guard.ts";
+
+/** State shared by all votes of one member. */
+export interface VoteParts {
+  readonly clock: Clock;
+  readonly keyspace: Keyspace;
+  /** The keys of the turn locks, which order contending clients. */
+  readonly turns: Keyspace;
+  readonly guard: RestartGuard;
+}
+
+/**
+ * One acquire on a quorum member. The result is undefined if the request was not applied because the marker has
+ * changed. The call has no `script`: NOSCRIPT indicates another server, which must not receive the request.
+ */
+export class VoteCall implements LockCall<Grant | Refusal | undefined> {
+  readonly batch: BatchHeader;
+  readonly #parts: VoteParts;
+  readonly #request: AcquireRequest;
+  readonly #verification: Verification;
+  readonly #lock: string;
+
+  constructor(parts: VoteParts, request: AcquireRequest, verification: Verification) {
+    this.#parts = parts;
+    this.#request = request;
+    this.#verification = verification;
+    this.#lock = parts.keyspace.keysOf(request.name)[0];
+    this.batch = request.restore === undefined ? verification.votes : verification.repairs;
+  }
+
+  get letter(): string {
+    return this.#request.share === undefined ? "a" : "s";
+  }
+
+  get lockName(): string {
+    return this.#request.name;
+  }
+
+  get signal(): AbortSignal | undefined {
+    return this.#request.signal;
+  }
+
+  get command(): string[] {
+    const { acquire, share } = this.#verification;
+    const command = this.#request.share === undefined ? evalsha(acquire, "4") : evalsha(share, "7");
+    this.addKeys(command, this.batch.commonKey);
+    this.addArgs(command, this.batch.commonArgs);
+    return command;
+  }
+
+  addKeys(operands: string[], commonKey?: string): void {
+    const { keyspace, turns } = this.#parts;
+    const { name, holderId, share } = this.#request;
+    const lock = this.#lock;
+    const stem = keyspace.stem(lock);
+    operands.push(lock, nameFenceKey(stem), tombstoneKey(stem, holderId));
+    if (commonKey !== undefined) operands.push(commonKey);
+    if (share) operands.push(permitsKey(lock), turns.lock(name), detailsKey(lock, holderId));
+  }
+
+  addArgs(operands: string[], commonArgs?: readonly string[]): void {
+    const { holderId, ttlMs, share, restore, proposal = restore } = this.#request;
+    operands.push(
+      share ? holderId : `${holderId}:`,
+      String(ttlMs),
+      valueTail(this.#request, this.#parts.clock),
+      proposal === undefined ? "" : String(proposal),
+    );
+    if (commonArgs !== undefined) operands.push(...commonArgs);
+    if (share) operands.push(String(share.units));
+  }
+
+  decode(answer: Answer): Grant | Refusal | undefined {
+    const { guard } = this.#parts;
+    const request = this.#request;
+    if (!guard.covers(this.#verification, answer)) throw unverified(request.name);
+    const reply = acquireReply(answer.reply);
+    switch (reply.kind) {
+      case "granted":
+        return voteOf(request, answer, reply);
+      case "held":
+        return refusalOf(reply.remainingMs);
+      case "unverified":
+        guard.invalidate();
+        return undefined;
+      case "ahead":
+        return abstaining(reply.remainingMs);
+      case "tombstoned":
+        throw tombstoned(request.name);
+    }
+  }
+}
+
+function voteOf(
+  request: AcquireRequest,
+  answer: Answer,
+  { token, serverTimeMs }: AcquireReply & { readonly kind: "granted" },
+): Grant {
+  const grant = new RedisGrant(request, answer, token ?? request.proposal ?? request.restore);
+  if (serverTimeMs !== undefined) grant.serverTimeMs = serverTimeMs;
+  return grant;
+}
+
+export function abstaining(retryAfterMs: number | undefined): Refusal {
+  const refusal = { granted: false, why: "abstaining" } as const;
+  return retryAfterMs === undefined ? refusal : { ...refusal, retryAfterMs };
+}

@@ -1,0 +1,171 @@
+import type { AcquireRequest, Grant, LockProvider } from "@holdfast/core";
+import {
+  type FaultProxy,
+  type RedisServer,
+  startFaultProxy,
+  startRedis,
+  until,
+} from "@holdfast/test-servers";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { redis } from "../src/index.ts";
+import { type AnyRedis, request } from "./requests.ts";
+
+const COUNT = 20;
+/** Two calls are sent individually, and the others in one batch. */
+const COMMANDS = 3;
+const READ = { share: { atMost: Number.POSITIVE_INFINITY, units: 1 } };
+const MEMBERSHIP = {
+  fingerprint: "1:10000",
+  restartGuardMs: 0,
+  proposalSlackMs: 1_000,
+  fenceTtlMs: 600_000,
+};
+
+let server: RedisServer;
+let proxy: FaultProxy;
+let provider: AnyRedis;
+
+beforeAll(async () => {
+  server = await startRedis();
+  proxy = await startFaultProxy({ target: server });
+});
+
+afterAll(async () => {
+  await proxy.close();
+  await server.stop();
+});
+
+function requests(more: Partial<AcquireRequest> = {}): AcquireRequest[] {
+  return Array.from({ length: COUNT }, (_, at) => request(`n-${at}`, more));
+}
+
+function acquireEach(target: LockProvider, asked: readonly AcquireRequest[]) {
+  return Promise.all(asked.map((each) => target.tryAcquire(each)));
+}
+
+function releaseEach(target: LockProvider, asked: readonly AcquireRequest[]) {
+  return Promise.all(asked.map((each) => target.release({ ...each, inDoubt: false })));
+}
+
+async function lockCount(): Promise<number> {
+  return ((await server.command("KEYS", "holdfast:{n-*}")) as string[]).length;
+}
+
+async function commandCount(): Promise<number> {
+  const stats = String(await server.command("INFO", "commandstats"));
+  return Number(/cmdstat_evalsha:calls=(\d+)/.exec(stats)?.[1]);
+}
+
+/** Returns the provider or its quorum member, connected and with all scripts cached. */
+async function warmedUp(
+  isMember: boolean,
+  more: Partial<AcquireRequest> = {},
+): Promise<LockProvider> {
+  await provider.ping();
+  const target = isMember ? (await provider.asMember(MEMBERSHIP)).provider : provider;
+  const asked = requests(more);
+  await acquireEach(target, asked);
+  // Releases that directly follow a batch are all batched, which would leave the single script uncached.
+  await provider.ping();
+  await releaseEach(target, asked);
+  await server.command("CONFIG", "RESETSTAT");
+  return target;
+}
+
+describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
+  beforeEach(async () => {
+    await server.command("FLUSHALL");
+    provider = redis({
+      url: `redis://${proxy.host}:${proxy.port}`,
+      driver,
+      commandTimeoutMs: 60_000,
+    });
+  });
+
+  afterEach(async () => {
+    await proxy.heal();
+    await provider[Symbol.asyncDispose]();
+  });
+
+  describe.each([
+    { kind: "exclusive locks", isMember: false, more: {} },
+    { kind: "read locks", isMember: false, more: READ },
+    { kind: "exclusive locks on a quorum member", isMember: true, more: {} },
+    { kind: "read locks on a quorum member", isMember: true, more: READ },
+  ])("$kind", ({ isMember, more }) => {
+    test("20 acquires take one round trip and three commands, and so do their releases", async () => {
+      const target = await warmedUp(isMember, more);
+      const asked = requests(more);
+      proxy.hold("to-client");
+      const answers = acquireEach(target, asked);
+      await until("all are held before any reply", async () => (await lockCount()) === COUNT);
+      proxy.deliver("to-client");
+      expect(await answers).toMatchObject(asked.map(({ name }) => ({ granted: true, name })));
+      expect(await commandCount()).toBe(COMMANDS);
+
+      proxy.hold("to-client");
+      const outcomes = releaseEach(target, asked);
+      await until("all are free before any reply", async () => (await lockCount()) === 0);
+      proxy.deliver("to-client");
+      expect(new Set(await outcomes)).toEqual(new Set(["released"]));
+      expect(await commandCount()).toBe(2 * COMMANDS);
+    });
+
+    test("G-06 a tombstone, a holder or an error affects only its own call", async () => {
+      const target = await warmedUp(isMember, more);
+      const late = request("late", more);
+      await target.release({ ...late, inDoubt: true });
+      await target.tryAcquire(request("held"));
+      const bad = request("bad", { ...more, ttlMs: Number.NaN });
+      const asked = [...requests(more), late, request("held", more), bad, request("free", more)];
+      const results = await Promise.allSettled(asked.map((each) => target.tryAcquire(each)));
+      expect(results.slice(COUNT)).toMatchObject([
+        { reason: { code: "ABORTED", lockName: "late" } },
+        { value: { granted: false, why: "held" } },
+        { reason: { code: "BACKEND_REJECTED", lockName: "bad" } },
+        { value: { granted: true, name: "free" } },
+      ]);
+    });
+
+    test("G-06 an in-doubt release does not overtake a buffered acquire", async () => {
+      const target = await warmedUp(isMember, more);
+      const last = request("last", more);
+      const answers = acquireEach(target, [...requests(more), last]);
+      expect(await target.release({ ...last, inDoubt: true })).toBe("released");
+      await answers;
+      expect(await server.command("EXISTS", "holdfast:{last}")).toBe(0);
+    });
+  });
+
+  test("G-01 a batch grants only the permits that fit, in order and with rising tokens", async () => {
+    const more = { share: { atMost: 16, units: 2 } };
+    await warmedUp(false, more);
+    const answers = await acquireEach(provider, requests({ ...more, name: "pool" }));
+    expect(answers.map(({ granted }) => granted)).toEqual(answers.map((_, at) => at < 8));
+    const tokens = answers.slice(0, 8).map((grant) => Number((grant as Grant).fencingToken));
+    expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
+  });
+
+  test("G-01 a member that lost its data grants no vote of a batch", async () => {
+    const member = await warmedUp(true);
+    await server.command("FLUSHALL");
+    proxy.hold("to-client");
+    const answers = acquireEach(member, requests());
+    await until("the batch has run", async () => (await commandCount()) === COMMANDS);
+    expect(await lockCount()).toBe(0);
+    proxy.deliver("to-client");
+    await answers;
+  });
+
+  test("G-01 a member without the batch script is verified again before it votes", async () => {
+    const member = await warmedUp(true);
+    await server.command("SCRIPT", "FLUSH");
+    await server.command("ACL", "SETUSER", "default", "-info");
+    const results = await Promise.allSettled(requests().map((each) => member.tryAcquire(each)));
+    await server.command("ACL", "SETUSER", "default", "+info");
+    expect(results.filter(({ status }) => status === "fulfilled")).toEqual([]);
+    expect(await lockCount()).toBe(0);
+    await acquireEach(member, requests());
+    expect(await lockCount()).toBe(COUNT);
+  });
+});
