@@ -16,7 +16,7 @@ test("holderIds are 22 characters of base64url and never repeat", () => {
   for (const id of ids) expect(id).toMatch(/^[A-Za-z0-9_-]{22}$/);
 });
 
-test("a holderId that is kept for long keeps little memory", () => {
+test("a long-lived holderId retains little memory", () => {
   const kept: string[] = [];
   collectGarbage();
   const before = process.memoryUsage().heapUsed;

@@ -35,7 +35,7 @@ test("an attempt passes a configured validity allowance to the provider", async 
   expect(provider.acquires[0]?.allowance).toEqual({ driftMs: 7 });
 });
 
-test("G-01 a grant is relied on from its send, to the millisecond", async () => {
+test("G-01 validity counts from when the request was sent, to the millisecond", async () => {
   for (const [tookMs, validForMs] of [
     [0, 2_938],
     [100, 2_838],
@@ -52,7 +52,7 @@ test("G-01 a grant is relied on from its send, to the millisecond", async () => 
   }
 });
 
-test("G-01 a grant that comes at its very deadline is none", async () => {
+test("G-01 a grant that arrives exactly at its deadline is discarded", async () => {
   const { provider, locks, clock } = setUp();
   provider.faults.acquire = (_, real) => {
     const grant = real();
@@ -64,7 +64,7 @@ test("G-01 a grant that comes at its very deadline is none", async () => {
   expect(provider.releases.map(({ inDoubt }) => inDoubt)).toEqual([false]);
 });
 
-test("G-01 a grant that is answered at once and valid for too little is none", async () => {
+test("G-01 a synchronous grant with too little validity is discarded", async () => {
   const { provider, locks } = setUp();
   for (const [validMs, isGranted] of [
     [8, true],
@@ -80,7 +80,7 @@ test("G-01 a grant that is answered at once and valid for too little is none", a
   }
 });
 
-test("G-01 a suspend between the send and the answer counts against the grant", async () => {
+test("G-01 a suspend between request and response reduces the validity", async () => {
   const { provider, locks, clock } = setUp({ renew: false });
   provider.faults.acquire = (_, real) => {
     const grant = real();
@@ -95,7 +95,7 @@ test("G-01 a suspend between the send and the answer counts against the grant", 
   expect((await acquired).validForMs).toBe(2_938 - 1_010);
 });
 
-test("G-06 a fault is made good unless it is sure that nothing was applied", async () => {
+test("G-06 a failed request is cleaned up unless its outcome is not-applied", async () => {
   const { provider, locks, clock } = setUp();
   const { holderIds } = { holderIds: () => provider.acquires.map(({ holderId }) => holderId) };
   provider.faults.acquire = () => Promise.reject(unknownFault());
@@ -112,7 +112,7 @@ test("G-06 a fault is made good unless it is sure that nothing was applied", asy
   expect(provider.releases).toEqual([]);
 });
 
-test("G-06 nothing is asked for while too much is in doubt, neither at once nor in a queue", async () => {
+test("G-06 no attempt or enqueue is sent while inDoubtMax is reached", async () => {
   const { provider, locks, clock } = setUp({ limits: { inDoubtMax: 1 } });
   await createLocks({ provider }).acquire("held");
   const waiting = settled(locks.acquire("held", { waitMs: 1_000 }));
@@ -128,7 +128,7 @@ test("G-06 nothing is asked for while too much is in doubt, neither at once nor 
   expect(provider.acquires).toHaveLength(asked);
 });
 
-test("G-06 who was refused does not join the queue while too much is in doubt", async () => {
+test("G-06 a refused caller does not join the queue while inDoubtMax is reached", async () => {
   const provider = faultyProvider();
   const queued: string[] = [];
   const enqueue: Required<LockProvider>["enqueue"] = ({ name }) => {

@@ -79,7 +79,7 @@ const ways = (asked: readonly Asked[]): [number, string][] =>
   asked.map(({ atMs, way }) => [atMs, way]);
 
 describe("a lock request", () => {
-  test("is an attempt, then the queue at once, then the queue after growing delays", async () => {
+  test("makes an attempt, enqueues immediately, then enqueues with backoff", async () => {
     const { provider, asked, queue, locks } = scene();
     provider.faults.acquire = () => HELD;
     queue.answer = () => HELD;
@@ -95,7 +95,7 @@ describe("a lock request", () => {
     ]);
   });
 
-  test("is an attempt again after a try that was refused", async () => {
+  test("starts with an attempt again after a refused tryAcquire", async () => {
     const { provider, asked, locks } = scene();
     const asking = locks();
     provider.faults.acquire = () => HELD;
@@ -108,7 +108,7 @@ describe("a lock request", () => {
     ]);
   });
 
-  test("without a queue is an attempt after each delay", async () => {
+  test("polls with backoff if the backend has no queue", async () => {
     const { provider, asked, locks } = scene({ queue: false });
     provider.faults.acquire = () => HELD;
     const waiting = settled(locks().acquire("a", { waitMs: 500 }));
@@ -120,7 +120,7 @@ describe("a lock request", () => {
     ]);
   });
 
-  test("after a fault is a delay first, even where there is a queue", async () => {
+  test("backs off after a fault, even if the backend has a queue", async () => {
     const { provider, asked, locks } = scene();
     provider.faults.acquire = () => Promise.reject(unknownFault());
     const waiting = settled(locks().acquire("a"));
@@ -312,7 +312,7 @@ describe("a request", () => {
 });
 
 describe("a waiter that leaves", () => {
-  test("leaves no timer and no listener, granted or not", async () => {
+  test("leaves no timer or listener, whether or not it is granted", async () => {
     const { provider, locks } = scene();
     const mine = locks();
     const controller = new AbortController();
@@ -386,7 +386,7 @@ describe("a watch", () => {
     return { ...made, watch, mine: createLocks({ provider, ...options }) };
   }
 
-  test("is opened once for a wait, and ends with it", async () => {
+  test("is opened once per wait and closed when the wait ends", async () => {
     const { provider, watch, mine } = watched();
     provider.faults.acquire = () => HELD;
     const waiting = settled(mine.acquire("a"));
@@ -417,7 +417,7 @@ describe("a watch", () => {
     expect(watch.ended).toBe(1);
   });
 
-  test("that fails leaves the delay as it is", async () => {
+  test("that fails does not change the delay", async () => {
     const { provider, watch, mine } = watched();
     watch.open = () => Promise.reject(new Error("no"));
     provider.faults.acquire = () => HELD;

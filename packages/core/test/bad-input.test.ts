@@ -19,17 +19,20 @@ const NAMES: readonly (readonly [string, unknown, RegExp])[] = [
   ["no string", 42, /must be a string.*not 42/],
 ];
 
-test.each(NAMES)("a name that is %s is refused before anything is sent", async (_, name, words) => {
-  const provider = faultyProvider();
-  const locks = createLocks({ provider });
-  for (const call of [locks.acquire(name as string), locks.tryAcquire(name as string)]) {
-    await expect(call).rejects.toThrow(words);
-  }
-  await expect(locks.inspect(name as string)).rejects.toThrow(words);
-  expect(provider.acquires).toHaveLength(0);
-});
+test.each(NAMES)(
+  "a name that is %s is rejected before anything is sent",
+  async (_, name, words) => {
+    const provider = faultyProvider();
+    const locks = createLocks({ provider });
+    for (const call of [locks.acquire(name as string), locks.tryAcquire(name as string)]) {
+      await expect(call).rejects.toThrow(words);
+    }
+    await expect(locks.inspect(name as string)).rejects.toThrow(words);
+    expect(provider.acquires).toHaveLength(0);
+  },
+);
 
-test("names of 255 bytes, in any script, are names", async () => {
+test("names of 255 bytes are accepted in any script", async () => {
   const locks = createLocks({ provider: memory() });
   for (const name of ["a".repeat(255), "é".repeat(127), "锁/{}%", " "]) {
     expect(await (await locks.acquire(name)).release()).toBe("released");
@@ -55,7 +58,7 @@ const OPTIONS: readonly (readonly [string, unknown, RegExp])[] = [
   ["ttl", 10, /unknown option "ttl" in .+; valid options: ttlMs/],
 ];
 
-test.each(OPTIONS)("a call with %s: %s is refused", async (key, value, words) => {
+test.each(OPTIONS)("a call with %s: %s is rejected", async (key, value, words) => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   await expect(locks.acquire("a", { [key]: value })).rejects.toThrow(words);
@@ -77,17 +80,17 @@ const LOCKS_OPTIONS: readonly (readonly [string, unknown, RegExp])[] = [
   ["tttlMs", 1, /unknown option "tttlMs"/],
 ];
 
-test.each(LOCKS_OPTIONS)("createLocks with %s: %s is refused", (key, value, words) => {
+test.each(LOCKS_OPTIONS)("createLocks with %s: %s is rejected", (key, value, words) => {
   const options = { provider: faultyProvider(), [key]: value } as unknown as LocksOptions;
   expect(() => createLocks(options)).toThrow(words);
 });
 
-test("requireFencing refuses a provider without tokens", () => {
+test("requireFencing rejects a provider without tokens", () => {
   const refused = () => createLocks({ provider: noop(), requireFencing: true });
   expect(refused).toThrow(expect.objectContaining({ code: "UNSUPPORTED" }));
 });
 
-test("a ttl below the provider's minimum or resolution is rounded up and reported", async () => {
+test("a TTL below the provider's minimum or resolution is rounded up and reported", async () => {
   const provider = faultyProvider();
   const coarse = {
     ...provider,
@@ -98,7 +101,7 @@ test("a ttl below the provider's minimum or resolution is rounded up and reporte
   expect((await locks.acquire("b", { ttlMs: 2_001 })).ttlMs).toBe(3_000);
 });
 
-test("G-12 each limit is a LIMIT_EXCEEDED that names it", async () => {
+test("G-12 exceeding a limit rejects with LIMIT_EXCEEDED and names the limit", async () => {
   const provider = faultyProvider();
   const limits = { waitersPerNameMax: 2, waitersMax: 3, leasesMax: 2, inDoubtMax: 1 };
   const locks = createLocks({ provider, limits });
@@ -112,7 +115,7 @@ test("G-12 each limit is a LIMIT_EXCEEDED that names it", async () => {
   await locks.close();
 });
 
-test("G-12 pending acquires are bounded over all names, and unknown outcomes too", async () => {
+test("G-12 pending acquires and unknown outcomes are limited across all names", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, limits: { waitersMax: 2, inDoubtMax: 1 } });
   provider.faults.acquire = () => new Promise(() => undefined);
@@ -127,7 +130,7 @@ test("G-12 pending acquires are bounded over all names, and unknown outcomes too
   await expect(doubtful.tryAcquire("b")).rejects.toThrow(/limits.inDoubtMax/);
 });
 
-test("G-12 a single waiter does not outgrow inDoubtMax either", async () => {
+test("G-12 a single waiter cannot exceed inDoubtMax", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, limits: { inDoubtMax: 2 } });
   provider.faults.release = () => "unknown";
@@ -139,7 +142,7 @@ test("G-12 a single waiter does not outgrow inDoubtMax either", async () => {
   expect(provider.acquires).toHaveLength(2);
 });
 
-test("a provider or a client with a ttlMsMax below ten seconds needs no other option", async () => {
+test("a ttlMsMax below ten seconds, on the provider or the client, lowers the default TTL", async () => {
   const provider = faultyProvider();
   const short = { ...provider, capabilities: { ...provider.capabilities, ttlMsMax: 8_000 } };
   expect((await createLocks({ provider: short }).acquire("a")).ttlMs).toBe(8_000);
@@ -195,13 +198,13 @@ test("malformed tickets and targets are rejected", async () => {
   await locks.close();
 });
 
-test("a prefix is a name of at most 64 bytes", () => {
+test("a prefix must be a valid name of at most 64 bytes", () => {
   const provider = memory({ clock: manualClock() });
   expect(() => withPrefix(provider, "")).toThrow(RangeError);
   expect(() => withPrefix(provider, "p".repeat(65))).toThrow(/at most 64 bytes/);
 });
 
-test("a LockError is known by its brand, whichever copy of the package made it", () => {
+test("LockError.is recognizes errors from another copy of the package", () => {
   const foreign = Object.defineProperty(new Error("x"), Symbol.for("holdfast.LockError"), {});
   expect(LockError.is(foreign)).toBe(true);
   expect(LockError.is(new Error("x"))).toBe(false);

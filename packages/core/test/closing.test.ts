@@ -38,7 +38,7 @@ test("G-09 a listener notified during close sees closed locks, and close runs on
   expect(disposals).toBe(1);
 });
 
-test("G-10 closing is bounded and does not fail with a provider that cannot end", async () => {
+test("G-10 close resolves in bounded time if the provider cannot be disposed", async () => {
   const provider = faultyProvider();
   const hanging = createLocks({
     provider: { ...provider, [Symbol.asyncDispose]: () => new Promise<void>(() => undefined) },
@@ -52,7 +52,7 @@ test("G-10 closing is bounded and does not fail with a provider that cannot end"
   expect(await failing.close()).toEqual({ inDoubt: [] });
 });
 
-test("G-06 an adoption under way is given back when the locks close", async () => {
+test("G-06 close releases a lock whose adoption is in flight", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   const elsewhere = createLocks({ provider });
@@ -70,7 +70,7 @@ test("G-06 an adoption under way is given back when the locks close", async () =
   expect(provider.releases).toHaveLength(1);
 });
 
-test("every waiter of a closing name gets an error of its own", async () => {
+test("close rejects each waiter with a separate error", async () => {
   const locks: Locks = createLocks({ provider: faultyProvider() });
   await locks.acquire("a");
   const waiters = [settled(locks.acquire("a")), settled(locks.acquire("a"))];

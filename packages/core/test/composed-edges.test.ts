@@ -28,13 +28,13 @@ describe("several names", () => {
     [["a", 7 as never], {}, /must be a string.*not 7/],
     [["a"], { waitMs: -1 }, /waitMs must be .* from 0/],
     [["a"], { waitMs: "5" as never }, /waitMs must be .*not "5"/],
-  ])("%j with %j are refused before anything is sent", async (names, options, words) => {
+  ])("%j with %j are rejected before anything is sent", async (names, options, words) => {
     const provider = faultyProvider();
     await expect(acquireAll(createLocks({ provider }), names, options)).rejects.toThrow(words);
     expect(provider.acquires).toHaveLength(0);
   });
 
-  test("G-02 are not had if the first was lost while the last was waited for", async () => {
+  test("G-02 are not acquired if the first is lost during the wait for the last", async () => {
     const provider = faultyProvider();
     const locks = createLocks({ provider, ttlMs: 3_000, renew: false });
     const last = await createLocks({ provider }).acquire("b");
@@ -46,7 +46,7 @@ describe("several names", () => {
   });
 });
 
-test("G-02 a loss is told with what the work returned", async () => {
+test("G-02 a loss is reported with the callback's result", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, ttlMs: 3_000, renew: false });
   const work = async (): Promise<number> => {
@@ -77,7 +77,7 @@ test("a leader resigns by releasing its lease", async () => {
   expect(termCount).toBe(1);
 });
 
-test("work that waits for a lock that it runs under is warned of", async () => {
+test("a callback that waits for its own lock causes a warning", async () => {
   const locks = createLocks({ provider: faultyProvider() });
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
   const nest = (name: string, outer: object, inner: object): Promise<unknown> =>

@@ -18,7 +18,7 @@ function ticking() {
 }
 
 describe("acquireAll", () => {
-  test("G-02 tells of the first loss among them", async () => {
+  test("G-02 reports the first loss of any lease", async () => {
     const { clock, locks } = ticking();
     const set = await acquireAll(locks, ["a", "b"], { renew: false });
     const { signal } = set;
@@ -44,7 +44,7 @@ describe("once", () => {
     expect(await ask()).toEqual({ ran: true, value: "sent" });
   });
 
-  test("counts work that fails as not run", async () => {
+  test("does not count a failed job as a run", async () => {
     const { locks } = ticking();
     const fail = () => Promise.reject(new Error("no paper"));
     await expect(once(locks, "report", fail, { everyMs: 50_000 })).rejects.toThrow("no paper");

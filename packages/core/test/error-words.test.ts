@@ -30,8 +30,8 @@ test("an uncaught error is printed without undefined fields", () => {
   expect(inspect(full)).toMatch(/lockName: 'a',\s+why: 'expired',\s+result: 0\s+}$/);
 });
 
-describe("of an attempt", () => {
-  test("a grant that comes too late", async () => {
+describe("attempt errors", () => {
+  test("a grant that arrives too late", async () => {
     const provider = faultyProvider();
     const locks = createLocks({ provider, ttlMs: 3_000 });
     provider.faults.acquire = (_, real) => {
@@ -79,7 +79,7 @@ describe("of an attempt", () => {
       "BACKEND_UNAVAILABLE",
       "was not acquired: the server restarted recently and does not grant locks yet; retry later",
     ],
-  ] as const)("a refusal that is no holder's: %s", async (why, code, words) => {
+  ] as const)("a refusal for a reason other than a holder: %s", async (why, code, words) => {
     const provider = faultyProvider();
     provider.faults.acquire = () => ({ granted: false, why, outcome: "unknown" });
     expect(await told(createLocks({ provider }).tryAcquire("a"))).toEqual({
@@ -91,7 +91,7 @@ describe("of an attempt", () => {
     });
   });
 
-  test("the members that gave no vote, each with its reason or its answer", async () => {
+  test("members that did not vote are listed with their reason or response", async () => {
     const provider = faultyProvider();
     const votes: readonly Vote[] = [
       { member: "one", answer: "granted" },
@@ -107,8 +107,8 @@ describe("of an attempt", () => {
   });
 });
 
-describe("of a wait", () => {
-  test("that was long enough", async () => {
+describe("wait errors", () => {
+  test("a timeout", async () => {
     const provider = faultyProvider();
     await createLocks({ provider }).acquire("a");
     const error = told(createLocks({ provider }).acquire("a", { waitMs: 500 }));
@@ -189,7 +189,7 @@ describe("of a wait", () => {
   });
 });
 
-describe("of a lease", () => {
+describe("lease errors", () => {
   async function leased(options = {}): Promise<{
     provider: FaultyProvider;
     locks: ReturnType<typeof createLocks>;
@@ -200,7 +200,7 @@ describe("of a lease", () => {
     return { provider, locks, lease: await locks.acquire("a") };
   }
 
-  test("that expired: its signal, its calls, and their cause", async () => {
+  test("an expired lease: its signal, its methods and their cause", async () => {
     const { provider, lease } = await leased();
     await provider.clock.advance(3_000);
     const expired = {
@@ -220,7 +220,7 @@ describe("of a lease", () => {
     }
   });
 
-  test.each(["released", "detached"])("that was %s", async (why) => {
+  test.each(["released", "detached"])("a lease that was %s", async (why) => {
     const { lease } = await leased();
     if (why === "released") await lease.release();
     else lease.detach();
@@ -236,7 +236,7 @@ describe("of a lease", () => {
     }
   });
 
-  test("whose renewal was not answered", async () => {
+  test("a renewal without a response", async () => {
     const { provider, lease } = await leased();
     const fault = unknownFault();
     const renewals = [
@@ -257,7 +257,7 @@ describe("of a lease", () => {
     }
   });
 
-  test("whose renewal was refused", async () => {
+  test("a rejected renewal", async () => {
     const { provider, lease } = await leased();
     const fault = refusedConnection();
     provider.faults.renew = () => Promise.reject(fault);
@@ -288,7 +288,7 @@ describe("of a lease", () => {
     expect(other.lease.signal.reason.cause).toBeUndefined();
   });
 
-  test("that ended while its renewal was under way", async () => {
+  test("a lease that ended during its renewal", async () => {
     const { provider, lease } = await leased();
     let answer: () => void = () => undefined;
     provider.faults.renew = (_, real) => new Promise((resolve) => (answer = () => resolve(real())));
@@ -305,7 +305,7 @@ describe("of a lease", () => {
     });
   });
 
-  test("that was held for as long as it may", async () => {
+  test("a lease that reached maxHoldMs", async () => {
     const { provider, lease } = await leased({ maxHoldMs: 1_000 });
     await provider.clock.advance(999);
     await lease.renew();
@@ -319,7 +319,7 @@ describe("of a lease", () => {
     });
   });
 
-  test("that cannot be detached", async () => {
+  test("a lease that cannot be detached", async () => {
     const provider = faultyProvider();
     const capabilities = { ...provider.capabilities, transferable: false };
     const locks = createLocks({ provider: { ...provider, capabilities } });
@@ -335,7 +335,7 @@ describe("of a lease", () => {
     lease.assertValid();
   });
 
-  test("that was passed on too often to be detached", async () => {
+  test("a lease that was transferred too often to be detached", async () => {
     const { provider, locks, lease } = await leased({ renew: true });
     let ticket = lease.detach();
     let last = lease;
@@ -355,14 +355,14 @@ describe("of a lease", () => {
   });
 });
 
-describe("of an adoption", () => {
+describe("adoption errors", () => {
   async function ticketOf() {
     const provider = faultyProvider();
     const locks = createLocks({ provider, ttlMs: 3_000 });
     return { provider, locks, ticket: (await locks.acquire("a")).detach() };
   }
 
-  test("of a lease that had ended", async () => {
+  test("a lease that has already ended", async () => {
     const { provider, locks, ticket } = await ticketOf();
     provider.faults.renew = async () => [{ status: "lost", why: "deleted" }];
     expect(await told(locks.adopt(ticket))).toEqual({
@@ -375,7 +375,7 @@ describe("of an adoption", () => {
     });
   });
 
-  test("that was not answered, with a cause that is a LockError or none", async () => {
+  test("no response, with a LockError as the cause or no cause", async () => {
     const { provider, locks, ticket } = await ticketOf();
     const fault = refusedConnection();
     const renewals = [
@@ -409,7 +409,7 @@ describe("of an adoption", () => {
     expect(provider.releases).toMatchObject([{ holderId: ticket.holderId, inDoubt: false }]);
   });
 
-  test("a second time", async () => {
+  test("a second adoption", async () => {
     const { locks, ticket } = await ticketOf();
     await locks.adopt(ticket);
     expect(await told(locks.adopt(ticket))).toEqual({
@@ -423,7 +423,7 @@ describe("of an adoption", () => {
   });
 });
 
-describe("of a limit", () => {
+describe("limit errors", () => {
   test.each([
     [
       "waitersPerNameMax",

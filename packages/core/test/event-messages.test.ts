@@ -78,7 +78,7 @@ test("a failed attempt reports its code and outcome", async () => {
   ]);
 });
 
-test("a grant that came too late is an attempt that failed", async () => {
+test("a grant that arrives too late is published as a failed attempt", async () => {
   const { provider, locks, clock } = setUp();
   const messages = listen("attempt");
   provider.faults.acquire = (_, real) => {

@@ -43,7 +43,7 @@ test("every channel publishes its event, and no event contains a holderId", asyn
   for (const { holderId } of provider.acquires) expect(text).not.toContain(holderId);
 });
 
-test("a hand-off inside the process shows as one release and one grant", async () => {
+test("a local hand-off publishes one release and one grant", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   const lease = await locks.acquire("a");

@@ -62,7 +62,7 @@ test("a forgotten, renewed lease causes one warning with its call site", async (
   expect(await locks.tryAcquire("lost")).toBeDefined();
 });
 
-test("a lease that is kept, was released or has a listener is not", async () => {
+test("a lease that is referenced, released or has a listener causes no warning", async () => {
   const { provider, clock, locks, warned } = scene();
   const kept = await locks.acquire("kept");
   let told = 0;
@@ -85,7 +85,7 @@ test("a lease that is kept, was released or has a listener is not", async () => 
   expect(() => kept.assertValid()).toThrow(/gone/);
 });
 
-test("G-02 a lease that passed its lock on takes nothing from the next holder", async () => {
+test("G-02 collecting a lease after its hand-off does not affect the next holder", async () => {
   const { provider, clock, locks, warned } = scene();
   const first = await locks.acquire("passed");
   await clock.advance(1_500);
@@ -124,7 +124,7 @@ test("a lease that was renewed and released causes no warning", async () => {
   expect(await warned("released later")).toEqual([]);
 });
 
-test("closing releases a lock whose lease is forgotten", async () => {
+test("close releases the lock of a forgotten lease", async () => {
   const { provider, clock, locks, warned } = scene();
   await takeAndForget(locks, "left");
   await clock.advance(5_000);

@@ -25,7 +25,7 @@ async function tokensOf(
   return tokens;
 }
 
-test("G-04 leases handed on inside the process have larger tokens, and ask the backend nothing", async () => {
+test("G-04 local hand-offs increase the token and send no request", async () => {
   const provider = faultyProvider();
   const tokens = await tokensOf(createLocks({ provider }), 17);
   expect(provider.acquires).toHaveLength(1);
@@ -33,7 +33,7 @@ test("G-04 leases handed on inside the process have larger tokens, and ask the b
   expect(tokens).toEqual(Array.from({ length: 17 }, (_, index) => 64n + BigInt(index)));
 });
 
-test("G-04 tokens rise over the limit of hand-offs, when the lock goes back to the backend", async () => {
+test("G-04 tokens keep increasing when the hand-off limit returns the lock to the backend", async () => {
   const provider = faultyProvider();
   const tokens = await tokensOf(createLocks({ provider, localHandoffMax: 3 }), 10, provider.clock);
   expect(provider.acquires).toHaveLength(3);
@@ -50,7 +50,7 @@ test("localHandoffMax: 0 releases every lease to the backend, which fairness req
   expect(tokens.map((token) => token % 64n)).toEqual([0n, 0n, 0n, 0n]);
 });
 
-test("localHandoffMaxMs bounds a run of hand-offs in time", async () => {
+test("localHandoffMaxMs limits the duration of consecutive hand-offs", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, localHandoffMaxMs: 100 });
   const uses = Array.from({ length: 4 }, () =>
@@ -115,7 +115,7 @@ test("local waiters are served in FIFO order when others abort", async () => {
   expect(served).toEqual(controllers.map((_, index) => index).filter((index) => index % 3 !== 0));
 });
 
-test("a released handle is terminal while its lock lives on with the next holder", async () => {
+test("a released lease stays ended after its lock is handed off", async () => {
   const locks = createLocks({ provider: memory() });
   const first = await locks.acquire("a");
   const second = locks.acquire("a");
@@ -129,7 +129,7 @@ test("a released handle is terminal while its lock lives on with the next holder
   await locks.close();
 });
 
-test("G-04 a detached lease goes on under a new handle with a larger token", async () => {
+test("G-04 adopting a detached lease creates a new lease with a higher token", async () => {
   const provider = memory();
   const locks = createLocks({ provider, fenceBase: 1_000n });
   const elsewhere = createLocks({ provider, fenceBase: 1_000n });
@@ -145,7 +145,7 @@ test("G-04 a detached lease goes on under a new handle with a larger token", asy
   await expect(elsewhere.adopt(ticket)).rejects.toMatchObject({ code: "LEASE_LOST" });
 });
 
-test("G-04 a ticket is adopted once: a second time the lease is not to be had", async () => {
+test("G-04 a ticket cannot be adopted twice", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   const ticket = (await locks.acquire("a")).detach();
@@ -170,7 +170,7 @@ test("waiters send no request until an adopted lease is released", async () => {
   expect((await waiting).fencingToken).toBe(66n);
 });
 
-test("G-02 a machine that slept unseen does not hand a lock on that is over, nor lose the next grant", async () => {
+test("G-02 an undetected suspend neither hands off an expired lock nor loses the next grant", async () => {
   const clock = manualClock();
   const locks = createLocks({ provider: memory({ clock }), clock, ttlMs: 10_000 });
   const lease = await locks.acquire("a");
@@ -182,7 +182,7 @@ test("G-02 a machine that slept unseen does not hand a lock on that is over, nor
   expect((await locks.acquire("b")).assertValid()).toBeUndefined();
 });
 
-test("G-01 a lease that was granted for less than its ttl is renewed as it is detached", async () => {
+test("G-01 detach renews a lease that was granted for less than its TTL", async () => {
   const provider = faultyProvider();
   provider.faults.acquire = (_, real) => ({ ...real(), validMs: 3_000 }) as Grant;
   const locks = createLocks({ provider });
@@ -198,7 +198,7 @@ test("G-01 a lease that was granted for less than its ttl is renewed as it is de
   expect(provider.renewals).toHaveLength(2);
 });
 
-test("closing waits for the renewal of a lease that was detached", async () => {
+test("close waits for the renewal of a detached lease", async () => {
   const provider = faultyProvider();
   provider.faults.acquire = (_, real) => ({ ...real(), validMs: 3_000 }) as Grant;
   let isAnswered = false;

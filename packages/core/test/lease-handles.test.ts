@@ -11,7 +11,7 @@ function setUp(options = {}) {
 /** sentAt + ttl − (1 % + 2) − 1 %. */
 const DEADLINE_MS = 2_938;
 
-test("G-02 a lease has one signal, which those that asked for it early see abort", async () => {
+test("G-02 a lease has one signal, which aborts even if it was read early", async () => {
   const { locks, clock } = setUp();
   const lease = await locks.acquire("a");
   const { signal } = lease;
@@ -21,7 +21,7 @@ test("G-02 a lease has one signal, which those that asked for it early see abort
   expect(lease.signal).toBe(signal);
 });
 
-test("G-02 a lease is over at its very deadline, before any timer could run", async () => {
+test("G-02 a lease ends exactly at its deadline, before any timer runs", async () => {
   const { locks, clock } = setUp();
   const lease = await locks.acquire("a");
   clock.stall(DEADLINE_MS - 1);
@@ -33,7 +33,7 @@ test("G-02 a lease is over at its very deadline, before any timer could run", as
   expect((lease.signal.reason as LockError).why).toBe("expired");
 });
 
-test("G-02 a handle that was released says nothing of the lease after it", async () => {
+test("G-02 a released lease does not reflect the state of the next lease", async () => {
   const { locks, clock } = setUp();
   const first = await locks.acquire("a");
   const next = locks.acquire("a");
@@ -47,7 +47,7 @@ test("G-02 a handle that was released says nothing of the lease after it", async
   expect(isNotified).toBe(false);
 });
 
-test("G-02 a lease that was told of its loss keeps its reason", async () => {
+test("G-02 a lost lease keeps its first loss reason", async () => {
   const { provider, locks } = setUp();
   const lease = await locks.acquire("a");
   provider.faults.renew = async () => [{ status: "lost", why: "deleted" }];

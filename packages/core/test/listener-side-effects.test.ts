@@ -15,7 +15,7 @@ function onEvent(channel: string, listener: () => void): void {
   ends.push(() => unsubscribe(channel, heard));
 }
 
-test("G-01 a subscriber that releases a lost lease hands nothing on", async () => {
+test("G-01 a subscriber that releases a lost lease causes no hand-off", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, ttlMs: 3_000 });
   const lease = await locks.acquire("a");
@@ -29,7 +29,7 @@ test("G-01 a subscriber that releases a lost lease hands nothing on", async () =
 });
 
 test.each(["holdfast:granted", "holdfast:released"])(
-  "G-09 a waiter that is aborted by a subscriber of %s costs nobody the lock",
+  "G-09 the lock is not leaked if a subscriber of %s aborts a waiter",
   async (channel) => {
     const provider = faultyProvider();
     const locks = createLocks({ provider });
@@ -47,7 +47,7 @@ test.each(["holdfast:granted", "holdfast:released"])(
   },
 );
 
-test("a lease that is lost while others are due is not renewed with them", async () => {
+test("a lost lease is left out of the renewal batch", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, ttlMs: 3_000 });
   const unrenewed = await locks.acquire("a", { renew: false, ttlMs: 1_020 });

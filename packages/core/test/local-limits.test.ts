@@ -71,7 +71,7 @@ test("a successful wait reports no error code", async () => {
   expect(messages.map((message) => "code" in message)).toEqual([false]);
 });
 
-test("a lease is not handed on to a waiter that wants it renewed otherwise", async () => {
+test("a lock is not handed off to a waiter with a different renew option", async () => {
   for (const [renew, others] of [
     [true, false],
     [false, true],
@@ -97,7 +97,7 @@ test("a waiter that aborts behind an adopted lease has no request in flight", as
   expect((await waiting).error).toMatchObject({ code: "WAIT_TIMEOUT", outcome: "not-applied" });
 });
 
-test("a short claim is renewed at its parting only while it may still be held", async () => {
+test("detach renews a short grant only before maxHoldMs", async () => {
   for (const [heldMs, isRenewed] of [
     [499, true],
     [500, false],

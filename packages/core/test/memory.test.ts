@@ -6,7 +6,7 @@ function claim(holderId: string, ttlMs = 1_000) {
   return { name: "a", holderId, ttlMs, mode: "exclusive", renewable: true } as const;
 }
 
-test("G-01 a second holder is refused until the ttl has passed, and told how long that is", async () => {
+test("G-01 a second holder is refused with the remaining TTL until the lock expires", async () => {
   const clock = manualClock();
   const provider = memory({ clock });
   expect(await provider.tryAcquire(claim("one"))).toMatchObject({
@@ -26,13 +26,13 @@ test("G-01 a second holder is refused until the ttl has passed, and told how lon
   });
 });
 
-test("G-11 the same process is refused like any other", async () => {
+test("G-11 a second request from the same process is refused", async () => {
   const provider = memory();
   await provider.tryAcquire(claim("one"));
   expect(await provider.tryAcquire(claim("two"))).toMatchObject({ granted: false });
 });
 
-test("G-05 a stranger's release and renewal change nothing", async () => {
+test("G-05 a release or renewal with another holderId has no effect", async () => {
   const provider = memory();
   await provider.tryAcquire(claim("one"));
   expect(await provider.release({ ...claim("two"), inDoubt: false })).toBe("absent");
@@ -62,7 +62,7 @@ test("a duplicate of a granted request gets the same token and a fresh TTL", asy
   expect((await provider.inspect?.("a"))?.remainingMs).toBe(100);
 });
 
-test("G-08 a waiter is granted when a holder that vanished expires, and not before", async () => {
+test("G-08 a waiter is granted exactly when an abandoned lock expires", async () => {
   const clock = manualClock();
   const provider = memory({ clock });
   await provider.tryAcquire(claim("vanished"));
@@ -76,7 +76,7 @@ test("G-08 a waiter is granted when a holder that vanished expires, and not befo
   expect(grantedAtMs).toBe(1_000);
 });
 
-test("G-07 a newcomer does not pass a waiter between an expiry and its timer", async () => {
+test("G-07 a new request does not overtake a waiter between an expiry and its timer", async () => {
   const clock = manualClock();
   const provider = memory({ clock });
   await provider.tryAcquire(claim("vanished"));
@@ -88,7 +88,7 @@ test("G-07 a newcomer does not pass a waiter between an expiry and its timer", a
   await provider[Symbol.asyncDispose]();
 });
 
-test("G-09 a waiter that aborted is gone from the queue", async () => {
+test("G-09 an aborted waiter is removed from the queue", async () => {
   const clock = manualClock();
   const provider = memory({ clock });
   await createLocks({ provider }).acquire("a");
@@ -131,7 +131,7 @@ test("a thousand released names are not retained", async () => {
   expect((await locks.inspect("name 19998")).held).toBe(false);
 });
 
-test("prefixes make namespaces of one provider, for locks, losses and inspection", async () => {
+test("prefixes separate the locks, losses and inspections of one provider", async () => {
   const provider = memory();
   const [left, right] = [withPrefix(provider, "l:"), withPrefix(provider, "r:")];
   const losses: Loss[] = [];
@@ -147,7 +147,7 @@ test("prefixes make namespaces of one provider, for locks, losses and inspection
   expect(losses).toMatchObject([{ name: "a" }]);
 });
 
-test("a disposed provider refuses and ends its waiters", async () => {
+test("a disposed provider rejects new requests and its waiters", async () => {
   const provider = memory();
   await createLocks({ provider }).acquire("a");
   const waiting = settled(createLocks({ provider }).acquire("a"));

@@ -47,8 +47,8 @@ test("G-06 the final renewal is retried, and close waits for it", async () => {
   expect([await released, await closing]).toEqual(["released", { inDoubt: [] }]);
 });
 
-describe("a name with minHoldMs", () => {
-  test("stays taken until then, however early its work ends or fails", async () => {
+describe("a lock with minHoldMs", () => {
+  test("stays held for the minimum even if its callback returns or throws early", async () => {
     const { clock, locks, other } = two(60_000);
     await locks.using("a", () => 1);
     await expect(locks.using("b", () => Promise.reject(new Error("work")))).rejects.toThrow("work");
@@ -62,7 +62,7 @@ describe("a name with minHoldMs", () => {
     expect(await other.tryAcquire("a")).toBeDefined();
   });
 
-  test("is not handed on inside the process, and outlives its Locks", async () => {
+  test("is not handed off locally, and outlives its Locks", async () => {
     const { clock, locks, other } = two(30_000);
     const lease = await locks.acquire("a");
     const waiting = locks.acquire("a", { waitMs: 100_000 }).catch(() => "closed");
@@ -75,7 +75,7 @@ describe("a name with minHoldMs", () => {
     expect(await other.tryAcquire("a")).toBeDefined();
   });
 
-  test("is free as soon as it is released after that", async () => {
+  test("is freed immediately if released after the minimum", async () => {
     const { clock, locks, other } = two(1_000);
     const lease = await locks.acquire("a");
     await clock.advance(1_001);
@@ -83,7 +83,7 @@ describe("a name with minHoldMs", () => {
     expect(await other.tryAcquire("a")).toBeDefined();
   });
 
-  test("is held for no longer than the backend can", async () => {
+  test("is limited by the backend's maximum TTL", async () => {
     const { locks } = two(1_000);
     await expect(locks.acquire("a", { minHoldMs: 400 * 24 * 3_600_000 })).rejects.toThrow(
       /minHoldMs must be .* from 1 to 31536000000 \(the backend's ttlMsMax\)/,

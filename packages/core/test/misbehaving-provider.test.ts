@@ -35,7 +35,7 @@ test.each(NONSENSE)(
   },
 );
 
-test.each(NONSENSE)("a renew that answers %j is an unanswered renewal", async (answer) => {
+test.each(NONSENSE)("a renew that returns %j has an unknown outcome", async (answer) => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   const lease = await locks.acquire("a");
@@ -75,7 +75,7 @@ test("errors omit driver messages, which can contain command arguments", async (
   }
 });
 
-test("a retry hint of zero makes no hot loop", async () => {
+test("a retry hint of zero does not cause a busy loop", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   provider.faults.acquire = () => ({ granted: false, why: "held", retryAfterMs: 0 });

@@ -21,8 +21,8 @@ async function isHandedOn(holdMs: number, options: Partial<LocksOptions>): Promi
   return isWithout;
 }
 
-describe("a hand-off inside the process", () => {
-  test("needs half of the ttl to be left, as it is relied on", async () => {
+describe("a local hand-off", () => {
+  test("requires a remaining validity of half the TTL", async () => {
     // The deadline is 1,000 ms minus 12 ms of drift and 10 ms of margin.
     expect(await isHandedOn(478, {})).toBe(true);
     expect(await isHandedOn(479, {})).toBe(false);
@@ -37,7 +37,7 @@ describe("a hand-off inside the process", () => {
     expect(await isHandedOn(0, { localHandoffMaxMs: 0 })).toBe(false);
   });
 
-  test("counts its time from the grant, however often it was passed on", async () => {
+  test("measures its time limit from the grant, regardless of earlier hand-offs", async () => {
     const { provider, locks, clock } = setUp({ localHandoffMaxMs: 100 });
     const waits = [1, 2, 3].map(() => locks.acquire("a"));
     const [first, second] = waits;
@@ -193,7 +193,7 @@ describe("a name", () => {
     });
   });
 
-  test("without tokens and state has a ticket without them", async () => {
+  test("without a token or state omits both from its ticket", async () => {
     const { provider, locks } = setUp();
     provider.faults.acquire = (_, real) => ({ ...real(), fencingToken: undefined });
     const ticket = (await locks.acquire("a")).detach();

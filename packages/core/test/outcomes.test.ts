@@ -4,7 +4,7 @@ import { faultyProvider, settled, unknownFault } from "./faulty-provider.ts";
 
 const NEVER = new Promise<never>(() => undefined);
 
-test("G-06 an acquire with an unknown outcome is released by its holderId until it is answered", async () => {
+test("G-06 an acquire with an unknown outcome is released by holderId until the backend responds", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   provider.faults.acquire = async (_, real) => {
@@ -23,7 +23,7 @@ test("G-06 an acquire with an unknown outcome is released by its holderId until 
   expect((await locks.inspect("a")).held).toBe(false);
 });
 
-test("G-06 each attempt has a new holderId, so a waiter gets past its own ghost", async () => {
+test("G-06 each attempt has a new holderId, so an orphaned attempt does not block its waiter", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   let first = true;
@@ -41,7 +41,7 @@ test("G-06 each attempt has a new holderId, so a waiter gets past its own ghost"
   );
 });
 
-test("G-06 an unknown outcome is given up when its ttl has passed", async () => {
+test("G-06 the cleanup of an unknown outcome stops after its TTL", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, ttlMs: 1_000 });
   provider.faults.acquire = () => Promise.reject(unknownFault());
@@ -85,7 +85,7 @@ function throwing(): never {
   throw new TypeError("broken provider");
 }
 
-test("G-10 the work's own error survives a failing release", async () => {
+test("G-10 a failed release does not replace the callback's error", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   provider.faults.release = () => "unknown";
@@ -98,14 +98,14 @@ test("G-10 the work's own error survives a failing release", async () => {
   ).rejects.toBe(mistake);
 });
 
-test("G-10 a value survives a loss that only the release saw", async () => {
+test("G-10 a loss detected only by the release does not replace the callback's result", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   provider.faults.release = () => "absent";
   expect(await locks.using("a", () => 42)).toBe(42);
 });
 
-test("G-10 a value of work that outlived its lease is inside the LEASE_LOST", async () => {
+test("G-10 LEASE_LOST carries the result of a callback that outlived its lease", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, renew: false, ttlMs: 1_000 });
   const { error } = await settled(
@@ -153,14 +153,14 @@ async function untilAborted({ signal }: Lease): Promise<number> {
   return 1;
 }
 
-test("work does not begin on a lease that was lost before it could", async () => {
+test("the callback does not start if its lease is already lost", async () => {
   const locks = createLocks({ provider: faultyProvider() });
   const working = settled(locks.using("a", () => expect.unreachable()));
   await locks.close();
   expect((await working).error?.code).toBe("LEASE_LOST");
 });
 
-test("G-06 close says within its time which names stay in doubt", async () => {
+test("G-06 close reports the names still in doubt within its timeout", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   await locks.acquire("held");
@@ -172,7 +172,7 @@ test("G-06 close says within its time which names stay in doubt", async () => {
   expect([...(await closing).inDoubt].sort()).toEqual(["ghost", "held"]);
 });
 
-test("G-06 a grant that arrives after close is given back", async () => {
+test("G-06 a grant that arrives after close is released", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   let answer: () => void = () => undefined;

@@ -28,7 +28,7 @@ describe("unavailableMs", () => {
   test.each([
     [{ unavailableMs: 1_000 }, 1_000],
     [{}, 3_000],
-  ])("ends at its very time, by default the ttl: %j", async (options, patienceMs) => {
+  ])("ends exactly on time, by default after the TTL: %j", async (options, patienceMs) => {
     const { clock, locks, fail, endOf } = await setUp(options);
     fail();
     const waiting = locks.acquire("a");
@@ -66,7 +66,7 @@ describe("unavailableMs", () => {
 
 describe("a response that arrives after the last waiter has left", () => {
   test.each(["held", "no-quorum", "abstaining"] as const)(
-    "is passed over, and the next is asked for as ever: %s",
+    "is skipped, and the next waiter's request is sent normally: %s",
     async (why) => {
       const { provider, clock, locks } = await setUp();
       provider.faults.acquire = () =>

@@ -25,7 +25,7 @@ async function answering(...answers: readonly (keyof typeof ANSWERS)[]) {
   return made;
 }
 
-describe("a round that is lost", () => {
+describe("a failed round", () => {
   test.each([
     [["held", "held", "silent"], "held"],
     [["free", "held", "down"], "held"],
@@ -35,7 +35,7 @@ describe("a round that is lost", () => {
     [["held", "free", "silent", "silent", "silent"], "no-quorum"],
     [["held", "free", "free", "silent", "silent"], "held"],
     [["silent", "silent", "free"], "no-quorum"],
-  ] as const)("to members that are %j is %s", async (answers, why) => {
+  ] as const)("with the member states %j is %s", async (answers, why) => {
     const { clock, run } = await answering(...answers);
     const answer = run();
     await clock.advance(500);
@@ -48,7 +48,7 @@ describe("a round that is lost", () => {
     [["reset", "held", "held"], "unknown"],
     [["held", "down", "down"], "not-applied"],
     [["free", "held", "held"], "not-applied"],
-  ] as const)("to members that are %j has an outcome: %s", async (answers, outcome) => {
+  ] as const)("with the member states %j has the outcome %s", async (answers, outcome) => {
     const { run } = await answering(...answers);
     expect(await run()).toMatchObject({ granted: false, outcome });
   });
@@ -60,14 +60,17 @@ describe("a round that is lost", () => {
     [["rejected", "down", "free", "free"], undefined],
     [["rejected", "rejected", "down", "free", "free"], undefined],
     [["rejected", "rejected", "rejected", "free", "free"], "BACKEND_REJECTED"],
-  ] as const)("to members that are %j has the fault of a majority: %s", async (answers, code) => {
-    const { run } = await answering(...answers);
-    const { value, error } = await settled(run());
-    expect(error?.code).toBe(code);
-    if (code === undefined) expect(value).toMatchObject({ why: "no-quorum" });
-  });
+  ] as const)(
+    "with the member states %j reports the majority's fault: %s",
+    async (answers, code) => {
+      const { run } = await answering(...answers);
+      const { value, error } = await settled(run());
+      expect(error?.code).toBe(code);
+      if (code === undefined) expect(value).toMatchObject({ why: "no-quorum" });
+    },
+  );
 
-  test("by a fault is of unknown outcome while a member may still grant it", async () => {
+  test("has an unknown outcome after a fault while a member may still grant the lock", async () => {
     const { run } = await answering("rejected", "rejected", "silent");
     expect((await settled(run())).error?.outcome).toBe("unknown");
   });
@@ -82,7 +85,7 @@ describe("a round that is lost", () => {
   });
 });
 
-describe("a member that answers late", () => {
+describe("a member that responds late", () => {
   test("still contributes a clock sample", async () => {
     const { clock, host, run, server } = await acquireScene();
     const late = later<typeof FREE>();
@@ -106,7 +109,7 @@ describe("a member that answers late", () => {
     }
   });
 
-  test("grants in round two: it is raised before it counts", async () => {
+  test("is raised before it counts if it grants in round two", async () => {
     const { clock, run, server } = await acquireScene();
     const late = later<typeof FREE>();
     server(1).acquire = async () => ({ ...FREE, fencingToken: 9n });
@@ -120,7 +123,7 @@ describe("a member that answers late", () => {
     expect(server(3).renewals).toMatchObject([{ raiseFenceTo: 9n }]);
   });
 
-  test("confirms after the end: nothing of the votes changes", async () => {
+  test("does not change the votes if it confirms after the round", async () => {
     const { clock, run, server } = await acquireScene(3);
     const confirmation = later<ReturnType<typeof raised>>();
     server(1).acquire = async () => ({ ...FREE, fencingToken: 9n });
@@ -176,7 +179,7 @@ describe("a member that joins late", () => {
   });
 });
 
-describe("an attempt that is given up", () => {
+describe("an aborted attempt", () => {
   test("sends nothing if its holder has already left", async () => {
     const { holding, run, asked } = await acquireScene();
     holding.isReleased = true;
@@ -226,7 +229,7 @@ describe("an attempt that is given up", () => {
     expect(holding.isWon).toBe(false);
   });
 
-  test("sends its signal to no member", async () => {
+  test("does not forward its signal to the members", async () => {
     const { run, server } = await acquireScene();
     await run({}, { signal: new AbortController().signal });
     expect(server(1).acquires.map((request) => "signal" in request)).toEqual([false]);

@@ -20,8 +20,8 @@ function reasons(answer: unknown): (string | undefined)[] {
   return ((answer as Refusal).votes ?? []).map(({ why }) => why);
 }
 
-describe("a grant that comes in round two", () => {
-  test("with a larger token than the others has no vote, and is not raised", async () => {
+describe("a grant that arrives in round two", () => {
+  test("with a higher token than the others neither votes nor is raised", async () => {
     const { clock, server, run } = await granting(5n, 9n, undefined);
     const late = later<typeof FREE>();
     server(1).renew = SILENT;
@@ -52,7 +52,7 @@ describe("a grant that comes in round two", () => {
   });
 });
 
-describe("round two that fails", () => {
+describe("a failed second round", () => {
   test("reports held if other holders caused the failure, regardless of confirmations", async () => {
     const { clock, server, run } = await granting(9n, 5n, 5n, undefined, undefined);
     server(4).acquire = async () => HELD;
@@ -168,7 +168,10 @@ test("a refusal has a retry delay only if the holders' expiry is known", async (
 test.each([
   [9_797, true],
   [9_798, false],
-])("a grant has to be valid for longer than the least: %i ms", async (validityMsMin, isGranted) => {
-  const { run } = await acquireScene(3, { validityMsMin });
-  expect((await run()).granted).toBe(isGranted);
-});
+])(
+  "a grant must be valid for longer than validityMsMin: %i ms",
+  async (validityMsMin, isGranted) => {
+    const { run } = await acquireScene(3, { validityMsMin });
+    expect((await run()).granted).toBe(isGranted);
+  },
+);

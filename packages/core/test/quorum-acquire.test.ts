@@ -6,8 +6,8 @@ import { acquireScene, FREE, HELD, later, REQUEST, raised } from "./acquire-scen
 const REFUSED = new LockError("BACKEND_UNAVAILABLE", "connection refused");
 const RESET = new LockError("BACKEND_UNAVAILABLE", "reset", { outcome: "unknown" });
 
-describe("a grant of the quorum", () => {
-  test("is for the longest ttl that was granted, and valid from the first send until the first ends", async () => {
+describe("a quorum grant", () => {
+  test("has the longest granted TTL, and is valid from the first request to the first expiry", async () => {
     const { clock, server, run } = await acquireScene();
     clock.stall(100);
     server(1).acquire = async () => ({ ...FREE, sentAtMs: 130, validMs: 9_000, ttlMs: 10_000 });
@@ -25,7 +25,7 @@ describe("a grant of the quorum", () => {
     });
   });
 
-  test("is valid for no longer than its ttl, whenever its members were reached", async () => {
+  test("is valid for at most its TTL, regardless of when the members were reached", async () => {
     const { servers, run } = await acquireScene();
     for (const server of servers) server.acquire = async () => ({ ...FREE, sentAtMs: 300 });
     expect(await run()).toMatchObject({ sentAtMs: 0, validMs: 10_000 });
@@ -48,7 +48,7 @@ describe("a grant of the quorum", () => {
     expect(servers.flatMap(({ renewals }) => renewals)).toEqual([]);
   });
 
-  test("leaves its hold with the token, and won", async () => {
+  test("records the token and marks the holding as won", async () => {
     const { holding, run } = await acquireScene();
     await run();
     expect([holding.token, holding.isWon]).toEqual([7n, true]);
@@ -79,7 +79,7 @@ describe("a grant of the quorum", () => {
   });
 });
 
-describe("where the name is contended", () => {
+describe("on a contended name", () => {
   test("the lead is contacted first, and the other members after it grants", async () => {
     const { clock, server, asked, run } = await acquireScene();
     const lead = later<typeof FREE>();
@@ -103,7 +103,7 @@ describe("where the name is contended", () => {
     expect(asked()).toEqual([0, 1, 0]);
   });
 
-  test("the next leads where the lead is down or abstains", async () => {
+  test("the next member leads if the lead is down or abstains", async () => {
     const { server, asked, run } = await acquireScene(5);
     server(2).acquire = () => Promise.reject(REFUSED);
     server(4).acquire = async () => ({ granted: false, why: "abstaining" });
@@ -247,20 +247,20 @@ describe("round two", () => {
     ]);
   });
 
-  test("has no state to send where the grant had none", async () => {
+  test("sends no state if the grant had none", async () => {
     const { server, run } = await granting(5n, 9n);
     server(1).acquire = async () => ({ ...FREE, fencingToken: 5n });
     await run();
     expect(server(1).renewals.map((request) => "state" in request)).toEqual([false]);
   });
 
-  test("counts the validity that a renewal proved for the member that it raised", async () => {
+  test("uses the validity that the renewal confirmed for a raised member", async () => {
     const { server, run } = await granting(5n, 9n);
     server(1).renew = async () => raised(9n, { sentAtMs: 0, validMs: 8_000 });
     expect(await run()).toMatchObject({ sentAtMs: 0, validMs: 8_000 });
   });
 
-  test("has the members' full time, from when it began", async () => {
+  test("gets the full member timeout from its own start", async () => {
     for (const [lateMs, isGranted] of [
       [499, true],
       [500, false],

@@ -43,7 +43,7 @@ test.each([
 test.each([
   [3, 1],
   [5, 2],
-])("G-12 hung members delay nothing: %i members, %i of them hung", async (count, hung) => {
+])("G-12 hung members cause no delay: %i members, %i hung", async (count, hung) => {
   const { clock, members, provider } = testQuorum(count);
   for (const member of members.slice(0, hung)) member.behave("silent");
   const mine = attempt("mine");
@@ -53,7 +53,7 @@ test.each([
   expect(clock.monotonicMs()).toBe(0);
 });
 
-test("G-12 an attempt settles on impossibility while a member hangs", async () => {
+test("G-12 an attempt fails once a majority is impossible, even while a member hangs", async () => {
   const { clock, members, provider } = testQuorum(3);
   at(members, 0).behave("silent");
   await heldAt(members, 2, 3);
@@ -61,7 +61,7 @@ test("G-12 an attempt settles on impossibility while a member hangs", async () =
   expect(clock.monotonicMs()).toBe(0);
 });
 
-test("G-12 members that hang end an attempt after memberTimeoutMs, 5 % of the ttl by default", async () => {
+test("G-12 hung members end an attempt after memberTimeoutMs, by default 5% of the TTL", async () => {
   for (const [memberTimeoutMs, ttlMs, limitMs] of [
     [undefined, 10_000, 500],
     [undefined, 100, 50],
@@ -82,7 +82,7 @@ test("G-12 members that hang end an attempt after memberTimeoutMs, 5 % of the tt
   }
 });
 
-test("G-01 one of three and two of five are no quorum", async () => {
+test("G-01 one of three and two of five are not a quorum", async () => {
   for (const [count, up] of [
     [3, 1],
     [5, 2],
@@ -96,7 +96,7 @@ test("G-01 one of three and two of five are no quorum", async () => {
   }
 });
 
-test("G-01 two clients with half of the members each both lose", async () => {
+test("G-01 two clients that each have half of the votes both fail", async () => {
   const { clock, members, provider } = testQuorum(4);
   const other = quorum(members);
   for (const member of members.slice(2)) member.behave("stopped");
@@ -120,7 +120,7 @@ test("a single-member quorum behaves like its member", async () => {
   expect(await provider.tryAcquire(attempt("third"))).toMatchObject({ why: "no-quorum" });
 });
 
-test("G-01 validity counts from before the first send, not from an answer", async () => {
+test("G-01 validity counts from before the first request, not from a response", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 5_000 });
   await clock.advance(77);
   for (const member of members) member.behave("stopped");
@@ -132,7 +132,7 @@ test("G-01 validity counts from before the first send, not from an answer", asyn
   expect([sentAtMs, validMs]).toEqual([77, 10_000]);
 });
 
-test("G-01 validity counts from the first send, not from when a slow member was joined", async () => {
+test("G-01 validity counts from the first request, not from when a slow member joined", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 400 });
   at(members, 1).joining = () => new Promise((resolve) => clock.setTimer(300, resolve));
   at(members, 2).joining = () => new Promise((resolve) => clock.setTimer(700, resolve));
@@ -145,7 +145,7 @@ test("G-01 validity counts from the first send, not from when a slow member was 
   expect([sentAtMs <= 400, validMs]).toEqual([true, 10_000]);
 });
 
-test("G-12 a member whose join hangs delays the first attempt by a vote's time, later ones not at all", async () => {
+test("G-12 a hung join delays only the first attempt, by one member timeout", async () => {
   const { clock, members, provider } = testQuorum(3);
   at(members, 1).joining = () => new Promise(() => undefined);
   const first = attempt("first");
@@ -157,7 +157,7 @@ test("G-12 a member whose join hangs delays the first attempt by a vote's time, 
   expect(clock.monotonicMs()).toBe(500);
 });
 
-test("G-01 a member that grants less than the ttl bounds the validity of all", async () => {
+test("G-01 a member that grants less than the TTL limits the quorum's validity", async () => {
   const { members, provider } = testQuorum(3);
   at(members, 0).faults.acquire = (_, real) => ({ ...real(), validMs: 4_000 }) as never;
   at(members, 2).behave("down");
@@ -171,7 +171,7 @@ test.each([
   { ttlMs: 1_000, lateMs: 100, validityMsMin: 880, isGranted: false },
   { ttlMs: 1_000, lateMs: 100, validityMsMin: 800, isGranted: true },
 ])(
-  "G-01 a grant that comes too late is refused and given back: %j",
+  "G-01 a grant that arrives too late is refused and released: %j",
   async ({ ttlMs, lateMs, validityMsMin, isGranted }) => {
     const { clock, members, provider } = testQuorum(3, { validityMsMin, memberTimeoutMs: 500 });
     for (const member of members) member.behave("stopped");
@@ -186,7 +186,7 @@ test.each([
   },
 );
 
-test("G-01 a machine that slept during an attempt is not granted what has expired", async () => {
+test("G-01 a grant that expired during a suspend is not accepted", async () => {
   const { clock, members, provider } = testQuorum(3);
   for (const member of members) member.behave("stopped");
   const answer = provider.tryAcquire(attempt("mine"));
@@ -198,7 +198,7 @@ test("G-01 a machine that slept during an attempt is not granted what has expire
   expect(await holders(members)).toEqual([]);
 });
 
-test("G-09 a quorum reached while other members throw is granted, and nothing of it is lost", async () => {
+test("G-09 a majority grants and keeps the lock even if other members throw", async () => {
   const { members, provider } = testQuorum(5);
   at(members, 0).faults.acquire = () => Promise.reject(new Error("a bug of a driver"));
   at(members, 1).faults.acquire = () => {
@@ -211,7 +211,7 @@ test("G-09 a quorum reached while other members throw is granted, and nothing of
   expect(await holders(members)).toEqual([]);
 });
 
-test("a member whose join fails has no vote, and is joined by the next attempt", async () => {
+test("a member whose join fails does not vote, and the next attempt retries the join", async () => {
   const { members, provider } = testQuorum(3);
   for (const member of members.slice(0, 2)) {
     member.joining = () => Promise.reject(new Error("not yet"));

@@ -58,7 +58,7 @@ test.each([
   [3, 1],
   [5, 2],
 ])(
-  "G-07 with members down contention is contention, not a fault: %i members, %i down",
+  "G-07 contention is not reported as a fault while members are down: %i members, %i down",
   async (count, down) => {
     const { clock, members, provider } = testQuorum(count);
     for (const member of members.slice(0, down)) member.behave("down");
@@ -76,7 +76,7 @@ test.each([
 );
 
 test.each([1, 2, 3])(
-  "a contended name that is free again is granted at once, with %i members",
+  "a contended name that becomes free is granted immediately, with %i members",
   async (count) => {
     const { provider, release } = await contended(count);
     await release();
@@ -85,7 +85,7 @@ test.each([1, 2, 3])(
   },
 );
 
-test("the time until a retry is worth while is when a majority could be free", async () => {
+test("retryAfterMs is the time until a majority could be free", async () => {
   const { members, provider } = testQuorum(5);
   for (const [index, ttlMs] of [1_000, 2_000, 3_000, 4_000].entries()) {
     await granted(at(members, index + 1).inner.tryAcquire(attempt(`other ${index}`, { ttlMs })));
@@ -105,7 +105,7 @@ test("every client requests a contended name only from the same lead", async () 
   expect(askedCounts(made.members).reduce((a, b) => a + b)).toBe(1);
 });
 
-test("names are led by different members", async () => {
+test("different names have different lead members", async () => {
   const { clock, members, provider } = testQuorum(3);
   const other = quorum(members);
   const names = Array.from({ length: 60 }, (_, index) => `name ${index}`);
@@ -156,7 +156,7 @@ test("G-12 a member that stays held is retried exactly four times", async () => 
 });
 
 test.each(["silent", "down"] as const)(
-  "a lead that is %s is skipped, and delays by its time at most",
+  "a lead that is %s is skipped after at most its timeout",
   async (behaviour) => {
     const made = await contended();
     const { clock, members, provider } = made;
@@ -257,7 +257,7 @@ test("an unresponsive member is not chosen as the lead for contended names", asy
   expect(clock.monotonicMs()).toBe(startMs);
 });
 
-test("a lead that hangs holds a free name up for 50 ms, and no longer", async () => {
+test("a hung lead delays a free name by at most 50 ms", async () => {
   const { clock, members, provider } = testQuorum(3);
   const names = Array.from({ length: 12 }, (_, index) => `name ${index}`);
   for (const name of names) {
@@ -276,7 +276,7 @@ test("a lead that hangs holds a free name up for 50 ms, and no longer", async ()
   expect(await Promise.all(answers)).toHaveLength(names.length);
 });
 
-test("the lead of a name is the same for clients that list their members in another order", async () => {
+test("the lead of a name does not depend on the order in which members are listed", async () => {
   const { members } = testQuorum(5);
   const [one, two] = [quorum(members), quorum([...members].reverse())];
   for (let index = 0; index < 20; index += 1) {

@@ -44,7 +44,7 @@ function raisesOf({ renewals }: FaultyMember): (bigint | undefined)[] {
 }
 
 describe("round one", () => {
-  test("G-04 equal answers are the token: one round trip", async () => {
+  test("G-04 equal member tokens need only one round trip", async () => {
     const { clock, members, provider } = testQuorum(3);
     const { fencingToken } = await granted(provider.tryAcquire(attempt("mine")));
     expect(fencingToken).toBe(BigInt(clock.wallMs()) * 1_000n);
@@ -52,7 +52,7 @@ describe("round one", () => {
     expect(members.flatMap(({ renewals }) => renewals)).toEqual([]);
   });
 
-  test("G-04 every member is asked with one proposal, larger for each attempt", async () => {
+  test("G-04 all members receive the same proposal, which increases with each attempt", async () => {
     const { members, provider } = testQuorum(3);
     const proposals: (bigint | undefined)[] = [];
     for (const holderId of ["one", "two", "three"]) {
@@ -67,7 +67,7 @@ describe("round one", () => {
     expect(new Set(proposals).size).toBe(3);
   });
 
-  test("G-04 tokens rise over holders of many clients, even while the wall clock stands", async () => {
+  test("G-04 tokens increase across many clients, even while the wall clock is stopped", async () => {
     const { members, provider } = testQuorum(3);
     const clients = [provider, quorum(members), quorum(members)];
     let last = 0n;
@@ -89,14 +89,14 @@ describe("round one", () => {
 });
 
 describe("round two", () => {
-  test("G-04 differing answers are raised to the largest at those below it", async () => {
+  test("G-04 members with lower tokens are raised to the highest", async () => {
     const { members, provider } = await unevenQuorum(3, 2);
     const { fencingToken } = await granted(provider.tryAcquire(attempt("mine")));
     expect(await tokensAt(members)).toEqual([fencingToken, fencingToken, fencingToken]);
     expect(members.map(raisesOf)).toEqual([[fencingToken], [], [fencingToken]]);
   });
 
-  test("G-04 a token is larger than that of a holder whom only one member remembers", async () => {
+  test("G-04 a token exceeds that of a holder that only one member recorded", async () => {
     const { members, provider } = await unevenQuorum(3);
     const past = await lift(at(members, 0));
     at(members, 1).behave("down");
@@ -111,7 +111,7 @@ describe("round two", () => {
   });
 
   test.each(["silent", "mute", "cut", "down"] as const)(
-    "G-04 without a majority of confirmations there is no lease: renewals %s",
+    "G-04 no lease is granted without a majority of confirmations: renewals %s",
     async (behaviour) => {
       const { clock, members, provider } = await unevenQuorum(3, 2);
       for (const member of members) member.behave(behaviour, "renew");
@@ -125,7 +125,7 @@ describe("round two", () => {
     },
   );
 
-  test("G-04 a majority that confirmed is enough", async () => {
+  test("G-04 confirmations from a majority are sufficient", async () => {
     const { clock, members, provider } = await unevenQuorum(5, 2);
     for (const member of members.slice(3)) member.behave("silent", "renew");
     const { fencingToken } = await granted(provider.tryAcquire(attempt("mine")));
@@ -133,7 +133,7 @@ describe("round two", () => {
     expect((await tokensAt(members)).slice(0, 3)).toEqual(Array(3).fill(fencingToken));
   });
 
-  test("G-04 a member that answers another token than it was raised to has not confirmed", async () => {
+  test("G-04 a member that returns a different token has not confirmed the raise", async () => {
     const { members, provider } = await unevenQuorum(3, 2);
     for (const member of members) {
       member.faults.renew = async (_, real) =>
@@ -145,7 +145,7 @@ describe("round two", () => {
     expect(answer).toMatchObject({ granted: false, why: "no-quorum" });
   });
 
-  test("G-04 a lock that was taken by another between the rounds is not raised", async () => {
+  test("G-04 a lock that another holder acquired between the rounds is not raised", async () => {
     const { members, provider } = await unevenQuorum(3, 2);
     for (const member of members) {
       member.faults.renew = async (_, real) => {
@@ -158,7 +158,7 @@ describe("round two", () => {
     expect(await holders(members.slice(0, 1))).toEqual([1]);
   });
 
-  test("G-04 a grant that comes during round two is raised before it counts", async () => {
+  test("G-04 a grant that arrives during round two is raised before it counts", async () => {
     const { clock, members, provider } = await unevenQuorum(3, 2);
     const third = at(members, 2);
     third.behave("stopped");
@@ -172,7 +172,7 @@ describe("round two", () => {
     expect((await third.inspect("a")).fencingToken).toBe(fencingToken);
   });
 
-  test("G-04 a late grant with a larger token has no vote: another may have been there", async () => {
+  test("G-04 a late grant with a higher token does not vote, because another holder may have intervened", async () => {
     const { clock, members, provider } = await unevenQuorum(3, 2);
     const third = at(members, 2);
     third.behave("stopped");
@@ -187,7 +187,7 @@ describe("round two", () => {
     expect(await holders(members.slice(1))).toEqual([]);
   });
 
-  test("G-04 a copy of a granted request keeps its token", async () => {
+  test("G-04 a duplicate of a granted request keeps its token", async () => {
     const { members, provider } = await unevenQuorum(3, 2);
     const mine = attempt("mine");
     const first = await granted(provider.tryAcquire(mine));
@@ -234,7 +234,7 @@ describe("renewal", () => {
     expect(await tokensAt(members)).toEqual(Array(3).fill(lease.fencingToken));
   });
 
-  test("G-03 a renewal at a member that another held since is no vote", async () => {
+  test("G-03 a renewal does not count on a member that has had another holder since", async () => {
     const { clock, members, provider, lease } = await leaseOfTwo();
     const [, second, third] = members as [FaultyMember, FaultyMember, FaultyMember];
     // The lock is deleted on member 2. Another holder comes and goes on members 2 and 3 before our request reaches
@@ -253,7 +253,7 @@ describe("renewal", () => {
   });
 });
 
-test("G-01 members whose clocks strayed from each other have no votes together", async () => {
+test("G-01 members whose clocks disagree cannot form a majority", async () => {
   const { clock, members, provider } = testQuorum(3);
   const [first, second, third] = members as [FaultyMember, FaultyMember, FaultyMember];
   for (const member of members) member.clockOffsetMs = 0;

@@ -31,12 +31,12 @@ async function released({ clock, members, provider }: TestQuorum): Promise<strin
 const KNOWN = ["plain", "plain", "plain"];
 const NOT_KNOWN = ["doubt", "doubt", "doubt"];
 
-describe("a holder is known", () => {
+describe("a holder is tracked", () => {
   test.each([
     [1, KNOWN],
     [19_999, KNOWN],
     [20_000, NOT_KNOWN],
-  ])("for twice its ttl: after %i ms", async (afterMs, told) => {
+  ])("for twice its TTL: after %i ms", async (afterMs, told) => {
     const made = testQuorum();
     await granted(made.provider.tryAcquire(mine));
     await made.clock.advance(afterMs);
@@ -44,7 +44,7 @@ describe("a holder is known", () => {
     expect(await released(made)).toEqual(told);
   });
 
-  test("for as long again from each renewal", async () => {
+  test("for the same period after each renewal", async () => {
     const made = testQuorum();
     await granted(made.provider.tryAcquire(mine));
     for (let times = 0; times < 4; times += 1) {
@@ -70,21 +70,21 @@ describe("a holder is known", () => {
     expect(tokens).toEqual([fencingToken, fencingToken, fencingToken]);
   });
 
-  test("until it was released, and not after that", async () => {
+  test("only until it is released", async () => {
     const made = testQuorum();
     await granted(made.provider.tryAcquire(mine));
     expect(await released(made)).toEqual(KNOWN);
     expect(await released(made)).toEqual(NOT_KNOWN);
   });
 
-  test("until it was refused, and not after that", async () => {
+  test("only until it is refused", async () => {
     const made = testQuorum();
     await granted(made.provider.tryAcquire(attempt("another")));
     expect(await made.provider.tryAcquire(mine)).toMatchObject({ why: "held" });
     expect(await released(made)).toEqual(NOT_KNOWN);
   });
 
-  test("after a copy of its attempt that failed", async () => {
+  test("after a duplicate of its attempt has failed", async () => {
     const made = testQuorum();
     await granted(made.provider.tryAcquire(mine));
     for (const member of made.members) member.behave("down", "acquire");
@@ -115,7 +115,7 @@ describe("a quorum request", () => {
     expect("proposal" in (at(members, 0).acquires[0] ?? {})).toBe(false);
   });
 
-  test("proposes more than it was ever granted, whatever the time", async () => {
+  test("proposes a token above all earlier grants, regardless of the clock", async () => {
     const { members, provider } = testQuorum();
     for (const member of members) {
       member.faults.acquire = (_, real) => ({ ...real(), fencingToken: 10n ** 18n }) as Grant;
@@ -139,7 +139,7 @@ describe("a quorum request", () => {
     expect(members.map(({ acquires }) => acquires.length)).toEqual([1, 1, 1]);
   });
 
-  test("is nothing where there is nothing to renew", async () => {
+  test("has no effect without requests", async () => {
     const { members, provider } = testQuorum();
     expect(await provider.renew([])).toEqual([]);
     expect(members.flatMap(({ joins }) => joins)).toEqual([]);
@@ -166,7 +166,7 @@ test("renewing an adopted lease waits one second for slow members to join", asyn
   expect(await renewal).toMatchObject([{ status: "renewed" }]);
 });
 
-test("leases of a quorum can be detached only where all members allow it", () => {
+test("quorum leases can be detached only if all members are transferable", () => {
   const { members } = testQuorum();
   const [first, ...others] = members;
   if (first === undefined) throw new Error("there is no member");

@@ -34,7 +34,7 @@ const TOLD: readonly [Behaviour, string][] = [
 ];
 
 test.each(TOLD)(
-  "G-06 after a failed attempt a member that is %s is told: %j",
+  "G-06 after a failed attempt, a member that is %s receives: %j",
   async (behaviour, told) => {
     const { clock, members, first, provider } = await losing();
     first.behave(behaviour);
@@ -54,7 +54,7 @@ test.each(TOLD)(
   },
 );
 
-test("G-06 members that applied and never answered are asked until they release", async () => {
+test("G-06 releases are retried on members that granted without responding", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 40 });
   for (const member of members) {
     member.behave("mute");
@@ -69,7 +69,7 @@ test("G-06 members that applied and never answered are asked until they release"
   expect(await holders(members)).toEqual([]);
 });
 
-test("G-06 a request that arrives after its release in doubt leaves no ghost", async () => {
+test("G-06 a request that arrives after its in-doubt release leaves no orphaned lock", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 40 });
   const late: (() => unknown)[] = [];
   for (const member of members) {
@@ -87,7 +87,7 @@ test("G-06 a request that arrives after its release in doubt leaves no ghost", a
   expect(await holders(members)).toEqual([]);
 });
 
-test("G-09 no attempt is blocked by the residue of the one before", async () => {
+test("G-09 leftovers of the previous attempt do not block the next", async () => {
   const { clock, members, provider } = testQuorum(3);
   for (const member of members.slice(1)) member.behave("down");
   for (const holderId of ["one", "two", "three"]) {
@@ -109,7 +109,7 @@ test("G-09 a late grant after a lost attempt is released", async () => {
   expect(await holders(members)).toEqual([]);
 });
 
-test("G-06 a release tells all that may have it: plain where it is sure, in doubt where not", async () => {
+test("G-06 a release is normal on members that granted, and in doubt on members that may have", async () => {
   const { clock, members, provider } = testQuorum(5);
   at(members, 1).behave("silent");
   at(members, 2).behave("down");
@@ -135,7 +135,7 @@ test("G-10 a release resolves with the majority and continues on the other membe
   expect(await holders(members)).toEqual([]);
 });
 
-test("G-06 a release in doubt waits for every member that may have it", async () => {
+test("G-06 an in-doubt release waits for every member that may hold the lock", async () => {
   const { clock, members, provider } = testQuorum(3);
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
@@ -209,7 +209,7 @@ async function leave(
   return error;
 }
 
-test("G-09 abort before anything was sent sends nothing", async () => {
+test("G-09 an abort before the first request sends nothing", async () => {
   const { members, provider } = testQuorum(3);
   const attempted = provider.tryAcquire(attempt("mine", { signal: AbortSignal.abort() }));
   const { error } = await settled(attempted);
@@ -256,7 +256,7 @@ test("G-09 abort between round one and round two leaves nothing", async () => {
   expect(made.members.flatMap(({ renewals }) => renewals)).toHaveLength(2);
 });
 
-test("G-09 abort after the grant leaves the lock to its holder", async () => {
+test("G-09 an abort after the grant does not release the lock", async () => {
   const { members, provider } = testQuorum(3);
   const controller = new AbortController();
   const mine = attempt("mine", { signal: controller.signal });
@@ -306,7 +306,7 @@ test("G-12 close waits one second for unknown outcomes, then closes every member
   }
 });
 
-test("G-06 the next attempt is not refused by what the one before left on a slow member", async () => {
+test("G-06 leftovers on a slow member do not cause the next attempt to be refused", async () => {
   const { clock, members, provider } = testQuorum(3);
   await granted(provider.tryAcquire(attempt("warm")));
   await provider.release(giveBack(attempt("warm")));
@@ -326,7 +326,7 @@ test("G-06 the next attempt is not refused by what the one before left on a slow
   expect(await holders(members)).toEqual([1, 2, 3]);
 });
 
-test("G-12 closing waits for a release that is under way at a slow member", async () => {
+test("G-12 close waits for a release in flight on a slow member", async () => {
   const { clock, members, provider } = testQuorum(3);
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
@@ -357,7 +357,7 @@ test("close is immediate without unknown outcomes, and later calls are rejected"
   expect(renewal?.status).toBe("unknown");
 });
 
-test("G-12 an attempt that was given up before anything was sent leaves nothing in doubt", async () => {
+test("G-12 an attempt aborted before its first request leaves nothing in doubt", async () => {
   const made = testQuorum(3);
   for (const member of made.members) member.joining = () => new Promise(() => undefined);
   const controller = new AbortController();
@@ -369,7 +369,7 @@ test("G-12 an attempt that was given up before anything was sent leaves nothing 
   expect(releasesOf(made.members, "mine")).toEqual(["", "", ""]);
 });
 
-test("G-06 an attempt that failed is of unknown outcome while a member may have its lock", async () => {
+test("G-06 a failed attempt has an unknown outcome while a member may hold its lock", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 200 });
   for (const member of members) member.behave("mute");
   const answer = settled(provider.tryAcquire(attempt("mine")));

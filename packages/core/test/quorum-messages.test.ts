@@ -21,7 +21,7 @@ async function told(promise: unknown): Promise<Record<string, unknown>> {
 const UP = { member: "faulty 1", answer: "granted" } as const;
 
 describe("an attempt", () => {
-  test("that has aborted, and one in a mode that is not known", async () => {
+  test("that is already aborted, or has an unknown mode", async () => {
     const { provider } = testQuorum();
     const signal = AbortSignal.abort("enough");
     const aborted = settled(provider.tryAcquire(attempt("mine", { signal })));
@@ -40,7 +40,7 @@ describe("an attempt", () => {
     });
   });
 
-  test("that is given up while it runs", async () => {
+  test("that is aborted in flight", async () => {
     const { members, provider, clock } = testQuorum();
     await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
     for (const member of members) member.behave("stopped");
@@ -70,7 +70,7 @@ describe("an attempt", () => {
     });
   });
 
-  test("at members that were made without tokens, or that join as nothing", async () => {
+  test("on members without tokens, or whose join returns nothing", async () => {
     for (const [joinedAs, words] of [
       [
         (member: LockProvider) => ({
@@ -102,7 +102,7 @@ describe("an attempt", () => {
     }
   });
 
-  test("whose members will not do it, with the votes and the first fault", async () => {
+  test("that the members reject, with the votes and the first fault", async () => {
     const { members, provider } = testQuorum();
     const fault = new LockError("BACKEND_REJECTED", "no permission");
     for (const member of members.slice(1)) member.faults.acquire = () => Promise.reject(fault);
@@ -162,7 +162,7 @@ describe("an attempt", () => {
     expect(votes.filter((vote) => vote.why === why)).toHaveLength(2);
   });
 
-  test("after the end of the quorum, named and not", async () => {
+  test("after the quorum is closed, with and without a name", async () => {
     const { provider } = testQuorum(3, { name: "redlock" });
     await provider[Symbol.asyncDispose]();
     const closed = { code: "PROVIDER_CLOSED", message: "redlock: the provider is closed" };
@@ -245,7 +245,7 @@ describe("a query", () => {
     });
   });
 
-  test("whose members hang, with the time they had", async () => {
+  test("whose members hang, with their timeout", async () => {
     const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 60 });
     for (const member of members) member.inspect = () => new Promise<never>(() => undefined);
     const asked = settled(provider.inspect("a"));
@@ -295,7 +295,7 @@ describe("the doctor", () => {
   const examine = async ({ provider }: TestQuorum): Promise<readonly Finding[]> =>
     provider.doctor();
 
-  test("finds nothing where all is well", async () => {
+  test("reports no findings for a healthy quorum", async () => {
     expect(await examine(testQuorum(3))).toEqual([]);
     expect(await examine(testQuorum(5))).toEqual([]);
   });
@@ -304,7 +304,7 @@ describe("the doctor", () => {
     [1, 1],
     [2, 1],
     [4, 3],
-  ])("warns of %i members", async (count, as) => {
+  ])("warns about %i members", async (count, as) => {
     expect(await examine(testQuorum(count))).toEqual([
       {
         severity: "warning",
@@ -431,7 +431,7 @@ describe("options", () => {
     ]);
   });
 
-  test("a short ttlMsMax has less slack", async () => {
+  test("a low ttlMsMax reduces the proposal slack", async () => {
     const { members, provider } = testQuorum(3, { ttlMsMax: 1_003 });
     await granted(provider.tryAcquire(attempt("mine", { ttlMs: 1_000 })));
     expect(at(members, 0).joins).toMatchObject([{ proposalSlackMs: 250 }]);

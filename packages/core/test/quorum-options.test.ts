@@ -32,7 +32,7 @@ test("restartGuardMs is 0 or at least ttlMsMax with drift, at most two days", ()
   }
 });
 
-test("the slack of proposals is at most a quarter of ttlMsMax", () => {
+test("proposalSlackMs is at most a quarter of ttlMsMax", () => {
   quorum(three(), { ttlMsMax: 1_000, proposalSlackMs: 250 });
   expect(() => quorum(three(), { ttlMsMax: 1_000, proposalSlackMs: 251 })).toThrow(/to 250/);
 });
@@ -115,14 +115,14 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test.each([1, 2, 4])("%i members are warned of", (count) => {
+test.each([1, 2, 4])("%i members cause a warning", (count) => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
   quorum(Array.from({ length: count }, () => memory({ clock })));
   expect(warn).toHaveBeenCalledTimes(1);
   expect(warn.mock.calls[0]?.[1]).toMatchObject({ code: "HOLDFAST_QUORUM_SIZE" });
 });
 
-test.each([3, 5])("%i members are not warned of", (count) => {
+test.each([3, 5])("%i members cause no warning", (count) => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
   quorum(Array.from({ length: count }, () => memory({ clock })));
   expect(warn).not.toHaveBeenCalled();

@@ -65,7 +65,7 @@ async function play(member: FaultyMember, value: Part): Promise<void> {
 }
 
 /** The quorum grants exactly when a majority has voted in time. */
-test("G-01 whatever the members do, a majority of votes in time is what grants", async () => {
+test("G-01 for any member behavior, a grant requires a timely majority", async () => {
   await fc.assert(
     fc.asyncProperty(script, async ({ parts }) => {
       const { clock, members, provider } = testQuorum(parts.length, {
@@ -89,7 +89,7 @@ test("G-01 whatever the members do, a majority of votes in time is what grants",
   );
 });
 
-test("G-06 whatever the members do, a release leaves nothing of its holder anywhere", async () => {
+test("G-06 for any member behavior, a release removes the holder from every member", async () => {
   await fc.assert(
     fc.asyncProperty(script, async ({ parts, inDoubt }) => {
       const { clock, members, provider } = testQuorum(parts.length, {

@@ -21,7 +21,7 @@ const free: Partial<LockState> = { held: false };
 const one: Partial<LockState> = { incarnation: "one" };
 const other: Partial<LockState> = { incarnation: "other" };
 
-test("the time and the token are those that a majority has", async () => {
+test("the remaining time and the token are those of a majority", async () => {
   const provider = saying(
     { ...one, remainingMs: 100, fencingToken: 5n, description: "first" },
     { ...one, remainingMs: 300, fencingToken: 7n, description: "second" },
@@ -42,7 +42,7 @@ test("if a majority reports different tokens, the last token of that majority is
   expect(await provider.inspect?.("a")).toMatchObject({ fencingToken: 5n });
 });
 
-test("members without a doctor have nothing to find", async () => {
+test("members without doctor() contribute no findings", async () => {
   const clock = manualClock();
   const members = [1, 2, 3].map((number) => faultyMember(clock, number));
   for (const member of members) delete member.doctor;
@@ -57,7 +57,7 @@ test("fields reported by less than a majority are omitted", async () => {
   expect(await partly.inspect?.("a")).toEqual(bare);
 });
 
-test("a lock that two hold at a minority each is free", async () => {
+test("a lock is free if two holders each have only a minority", async () => {
   expect(await saying(one, other, free).inspect?.("a")).toEqual({ name: "a", held: false });
   expect(await saying(free, one, free).inspect?.("a")).toEqual({ name: "a", held: false });
 });
@@ -72,21 +72,21 @@ test.each([
   ["three members, one of them down", [one, free, undefined], "1 of 2"],
   ["five members, one of them down", [one, one, free, free, undefined], "2 of 4"],
   ["a holder whose grants cannot be told apart", [{ held: true }, { held: true }, free], "2 of 3"],
-] as const)("it is not known whether it is held: %s", async (_, states, count) => {
+] as const)("the state is undecided: %s", async (_, states, count) => {
   await expect(saying(...states).inspect?.("a")).rejects.toMatchObject({
     code: "NO_QUORUM",
     message: `asked: ${count} responding members report the lock as held; its state is unknown until more members respond`,
   });
 });
 
-test("with a member down it is known where that could change nothing", async () => {
+test("the state is reported if the unreachable member could not change it", async () => {
   expect(await saying(one, one, undefined).inspect?.("a")).toMatchObject({ held: true });
   expect(await saying(free, free, undefined).inspect?.("a")).toMatchObject({ held: false });
   const five = saying(one, free, free, free, undefined);
   expect(await five.inspect?.("a")).toMatchObject({ held: false });
 });
 
-test("a ping needs a majority of answers, and counts members without one as up", async () => {
+test("ping needs a majority, and counts members without ping() as reachable", async () => {
   const clock = manualClock();
   const member = (ping?: () => Promise<void>) => ({ ...faultyMember(clock), ping: ping as never });
   const down = (): Promise<void> => Promise.reject(new Error("down"));

@@ -27,7 +27,7 @@ describe("an adopted lease", () => {
     }
   });
 
-  test("is renewed at members whose join failed before, by joining them again", async () => {
+  test("rejoins and renews on members whose join had failed", async () => {
     const { members, provider } = testQuorum(3);
     await granted(provider.tryAcquire(attempt("mine")));
     const adopting = quorum(members);
@@ -58,7 +58,7 @@ describe("an adopted lease", () => {
   });
 });
 
-test("G-02 a loss counts from the last renewal on, however often it was renewed", async () => {
+test("G-02 losses are counted from the latest renewal", async () => {
   const { members, provider } = testQuorum(3);
   const told: Loss[] = [];
   provider.onLoss((loss) => told.push(loss));

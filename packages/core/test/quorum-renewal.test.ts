@@ -40,7 +40,7 @@ test("G-03 a renewal settles with the majority while a member hangs", async () =
   expect(clock.monotonicMs()).toBe(0);
 });
 
-test("G-01 a renewal counts from its send", async () => {
+test("G-01 a renewal's validity counts from its request", async () => {
   const { clock, members, provider } = await held();
   await clock.advance(1_000);
   for (const member of members) member.behave("stopped");
@@ -53,7 +53,7 @@ test("G-01 a renewal counts from its send", async () => {
   expect([sentAtMs, validMs]).toEqual([1_000, 10_000]);
 });
 
-test("G-01 a lease that was renewed slowly ends ten seconds after the send, less its allowance", async () => {
+test("G-01 a slowly renewed lease ends ten seconds after the request, minus the allowance", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 3_000 });
   const locks = createLocks({ provider, ttlMs: 10_000, renew: false });
   const lease = await locks.acquire("a");
@@ -97,7 +97,7 @@ test("G-03 an unknown renewal reports how many members renewed, without secrets"
   expect(JSON.stringify(cause) + cause.message).not.toContain("mine");
 });
 
-test("G-02 a lock that a majority lost is lost, whatever the others say", async () => {
+test("G-02 a lock lost on a majority is lost, regardless of the other members", async () => {
   for (const behaviour of ["up", "silent", "down"] as const) {
     const { clock, members, provider } = await held();
     for (const member of members.slice(0, 2)) await member.breakLock("a", { incarnation: "any" });
@@ -107,7 +107,7 @@ test("G-02 a lock that a majority lost is lost, whatever the others say", async 
   }
 });
 
-test("G-03 a member that lost the lock is no vote in the renewal that found it, nor by its repair", async () => {
+test("G-03 a member that lost the lock does not count in that renewal, even if repaired", async () => {
   const { clock, members, provider } = await held();
   await at(members, 0).breakLock("a", { incarnation: "any" });
   at(members, 1).behave("silent");
@@ -141,7 +141,7 @@ test("G-03 a repair never takes the lock from its successor", async () => {
   expect(releasesOf(members, "other")).toEqual(["", "", ""]);
 });
 
-test("G-06 a repair under way when the lock is released leaves nothing", async () => {
+test("G-06 a release during a repair leaves nothing behind", async () => {
   const { clock, members, provider } = await held();
   const first = at(members, 0);
   await first.breakLock("a", { incarnation: "any" });
@@ -158,7 +158,7 @@ test("G-06 a repair under way when the lock is released leaves nothing", async (
   expect(await holders(members)).toEqual([]);
 });
 
-test("G-06 a repair that comes after the release is given back", async () => {
+test("G-06 a repair that arrives after the release is released", async () => {
   const { clock, members, provider } = await held();
   const first = at(members, 0);
   await first.breakLock("a", { incarnation: "any" });
@@ -175,7 +175,7 @@ test("G-06 a repair that comes after the release is given back", async () => {
   expect(others).toEqual(["plain", "plain"]);
 });
 
-test("G-04 a member that gave out a larger token since is not repaired, the others are", async () => {
+test("G-04 only members that have not issued a higher token are repaired", async () => {
   const { clock, members, provider } = await held(5);
   const { fencingToken } = await provider.inspect("a");
   const [first, second] = members as [FaultyMember, FaultyMember];
@@ -189,7 +189,7 @@ test("G-04 a member that gave out a larger token since is not repaired, the othe
   expect((await first.inspect("a")).fencingToken).toBe(fencingToken);
 });
 
-test("G-03 one repair at a time at one member", async () => {
+test("G-03 a member has at most one repair in flight", async () => {
   const { members, provider } = await held();
   const first = at(members, 0);
   await first.breakLock("a", { incarnation: "any" });
@@ -200,7 +200,7 @@ test("G-03 one repair at a time at one member", async () => {
   expect(first.acquires).toHaveLength(2);
 });
 
-test("G-03 many leases go to each member in one request, each with its own answer", async () => {
+test("G-03 many leases share one request per member and get separate outcomes", async () => {
   const { clock, members, provider } = testQuorum(3);
   const claims = ["a", "b", "c"].map((name) => attempt(`holder of ${name}`, { name }));
   for (const claim of claims) await granted(provider.tryAcquire(claim));
@@ -262,7 +262,7 @@ test("G-05 an adopted lease takes the members' largest token if its state has no
   ]);
 });
 
-test("G-02 a loss is told when so many told of it that no majority is left", async () => {
+test("G-02 a loss is reported once member losses leave no majority", async () => {
   const { members, provider } = await held(5);
   const losses: Loss[] = [];
   const listening = provider.onLoss((loss) => losses.push(loss));
@@ -276,7 +276,7 @@ test("G-02 a loss is told when so many told of it that no majority is left", asy
   listening[Symbol.dispose]();
 });
 
-test("G-02 after its last listener left, no member is listened to", async () => {
+test("G-02 removing the last loss listener unsubscribes from all members", async () => {
   const { members, provider } = await held();
   const losses: Loss[] = [];
   provider.onLoss((loss) => losses.push(loss))[Symbol.dispose]();
@@ -284,7 +284,7 @@ test("G-02 after its last listener left, no member is listened to", async () => 
   expect(losses).toEqual([]);
 });
 
-test("G-02 a lease is told that it was broken at a majority", async () => {
+test("G-02 a lease is notified when it is broken on a majority", async () => {
   const { members, provider } = testQuorum(3);
   const locks = createLocks({ provider });
   const lease = await locks.acquire("a");
@@ -295,7 +295,7 @@ test("G-02 a lease is told that it was broken at a majority", async () => {
   await locks.close();
 });
 
-test("G-02 a loss that was repaired is no loss, and each member's counts once", async () => {
+test("G-02 a repaired loss is ignored, and each member's loss counts once", async () => {
   const { clock, members, provider } = await held();
   const losses: Loss[] = [];
   provider.onLoss((loss) => losses.push(loss));
@@ -308,7 +308,7 @@ test("G-02 a loss that was repaired is no loss, and each member's counts once", 
   expect(losses).toEqual([]);
 });
 
-test("G-02 a member that tells twice of a loss is one member", async () => {
+test("G-02 a member that reports a loss twice counts once", async () => {
   const { members, provider } = testQuorum(5);
   const losses: Loss[] = [];
   let tell: (loss: Loss) => void = () => undefined;
@@ -328,7 +328,7 @@ test("G-02 a member that tells twice of a loss is one member", async () => {
   expect(losses).toHaveLength(1);
 });
 
-test("G-03 without fencing a slow member's own token is no reason to lose a lease", async () => {
+test("G-03 without fencing, a slow member's token does not cause a loss", async () => {
   const clock = manualClock();
   const members = [1, 2, 3].map((number) => faultyMember(clock, number));
   const provider = quorum(members, { fencing: false });

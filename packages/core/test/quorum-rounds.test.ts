@@ -70,7 +70,7 @@ describe("a renewal", () => {
     expect(asked).toStrictEqual([[CLAIM], [CLAIM], [CLAIM]]);
   });
 
-  test("is valid for as long as the member that keeps it shortest, counted from its send", async () => {
+  test("has the shortest validity of any member, counted from its request", async () => {
     const { clock, members, provider, grant } = await held();
     await clock.advance(1_000);
     answering(members, renewed(1_000, 9_000), renewed(990, 8_000), renewed(1_000, 7_995));
@@ -82,7 +82,7 @@ describe("a renewal", () => {
     expect(await provider.renew([CLAIM])).toMatchObject([{ sentAtMs: 1_000, validMs: 8_000 }]);
   });
 
-  test("has as long as the longest ttl allows", async () => {
+  test("takes its timeout from the longest TTL", async () => {
     const { clock, members, provider } = await held();
     for (const member of members) member.behave("silent", "renew");
     let isOver = false;
@@ -110,7 +110,7 @@ describe("a renewal", () => {
     [4, 2, "lost"],
     [5, 2, "unknown"],
     [5, 3, "lost"],
-  ] as const)("of %i members that %i lost is %s", async (count, lost, status) => {
+  ] as const)("on %i members, of which %i lost the lock, is %s", async (count, lost, status) => {
     const { members, provider } = await held(count);
     const answers = members.map((_, index) => (index < lost ? LOST : UNKNOWN));
     answering(members, ...answers);
@@ -150,15 +150,12 @@ describe("a renewal", () => {
     ["x12", undefined],
     ["", undefined],
     [undefined, undefined],
-  ])(
-    "of a lease by its state reads a token where there is one: %s",
-    async (state, raiseFenceTo) => {
-      const { members } = await held();
-      await quorum(members).renew([state === undefined ? CLAIM : { ...CLAIM, state }]);
-      const asked = members.map(({ renewals }) => renewals.flat().at(-1)?.raiseFenceTo);
-      expect(asked).toEqual([raiseFenceTo, raiseFenceTo, raiseFenceTo]);
-    },
-  );
+  ])("reads the token from the lease's state, if it has one: %s", async (state, raiseFenceTo) => {
+    const { members } = await held();
+    await quorum(members).renew([state === undefined ? CLAIM : { ...CLAIM, state }]);
+    const asked = members.map(({ renewals }) => renewals.flat().at(-1)?.raiseFenceTo);
+    expect(asked).toEqual([raiseFenceTo, raiseFenceTo, raiseFenceTo]);
+  });
 
   test("joins the members if it is the first request", async () => {
     const { members } = await held();
@@ -187,7 +184,7 @@ describe("a repair", () => {
     expect(members.slice(1).map(({ acquires }) => acquires)).toEqual([[], []]);
   });
 
-  test("is made for a member whose answer comes after the majority's", async () => {
+  test("is sent to a member that responds after the majority", async () => {
     const { clock, members, provider } = await held();
     await at(members, 0).breakLock("a", { incarnation: "any" });
     at(members, 0).behave("stopped", "renew");
@@ -199,7 +196,7 @@ describe("a repair", () => {
     expect(await holders(members)).toEqual([1, 2, 3]);
   });
 
-  test("that failed is made again by the next renewal", async () => {
+  test("that failed is retried by the next renewal", async () => {
     const { clock, members, provider } = await held();
     await at(members, 0).breakLock("a", { incarnation: "any" });
     at(members, 0).behave("down", "acquire");
@@ -221,7 +218,7 @@ describe("clocks", () => {
     [{ ttlMsMax: 10_000, restartGuardMs: 0, proposalSlackMs: 100 }, 599_800],
     // The restart guard exceeds that retention time.
     [{ ttlMsMax: 10_000, restartGuardMs: 700_000, proposalSlackMs: 100 }, 599_800],
-  ] as const)("may be apart as far as a restarted member waits: %j", async (options, limitMs) => {
+  ] as const)("may differ by up to the restart guard: %j", async (options, limitMs) => {
     for (const [apartMs, isGranted] of [
       [limitMs, true],
       [limitMs + 1, false],
@@ -234,7 +231,7 @@ describe("clocks", () => {
     }
   });
 
-  test("that are apart renew no lease together", async () => {
+  test("that disagree cannot renew a lease together", async () => {
     const { members, provider } = testQuorum(3, { ttlMsMax: 10_000 });
     at(members, 2).behave("down");
     for (const member of members) member.clockOffsetMs = 0;
@@ -245,13 +242,13 @@ describe("clocks", () => {
   });
 });
 
-describe("meeting the members", () => {
+describe("joining the members", () => {
   test.each([
     [15_000, {}],
     [2_000, { memberTimeoutMs: 2_000 }],
     [1_000, { memberTimeoutMs: 100 }],
   ])(
-    "ends after %d ms where no majority can be joined, and after a second later on: %j",
+    "times out after %d ms without a majority, and after a second on later calls: %j",
     async (firstMs, options) => {
       const { clock, members, provider } = testQuorum(3, options);
       for (const member of members.slice(1)) member.joining = () => new Promise(() => undefined);
@@ -267,7 +264,7 @@ describe("meeting the members", () => {
     },
   );
 
-  test("is as patient with the next call where the first was given up", async () => {
+  test("gives the next call the same timeout if the first was aborted", async () => {
     const { clock, members, provider } = testQuorum(3);
     for (const member of members.slice(1)) member.joining = () => new Promise(() => undefined);
     const controller = new AbortController();
@@ -282,7 +279,7 @@ describe("meeting the members", () => {
     expect(at(members, 0).acquires).toHaveLength(1);
   });
 
-  test("waits fifty milliseconds for the last once a majority was joined", async () => {
+  test("waits 50 ms for the last member once a majority has joined", async () => {
     const { clock, members, provider } = testQuorum(5);
     for (const [index, member] of members.entries()) {
       const delayMs = [0, 10, 20, 60, 500][index] ?? 0;
@@ -296,7 +293,7 @@ describe("meeting the members", () => {
     await answer;
   });
 
-  test("takes no time where all are joined, and leaves no timer", async () => {
+  test("is immediate if all members have joined, and leaves no timer", async () => {
     const { clock, provider } = testQuorum(3);
     const { signal } = new AbortController();
     await granted(provider.tryAcquire(attempt("mine", { signal })));

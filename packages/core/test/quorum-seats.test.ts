@@ -11,7 +11,7 @@ import {
   testQuorum,
 } from "./quorum-members.ts";
 
-test("a copy of a granted attempt that fails takes nothing away", async () => {
+test("a failed duplicate of a granted attempt does not release the lock", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 200 });
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
@@ -29,7 +29,7 @@ test("a copy of a granted attempt that fails takes nothing away", async () => {
   expect(await holders(members)).toEqual([]);
 });
 
-test("G-01 withPrefix around a member says whose server it is now, not whose it was", async () => {
+test("G-01 withPrefix reports a member's current server identity", async () => {
   const { clock, members } = testQuorum(3);
   const prefixed = members.map((member) => withPrefix(member, "orders:"));
   await using provider = quorum(prefixed, { clock });
@@ -43,7 +43,7 @@ test("G-01 withPrefix around a member says whose server it is now, not whose it 
   });
 });
 
-test("a member that joins as nothing is a misconfiguration, with fencing and without", async () => {
+test("a join that returns nothing is a configuration error, with or without fencing", async () => {
   const clock = manualClock();
   const members = [1, 2, 3].map((number) => ({
     ...faultyMember(clock, number),
@@ -81,7 +81,7 @@ test("a late refusal does not override a later repair", async () => {
   expect(await holders(members)).toEqual([]);
 });
 
-test("the first vote waits a moment, and no longer, for a member that does not join", async () => {
+test("the first vote waits only briefly for a member that does not join", async () => {
   const { clock, members, provider } = testQuorum(3);
   at(members, 2).joining = () => new Promise(() => undefined);
   const answer = granted(provider.tryAcquire(attempt("mine")));

@@ -13,12 +13,12 @@ import {
 } from "./quorum-members.ts";
 
 describe("duplicates", () => {
-  test("G-01 one provider listed twice is refused at once", () => {
+  test("G-01 a provider that is listed twice is rejected immediately", () => {
     const one = memory();
     expect(() => quorum([one, memory(), one])).toThrow(/members\[2\] is listed twice/);
   });
 
-  test("G-01 two providers of one server are refused by the first acquire, and keep nothing", async () => {
+  test("G-01 the first acquire rejects two providers of one server and leaves no lock", async () => {
     const { clock, members, provider } = testQuorum(3);
     at(members, 2).identity = at(members, 1).identity;
     at(members, 0).behave("stopped");
@@ -32,7 +32,7 @@ describe("duplicates", () => {
     expect(findings.map(({ what }) => what).join()).toMatch(/faulty 2 and faulty 3 are the same/);
   });
 
-  test("G-01 a server that becomes another's at run time is refused", async () => {
+  test("G-01 a member that moves to another member's server at run time is rejected", async () => {
     const { members, provider } = testQuorum(3);
     const mine = attempt("mine");
     await granted(provider.tryAcquire(mine));
@@ -42,7 +42,7 @@ describe("duplicates", () => {
     expect(error?.code).toBe("CONFIG_INVALID");
   });
 
-  test("G-01 two answers of one server renew with one vote", async () => {
+  test("G-01 two renewal responses from one server count as one vote", async () => {
     const { clock, members, provider } = testQuorum(3);
     const mine = attempt("mine");
     await granted(provider.tryAcquire(mine));
@@ -67,7 +67,7 @@ describe("membership", () => {
     expect(members.map(({ joins }) => joins[0])).toEqual([membership, membership, membership]);
   });
 
-  test("G-01 a client configured with other members or another ttl is refused", async () => {
+  test("G-01 a client with different members or a different TTL is rejected", async () => {
     const { members, provider } = testQuorum(3);
     await granted(provider.tryAcquire(attempt("mine")));
     for (const other of [quorum(members, { ttlMsMax: 30_000 }), quorum(members.slice(0, 2))]) {
@@ -77,7 +77,7 @@ describe("membership", () => {
     expect(await holders(members)).toEqual([1, 2, 3]);
   });
 
-  test("G-01 an abstaining member is no vote", async () => {
+  test("G-01 an abstaining member does not vote", async () => {
     const { members, provider } = testQuorum(3);
     for (const member of members.slice(1)) {
       member.faults.acquire = () => ({ granted: false, why: "abstaining" });
@@ -89,7 +89,7 @@ describe("membership", () => {
     expect(votes.map((vote) => vote.answer)).toEqual(["granted", "abstaining", "abstaining"]);
   });
 
-  test("G-01 a member that restarted empty does not let a second holder in", async () => {
+  test("G-01 a member that restarted without data does not admit a second holder", async () => {
     const { clock, members, provider } = testQuorum(3, { ttlMsMax: 10_000 });
     const other = quorum(members, { ttlMsMax: 10_000 });
     const third = at(members, 2);
@@ -111,7 +111,7 @@ describe("membership", () => {
     expect(next.fencingToken).toBeGreaterThan(first.fencingToken ?? 0n);
   });
 
-  test("a member that was made without tokens cannot vote in a quorum with fencing", async () => {
+  test("a member without tokens cannot vote in a quorum with fencing", async () => {
     const { clock, members } = testQuorum(3);
     const plain = members.map((member) => ({
       ...member,
@@ -130,7 +130,7 @@ describe("invalid responses", () => {
   const GARBAGE = [undefined, null, 42, {}, { granted: "yes" }];
 
   test.each(GARBAGE)(
-    "G-06 a tryAcquire that answers %j is no vote and is released in doubt",
+    "G-06 a tryAcquire that returns %j does not vote and is released in doubt",
     async (answer) => {
       const { clock, members, provider } = testQuorum(3);
       const first = at(members, 0);
@@ -169,7 +169,7 @@ describe("invalid responses", () => {
   );
 
   test.each([...RENEWALS, "throws"])(
-    "G-04 a raise that answers %j confirms nothing",
+    "G-04 a raise that returns %j is not a confirmation",
     async (answer) => {
       const { clock, members, provider } = testQuorum(3);
       await granted(provider.tryAcquire(attempt("warm up", { name: "b" })));
@@ -185,7 +185,7 @@ describe("invalid responses", () => {
     },
   );
 
-  test("a join that throws synchronously or answers nothing is a member without a vote", async () => {
+  test("a member whose join throws synchronously or returns nothing does not vote", async () => {
     for (const answer of [undefined, "throws"]) {
       const { members, provider } = testQuorum(3);
       at(members, 0).asMember = () => {
@@ -256,7 +256,7 @@ describe("messages", () => {
   });
 });
 
-test("G-01 without fencing, providers that cannot be members exclude", async () => {
+test("G-01 without fencing, providers that lack asMember provide mutual exclusion", async () => {
   const clock = faultyMember(faultyProvider().clock).clock;
   const members = [1, 2, 3].map(() => faultyProvider(clock));
   for (const member of members) expect("asMember" in member).toBe(false);
@@ -308,7 +308,7 @@ describe("queries", () => {
     expect(JSON.stringify({ ...state, fencingToken: "" })).not.toContain("mine");
   });
 
-  test("inspect calls a lock free that less than a majority holds", async () => {
+  test("inspect reports a lock as free if only a minority holds it", async () => {
     const { members, provider } = await down();
     for (const member of members.slice(1)) await member.breakLock("a", target);
     expect(await provider.inspect("a")).toEqual({ name: "a", held: false });
@@ -358,7 +358,7 @@ describe("queries", () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  test("breaking ends the holding that was inspected and not its successor", async () => {
+  test("breakLock ends the inspected grant, not its successor", async () => {
     const { provider } = await down();
     const { incarnation = "" } = await provider.inspect("a");
     await provider.release(giveBack(attempt("mine")));

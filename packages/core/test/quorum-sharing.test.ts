@@ -39,7 +39,7 @@ function sharingMembers() {
   return { clock, members, turnCount };
 }
 
-test("a quorum shares where all its members share and give turns", () => {
+test("a quorum supports read locks if all members support them and have turn queues", () => {
   const { members, clock } = sharingMembers();
   expect(quorum(members).capabilities.sharing).toBe("any");
   const { turns: _, ...withoutTurns } = at(members, 0);
@@ -76,7 +76,7 @@ class Witness {
   }
 }
 
-test("G-01 G-04 in whatever order messages arrive, a writer is alone and tokens rise past whom they exclude", async () => {
+test("G-01 G-04 for any message order, writers are exclusive and tokens exceed those of excluded holders", async () => {
   const counts = { readers: 0, writers: 0 };
   const delays = fc.infiniteStream(fc.integer({ min: 0, max: 20 }));
   const property = fc.asyncProperty(delays, async (stream) => {

@@ -52,7 +52,7 @@ test("one member with a queue is enough to take turns", async () => {
   expect(await turnCount()).toBe(1);
 });
 
-test("the very first attempt of a quorum takes a turn: it joins its members before", async () => {
+test("the first attempt joins the members and then takes a turn", async () => {
   const { members, enqueueAt, turnCount } = withTurns();
   const provider = quorum(members);
   await granted(enqueueAt(provider, "mine"));
@@ -65,7 +65,7 @@ test("the very first attempt of a quorum takes a turn: it joins its members befo
 });
 
 test.each([true, false])(
-  "a lock is granted at once where its turn was, and only there: %s",
+  "a grant is marked immediate only if its turn was immediate: %s",
   async (isAtOnce) => {
     const { members, enqueueAt, grantTurns } = withTurns();
     grantTurns(isAtOnce);
@@ -75,7 +75,7 @@ test.each([true, false])(
   },
 );
 
-test("a lock that is granted with a turn that was kept was waited for", async () => {
+test("a grant under a retained turn is not marked immediate", async () => {
   const { clock, members, enqueueAt, grantTurns } = withTurns();
   grantTurns(true);
   for (const member of members) await granted(member.inner.tryAcquire(attempt("another")));

@@ -135,7 +135,7 @@ test("a release passes the turn to the next waiter immediately", async () => {
 });
 
 test.each(["abort", "timeout", "close"])(
-  "G-09 who stops waiting by %s gives the turn back",
+  "G-09 a waiter that leaves by %s releases its turn",
   async (how) => {
     const { clock, members, locks } = world();
     const held = await locks().acquire("a");
@@ -176,7 +176,7 @@ test("if a turn expires while its lock is held, the next waiter retries", async 
   await (await leaseOf(next)).release();
 });
 
-test("G-07 G-08 a process that died with the turn, or detached its lease, delays nobody for longer than 3 s", async () => {
+test("G-07 G-08 a process that died with the turn or detached its lease delays others by at most 3 s", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a", { ttlMs: 60_000 });
   const dead = quorum(members);
@@ -211,7 +211,7 @@ test("a client that cannot reach a majority does not keep the turn", async () =>
   await (await leaseOf(cut)).release();
 });
 
-test("G-06 a lead that does not answer is passed over, and what it may have granted is released", async () => {
+test("G-06 an unresponsive lead is skipped, and its possible grant is released", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a");
   const probe = settled(locks().acquire("a", { waitMs: 300 }));
@@ -236,7 +236,7 @@ test("G-06 a lead that does not answer is passed over, and what it may have gran
   await (await leaseOf(acquiring)).release();
 });
 
-test("where no member has a queue, waiting is asking again", () => {
+test("waiters poll if no member has a queue", () => {
   const clock = manualClock();
   const members = [1, 2, 3].map((number) => faultyMember(clock, number));
   expect(quorum(members).enqueue).toBeUndefined();

@@ -64,7 +64,7 @@ test("a renewal without a majority reports each member's response", async () => 
   ]);
 });
 
-test("inspect does not call a lock free that may be held by a member that is silent", async () => {
+test("inspect does not report a lock as free if an unresponsive member may hold it", async () => {
   const { clock, members, provider } = testQuorum(3);
   at(members, 2).behave("down");
   const held = await granted(provider.tryAcquire(attempt("mine")));

@@ -13,7 +13,7 @@ function setUp(options: { readonly renew?: boolean; readonly maxHoldMs?: number 
   return { provider, locks, clock: provider.clock };
 }
 
-test("G-03 a lease is renewed at a third of its ttl, again and again", async () => {
+test("G-03 a lease is renewed after every third of its TTL", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a");
   await clock.advance(60_000);
@@ -30,7 +30,7 @@ test("G-03 a thousand leases are renewed in one batch", async () => {
   expect(provider.renewals.map((batch) => batch.length)).toEqual([1_000]);
 });
 
-test("G-12 leases that began one after another are gathered into ten batches a period at most", async () => {
+test("G-12 staggered leases are renewed in at most ten batches per period", async () => {
   const { provider, locks, clock } = setUp();
   for (let index = 0; index < 500; index += 1) {
     await locks.acquire(`name ${index}`);
@@ -42,7 +42,7 @@ test("G-12 leases that began one after another are gathered into ten batches a p
   expect(provider.renewals.flat().length).toBeGreaterThanOrEqual(1_500);
 });
 
-test("G-02 without an answer the signal aborts at the deadline and not after it", async () => {
+test("G-02 without a response, the signal aborts no later than the deadline", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a");
   provider.faults.renew = () => NEVER;
@@ -57,14 +57,14 @@ test("G-02 without an answer the signal aborts at the deadline and not after it"
   expect(lease.validForMs).toBe(0);
 });
 
-test("G-02 a signal that is asked for after the loss has aborted already", async () => {
+test("G-02 a signal that is first read after the loss is already aborted", async () => {
   const { locks, clock } = setUp({ renew: false });
   const lease = await locks.acquire("a");
   await clock.advance(TTL_MS);
   expect(lease.signal.aborted).toBe(true);
 });
 
-test("G-02 assertValid throws on its first line when no timer could run", async () => {
+test("G-02 assertValid throws even if no timer has run", async () => {
   const { locks, clock } = setUp();
   const lease = await locks.acquire("a");
   const { signal } = lease;
@@ -73,7 +73,7 @@ test("G-02 assertValid throws on its first line when no timer could run", async 
   expect(signal.aborted).toBe(true);
 });
 
-test("G-02 a renewal that is answered 'not yours' is a loss at once", async () => {
+test("G-02 a renewal that returns lost ends the lease immediately", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a");
   provider.faults.renew = async () => [{ status: "lost", why: "deleted" }];
@@ -81,7 +81,7 @@ test("G-02 a renewal that is answered 'not yours' is a loss at once", async () =
   expect((lease.signal.reason as LockError).why).toBe("deleted");
 });
 
-test("G-03 an unanswered renewal is tried again while the validity lasts, and is no loss", async () => {
+test("G-03 a renewal without a response is retried while the lease is valid", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a");
   let left = 2;
@@ -124,7 +124,7 @@ test("G-03 a late response still counts for the validity that it confirms", asyn
   expect(lease.signal.aborted).toBe(false);
 });
 
-test("G-03 a lost lease stays lost when a renewal succeeds after all", async () => {
+test("G-03 a lost lease stays lost if a renewal succeeds late", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a");
   let answer: () => void = () => undefined;
@@ -149,7 +149,7 @@ test("G-03 renewals missing from a batch response count as unanswered", async ()
   expect(second.signal.aborted).toBe(false);
 });
 
-test("G-03 expiry is looked at before renewal, however late the tick", async () => {
+test("G-03 expiry is checked before renewal, however late the timer fires", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a");
   clock.suspend(TTL_MS);
@@ -158,7 +158,7 @@ test("G-03 expiry is looked at before renewal, however late the tick", async () 
   expect(provider.renewals).toHaveLength(0);
 });
 
-test("lease.renew gives the new validity, and joins a renewal in flight", async () => {
+test("lease.renew returns the new validity and joins a renewal in flight", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a");
   await clock.advance(500);
@@ -166,7 +166,7 @@ test("lease.renew gives the new validity, and joins a renewal in flight", async 
   expect(provider.renewals).toHaveLength(1);
 });
 
-test("lease.renew rejects BACKEND_UNAVAILABLE with the old deadline standing", async () => {
+test("lease.renew rejects with BACKEND_UNAVAILABLE and keeps the previous deadline", async () => {
   const { provider, locks, clock } = setUp({ renew: false });
   const lease = await locks.acquire("a");
   await clock.advance(500);
@@ -187,7 +187,7 @@ test("G-09 a lease with renew: false sends no renewal and is released at its dea
   expect(await lease.release()).toBe("absent");
 });
 
-test("maxHoldMs ends the renewals, then the lease at its deadline, with the reason", async () => {
+test("maxHoldMs stops renewal, and the lease ends at its deadline with that reason", async () => {
   const { provider, locks, clock } = setUp({ maxHoldMs: 5_000 });
   const lease = await locks.acquire("a");
   await clock.advance(5_100);
@@ -216,7 +216,7 @@ test("G-03 a renewal in flight does not extend a released lease", async () => {
   expect((await locks.inspect("a")).held).toBe(false);
 });
 
-test("G-02 a loss that only the provider can see ends the lease at once", async () => {
+test("G-02 a loss reported by the provider ends the lease immediately", async () => {
   const provider = faultyProvider();
   let tell: (why: string) => void = () => undefined;
   const locks = createLocks({
@@ -246,7 +246,7 @@ test("G-03 the next local holder is renewed even if the previous holder reached 
   expect(heir.signal.aborted).toBe(false);
 });
 
-test("G-03 a lease that may rely on little of its ttl is still renewed in time", async () => {
+test("G-03 a lease whose validity is a small part of its TTL is renewed in time", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, ttlMs: 1_000, driftMs: 300, marginMs: 500 });
   const lease = await locks.acquire("a");
@@ -254,7 +254,7 @@ test("G-03 a lease that may rely on little of its ttl is still renewed in time",
   expect(lease.signal.aborted).toBe(false);
 });
 
-test("G-03 a first claim that is shorter than the ttl is renewed at a third of it, to the ttl", async () => {
+test("G-03 a grant shorter than the TTL is renewed to the full TTL after a third of its validity", async () => {
   const { provider, locks, clock } = setUp();
   provider.faults.acquire = (_, real) => ({ ...real(), validMs: 600 }) as Grant;
   const lease = await locks.acquire("a");

@@ -12,7 +12,7 @@ describe("a call's sharing option", () => {
     [{ shared: true, units: 1_001 }, RangeError, /units must be .* from 1 to 1000, not 1001/],
     [{ shared: 1 as never }, TypeError, /shared must be true or false/],
     [{ shared: true, atMost: 5 }, TypeError, /not both/],
-  ])("%j is refused by name and range", async (options, kind, message) => {
+  ])("%j is rejected with the option's name and range", async (options, kind, message) => {
     await using locks = createLocks({ provider: memory() });
     const error: unknown = await locks.acquire("a", options).catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(kind);

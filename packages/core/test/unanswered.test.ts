@@ -158,7 +158,7 @@ describe("a client that was closed before its locks", () => {
     [1, "released"],
     [2, "PROVIDER_CLOSED"],
     [3, "PROVIDER_CLOSED"],
-  ])("ends the release of a quorum of three once a majority is: %d", async (count, end) => {
+  ])("ends a release on three members once a majority is closed: %d", async (count, end) => {
     const { members, provider } = testQuorum(3);
     await granted(provider.tryAcquire(attempt("mine")));
     for (let index = 0; index < count; index += 1) at(members, index).faults.release = closedClient;

@@ -27,7 +27,7 @@ test("G-07 a waiter is granted within one delay after another process released",
   expect((await waiting).value).toBeDefined();
 });
 
-test("acquire rejects WAIT_TIMEOUT when waitMs passed, and leaves nothing behind", async () => {
+test("acquire rejects with WAIT_TIMEOUT after waitMs and leaves nothing behind", async () => {
   const { holder, locks, clock } = setUp();
   await holder.acquire("a", { renew: false });
   const waiting = settled(locks.acquire("a", { waitMs: 500 }));
@@ -39,7 +39,7 @@ test("acquire rejects WAIT_TIMEOUT when waitMs passed, and leaves nothing behind
   expect(clock.pendingTimers).toBe(0);
 });
 
-test("waitMs: 0 is one attempt, then WAIT_TIMEOUT", async () => {
+test("waitMs: 0 makes one attempt and rejects with WAIT_TIMEOUT", async () => {
   const { provider, holder, locks } = setUp();
   await (await locks.acquire("a", { waitMs: 0 })).release();
   await holder.acquire("a");
@@ -68,7 +68,7 @@ test("an aborted signal sends nothing, and an abort ends the wait at once", asyn
   expect((await waiting).error?.cause).toBe(reason);
 });
 
-test("an abort in the tick of the grant wins, and the lock is free again", async () => {
+test("an abort in the same tick as the grant wins, and the lock is released", async () => {
   const { provider, locks, clock } = setUp();
   const controller = new AbortController();
   provider.faults.acquire = (_, real) => {
@@ -81,7 +81,7 @@ test("an abort in the tick of the grant wins, and the lock is free again", async
   expect((await locks.inspect("a")).held).toBe(false);
 });
 
-test("G-06 a grant that comes after its waiter left goes to the next one", async () => {
+test("G-06 a grant that arrives after its waiter has left goes to the next waiter", async () => {
   const { provider, locks, clock } = setUp();
   let answer: () => void = () => undefined;
   provider.faults.acquire = (_, real) =>
@@ -99,7 +99,7 @@ test("G-06 a grant that comes after its waiter left goes to the next one", async
   expect(provider.acquires).toHaveLength(1);
 });
 
-test("G-06 a grant that nobody waits for any more is given back", async () => {
+test("G-06 a grant without a remaining waiter is released", async () => {
   const { provider, locks, clock } = setUp();
   let answer: () => void = () => undefined;
   provider.faults.acquire = (_, real) =>
@@ -114,7 +114,7 @@ test("G-06 a grant that nobody waits for any more is given back", async () => {
   expect((await locks.inspect("a")).held).toBe(false);
 });
 
-test("G-01 a grant whose validity ran out on its way is refused and given back", async () => {
+test("G-01 a grant that expired in transit is discarded and released", async () => {
   const { provider, locks, clock } = setUp();
   provider.faults.acquire = (_, real) => {
     const grant = real();
@@ -126,7 +126,7 @@ test("G-01 a grant whose validity ran out on its way is refused and given back",
   expect(provider.releases.map(({ inDoubt }) => inDoubt)).toEqual([false]);
 });
 
-test("G-01 a claim too short to rely on is given back, whoever waits", async () => {
+test("G-01 a grant with too little validity is released, even if callers are waiting", async () => {
   const { provider, locks, clock } = setUp();
   provider.faults.acquire = (_, real) => ({ ...real(), validMs: 5 }) as Grant;
   const waiting = settled(locks.acquire("a", { waitMs: 300 }));
@@ -153,7 +153,7 @@ test("a permanent fault rejects every waiter immediately, and a transient fault 
   expect((await patient).value).toBeDefined();
 });
 
-test("no answer at all for unavailableMs is BACKEND_UNAVAILABLE with the last cause", async () => {
+test("no response for unavailableMs rejects with BACKEND_UNAVAILABLE and the last cause", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, unavailableMs: 400 });
   provider.faults.acquire = async () => {
@@ -166,14 +166,14 @@ test("no answer at all for unavailableMs is BACKEND_UNAVAILABLE with the last ca
   expect((await waiting).error?.code).toBe("BACKEND_UNAVAILABLE");
 });
 
-test("tryAcquire rejects a fault, and never reports it as held", async () => {
+test("tryAcquire rejects on a fault instead of reporting the lock as held", async () => {
   const { provider, locks } = setUp();
   provider.faults.acquire = () => Promise.reject(unknownFault());
   const { error } = await settled(locks.tryAcquire("a"));
   expect([error?.code, error?.outcome]).toEqual(["BACKEND_UNAVAILABLE", "unknown"]);
 });
 
-test("a refusal for want of a quorum rejects a try with the votes, unless it is held", async () => {
+test("tryAcquire rejects with the votes if there is no quorum, unless the lock is held", async () => {
   const { provider, locks } = setUp();
   const unknown = { member: "m1", answer: "unknown" } as const;
   const refusal = { granted: false, why: "no-quorum" } as const;

@@ -53,7 +53,7 @@ describe("an unknown outcome", () => {
     inDoubt.stop();
   });
 
-  test("is given up when its ttl has passed, and not before", async () => {
+  test("is abandoned exactly when its TTL has passed", async () => {
     const { clock, tries, inDoubt } = scene();
     let outcome: ReleaseOutcome | undefined;
     void inDoubt.release(request("a")).then((said) => {
@@ -92,7 +92,7 @@ describe("an unknown outcome", () => {
 });
 
 describe("pending releases", () => {
-  test("are known by name, each once", () => {
+  test("are listed by name, without duplicates", () => {
     const { inDoubt } = scene();
     for (const name of ["a", "b", "a"]) void inDoubt.release(request(name));
     expect([inDoubt.size, inDoubt.names()]).toEqual([3, ["a", "b"]]);

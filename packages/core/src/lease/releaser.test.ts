@@ -75,7 +75,7 @@ test("a release without a response is unknown after the timeout", async () => {
   expect([outcome, clock.pendingTimers]).toEqual(["unknown", 0]);
 });
 
-test("a releaser that stops leaves no timer", () => {
+test("a stopped releaser leaves no timer", () => {
   const { clock, releaser } = releasing(() => new Promise(() => undefined));
   void releaser.release(REQUEST);
   releaser.stop();

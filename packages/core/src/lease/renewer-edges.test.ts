@@ -51,7 +51,7 @@ function renewed(sentAtMs: number, fencingToken: bigint): RenewOutcome {
   return { status: "renewed", sentAtMs, validMs: 3_000, fencingToken };
 }
 
-test("the timer keeps no process alive", () => {
+test("the timer does not keep the process alive", () => {
   const { hold, refs } = scene();
   hold();
   expect(refs).toEqual([false]);

@@ -84,7 +84,7 @@ function renewing(
 }
 
 describe("renewals are sent", () => {
-  test("at their time, and not before", async () => {
+  test("when they are due, and not before", async () => {
     const made = scene();
     made.provider.answer = renewing(made);
     made.hold("a");
@@ -110,7 +110,7 @@ describe("renewals are sent", () => {
     expect(made.clock.pendingTimers).toBe(1);
   });
 
-  test("together with those that are due within a thirtieth of their ttl", async () => {
+  test("in one batch with renewals that are due within a thirtieth of their TTL", async () => {
     const made = scene();
     made.hold("a");
     made.hold("b", { renewMs: 1_100 });
@@ -185,7 +185,7 @@ describe("a renewal without a response", () => {
     }
   });
 
-  test("is tried again after a second at most, and 5 ms at least", async () => {
+  test("is retried after 5 ms to 1 s", async () => {
     const long = scene(0.999);
     long.provider.answer = () => Promise.reject(new Error("a driver's"));
     long.hold("a", { ttlMs: 60_000, renewMs: 1_000, deadlineMs: 59_000 });
@@ -227,7 +227,7 @@ describe("a renewal without a response", () => {
 });
 
 describe("a renewal response", () => {
-  test("moves the deadline, the next renewal and the token", async () => {
+  test("updates the deadline, the next renewal and the token", async () => {
     const made = scene();
     made.provider.answer = renewing(made, 3_000, 9n);
     const holding = made.hold("a");
@@ -248,7 +248,7 @@ describe("a renewal response", () => {
     expect(holding.serverToken).toBe(1n);
   });
 
-  test("that proves less than is known shortens nothing", async () => {
+  test("that confirms an earlier deadline does not shorten the lease", async () => {
     const made = scene();
     made.provider.answer = renewing(made, 1_000, 9n);
     const holding = made.hold("a");
@@ -285,7 +285,7 @@ describe("a renewal response", () => {
     expect([holding.ended, made.renewer.size]).toEqual([true, 0]);
   });
 
-  test("that was overtaken decides nothing of the renewal after it", async () => {
+  test("that arrives out of order does not affect the next renewal", async () => {
     const made = scene();
     const answers: ((outcomes: readonly RenewOutcome[]) => void)[] = [];
     made.provider.answer = () => new Promise((resolve) => answers.push(resolve));
@@ -321,7 +321,7 @@ describe("a renewal response", () => {
 });
 
 describe("the end", () => {
-  test("comes at the deadline, not before, and before any renewal", async () => {
+  test("occurs exactly at the deadline, before any renewal", async () => {
     const made = scene();
     made.hold("a", { renewMs: 2_900 });
     await made.clock.advance(2_899);
@@ -342,7 +342,7 @@ describe("the end", () => {
     }
   });
 
-  test("of one lease may end others: they are not renewed in the same tick", async () => {
+  test("of one lease can end other leases, which are then not renewed in the same tick", async () => {
     const made = scene();
     const other = made.hold("other", { renewMs: 2_850, deadlineMs: 9_000 });
     made.hold("a", { renewMs: 9_000, deadlineMs: 2_850 }).owner = {

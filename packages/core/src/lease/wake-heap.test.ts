@@ -13,7 +13,7 @@ function drain(heap: WakeHeap<Wakeable>): number[] {
 
 const times = array(double({ min: 0, max: 1e6, noNaN: true }), { maxLength: 200 });
 
-test("items come out in the order of their time, whatever was moved or removed between", async () => {
+test("items are returned in time order after any moves and removals", async () => {
   await assert(
     property(times, times, (starts, moves) => {
       const heap = new WakeHeap<Wakeable>();

@@ -44,7 +44,7 @@ test("an omitted renewal is reported as omitted", async () => {
   });
 });
 
-test("G-03 whatever a provider leaves out, throws or rejects with is unknown, never a loss", async () => {
+test("G-03 a missing outcome, a throw or a rejection counts as unknown, never as a loss", async () => {
   const broken = [
     async () => undefined,
     async () => [],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Tombstones, tombstoneMs } from "./tombstones.ts";
 
-test("a tombstone lives for two ttls, and for a minute at least", () => {
+test("a tombstone lasts for two TTLs, and at least a minute", () => {
   expect([tombstoneMs(1_000), tombstoneMs(30_000), tombstoneMs(40_000)]).toEqual([
     60_000, 60_000, 80_000,
   ]);

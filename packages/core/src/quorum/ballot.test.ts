@@ -37,7 +37,7 @@ test("a new ballot is unanswered and marked as not waited for", () => {
   expect(made.vote()).toStrictEqual({ member: "three", answer: "unknown", why: "not waited for" });
 });
 
-test("a grant is a vote with its token, and ends its validity after its send", () => {
+test("a grant is a vote with its token, and its validity counts from the request", () => {
   const made = ballot();
   made.granted(GRANT);
   expect([made.state, made.token, made.endsAtMs, made.ttlMs]).toEqual(["granted", 7n, 905, 1_000]);
@@ -61,7 +61,7 @@ test.each([
   expect([made.vote(), made.retryAfterMs]).toEqual([vote, 41.2]);
 });
 
-test("a member that abstains without saying for how long gives no reason", () => {
+test("an abstention without a duration has no reason text", () => {
   const made = ballot();
   made.refused({ granted: false, why: "abstaining" }, 60_000);
   expect(made.vote()).toStrictEqual({ member: "three", answer: "abstaining" });
@@ -84,7 +84,7 @@ test("a fault is told by its code and words, and anything else as no valid respo
   });
 });
 
-test("a raise confirms only the token it was to raise to", () => {
+test("a raise confirms only the requested token", () => {
   const renewed = { status: "renewed", sentAtMs: 100, validMs: 800 } as const;
   const made = ballot();
   made.granted(GRANT);
@@ -118,14 +118,14 @@ test("a member that timed out has no vote, unless it had reported another holder
   expect(held.vote()).toStrictEqual({ member: "three", answer: "held" });
 });
 
-test("a member whose clock strayed abstains", () => {
+test("a member with a skewed clock abstains", () => {
   const made = ballot();
   made.granted(GRANT);
   made.abstain("its clock");
   expect(made.vote()).toMatchObject({ answer: "abstaining", why: "its clock" });
 });
 
-test("ballots are chosen by their state, and tokens by their size", () => {
+test("ballots are selected by state, and tokens by value", () => {
   const [first, second, third] = [ballot(), ballot(), ballot()];
   expect(largestToken([first, second])).toBe(0n);
   first.granted(GRANT);

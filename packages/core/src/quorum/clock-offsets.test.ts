@@ -20,7 +20,7 @@ test("members whose clocks are within the limit of each other agree", () => {
   expect(withOffsets(100, undefined, undefined, undefined).agreeing(ALL)).toEqual(ALL);
 });
 
-test("of members that disagree, the most that agree have their votes", () => {
+test("if clocks disagree, only the largest agreeing group votes", () => {
   expect([...withOffsets(100, 0, 50, 101).agreeing(ALL)].sort()).toEqual([0, 1]);
   expect([...withOffsets(100, 5_000, 50, 101).agreeing(ALL)].sort()).toEqual([1, 2]);
   expect(withOffsets(100, 0, 200, 400).agreeing(ALL)).toHaveLength(1);
@@ -28,7 +28,7 @@ test("of members that disagree, the most that agree have their votes", () => {
   expect([...five.agreeing([0, 1, 2, 3, 4])].sort()).toEqual([1, 2, 3]);
 });
 
-test("of three, two that are apart by the very limit agree", () => {
+test("two of three members agree if their clocks differ by exactly the limit", () => {
   expect([...withOffsets(100, 0, 100, 5_000).agreeing(ALL)].sort()).toEqual([0, 1]);
 });
 

@@ -18,7 +18,7 @@ function made() {
   return { clock, contention: new Contention(new Elapsed(clock)) };
 }
 
-test("a name has an order while it is contended, up to its very end", async () => {
+test("a name has a member order until its contention period ends", async () => {
   const { clock, contention } = made();
   expect(contention.order("a", HEARD)).toBeUndefined();
   contention.seen("a", 100);
@@ -29,7 +29,7 @@ test("a name has an order while it is contended, up to its very end", async () =
   expect(contention.order("a", HEARD)).toBeUndefined();
 });
 
-test("a name that is seen again is contended for longer", async () => {
+test("new contention extends the contention period of a name", async () => {
   const { clock, contention } = made();
   contention.seen("a", 100);
   await clock.advance(50);
@@ -38,7 +38,7 @@ test("a name that is seen again is contended for longer", async () => {
   expect(contention.order("a", HEARD)).toHaveLength(3);
 });
 
-test("ten thousand names are remembered, and the oldest forgotten with the next", () => {
+test("10,000 names are tracked, and the next name evicts the oldest", () => {
   const { contention } = made();
   for (let index = 0; index < 10_000; index += 1) contention.seen(`name ${index}`, 100);
   expect(contention.order("name 0", HEARD)).toBeDefined();
@@ -49,7 +49,7 @@ test("ten thousand names are remembered, and the oldest forgotten with the next"
   expect(known.map((order) => order !== undefined)).toEqual([true, false, true]);
 });
 
-test("every client has the same order of a name, and names differ in it", () => {
+test("the member order is the same for all clients and differs between names", () => {
   const names = Array.from({ length: 60 }, (_, index) => `name ${index}`);
   const [mine, other] = [made().contention, made().contention];
   const orders = names.map((name) => mine.leads(name, HEARD));
@@ -59,7 +59,7 @@ test("every client has the same order of a name, and names differ in it", () => 
   for (const count of leadCounts) expect(count).toBeGreaterThan(5);
 });
 
-test("a silent member leads last, and the others keep their order", () => {
+test("an unresponsive member moves to the end, and the others keep their order", () => {
   const { contention } = made();
   const order = contention.leads("a", members(5));
   for (const silent of order) {

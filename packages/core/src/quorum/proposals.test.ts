@@ -20,7 +20,7 @@ test("a proposal is the time in microseconds, and increases if the clock stops o
   expect(proposals.next()).toBe(2_000_000_000n);
 });
 
-test("a token that was seen is passed", () => {
+test("a proposal exceeds every observed token", () => {
   const { proposals } = made();
   proposals.seen(7_000_000_000n);
   expect(proposals.next()).toBe(7_000_000_001n);

@@ -86,7 +86,7 @@ describe("seats", () => {
     });
   });
 
-  test("a grant is kept with its state, and ends a loss", async () => {
+  test("a grant is stored with its state and clears a loss", async () => {
     const seat = newSeat();
     seat.isLost = true;
     await requestVote(
@@ -145,7 +145,7 @@ describe("seats", () => {
   });
 
   test.each([undefined, null, 42, {}, { granted: "yes" }])(
-    "an answer that is none leaves the question open: %j",
+    "an invalid response leaves the outcome unknown: %j",
     async (answer) => {
       const seat = newSeat();
       const asked = requestVote(

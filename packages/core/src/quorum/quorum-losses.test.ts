@@ -80,7 +80,7 @@ test.each([
   expect(told).toEqual([LOSS]);
 });
 
-test("a member counts once, and a loss that was mended does not count", () => {
+test("each member counts once, and a repaired loss does not count", () => {
   const { losses, tell, holding } = scene();
   const told: Loss[] = [];
   losses.add((loss) => told.push(loss));

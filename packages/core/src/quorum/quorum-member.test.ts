@@ -59,7 +59,7 @@ describe("joining", () => {
     expect(joins).toHaveLength(1);
   });
 
-  test("that failed is tried again by the next", async () => {
+  test("that failed is retried by the next call", async () => {
     const { member, joins, script } = scene();
     script.join = () => Promise.reject(new Error("not yet"));
     await expect(member.join()).rejects.toThrow("not yet");
@@ -68,7 +68,7 @@ describe("joining", () => {
     expect([joins.length, member.identity]).toEqual([2, "server 1"]);
   });
 
-  test("as nothing, or without tokens, is a misconfiguration", async () => {
+  test("without a result or without tokens is a configuration error", async () => {
     const { member, script, provider } = scene();
     for (const joined of [undefined, {}, { identity: "x", provider: {} }]) {
       script.join = async () => joined as never;
@@ -100,7 +100,7 @@ describe("leaving", () => {
     expect(releases).toEqual([]);
   });
 
-  test("a seat that was granted is released plainly, with its state, or in doubt", async () => {
+  test("a granted seat is released either normally, with its state, or in doubt", async () => {
     const { member, seat, releases } = scene();
     seat.isGranted = true;
     expect(await member.leave(seat, CLAIM, false)).toBe("released");
@@ -156,7 +156,7 @@ describe("leaving", () => {
     expect(releases).toEqual([{ ...CLAIM, inDoubt: true }]);
   });
 
-  test("does not wait where the caller is in doubt anyway", async () => {
+  test("does not wait if the caller's outcome is already unknown", async () => {
     const { member, seat, releases } = scene();
     seat.open = 1;
     seat.answer = new Promise(() => undefined);
@@ -192,7 +192,7 @@ describe("an acquire that follows a release", () => {
     expect(made.proceeded).toEqual(["b"]);
   });
 
-  test("waits until the release was sent, in the order they came", async () => {
+  test("waits in FIFO order until the release has been sent", async () => {
     const { clock, after, proceeded, answer, releases } = waiting();
     after("a");
     after("a");
@@ -229,7 +229,7 @@ describe("unknown outcomes", () => {
     expect([member.isSilent, member.isFull]).toEqual([false, false]);
   });
 
-  test("are waited for when the member is drained, and dropped when it is closed", async () => {
+  test("are awaited when the member drains, and dropped when it closes", async () => {
     const { clock, member, seat, script } = scene();
     script.release = () => new Promise(() => undefined);
     seat.isGranted = true;

@@ -50,7 +50,7 @@ function round(answers: readonly Answer[], inDoubt = false) {
   };
 }
 
-describe("a release of the quorum", () => {
+describe("a quorum release", () => {
   test.each([
     [["released", "released", "released"], "released"],
     [["released", "released", "none"], "released"],
@@ -67,7 +67,7 @@ describe("a release of the quorum", () => {
     [["released", "released", "released", "later"], "released"],
     [["absent", "absent", "released", "released", "later"], "pending"],
     [["absent", "absent", "absent", "later", "later"], "absent"],
-  ] as const)("of members that answer %j is %s", async (answers, wanted) => {
+  ] as const)("with the member outcomes %j is %s", async (answers, wanted) => {
     expect(await round(answers).outcome()).toBe(wanted);
   });
 

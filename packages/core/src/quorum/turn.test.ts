@@ -37,7 +37,7 @@ async function taken(grantOf: (grant: Grant) => Grant = (grant) => grant) {
   return { clock, turn, releases, renewals, answers, isHeld };
 }
 
-test("the longest turn is three seconds", () => {
+test("a turn lasts at most three seconds", () => {
   expect(TURN_MS_MAX).toBe(3_000);
 });
 
@@ -54,7 +54,7 @@ test("a turn expires after its validity, counted from the send time", async () =
   expect(turn.isOver).toBe(true);
 });
 
-test("a turn that is given is released once, plainly", async () => {
+test("a granted turn gets exactly one normal release", async () => {
   const { clock, turn, releases, isHeld } = await taken();
   turn.release();
   expect(turn.isOver).toBe(true);

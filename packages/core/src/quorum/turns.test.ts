@@ -96,7 +96,7 @@ describe("a turn is taken", () => {
     ]);
   });
 
-  test("nowhere where there is no queue", async () => {
+  test("on no member if none has a queue", async () => {
     const { members, turns } = await scene(false, false);
     expect(await turns.take(request(), members)).toBeUndefined();
     expect(await turns.take(request(), [])).toBeUndefined();
@@ -112,7 +112,7 @@ describe("a turn is taken", () => {
   });
 });
 
-describe("a lead that fails", () => {
+describe("a failing lead member", () => {
   const unavailable = (outcome: "unknown" | "not-applied"): LockError =>
     new LockError("BACKEND_UNAVAILABLE", "reset", { outcome });
   const rejected = (outcome: "unknown" | "not-applied"): LockError =>
@@ -177,7 +177,7 @@ describe("a lead that fails", () => {
   });
 });
 
-describe("a turn that is kept", () => {
+describe("a retained turn", () => {
   async function kept() {
     const made = await scene(true);
     const controller = new AbortController();
@@ -249,7 +249,7 @@ describe("a turn that is kept", () => {
   });
 });
 
-describe("a turn with which the lock was won", () => {
+describe("a turn that acquired the lock", () => {
   async function held() {
     const made = await scene(true, true, true);
     const turnsOf = await Promise.all(

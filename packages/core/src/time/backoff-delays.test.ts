@@ -12,7 +12,7 @@ test("each delay is between the minimum and three times the previous delay", () 
   expect(delays(1, 5)).toEqual([30, 90, 250, 250, 250]);
 });
 
-test("a bound shortens the delay and not those after it, and never below 1 ms", () => {
+test("an upper bound shortens only the current delay, and never below 1 ms", () => {
   expect(delays(0.5, 2, 15)).toEqual([15, 15]);
   expect(delays(0.5, 2, 0)).toEqual([1, 1]);
   const backoff = new Backoff(10, 250, { holderId: () => "", fraction: () => 0.5 });

@@ -2,7 +2,7 @@ import { assert, double, property } from "fast-check";
 import { expect, test } from "vitest";
 import { Backoff } from "./backoff.ts";
 
-test("delays stay between the shortest and the longest, and grow", async () => {
+test("delays grow and stay between the minimum and the maximum", async () => {
   await assert(
     property(double({ min: 0, max: 0.999, noNaN: true }), (fraction) => {
       const backoff = new Backoff(10, 250, { holderId: () => "", fraction: () => fraction });

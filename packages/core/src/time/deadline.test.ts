@@ -17,7 +17,7 @@ test("G-01 the caller's drift and margin override the defaults", () => {
   expect(deadlineMs(0, { validMs: 1_000, ttlMs: 1_000 }, allowance)).toBe(963);
 });
 
-test("G-01 a grant that is valid for less than its ttl ends that much earlier", () => {
+test("G-01 a grant that is valid for less than its TTL has an earlier deadline", () => {
   expect(deadlineMs(0, { validMs: 4_000, ttlMs: 10_000 }, byDefault)).toBe(3_918);
 });
 

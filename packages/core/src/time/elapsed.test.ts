@@ -19,7 +19,7 @@ test("G-01 a wall clock jump triggers the check for a suspend", () => {
   expect(elapsed.nowWatchfulMs()).toBe(60);
 });
 
-test("G-01 a wall clock that was set an hour off, either way, changes nothing", async () => {
+test("G-01 a wall clock step of an hour in either direction has no effect", async () => {
   const clock = manualClock();
   const elapsed = new Elapsed(clock);
   clock.setWall(clock.wallMs() + 3_600_000);
@@ -29,7 +29,7 @@ test("G-01 a wall clock that was set an hour off, either way, changes nothing", 
   expect(elapsed.nowWatchfulMs()).toBe(5);
 });
 
-test("G-01 gaps below 50 ms are rounding, until they add up", () => {
+test("G-01 gaps below 50 ms are ignored until they accumulate", () => {
   const clock = manualClock();
   const elapsed = new Elapsed(clock);
   clock.suspend(30);
@@ -38,7 +38,7 @@ test("G-01 gaps below 50 ms are rounding, until they add up", () => {
   expect(elapsed.nowSampledMs()).toBe(60);
 });
 
-test("G-01 a reading from before a suspend was noticed does not count it, later ones do", async () => {
+test("G-01 only readings taken after a suspend was detected include it", async () => {
   const clock = manualClock();
   const elapsed = new Elapsed(clock);
   await clock.advance(100);

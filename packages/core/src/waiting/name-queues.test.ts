@@ -16,7 +16,7 @@ function knownCount(queues: NameQueues, count: number): number {
     .length;
 }
 
-test("names at rest are kept, up to a thousand, and then forgotten all together", () => {
+test("about 1,000 idle names are cached, and then evicted together", () => {
   const { queues } = made();
   for (let index = 0; index < 1_024; index += 1) queues.open(`${index}`);
   expect(knownCount(queues, 1_024)).toBe(1_024);
@@ -58,7 +58,7 @@ test("without mutual exclusion, each call has its own queue, tracked until it is
   queues.renewer.stop();
 });
 
-test("waits are counted over all names", async () => {
+test("waiters are counted across all names", async () => {
   const { queues, settings } = made();
   const held = await queues.open("a").join("wait", settings.defaults);
   const queue = queues.find("a");

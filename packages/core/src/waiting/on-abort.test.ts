@@ -2,7 +2,7 @@ import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 import { onAbort } from "./on-abort.ts";
 
-test("all callbacks of a signal share one listener, and are called once, in their order", () => {
+test("all callbacks of a signal share one listener and run once, in order", () => {
   const controller = new AbortController();
   const { signal } = controller;
   const called: string[] = [];
