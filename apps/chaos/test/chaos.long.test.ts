@@ -27,7 +27,7 @@ function requireServer({ stderr }: ChaosProcess): void {
 }
 
 test(
-  "a storm over one Redis server breaks nothing of what Holdfast promises",
+  "a storm on one Redis server violates no guarantee",
   async () => {
     const [json, page, history] = ["a.json", "a.html", "history"].map((name) =>
       path.join(folder, name),
@@ -59,7 +59,7 @@ test(
 );
 
 test(
-  "a library that is wrong is caught, and its first violation drawn",
+  "a faulty library is detected, and its first violation is drawn",
   async () => {
     const [json, page] = ["b.json", "b.html"].map((name) => path.join(folder, name)) as [
       string,
@@ -88,7 +88,7 @@ test(
 );
 
 test(
-  "a library that is late, or tells of losses that were none, is caught in calm",
+  "late grants and spurious losses are detected in calm periods",
   async () => {
     const json = path.join(folder, "lazy.json");
     const chaos = new ChaosProcess([
@@ -134,7 +134,7 @@ test.runIf(existsSync("/proc/self/task")).each([
   RUN_MS_MAX,
 );
 
-test("--list names every backend, library and fault with a line about it", async () => {
+test("--list describes every backend, library and fault", async () => {
   const chaos = new ChaosProcess(["--list"]);
   expect(await chaos.exitCode()).toBe(0);
   for (const id of ["redis", "redlock", "postgres", "etcd", "holdfast", "worker-killed"]) {
@@ -154,14 +154,14 @@ test("--help shows every flag", async () => {
   }
 });
 
-test("a command line that makes no sense ends with 64 and one line that says what does", async () => {
+test("an invalid command line exits with 64 and a one-line remedy", async () => {
   const chaos = new ChaosProcess(["--backend", "abacus"]);
   expect(await chaos.exitCode()).toBe(64);
   expect(chaos.stderr).toMatch(/^chaos: --backend takes one of file, redis, .*, not "abacus"\n$/);
   expect(chaos.stdout).toBe("");
 });
 
-test("without servers a run says so and ends with 69", async () => {
+test("a run without servers reports that and exits with 69", async () => {
   const chaos = new ChaosProcess(["--seed", "1"], { HOLDFAST_SERVERS: "none", CI: "" });
   expect(await chaos.exitCode()).toBe(69);
   expect(chaos.stderr).toMatch(/^chaos: NO REDIS SERVER:/m);

@@ -22,7 +22,7 @@ afterAll(async () => {
   await deployment[Symbol.asyncDispose]();
 });
 
-test("a lock that is held is left, and a file that belongs to none", async () => {
+test("a held lock and an unrelated file count as leftovers", async () => {
   const lease = await locks.acquire("orders");
   expect(await deployment.leftovers()).toEqual(["a lock that is held"]);
   await lease.release();
@@ -35,7 +35,7 @@ test("a lock that is held is left, and a file that belongs to none", async () =>
 test.runIf(without === "").each([
   ["disk-full", (count: number) => `new-${count}`, /no space left/],
   ["disk-read-only", () => "orders", /read-only file system/],
-])(`%s bites, and all is well afterwards${without}`, async (id, nameOf, words) => {
+])(`%s takes effect and then heals${without}`, async (id, nameOf, words) => {
   const fault = faults.find((one) => one.id === id);
   if (fault === undefined) throw new Error(`there is no fault ${id}`);
   let count = 0;
@@ -57,7 +57,7 @@ test.runIf(without === "").each([
   expect(await refusal()).toBe("");
 });
 
-test(`no fault of a server is for it${without}`, () => {
+test(`no server fault applies${without}`, () => {
   const here = backendFaults(deployment);
   expect(here.map(({ id }) => id)).toEqual(without === "" ? ["disk-full", "disk-read-only"] : []);
 });

@@ -111,7 +111,7 @@ describe.runIf(found?.available)("faults on processes", () => {
     return Math.max(...gaps) / NS_PER_MS;
   }
 
-  test("each kind is looked at here", () => {
+  test("every process fault has a test", () => {
     const ids = faults.filter(({ side }) => side === "fleet").map(({ id }) => id);
     expect(ids).toEqual([
       "worker-killed",
@@ -126,7 +126,7 @@ describe.runIf(found?.available)("faults on processes", () => {
   });
 
   test.each(["worker-killed", "worker-terminated"])(
-    "%s ends a process, and another takes its place",
+    "%s ends a process, which is then replaced",
     async (id) => {
       await withFleet(id, async (fleet, prefix) => {
         await inflict(id, fleet);
@@ -144,7 +144,7 @@ describe.runIf(found?.available)("faults on processes", () => {
     ["worker-paused", 2],
     ["worker-stalled", 1.5],
   ])(
-    "%s makes a process stand still, and it goes on",
+    "%s pauses a process, which then resumes",
     async (id, ttls) => {
       await withFleet(id, async (fleet, prefix) => {
         await inflict(id, fleet);
@@ -182,7 +182,7 @@ describe.runIf(found?.available)("faults on processes", () => {
   );
 
   test(
-    "worker-suspended ends what a process holds, since its ttl has passed",
+    "worker-suspended expires the locks of a process",
     async () => {
       await withFleet("worker-suspended", async (fleet, prefix) => {
         // Asleep all the time it would be granted nothing, since its requests outlast what they ask for.
@@ -218,7 +218,7 @@ describe.runIf(found?.available)("faults on processes", () => {
   );
 
   test(
-    "crowd-gathered makes many ask for one lock at once, and all of them go",
+    "crowd-gathered starts many acquires of one lock, all of which end",
     async () => {
       await withFleet("crowd-gathered", async (fleet, prefix) => {
         const [name = ""] = NAMES;

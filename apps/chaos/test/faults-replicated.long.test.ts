@@ -24,7 +24,7 @@ describe.runIf(isLocal).each([redisSentinelFixture, redisClusterFixture])("$id",
   }, TIMEOUT_MS);
 
   test(
-    "each fault of it gives the lock another master, and all is well afterwards",
+    "each fault moves the lock to another master and then heals",
     async () => {
       const here = backendFaults(deployment);
       const all = [
@@ -49,7 +49,7 @@ describe.runIf(isLocal).each([redisSentinelFixture, redisClusterFixture])("$id",
     TIMEOUT_MS,
   );
 
-  test("a lock is left, and a client; a fence counter that ends is not", async () => {
+  test("locks and clients count as leftovers, but an expiring fence counter does not", async () => {
     expect(await deployment.leftovers()).toEqual([]);
     const master = await deployment.replication.masterOf(name);
     await master.command("SET", `holdfast:{${name}}:f`, 1, "PX", 3_600_000);

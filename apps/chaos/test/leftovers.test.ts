@@ -39,7 +39,7 @@ describe.runIf(isThere("redis"))("what is left on a Redis deployment", () => {
     for (const { server } of deployment.members) await server.command(...words);
   }
 
-  test("a lock, a queue and keys of others are", async () => {
+  test("locks, queues and foreign keys are leftovers", async () => {
     for (const key of ["holdfast:{orders}", "holdfast:{orders}:q", "another"]) {
       await command("SET", key, "left", "PX", 60_000);
       expect(await deployment.leftovers()).toEqual([`key ${key}`]);
@@ -47,14 +47,14 @@ describe.runIf(isThere("redis"))("what is left on a Redis deployment", () => {
     }
   });
 
-  test("the fence is not, nor a tombstone that ends", async () => {
+  test("the fence counter and expiring tombstones are not leftovers", async () => {
     await command("SET", "holdfast:fence", 7);
     await command("SET", "holdfast:{orders}:t:someone", "left", "PX", 60_000);
     expect(await deployment.leftovers()).toEqual([]);
     await command("FLUSHALL");
   });
 
-  test("a tombstone without an end is", async () => {
+  test("a tombstone without a TTL is a leftover", async () => {
     const key = "holdfast:{orders}:t:someone";
     await command("SET", key, "left");
     const [left = ""] = await deployment.leftovers();
@@ -69,7 +69,7 @@ describe.runIf(isThere("redis"))("what is left on a Redis deployment", () => {
     await command("DEL", key);
   });
 
-  test("a client that is connected is, and its connection", async () => {
+  test("a connected client and its connection are leftovers", async () => {
     const [member] = deployment.members;
     if (member === undefined) throw new Error("the deployment has no member");
     const client = await RespClient.connect({ host: member.proxy.host, port: member.proxy.port });
@@ -93,7 +93,7 @@ describe.runIf(isThere("postgres"))("what is left on a Postgres deployment", () 
     await deployment[Symbol.asyncDispose]();
   }, TIMEOUT_MS);
 
-  test("a session is, and its advisory locks", async () => {
+  test("a session and its advisory locks are leftovers", async () => {
     expect(await deployment.leftovers()).toEqual([]);
     const client = new pg.Client({ connectionString: deployment.url, application_name: "test" });
     await client.connect();
@@ -118,7 +118,7 @@ describe.runIf(isThere("etcd"))("what is left on an etcd deployment", () => {
     await deployment[Symbol.asyncDispose]();
   }, TIMEOUT_MS);
 
-  test("a key is, and a lease", async () => {
+  test("keys and leases are leftovers", async () => {
     expect(await deployment.leftovers()).toEqual([]);
     const [member] = deployment.members;
     if (member === undefined) throw new Error("the deployment has no member");

@@ -27,7 +27,7 @@ describe("other libraries", () => {
     expect(peers.some(({ isFenced }) => isFenced)).toBe(false);
   });
 
-  test("are asked how long a lock may be relied on where they can tell", async () => {
+  test("report the validity of a lock if they support it", async () => {
     const verrou = subjects.find(({ id }) => id === "verrou");
     if (verrou === undefined) throw new Error("there is no subject verrou");
     await using deployment = await fixtureOf("redis").start();

@@ -12,7 +12,7 @@ const LATE_SUBJECT = fileURLToPath(new URL("late-subject.mjs", import.meta.url))
 
 // Chaos needs POSIX signals and Unix sockets.
 test.runIf(process.platform !== "win32")(
-  "a process that rejects after it has closed is blamed, once",
+  "an unhandled rejection after close is reported once",
   async () => {
     const folder = await mkdtemp(path.join(tmpdir(), "holdfast-chaos-test-"));
     const resourcePath = path.join(folder, "resource.sock");

@@ -21,7 +21,7 @@ const TASK = {
 } as const;
 
 describe("a short soak on Redis", () => {
-  test("G-09 leaves nothing, and goes every way that a caller can", async () => {
+  test("G-09 exercises every kind of call and leaves nothing behind", async () => {
     const result = await soak({ ...TASK, cycleCount: 5_000 });
     expect(result.leftovers).toEqual([]);
     expect(isClean(result)).toBe(true);
@@ -33,7 +33,7 @@ describe("a short soak on Redis", () => {
     expect(result.samples).toHaveLength(TASK.sampleCount);
   });
 
-  test("ended early, it closes and tells what it did", async () => {
+  test("closes and reports partial results when interrupted", async () => {
     const ending = new AbortController();
     const onProgress = (cycles: number): void => {
       if (cycles > 0) ending.abort();
@@ -45,7 +45,7 @@ describe("a short soak on Redis", () => {
   });
 });
 
-describe("a soak notices", () => {
+describe("a soak detects", () => {
   afterEach(() => {
     delete process.env["HOLDFAST_TEST_LEAK"];
   });
@@ -63,7 +63,7 @@ describe("a soak notices", () => {
     ["signal's listener", "listeners on the callers' signal"],
     ["timer", "timer more than before"],
     ["connection", "client id="],
-  ])("what stays once: %s", async (leak, what) => {
+  ])("a single leftover: %s", async (leak, what) => {
     const result = await leaking(leak, 200);
     expect(result.leftovers).toContainEqual(expect.stringContaining(what));
     expect(isClean(result)).toBe(false);
@@ -83,14 +83,14 @@ describe("the command", () => {
     expect(code).toBe(64);
   });
 
-  test("without servers it says so and ends with 69", async () => {
+  test("without servers it reports that and exits with 69", async () => {
     const env = { ...process.env, HOLDFAST_SERVERS: "none", CI: "" };
     const { code, stderr } = await run(["--backend", "redis"], env);
     expect(stderr).toMatch(/^soak: NO REDIS SERVER:/m);
     expect(code).toBe(69);
   });
 
-  test("says what it does, and what it did", async () => {
+  test("prints its progress and its result", async () => {
     expect((await run(["--help"])).stdout).toContain("--cycles n");
     const { code, stdout } = await run(["--backend", "memory", "--cycles", "1000"]);
     expect(stdout).toContain("nothing is left\nclean\n");
@@ -99,7 +99,7 @@ describe("the command", () => {
 });
 
 test.each(["memory", "redis"])(
-  "Ctrl-C ends a soak on %s early, with what was found and without a process behind it",
+  "Ctrl-C stops a soak on %s with partial results and no remaining process",
   async (backend) => {
     const child = start(["--backend", backend, "--cycles", "100000000"]);
     const { pid = 0 } = child;

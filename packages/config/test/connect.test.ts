@@ -89,7 +89,7 @@ test("an unfenced quorum accepts servers that cannot raise a token", async () =>
   expect(await locks.using("mixed", (lease) => lease.fencingToken)).toBeUndefined();
 });
 
-test("a server that is not there is BACKEND_UNAVAILABLE, and no matter of configuration", async () => {
+test("an unreachable server is BACKEND_UNAVAILABLE, not a configuration error", async () => {
   await using locks = await connectLocks("redis://127.0.0.1:1?unavailableMs=200");
   const error = await locks.acquire("name").catch((reason: unknown) => reason);
   expect(LockError.is(error) && error.code).toBe("BACKEND_UNAVAILABLE");

@@ -100,14 +100,14 @@ test.each<[string, unknown, string]>([
   expect(message).toContain(words);
 });
 
-test("without a source the three are shown", async () => {
+test("without a configuration, the error lists the three sources", async () => {
   const message = await said(undefined);
   expect(message).toContain("Pass a URL or a configuration to connectLocks");
   expect(message).toContain("HOLDFAST_URL");
   expect(message).toContain("holdfast.config.json");
 });
 
-test("options that are undefined are left out", async () => {
+test("undefined options are ignored", async () => {
   expect(await said({ url: "memory:", ttlMs: undefined })).toBe("connected");
 });
 

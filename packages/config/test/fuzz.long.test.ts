@@ -195,7 +195,7 @@ test("a list that contains itself is refused", async () => {
   expect(await tryToConnect(config)).toBe(false);
 });
 
-test("keys that JSON makes of __proto__ are refused and reach no prototype", async () => {
+test("__proto__ keys from JSON are rejected and do not modify a prototype", async () => {
   const text =
     '{"__proto__":{"polluted":1},"backends":{"a":{"url":"memory:","__proto__":{"ttlMs":5}}}}';
   expect(await tryToConnect(JSON.parse(text))).toBe(false);

@@ -53,7 +53,7 @@ describe("a third-party package", () => {
   test.each([
     ["as most are", "./index.js"],
     ["for import alone", { ".": { import: { types: "./index.d.ts", default: "./index.js" } } }],
-  ])("serves a scheme that the configuration gives it, exported %s", async (_how, exports) => {
+  ])("implements a configured scheme when exported %s", async (_how, exports) => {
     const cwd = project(["core"]);
     addPackage(cwd, "holdfast-counting", { text: COUNTING, exports });
     writeFileSync(
@@ -114,7 +114,7 @@ const say = (error) => console.log(error.code, error.message);
 
 describe("a missing package", () => {
   test.each(["redis", "redlock", "postgres", "etcd"])(
-    "is named with its command: %s",
+    "is reported with its install command: %s",
     async (name) => {
       const program = `${CONNECT}await connectLocks("${name}://a").catch(say);`;
       expect(await runIn(bareConfig(), program)).toBe(
@@ -148,7 +148,7 @@ await locks.close();`;
   });
 });
 
-test("only the adapter that is used is imported, and its driver with the first call", async () => {
+test("only the selected adapter is imported, and its driver loads on the first call", async () => {
   const folder = project(["core", "config", "redis"]);
   for (const name of ["ioredis", "@holdfast/etcd", "etcd3"]) {
     addPackage(folder, name, { text: `console.log("${name} is loaded");`, exports: "./index.js" });

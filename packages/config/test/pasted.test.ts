@@ -52,12 +52,12 @@ describe("a configuration file as editors save it", () => {
     ["no end", `{\n"backends": {\n`, /has invalid JSON at line 3/],
     ["the frame of a chat", `\`\`\`json\n${JSON_TEXT}\n\`\`\``, /has invalid JSON at line 1/],
     ["nothing", "\n", /is empty/],
-  ])("is refused with the line of the mistake: %s", async (_what, text, message) => {
+  ])("is rejected with the line number of the error: %s", async (_what, text, message) => {
     await expect(connected(text)).rejects.toThrow(message);
   });
 });
 
-describe("a URL as it is pasted", () => {
+describe("a pasted URL", () => {
   test.each(["memory:\n", "  memory: ", '"memory:"', "'memory:'\r\n"])("%j works", async (url) => {
     await using locks = await connectLocks(undefined, { cwd: root, env: { HOLDFAST_URL: url } });
     expect(await locks.using("a", () => 1)).toBe(1);
@@ -73,7 +73,7 @@ describe("a URL as it is pasted", () => {
     expect(provider.name).toBe("postgres");
   });
 
-  test("leads to a folder of this host", async () => {
+  test("resolves to a local folder", async () => {
     const folder = path.join(root, "lócks");
     await using locks = await connectLocks(pathToFileURL(folder).href);
     await using others = await connectLocks(pathToFileURL(folder).href);
@@ -91,7 +91,7 @@ test("selecting an environment is an error if none is configured", async () => {
   );
 });
 
-test("the name of an environment may have the space that a shell of Windows leaves behind it", async () => {
+test("an environment name may have the trailing space that a Windows shell adds", async () => {
   const config = { backends: { a: "memory:", b: "file:" }, environments: { test: "b", ci: "a" } };
   const { name } = await connectProvider(config, { env: { NODE_ENV: "test " } });
   expect(name).toBe("b");

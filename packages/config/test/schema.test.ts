@@ -31,8 +31,8 @@ import type { Properties, Schema } from "../src/schema/schema.ts";
 const RUNS = 3_000;
 type Given = "clock" | "random" | "client" | "tls" | "url" | "hosts" | "auth";
 
-describe("the tables of options", () => {
-  test("have every option of their package that can be written down, and no other", () => {
+describe("the option tables", () => {
+  test("list exactly the serializable options of their package", () => {
     type KeyValue = keyof typeof COMMAND_FIELDS | keyof typeof LOCK_PREFIX_FIELDS;
     type Server = keyof typeof REDIS_SERVER_FIELDS | KeyValue;
     expectTypeOf<keyof typeof REDIS_FIELDS | Server>().toEqualTypeOf<

@@ -65,7 +65,7 @@ test.each<[string, readonly string[]]>([
   expect(connected.servers).toEqual(servers);
 });
 
-describe("a password is in no error", () => {
+describe("a password appears in no error", () => {
   test.each<[string, unknown]>([
     ["of a URL with a wrong option", `redis://:${ENCODED}@a?tlMs=5`],
     ["of a URL with a wrong value", `postgres://u:${ENCODED}@a/db?ttlMs=10s`],
@@ -107,7 +107,7 @@ describe("a password is in no error", () => {
   });
 });
 
-test("a password is in no event, no log and nothing that inspect shows, right or wrong", async () => {
+test("a correct or wrong password appears in no event, log or inspect output", async () => {
   const seen: unknown[] = [];
   const hear = (message: unknown) => seen.push(message);
   const channels = ["attempt", "wait", "granted", "renewed", "released", "lost", "in-doubt"];

@@ -32,7 +32,7 @@ const one = json({ backends: { main: "memory:?ttlMs=5000" } });
 const module = `export default ${one};`;
 
 describe("the source", () => {
-  test("is the argument before HOLDFAST_URL before a file", async () => {
+  test("is the argument, then HOLDFAST_URL, then a file", async () => {
     const cwd = folderWith({ "holdfast.config.json": one });
     const env = { HOLDFAST_URL: "memory:?ttlMs=6000" };
     expect((await chosen({ cwd, env }, "memory:?ttlMs=7000")).ttlMs).toBe(7_000);
@@ -49,7 +49,7 @@ describe("the source", () => {
     expect((await chosen({ cwd: folderWith({ [file]: text }) })).ttlMs).toBe(5_000);
   });
 
-  test("is the nearest file upward", async () => {
+  test("is the nearest file in the working directory or a parent", async () => {
     const cwd = folderWith({
       "holdfast.config.json": one,
       "near/holdfast.config.mjs": module.replace("5000", "8000"),
@@ -73,7 +73,7 @@ describe("the source", () => {
     }
   });
 
-  test("is the file that the page shows", async () => {
+  test("can be the example file from the manual", async () => {
     const page = readFileSync(
       new URL("../../../docs/reference/configuration.md", import.meta.url),
       "utf8",
@@ -132,13 +132,13 @@ describe("the backend", () => {
     environments: { test: "local", development: "none", production: "prod" },
   });
 
-  test("is the one of HOLDFAST_ENV, then of NODE_ENV", async () => {
+  test("is selected by HOLDFAST_ENV, then NODE_ENV", async () => {
     expect(await chosen({ env: { NODE_ENV: "test" } }, several)).toMatchObject({ name: "local" });
     const env = { NODE_ENV: "test", HOLDFAST_ENV: "development" };
     expect(await chosen({ env }, several)).toMatchObject({ name: "none", ttlMs: 3_000 });
   });
 
-  test("is the one that the program names", async () => {
+  test("can be selected by the program", async () => {
     expect(await chosen({ environment: "test" }, several)).toMatchObject({ ttlMs: 4_000 });
     expect(await chosen({ backend: "none", ttlMs: 2_000 }, several)).toMatchObject({
       ttlMs: 2_000,
@@ -206,7 +206,7 @@ test("another configured backend has no effect until it is selected", async () =
   expect(warned).toEqual([expect.stringContaining("no mutual exclusion")]);
 });
 
-test("locks of a configuration do everything that locks do", async () => {
+test("configured locks support the whole Locks interface", async () => {
   await using locks = await connectLocks("memory:?fenceBase=100&description=me");
   const first = await locks.acquire("name");
   expect(first.fencingToken).toBeGreaterThan(100n);

@@ -44,6 +44,6 @@ test("in memory, the program sees a refusal, FIFO grants and a lost lease", () =
   });
 });
 
-test.each(BACKEND_NAMES)("the same program does the same on %s", async (name) => {
+test.each(BACKEND_NAMES)("the same program behaves identically on %s", async (name) => {
   expect(await runOn(backends.urlOf(name))).toEqual(wanted);
 });

@@ -73,7 +73,7 @@ async function refusal(config: ConfigInput): Promise<unknown> {
 
 describe("rediss", () => {
   test.each(["ioredis", "redis"] as const)(
-    "is TLS by %s, with an authority from a variable",
+    "uses TLS with %s and a CA from a variable",
     async (driver) => {
       const url = `rediss://${LOGIN}${at(redis)}`;
       const env = { REDIS_CA: redis.ca };
@@ -89,14 +89,14 @@ describe("rediss", () => {
     });
   });
 
-  test("serves Redlock, here with a single server", async () => {
+  test("works for Redlock with a single server", async () => {
     const urls = [`rediss://${LOGIN}${at(redis)}`];
     const votes = { restartGuardMs: 0, memberTimeoutMs: 5_000 };
     await expectExclusion({ url: "redlock:", urls, tls: { ca: redis.ca }, ...votes, ...PATIENCE });
   });
 });
 
-test("etcds is TLS, with the client's certificate from variables", async () => {
+test("etcds uses TLS with a client certificate from variables", async () => {
   const { ca, cert, key } = etcd.trust ?? {};
   const tls = { ca: "${CA}", cert: "${CERT}", key: "${KEY}" };
   const env = { CA: ca, CERT: cert, KEY: key };
@@ -160,7 +160,7 @@ await locks.close();`;
 });
 
 const overSocket = unixSocket ? "" : " (skipped: this source of servers has none)";
-test.runIf(unixSocket)(`redis+unix leads to a socket${overSocket}`, async () => {
+test.runIf(unixSocket)(`redis+unix connects to a socket${overSocket}`, async () => {
   const login = `password=${encodeURIComponent(PASSWORD)}&db=2`;
   await expectExclusion(`redis+unix://${redis.socketPath}?${login}&commandTimeoutMs=10000`);
   const raw = await redis.connect({ password: PASSWORD });

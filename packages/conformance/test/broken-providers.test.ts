@@ -6,7 +6,7 @@ import { tableHarness } from "./table-harness.ts";
 
 describe("a broken provider is caught", () => {
   for (const { title, caughtBy, shape } of brokenProviders) {
-    test(`one that ${title} fails ${caughtBy}`, async () => {
+    test(`a provider that ${title} fails ${caughtBy}`, async () => {
       const found = cases.find(({ id }) => id === caughtBy);
       assert.ok(found, "the case exists");
       const sound = tableHarness();

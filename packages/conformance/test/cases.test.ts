@@ -10,7 +10,7 @@ import {
   shareProvider,
 } from "../src/index.ts";
 
-test("every case has an id of its own, a sentence and an invariant", () => {
+test("every case has a unique id, a title and an invariant", () => {
   assert.equal(new Set(cases.map(({ id }) => id)).size, cases.length);
   for (const each of cases) {
     assert.match(each.id, /^[a-z]+(-[a-z]+)*$/);
@@ -55,7 +55,7 @@ test("a skipped case is registered as skipped and printed, with the declared rea
   assert.ok(printed[0]?.startsWith(`conformance: memory: ${cases.length} cases`));
 });
 
-test("the parts are the whole suite, each case once", () => {
+test("the parts cover each case exactly once", () => {
   const parts = [1, 2, 3].map((number) => cases.filter(part(number, 3)));
   assert.deepEqual(new Set(parts.flat()), new Set(cases));
   assert.equal(parts.flat().length, cases.length);

@@ -37,7 +37,7 @@ async function keepAlive(ID: string): Promise<KeepAliveResponse> {
   return await answer.finally(() => stream.end());
 }
 
-test("only the spelling Create is the create revision: in capitals it is encoded as the version", async () => {
+test("only the spelling Create selects the create revision; in capitals it is encoded as the version", async () => {
   const revision = await put();
   const deletedIf = async (target: string): Promise<boolean> => {
     const compare = [{ key, target, result: "Equal", create_revision: revision }];
@@ -61,25 +61,25 @@ test("a range is compared as a whole, and an empty one has the create revision 0
 });
 
 describe("leases", () => {
-  test("have a least ttl of two seconds, which the server reports", async () => {
+  test("have a minimum TTL of two seconds, which the server reports", async () => {
     const { ID, TTL } = await client.leaseClient.leaseGrant({ TTL: "1", ID: "0" });
     expect(TTL).toBe("2");
     await client.leaseClient.leaseRevoke({ ID });
   });
 
-  test("take an id of the client, once", async () => {
+  test("accept a client-chosen id only once", async () => {
     await client.leaseClient.leaseGrant({ TTL: "10", ID: "77" });
     const again = client.leaseClient.leaseGrant({ TTL: "10", ID: "77" });
     await expect(again).rejects.toThrow(/lease already exists/);
     await client.leaseClient.leaseRevoke({ ID: "77" });
   });
 
-  test("that are not there have the ttl 0, and nothing can be hung on them", async () => {
+  test("that do not exist have a TTL of 0 and accept no keys", async () => {
     expect(await keepAlive("404")).toMatchObject({ ID: "404", TTL: "0" });
     await expect(put("404")).rejects.toThrow(/requested lease not found/);
   });
 
-  test("are kept alive in a term, which transactions name as well", async () => {
+  test("report the Raft term in keepalives, as transactions do", async () => {
     const { ID } = await client.leaseClient.leaseGrant({ TTL: "10", ID: "0" });
     const { header } = await keepAlive(ID);
     const { header: read } = await client.kv.range({ key });

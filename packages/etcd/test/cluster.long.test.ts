@@ -64,7 +64,7 @@ describe.runIf(isLocal)("three members", () => {
   );
 
   test(
-    "G-01 what a leader answers that was stopped and replaced is no proof",
+    "G-01 responses of a paused and replaced leader are not trusted",
     async () => {
       const stopped = await leaderOf(cluster);
       await using proxy = await startFaultProxy({ target: stopped });
@@ -104,7 +104,7 @@ describe.runIf(isLocal)("three members", () => {
   );
 
   test(
-    "G-06 a stopped follower costs a call, and one member alone grants nothing",
+    "G-06 a paused follower costs one call, and a single member grants nothing",
     async () => {
       const first = await leaderOf(cluster);
       const followers = cluster.members.filter((member) => member !== first);
@@ -137,7 +137,7 @@ describe.runIf(isLocal)("three members", () => {
   );
 
   test(
-    "G-01 G-04 a thousand cycles while leaders are killed in turn break neither exclusion nor tokens",
+    "G-01 G-04 exclusion and token order hold for 1,000 cycles while leaders are killed",
     async () => {
       const disturb = async (): Promise<void> => {
         const led = await leaderOf(cluster);

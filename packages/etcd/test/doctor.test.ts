@@ -13,7 +13,7 @@ test("doctor finds nothing on a healthy server and leaves no data behind", async
   expect([await contents.keys(), await contents.leases()]).toEqual([[], []]);
 });
 
-test("the policies of a client that the user brings are named", async () => {
+test("reports the policies of a user-supplied client", async () => {
   await using server = await startEtcd();
   const client = new Etcd3({ hosts: server.url });
   await using provider = etcd({ client });
@@ -25,7 +25,7 @@ test("the policies of a client that the user brings are named", async () => {
   client.close();
 });
 
-test("a server with a long election timeout has a least lease, which is named", async () => {
+test("reports the minimum TTL of a server with a long election timeout", async () => {
   await using server = await startEtcd({ args: ["--election-timeout", "4000"] });
   await using provider = openOn(server);
   expect(await provider.doctor()).toEqual([

@@ -49,7 +49,7 @@ async function isWarm(which: EtcdProvider): Promise<boolean> {
 }
 
 test(
-  "G-02 G-01 black-holed, the holder is told before anybody else can have the lock",
+  "G-02 G-01 a partitioned holder is notified before another client can acquire the lock",
   async () => {
     const locks = createLocks({ provider: openOn(proxy, COMMAND_TIMEOUT_MS) });
     const lease = await locks.acquire("a", { ttlMs: 2_000 });
@@ -68,7 +68,7 @@ test(
   EXPIRY_MS_MAX,
 );
 
-test("G-06 an acquire whose answer was lost leaves nothing when it is released in doubt", async () => {
+test("G-06 an in-doubt release cleans up an acquire whose response was lost", async () => {
   proxy.drop("to-client");
   const asked = request("a");
   expect(await faultOf(provider.tryAcquire(asked))).toMatchObject({
@@ -87,7 +87,7 @@ test("G-06 an acquire whose answer was lost leaves nothing when it is released i
   });
 });
 
-test("G-06 a lease that is not granted in time means that the lock was never asked for", async () => {
+test("G-06 if the lease grant times out, the lock request is never sent", async () => {
   proxy.drop("to-client");
   const asked = request("a", { ttlMs: 2_000 });
   expect(await faultOf(provider.tryAcquire(asked))).toMatchObject({
@@ -116,7 +116,7 @@ test("G-09 a dedicated lease is revoked if its grant gets no response", async ()
   await giveBack(patient, warm);
 });
 
-test("G-06 what arrived while the process stood still is an answer, and no timeout", async () => {
+test("G-06 a response that arrived during a process pause is not a timeout", async () => {
   const warm = request("warm");
   await take(direct, warm);
   const asked = request("a");
@@ -172,7 +172,7 @@ test("G-06 a request that arrives after its release finds that its lease has end
   expect(await giveBack(direct, next)).toBe("released");
 });
 
-test("G-06 a request that arrives after its release was answered is refused", async () => {
+test("G-06 a request that arrives after its release was confirmed is refused", async () => {
   await until("a lock could be taken and given back", () => isWarm(direct));
   proxy.hold("to-server");
   const asked = request("a");
@@ -187,7 +187,7 @@ test("G-06 a request that arrives after its release was answered is refused", as
   });
 });
 
-test("G-07 a watcher that was cut off loses no wake-up", async () => {
+test("G-07 a disconnected watcher misses no wake-up", async () => {
   const held = request("a");
   await take(direct, held);
   const asked = { ...request("a", { ttlMs: 60_000 }), signal: new AbortController().signal };
@@ -232,7 +232,7 @@ test("G-07 compaction during a wait loses no wake-up", async () => {
 });
 
 test(
-  "G-01 a waiter whose lease ended while it was cut off is no holder, and joins anew",
+  "G-01 a waiter whose lease expired during a partition rejoins instead of holding the lock",
   async () => {
     const held = request("a", { ttlMs: 64_000 });
     await take(direct, held);
@@ -270,7 +270,7 @@ test("nothing is sent while the server is down, so the outcome is not-applied", 
   await giveBack(provider, asked);
 });
 
-test("G-02 a keepalive is no proof without a transaction, and a lost lock stays lost", async () => {
+test("G-02 a keepalive needs a confirming transaction, and a lost lock stays lost", async () => {
   const asked = request("a");
   await take(provider, asked);
   await contents.deleteKeysOf("a");

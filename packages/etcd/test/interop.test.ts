@@ -41,7 +41,7 @@ describe.runIf(isThere)(`etcdctl lock on the same name${why}`, () => {
     await take(provider, request(name));
   });
 
-  test("waits while we hold, and we are refused while it holds", async () => {
+  test("waits while Holdfast holds the lock, and blocks Holdfast while it holds the lock", async () => {
     await using provider = openOn(server);
     const held = request("jobs/1");
     await take(provider, held);

@@ -59,7 +59,7 @@ async function isHeld(name: string): Promise<boolean> {
   return (await direct.inspect(name)).held;
 }
 
-test("G-01 what was granted on a lease that was given up before the answer was read is no grant", async () => {
+test("G-01 a grant is discarded if its lease was abandoned before the response was read", async () => {
   const provenAtMs = await leaseOfAge(0.5);
   const { passed, open } = gate();
   client.onTxn = () => passed;
@@ -80,7 +80,7 @@ test("G-01 what was granted on a lease that was given up before the answer was r
   expect(await giveBack(provider, next)).toBe("released");
 });
 
-test("G-06 what was released in doubt before its answer was read is no grant", async () => {
+test("G-06 a grant is discarded if it was released in doubt before the response was read", async () => {
   await leaseOfAge(0.25);
   const { passed, open } = gate();
   client.onKeepAlive = () => passed;
@@ -92,7 +92,7 @@ test("G-06 what was released in doubt before its answer was read is no grant", a
   expect(await asking).toMatchObject({ code: "ABORTED" });
 });
 
-test("G-09 a keepalive that could only begin after it was given up is cancelled", async () => {
+test("G-09 a keepalive that starts after it was abandoned is cancelled", async () => {
   await using hasty = etcd({ client, commandTimeoutMs: 1_000, connectTimeoutMs: 1_000 });
   const asked = request("a", { ttlMs: TTL_MS });
   await take(hasty, asked);
@@ -108,7 +108,7 @@ test("G-09 a keepalive that could only begin after it was given up is cancelled"
   expect(await giveBack(hasty, asked)).toBe("released");
 });
 
-test("G-08 an adoption without an answer does not live on by another lock on its lease", async () => {
+test("G-08 another lock on the same lease does not keep an unconfirmed adoption alive", async () => {
   const asked = request("a", { ttlMs: TTL_MS });
   await take(direct, asked);
   const busy = request("busy", { ttlMs: TTL_MS });

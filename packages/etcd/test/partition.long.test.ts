@@ -27,9 +27,9 @@ function locksOn(hosts: readonly string[]) {
   return createLocks({ provider, unavailableMs: 20_000 });
 }
 
-describe.runIf(isLocal)("a leader that is cut off from its peers", () => {
+describe.runIf(isLocal)("a leader that is partitioned from its peers", () => {
   test(
-    "G-02 G-01 its client is told of the loss before another has the lock",
+    "G-02 G-01 its client detects the loss before another client acquires the lock",
     async () => {
       const cutOff = await leaderOf(cluster);
       const locks = locksOn([cutOff.url]);
@@ -54,7 +54,7 @@ describe.runIf(isLocal)("a leader that is cut off from its peers", () => {
   );
 
   test(
-    "G-03 a lease lives on through the other members",
+    "G-03 a lease is renewed through the other members",
     async () => {
       const cutOff = await leaderOf(cluster);
       const rest = cluster.urls.filter((url) => url !== cutOff.url);
@@ -77,7 +77,7 @@ describe.runIf(isLocal)("a leader that is cut off from its peers", () => {
   );
 
   test(
-    "G-01 G-04 cycles while leaders are cut off in turn break neither exclusion nor tokens",
+    "G-01 G-04 exclusion and token order hold while leaders are partitioned in turn",
     async () => {
       const disturb = async (): Promise<void> => {
         const led = await leaderOf(cluster);

@@ -29,7 +29,7 @@ afterEach(async () => {
 });
 
 describe("leases", () => {
-  test("renewable locks of one class share one lease, which stays for the next", async () => {
+  test("renewable locks of one TTL class share a lease, which is reused", async () => {
     const provider = open();
     const asked = ["a", "b", "c"].map((name) => request(name, { ttlMs: 5_000 }));
     for (const each of asked) expect(await take(provider, each)).toMatchObject({ ttlMs: 8_000 });
@@ -51,7 +51,7 @@ describe("leases", () => {
     await until("no lease is left", async () => (await contents.leases()).length === 0);
   });
 
-  test("a ttl beyond the classes has a lease of its own, renewable or not", async () => {
+  test("a TTL above all classes gets a dedicated lease, renewable or not", async () => {
     const provider = open();
     const asked = request("a", { ttlMs: 300_000 });
     expect(await take(provider, asked)).toMatchObject({ ttlMs: 300_000 });
@@ -61,7 +61,7 @@ describe("leases", () => {
     await until("no lease is left", async () => (await contents.leases()).length === 0);
   });
 
-  test("G-02 a lease that an operator revokes is a loss for all on it, and the next lock has a new one", async () => {
+  test("G-02 revoking a lease loses all its locks, and the next lock gets a new lease", async () => {
     const provider = open();
     const losses: Loss[] = [];
     using _ = provider.onLoss((loss) => losses.push(loss));
@@ -80,7 +80,7 @@ describe("leases", () => {
     await giveBack(provider, next);
   });
 
-  test("G-02 a deletion of a key that was renewed is told at once, and a release is none", async () => {
+  test("G-02 deleting a renewed key is reported immediately, but a release is not", async () => {
     const provider = open();
     const losses: Loss[] = [];
     using _ = provider.onLoss((loss) => losses.push(loss));
@@ -96,7 +96,7 @@ describe("leases", () => {
     ]);
   });
 
-  test("G-08 a holder that stopped renewing does not live on by another on its lease", async () => {
+  test("G-08 another lock on the same lease does not keep an unrenewed holder alive", async () => {
     const provider = open();
     const [idle, busy] = [request("idle", { ttlMs: 2_000 }), request("busy", { ttlMs: 2_000 })];
     await take(provider, idle);
@@ -126,7 +126,7 @@ describe("leases", () => {
     expect(seen.size).toBe(2);
   });
 
-  test("G-05 a late release of a holder takes nothing from the next one under its key", async () => {
+  test("G-05 a late release does not affect the next holder of the same key", async () => {
     const [provider, other] = [open(), open()];
     const [first, second] = [request("a"), request("a")];
     await take(provider, first);
@@ -159,7 +159,7 @@ describe("leases", () => {
     expect(await giveBack(giver, waits)).toBe("released");
   });
 
-  test("an adopted lock hangs on the lease of the process that adopted it", async () => {
+  test("an adopted lock is attached to the adopter's lease", async () => {
     const [giver, taker] = [open(), open()];
     const asked = request("a");
     const { fencingToken } = await take(giver, asked);
@@ -172,7 +172,7 @@ describe("leases", () => {
 });
 
 describe("waiting", () => {
-  test("G-07 waiters are granted in the order they came, with rising tokens, over clients", async () => {
+  test("G-07 waiters of different clients are granted in FIFO order with increasing tokens", async () => {
     const [first, ...others] = [open(), open(), open(), open()];
     if (first === undefined) throw new Error("no client");
     const held = request("q");
@@ -197,7 +197,7 @@ describe("waiting", () => {
     expect(tokens).toEqual([...tokens].sort((a, b) => Number(a - b)));
   });
 
-  test("G-07 one watcher tells of every deletion of a key, those before anybody waits included", async () => {
+  test("G-07 one watcher reports every deletion of a key, even before the first wait", async () => {
     const [holder, waiter] = [open(), open()];
     for (let count = 0; count < 20; count += 1) {
       const held = request("q");
@@ -240,7 +240,7 @@ describe("waiting", () => {
     expect(await giveBack(last, asked)).toBe("released");
   });
 
-  test("G-01 a waiter whose key is deleted is no holder: it joins anew", async () => {
+  test("G-01 a waiter whose key is deleted rejoins instead of holding the lock", async () => {
     const [holder, waiter] = [open(), open()];
     const held = request("q", { ttlMs: 2_000 });
     await take(holder, held);
@@ -290,8 +290,8 @@ describe("inspecting", () => {
   });
 });
 
-describe("a client of the user", () => {
-  test("is used as it is, and stays open", async () => {
+describe("a user-supplied client", () => {
+  test("is used unchanged and stays open", async () => {
     const client = new Etcd3({ hosts: server.url });
     const locks = createLocks({ provider: etcd({ client, prefix: "mine/locks" }) });
     const lease = await locks.acquire("orders/42%");

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { EtcdContents } from "./etcd-contents.ts";
 import { giveBack, openOn, request, take } from "./requests.ts";
 
-test("G-02 G-07 through a proxy each deletion is told of its own lock, and at once", async () => {
+test("G-02 G-07 through a proxy, each deletion is reported immediately for the right lock", async () => {
   await using server = await startEtcd();
   await using proxy = await startEtcdProxy(server);
   await using provider = openOn(proxy);

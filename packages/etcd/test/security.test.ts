@@ -90,7 +90,7 @@ async function withUsers(server: EtcdServer): Promise<void> {
 }
 
 describe("users", () => {
-  test("a role that is limited to the prefix is enough, for a queue as well", async () => {
+  test("a role limited to the prefix is sufficient, also for waiting", async () => {
     await using server = await startEtcd();
     await withUsers(server);
     const auth = { username: "app", password: PASSWORD };
@@ -129,7 +129,7 @@ describe("users", () => {
     ]);
   });
   test.each(["hosts", "client"])(
-    "a hundred calls get through after a restart, which ends every login, through %s",
+    "100 calls succeed after a restart invalidates all auth tokens, through %s",
     async (way) => {
       await using server = await startEtcd();
       await withUsers(server);
@@ -150,7 +150,7 @@ describe("users", () => {
   );
 
   test.each(["hosts", "client"])(
-    "a new one ends no lock and no wait of the others, through %s",
+    "reauthenticating ends no other lock or wait, through %s",
     async (way) => {
       await using server = await startEtcd({ hasJwt: true });
       await withUsers(server);

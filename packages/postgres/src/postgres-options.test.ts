@@ -53,11 +53,11 @@ test.each([
   "postgres:///db?host=/run/postgresql",
   "postgres://user:p%40ss@%2Frun%2Fpostgresql/db",
   "postgres://user:secret@[::1]:5432/db",
-])("%s is a url as the driver takes it", (accepted) => {
+])("%s is a URL that the driver accepts", (accepted) => {
   expect(postgres({ url: accepted }).name).toBe("postgres");
 });
 
-test("the capability follows fencing", () => {
+test("the fencing capability matches the option", () => {
   expect(postgres({ url }).capabilities.fencing).toBe("monotonic");
   expect(postgres({ url, fencing: false }).capabilities.fencing).toBe("none");
 });

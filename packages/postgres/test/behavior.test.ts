@@ -95,7 +95,7 @@ describe("advisory locks", () => {
 });
 
 describe("a session", () => {
-  test("that is silent for its idle timeout is ended, and its locks with it", async (context) => {
+  test("that exceeds its idle timeout is terminated and loses its locks", async (context) => {
     await needsSilentEnded(server, context);
     const client = await server.connect();
     const ended = new Promise((resolve) => client.once("error", ({ code }) => resolve(code)));

@@ -50,7 +50,7 @@ test("G-05 releasing a name does not release another name with the same key", as
   expect(await giveBack(provider, one)).toBe("released");
 });
 
-test("G-07 G-09 a name waits for another that has its key, and leaves nothing", async () => {
+test("G-07 G-09 a name waits for another name with the same key, and leaves nothing behind", async () => {
   await using provider = providerOf(server);
   const locks = createLocks({ provider });
   const one = await locks.acquire("one");

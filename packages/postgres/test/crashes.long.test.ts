@@ -11,7 +11,7 @@ test.each([
   // Enough WAL to make the provider flush again.
   { flushEachToken: false, losesPower: true, othersBytes: 1_500_000 },
 ])(
-  "G-04 tokens rise over twenty crashes and a promotion: %j",
+  "G-04 tokens increase across 20 crashes and a promotion: %j",
   async (how) => {
     await crashRepeatedly({ count, ...how });
   },

@@ -14,7 +14,7 @@ afterAll(async () => {
   await server.stop();
 });
 
-test("a server with nothing wrong has no findings, for a user without any rights of its own", async () => {
+test("a healthy server has no findings, even for an unprivileged user", async () => {
   const { host, port } = server;
   const connection = { host, port, user: "app", database: "postgres" };
   await using provider = postgres({ connection });
@@ -46,7 +46,7 @@ test("settings that endanger tokens, locks or connections are reported with a re
   await Promise.all(clients.map((client) => client.end()));
 });
 
-test("a right that was revoked is named, and its lack is a typed error", async () => {
+test("a revoked privilege is reported, and causes a typed error", async () => {
   // The function's signature differs in later versions.
   const text =
     "SELECT oid::regprocedure::text AS called FROM pg_proc WHERE proname = 'pg_logical_emit_message'";
@@ -66,7 +66,7 @@ test("a right that was revoked is named, and its lack is a typed error", async (
   await server.query(`GRANT EXECUTE ON FUNCTION ${functions} TO PUBLIC`);
 });
 
-test("a wrong user, database or port is a typed error without any of their names", async () => {
+test("a wrong user, database or port causes a typed error that omits those values", async () => {
   const { host, port } = server;
   const wrong = [
     { host, port, user: "nobody-knows" },
@@ -107,7 +107,7 @@ test("too many connections is a transient fault that names the setting", async (
   await Promise.all(providers.map((provider) => provider[Symbol.asyncDispose]()));
 });
 
-test("timeouts that the role has by default end neither waits nor leases", async () => {
+test("the role's default timeouts end neither waits nor leases", async () => {
   await server.query("CREATE ROLE hasty LOGIN");
   const wanted = "'statement_timeout', 'lock_timeout', 'idle_session_timeout'";
   const names = await server.query(`SELECT name FROM pg_settings WHERE name IN (${wanted})`);

@@ -61,7 +61,7 @@ async function holderOf(locked: PostgresServer): Promise<number> {
   return Number(lock.split(" ")[1]);
 }
 
-test("G-06 a connection that was made while the process stood still is used", async () => {
+test("G-06 a connection that was established during a process pause is used", async () => {
   await using provider = providerOf(server, { commandTimeoutMs: 400 });
   const asking = take(provider, request("a"));
   // After this, the driver has loaded and is connecting.
@@ -72,7 +72,7 @@ test("G-06 a connection that was made while the process stood still is used", as
 });
 
 describe("loss", () => {
-  test("G-02 is told at once when the session is terminated, for all its locks", async () => {
+  test("G-02 is reported immediately for all locks when the session is terminated", async () => {
     await using provider = providerOf(server);
     const losses: Loss[] = [];
     provider.onLoss((loss) => losses.push(loss));
@@ -93,7 +93,7 @@ describe("loss", () => {
     expect(again.fencingToken).toBeGreaterThan(grants[0]?.fencingToken ?? 0n);
   });
 
-  test("G-02 is told of a lock that was waited for, too", async () => {
+  test("G-02 is also reported for a lock that was acquired after a wait", async () => {
     await using holder = providerOf(server);
     await using provider = providerOf(server);
     const held = await take(holder, request("a"));
@@ -107,7 +107,7 @@ describe("loss", () => {
     expect(await told).toMatchObject({ name: "a", holderId: grant.holderId });
   });
 
-  test("G-02 is told at once when another session's process crashes", async () => {
+  test("G-02 is reported immediately when another session's process crashes", async () => {
     await using provider = providerOf(server);
     await take(provider, request("a"));
     const told = new Promise<Loss>((resolve) => void provider.onLoss(resolve));
@@ -123,7 +123,7 @@ describe("loss", () => {
     });
   });
 
-  test("G-01 G-02 G-08 of a connection that hears nothing comes before the server frees the lock", async (context) => {
+  test("G-01 G-02 G-08 on an unresponsive connection is reported before the server frees the lock", async (context) => {
     await needsSilentEnded(server, context);
     let isToldFirst = false;
     // A delayed event loop can read the next grant before it runs timers. The lease has expired either way.
@@ -145,7 +145,7 @@ describe("loss", () => {
     expect(isToldFirst).toBe(true);
   });
 
-  test("G-02 of a stopped server process comes by the deadline, and its session is given up", async () => {
+  test("G-02 on a paused server process is reported by the deadline, and the session is abandoned", async () => {
     // Allow a loaded machine enough time to connect.
     const provider = providerOf(server, { commandTimeoutMs: 1_000 });
     const locks = createLocks({ provider, ttlMs: 2_000, unavailableMs: 30_000 });
@@ -166,7 +166,7 @@ describe("loss", () => {
 });
 
 describe("unknown outcomes", () => {
-  test("G-06 a grant whose reply was lost is undone on the server before its ttl", async () => {
+  test("G-06 a grant whose response was lost is released before its TTL", async () => {
     await using provider = providerOf(proxy, { commandTimeoutMs: 300 });
     await using other = providerOf(server);
     // Open the session for this TTL before dropping replies.
@@ -183,7 +183,7 @@ describe("unknown outcomes", () => {
     await take(other, request("a"));
   });
 
-  test("G-06 what a session that was cut off held is absent only when the server has ended it", async () => {
+  test("G-06 locks of a disconnected session are absent only after the server has ended it", async () => {
     await using provider = providerOf(proxy, { commandTimeoutMs: 300 });
     const asked = request("a", { ttlMs: 60_000 });
     await take(provider, asked);
@@ -238,7 +238,7 @@ describe("unknown outcomes", () => {
     await giveBack(holder, held);
   });
 
-  test("G-06 a request that is repeated is granted again; one that was given up is not", async () => {
+  test("G-06 a repeated request is granted again, but an abandoned request is not", async () => {
     await using provider = providerOf(server);
     const asked = request("a");
     const first = await take(provider, asked);
@@ -254,7 +254,7 @@ test.each([
   ["and wait for the disk", { flushEachToken: true, othersBytes: 3_000_000 }],
   ["and do not wait for it", { flushEachToken: false, othersBytes: 900_000 }],
 ])(
-  "G-04 tokens rise over a loss of power and a promotion, %s",
+  "G-04 tokens increase across a power failure and a promotion, %s",
   async (_words, how) => {
     await crashRepeatedly({ count: 2, losesPower: true, ...how });
   },
@@ -283,7 +283,7 @@ async function holder(): Promise<ChildProcess> {
 }
 
 describe("a holder that dies", () => {
-  test("G-08 by SIGKILL hands over long before its ttl", async () => {
+  test("G-08 by SIGKILL frees its lock long before the TTL", async () => {
     await using provider = providerOf(server);
     const child = await holder();
     const [asked] = waiting("a");

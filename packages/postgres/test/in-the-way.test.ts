@@ -98,7 +98,7 @@ async function waitBehind(
   return [held, answer];
 }
 
-test("G-08 a process that stands still as it gets a lock keeps it for that lock's ttl", async (context) => {
+test("G-08 a process that is paused during a grant keeps the lock for that lock's TTL", async (context) => {
   await needsSilentEnded(server, context);
   await using proxy = await startFaultProxy({ target: server });
   await using holder = providerOf(server);

@@ -130,7 +130,7 @@ test("ending another role's session requires a privilege, which the error names"
   await until("it is free", async () => !(await operator.inspect("hers")).held);
 });
 
-test("another database has locks of its own, and is named", async () => {
+test("another database has separate locks, and inspect reports its name", async () => {
   await server.query("CREATE DATABASE shop");
   const { host, port } = server;
   await using one = providerOf(server);

@@ -64,7 +64,7 @@ async function sessions(): Promise<{ readonly waits: number; readonly locks: num
   return { waits, locks };
 }
 
-test("G-06 a wait that was cut off while it was undone is not said to be absent", async () => {
+test("G-06 a wait that is disconnected during its cleanup is not reported as absent", async () => {
   await using holder = providerOf(server);
   await using provider = narrowProvider();
   const held = await take(holder, request("a"));
@@ -86,7 +86,7 @@ test("G-06 a wait that was cut off while it was undone is not said to be absent"
   await giveBack(holder, held);
 });
 
-test("G-06 a try in line whose answer was lost is not said to be absent", async () => {
+test("G-06 a queued attempt whose response was lost is not reported as absent", async () => {
   await using holder = providerOf(server);
   await using provider = narrowProvider();
   const held = await take(holder, request("a"));
@@ -128,7 +128,7 @@ test("G-07 a wait can be cancelled from a session with a different time format",
   await giveBack(holder, held);
 });
 
-test("G-12 a session that falls silent while it is set up is replaced, whatever its ttl", async () => {
+test("G-12 a session that hangs during setup is replaced, regardless of its TTL", async () => {
   await using provider = providerOf(proxy, { commandTimeoutMs: 300 });
   proxy.drop("to-server", "LISTEN");
   const asked = (name: string): AcquireRequest => request(name, { ttlMs: 60_000 });

@@ -36,8 +36,8 @@ async function idleTimeoutMs(lock: LockSession): Promise<number> {
   return Number(result.rows[0]?.[0]);
 }
 
-describe("a session that several ttl classes share", () => {
-  test("G-01 is never kept by the server for less than its holders count on", async (context) => {
+describe("a session that several TTL classes share", () => {
+  test("G-01 never has a shorter idle timeout than its holders rely on", async (context) => {
     await needsSilentEnded(server, context);
     const lock = await lockSession();
     const counted: number[] = [];
@@ -59,7 +59,7 @@ describe("a session that several ttl classes share", () => {
   });
 });
 
-test("G-07 a session that is busy with locks cancels a wait in its turn all the same", async () => {
+test("G-07 a session that is busy with locks still cancels a wait", async () => {
   const lock = await lockSession();
   let isOver = false;
   const cycle = async (key: string): Promise<void> => {

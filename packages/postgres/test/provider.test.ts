@@ -31,7 +31,7 @@ describe("sessions", () => {
     });
   });
 
-  test("G-12 are one per ttl class, and few whatever the classes", async () => {
+  test("G-12 are one per TTL class, up to a limit", async () => {
     await using provider = providerOf(server, { connectionCountMax: 6 });
     const ttls = [500, 1_000, 1_500, 3_000, 10_000, 60_000, 100_000, 3_600_000];
     const grants: Grant[] = [];
@@ -64,7 +64,7 @@ describe("sessions", () => {
     }
   });
 
-  test("G-01 that are shared by ttl classes live as long as the longest, whatever the order", async () => {
+  test("G-01 shared by TTL classes use the longest TTL, in any order", async () => {
     await using provider = providerOf(server, { connectionCountMax: 2 });
     const first = await take(provider, request("short", { ttlMs: 1_000 }));
     const longer = [60_000, 30_000, 100_000, 2_000];
@@ -98,7 +98,7 @@ describe("sessions", () => {
     HEAVY_MS_MAX,
   );
 
-  test("G-11 ask for the same key once, whoever of the process asks", async () => {
+  test("G-11 request a key only once for all callers of the process", async () => {
     await using provider = providerOf(server);
     const asked = Array.from({ length: 50 }, () => request("one"));
     const answers = await Promise.all(asked.map((each) => provider.tryAcquire(each)));
@@ -109,7 +109,7 @@ describe("sessions", () => {
     expect(await advisoryLocks(server)).toEqual([]);
   });
 
-  test("without fencing mint nothing", async () => {
+  test("issue no tokens without fencing", async () => {
     await using provider = providerOf(server, { fencing: false });
     expect(await take(provider, request("plain"))).toMatchObject({ fencingToken: undefined });
     const [asked] = waiting("waited");
@@ -119,7 +119,7 @@ describe("sessions", () => {
 
 describe("the lock table", () => {
   test(
-    "G-12 is left half to others, by a typed error",
+    "G-12 is limited to half its size, with a typed error",
     async () => {
       const settings = { max_locks_per_transaction: "10", max_connections: "20" };
       await using small = await startPostgres({ settings });
@@ -196,7 +196,7 @@ describe("waits", () => {
   });
 
   test(
-    "G-09 a thousand that are aborted leave nothing on the server",
+    "G-09 leave nothing on the server after 1,000 aborts",
     async () => {
       await using holder = providerOf(server);
       await using provider = providerOf(server);
@@ -224,7 +224,7 @@ describe("waits", () => {
     HEAVY_MS_MAX,
   );
 
-  test("G-04 mint when they are granted, and not when they begin", async () => {
+  test("G-04 get their token at the grant, not at the start", async () => {
     await using holder = providerOf(server);
     await using provider = providerOf(server);
     const held = await take(holder, request("minted"));
@@ -241,31 +241,34 @@ describe("waits", () => {
   test.each([
     ["short", 60_000, 0],
     ["long", 1_000, 300],
-  ])("G-01 a grant after a %s one counts from a sending", async (_length, ttlMs, waitedMs) => {
-    await using holder = providerOf(server);
-    await using provider = providerOf(server);
-    const held = await take(holder, request("proven"));
-    const [asked] = waiting("proven");
-    const beganAtMs = systemClock.monotonicMs();
-    const granting = provider.enqueue({ ...asked, ttlMs });
-    await until("it waits", async () => (await advisoryLocks(server)).length === 2);
-    // Measure from here, because a session had to be opened first.
-    const isWaitingAtMs = systemClock.monotonicMs();
-    await until("it waits for so long", () => {
-      return systemClock.monotonicMs() - isWaitingAtMs >= waitedMs;
-    });
-    const givenBackAtMs = systemClock.monotonicMs();
-    await giveBack(holder, held);
-    const grant = await granting;
-    const { sentAtMs = 0 } = grant.granted ? grant : {};
-    // After a long wait the session is verified again. Otherwise too little validity would remain.
-    const [first, last] =
-      waitedMs === 0 ? [beganAtMs, givenBackAtMs] : [givenBackAtMs, systemClock.monotonicMs()];
-    expect(sentAtMs).toBeGreaterThanOrEqual(first);
-    expect(sentAtMs).toBeLessThanOrEqual(last);
-  });
+  ])(
+    "G-01 a grant after a %s wait counts its validity from a request",
+    async (_length, ttlMs, waitedMs) => {
+      await using holder = providerOf(server);
+      await using provider = providerOf(server);
+      const held = await take(holder, request("proven"));
+      const [asked] = waiting("proven");
+      const beganAtMs = systemClock.monotonicMs();
+      const granting = provider.enqueue({ ...asked, ttlMs });
+      await until("it waits", async () => (await advisoryLocks(server)).length === 2);
+      // Measure from here, because a session had to be opened first.
+      const isWaitingAtMs = systemClock.monotonicMs();
+      await until("it waits for so long", () => {
+        return systemClock.monotonicMs() - isWaitingAtMs >= waitedMs;
+      });
+      const givenBackAtMs = systemClock.monotonicMs();
+      await giveBack(holder, held);
+      const grant = await granting;
+      const { sentAtMs = 0 } = grant.granted ? grant : {};
+      // After a long wait the session is verified again. Otherwise too little validity would remain.
+      const [first, last] =
+        waitedMs === 0 ? [beganAtMs, givenBackAtMs] : [givenBackAtMs, systemClock.monotonicMs()];
+      expect(sentAtMs).toBeGreaterThanOrEqual(first);
+      expect(sentAtMs).toBeLessThanOrEqual(last);
+    },
+  );
 
-  test("G-07 for a free lock are granted at once though every session that can wait holds one", async () => {
+  test("G-07 for a free lock are granted immediately even if every waiter session holds a lock", async () => {
     // With this clock, the delay between retries never ends.
     const clock: Clock = {
       ...systemClock,

@@ -21,7 +21,7 @@ const SHARED = { shared: true } as const;
 test.each([
   ["another session is asked", 8],
   ["no further session may be opened", 2],
-])("G-07 a process that reads already lets nobody past a writer who waits: %s", async (...row) => {
+])("G-07 new readers of a reading process do not overtake a waiting writer: %s", async (...row) => {
   const [, connectionCountMax] = row;
   await using reading = locksOf({ connectionCountMax });
   await using writing = locksOf();
@@ -40,7 +40,7 @@ test.each([
   expect(await advisoryLocks(server)).toEqual([]);
 });
 
-test("G-07 G-12 a hundred readers of a process wait on one session, and get in together", async () => {
+test("G-07 G-12 100 readers of a process wait on one session and are granted together", async () => {
   await using reading = locksOf();
   await using writing = locksOf();
   const writer = await writing.acquire("b");
@@ -76,7 +76,7 @@ test("G-13 inspect counts shared holders, and breakLock ends holders but not wai
   await writer.release();
 });
 
-test("G-02 those who share a lock are all told when their session ends", async () => {
+test("G-02 all shared holders are notified when their session ends", async () => {
   await using locks = locksOf();
   const readers = await Promise.all([locks.acquire("d", SHARED), locks.acquire("d", SHARED)]);
   const [lock = ""] = await advisoryLocks(server);
@@ -106,7 +106,7 @@ test("G-07 a waiter that leaves its group does not affect the others", async () 
   expect(await advisoryLocks(server)).toEqual([]);
 });
 
-test("G-07 a writer for whom no session is left gets in, too, while readers of its process overlap", async () => {
+test("G-07 a writer without a free session is granted while readers of its process overlap", async () => {
   await using locks = locksOf({ connectionCountMax: 2 });
   await using other = locksOf();
   const before = await other.acquire("busy");
@@ -132,7 +132,7 @@ test("G-07 a writer for whom no session is left gets in, too, while readers of i
 
 const FIVE = { atMost: 5 } as const;
 
-test("G-13 five hold a name at once over two processes, and who waits comes in turn", async () => {
+test("G-13 five holders in two processes share a semaphore, and a waiter follows in turn", async () => {
   await using locks = locksOf();
   await using other = locksOf();
   const held = [
@@ -164,7 +164,7 @@ test("G-13 five hold a name at once over two processes, and who waits comes in t
   await until("nothing is left", async () => (await advisoryLocks(server)).length === 0);
 });
 
-test("G-08 whoever dies leaves its places, and those of the others stay theirs", async () => {
+test("G-08 a dead process frees only its own permits", async () => {
   await using proxy = await startFaultProxy({ target: server });
   await using dying = createLocks({ provider: providerOf(proxy) });
   await using locks = locksOf();

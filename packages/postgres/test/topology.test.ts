@@ -36,7 +36,7 @@ afterAll(async () => {
 });
 
 describe("a standby", () => {
-  test("G-04 is refused; promoted it grants, with larger tokens of its own timeline", async () => {
+  test("G-04 is refused, but after promotion grants higher tokens on its own timeline", async () => {
     await using standby = await startPostgres({ standbyOf: server });
     await using primary = providerOf(server);
     const before = await take(primary, request("moved"));
@@ -75,7 +75,7 @@ describe.runIf(pooler?.available)("a pooler", () => {
     expect(await advisoryLocks(server)).toEqual([]);
   });
 
-  test("G-01 that shares sessions is refused though it was said not to", async () => {
+  test("G-01 that shares sessions is refused even if session mode is declared", async () => {
     await using bouncer = await startPgBouncer({ server, poolMode: "transaction" });
     await using provider = providerOf(bouncer, { pooling: "session" });
     const error = await faultOf(provider.tryAcquire(request("shared")));
@@ -107,7 +107,7 @@ describe.runIf(pooler?.available)("a pooler", () => {
   });
 
   test.each([undefined, "session"] as const)(
-    "that is refused keeps sessions as they were, pooling: %s",
+    "that is refused has unchanged sessions, pooling: %s",
     async (pooling) => {
       await using bouncer = await startPgBouncer({ server, poolMode: "transaction" });
       await using provider = providerOf(bouncer, { pooling });
@@ -167,7 +167,7 @@ describe.runIf(pooler?.available)("a pooler", () => {
     await Promise.all([other.end(), session.close()]);
   });
 
-  test("in session mode serves locks, waits and their ends", async () => {
+  test("in session mode supports locks, waits and cancellation", async () => {
     await using bouncer = await startPgBouncer({ server, poolMode: "session" });
     await using provider = providerOf(bouncer, { pooling: "session" });
     await using direct = providerOf(server);
@@ -190,7 +190,7 @@ describe.runIf(pooler?.available)("a pooler", () => {
   test.each([
     ["reader", READER],
     ["holder of a place", ONE_OF_TWO],
-  ])("G-07 in session mode lets no further %s past a writer who waits", async (_title, share) => {
+  ])("G-07 in session mode lets no new %s overtake a waiting writer", async (_title, share) => {
     await using bouncer = await startPgBouncer({ server, poolMode: "session" });
     await using provider = providerOf(bouncer, { pooling: "session" });
     const first = await take(provider, request("read", share));
@@ -213,7 +213,7 @@ describe("TLS", () => {
     return (await server.query(text)).map(({ ssl }) => ssl);
   };
 
-  test("is used with the certificate that it is given, by url and by parts", async () => {
+  test("uses the given certificate, with url and with connection", async () => {
     const { host, port, ca } = server;
     const forms = [
       { url: server.url, tls: { ca } },

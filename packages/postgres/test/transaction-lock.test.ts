@@ -33,7 +33,7 @@ test("locks end with the transaction: a counter loses no update", async () => {
   await Promise.all(clients.map((client) => client.end()));
 });
 
-test("several names are taken in one order, whatever order they are given in", async () => {
+test("several names are locked in a fixed order, regardless of the argument order", async () => {
   const clients = await Promise.all([server.connect(), server.connect()]);
   const orders = [
     ["x", "y", "z"],
@@ -50,7 +50,7 @@ test("several names are taken in one order, whatever order they are given in", a
   await Promise.all(clients.map((client) => client.end()));
 });
 
-test("they exclude leases and are excluded by them, with the same prefix", async () => {
+test("transaction locks and leases with the same prefix exclude each other", async () => {
   await using provider = providerOf(server);
   const client = await server.connect();
   await client.query("BEGIN");
@@ -74,7 +74,7 @@ test("they exclude leases and are excluded by them, with the same prefix", async
   await client.end();
 });
 
-test("G-01 readers hold a name together, transactions and leases, and its writers wait", async () => {
+test("G-01 shared transaction locks and read leases coexist, and writers wait", async () => {
   await using provider = providerOf(server);
   const held = await take(provider, request("read", READER));
   const [reader, writer] = [await server.connect(), await server.connect()];
@@ -136,7 +136,7 @@ test.each([
   await Promise.all(clients.map((client) => client.end()));
 });
 
-test("outside of a transaction it is refused, and work is not begun", async () => {
+test("a call outside a transaction rejects without running the callback", async () => {
   const client = await server.connect();
   let isBegun = false;
   const error = await faultOf(

@@ -67,7 +67,7 @@ describe("Redis", () => {
     expect(await server.command("SET", "k", "v", "NX", "PX", 1_000)).toBeNull();
   });
 
-  test("SET GET replaces a string and returns it, and spares a key of another type", async () => {
+  test("SET GET replaces and returns a string, but leaves a key of another type unchanged", async () => {
     expect(await server.command("SET", "k", "1", "GET")).toBeNull();
     expect(await server.command("SET", "k", "2", "GET")).toBe("1");
     expect(await server.command("GET", "k")).toBe("2");
@@ -76,7 +76,7 @@ describe("Redis", () => {
     expect(await server.command("HGET", "h", "field")).toBe("value");
   });
 
-  test("an error of redis.call in one pcall spares the rest of a script", async () => {
+  test("an error of redis.call inside pcall does not abort the script", async () => {
     await server.command("HSET", "h", "field", "value");
     const script =
       "local ok = pcall(function() return redis.call('GET', KEYS[1]) end) " +
@@ -103,7 +103,7 @@ describe("Redis", () => {
     expect(await slotOf("{p:}{name}")).toBe(await slotOf("{p:}{other}"));
   });
 
-  test("run_id is new after every start, and uptime begins again", async () => {
+  test("a restart changes run_id and resets the uptime", async () => {
     await using other = await startRedis({ persistence: "always" });
     const runId = async (): Promise<string> =>
       /run_id:(\w+)/.exec(String(await other.command("INFO", "server")))?.[1] ?? "";

@@ -34,7 +34,7 @@ describe.runIf(isLocal)("locks on a Redis Cluster", () => {
     return outcome?.status;
   }
 
-  test("G-04 each name has a fence counter of its own, which ends", async () => {
+  test("G-04 each name has its own fence counter, which expires", async () => {
     await using provider = redis({ url });
     const grants = await Promise.all(["a", "b", "c"].map((name) => take(provider, request(name))));
     for (const grant of grants) await giveBack(provider, grant);
@@ -89,7 +89,7 @@ describe.runIf(isLocal)("locks on a Redis Cluster", () => {
     await secondMove.end();
   });
 
-  test("a node that hangs is not waited for when a process starts", async () => {
+  test("a hung node does not delay startup", async () => {
     const [first, , , hung] = cluster.nodes;
     await hung?.pause();
     // Contact the nodes in URL order.
@@ -174,7 +174,7 @@ describe.runIf(isLocal)("locks on a Redis Cluster", () => {
     await cluster.agreed();
   });
 
-  test("G-01 G-07 locks that a replica has outlive a failover and the death of a node", async () => {
+  test("G-01 G-07 replicated locks survive a failover and a node crash", async () => {
     const everybody = (["ioredis", "redis"] as const).map((driver) =>
       createLocks({ provider: redis({ url, driver, replicas: 1 }), ttlMs: 2_000 }),
     );

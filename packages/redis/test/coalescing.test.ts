@@ -103,7 +103,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
   });
 
-  test("each lock is really taken, by its holder and for its ttl", async () => {
+  test("each lock is stored with its own holder and TTL", async () => {
     const asked = [5_000, 50_000, 500_000].map((ttlMs, at) => request(`t-${at}`, { ttlMs }));
     const [, grants] = await Promise.all([
       fill(),
@@ -119,7 +119,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     }
   });
 
-  test("G-06 each gets its own outcome, and a bad one fails alone", async () => {
+  test("G-06 each call gets its own outcome, and a failure affects no other call", async () => {
     const held = await take(provider, request("held", { ttlMs: 60_000 }));
     const late = request("late");
     await provider.release({ ...late, inDoubt: true });
@@ -170,7 +170,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     expect(outcome).toBe("released");
   });
 
-  test("a release and the next acquire of one name are done in the order of the calls", async () => {
+  test("a release and the next acquire of a name run in call order", async () => {
     const held = await take(provider, request("a"));
     const filled = fill();
     const [early, outcome, late] = await Promise.all([
@@ -183,7 +183,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     expect((late as Grant).fencingToken).toBeGreaterThan(held.fencingToken as bigint);
   });
 
-  test("a full batch does not wait", async () => {
+  test("a full batch is sent immediately", async () => {
     const answers = await Promise.all(askFor("n", SINGLES + 2 * BATCH_ITEMS + 50));
     expect(answers.every(({ granted }) => granted)).toBe(true);
     expect(await commandCount()).toBe(SINGLES + 3);
@@ -239,7 +239,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     expect(getEventListeners(signal, "abort")).toHaveLength(0);
   });
 
-  test("an abort after the send is unknown, and the others of the batch are answered", async () => {
+  test("an abort after sending has an unknown outcome, and the rest of the batch completes", async () => {
     const controller = new AbortController();
     proxy.hold("to-client");
     const filled = fill();
@@ -253,7 +253,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     await filled;
   });
 
-  test("a lost script cache is not noticed", async () => {
+  test("a flushed script cache causes no error", async () => {
     await server.command("SCRIPT", "FLUSH");
     const answers = await Promise.all([...(await fill()), ...askFor("n", 10)]);
     await server.command("SCRIPT", "FLUSH");
@@ -320,7 +320,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
   });
 });
 
-describe.each(drivers)("a server that dies under a batch, through $name", (driver) => {
+describe.each(drivers)("a server crash during a batch, through $name", (driver) => {
   test("sent calls are unknown, and later calls are not applied", async () => {
     const mortal = await startRedis();
     const path = await startFaultProxy({ target: mortal });

@@ -16,6 +16,6 @@ for (const driver of isLocal ? (["ioredis", "redis"] as const) : []) {
   });
 }
 
-test.runIf(!isLocal)("clusters are tried on local servers only", () => {
+test.runIf(!isLocal)("clusters are tested only on local servers", () => {
   expect(isLocal).toBe(false);
 });

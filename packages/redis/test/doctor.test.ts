@@ -37,14 +37,14 @@ describe("doctor", () => {
     expect(await server.command("DBSIZE")).toBe(0);
   });
 
-  test.each(drivers)("names the unsafe options of a client of $name", async (driver) => {
+  test.each(drivers)("reports the unsafe options of a $name client", async (driver) => {
     await using server = await startRedis();
     const words = await diagnose(server, driver);
     expect(words).toContain("OfflineQueue");
     expect(words.includes("autoResendUnfulfilledCommands")).toBe(driver.name.startsWith("io"));
   });
 
-  test("names options that resend after errors or change keys", async () => {
+  test("reports options that resend after errors or change keys", async () => {
     await using server = await startRedis({ persistence: "always" });
     const answering = (answer: number) => (error: Error) =>
       error.message.startsWith("READONLY") && answer;
@@ -58,7 +58,7 @@ describe("doctor", () => {
     expect(await diagnose(server, nodeRedis6, prefixing)).toContain("warning: the client prefixes");
   });
 
-  test("names commands that were switched off, and a database that may not be selected", async () => {
+  test("reports disabled commands and a database that cannot be selected", async () => {
     const args = ["--rename-command", "EVALSHA", ""];
     const rules = "~* &* +@all -select";
     await using server = await startRedis({
@@ -85,7 +85,7 @@ describe("doctor", () => {
     client.disconnect();
   });
 
-  test("names eviction, missing persistence and a slack fsync", async () => {
+  test("reports eviction, missing persistence and a weak fsync policy", async () => {
     await using evicting = await startRedis({ maxmemoryPolicy: "volatile-ttl" });
     const words = await diagnose(evicting);
     expect(words).toContain("error: maxmemory-policy is volatile-ttl");
@@ -94,7 +94,7 @@ describe("doctor", () => {
     expect(await diagnose(slack)).toContain("appendfsync is everysec");
   });
 
-  test("names a replica, a master with replicas, and a cluster", async () => {
+  test("reports a replica, a master with replicas, and a cluster", async () => {
     await using master = await startRedis();
     await using replica = await startRedis({ replicaOf: master });
     expect(await diagnose(replica)).toContain("error: the server is a replica");
@@ -112,7 +112,7 @@ describe("doctor", () => {
     expect(await diagnose(clustered, ioredis6, { keyPrefix: "{x}:" })).not.toContain("error");
   });
 
-  test.each(drivers)("leaves no connection open but the client of $name", async (driver) => {
+  test.each(drivers)("leaves no connection open except the $name client", async (driver) => {
     await using server = await startRedis();
     await using opened = await driver.open(server);
     await using provider = redis({ client: opened.client });
@@ -125,7 +125,7 @@ describe("doctor", () => {
   });
 
   test.each(["-subscribe", "-publish"])(
-    "calls it slow, not broken, where waiters may not %s",
+    "reports slowness rather than an error if waiters may not %s",
     async (rule) => {
       const rules = `~* &* +@all ${rule}`;
       await using server = await startRedis({ users: [{ name: "weak", password: "weak", rules }] });

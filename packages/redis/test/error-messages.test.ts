@@ -35,7 +35,7 @@ async function listening(server: Server): Promise<number> {
 }
 
 describe.each(DRIVERS)("through %s", (driver) => {
-  test("TLS to a server without it is named as the cause that it may be", async () => {
+  test("TLS to a plain-text server is reported as a possible cause", async () => {
     const place = `${plain.host}:${plain.port}`;
     await using provider = redis({ url: `rediss://${place}`, driver, connectTimeoutMs: 300 });
     // The first call hits the provider's timeout, and later calls hit the driver's.
@@ -45,7 +45,7 @@ describe.each(DRIVERS)("through %s", (driver) => {
     }
   });
 
-  test("so is plain text to a server with TLS, whichever way it ends the connection", async () => {
+  test("plain text to a TLS server is reported as a possible cause, however the connection ends", async () => {
     const { certificatePem, keyPem } = await createCertificate();
     const other = createTlsServer({ cert: certificatePem, key: keyPem });
     for (const port of [secured.port, await listening(other)]) {
@@ -57,7 +57,7 @@ describe.each(DRIVERS)("through %s", (driver) => {
     other.close();
   });
 
-  test("a connection that was there once is not suspected of TLS", async () => {
+  test("TLS is not suggested as the cause after a successful connection", async () => {
     await using server = await startRedis();
     await using provider = redis({ url: server.url, driver });
     await provider.ping();
@@ -70,7 +70,7 @@ describe.each(DRIVERS)("through %s", (driver) => {
     });
   });
 
-  test("an authority that is not trusted ends an acquire at once, and names the option", async () => {
+  test("an untrusted CA fails an acquire immediately, and the error names the option", async () => {
     await using locks = createLocks({ provider: redis({ url: secured.url, driver }) });
     const startedAtMs = performance.now();
     const error = await faultOf(locks.acquire("a"));
@@ -80,7 +80,7 @@ describe.each(DRIVERS)("through %s", (driver) => {
     expect(performance.now() - startedAtMs).toBeLessThan(5_000);
   });
 
-  test("of a cluster the master that is down is named, and no other", async () => {
+  test("a cluster error names only the master that is down", async () => {
     await using cluster = await startRedisCluster({ isReplicated: false });
     const url = `redis+cluster://${cluster.addresses.join(",")}`;
     await using provider = redis({ url, driver });

@@ -64,7 +64,7 @@ describe.each(drivers)("error replies through $name", (driver) => {
     expect((error.cause as { code: string }).code).toBe("OOM");
   });
 
-  test("memory that is full for a moment is waited out", async () => {
+  test("a brief out-of-memory condition is retried", async () => {
     server = await startRedis();
     await using opened = await driver.open(server);
     await using locks = createLocks({ provider: redis({ client: opened.client }) });
@@ -133,7 +133,7 @@ describe.each(drivers)("error replies through $name", (driver) => {
     expect((error.cause as { code: string }).code).toBe("LOADING");
   });
 
-  test("a key that holds something else is no lock: refused, never overwritten", async () => {
+  test("a key with other data is refused and never overwritten", async () => {
     server = await startRedis();
     await using opened = await driver.open(server);
     const provider = redis({ client: opened.client });

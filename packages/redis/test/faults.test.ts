@@ -42,7 +42,7 @@ async function throughProxy(
 }
 
 describe.each(drivers)("faults through $name", (driver) => {
-  test("a reply that never comes rejects by our own timeout, unknown", async () => {
+  test("a missing reply times out with an unknown outcome", async () => {
     await using context = await throughProxy(driver);
     const { provider } = context;
     proxy.drop("to-client");
@@ -58,7 +58,7 @@ describe.each(drivers)("faults through $name", (driver) => {
     });
   });
 
-  test("a request that arrives after its release makes no ghost", async () => {
+  test("a request that arrives after its release leaves no orphaned lock", async () => {
     await using context = await throughProxy(driver);
     await using other = await driver.open(server);
     const releasing = redis({ client: other.client });
@@ -90,7 +90,7 @@ describe.each(drivers)("faults through $name", (driver) => {
     expect(await server.command("EXISTS", "holdfast:{a}")).toBe(0);
   });
 
-  test("G-06 a connection that was made while the process stood still is used", async () => {
+  test("G-06 a connection that was established during a process pause is used", async () => {
     await using opened = await driver.open(server);
     await using provider = redis({ client: opened.client, commandTimeoutMs: COMMAND_TIMEOUT_MS });
     const asking = take(provider, request("a"));
@@ -117,7 +117,7 @@ describe.each(drivers)("faults through $name", (driver) => {
     expect(await server.command("DBSIZE")).toBe(2);
   });
 
-  test("a connection killed in the middle grants once, to one holder, and the release is in doubt", async () => {
+  test("a connection killed mid-request grants once, and the release is in doubt", async () => {
     await using context = await throughProxy(driver);
     const { provider } = context;
     // Break the connection after the request reaches the server, but before the reply arrives.
@@ -139,7 +139,7 @@ describe.each(drivers)("faults through $name", (driver) => {
   });
 });
 
-test("G-04 a grant that ioredis asked for again is in doubt: another server may have given it", async () => {
+test("G-04 a grant that ioredis resent is in doubt, because another server may have granted it", async () => {
   await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
   const { provider } = context;
   // The first request on a connection is too slow to estimate the server's time for a token proposal.
@@ -171,7 +171,7 @@ test("core releases the lock in doubt, so a duplicate request finds a tombstone"
   await locks.close();
 });
 
-test("G-06 a refusal of the driver's second copy tells nothing of the first, which finds a tombstone", async () => {
+test("G-06 if the driver's resent copy is refused, a tombstone blocks the original", async () => {
   await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
   const { provider } = context;
   await server.command("SET", "holdfast:{a}", "another:1:1700000000000:", "PX", 60_000);
@@ -205,7 +205,7 @@ describe("a command that the driver sends again after it took effect", () => {
     expect(await provider.release(inDoubt)).toBe("absent");
   });
 
-  test("core answers unknown and releases in doubt behind it", async () => {
+  test("core reports unknown and releases in doubt in the background", async () => {
     await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
     const locks = createLocks({ provider: context.provider });
     const lease = await locks.acquire("a");

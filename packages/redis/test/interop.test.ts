@@ -39,7 +39,7 @@ describe("the canonical pattern, by a raw client", () => {
     expect((refusal as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(4_000);
   });
 
-  test("a lock without expiry refuses us without a hint", async () => {
+  test("a foreign lock without expiry causes a refusal without a retry hint", async () => {
     await server.command("SET", KEY, "somebody");
     expect(await provider.tryAcquire(request("a"))).toEqual({ granted: false, why: "held" });
     const state = await provider.inspect("a");
@@ -47,7 +47,7 @@ describe("the canonical pattern, by a raw client", () => {
     expect(await provider.breakLock("a", { incarnation: state.incarnation ?? "" })).toBe(true);
   });
 
-  test("we exclude SET NX PX, and our value is opaque to its compare-and-delete", async () => {
+  test("a lock excludes SET NX PX, and a foreign compare-and-delete cannot remove it", async () => {
     const grant = await take(provider, request("a"));
     expect(await server.command("SET", KEY, "somebody", "NX", "PX", 5_000)).toBeNull();
     const compareAndDelete =
@@ -57,7 +57,7 @@ describe("the canonical pattern, by a raw client", () => {
     expect(await server.command("SET", KEY, "somebody", "NX", "PX", 5_000)).toBe("OK");
   });
 
-  test("a foreign lock is not ours to release or renew, whatever its value", async () => {
+  test("a foreign lock cannot be released or renewed, whatever its value", async () => {
     const asked = request("a");
     for (const value of ["somebody", asked.holderId, `x${asked.holderId}:1:2:`]) {
       await server.command("SET", KEY, value, "PX", 5_000);
@@ -113,7 +113,7 @@ describe("redis-semaphore", () => {
     itsClient.disconnect();
   });
 
-  test("its lock excludes us until it is released", async () => {
+  test("its lock excludes Holdfast until it is released", async () => {
     const foreign = mutex();
     expect(await foreign.tryAcquire()).toBe(true);
     expect(await meeting.tryAcquire(request("a"))).toMatchObject({ granted: false });
@@ -121,7 +121,7 @@ describe("redis-semaphore", () => {
     await giveBack(meeting, await take(meeting, request("a")));
   });
 
-  test("our lock excludes it, and it cannot release ours", async () => {
+  test("a Holdfast lock excludes it, and it cannot release that lock", async () => {
     const grant = await take(meeting, request("a"));
     const foreign = mutex();
     expect(await foreign.tryAcquire()).toBe(false);
@@ -134,7 +134,7 @@ describe("redis-semaphore", () => {
 });
 
 describe("redlock", () => {
-  test("its lock excludes us until it is released, and ours excludes it", async () => {
+  test("its locks and Holdfast's exclude each other", async () => {
     // The library's types require a different ioredis version, but it calls only eval and evalsha.
     const clients = [client] as unknown as ConstructorParameters<typeof Redlock>[0];
     const redlock = new Redlock(clients, { retryCount: 0 });

@@ -64,7 +64,7 @@ async function scriptCalls(): Promise<number> {
 }
 
 describe.each(drivers)("100,000 waiters for one lock in one process, through %s", (driver) => {
-  test("G-12 cost bounded memory and one contender's commands, and one more is refused", async () => {
+  test("G-12 use bounded memory and the commands of one waiter, and the next is rejected", async () => {
     await using crowd = await Crowd.start(driver);
     await using holder = redis({ url: server.url, driver, commandTimeoutMs: 10_000 });
     const held = await take(holder, request("crowd", { ttlMs: 120_000 }));

@@ -49,7 +49,7 @@ async function tokenFor(provider: LockProvider, name: string, proposal?: bigint)
 }
 
 describe("a member's tokens", () => {
-  test("a proposal near the server's time is the token; one far off is clamped to the slack", async () => {
+  test("a proposal near the server's time becomes the token; others are clamped to the slack", async () => {
     const { provider } = await join();
     const near = (await nowUs()) + 500_000n;
     expect(await tokenFor(provider, "near", near)).toBe(near);
@@ -60,7 +60,7 @@ describe("a member's tokens", () => {
     expect((await nowUs()) - low).toBeGreaterThan(900_000n);
   });
 
-  test("G-04 a counter from a clock that had run away is given to nobody, and not kept alive", async () => {
+  test("G-04 a counter from a clock that ran ahead is neither issued nor kept alive", async () => {
     const { provider } = await join();
     const ahead = (await nowUs()) + BigInt(membership.fenceTtlMs) * 1_000n;
     await server.command("SET", "holdfast:{a}:f", String(ahead + 60_000_000n), "PX", "300000");
@@ -76,7 +76,7 @@ describe("a member's tokens", () => {
     expect(await tokenFor(provider, "a")).toBe(ahead - 60_000_000n + 1n);
   });
 
-  test("a token is above the one before, whatever is proposed, for each name by itself", async () => {
+  test("tokens increase per name, regardless of the proposal", async () => {
     const { provider } = await join();
     const proposal = (await nowUs()) + 900_000n;
     expect(await tokenFor(provider, "a", proposal)).toBe(proposal);
@@ -85,7 +85,7 @@ describe("a member's tokens", () => {
     expect(await tokenFor(provider, "b", proposal)).toBe(proposal);
   });
 
-  test("a raise is not clamped, lifts lock and counter, and never lowers", async () => {
+  test("a raise is not clamped, updates lock and counter, and never lowers them", async () => {
     const { provider } = await join();
     const asked = request("a");
     const answer = await provider.tryAcquire(asked);
@@ -108,7 +108,7 @@ describe("a member's tokens", () => {
     expect(await tokenFor(provider, "a")).toBe(raiseFenceTo + 1n);
   });
 
-  test("a raise that Lua could not count exactly is refused, not rounded", async () => {
+  test("a raise that Lua cannot represent exactly is refused, not rounded", async () => {
     const { provider } = await join();
     const { name, holderId, ttlMs } = request("a");
     const raiseFenceTo = 2n ** 53n;
@@ -127,10 +127,10 @@ describe("a member's tokens", () => {
   });
 });
 
-describe("a member that several share", () => {
+describe("shared locks on a member", () => {
   const share = { atMost: Number.POSITIVE_INFINITY, units: 1 };
 
-  test("G-07 lets nobody new in while another has its turn alone", async () => {
+  test("G-07 admits no new reader while a writer has the turn", async () => {
     const { provider } = await join();
     const { turns } = opened[0] as Required<LockProvider>;
     const [turn, reader, later] = [request("a"), request("a", { share }), request("a", { share })];
@@ -146,7 +146,7 @@ describe("a member that several share", () => {
     }
   });
 
-  test("G-04 a raise lifts the counter above every reader, and answers the token asked for", async () => {
+  test("G-04 a raise sets the counter above every reader, and returns the requested token", async () => {
     const { provider } = await join();
     const [first, second] = [request("a", { share }), request("a", { share })];
     const answer = await provider.tryAcquire(first);
@@ -162,7 +162,7 @@ describe("a member that several share", () => {
 });
 
 describe("a member's marker", () => {
-  test.each(["acquires", "renews"])("lives on while somebody %s", async (verb) => {
+  test.each(["acquires", "renews"])("is kept alive while a client %s", async (verb) => {
     const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + passedMs };
     let passedMs = 0;
     const { provider } = await join({}, { clock });
@@ -302,7 +302,7 @@ describe("a member that may have lost its data abstains", () => {
     expect(await abstains()).toBe(false);
   });
 
-  test("never with the guard switched off", async () => {
+  test("never if the guard is disabled", async () => {
     const { provider } = await join({ restartGuardMs: 0 });
     expect(await answerOf(provider)).toBe("granted");
     await server.command("FLUSHALL");

@@ -62,7 +62,7 @@ describe.each(versions)("G-09 a client of node-redis %s", (_version, create) => 
 
   const allClosed = async (): Promise<boolean> => sockets.every(({ closed }) => closed);
 
-  test("leaves no socket when it is ended while it makes one", async () => {
+  test("leaves no socket if it is closed while connecting", async () => {
     const { client, end } = open();
     end();
     await until("the server has seen it", async () => sockets.length > 0);
@@ -80,7 +80,7 @@ describe.each(versions)("G-09 a client of node-redis %s", (_version, create) => 
     expect(client.isOpen).toBe(false);
   });
 
-  test("leaves no socket when a ping fails late, while it makes the next one", async () => {
+  test("leaves no socket if a ping fails late during a reconnect", async () => {
     const { client, end } = open({ pingInterval: 1 });
     answerAllButPings();
     // The PING on the dropped connection fails while the client reconnects.
@@ -91,7 +91,7 @@ describe.each(versions)("G-09 a client of node-redis %s", (_version, create) => 
     expect(sockets).toHaveLength(2);
   });
 
-  test("makes no further attempt when it is ended between two", async () => {
+  test("stops reconnecting if it is closed between attempts", async () => {
     const { client, end } = open();
     await until("the server has seen it", async () => sockets.length > 0);
     sockets[0]?.destroy();

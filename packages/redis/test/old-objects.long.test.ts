@@ -15,7 +15,7 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 test.for(["ioredis", "redis"])(
-  "many callers leave little among the old objects: %s",
+  "many callers promote little memory to the old generation: %s",
   async (driver) => {
     const program = fileURLToPath(new URL("old-objects-child.mjs", import.meta.url));
     const env = { ...process.env, OLD_URL: server.url, OLD_DRIVER: driver };

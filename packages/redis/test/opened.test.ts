@@ -60,12 +60,12 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
     await cycle(`redis+unix://${plain.socketPath}?db=2`, { driver });
   });
 
-  test("a user of the access control list, whose password is percent-encoded", async () => {
+  test("an ACL user with a percent-encoded password", async () => {
     const login = `locks:${encodeURIComponent(CANARY)}`;
     await cycle(`redis://${login}@${plain.host}:${plain.port}`, { driver });
   });
 
-  test("TLS with a password; an authority that is not trusted is a fault, not a crash", async () => {
+  test("TLS with a password; an untrusted CA causes an error, not a crash", async () => {
     await using server = await startRedis({ tls: true, password: CANARY });
     await cycle(server.url, { driver, tls: { ca: server.ca } });
     const distrusting = redis({ url: server.url, driver });
@@ -74,7 +74,7 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
     await distrusting[Symbol.asyncDispose]();
   });
 
-  test("a wrong password is permanent, at once, and in no error", async () => {
+  test("a wrong password fails immediately and permanently, and appears in no error", async () => {
     const url = `redis://locks:${CANARY.toUpperCase().replaceAll("/", "")}@${plain.host}:${plain.port}`;
     const provider = redis({ url, driver });
     const error = await faultOf(provider.tryAcquire(request("a")));
@@ -102,7 +102,7 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
     await server.stop();
   });
 
-  test("connections killed by the server are made again, and no error event ends the process", async () => {
+  test("killed connections reconnect without an unhandled error event", async () => {
     const provider = redis({ url: plain.url, driver });
     await provider.ping();
     for (let round = 0; round < 3; round += 1) {
@@ -117,7 +117,7 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
     await provider[Symbol.asyncDispose]();
   });
 
-  test("a connection that stays mute is given up for a new one", async () => {
+  test("an unresponsive connection is replaced", async () => {
     await using proxy = await startFaultProxy({ target: plain });
     const url = `redis://${proxy.host}:${proxy.port}`;
     const provider = redis({ url, driver, commandTimeoutMs: 200 });
@@ -195,30 +195,27 @@ test.each(drivers)(
   },
 );
 
-test.each(drivers)(
-  "TLS through %s names the server, as routers in front of many want",
-  async (driver) => {
-    const { certificatePem, keyPem } = await createCertificate();
-    const named: unknown[] = [];
-    const router = createTlsServer({ cert: certificatePem, key: keyPem }, (socket) => {
-      named.push((socket as TLSSocket & { readonly servername?: unknown }).servername);
-      socket.on("error", () => {}).destroy();
+test.each(drivers)("TLS through %s sends the server name (SNI)", async (driver) => {
+  const { certificatePem, keyPem } = await createCertificate();
+  const named: unknown[] = [];
+  const router = createTlsServer({ cert: certificatePem, key: keyPem }, (socket) => {
+    named.push((socket as TLSSocket & { readonly servername?: unknown }).servername);
+    socket.on("error", () => {}).destroy();
+  });
+  await new Promise<void>((resolve) => router.listen(0, "127.0.0.1", resolve));
+  const { port } = router.address() as AddressInfo;
+  for (const host of ["localhost", "127.0.0.1"]) {
+    await using provider = redis({
+      url: `rediss://${host}:${port}`,
+      driver,
+      tls: { ca: certificatePem },
     });
-    await new Promise<void>((resolve) => router.listen(0, "127.0.0.1", resolve));
-    const { port } = router.address() as AddressInfo;
-    for (const host of ["localhost", "127.0.0.1"]) {
-      await using provider = redis({
-        url: `rediss://${host}:${port}`,
-        driver,
-        tls: { ca: certificatePem },
-      });
-      const before = named.length;
-      await Promise.all([
-        faultOf(provider.ping()),
-        until("it is asked", () => named.length > before),
-      ]);
-    }
-    expect(new Set(named)).toEqual(new Set(["localhost", false]));
-    router.close();
-  },
-);
+    const before = named.length;
+    await Promise.all([
+      faultOf(provider.ping()),
+      until("it is asked", () => named.length > before),
+    ]);
+  }
+  expect(new Set(named)).toEqual(new Set(["localhost", false]));
+  router.close();
+});

@@ -37,7 +37,7 @@ function times(history: readonly WitnessEvent[], operation: string, phase: strin
     .map(({ atNs }) => atNs);
 }
 
-test("G-01 every lock that the processes of a case took is in its history, on one clock", async () => {
+test("G-01 the history of a case records the locks of all its processes on one clock", async () => {
   const history = await historyOf("process-counter");
   expect(new Set(history.map(({ process }) => process)).size).toBe(3);
   for (const operation of ["acquire", "release"]) {

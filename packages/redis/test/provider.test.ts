@@ -46,7 +46,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     await server.command("FLUSHALL");
   });
 
-  test("a second holder is refused with the time that is left, and granted after the release", async () => {
+  test("a second holder is refused with the remaining TTL, and granted after the release", async () => {
     const first = await take(provider, request("a", { ttlMs: 5_000 }));
     expect(first.validMs).toBe(5_000);
     const refusal = await provider.tryAcquire(request("a"));
@@ -76,7 +76,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect(Number(await server.command("PTTL", "holdfast:{a}"))).toBeGreaterThan(59_000);
   });
 
-  test("a wrong owner neither releases, nor renews, nor raises, nor shortens", async () => {
+  test("a wrong holderId cannot release, renew, raise or shorten a lock", async () => {
     const grant = await take(provider, request("a", { ttlMs: 60_000 }));
     const foreign = request("a", { ttlMs: 100 });
     // A holder ID that shares a prefix with the real ID is the edge case for a prefix comparison.
@@ -114,7 +114,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect(await server.command("EXISTS", "holdfast:{name-7}")).toBe(0);
   });
 
-  test("one item of a batch that fails spares the others", async () => {
+  test("a failed item does not affect the rest of its batch", async () => {
     const good = await take(provider, request("good"));
     await server.command("HSET", "holdfast:{hash}", "field", "value");
     const [outcome, strange] = await provider.renew([good, request("hash")]);
@@ -123,7 +123,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect(await provider.renew([])).toEqual([]);
   });
 
-  test("a lost script cache between any two operations is not noticed", async () => {
+  test("flushing the script cache between any two operations causes no error", async () => {
     const flush = (): Promise<unknown> => server.command("SCRIPT", "FLUSH");
     await flush();
     const grant = await take(provider, request("a", { description: "test" }));
@@ -169,7 +169,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect(await server.command("EXISTS", "holdfast:{a}")).toBe(0);
   });
 
-  test("tokens rise on after everything was flushed", async () => {
+  test("tokens keep increasing after a flush", async () => {
     const before = await take(provider, request("a"));
     await server.command("FLUSHALL");
     const after = await take(provider, request("a"));
@@ -270,6 +270,6 @@ test("a shorter ttlMsMax lowers the default TTL", async () => {
   await locks.close();
 });
 
-test("every script is known to the server by the hash that we compute", async () => {
+test("the computed hash of every script matches the server's", async () => {
   expect(await server.command("SCRIPT", "LOAD", ACQUIRE.text)).toBe(ACQUIRE.sha);
 });

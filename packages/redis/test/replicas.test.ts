@@ -36,7 +36,7 @@ describe.each(["ioredis", "redis"] as const)("G-01 with replicas, by %s", (drive
     await second.release();
   });
 
-  test("nothing is granted or renewed that a replica does not have", async () => {
+  test("grants and renewals require a replica's acknowledgement", async () => {
     await using provider = redis({ url: master.url, driver, replicas: 1, commandTimeoutMs: 400 });
     const held = await take(provider, request("b", { description: "+1" }));
     await replica.pause();
@@ -81,7 +81,7 @@ describe.each(["ioredis", "redis"] as const)("G-01 with replicas, by %s", (drive
   });
 });
 
-test("G-01 a grant waits for replicas also where the client answers numbers as text", async () => {
+test("G-01 a grant waits for replicas even if the client returns numbers as strings", async () => {
   await using master = await startRedis();
   await using replica = await startRedis({ replicaOf: master });
   const client = new Redis(master.url, { stringNumbers: true });
@@ -101,7 +101,7 @@ test("G-01 a grant waits for replicas also where the client answers numbers as t
   client.disconnect();
 });
 
-test("G-01 what another server acknowledges, asked again by the driver, counts for nothing", async () => {
+test("G-01 an acknowledgement from another server after a resend does not count", async () => {
   await using lost = await startRedis();
   await using master = await startRedis();
   await using _replica = await startRedis({ replicaOf: master });

@@ -12,7 +12,7 @@ const [source] = await ensureServers(["redis"]);
 const isLocal = source?.available === true && source.source === "local";
 const PASSWORD = "p@ss/word";
 
-describe.runIf(isLocal)("G-07 locks outlive failovers by sentinels", () => {
+describe.runIf(isLocal)("G-07 locks survive Sentinel failovers", () => {
   let watched: RedisSentinels;
   const opened: (() => unknown)[] = [];
 

@@ -25,7 +25,7 @@ const COMMAND_TIMEOUT_MS = 300;
 /** Well below the 10 seconds or so for which the old master keeps serving after a manual failover. */
 const FOLLOWED_MS_MAX = 3_000;
 
-describe.runIf(isLocal)("locks on the master that sentinels name", () => {
+describe.runIf(isLocal)("locks on the master that the sentinels report", () => {
   let watched: RedisSentinels;
 
   beforeAll(async () => {
@@ -37,7 +37,7 @@ describe.runIf(isLocal)("locks on the master that sentinels name", () => {
   });
 
   test.each(["ioredis", "redis"] as const)(
-    "redis:// to a sentinel says so, by %s",
+    "a redis:// URL that points to a sentinel is diagnosed, with %s",
     async (driver) => {
       const [{ host, port } = { host: "", port: 0 }] = watched.sentinels;
       await using provider = redis({ url: `redis://${host}:${port}`, driver });
@@ -50,7 +50,7 @@ describe.runIf(isLocal)("locks on the master that sentinels name", () => {
   test.each([
     ["6", (options: SentinelOptions) => createSentinel6(options)],
     ["5", (options: SentinelOptions) => createSentinel5(options)],
-  ])("a client of node-redis %s takes our connections along when it is closed", async (...made) => {
+  ])("closing a node-redis %s client also closes the provider's connections", async (...made) => {
     const [version, create] = made;
     const { name, sentinels } = watched;
     const sentinelRootNodes = sentinels.map(({ host, port }) => ({ host, port }));
@@ -80,7 +80,7 @@ describe.runIf(isLocal)("locks on the master that sentinels name", () => {
     expect(await faultOf(others.tryAcquire(request("b")))).toMatchObject(isClosed);
   });
 
-  test("take their time to load the driver", async () => {
+  test("allow time for the driver to load", async () => {
     vi.doMock("ioredis", async (importOriginal) => {
       const startMs = performance.now();
       const isLate = (): boolean => performance.now() - startMs > 2 * COMMAND_TIMEOUT_MS;
@@ -94,7 +94,7 @@ describe.runIf(isLocal)("locks on the master that sentinels name", () => {
     vi.doUnmock("ioredis");
   });
 
-  test("G-01 go with the sentinels to a new master, though the old one could go on", async () => {
+  test("G-01 follow the sentinels to a new master even if the old master is still writable", async () => {
     const url = sentinelUrl(watched);
     await using one = redis({ url, driver: "ioredis" });
     await using other = redis({ url, driver: "redis" });
@@ -108,7 +108,7 @@ describe.runIf(isLocal)("locks on the master that sentinels name", () => {
     }
   });
 
-  test("G-07 outlive failovers, reached by their URL", async () => {
+  test("G-07 survive failovers when connected by URL", async () => {
     const url = sentinelUrl(watched);
     await outliveFailovers(watched, () => ({ url, driver: "ioredis" }));
 

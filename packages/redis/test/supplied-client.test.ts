@@ -83,7 +83,7 @@ describe.each(drivers)("a user-supplied client of $name", (driver) => {
     }
   });
 
-  test("takes the connection for messages with it when it is closed, and closing waits for nothing", async () => {
+  test("closes the Pub/Sub connection when it is closed, and close() does not wait", async () => {
     const opened = await driver.open(server);
     const locks = createLocks({ provider: redis({ client: opened.client }) });
     const others = createLocks({ provider: redis({ client: opened.client }) });
@@ -128,7 +128,7 @@ test("commands that ioredis discards on disconnect are not waited for", async ()
   client.disconnect();
 });
 
-test("a script that the server did not know is loaded, or Redis 7.4 would forget it", async () => {
+test("a missing script is loaded explicitly, because Redis 7.4 would otherwise evict it", async () => {
   await using fresh = await startRedis();
   await using provider = redis({ url: fresh.url });
   await provider.tryAcquire(request("a"));
@@ -137,7 +137,7 @@ test("a script that the server did not know is loaded, or Redis 7.4 would forget
   );
 });
 
-test("node-redis with types and a timeout for all its commands is like any other", async () => {
+test("node-redis works with a default type mapping and command timeout", async () => {
   const typeMapping = { [RESP_TYPES.BLOB_STRING]: Buffer, [RESP_TYPES.NUMBER]: String };
   const mapped = createClient({ url: server.url, commandOptions: { typeMapping, timeout: 1 } });
   const plain = createClient({ url: server.url });

@@ -91,7 +91,7 @@ describe.runIf(isLocal)("a user-supplied cluster client", () => {
   }
 
   test.each(clients)(
-    "of %s lends its login, and takes our connections along",
+    "of %s supplies its credentials, and closing it closes the provider's connections",
     async (_name, make) => {
       const idle = await connectionCount();
       const [client, close] = await make();

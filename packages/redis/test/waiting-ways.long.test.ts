@@ -128,7 +128,7 @@ async function firstQueued(): Promise<unknown> {
 }
 
 describe.each(urls)("waiting through $name alone", (way) => {
-  test("G-07 outlives that its connection for commands is half open", async () => {
+  test("G-07 survives a half-open command connection", async () => {
     const locks = await way.open();
     const held = await holder.acquire("a");
     const { granted } = await waitIn(locks);
@@ -145,7 +145,7 @@ describe.each(urls)("waiting through $name alone", (way) => {
     await (await granted).release();
   });
 
-  test("G-09 closes the connection for messages along with the other", async () => {
+  test("G-09 closes the Pub/Sub connection together with the command connection", async () => {
     const locks = await way.open();
     await holder.acquire("a");
     await waitIn(locks);
@@ -169,7 +169,7 @@ describe.each(urls)("waiting through $name alone", (way) => {
 
 describe.each(ways)("waiting through $name", (way) => {
   test.each(["normal", "pubsub", "normal and pubsub"])(
-    "G-07 outlives that the server kills its connections: %s",
+    "G-07 survives killed connections: %s",
     async (types) => {
       const locks = await way.open();
       for (let round = 0; round < 2; round += 1) {
@@ -198,7 +198,7 @@ describe.each(ways)("waiting through $name", (way) => {
     await (await granted).release();
   });
 
-  test("G-07 needs no message: with each lost on the network a heartbeat finds the grant", async () => {
+  test("G-07 finds the grant by heartbeat if every message is lost", async () => {
     const locks = await way.open();
     proxy.drop("to-client", MESSAGE);
     for (let round = 0; round < 3; round += 1) {
@@ -210,7 +210,7 @@ describe.each(ways)("waiting through $name", (way) => {
     expect(proxy.traffic("to-client").lostBytes).toBeGreaterThan(0);
   });
 
-  test("G-07 needs no subscription: one that is never answered delays the first wait", async () => {
+  test("G-07 works after an initial delay if the subscription is never confirmed", async () => {
     const locks = await way.open();
     proxy.drop("to-server", SUBSCRIBE);
     const held = await holder.acquire("a");

@@ -139,7 +139,7 @@ describe.each(drivers)("the queue through $name", (driver) => {
     for (const each of locks) await each.close();
   });
 
-  test("a hand-off is relied on at once, however long the ttl", async () => {
+  test("a hand-off is valid immediately, regardless of the TTL", async () => {
     const locks = [await provide(driver), await provide(driver)].map((provider) =>
       createLocks({ provider, ttlMs: 600_000, localHandoffMax: 0 }),
     );
@@ -159,7 +159,7 @@ describe.each(drivers)("the queue through $name", (driver) => {
     await lease.release();
   });
 
-  test("G-01 the ticket of a hand-off is good for the ttl, though it was granted for less", async () => {
+  test("G-01 a ticket after a hand-off lasts for the TTL, although the grant was shorter", async () => {
     const locksOf = async () =>
       createLocks({ provider: await provide(driver), ttlMs: 60_000, localHandoffMax: 0 });
     const [holder, waiter, heir] = [await locksOf(), await locksOf(), await locksOf()];
@@ -259,7 +259,7 @@ describe.each(drivers)("the queue through $name", (driver) => {
     expect(await server.command("EXISTS", `${KEY}:q`, `${KEY}:w`)).toBe(0);
   });
 
-  test("disposing ends the waits and the connection for messages", async () => {
+  test("disposal ends the waits and closes the Pub/Sub connection", async () => {
     const [holder, waiter] = [await provide(driver), await provide(driver)];
     await take(holder, request("a"));
     const { answer } = await wait(waiter);
@@ -270,7 +270,7 @@ describe.each(drivers)("the queue through $name", (driver) => {
     });
   });
 
-  test("G-09 disposing while it begins to listen leaves no timer", async () => {
+  test("G-09 disposal while subscribing leaves no timer", async () => {
     const holder = await provide(driver);
     await take(holder, request("a"));
     const proxy = await startFaultProxy({ target: server });
@@ -297,8 +297,8 @@ describe.each(drivers)("the queue through $name", (driver) => {
   });
 });
 
-describe("what is believed", () => {
-  test("G-01 a message that is older than the last sign of the place is not", async () => {
+describe("grant messages", () => {
+  test("G-01 a message older than the last confirmation of the queue entry is ignored", async () => {
     const [holder, waiter] = [await provide(), await provide()];
     const held = await take(holder, request("a"));
     const { asked, answer } = await wait(waiter);
@@ -368,7 +368,7 @@ describe.each([ioredis6, nodeRedis6])("without messages, through $name", (driver
     expect((await granted(answer)).validMs).toBe(10_000);
   });
 
-  test.each(["deaf", "mute"])("who is %s is granted by heartbeat", async (username) => {
+  test.each(["deaf", "mute"])("a waiter that is %s is granted by heartbeat", async (username) => {
     const holder = await provide();
     const waiter = await provide(driver, { username, password: username });
     const held = await take(holder, request("a"));
@@ -382,7 +382,7 @@ describe.each([ioredis6, nodeRedis6])("without messages, through $name", (driver
 });
 
 describe("with any kind of holder", () => {
-  test("a foreign lock is succeeded when its time has passed", async () => {
+  test("a waiter is granted when a foreign lock expires", async () => {
     const waiter = await provide();
     await server.command("SET", KEY, "foreign", "PX", 400);
     const { answer } = await wait(waiter);
@@ -391,7 +391,7 @@ describe("with any kind of holder", () => {
     expect(performance.now() - startedMs).toBeLessThan(400 + LATE_MS);
   });
 
-  test("a foreign lock without an end is succeeded when it is deleted", async () => {
+  test("a waiter is granted when a foreign lock without a TTL is deleted", async () => {
     const waiter = await provide();
     await server.command("SET", KEY, "foreign");
     const { answer } = await wait(waiter);
@@ -401,7 +401,7 @@ describe("with any kind of holder", () => {
     expect(performance.now() - deletedMs).toBeLessThan(1_000 + LATE_MS);
   });
 
-  test("a dead waiter keeps the lock from the next for its life and its claim at most", async () => {
+  test("a dead waiter delays the next by at most its entry's lifetime plus its claim time", async () => {
     const [holder, second] = [await provide(), await provide()];
     const dead = await ioredis6.open(server);
     const ghost = redis({ client: dead.client }) as AnyRedis;
@@ -417,7 +417,7 @@ describe("with any kind of holder", () => {
   });
 
   test.each([10_000, 1_500])(
-    "waiters that died before the release cost 3 s and a claim together, with a ttl of %i ms",
+    "waiters that died before the release cost 3 s plus one claim in total, with a TTL of %i ms",
     async (ttlMs) => {
       const [holder, last] = [await provide(), await provide()];
       const dead = await ioredis6.open(server);
@@ -435,7 +435,7 @@ describe("with any kind of holder", () => {
     },
   );
 
-  test("hundreds of dead waiters are passed over as fast as one", async () => {
+  test("hundreds of dead waiters are skipped as quickly as one", async () => {
     const [holder, last] = [await provide(), await provide()];
     const dead = await ioredis6.open(server);
     const ghost = redis({ client: dead.client }) as AnyRedis;
@@ -479,7 +479,7 @@ describe("with any kind of holder", () => {
     expect(await answer).toMatchObject({ granted: false, why: "held" });
   });
 
-  test("a server that does not answer ends the wait as unknown", async () => {
+  test("an unresponsive server ends the wait with an unknown outcome", async () => {
     const holder = await provide();
     const waiter = await provide(ioredis6, {}, { commandTimeoutMs: 200 });
     await take(holder, request("a"));

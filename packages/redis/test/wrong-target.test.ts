@@ -39,7 +39,7 @@ afterEach(async () => {
 });
 
 describe.each(DRIVERS)("a database, through %s", (driver) => {
-  test("G-01 that the server does not have is never another one", async () => {
+  test("G-01 that does not exist is never replaced by another database", async () => {
     await using provider = redis({ url: `${server.url}/9`, driver });
     for (let attempt = 1; attempt <= 3; attempt += 1) {
       const error = await faultOf(provider.tryAcquire(request("a")));
@@ -49,7 +49,7 @@ describe.each(DRIVERS)("a database, through %s", (driver) => {
     expect(await server.command("DBSIZE")).toBe(0);
   });
 
-  test("G-01 that may not be selected is used once it may be", async () => {
+  test("G-01 is used once SELECT is permitted", async () => {
     const url = `redis://weak:weak@${server.host}:${server.port}/1`;
     await using provider = redis({ url, driver });
     const error = await faultOf(provider.tryAcquire(request("a")));
@@ -66,7 +66,7 @@ describe.each(DRIVERS)("a database, through %s", (driver) => {
   });
 });
 
-test("G-01 an answer to a command that ioredis sent again says nothing of another database", async () => {
+test("G-01 the reply to a command that ioredis resent does not confirm the database", async () => {
   const options = { db: 1, retryStrategy: () => 10 };
   await using opened = await ioredis6.open({ host: proxy.host, port: proxy.port }, options);
   await using provider = redis({ client: opened.client });
@@ -78,7 +78,7 @@ test("G-01 an answer to a command that ioredis sent again says nothing of anothe
   expect(await error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
 });
 
-test("the client's own prefix sets applications apart, alike through both drivers", async () => {
+test("the client's keyPrefix separates applications identically with both drivers", async () => {
   const prefixed = (driver: typeof ioredis6, keyPrefix: string) =>
     driver.open(server, { keyPrefix });
   await using shop = await prefixed(nodeRedis6, "shop:");

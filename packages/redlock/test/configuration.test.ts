@@ -9,7 +9,7 @@ let servers: Servers;
 afterEach(() => servers.close());
 afterAll(driverTimersGone);
 
-describe("G-01 a quorum that cannot be right", () => {
+describe("G-01 an invalid quorum", () => {
   test("one server under two addresses is refused, naming both", async () => {
     servers = await Servers.start(2);
     const { port } = servers.at(0);
@@ -36,7 +36,7 @@ describe("G-01 a quorum that cannot be right", () => {
     await take(three, request("c"));
   });
 
-  test("clients with another ttlMsMax are refused: the guard of one would not cover the other", async () => {
+  test("clients with a different ttlMsMax are rejected, because their restart guards differ", async () => {
     servers = await Servers.start(3);
     await take(servers.provider(), request("a"));
     const other = servers.provider({ ttlMsMax: 30_000 });
@@ -50,7 +50,7 @@ describe("the doctor", () => {
     return provider.doctor?.() ?? Promise.resolve([]);
   }
 
-  test("examines every member, by its name", async () => {
+  test("checks and names every member", async () => {
     servers = await Servers.start(3);
     const findings = await examined(servers.provider());
     for (const name of servers.names) {
@@ -60,7 +60,7 @@ describe("the doctor", () => {
     expect(findings.filter(({ severity }) => severity === "error")).toEqual([]);
   });
 
-  test("finds nothing where every write is on disk before it is acknowledged", async () => {
+  test("reports no findings if every write is durable before it is acknowledged", async () => {
     servers = await Servers.start(3, { persistence: "always" });
     expect(await examined(servers.provider())).toEqual([]);
   });
@@ -74,7 +74,7 @@ describe("the doctor", () => {
     expect(findings[0]?.what).toContain(`${servers.names[1]} cannot vote`);
   });
 
-  test("names two members that are one server", async () => {
+  test("reports two members that are the same server", async () => {
     servers = await Servers.start(2, { persistence: "always" });
     const { port } = servers.at(0);
     const urls = [`redis://127.0.0.1:${port}`, `redis://localhost:${port}`, servers.at(1).url];
@@ -98,7 +98,7 @@ describe("a password in a url", () => {
     expect(shown).not.toContain("hunter2");
   }
 
-  test("is in no error, vote or finding when members are gone", async () => {
+  test("appears in no error, vote or finding when members are down", async () => {
     servers = await Servers.start(3, { password: PASSWORD });
     const provider = servers.provider();
     const locks = servers.locks({ provider });
@@ -126,7 +126,7 @@ describe("a password in a url", () => {
     expectNoPassword(findings);
   });
 
-  test("is in no error when it is wrong", async () => {
+  test("appears in no error when it is wrong", async () => {
     servers = await Servers.start(3, { password: "another" });
     const urls = servers.names.map((name) => `redis://:${WRITTEN}@${name}`);
     const provider = servers.provider({}, urls);

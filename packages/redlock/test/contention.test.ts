@@ -82,7 +82,7 @@ test("contenders take turns: twelve commands per hand-off on five servers, no st
 });
 
 test.each(["killed", "stopped"])(
-  "a lead that is %s while contenders wait there is passed over",
+  "a lead that is %s while callers wait on it is skipped",
   async (how) => {
     servers = await Servers.start(3);
     const holder = servers.locks();
@@ -105,7 +105,7 @@ test.each(["killed", "stopped"])(
 );
 
 test.each(["killed", "stopped"])(
-  "who waits for a turn while all servers are %s is told soon after its patience has ended",
+  "a wait for a turn while all servers are %s fails soon after unavailableMs",
   async (how) => {
     servers = await Servers.start(3);
     const holder = servers.locks();
@@ -133,7 +133,7 @@ async function servedBy(acquiring: Promise<Lease>): Promise<string> {
   return await lease.release();
 }
 
-test("through a lead that is hung from the start contenders are served", async () => {
+test("waiters are served even if the lead hangs from the start", async () => {
   servers = await Servers.start(3);
   const scout = servers.locks();
   const held = await scout.acquire(NAME);

@@ -16,7 +16,7 @@ afterAll(driverTimersGone);
 /** The expected descriptions of an unresponsive member. */
 const SILENT = /no response|no reply|not connected|connection|ECONN|closed/i;
 
-describe("G-07 a minority that is gone", () => {
+describe("G-07 an unavailable minority", () => {
   test.each([
     ["killed", () => servers.at(0).kill()],
     ["hung", () => servers.at(0).pause()],
@@ -54,8 +54,8 @@ describe("G-07 a minority that is gone", () => {
   });
 });
 
-describe("a majority that is gone", () => {
-  test("is a fault that names every member and why it gave no vote", async () => {
+describe("an unavailable majority", () => {
+  test("causes an error that lists every member and why it did not vote", async () => {
     const [first = "", second = "", third = ""] = servers.names;
     const locks = servers.locks();
     await locks.using("warm-up", async () => {});
@@ -85,7 +85,7 @@ describe("a majority that is gone", () => {
     });
   });
 
-  test("and back again is used at once", async () => {
+  test("is used as soon as it recovers", async () => {
     const locks = servers.locks();
     await locks.using("warm-up", async () => {});
     for (const index of [1, 2]) await servers.at(index).kill();
@@ -96,7 +96,7 @@ describe("a majority that is gone", () => {
   });
 });
 
-describe("G-06 a member cut off by the network", () => {
+describe("G-06 a partitioned member", () => {
   test.each([
     ["in both directions", (proxy: Proxy) => proxy.blackHole()],
     ["on the way to it", (proxy: Proxy) => proxy.drop("to-server")],

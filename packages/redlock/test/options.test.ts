@@ -35,7 +35,7 @@ function loosely(options: unknown): () => unknown {
   return () => redlock(options as { urls: string[] });
 }
 
-describe("redlock refuses at once", () => {
+describe("redlock() immediately rejects", () => {
   test.each([
     ["no options", undefined, /^TypeError: .*clients.*urls/],
     ["neither clients nor urls", {}, /^TypeError: .*exactly one of them/],
@@ -111,14 +111,14 @@ describe("redlock refuses at once", () => {
     expect(thrownBy(options)).toMatch(words);
   });
 
-  test("one client twice", () => {
+  test("a client that is listed twice", () => {
     const client = idleClient();
     expect(loosely({ clients: [client, idleClient(), client] })).toThrow(
       /clients\[2\] duplicates clients\[0\]/,
     );
   });
 
-  test("and leaves no listener on clients that were given, wherever it failed", () => {
+  test("and leaves no listener on user-supplied clients after any failure", () => {
     const given = [idleClient(), idleClient()];
     const before = given.map(listenersOf);
     expect(loosely({ clients: [...given, {}] })).toThrow(TypeError);
@@ -128,7 +128,7 @@ describe("redlock refuses at once", () => {
 });
 
 describe("redlock", () => {
-  test("is called redlock, takes ttls up to a minute and fences", async () => {
+  test("is named redlock, accepts TTLs up to a minute and issues tokens", async () => {
     const provider = redlock({ urls: URLS });
     expect(provider.name).toBe("redlock");
     expect(provider.capabilities).toMatchObject({ fencing: "monotonic", ttlMsMax: 60_000 });
@@ -143,14 +143,14 @@ describe("redlock", () => {
     await provider[Symbol.asyncDispose]();
   });
 
-  test("gives its clock to all members", async () => {
+  test("passes its clock to all members", async () => {
     const clock = manualClock();
     const provider = redlock({ urls: URLS, clock });
     expect(provider.clock).toBe(clock);
     await provider[Symbol.asyncDispose]();
   });
 
-  test("takes its listeners off the clients that were given when it is disposed", async () => {
+  test("removes its listeners from user-supplied clients on disposal", async () => {
     const given = [idleClient(), idleClient(), idleClient()];
     const before = given.map(listenersOf);
     const provider = redlock({ clients: given });

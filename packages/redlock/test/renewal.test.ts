@@ -29,7 +29,7 @@ async function isWhole({ name }: Lease): Promise<boolean> {
 }
 
 describe("G-03 renewal repairs", () => {
-  test("a lock deleted on one member is put back there, with the token of the others", async () => {
+  test("a lock deleted on one member is restored with the same token", async () => {
     const lease = await servers.locks({ ttlMs: TTL_MS }).acquire("a");
     await until("all have it", () => isWhole(lease));
     await servers.at(0).command("DEL", "holdfast:{a}");
@@ -40,7 +40,7 @@ describe("G-03 renewal repairs", () => {
     await servers.nothingStored("a");
   });
 
-  test("a lock deleted on a majority is lost and put back nowhere", async () => {
+  test("a lock deleted on a majority is lost and not restored", async () => {
     const locks = servers.locks({ ttlMs: TTL_MS });
     const lease = await locks.acquire("a");
     await until("all have it", () => isWhole(lease));
@@ -53,7 +53,7 @@ describe("G-03 renewal repairs", () => {
     await locks.using("a", async () => {});
   });
 
-  test("a member that was put back counts only once a later renewal found it", async () => {
+  test("a repaired member counts only after a later renewal confirms it", async () => {
     const locks = servers.locks({ ttlMs: TTL_MS });
     const lease = await locks.acquire("a");
     await until("all have it", () => isWhole(lease));
@@ -68,7 +68,7 @@ describe("G-03 renewal repairs", () => {
   });
 });
 
-describe("G-02 G-03 a majority that is gone", () => {
+describe("G-02 G-03 an unavailable majority", () => {
   test.each([
     ["killed", (index: number) => servers.at(index).kill()],
     ["hung", (index: number) => servers.at(index).pause()],
@@ -117,7 +117,7 @@ describe("G-09 close", () => {
     for (const name of ["a", "b"]) await servers.nothingStored(name);
   });
 
-  test("with a member that hangs is bounded, and the others are free", async () => {
+  test("with a hung member ends in bounded time and frees the other members", async () => {
     const locks = servers.locks();
     await locks.acquire("a");
     await servers.at(0).pause();

@@ -47,7 +47,7 @@ interface Story {
 }
 
 describe("G-01 a member that restarted empty", () => {
-  test("abstains until the guard has passed, and so breaks no exclusion", async () => {
+  test("abstains until the restart guard has passed, which preserves exclusion", async () => {
     const { lease, others } = await heldByTwoOfThree(GUARD_MS);
     await servers.at(0).restart({ keepData: false });
     lease.assertValid();
@@ -90,7 +90,7 @@ describe("servers that were just started", () => {
     await lease.release();
   });
 
-  test("vote at once where the guard is switched off", async () => {
+  test("vote immediately if the guard is disabled", async () => {
     const provider = servers.provider({ ...guarded, restartGuardMs: 0 });
     const locks = servers.locks({ provider, ...patient });
     await until("it votes", async () => {

@@ -26,18 +26,18 @@ describe("npm run red", () => {
     ["a patch", "G-09-listener-stays", ["G-09-listener-stays"]],
     ["its file", "G-09-listener-stays.patch", ["G-09-listener-stays"]],
     ["a part of its name", "no-ttl", ["G-08-redis-no-ttl"]],
-  ])("tries what is named by %s", (_what, word, names) => {
+  ])("runs the patches selected by %s", (_what, word, names) => {
     expect(chosenBy(word)).toEqual(names);
   });
 
-  test("tries each patch once, whatever names it", () => {
+  test("runs each patch once, even if it is selected twice", () => {
     expect(chosenBy("G-10", "masks", "no-ttl")).toEqual([
       "G-08-redis-no-ttl",
       "G-10-release-error-masks-the-work",
     ]);
   });
 
-  test.each(["G-14", "g-10", "no-such-patch", ""])("knows no %j", (word) => {
+  test.each(["G-14", "g-10", "no-such-patch", ""])("rejects the unknown selector %j", (word) => {
     expect(selectPatches(patches, ["G-10", word]).unknown).toEqual([word]);
   });
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { html } from "./markup.ts";
 
-test("what is put in is text, whatever it looks like", () => {
+test("interpolated values are escaped", () => {
   const name = `<script>alert("x")</script>' onload='`;
   expect(String(html`<b title="${name}">${name}</b>`)).not.toMatch(/<script|"x"|' onload/);
   fc.assert(
@@ -12,7 +12,7 @@ test("what is put in is text, whatever it looks like", () => {
   );
 });
 
-test("markup inside markup is left as it is, lists are joined, undefined is nothing", () => {
+test("nested markup is kept, lists are joined and undefined is omitted", () => {
   const items = ["a&b", "c"].map((item) => html`<li>${item}</li>`);
   expect(String(html`<ul>${items}${undefined}${0}</ul>`)).toBe(
     "<ul><li>a&amp;b</li><li>c</li>0</ul>",

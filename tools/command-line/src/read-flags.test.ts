@@ -10,7 +10,7 @@ test("every flag is read, numbers as numbers", () => {
   expect(readFlags(["--seed=a,b"], FLAGS)).toEqual({ seed: "a,b" });
 });
 
-test("a flag without its value is true, and one that is there twice has both", () => {
+test("a flag without a value is true, and a repeated flag has both values", () => {
   expect(readFlags(["--seed"], FLAGS)).toEqual({ seed: true });
   expect(readFlags(["--seed", "1", "--seed", "2"], FLAGS)).toEqual({ seed: [1, 2] });
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { readNumber } from "./read-number.ts";
 import { UsageError } from "./usage-error.ts";
 
-test("a number is taken from one end of its range to the other", () => {
+test("both ends of the range are accepted", () => {
   for (const value of [0.5, 1.25, 3]) {
     expect(readNumber("minutes", value, { min: 0.5, max: 3 })).toBe(value);
   }
@@ -22,7 +22,7 @@ test.each([
   expect(read).toThrow(new UsageError(message));
 });
 
-test("a range with fractions does not ask for a whole number", () => {
+test("a fractional range does not require an integer", () => {
   expect(() => readNumber("minutes", 9, { min: 0.5, max: 3 })).toThrow(
     new UsageError('--minutes takes a number from 0.5 to 3, not "9"'),
   );

@@ -39,7 +39,7 @@ const onPosix = test.runIf(process.platform !== "win32");
 onPosix.each([
   ["SIGINT", 130],
   ["SIGTERM", 143],
-] as const)("%s aborts the run, which ends in its own time with %i", async (signal, code) => {
+] as const)("%s aborts the run, which shuts down and exits with %i", async (signal, code) => {
   const onAbort = "clearInterval(work); process.exitCode = interruption.exitCode;";
   const child = await start({ onAbort });
   child.kill(signal);

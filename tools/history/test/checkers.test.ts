@@ -16,7 +16,7 @@ const A_HOLDS = `
   1 a acquire ok token=1 until=90`;
 
 describe("a holder relies on its lock", () => {
-  test("until its validity is over", () => {
+  test("until its validity ends", () => {
     const second = (atMs: number) => `${A_HOLDS}
       2 b acquire invoke ttl=100
       ${atMs} b acquire ok token=2 until=190`;
@@ -24,7 +24,7 @@ describe("a holder relies on its lock", () => {
     expect(seen(second(89))).toEqual(["exclusion", "linearizability"]);
   });
 
-  test("until it asks for the release, whatever becomes of that", () => {
+  test("until it requests the release, regardless of the outcome", () => {
     expect(
       seen(`${A_HOLDS}
         2 b acquire invoke ttl=100
@@ -34,7 +34,7 @@ describe("a holder relies on its lock", () => {
     ).toEqual([]);
   });
 
-  test("until it is told of the loss", () => {
+  test("until it is notified of the loss", () => {
     expect(
       seen(`${A_HOLDS}
         2 b acquire invoke ttl=100
@@ -54,7 +54,7 @@ describe("a holder relies on its lock", () => {
     ).toEqual([]);
   });
 
-  test("as long as its last renewal says", () => {
+  test("until the deadline of its last renewal", () => {
     expect(
       seen(`${A_HOLDS}
         2 b acquire invoke ttl=100
@@ -64,7 +64,7 @@ describe("a holder relies on its lock", () => {
     ).toEqual(["exclusion", "linearizability"]);
   });
 
-  test("in the process that it was carried to", () => {
+  test("in the process that adopted it", () => {
     const carried = `
       0 one:a acquire invoke ttl=100
       1 one:a acquire ok token=1 until=90
@@ -86,13 +86,13 @@ describe("tokens", () => {
     ${second}
     9 b acquire ok token=4`;
 
-  test("rise from one holder to another that asks later", () => {
+  test("increase from one holder to a later requester", () => {
     expect(seen(two("4", "5 b acquire invoke"))).toEqual(["fencing-order", "linearizability"]);
     expect(seen(two("5", "5 b acquire invoke"))).toEqual(["fencing-order", "linearizability"]);
     expect(seen(two("3", "5 b acquire invoke"))).toEqual([]);
   });
 
-  test("of two who asked at the same time tell the order in which they had the lock", () => {
+  test("of concurrent requesters give the order of their holds", () => {
     expect(seen(two("5", "0.5 b acquire invoke"))).toEqual(["linearizability"]);
   });
 
@@ -105,7 +105,7 @@ describe("tokens", () => {
 });
 
 describe("a fenced resource", () => {
-  test("accepts nothing older after something newer", () => {
+  test("rejects an older token after a newer token", () => {
     const writes = `
       1 a write invoke token=5
       2 a write ok
@@ -114,7 +114,7 @@ describe("a fenced resource", () => {
     expect(seen(`${writes}\n 4 b write fail`)).toEqual([]);
   });
 
-  test("may take two writes at the same time in either order", () => {
+  test("may accept concurrent writes in either order", () => {
     expect(
       seen(`
         1 a write invoke token=5
@@ -149,19 +149,19 @@ describe("only the holder", () => {
     2 b acquire invoke ttl=100
     95 b acquire ok token=2 until=190`;
 
-  test("renews, and not who had it before", () => {
+  test("can renew, not a previous holder", () => {
     const renewal = `${SUCCEEDED}\n 100 a renew invoke\n 101 a renew`;
     expect(seen(`${renewal} ok until=191`)).toEqual(["exclusion", "linearizability", "ownership"]);
     expect(seen(`${renewal} fail`)).toEqual([]);
   });
 
-  test("releases, and not who had it before", () => {
+  test("can release, not a previous holder", () => {
     const release = `${SUCCEEDED}\n 100 a release invoke\n 101 a release`;
     expect(seen(`${release} ok`)).toEqual(["linearizability", "ownership"]);
     expect(seen(`${release} fail`)).toEqual([]);
   });
 
-  test("renews, and nobody to whom the loss was told", () => {
+  test("can renew, and not after a reported loss", () => {
     expect(
       seen(`${A_HOLDS}
         90 a lost ok
@@ -187,7 +187,7 @@ describe("a free lock", () => {
     10 a release invoke
     11 a release ok`;
 
-  test("is not waited for longer than the bound", () => {
+  test("is granted within the bound", () => {
     const slow = `${FREED}\n 61 b acquire ok token=2 until=160`;
     expect(seen(slow, { wakeUpMs: 50 })).toEqual([]);
     expect(seen(slow, { wakeUpMs: 49 })).toEqual(["lost-wake-up"]);
@@ -198,13 +198,13 @@ describe("a free lock", () => {
     ]);
   });
 
-  test("may be waited for as long as a fault and its consequences last", () => {
+  test("may be delayed during a fault and its recovery", () => {
     const disturbed = `${FREED}\n 20 x fault ok\n 60 x heal ok\n 100 b acquire ok token=2`;
     expect(seen(disturbed, { wakeUpMs: 39 })).toEqual(["lost-wake-up"]);
     expect(seen(disturbed, { wakeUpMs: 39, settleMs: 1 })).toEqual([]);
   });
 
-  test("may have been taken by an acquire that nobody knows the outcome of", () => {
+  test("may be held by an acquire with an unknown outcome", () => {
     const doubtful = `
       0 a acquire invoke ttl=100
       5 b acquire invoke ttl=100
@@ -215,7 +215,7 @@ describe("a free lock", () => {
     expect(seen(doubtful, { wakeUpMs: 50, deliveryMs: 10 })).toEqual(["lost-wake-up"]);
   });
 
-  test("of a dead process is granted within the bound after its ttl, or after its session", () => {
+  test("of a dead process is granted within the bound after its TTL or session ends", () => {
     const crashed = `${A_HOLDS}
       5 b acquire invoke ttl=100
       20 a crash ok
@@ -226,7 +226,7 @@ describe("a free lock", () => {
     expect(seen(crashed, { crashHandOffMs: 130, endsBy: "session" })).toEqual([]);
   });
 
-  test("what a dead process may have sent is no grant to it", () => {
+  test("a possible request of a dead process does not count as a grant", () => {
     const died = `${A_HOLDS}
       10 a release invoke
       11 a release ok
@@ -248,7 +248,7 @@ describe("a free lock", () => {
     expect(seen(renewed, { wakeUpMs: 1, availableMs: 1, noticeMs: 1 })).toEqual([]);
   });
 
-  test("is refused to nobody", () => {
+  test("is never refused", () => {
     const refused = `${FREED.replace("5 b", "40 b")}\n 41 b acquire`;
     expect(seen(`${refused} fail`, { availableMs: 28 })).toEqual(["availability"]);
     expect(seen(`${refused} fail`, { availableMs: 30 })).toEqual([]);
@@ -261,31 +261,31 @@ describe("a free lock", () => {
 describe("a loss", () => {
   const LAPSED = `${A_HOLDS}\n 300 x read invoke\n 301 x read ok`;
 
-  test("is told within the bound", () => {
+  test("is reported within the bound", () => {
     expect(seen(LAPSED, { noticeMs: 5 })).toEqual(["loss-told"]);
     expect(seen(`${A_HOLDS}\n 95 a lost ok`, { noticeMs: 5 })).toEqual([]);
     expect(seen(`${A_HOLDS}\n 96 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
     expect(seen(`${A_HOLDS}\n 94 x crash ok`, { noticeMs: 5 })).toEqual([]);
   });
 
-  test("is told within the bound after the longer of two standstills of a process", () => {
+  test("is reported within the bound after the longer of two process pauses", () => {
     const paused = `${A_HOLDS}\n 40 a:other pause ok\n 50 a pause ok\n 100 a resume ok`;
     expect(seen(`${paused}\n 200 a:other resume ok\n 205 a lost ok`, { noticeMs: 5 })).toEqual([]);
   });
 
-  test("is told within the bound after a pause", () => {
+  test("is reported within the bound after a pause", () => {
     const paused = `${A_HOLDS}\n 50 a pause ok\n 200 a resume ok`;
     expect(seen(`${paused}\n 205 a lost ok`, { noticeMs: 5 })).toEqual([]);
     expect(seen(`${paused}\n 206 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
   });
 
-  test("is told within the bound after a renewal was refused", () => {
+  test("is reported within the bound after a refused renewal", () => {
     const refused = `${A_HOLDS}\n 30 a renew invoke\n 31 a renew fail`;
     expect(seen(`${refused}\n 36 a lost ok`, { noticeMs: 5 })).toEqual([]);
     expect(seen(`${refused}\n 37 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
   });
 
-  test("need not be told when a late renewal undid it within the bound", () => {
+  test("need not be reported if a late renewal undid it within the bound", () => {
     const renewed = (atMs: number) => `${A_HOLDS}
       80 a renew invoke
       ${atMs} a renew ok until=180
@@ -295,7 +295,7 @@ describe("a loss", () => {
   });
 });
 
-describe("a fair line", () => {
+describe("a FIFO queue", () => {
   const LINE = (inLineMs: number) => `
     1 a acquire invoke
     ${inLineMs} a wait ok
@@ -304,14 +304,14 @@ describe("a fair line", () => {
     5 b release invoke
     6 b release ok`;
 
-  test("serves who stood in it first", () => {
+  test("serves the earliest waiter first", () => {
     const served = (inLineMs: number) => `${LINE(inLineMs)}\n 7 a acquire ok token=2`;
     expect(seen(served(2), { fair: true })).toEqual(["fifo"]);
     expect(seen(served(2))).toEqual([]);
     expect(seen(served(3.5), { fair: true })).toEqual([]);
   });
 
-  test("is left by who gives up, after who was served first", () => {
+  test("accounts for a waiter that gives up", () => {
     expect(seen(`${LINE(2)}\n 7 a acquire fail`, { fair: true })).toEqual(["fifo"]);
   });
 
@@ -322,7 +322,7 @@ describe("a fair line", () => {
 });
 
 describe("at the end", () => {
-  test("every call was answered, unless its process died", () => {
+  test("every call has completed, unless its process died", () => {
     expect(seen("0 a renew invoke")).toEqual(["termination"]);
     expect(seen("0 a renew invoke\n 1 a crash ok")).toEqual([]);
     expect(seen("0 a renew ok")).toEqual(["termination"]);
@@ -334,7 +334,7 @@ describe("at the end", () => {
   });
 });
 
-describe("a lock that several hold", () => {
+describe("a shared lock", () => {
   const reads = (hold: string, atMs: number, token = 1) => `
     ${atMs} ${hold} acquire invoke ttl=100 units=1
     ${atMs + 1} ${hold} acquire ok token=${token} until=${atMs + 90}`;
@@ -342,7 +342,7 @@ describe("a lock that several hold", () => {
     reads(hold, atMs).replace("units=1", share);
   const READERS = `${reads("a", 0)}${reads("b", 2)}${reads("c", 4)}`;
 
-  test("G-01 has readers together, and none beside a writer", () => {
+  test("G-01 allows concurrent readers, but none beside a writer", () => {
     expect(seen(READERS)).toEqual([]);
     const writer = (atMs: number) => `${READERS}
       6 d acquire invoke ttl=100
@@ -352,7 +352,7 @@ describe("a lock that several hold", () => {
     expect(seen(`${A_HOLDS}${reads("b", 2, 2)}`)).toEqual(["exclusion"]);
   });
 
-  test("G-04 has tokens that rise from a reader to a writer and back", () => {
+  test("G-04 has increasing tokens from a reader to a writer and back", () => {
     const next = (token: number, share: string) => `${reads("a", 0, 5)}${reads("b", 2, 4)}
       95 c acquire invoke ttl=100 ${share}
       96 c acquire ok token=${token} until=190`;
@@ -364,7 +364,7 @@ describe("a lock that several hold", () => {
     expect(seen(`${released}${reads("b", 4, 2)}`)).toEqual([]);
   });
 
-  test("G-13 has no more units than any of them says", () => {
+  test("G-13 does not exceed the limit of its holders", () => {
     const two = `${shares("a", 0, "units=1 most=3")}${shares("b", 2, "units=2 most=3")}`;
     const third = (share: string) => seen(`${two}${shares("c", 4, share)}`);
     expect(seen(two)).toEqual([]);
@@ -375,7 +375,7 @@ describe("a lock that several hold", () => {
     expect(third("units=1")).toEqual([]);
   });
 
-  test("G-05 is renewed and released by each of them, and not after a writer", () => {
+  test("G-05 can be renewed and released by each holder, but not after a writer", () => {
     const later = `
       50 a renew invoke
       51 a renew ok until=140
@@ -386,7 +386,7 @@ describe("a lock that several hold", () => {
     expect(seen(`${reads("a", 0)}${writer}${later}`)).toEqual(["exclusion", "ownership"]);
   });
 
-  test("does not refuse what a reader reads, and may refuse it afterwards", () => {
+  test("does not reject a current reader's read, but may reject a later read", () => {
     const read = (atMs: number) => `${READERS}
       ${atMs} a read invoke token=1
       ${atMs + 1} a read fail`;
@@ -394,7 +394,7 @@ describe("a lock that several hold", () => {
     expect(seen(read(90))).toEqual([]);
   });
 
-  test("G-07 is not kept from a writer by readers that overlap", () => {
+  test("G-07 does not let overlapping readers starve a writer", () => {
     const readers = Array.from(
       { length: 10 },
       (_, index) => `${reads(`r${index}`, 10 * index)}
@@ -408,7 +408,7 @@ describe("a lock that several hold", () => {
     expect(inTurn(80)).toEqual([]);
   });
 
-  test("G-07 lets a reader in when all others read", () => {
+  test("G-07 admits a reader if all holders are readers", () => {
     const late = (share: string) => `${reads("a", 0)}
       10 b acquire invoke ttl=100 ${share}
       50 b acquire ok token=2`;
@@ -431,7 +431,7 @@ describe("a lock that several hold", () => {
   });
 });
 
-test("a release leaves the lock taken until its holder has had it for long enough", () => {
+test("a released lock stays held until its minimum hold ends", () => {
   const next = (atMs: number) => `
     0 a acquire invoke ttl=100 least=200
     1 a acquire ok token=1 until=90

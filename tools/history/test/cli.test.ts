@@ -46,7 +46,7 @@ async function fileOf(name: string, events: readonly HistoryEvent[]): Promise<st
 }
 
 describe("history check", () => {
-  test("says what it has read and measured when all is well", async () => {
+  test("prints counts and measurements for a valid history", async () => {
     const file = await fileOf("free.jsonl", history(FREE));
     const { code, stdout } = await run("check", file);
     expect(stdout).toBe(
@@ -98,14 +98,14 @@ describe("history check", () => {
     expect(code).toBe(64);
   });
 
-  test("says that a file cannot be read", async () => {
+  test("reports an unreadable file", async () => {
     const { code, stdout, stderr } = await run("check", "missing.jsonl");
     expect(stderr).toMatch(/^history: ENOENT.*missing\.jsonl/);
     expect(stdout).toBe("");
     expect(code).toBe(2);
   });
 
-  test("does not take files without events for a run in which all was well", async () => {
+  test("does not treat files without events as a passing run", async () => {
     const files = await Promise.all(["one.jsonl", "other.jsonl"].map((name) => fileOf(name, [])));
     const { code, stdout, stderr } = await run("check", ...files);
     expect(stderr).toBe(`history: no events in ${files.join(", ")}\n`);
@@ -113,7 +113,7 @@ describe("history check", () => {
     expect(code).toBe(2);
   });
 
-  test("names the line that is no event", async () => {
+  test("reports the line number of an invalid event", async () => {
     const file = await fileOf("bad.jsonl", [{} as HistoryEvent]);
     const { code, stderr } = await run("check", file);
     expect(stderr).toBe(`history: ${file}:1: atNs is missing\n`);

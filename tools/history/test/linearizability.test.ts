@@ -110,7 +110,7 @@ describe("the search for a linearization", () => {
     expect([...results].sort()).toEqual(["impossible", "linearizable"]);
   });
 
-  test("says that it does not know when its steps are spent", () => {
+  test("is undecided when it reaches its step limit", () => {
     const lines = Array.from(
       { length: 9 },
       (_, index) => `
@@ -122,7 +122,7 @@ describe("the search for a linearization", () => {
     expect(resultOf(steps, 5)).toBe("unknown");
   });
 
-  test("takes a long history with long waits in its stride", () => {
+  test("handles a long history with long waits", () => {
     const count = 20_000;
     const lines = ["0 waiter acquire invoke", `${10 * count} waiter acquire ok token=${count + 1}`];
     for (let index = 0; index < count; index += 1) {

@@ -44,7 +44,7 @@ function recordInChild(file: string, count: number, env: Readonly<Record<string,
 }
 
 describe("a recorder", () => {
-  test("stamps what it is told, in memory and in a file", async () => {
+  test("timestamps events, in memory and in a file", async () => {
     let nowNs = 40;
     const clock = (): number => (nowNs += 1);
     const memory = new MemoryRecorder(clock);
@@ -60,7 +60,7 @@ describe("a recorder", () => {
     expect(await readHistory([file])).toEqual(memory.events);
   });
 
-  test("keeps everything of a process that is killed, on the clock of all", async () => {
+  test("keeps all events of a killed process, on the shared clock", async () => {
     const clock = hostClock();
     const files = ["a", "b"].map((name) => path.join(folder, `${name}.jsonl`));
     const children = files.map((file) => recordInChild(file, 200, clock.env));
@@ -106,7 +106,7 @@ describe("a file", () => {
     ["with a field of its own", good.replace("}", ',"ttl":1}'), 'no event has a field "ttl"'],
     ["with a token that is a number", good.replace("}", ',"token":7}'), "token is 7 and should be"],
     ["with a ttl of nothing", good.replace("}", ',"ttlMs":0}'), "ttlMs is 0 and should be"],
-  ])("with a line that is %s is refused, with its place", async (_what, line, message) => {
+  ])("with a line that is %s is rejected with its location", async (_what, line, message) => {
     const file = path.join(folder, "bad.jsonl");
     await writeFile(file, `${good}\n${line}\n`);
     const error: unknown = await readHistory([file]).catch((reason: unknown) => reason);
@@ -115,7 +115,7 @@ describe("a file", () => {
     expect((error as Error).message).toContain("bad.jsonl:2: ");
   });
 
-  test("that is not there is an error of the file system", async () => {
+  test("that does not exist causes a file system error", async () => {
     const missing = readHistory([path.join(folder, "missing.jsonl")]);
     await expect(missing).rejects.toMatchObject({ code: "ENOENT" });
   });

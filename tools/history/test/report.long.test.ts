@@ -35,7 +35,7 @@ function svgOf(events: readonly HistoryEvent[]): string {
 }
 
 describe("the text of a violation", () => {
-  test("says what happened, to whom, and when", () => {
+  test("states what happened, to which holder, and when", () => {
     const violation = firstOf(history(OVERLAP));
     const lines = [
       "exclusion of lock: a and b both rely on the lock for 39.5 ms",
@@ -45,7 +45,7 @@ describe("the text of a violation", () => {
     expect(textReport([violation])).toBe(`${lines.join("\n")}\n`);
   });
 
-  test("does not let a name move the cursor", () => {
+  test("escapes control characters in names", () => {
     const events = history(OVERLAP).map((event) => ({ ...event, name: "\u001b[2J\nlock" }));
     const [line] = textReport([firstOf(events)]).split("\n");
     expect(line).toContain("exclusion of \\u001b[2J\\u000alock: ");
@@ -59,7 +59,7 @@ describe("the text of a violation", () => {
   });
 });
 
-describe("the picture of a violation", () => {
+describe("the timeline of a violation", () => {
   test("is XML, whatever the names are", () => {
     const name = `</text><script>"'&\u0000\ud800 ]]>`;
     const events = history(OVERLAP).map((event) => ({
@@ -91,7 +91,7 @@ describe("the picture of a violation", () => {
     expect(svg).not.toContain("var(");
   });
 
-  test("of a crowd shows those involved and the nearest", () => {
+  test("with many holders shows the involved and nearest holders", () => {
     const crowd = Array.from({ length: 100 }, (_, index) => `0 c${index} acquire invoke`);
     const events = [...history(crowd.join("\n")), ...history(OVERLAP)];
     const { lanes } = timelineOf(events, firstOf(events));
@@ -99,7 +99,7 @@ describe("the picture of a violation", () => {
     expect(lanes.filter(({ isInvolved }) => isInvolved)).toHaveLength(2);
   });
 
-  test("can be drawn of every kind of violation", async () => {
+  test("can be drawn for every kind of violation", async () => {
     const drawn = new Set<string>();
     for (const broken of catalogue) {
       const seed = (await findCaught(broken)) ?? 1;

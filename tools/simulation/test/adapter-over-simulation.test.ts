@@ -39,7 +39,7 @@ async function soon<Answer>(answer: Promise<Answer> | Answer): Promise<Answer> {
 }
 
 describe("the real adapter over the simulated client and server", () => {
-  test("takes, renews, looks at, gives back and breaks a lock", async () => {
+  test("acquires, renews, inspects, releases and breaks a lock", async () => {
     const grant = await soon(provider.tryAcquire(request("a", "one")));
     expect(grant).toMatchObject({ granted: true, fencingToken: expect.any(BigInt) });
     const refusal = await soon(provider.tryAcquire(request("a", "two")));

@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 describe("the simulated server", () => {
-  test("answers and keeps what a real one does, whatever is done to both", async () => {
+  test("matches a real server's replies and data for any commands", async () => {
     await using client = await server.connect();
     const property = asyncProperty(steps, async (sequence) => {
       expect(await difference(client, sequence)).toBe(undefined);
@@ -41,7 +41,7 @@ describe("the simulated server", () => {
     await assert(property, { numRuns: BATCH_RUNS });
   }, 120_000);
 
-  test("reads the clock as TIME tells it", async () => {
+  test("reads the same clock that TIME reports", async () => {
     await using client = await server.connect();
     const script = await client.command("SCRIPT", "LOAD", ACQUIRE.text);
     const keys = ["5", "lock", "fence", "none", "queue", "waiters"];
@@ -56,7 +56,7 @@ describe("the simulated server", () => {
     expect(simulated.execute(evalInFull(ACQUIRE, ...acquire.slice(2)))).toBe(replies[1]);
   });
 
-  test("lets a key end in the same millisecond", async () => {
+  test("expires a key in the same millisecond", async () => {
     await using client = await server.connect();
     const compared: unknown[] = [];
     for (let round = 0; round < EXPIRY_ROUNDS; round += 1) {
@@ -66,7 +66,7 @@ describe("the simulated server", () => {
     expect(compared).toContain(0);
   });
 
-  test("tells its run_id and uptime in the words of a real one", async () => {
+  test("reports run_id and uptime in a real server's format", async () => {
     const simulated = new SimulatedRedis({ nowUs: () => 0, runId: "run" });
     const words = String(simulated.execute(["INFO", "server"])).matchAll(/^\w+(?=:)/gm);
     const real = String(await server.command("INFO", "server"));

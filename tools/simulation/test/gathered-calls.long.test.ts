@@ -177,7 +177,7 @@ function problemOf(one: Asked, stage: Stage): string | undefined {
   return told.code === "ABORTED" && wasSent ? `${holderId} was aborted, and sent` : undefined;
 }
 
-test("G-06 whatever is gathered, aborted, cut and lost, each is told its own outcome", async () => {
+test("G-06 each batched call gets its own outcome despite aborts, disconnects and lost replies", async () => {
   let batchCount = 0;
   const property = asyncProperty(steps, boolean(), async (sequence, resend) => {
     const stage = new Stage(resend);

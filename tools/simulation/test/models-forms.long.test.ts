@@ -43,7 +43,7 @@ describe("normal forms", () => {
   test.each<Partial<Scope>>([
     { attempts: 1, restarts: 1, copies: 1, crashes: 1 },
     { attempts: 1, renewals: 1, restarts: 1 },
-  ])("stand for every state there is without them: %j", (bounds) => {
+  ])("represent every state of the unreduced model: %j", (bounds) => {
     const model = modelOf(bounds);
     const forms = new Forms(model);
     const formCount = forms.size;
@@ -63,7 +63,7 @@ describe("normal forms", () => {
     { restarts: 1, proposesAhead: false },
     { renewals: 1, deletions: 1, proposesAhead: false },
   ])(
-    "stand for every state of a random walk without them: %j",
+    "represent every state of an unreduced random walk: %j",
     (bounds) => {
       const model = modelOf(bounds);
       const forms = new Forms(model);

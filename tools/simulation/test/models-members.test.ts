@@ -136,7 +136,7 @@ function tokenOf(reply: unknown): string {
   return digits === undefined ? "no" : `+${digits}`;
 }
 
-test("a member of the model answers and remembers what the scripts do", () => {
+test("a model member matches the replies and state of the scripts", () => {
   fc.assert(
     fc.property(operations, (sequence) => {
       const [model, scripts] = [new ModelMember(), new ScriptMember()];

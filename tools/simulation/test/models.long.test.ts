@@ -36,7 +36,7 @@ function rowsOf(table: string): string[][] {
 }
 
 test(
-  "the quorum and the queue violate nothing in any state, and each broken rule does",
+  "the quorum and queue models have no violation, and each broken variant has one",
   async () => {
     const { code, stdout } = await models();
     const [sound = "", broken = ""] = stdout.trimEnd().split("\n\n");

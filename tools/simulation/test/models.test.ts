@@ -23,7 +23,7 @@ function models(...words: string[]): Promise<{ code: number; stdout: string; std
 
 describe("one case", () => {
   test.each(["no-write-back", "guard-below-clocks"])(
-    "is told step by step: %s",
+    "is printed step by step: %s",
     async (id) => {
       const { code, stdout } = await models(id);
       expect(code).toBe(0);
@@ -34,11 +34,14 @@ describe("one case", () => {
     TIMEOUT_MS,
   );
 
-  test.each([["no-such-case"], ["--depe"]])("is refused when there is none: %s", async (word) => {
-    const { code, stderr } = await models(word);
-    expect(code).toBe(64);
-    expect(stderr).toContain(word.replace("--", ""));
-  });
+  test.each([["no-such-case"], ["--depe"]])(
+    "is rejected if it does not exist: %s",
+    async (word) => {
+      const { code, stderr } = await models(word);
+      expect(code).toBe(64);
+      expect(stderr).toContain(word.replace("--", ""));
+    },
+  );
 
   test("is listed by the help", async () => {
     const { code, stdout } = await models("--help");

@@ -16,19 +16,19 @@ function sim(...words: string[]): Promise<{ code: number; stdout: string; stderr
 }
 
 describe("the command line", () => {
-  test("runs the seeds asked for and ends with their sum", async () => {
+  test("runs the requested seeds and prints a summary", async () => {
     const { code, stdout } = await sim("--seed", "100", "--seeds", "30");
     expect(stdout).toMatch(/^30 seeds, \d+ events, 0 violations\n$/);
     expect(code).toBe(0);
   });
 
-  test("tells what it takes", async () => {
+  test("prints its usage", async () => {
     const { code, stdout } = await sim("--help");
     expect(stdout).toMatch(/--minutes/);
     expect(code).toBe(0);
   });
 
-  test("refuses a word that it does not know, with those that it does", async () => {
+  test("rejects an unknown argument and lists the valid arguments", async () => {
     const { code, stderr } = await sim("--sed", "1");
     expect(stderr).toMatch(/^sim: unknown flag --sed; did you mean --seed\? Flags are --seeds/);
     expect(code).toBe(64);
@@ -48,7 +48,7 @@ describe("the command line", () => {
     expect(() => parseCommandLine(words.filter((word) => word !== undefined))).toThrow(UsageError);
   });
 
-  test("one seed given is one seed run; without, a thousand are", () => {
+  test("runs one seed if given, and otherwise 1,000", () => {
     expect(parseCommandLine(["--seed", "5"])).toMatchObject({ selection: { seedCount: 1 } });
     expect(parseCommandLine([])).toMatchObject({ selection: { seedCount: 1_000 } });
     expect(parseCommandLine(["--minutes", "1"])).toMatchObject({
@@ -56,7 +56,7 @@ describe("the command line", () => {
     });
   });
 
-  test("ends with the sum of all that was run", () => {
+  test("prints the totals of all runs", () => {
     const tally = new Tally();
     const chunk = { firstSeed: 10, seedCount: 5, topology: undefined };
     for (let count = 0; count < 3; count += 1) tally.add({ chunk, eventCount: 2, failed: [] });

@@ -14,7 +14,7 @@ const FRESH_COUNT = 50;
 const FRESH_SEED_MAX = 1_000_000_000;
 const freshSeed = randomInt(FRESH_SEED_MAX);
 
-describe("a world follows from its seed", () => {
+describe("a seed determines its world", () => {
   test.each(topologies)("twice in one process, with %s", async (topology) => {
     const first = await runSeed(7, { topology });
     await runSeed(8, { topology });
@@ -36,7 +36,7 @@ describe("a world follows from its seed", () => {
   });
 });
 
-describe("nothing goes wrong", () => {
+describe("no invariant is violated", () => {
   test(`in ${FRESH_COUNT} worlds never seen before, from seed ${freshSeed} on`, async () => {
     for (let seed = freshSeed; seed < freshSeed + FRESH_COUNT; seed += 1) {
       const { violations, eventCount } = await runSeed(seed);
@@ -45,7 +45,7 @@ describe("nothing goes wrong", () => {
     }
   }, 300_000);
 
-  test("in the worlds that once went wrong", async () => {
+  test("for the regression seeds", async () => {
     for (const { seed, topology, found } of regressionSeeds as readonly RegressionSeed[]) {
       const { violations } = await runSeed(seed, { topology: topologyOf(topology) });
       expect(violations, `${found}: npm run sim -- --seed ${seed} --trace`).toEqual([]);

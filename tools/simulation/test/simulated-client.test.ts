@@ -41,7 +41,7 @@ describe.each([
     return { client, heard };
   }
 
-  test("connects by itself and is ready when the server has answered", async () => {
+  test("connects automatically and is ready once the server responds", async () => {
     const client = stage.open(CAREFUL);
     const heard = listen(client);
     expect(client.status).toBe("connecting");
@@ -51,7 +51,7 @@ describe.each([
     expect(await client.call("PING")).toBe("PONG");
   });
 
-  test("comes back by itself after a reset", async () => {
+  test("reconnects automatically after a reset", async () => {
     const { client, heard } = await ready(CAREFUL);
     stage.cut();
     await stage.until("it is back", () => heard.includes("ready"));
@@ -59,7 +59,7 @@ describe.each([
     expect(await client.call("PING")).toBe("PONG");
   });
 
-  test("answers commands in their order, errors among them", async () => {
+  test("returns replies and errors in command order", async () => {
     const { client } = await ready(CAREFUL);
     const replies = await Promise.allSettled([
       client.call("SET", "key", "value"),
@@ -82,7 +82,7 @@ describe.each([
     return sent;
   }
 
-  test("sends unanswered commands again where it was made to", async () => {
+  test("resends unanswered commands if configured to", async () => {
     const { client } = await ready(IOREDIS_DEFAULTS);
     const sent = await loseReply(client);
     await stage.heal();
@@ -91,7 +91,7 @@ describe.each([
     expect(await sent.reply).toBe(0);
   });
 
-  test("rejects unanswered commands where not, when it has told that the connection closed", async () => {
+  test("otherwise rejects unanswered commands after the close event", async () => {
     const { client, heard } = await ready(CAREFUL);
     const sent = await loseReply(client);
     let heardBefore: readonly string[] = [];
@@ -105,7 +105,7 @@ describe.each([
     expect(client.status).toBe("ready");
   });
 
-  test("keeps what is given while offline, or refuses it, as it was made to", async () => {
+  test("queues or rejects commands while offline, as configured", async () => {
     const refusing = stage.open(CAREFUL);
     listen(refusing);
     await expect(refusing.call("PING")).rejects.toThrow("Stream isn't writeable");
@@ -116,7 +116,7 @@ describe.each([
     expect(await stage.ask("GET", "key")).toBe("2");
   });
 
-  test("sends what was unanswered before what was given offline", async () => {
+  test("resends unanswered commands before the offline queue", async () => {
     const { client, heard } = await ready(IOREDIS_DEFAULTS);
     const first = await loseReply(client);
     stage.refuse();
@@ -129,7 +129,7 @@ describe.each([
     expect(await stage.ask("GET", "key")).toBe("offline");
   });
 
-  test("gives up commands after many failures in a row, and goes on connecting", async () => {
+  test("rejects commands after repeated failures, and keeps reconnecting", async () => {
     const { client, heard } = await ready(IOREDIS_DEFAULTS);
     stage.refuse();
     stage.cut();
@@ -142,7 +142,7 @@ describe.each([
     await stage.until("it is back", () => heard.includes("ready"));
   });
 
-  test("rejects everything when it is disconnected, and does not come back", async () => {
+  test("rejects all commands after disconnect, and does not reconnect", async () => {
     const { client, heard } = await ready(IOREDIS_DEFAULTS);
     const sent = await loseReply(client);
     client.disconnect();
@@ -156,7 +156,7 @@ describe.each([
   });
 });
 
-test("a connection that is neither made nor refused is given up and tried again", async () => {
+test("a hung connection attempt times out and is retried", async () => {
   const clock = manualClock();
   const server = new SimulatedRedis({ nowUs: () => 0, runId: "run" });
   const wire = new DirectWire(server);

@@ -24,6 +24,6 @@ test("replies are read the same when their bytes arrive one by one", () => {
   expect(replies).toEqual(CASES.map(([, reply]) => reply));
 });
 
-test("bytes that are no reply are refused", () => {
+test("malformed replies are rejected", () => {
   expect(() => new RespParser().push(Buffer.from("HTTP/1.1 200\r\n"))).toThrow(/Not a RESP2 reply/);
 });

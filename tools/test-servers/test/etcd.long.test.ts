@@ -25,7 +25,7 @@ async function read(server: EtcdServer, key: string): Promise<string | undefined
 }
 
 describe.runIf(etcdSource)("startEtcd", () => {
-  test("a server answers at its address and tells its version", async () => {
+  test("a server responds at its address and reports its version", async () => {
     await using server = await startEtcd();
     expect(server.url).toBe(`http://127.0.0.1:${server.port}`);
     await put(server, "key", "value");
@@ -40,15 +40,15 @@ describe.runIf(etcdSource)("startEtcd", () => {
     await expect(put(server, "key", "x".repeat(4_096))).rejects.toThrow(/too large/);
   });
 
-  test("an argument that the server does not take is told with the server's words", async () => {
+  test("an invalid argument is reported with the server's message", async () => {
     await expect(startEtcd({ args: ["--heartbeat-interval", "0"] })).rejects.toThrow(
       /etcd ended while it started:[\s\S]*heartbeat-interval/,
     );
   });
 });
 
-describe.runIf(etcdSource)("faults of an etcd", () => {
-  test("a killed server refuses clients until a restart, which keeps what it had", async () => {
+describe.runIf(etcdSource)("faults of an etcd server", () => {
+  test("a killed server refuses clients until a restart, which keeps its data", async () => {
     await using server = await startEtcd();
     const { url, pid } = server;
     await put(server, "key", "value");
@@ -96,7 +96,7 @@ describe.runIf(etcdSource)("faults of an etcd", () => {
     await expect(server.restart({ keepData: true })).rejects.toThrow(/stopped for good/);
   });
 
-  test("keys of a lease go when it ends, by the server's own clock", async () => {
+  test("keys expire with their lease, by the server's clock", async () => {
     await using server = await startEtcd();
     const { ID: lease } = await server.ask("/v3/lease/grant", { TTL: 1 });
     await server.ask("/v3/kv/put", { key: base64("key"), value: base64("value"), lease });
@@ -104,7 +104,7 @@ describe.runIf(etcdSource)("faults of an etcd", () => {
     await until("the key is gone", async () => (await read(server, "key")) === undefined);
   });
 
-  test("with TLS it takes only clients that show its certificate", async () => {
+  test("with TLS it requires a client certificate", async () => {
     await using server = await startEtcd({ tls: true });
     expect(server.url).toMatch(/^https:/);
     await put(server, "key", "value");
@@ -113,34 +113,29 @@ describe.runIf(etcdSource)("faults of an etcd", () => {
   });
 
   const isLocal = etcdSource === "local";
-  test.runIf(isLocal)(
-    "a leader that is cut off is replaced, and follows again when it is back",
-    async () => {
-      await using cluster = await startEtcdCluster(3, { isIsolable: true });
-      const first = await cluster.leader();
-      if (first === undefined) throw new Error("no leader");
-      await put(first, "key", "before");
-      await cluster.isolate(first);
-      const isLed = async (): Promise<boolean> => {
-        const leader = await cluster.leader();
-        return leader !== undefined && leader !== first;
-      };
-      await until("another member leads", isLed, ELECTION_MS_MAX);
-      const second = await cluster.leader();
-      if (second === undefined) throw new Error("no leader");
-      await put(second, "key", "after");
-      await expect(first.ask("/v3/kv/range", { key: base64("key") }, 300)).rejects.toThrow(
-        /aborted/,
+  test.runIf(isLocal)("a partitioned leader is replaced, and rejoins as a follower", async () => {
+    await using cluster = await startEtcdCluster(3, { isIsolable: true });
+    const first = await cluster.leader();
+    if (first === undefined) throw new Error("no leader");
+    await put(first, "key", "before");
+    await cluster.isolate(first);
+    const isLed = async (): Promise<boolean> => {
+      const leader = await cluster.leader();
+      return leader !== undefined && leader !== first;
+    };
+    await until("another member leads", isLed, ELECTION_MS_MAX);
+    const second = await cluster.leader();
+    if (second === undefined) throw new Error("no leader");
+    await put(second, "key", "after");
+    await expect(first.ask("/v3/kv/range", { key: base64("key") }, 300)).rejects.toThrow(/aborted/);
+    await cluster.heal();
+    await until("it follows", async () => {
+      return await read(first, "key").then(
+        (value) => value === "after",
+        () => false,
       );
-      await cluster.heal();
-      await until("it follows", async () => {
-        return await read(first, "key").then(
-          (value) => value === "after",
-          () => false,
-        );
-      });
-    },
-  );
+    });
+  });
 
   test.runIf(isLocal)("a cluster elects another leader when the first is killed", async () => {
     await using cluster = await startEtcdCluster(3);

@@ -110,7 +110,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(() => proxy.delay("to-server", Number.NaN)).toThrow(RangeError);
   });
 
-  test("a hold from a text on begins with the packet that contains it, on that connection alone", async () => {
+  test("a hold on matching text starts at the matching packet, on that connection only", async () => {
     await using other = await connect();
     proxy.hold("to-server", "wanted");
     expect(await client.command("SET", "key", "before")).toBe("OK");
@@ -123,7 +123,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(await client.command("SET", "key", "wanted")).toBe("OK");
   });
 
-  test("a hold from the same text again begins anew", async () => {
+  test("a second hold on the same text starts again", async () => {
     for (let round = 0; round < 2; round += 1) {
       proxy.hold("to-server", "wanted");
       expect(await client.command("PING")).toBe("PONG");
@@ -134,7 +134,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     }
   });
 
-  test("a drop from a text on makes that connection alone deaf, until it heals", async () => {
+  test("a drop on matching text affects only that connection, until it heals", async () => {
     await using other = await connect();
     await server.command("SET", "key", "wanted");
     proxy.drop("to-client", "wanted");
@@ -208,7 +208,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(await fresh.command("PING")).toBe("PONG");
   });
 
-  test("refusal turns new connections away, keeps existing ones, and ends with heal", async () => {
+  test("refusal rejects new connections, keeps existing connections, and ends with heal", async () => {
     await client.command("PING");
     proxy.refuse();
     await expect(connect()).rejects.toThrow(/ECONNREFUSED/);

@@ -15,7 +15,7 @@ function sharedMemoryMakers(): readonly number[] {
 }
 
 describe.runIf(postgresSource)("startPostgres", () => {
-  test("a server answers at its address and tells its version", async () => {
+  test("a server responds at its address and reports its version", async () => {
     await using server = await startPostgres();
     expect(server.url).toBe(`postgres://postgres@127.0.0.1:${server.port}/postgres`);
     expect(await server.query("SELECT $1::int AS number", [7])).toEqual([{ number: 7 }]);
@@ -23,7 +23,7 @@ describe.runIf(postgresSource)("startPostgres", () => {
     expect(server.pid).toBeGreaterThan(1);
   });
 
-  test("a driver connects with the url alone, and may do everything", async () => {
+  test("a driver connects with only the URL and has all privileges", async () => {
     await using server = await startPostgres();
     const driver = new pg.Client({ connectionString: server.url });
     await driver.connect();
@@ -33,7 +33,7 @@ describe.runIf(postgresSource)("startPostgres", () => {
     expect(row).toEqual({ count: "1" });
   });
 
-  test("settings reach the server, and fsync is off unless one says otherwise", async () => {
+  test("settings reach the server, and fsync is off by default", async () => {
     await using fast = await startPostgres({ settings: { max_connections: "17" } });
     expect(await fast.query("SHOW max_connections")).toEqual([{ max_connections: "17" }]);
     expect(await fast.query("SHOW fsync")).toEqual([{ fsync: "off" }]);
@@ -41,13 +41,13 @@ describe.runIf(postgresSource)("startPostgres", () => {
     expect(await durable.query("SHOW fsync")).toEqual([{ fsync: "on" }]);
   });
 
-  test("a setting that the server does not take is told with the server's words", async () => {
+  test("an invalid setting is reported with the server's message", async () => {
     await expect(startPostgres({ settings: { no_such_setting: "1" } })).rejects.toThrow(
       /postgres ended while it started:[\s\S]*no_such_setting/,
     );
   });
 
-  test("a statement that fails rejects with the server's words", async () => {
+  test("a failed statement rejects with the server's message", async () => {
     await using server = await startPostgres();
     await expect(server.query("SELECT 1 / 0")).rejects.toThrow("division by zero");
   });
@@ -72,7 +72,7 @@ describe.runIf(postgresSource)("faults of a Postgres server", () => {
     expect(await server.query("SELECT pg_try_advisory_lock(1) AS free")).toEqual([{ free: true }]);
   });
 
-  test("a session that is at work does not outlive a kill", async () => {
+  test("a busy session does not survive a kill", async () => {
     await using server = await startPostgres();
     const client = await server.connect();
     const slow = client.query("SELECT pg_sleep(600)");

@@ -121,7 +121,7 @@ describe.each([
   );
 });
 
-test("a connection that ends and is reset while both wait lets the process end", async () => {
+test("a connection that is closed and reset while both sides wait lets the process exit", async () => {
   // The client has answers unread when it goes, so that its end is followed by a reset.
   const source = `
     import { once } from "node:events";

@@ -19,7 +19,7 @@ async function config(server: RedisServer, name: string): Promise<unknown> {
 }
 
 describe.runIf(redisSource)("startRedis", () => {
-  test("a server answers at its address and tells its version", async () => {
+  test("a server responds at its address and reports its version", async () => {
     await using server = await startRedis();
     expect(server.url).toBe(`redis://127.0.0.1:${server.port}`);
     expect(await server.command("PING")).toBe("PONG");
@@ -35,7 +35,7 @@ describe.runIf(redisSource)("startRedis", () => {
     expect(await server.command("GET", "key")).toBe("value");
   });
 
-  test("an error reply rejects with the server's words", async () => {
+  test("an error reply rejects with the server's message", async () => {
     await using server = await startRedis();
     await server.command("SET", "key", "text");
     await expect(server.command("INCR", "key")).rejects.toThrow(/^ERR value is not an integer/);
@@ -76,7 +76,7 @@ describe.runIf(redisSource)("startRedis", () => {
     await expect(stranger.command("PING")).rejects.toThrow(/NOAUTH/);
   });
 
-  test("a user may do what its rules say and nothing else", async () => {
+  test("a user has exactly the permissions of its ACL rules", async () => {
     const user = { name: "app", password: "secret", rules: "~holdfast:* +set +get" };
     await using server = await startRedis({ users: [user] });
     await using client = await server.connect({ username: user.name, password: user.password });
@@ -85,7 +85,7 @@ describe.runIf(redisSource)("startRedis", () => {
     await expect(client.command("FLUSHALL")).rejects.toThrow(/NOPERM/);
   });
 
-  test("a TLS server is trusted with its own authority and with no other", async () => {
+  test("a TLS server is trusted only with its own CA", async () => {
     await using server = await startRedis({ tls: true, password: "secret" });
     await using other = await startRedis({ tls: true });
     expect(server.url).toMatch(/^rediss:/);
@@ -109,7 +109,7 @@ describe.runIf(redisSource)("startRedis", () => {
   });
 
   test.skipIf(hasUnixSocket)(
-    "a Unix socket is refused where there is none (skipped: there is one)",
+    "a Unix socket is rejected where unsupported (skipped: supported here)",
     async () => {
       await expect(startRedis({ unixSocket: true })).rejects.toThrow(/No Unix socket from source/);
     },
@@ -129,7 +129,7 @@ describe.runIf(redisSource)("startRedis", () => {
     });
   });
 
-  test("an argument that the server does not take is told with the server's words", async () => {
+  test("an invalid argument is reported with the server's message", async () => {
     await expect(startRedis({ args: ["--no-such-setting", "1"] })).rejects.toThrow(
       /redis ended while it started:[\s\S]*no-such-setting/,
     );

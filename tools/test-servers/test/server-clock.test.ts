@@ -24,7 +24,7 @@ const without = shim.available ? "" : " (skipped: no C compiler)";
 const offAtMs = (wallMs: number): number => wallMs - Date.now();
 
 describe.runIf(shim.available)(`a server clock${without}`, () => {
-  test("a process sees it, and its monotonic clock stays true", () => {
+  test("changes a process's wall clock but not its monotonic clock", () => {
     using clock = new ServerClock();
     clock.jump(-HOUR_MS);
     const script = "console.log(JSON.stringify([Date.now(), Number(process.hrtime.bigint())]))";
@@ -38,7 +38,7 @@ describe.runIf(shim.available)(`a server clock${without}`, () => {
     expect(Math.abs(sinceNs / 1e6)).toBeLessThan(TOLERANCE_MS);
   });
 
-  test("a rate moves it from where it is, and without one it stays there", async () => {
+  test("a rate change applies from the current time, and the offset then remains", async () => {
     using clock = new ServerClock();
     clock.jump(HOUR_MS);
     clock.run(500_000);
@@ -51,7 +51,7 @@ describe.runIf(shim.available)(`a server clock${without}`, () => {
     expect(clock.offsetMs).toBe(0);
   });
 
-  test("a program that cannot read its clock does not run with the true one", () => {
+  test("a program that cannot read the adjusted clock does not fall back to the real clock", () => {
     using clock = new ServerClock();
     const { signal } = spawnSync("date", [], {
       env: { ...process.env, ...clock.environment, HOLDFAST_CLOCK_FILE: "/nowhere" },
@@ -61,7 +61,7 @@ describe.runIf(shim.available)(`a server clock${without}`, () => {
 });
 
 describe.runIf(canMove(redisSource))("a Redis server with a server clock", () => {
-  test("TIME and the ttl of a key see a jump, forward and back", async () => {
+  test("TIME and key TTLs reflect forward and backward jumps", async () => {
     using clock = new ServerClock();
     await using server = await startRedis({ clock });
     const wallMs = async (): Promise<number> => {
@@ -79,7 +79,7 @@ describe.runIf(canMove(redisSource))("a Redis server with a server clock", () =>
     expect(await server.command("EXISTS", "kept")).toBe(0);
   });
 
-  test("a faster clock ends a key sooner", async () => {
+  test("a faster clock expires a key sooner", async () => {
     using clock = new ServerClock();
     await using server = await startRedis({ clock });
     await server.command("SET", "kept", "value", "PX", HOUR_MS);

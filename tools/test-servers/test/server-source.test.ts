@@ -12,7 +12,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-test("HOLDFAST_SERVERS=none switches everything off and says how to switch it on", async () => {
+test("HOLDFAST_SERVERS=none disables all servers and explains how to enable them", async () => {
   vi.stubEnv("CI", "");
   vi.stubEnv("HOLDFAST_SERVERS", "none");
   const [found] = await ensureServers(["redis"], { install: true });
@@ -27,14 +27,14 @@ test("under CI missing servers throw", async () => {
   await expect(ensureServers(["redis"])).rejects.toThrow(/NO REDIS SERVER/);
 });
 
-test("a setting that is not known is refused", async () => {
+test("an unknown setting is rejected", async () => {
   vi.stubEnv("HOLDFAST_SERVERS", "sometimes");
   await expect(ensureServers(["redis"])).rejects.toThrow(
     "HOLDFAST_SERVERS is sometimes, wanted one of auto, docker, local, none",
   );
 });
 
-test("where nothing is found each place that was looked at is named, with a remedy", async () => {
+test("if no server is found, the error lists each source and a remedy", async () => {
   vi.stubEnv("CI", "");
   vi.stubEnv("HOLDFAST_SERVERS", "");
   vi.stubEnv("DOCKER_HOST", "unix:///nowhere/docker.sock");
@@ -49,7 +49,7 @@ test("where nothing is found each place that was looked at is named, with a reme
   expect(found).toHaveProperty("explanation", expect.stringContaining("start Docker or "));
 });
 
-test("a browser is looked for on this machine alone", async () => {
+test("a browser is searched for only on the local machine", async () => {
   vi.stubEnv("CI", "");
   vi.stubEnv("HOLDFAST_SERVERS", "docker");
   vi.stubEnv("PATH", "/nowhere");
@@ -59,7 +59,7 @@ test("a browser is looked for on this machine alone", async () => {
   expect(found).toHaveProperty("explanation", expect.not.stringContaining("Docker"));
 });
 
-test("an engine that accepts and never answers costs less than a second", async () => {
+test("a Docker engine that accepts but never responds costs less than a second", async () => {
   const sockets: Socket[] = [];
   const engine = createServer((socket) => sockets.push(socket));
   engine.listen(0, "127.0.0.1");

@@ -39,7 +39,7 @@ describe("accepted command lines", () => {
     });
   });
 
-  test("every flag is read, with the -- of npm in front too", () => {
+  test("every flag is parsed, also after npm's --", () => {
     const json = path.join(folder, "a.json");
     const history = path.join(folder, "new");
     const selection = parseRun(
@@ -53,7 +53,7 @@ describe("accepted command lines", () => {
     expect(selection.faults?.map(({ id }) => id)).toEqual(["worker-killed", "server-paused"]);
   });
 
-  test("a peer may be the file of a module", () => {
+  test("a peer can be a module path", () => {
     expect(parseRun("--peer", THIS_FILE).subject).toBe(THIS_FILE);
   });
 
@@ -85,7 +85,7 @@ describe("refused command lines name the remedy", () => {
     expect(parse).toThrow(message);
   });
 
-  test("a history folder that holds something", () => {
+  test("a history folder that is not empty", () => {
     writeFileSync(path.join(folder, "something"), "");
     expect(() => parseCommandLine(["--history", folder])).toThrow(/new or empty/);
   });

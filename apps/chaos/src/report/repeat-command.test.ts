@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { repeatCommand } from "./repeat-command.ts";
 
-test("the command has everything that decides which faults a run draws", () => {
+test("the command includes every flag that determines the faults", () => {
   const result = {
     backend: "redis",
     subject: "verrou",

@@ -12,7 +12,7 @@ function named(...ids: readonly string[]): typeof faults {
   return faults.filter(({ id }) => ids.includes(id));
 }
 
-test("what is for other backends is missing only to who asked for it", () => {
+test("a fault for other backends is reported as skipped only if it was requested", () => {
   const known = named("worker-killed");
   const asked = named("worker-killed", "compacted");
   expect(chooseFaults(redis, holdfast, { known, asked: undefined })).toEqual({
@@ -25,7 +25,7 @@ test("what is for other backends is missing only to who asked for it", () => {
   });
 });
 
-test("what no promise covers is done only to who asked for it", () => {
+test("a fault outside the guarantees is injected only on request", () => {
   const known = named("data-lost");
   const { faults: drawn, leftOut } = chooseFaults(redis, holdfast, { known, asked: undefined });
   expect(drawn).toEqual([]);
@@ -36,7 +36,7 @@ test("what no promise covers is done only to who asked for it", () => {
   });
 });
 
-test("a clock that a library does not look at is not moved for it", () => {
+test("clock faults are skipped for a library that does not use the injected clock", () => {
   const known = named("worker-suspended");
   expect(chooseFaults(redis, holdfast, { known, asked: undefined }).faults).toEqual(known);
   expect(chooseFaults(redis, {}, { known, asked: undefined })).toEqual({

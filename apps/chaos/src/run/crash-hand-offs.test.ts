@@ -33,11 +33,11 @@ function found(events: readonly HistoryEvent[]): readonly number[] {
   return crashHandOffsMs(inOrder, { settleMs: 400 });
 }
 
-test("a lock whose holder was killed counts with the time until it was granted again", () => {
+test("measures the time from a holder's kill to the next grant", () => {
   expect(found(history())).toEqual([500]);
 });
 
-test("one that was released before does not count", () => {
+test("ignores a lock that was released before the kill", () => {
   const [, granted] = history() as [HistoryEvent, HistoryEvent];
   const release = { ...granted, atNs: 1_900e6, operation: "release", phase: "invoke" } as const;
   expect(found([...history(), release])).toEqual([]);

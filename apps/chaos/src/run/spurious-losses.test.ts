@@ -41,7 +41,7 @@ function found(history: readonly HistoryEvent[]): readonly string[] {
 test.each([
   ["before every fault", 9_000],
   ["when the last fault has settled", 12_001],
-])("a renewed lock that is lost %s should not have been", (_, atMs) => {
+])("a renewed lock that is lost %s is a spurious loss", (_, atMs) => {
   expect(found([...lostHold({ atMs }), ...fault()])).toEqual([
     "spurious-loss: w1/1 was renewed and lost without a fault: absent",
   ]);

@@ -17,7 +17,7 @@ const planOf = (): never => {
 };
 const fleet = new ProcessFleet({ size: 0, planOf, env, recorder, signal, blame: planOf });
 
-test("when a fault cannot be done, what the other side broke is mended before the storm ends", async () => {
+test("if a fault cannot be injected, concurrent faults are healed before the storm ends", async () => {
   let isBroken = false;
   let begin = (): void => {};
   const begun = new Promise<void>((resolve) => {

@@ -5,14 +5,14 @@ import { slopeOf } from "./slope.ts";
 const MIB = 2 ** 20;
 
 describe("the slope of a heap", () => {
-  test("is what every cycle leaves behind", () => {
+  test("equals the bytes leaked per cycle", () => {
     const slope = slopeOf(samples(1_000_000, (cycles) => 5 * MIB + 3 * cycles));
     expect(slope.leastSquares).toBeCloseTo(3, 6);
     expect(slope.median).toBeCloseTo(3, 6);
     expect(slope.verdict).toBe("leaks");
   });
 
-  test("is flat where a long run leaves nothing", () => {
+  test("is flat for a long run without a leak", () => {
     const slope = slopeOf(
       samples(1_000_000, (cycles) => 5 * MIB + (((cycles / 50_000) * 17_389) % 50_000)),
     );
@@ -20,12 +20,12 @@ describe("the slope of a heap", () => {
     expect(Math.abs(slope.median)).toBeLessThan(0.1);
   });
 
-  test("is one byte a cycle at a leak of one byte, and no less", () => {
+  test("is one byte per cycle for a one-byte leak", () => {
     expect(slopeOf(samples(1_000_000, (cycles) => MIB + cycles)).verdict).toBe("leaks");
     expect(slopeOf(samples(1_000_000, (cycles) => MIB + 0.9 * cycles)).verdict).toBe("flat");
   });
 
-  test("counts what buffers hold outside the heap", () => {
+  test("includes buffers outside the heap", () => {
     const leaking = samples(1_000_000, () => MIB).map((sample) => ({
       ...sample,
       externalBytes: 2 * sample.cycles,
@@ -33,19 +33,19 @@ describe("the slope of a heap", () => {
     expect(slopeOf(leaking).verdict).toBe("leaks");
   });
 
-  test("moves with one outlier by least squares, and not by the median", () => {
+  test("is affected by one outlier with least squares, but not with the median", () => {
     const slope = slopeOf(samples(1_000_000, (cycles) => (cycles > 980_000 ? 40 * MIB : 5 * MIB)));
     expect(slope.leastSquares).toBeGreaterThan(1);
     expect(slope.median).toBe(0);
   });
 
-  test("of a short run tells a large leak, and nothing of a flat line", () => {
+  test("of a short run detects a large leak, but cannot rule out a small leak", () => {
     expect(slopeOf(samples(5_000, (cycles) => MIB + 500 * cycles)).verdict).toBe("leaks");
     expect(slopeOf(samples(5_000, (cycles) => MIB + 5 * cycles)).verdict).toBe("too-short");
     expect(slopeOf(samples(5_000, () => MIB)).verdict).toBe("too-short");
   });
 
-  test("is nothing through too few samples", () => {
+  test("is inconclusive with too few samples", () => {
     expect(slopeOf([]).verdict).toBe("too-short");
     expect(slopeOf(samples(1_000_000, () => MIB).slice(0, 4)).verdict).toBe("too-short");
   });

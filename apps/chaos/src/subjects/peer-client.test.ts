@@ -17,8 +17,8 @@ const WISH: Wish = {
 /** A library that locks inside the process, waits without an end and cannot be told to stop. */
 const LIBRARY = "async-mutex";
 
-describe("a caller of a library that waits without an end", () => {
-  test("walks away when its time is over, and what comes then is given back", async () => {
+describe("a caller of a library that has no timeout", () => {
+  test("stops waiting at its timeout, and releases a late grant", async () => {
     const { client } = await open();
     const first = held(await client.acquire(WISH));
     expect(await client.acquire({ ...WISH, waitMs: 5 })).toEqual({
@@ -29,7 +29,7 @@ describe("a caller of a library that waits without an end", () => {
     expect(await held(await client.acquire({ ...WISH, waitMs: 1_000 })).release()).toBe("ok");
   });
 
-  test("walks away when it is aborted, and asks for nothing when it was before", async () => {
+  test("stops waiting on abort, and sends nothing if already aborted", async () => {
     const { client } = await open();
     const first = held(await client.acquire(WISH));
     const leaving = new AbortController();
@@ -44,7 +44,7 @@ describe("a caller of a library that waits without an end", () => {
     await first.release();
   });
 
-  test("is told of a call that hangs", async () => {
+  test("reports a call that hangs", async () => {
     const { client, hangs } = await open({ hangMs: 20 });
     const first = held(await client.acquire(WISH));
     const waiting = client.acquire(WISH);
@@ -54,7 +54,7 @@ describe("a caller of a library that waits without an end", () => {
     await held(await waiting).release();
   });
 
-  test("gives everything back when it closes, and waits for nothing more", async () => {
+  test("releases everything and stops waiting on close", async () => {
     const { client } = await open();
     held(await client.acquire(WISH));
     const waiting = client.acquire(WISH);
@@ -63,7 +63,7 @@ describe("a caller of a library that waits without an end", () => {
   });
 });
 
-test("what a library without such tells is not made up", async () => {
+test("values that a library does not report are omitted", async () => {
   const { client } = await open();
   const holding = held(await client.acquire(WISH));
   expect(Object.keys(holding).toSorted()).toEqual(["name", "release"]);

@@ -11,13 +11,13 @@ function lost(onLost: Pick<Holding, "onLost">): TrackedHolding {
   return new TrackedHolding({ ...holding, ...onLost }, FACTS, new MemoryRecorder(() => 0));
 }
 
-test("a loss that its holder finds by asking is untold where the library has a way to tell", () => {
+test("a loss found by polling is flagged if the library has a loss signal", () => {
   const tracked = lost({ onLost: () => {} });
   expect(tracked.mayWrite()).toBe(false);
   expect(tracked.isUntold).toBe(true);
 });
 
-test("a lock that does not outlast a sleep is over, and recorded so, when the sleep begins", () => {
+test("a lock that would expire during a suspend is recorded as ended when the suspend begins", () => {
   const recorder = new MemoryRecorder(() => 0);
   const held = { name: "orders", validForMs: () => 500, release: async () => "ok" as const };
   const tracked = new TrackedHolding(held, FACTS, recorder);
@@ -28,7 +28,7 @@ test("a lock that does not outlast a sleep is over, and recorded so, when the sl
   expect(recorder.events.at(-1)).toMatchObject({ operation: "lost", hold: "w1/1" });
 });
 
-test("a loss that was told before is not, nor one of a library that never tells", () => {
+test("a loss is not flagged if it was signalled, or if the library has no signal", () => {
   for (const tracked of [lost({ onLost: (tell) => tell("gone") }), lost({})]) {
     expect(tracked.mayWrite()).toBe(false);
     expect(tracked.isUntold).toBe(false);

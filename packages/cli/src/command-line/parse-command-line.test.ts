@@ -17,7 +17,7 @@ function said(args: readonly string[]): string {
 }
 
 describe("the command line", () => {
-  test("is taken apart at its first --, behind which everything is the user's", () => {
+  test("is split at the first --, and the rest is passed through", () => {
     const line = parseCommandLine([
       "run",
       "a",
@@ -37,24 +37,21 @@ describe("the command line", () => {
     expect(line?.command).toEqual(["x", "--ttl", "--", "-h"]);
   });
 
-  test("keeps names that look like numbers as they are", () => {
+  test("keeps numeric-looking names as strings", () => {
     expect(parseCommandLine(["inspect", "007"])?.words).toEqual(["007"]);
   });
 
-  test.each([["--help"], ["-h"], ["help"]])("asks for help by %s", (word) => {
+  test.each([["--help"], ["-h"], ["help"]])("requests help with %s", (word) => {
     expect(parseCommandLine([word])).toBeUndefined();
     expect(parseCommandLine(["run", "--help"])?.flags.has("help")).toBe(true);
     expect(parseCommandLine(["run", "-h"])?.flags.has("help")).toBe(true);
   });
 
-  test.each([["--help"], ["-h"], ["help"]])(
-    "asks for the help of one command by %s run",
-    (word) => {
-      const line = parseCommandLine([word, "run"]);
-      expect([line?.spec.name, line?.flags.has("help")]).toEqual(["run", true]);
-      expect(parseCommandLine([word, "rum"])).toBeUndefined();
-    },
-  );
+  test.each([["--help"], ["-h"], ["help"]])("requests help for one command with %s run", (word) => {
+    const line = parseCommandLine([word, "run"]);
+    expect([line?.spec.name, line?.flags.has("help")]).toEqual(["run", true]);
+    expect(parseCommandLine([word, "rum"])).toBeUndefined();
+  });
 
   test.each<[string, readonly string[], string]>([
     ["nothing", [], "no command given"],
@@ -105,6 +102,9 @@ test.each([
   expect(durationMs("ttl", text)).toBe(ms);
 });
 
-test.each(["", "5", "s", "-5s", "5 s", "1e3s", "5d", "Infinitys"])("%j is no duration", (text) => {
-  expect(() => durationMs("ttl", text)).toThrow(UsageError);
-});
+test.each(["", "5", "s", "-5s", "5 s", "1e3s", "5d", "Infinitys"])(
+  "%j is not a duration",
+  (text) => {
+    expect(() => durationMs("ttl", text)).toThrow(UsageError);
+  },
+);

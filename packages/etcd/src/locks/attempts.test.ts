@@ -2,7 +2,7 @@ import { manualClock } from "@holdfast/core";
 import { expect, test } from "vitest";
 import { Attempts } from "./attempts.ts";
 
-test("a holder that gave up is refused while its request may be under way, and then forgotten", async () => {
+test("an abandoned holder is refused while its request may be in flight, and then evicted", async () => {
   const clock = manualClock();
   const attempts = new Attempts(clock);
   for (let number = 0; number < 5_000; number += 1) attempts.refuse(`holder ${number}`);
@@ -16,7 +16,7 @@ test("a holder that gave up is refused while its request may be under way, and t
   expect(attempts.size).toBe(2);
 });
 
-test("of too many holders the oldest is forgotten", () => {
+test("the oldest holder is evicted at the limit", () => {
   const attempts = new Attempts(manualClock());
   for (let number = 0; number <= 10_000; number += 1) attempts.refuse(`holder ${number}`);
   expect(attempts.isRefused("holder 0")).toBe(false);

@@ -16,7 +16,7 @@ function confirm(lease: Lease, sentAtMs: number, raft_term: string): void {
   lease.confirm({ sentAtMs, response: { header: { revision: "1", raft_term } } });
 }
 
-test("a keepalive counts from its send once a transaction of its term confirms it", () => {
+test("a keepalive counts from its request once a transaction of the same term confirms it", () => {
   const lease = granted();
   keptAlive(lease, 4_000, "2");
   expect(lease.provenAtMs).toBe(0);
@@ -47,7 +47,7 @@ test("an older keepalive does not reduce the confirmed validity", () => {
   expect(lease.provenAtMs).toBe(4_000);
 });
 
-test("a lease is fresh for a sixth of its ttl, and doubtful after all of it", () => {
+test("a lease is fresh for a sixth of its TTL, and in doubt after the whole TTL", () => {
   const lease = granted();
   expect([lease.isFresh(1_999), lease.isFresh(2_000)]).toEqual([true, false]);
   expect([lease.mayHaveExpired(11_999), lease.mayHaveExpired(12_000)]).toEqual([false, true]);

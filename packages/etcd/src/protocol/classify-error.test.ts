@@ -29,7 +29,7 @@ test.each(cases)("%s", (message, reason, outcome) => {
   expect(error).toMatchObject({ code, outcome, cause: { code: reason } });
 });
 
-test("a raw error of gRPC is known by its number", () => {
+test("a raw gRPC error is classified by its status code", () => {
   const error = Object.assign(new Error("cancelled"), { code: 1 });
   expect(classifyError(error)).toMatchObject({ reason: "CANCELLED", kind: "unknown" });
 });

@@ -8,7 +8,7 @@ function lock(): HeldLock {
   return new HeldLock({ name: "a", holderId: "holder", ttlMs: 1_000 }, more);
 }
 
-test("G-05 the end of an earlier request does not end the later one of its holder", () => {
+test("G-05 ending an earlier request does not end the same holder's later request", () => {
   const table = new LockTable();
   const [earlier, later] = [lock(), lock()];
   for (const each of [earlier, later]) {

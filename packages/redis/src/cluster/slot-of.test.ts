@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { slotOf } from "./slot-of.ts";
 
-test("slots are those of the specification, by the part in braces", () => {
+test("slots follow the cluster specification, including hash tags", () => {
   // The CRC16 check value, and results of `CLUSTER KEYSLOT`.
   expect(slotOf("123456789")).toBe(0x31c3);
   expect(slotOf("foo")).toBe(12_182);

@@ -29,7 +29,7 @@ describe.each<[string, (options?: object) => Client]>([
   });
 
   test.each([{ keyPrefix: "p:" }, { commandTimeout: 1 }, { enableAutoPipelining: true }])(
-    "is left to make its own with %o",
+    "builds its own commands with %o",
     (options) => {
       expect(commandSender(make(options))).toBe(undefined);
     },

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { parseGroupUrl } from "./parse-group-url.ts";
 
-describe("a URL of several servers", () => {
-  test("a cluster has its nodes, each with the login", () => {
+describe("a URL with several servers", () => {
+  test("a cluster URL applies the credentials to each node", () => {
     const group = parseGroupUrl("redis+cluster://me:p%40ss@a,b:7000,[::1]:7001");
     expect(group?.kind).toBe("cluster");
     expect(group?.seeds.map(({ host, port }) => [host, port])).toEqual([
@@ -29,7 +29,7 @@ describe("a URL of several servers", () => {
     ]);
   });
 
-  test("a password of the sentinels is taken whole, as base64 ends", () => {
+  test("a sentinel password keeps its base64 padding", () => {
     const group = parseGroupUrl("redis+sentinel://a/b?sentinelUser=me&sentinelPassword=Zm9v==");
     expect(group?.seeds).toMatchObject([{ username: "me", password: "Zm9v==" }]);
     expect(group?.node).toMatchObject({ username: undefined, password: undefined });

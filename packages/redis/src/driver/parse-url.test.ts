@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { parseUrl } from "./parse-url.ts";
 
 describe("parseUrl", () => {
-  test("takes host, port, login and database, percent-decoded", () => {
+  test("parses and percent-decodes host, port, credentials and database", () => {
     expect(parseUrl("redis://us%40er:p%3Aw%2Fd@example:7000/5")).toEqual({
       host: "example",
       port: 7000,
@@ -24,7 +24,7 @@ describe("parseUrl", () => {
     expect(parseUrl("redis://[::1]:7000")).toMatchObject({ host: "::1", port: 7000 });
   });
 
-  test("takes a Unix socket with its database and login", () => {
+  test("parses a Unix socket with its database and credentials", () => {
     const target = parseUrl("redis+unix:///var/run/a%20b.sock?db=2&user=u&password=p%26%2Bw");
     expect(target).toMatchObject({
       host: undefined,

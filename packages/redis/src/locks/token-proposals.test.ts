@@ -42,7 +42,7 @@ test("the server's clock is read on a new connection, after one second and after
   expect(proposals.next(present, 11).text).toBe("");
 });
 
-test("G-04 one that was taken on another connection is not sound, since larger tokens may be out", () => {
+test("G-04 a proposal from another connection is unsafe, because higher tokens may exist", () => {
   const proposals = new TokenProposals();
   const connection = connectionOf(1);
   proposals.recordTime(answerOn(connection), SERVER_MS, 10);

@@ -108,7 +108,7 @@ describe("classifyError", () => {
     ["UNABLE_TO_VERIFY_LEAF_SIGNATURE", /tls: \{ ca \}/],
     ["ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", /tls: \{ cert, key \}/],
     ["ERR_SSL_TLSV1_ALERT_UNKNOWN_CA", /tls: \{ cert, key \}/],
-  ])("%s needs an operator", (code, text) => {
+  ])("%s is a permanent failure", (code, text) => {
     const fault = classifyError(Object.assign(new Error("certificate"), { code }));
     expect(fault).toMatchObject({ kind: "permanent", reason: code });
     expect(fault.text).toMatch(text);

@@ -10,7 +10,7 @@ function hashTag(key: string): string | undefined {
 }
 
 describe("Keyspace", () => {
-  test("a plain name can be read in its key", () => {
+  test("a plain name is readable in its key", () => {
     expect(keyspace.lock("orders/42")).toBe("holdfast:{orders/42}");
     expect(tombstoneKey(keyspace.lock("orders/42"), "abc")).toBe("holdfast:{orders/42}:t:abc");
   });
@@ -19,7 +19,7 @@ describe("Keyspace", () => {
     expect(keyspace.lock("a}b%7Dc{d")).toBe("holdfast:{a%7Db%257Dc{d}");
   });
 
-  test("all keys of one name have one hash tag, and two names never have the same", () => {
+  test("all keys of a name share a hash tag that no other name has", () => {
     const names = fc.string({
       minLength: 1,
       unit: fc.constantFrom("a", "{", "}", "%", "7", "D", ":"),
@@ -34,7 +34,7 @@ describe("Keyspace", () => {
     );
   });
 
-  test("no key of one kind can be a key of another kind or of another name", () => {
+  test("keys of different kinds or names never collide", () => {
     const names = fc.string({ minLength: 1, unit: fc.constantFrom("a", "}", "%", ":", "t", "f") });
     fc.assert(
       fc.property(names, names, (one, other) => {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { lockScripts } from "./lock-scripts.ts";
 import { ACQUIRE } from "./scripts.ts";
 
-test("a counter of one name ends with its ttl, wherever it is written", () => {
+test("every script that writes a per-name counter sets its TTL", () => {
   expect(lockScripts(undefined).acquire).toBe(ACQUIRE);
   for (const [script, { text }] of Object.entries(lockScripts(60_000))) {
     const writes = text.match(/call\('SET', fence[^)]*/g) ?? [];

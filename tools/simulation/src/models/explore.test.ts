@@ -47,12 +47,12 @@ function jugs(unwanted: number): Model {
 }
 
 describe("exploring", () => {
-  test("sees every state that can be reached, and no other", () => {
+  test("visits exactly the reachable states", () => {
     // All with one jug empty or full.
     expect(explore(jugs(9), 100)).toMatchObject({ stateCount: 16, counterexample: undefined });
   });
 
-  test("tells a shortest way to what must not be", () => {
+  test("reports a shortest path to a violation", () => {
     expect(explore(jugs(4), 100).counterexample).toEqual({
       invariant: "4 litres",
       steps: [
@@ -66,7 +66,7 @@ describe("exploring", () => {
     });
   });
 
-  test("keeps the names of things that their normal form exchanges", () => {
+  test("preserves names that normalization permutes", () => {
     const rise = (at: 0 | 1): Action => ({
       apply(state) {
         state[at] = (state[at] as number) + 1;
@@ -94,7 +94,7 @@ describe("exploring", () => {
     ]);
   });
 
-  test("ends with an error where there is no end", () => {
+  test("throws on an unbounded state space", () => {
     expect(() => explore(jugs(9), 10)).toThrow(/more than 10 states/);
   });
 });

@@ -23,7 +23,7 @@ test("numbers each state once, over many chunks and growths of the table", () =>
   expect(states.size).toBe(100_000);
 });
 
-test("gives back what was put in", () => {
+test("returns the stored states", () => {
   const states = new StateSet(FIELDS, 10);
   const state = stateBuffer(FIELDS);
   state.fields.set([15, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 0, 9]);
@@ -34,13 +34,13 @@ test("gives back what was put in", () => {
   expect([...read.fields]).toEqual([...state.fields]);
 });
 
-test("refuses a field that four bits do not hold", () => {
+test("rejects a field that does not fit in four bits", () => {
   const state = stateBuffer(FIELDS);
   state.fields[18] = 16;
   expect(() => new StateSet(FIELDS, 10).add(state)).toThrow(/larger than 15/);
 });
 
-test("ends where the bound is passed", () => {
+test("stops at its size limit", () => {
   const states = new StateSet(FIELDS, 2);
   states.add(stateOf(1));
   states.add(stateOf(2));

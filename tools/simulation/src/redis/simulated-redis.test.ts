@@ -15,7 +15,7 @@ function serverAt(startUs: number): { server: SimulatedRedis; pass(us: number): 
   };
 }
 
-describe("what a crash takes", () => {
+describe("data loss in a crash", () => {
   test.each([
     ["nothing", ["late", "new", "old"], "later"],
     ["last-second", ["gone", "old"], "early"],
@@ -36,7 +36,7 @@ describe("what a crash takes", () => {
     expect(server.execute(["GET", "old"])).toBe(value);
   });
 
-  test("what was lost once is not lost again, and later writes are", () => {
+  test("a second crash loses only later writes", () => {
     const { server, pass } = serverAt(0);
     server.execute(["SET", "first", ""]);
     server.crash("nothing");
@@ -47,7 +47,7 @@ describe("what a crash takes", () => {
     pass(SECOND_US);
   });
 
-  test("an expiry outlives a restart and goes on while the server is down", () => {
+  test("a TTL survives a restart and keeps running while the server is down", () => {
     const { server, pass } = serverAt(0);
     server.execute(["SET", "key", "", "PX", "1000"]);
     server.crash("nothing");
@@ -58,7 +58,7 @@ describe("what a crash takes", () => {
     expect(server.execute(["PTTL", "key"])).toBe(-2);
   });
 
-  test("the process: script cache, run_id and uptime begin anew", () => {
+  test("the script cache, run_id and uptime are reset", () => {
     const { server, pass } = serverAt(7_900_000);
     const operands = ["4", "lock", "fence", "q", "w", "h:"];
     expect(server.execute(evalsha(RELEASE, ...operands))).toMatchObject({
@@ -83,7 +83,7 @@ describe("a clock that is set", () => {
     return evalInFull(ACQUIRE, ...keys, `${holder}:`, "1000", ":0:", "");
   };
 
-  test("back: tokens go on from the counter, and locks live longer", () => {
+  test("back: tokens continue from the counter, and locks last longer", () => {
     const { server, pass } = serverAt(1_000 * SECOND_US);
     expect(server.execute(acquire("a"))).toBe("+1000000000@1000.0");
     pass(-100 * SECOND_US);
@@ -92,7 +92,7 @@ describe("a clock that is set", () => {
     expect(server.execute(acquire("b"))).toBe("+1002000000@1002.0");
   });
 
-  test("forward: a lock ends early, and tokens jump along", () => {
+  test("forward: locks expire early, and tokens jump", () => {
     const { server, pass } = serverAt(1_000 * SECOND_US);
     server.execute(acquire("a"));
     pass(3_600 * SECOND_US);
@@ -103,7 +103,7 @@ describe("a clock that is set", () => {
   });
 });
 
-test("what is not simulated is a defect of the caller, not a reply", () => {
+test("an unsupported command throws instead of returning a reply", () => {
   const { server } = serverAt(0);
   expect(() => server.execute(["LPUSH", "key", "value"])).toThrow("not simulated");
   expect(() => server.execute(["eval", "return 1", "0"])).toThrow("without a state machine");

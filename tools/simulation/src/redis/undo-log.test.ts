@@ -9,7 +9,7 @@ const writes = array(
 );
 const idleUs = integer({ min: 0, max: 200 });
 
-test("an undo log takes back exactly the writes of the last window, whatever the writes", async () => {
+test("an undo log reverts exactly the writes of the last window", async () => {
   await assert(
     property(writes, idleUs, (sequence, lastIdleUs) => {
       const log = new UndoLog<number>(WINDOW_US);

@@ -30,7 +30,7 @@ async function run(world: World, untilMs = 10_000): Promise<void> {
 }
 
 describe("the scheduler", () => {
-  test("runs events in the order of time, and everything that follows from one before the next", async () => {
+  test("runs events in time order, each to completion before the next", async () => {
     const world = new World(1);
     const seen: string[] = [];
     const deep = async (): Promise<void> => {
@@ -47,7 +47,7 @@ describe("the scheduler", () => {
     expect(seen).toEqual(["early 10", "deep 10", "next 15", "late 30"]);
   });
 
-  test("orders what is due at once by the seed", async () => {
+  test("orders simultaneous events by the seed", async () => {
     const orderOf = async (seed: number): Promise<string> => {
       const world = new World(seed);
       const seen: number[] = [];
@@ -59,7 +59,7 @@ describe("the scheduler", () => {
     expect(await orderOf(2)).not.toBe(await orderOf(1));
   });
 
-  test("does not run what was cancelled", async () => {
+  test("does not run cancelled events", async () => {
     const world = new World(1);
     const seen: string[] = [];
     const cancelled = world.scheduler.at(10, () => seen.push("cancelled"));
@@ -80,7 +80,7 @@ describe("the clocks of a machine", () => {
     expect(host.clock.bootMs()).toBeCloseTo(1_017);
   });
 
-  test("stand still in sleep, but for boot and wall", async () => {
+  test("stop during a suspend, except the boot and wall clocks", async () => {
     const world = new World(1);
     const host = world.addHost("h", TRAITS);
     let firedMs = 0;
@@ -113,7 +113,7 @@ describe("the clocks of a machine", () => {
 });
 
 describe("a machine", () => {
-  test("does what came in a pause when it goes on, one by one", async () => {
+  test("handles events from a pause one at a time after resuming", async () => {
     const world = new World(1);
     const host = world.addHost("h", TRAITS);
     const seen: number[] = [];
@@ -128,7 +128,7 @@ describe("a machine", () => {
     expect(new Set(seen).size).toBe(3);
   });
 
-  test("sees time pass in a stall, and the others do not wait for it", async () => {
+  test("observes time passing in a stall, without blocking other processes", async () => {
     const world = new World(1);
     const host = world.addHost("h", TRAITS);
     const seen: string[] = [];
@@ -146,7 +146,7 @@ describe("a machine", () => {
     expect(seen).toEqual(["stalled until 50", "elsewhere at 20", "served at 50"]);
   });
 
-  test("is reached by nothing when it is dead", async () => {
+  test("receives no events after it has died", async () => {
     const world = new World(1);
     const host = world.addHost("h", TRAITS);
     const seen: string[] = [];
@@ -180,7 +180,7 @@ describe("one direction of a connection", () => {
     expect(seen).toEqual(["a 1", "b 1"]);
   });
 
-  test("keeps what is sent while it is blocked, and delivers it then", async () => {
+  test("buffers data while blocked, and delivers it afterwards", async () => {
     const { world, seen, channel, link } = sending();
     const open = link.block("toServer");
     channel.send("a", 0);
@@ -189,7 +189,7 @@ describe("one direction of a connection", () => {
     expect(seen).toEqual(["a 51"]);
   });
 
-  test("loses the end of what is on its way when it is cut", async () => {
+  test("loses the tail of the data in flight when it is cut", async () => {
     const { world, seen, channel } = sending();
     for (const message of ["a", "b", "c"]) channel.send(message, 0);
     channel.cut(1);
@@ -199,7 +199,7 @@ describe("one direction of a connection", () => {
   });
 });
 
-test("streams of one seed do not follow each other", () => {
+test("random streams of one seed are independent", () => {
   const draw = (subsystem: string): string => {
     const random = new RandomStream(1, subsystem);
     return Array.from({ length: 5 }, () => random.integer(0, 99)).join();
