@@ -12,7 +12,7 @@ contended · 4 processes × 16 contenders, 1 ms hold
   overlaps                exactly 0      memory
 package · as installed
   runtimeDependencies     exactly 0      memory
-  packedKib               at most 120    memory
+  codeKib                 at most 120    memory
   importMs                at most 6      memory
 `;
 

@@ -1,7 +1,9 @@
 import { exec, execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { gzipSync } from "node:zlib";
 import { findPackage } from "../report/versions.ts";
 import type { Scenario } from "../scenario.ts";
 
@@ -15,6 +17,7 @@ export const packageScenario: Scenario = {
   metrics: [
     { id: "runtimeDependencies", title: "runtime\ndependencies", kind: "count" },
     { id: "packedKib", title: "packed", kind: "kib" },
+    { id: "codeKib", title: "packed code\nand types", kind: "kib" },
     { id: "importMs", title: "import\ntime", kind: "ms" },
   ],
   variants: [{ title: "as installed", params: {} }],
@@ -27,7 +30,7 @@ export const packageScenario: Scenario = {
     const directory = packageName.startsWith("@holdfast/") && manifest.publishConfig?.directory;
     const packed = directory ? path.join(folder, directory) : folder;
     if (directory) await promisify(exec)("npm run prepack", { cwd: folder });
-    const packedKib = await packedKibOf(packed);
+    const sizes = await sizesOf(packed);
     const entryUrl = directory ? `${pathToFileURL(packed)}/dist/index.js` : found.entryUrl;
     /** In a fresh process. */
     const importMs = async (url: string): Promise<number> => {
@@ -41,7 +44,7 @@ export const packageScenario: Scenario = {
         return {
           /** Direct ones, peers excluded: those are the application's own. */
           runtimeDependencies: Object.keys(manifest.dependencies ?? {}).length,
-          packedKib,
+          ...sizes,
           importMs: (await importMs(entryUrl)) - floorMs,
         };
       },
@@ -56,12 +59,23 @@ const TIMER = `
   console.log(performance.now() - startMs);
 `;
 
-/** Of the tarball that npm would make. Nobody else's scripts are run. */
-async function packedKibOf(folder: string): Promise<number> {
+interface Tarball {
+  readonly size: number;
+  readonly files: readonly { readonly path: string }[];
+}
+
+/**
+ * The size of the tarball that npm would make, and the gzipped size of the code and type declarations that an
+ * application uses. The latter omits documentation, and the CommonJS copy of a package with two builds.
+ */
+async function sizesOf(folder: string): Promise<Record<"packedKib" | "codeKib", number>> {
   // Through a shell, because npm is a batch file on Windows.
   const command = "npm pack --dry-run --json --ignore-scripts";
   const { stdout } = await promisify(exec)(command, { cwd: folder });
-  const [tarball] = JSON.parse(stdout) as readonly { readonly size: number }[];
+  const [tarball] = JSON.parse(stdout) as readonly Tarball[];
   if (tarball === undefined) throw new Error(`npm pack returned no result for ${folder}`);
-  return tarball.size / 1024;
+  const code = tarball.files
+    .filter((file) => /\.[cm]?[jt]s$/.test(file.path) && !file.path.startsWith("dist/cjs/"))
+    .map((file) => readFileSync(path.join(folder, file.path)));
+  return { packedKib: tarball.size / 1024, codeKib: gzipSync(Buffer.concat(code)).length / 1024 };
 }
