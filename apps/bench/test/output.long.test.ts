@@ -41,12 +41,12 @@ test(
     const second = new BenchProcess([...quick, "--compare", file]);
     expect(await second.exitCode(), second.stderr).toBe(0);
     expect(second.stdout).toMatch(/memory .*package · as installed · runtime dependencies .* 7 /);
-    expect(second.stdout).toContain("1 of 2 ratios and counts changed beyond the noise.");
+    expect(second.stdout).toContain("1 of 3 ratios and counts changed beyond the noise.");
     expect(second.stdout).toContain(`Differs: node 1.2.3 → ${process.versions.node}`);
 
     const neither = new BenchProcess(["--compare", `${file},${file}`]);
     expect(await neither.exitCode(), neither.stderr).toBe(0);
-    expect(neither.stdout).toContain("0 of 2 ratios and counts changed beyond the noise.");
+    expect(neither.stdout).toContain("0 of 3 ratios and counts changed beyond the noise.");
   },
   RUN_MS_MAX,
 );
@@ -62,7 +62,7 @@ test(
       /\nuncontended · .* memory .* file .*\ncontended · .* file .*\nhandoff · .* file /s,
     );
     expect(bench.stdout).toMatch(
-      /Not measured\nredis-ioredis, redlock \(uncontended, contended, handoff/,
+      /Not measured\nredis-ioredis, .*redlock \(uncontended, contended, handoff/,
     );
     expect(bench.stdout).toMatch(/Summary: .* on one host \(file\); a hand-off .*\.\n/);
   },

@@ -1,4 +1,4 @@
-import { backendOf } from "@holdfast/backends/bench/strategies";
+import { backendOf, mainStrategyIds } from "@holdfast/backends/bench/strategies";
 import { UsageError } from "@holdfast/command-line";
 import { serverUsers } from "../method/plan.ts";
 
@@ -6,7 +6,7 @@ import { parseCommandLine } from "./command-line.ts";
 import { overviewPlan } from "./overview.ts";
 import { itemsOf } from "./run-command.ts";
 
-/** The kinds of servers that a run with these arguments starts. None where it only says what is wrong with them. */
+/** The server programs to install for a run with these arguments. Empty if the arguments are invalid. */
 export function neededServers(args: readonly string[]): readonly string[] {
   const programs = serverUsers(itemsFor(args)).flatMap(
     (strategy) => backendOf(strategy)?.programs ?? [],
@@ -17,7 +17,13 @@ export function neededServers(args: readonly string[]): readonly string[] {
 function itemsFor(args: readonly string[]) {
   try {
     const commandLine = parseCommandLine(args);
-    if (commandLine.command === "overview") return overviewPlan.items;
+    if (commandLine.command === "overview") {
+      // The overview measures the other backends only if their servers are already available.
+      return overviewPlan.items.map((item) => ({
+        ...item,
+        strategies: item.strategies.filter(({ id }) => mainStrategyIds.includes(id)),
+      }));
+    }
     if (commandLine.command !== "run" || commandLine.request.urls.length > 0) return [];
     return itemsOf(commandLine.request);
   } catch (error) {

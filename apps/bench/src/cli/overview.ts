@@ -1,4 +1,4 @@
-import { mainStrategyIds, strategies } from "@holdfast/backends/bench/strategies";
+import { backendStrategyIds, strategies } from "@holdfast/backends/bench/strategies";
 import { Interruption } from "@holdfast/command-line";
 import { type Plan, planItems } from "../method/plan.ts";
 import { figureParts } from "../report/figure-parts.ts";
@@ -24,11 +24,18 @@ const WORDS: Readonly<Record<string, readonly [title: string, shown: Record<stri
   ],
 };
 
+/** The overview shows no idle commands, and has no time to warm up slow backends fully. */
+const SHORT_WARM_UP = { quietMs: 0, extraWarmUpSlices: 1 };
+
 const questions = quickScenarios(scenarios).map((scenario): Scenario => {
   const [title = "", shown = {}] = WORDS[scenario.id] ?? [];
   return {
     ...scenario,
-    variants: scenario.variants.map((variant) => ({ ...variant, title })),
+    variants: scenario.variants.map((variant) => ({
+      ...variant,
+      title,
+      params: { ...variant.params, ...SHORT_WARM_UP },
+    })),
     metrics: scenario.metrics.flatMap(({ id, kind }) =>
       shown[id] === undefined ? [] : [{ id, kind, title: shown[id] }],
     ),
@@ -39,7 +46,7 @@ const questions = quickScenarios(scenarios).map((scenario): Scenario => {
 export const overviewPlan: Plan = {
   items: planItems(
     questions,
-    strategies.filter(({ id }) => mainStrategyIds.includes(id)),
+    strategies.filter(({ id }) => backendStrategyIds.includes(id)),
   ),
   seconds: QUICK_SECONDS,
   rounds: QUICK_ROUNDS,
@@ -50,7 +57,7 @@ export async function overview(): Promise<number> {
   using interruption = new Interruption();
   const progress = await createProgress(process.stderr);
   progress.say(
-    "measuring latency, contention and hand-off on each backend; this takes about a minute",
+    "measuring latency, contention and hand-off on each backend; this takes one to two minutes",
   );
   const left = [...questions];
   const onPart = (soFar: Measured): void => {

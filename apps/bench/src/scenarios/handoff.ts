@@ -37,7 +37,7 @@ export const handoff: Scenario = {
   paramsFor: ({ waits, backend }, variant) =>
     waits && backend !== "process" ? variant.params : undefined,
   work: [take, giveBack],
-  async open({ strategy, params: { processes = 2 }, meter, start }) {
+  async open({ strategy, params: { processes = 2, quietMs = QUIET_MS }, meter, start }) {
     const fleet = await start(processes);
     const name = `bench:handoff:${strategy.id}`;
     /** Of all processes together, known from the warm-up. */
@@ -49,8 +49,8 @@ export const handoff: Scenario = {
           await relay.begin(processes);
           await relay.passFor(seconds);
         });
-        const { cost } = await meter.measure(() => sleepMs(QUIET_MS));
-        quietCommandsPerSecond = cost && (cost.commands / QUIET_MS) * 1000;
+        const { cost } = await meter.measure(() => sleepMs(quietMs));
+        quietCommandsPerSecond = cost && (cost.commands / quietMs) * 1000;
         await relay.end();
       },
       async measure(seconds) {

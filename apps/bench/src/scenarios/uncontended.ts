@@ -38,7 +38,7 @@ export const uncontended: Scenario = {
   ],
   paramsFor: (_strategy, variant) => variant.params,
   work: [cycles],
-  async open({ params: { callers = 1 }, meter, start }) {
+  async open({ params: { callers = 1, latencyMs, extraWarmUpSlices }, meter, start }) {
     const fleet = await start(1);
     /** One cycle in so many is timed; known from the slice before, and the warm-up is the first. */
     let stride = 1;
@@ -52,7 +52,10 @@ export const uncontended: Scenario = {
     return {
       async warmUp(seconds, rounds) {
         let { count } = await run(seconds);
-        for (let extra = 0; extra < WARM_UP_EXTRA_PER_ROUND * rounds; extra += 1) {
+        // With added latency, a single caller spends its time waiting and would never complete enough cycles.
+        const isWaiting = latencyMs !== undefined && callers === 1;
+        const extraMax = extraWarmUpSlices ?? (isWaiting ? 0 : WARM_UP_EXTRA_PER_ROUND * rounds);
+        for (let extra = 0; extra < extraMax; extra += 1) {
           if (count >= WARM_UP_CYCLES_MIN) break;
           count += (await run(seconds)).count;
         }

@@ -25,9 +25,9 @@ export class Servers {
     pinning: CorePinning,
     say: (text: string) => void,
   ): Promise<void> {
-    for (const fixture of fixtures) {
+    const starts = fixtures.map(async (fixture) => {
       const users = strategies.filter(({ backend }) => backend === fixture.id);
-      if (users.length === 0) continue;
+      if (users.length === 0) return;
       const count = Math.max(...users.map(({ servers = 1 }) => servers));
       try {
         await this.#startBackend(fixture, count, pinning);
@@ -36,7 +36,8 @@ export class Servers {
         this.#missing.set(fixture.id, lineOf(error));
         say(`skipping ${fixture.title}: no server is available`);
       }
-    }
+    });
+    await Promise.all(starts);
   }
 
   /** Starts a relay that adds `latencyMs` to each round trip. Direct connections remain possible. */

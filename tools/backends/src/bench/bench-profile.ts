@@ -7,7 +7,10 @@ type HasServers = { readonly servers: readonly LaunchedServer[] };
 export interface BenchProfile<Started extends HasServers = HasServers> {
   /** The first strategy represents the backend in short runs. Default: Holdfast by URL, with the fixture's id. */
   readonly strategies?: readonly Strategy[];
-  /** Leaves the backend out of `npm run bench` without flags and `--quick`. Default: true for suite `test:all`. */
+  /**
+   * Leaves the backend out of `--quick`. `npm run bench` without flags uses its servers only if they need no
+   * installation. Default: true for suite `test:all`.
+   */
   readonly isFullOnly?: boolean;
   /** Packages whose versions a result records, such as drivers. */
   readonly packages?: readonly string[];

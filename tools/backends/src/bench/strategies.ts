@@ -13,7 +13,13 @@ export const strategies: readonly Strategy[] = [
   ...fixtures.flatMap(strategiesOf),
 ].toSorted((a, b) => Number(isServerPeer(a)) - Number(isServerPeer(b)));
 
-/** The id of one Holdfast strategy per backend, for short runs. */
+/** The id of one Holdfast strategy for every backend. */
+export const backendStrategyIds: readonly string[] = [
+  memory.id,
+  ...fixtures.flatMap((fixture) => strategiesOf(fixture)[0]?.id ?? []),
+];
+
+/** The same for the backends of `--quick`. */
 export const mainStrategyIds: readonly string[] = [
   memory.id,
   ...fixtures
