@@ -17,5 +17,7 @@ test("a released benchmark result is compared, and makes a page", async () => {
   expect(await comparing.exitCode(), comparing.stderr).toBe(0);
   expect(comparing.stdout).toMatch(/^0 of [1-9]\d* ratios and counts changed/m);
   expect(await drawing.exitCode(), drawing.stderr).toBe(0);
-  expect(readFileSync(page, "utf8")).toContain("redis-ioredis");
+  expect(readFileSync(page, "utf8")).toMatch(
+    /P1\.1<\/th><td>redis-ioredis.*?<td>1\.76<\/td><td>1\.36–2\.44<\/td>/,
+  );
 });

@@ -1,17 +1,14 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import axe from "axe-core";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Report } from "../src/report/report.ts";
 import { BenchProcess } from "./bench-process.ts";
 import { openBrowser } from "./browser.ts";
+import { firstFigure, published } from "./published.ts";
 
-const RESULT = fileURLToPath(
-  new URL("../../../docs/benchmarks/2026-11-22-full.json", import.meta.url),
-);
 /** Some of each kind: all of them have axe look at ten thousand cells. */
 const STRATEGIES = [
   ...["memory", "async-mutex", "redis-ioredis", "raw-ioredis", "redlock-5", "raw-quorum-5"],
@@ -32,10 +29,9 @@ beforeAll(async () => {
   browser = await openBrowser();
   folder = await mkdtemp(join(tmpdir(), "holdfast-page-"));
   file = join(folder, "page.html");
-  const report = JSON.parse(await readFile(RESULT, "utf8")) as Report;
   const some = join(folder, "some.json");
-  const results = report.results.filter(({ strategy }) => STRATEGIES.includes(strategy));
-  await writeFile(some, JSON.stringify({ ...report, results }));
+  const results = published.results.filter(({ strategy }) => STRATEGIES.includes(strategy));
+  await writeFile(some, JSON.stringify({ ...published, results }));
   const bench = new BenchProcess(["--from", some, "--html", file]);
   expect(await bench.exitCode(), bench.stderr).toBe(0);
 }, STEP_MS_MAX);
@@ -122,18 +118,15 @@ test(
 test("the page begins with what the run found, as a sentence, a chart and a table", async () => {
   const page = await opened(390, "light");
   const first = page.getByRole("article").first();
-  const sentence = /^Holdfast: 794 hand-offs per second, no caller starved\. Best other library, /;
+  const sentence = `Holdfast: ${firstFigure}`;
   expect(await first.getByRole("paragraph").textContent()).toMatch(sentence);
   expect(await first.getByRole("img").getAttribute("aria-label")).toMatch(sentence);
   await first.getByText("Figures").click();
-  const figures = first.getByRole("row", { name: /^redis-ioredis 794 / });
+  const figures = first.getByRole("row", { name: `redis-ioredis ${firstFigure} ` });
   expect(await figures.isVisible()).toBe(true);
   await page.close();
 });
 
-test("every target with a figure stands in the page with it, and the command that repeats the run", async () => {
-  const page = await readFile(file, "utf8");
-  expect(page).toContain('<th scope="row">P8.1</th>');
-  expect(page).toMatch(/P8\.1<\/th>.*?<td>0\.885<\/td><td>0\.722–1\.486<\/td>/);
-  expect(page).toContain("npm run bench -- --gate --peers");
+test("the page has the command that repeats the run", async () => {
+  expect(await readFile(file, "utf8")).toContain(`npm run bench -- ${published.flags?.join(" ")}`);
 });

@@ -6,6 +6,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { Report } from "../src/report/report.ts";
 import { openBrowser } from "./browser.ts";
+import { firstFigure } from "./published.ts";
 import { WebProcess } from "./web-process.ts";
 
 /** Longest that anything here may take on a machine that does something else as well. */
@@ -95,8 +96,8 @@ async function stop(on: Page): Promise<void> {
 
 test("the page answers before anything was measured here", async () => {
   const answer = page.getByRole("article").first();
-  await answer.getByText("Holdfast: 794 hand-offs per second, no caller starved.").waitFor();
-  await answer.getByRole("img", { name: /^Holdfast: 794 hand-offs per second/ }).waitFor();
+  await answer.getByText(`Holdfast: ${firstFigure}`).waitFor();
+  await answer.getByRole("img", { name: `Holdfast: ${firstFigure}` }).waitFor();
   expect(await page.locator("#shown").textContent()).toContain("published with Holdfast");
   // What to measure is chosen already, and out of the way.
   expect(await page.getByRole("checkbox").count()).toBe(0);
@@ -112,6 +113,10 @@ test("how long a run takes is told of what is chosen", async () => {
   await page.locator('input[value="memory"]').check();
   await told(/^choose at least one scenario$/);
   await page.locator('input[value="local"]').check();
+  await told(/^takes \d+ s or more$/);
+  await page.getByLabel("Added latency").fill("2");
+  await told(/^--latency applies to none/);
+  await page.locator('input[value="redis-ioredis"]').check();
   await told(/^takes \d+ s or more$/);
   await page.getByRole("button", { name: "Defaults" }).click();
   await page.locator("#length", { hasText: usual ?? "" }).waitFor();
@@ -132,10 +137,7 @@ test(
     expect(await startOf(page).isDisabled()).toBe(true);
     await stop(page);
     // Nothing was finished, so the answers of before are still there.
-    await page
-      .getByText("Holdfast: 794 hand-offs per second, no caller starved.")
-      .first()
-      .waitFor();
+    await page.getByText(`Holdfast: ${firstFigure}`).first().waitFor();
   },
   TEST_MS_MAX,
 );
@@ -237,10 +239,10 @@ describe("without a mouse, and for everybody", () => {
       await press("Tab", 3);
       expect(await focus()).toBe("Select none");
       await press("Enter");
-      // Past how thoroughly, to the first question.
-      await press("Tab", 4);
+      // Past the duration and the latency, to the first scenario.
+      await press("Tab", 5);
       await press("Space");
-      await press("Shift+Tab", 8);
+      await press("Shift+Tab", 9);
       expect(await focus()).toBe("Measure on this machine");
       await press("Enter");
       await typist.getByRole("alert").filter({ hasText: "at least one strategy" }).waitFor();

@@ -40,6 +40,7 @@ describe("accepted command lines", () => {
       seconds: undefined,
       rounds: undefined,
       gate: false,
+      isPublishing: false,
       urls: [],
       quick: false,
       json: undefined,

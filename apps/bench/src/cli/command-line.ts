@@ -39,6 +39,7 @@ const FLAGS = {
   scenarios: "<ids>",
   quick: undefined,
   full: undefined,
+  publish: undefined,
   gate: undefined,
   seconds: "<n>",
   rounds: "<n>",
@@ -82,6 +83,7 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
       "--gate and --quick cannot be combined: a quick run is too short to check targets",
     );
   }
+  const isPublishing = readPublish(flags);
   const seconds = readNumber("seconds", flags.seconds, { min: SECONDS_MIN, max: SECONDS_MAX });
   const rounds = readNumber("rounds", flags.rounds, { min: 1, max: ROUNDS_MAX, isWhole: true });
   const asked =
@@ -96,7 +98,8 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
     latencyMs: readLatency(flags.latency),
     gate: flags.gate === true,
     urls: readUrls(flags),
-    quick,
+    isPublishing,
+    quick: quick || (isPublishing && (seconds ?? rounds) !== undefined),
     json: readOutput("json", flags.json),
     html: readOutputFile("html", flags.html),
     flags: repeatFlags(flags),
@@ -104,6 +107,13 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
   };
   if (request.latencyMs !== undefined) checkLatencyApplies(request);
   return request;
+}
+
+function readPublish(flags: Flags): boolean {
+  if (flags.publish !== true) return false;
+  const other = ["quick", "full", "gate", "latency", "url"].find((flag) => flag in flags);
+  if (other === undefined) return true;
+  throw new UsageError(`--publish runs a fixed plan on its own servers; remove --${other}`);
 }
 
 function checkLatencyApplies(request: RunRequest): void {
@@ -123,11 +133,11 @@ function checkLatencyApplies(request: RunRequest): void {
 }
 
 /** Peers take part where they are named, or with `--peers`: all, or those on the backends of the named strategies. */
-function chosenStrategies({ strategies: wish, peers, quick }: Flags): readonly Strategy[] {
+function chosenStrategies({ strategies: wish, peers, quick, publish }: Flags): readonly Strategy[] {
   const named = readIds("strategies", wish, strategies);
   if (named === undefined) {
     const known = quick === true ? quickStrategies(strategies) : strategies;
-    return known.filter(({ isPeer }) => peers === true || isPeer !== true);
+    return known.filter(({ isPeer }) => peers === true || publish === true || isPeer !== true);
   }
   const isBeside = ({ isPeer, backend }: Strategy): boolean =>
     peers === true && isPeer === true && named.some((other) => other.backend === backend);

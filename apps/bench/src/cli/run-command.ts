@@ -5,6 +5,8 @@ import { compareReports } from "../compare/compare-reports.ts";
 import { gatePlanItems, judge } from "../gates/judge.ts";
 import { isShut } from "../gates/judgement.ts";
 import { type PlanItem, planItems, withLatency } from "../method/plan.ts";
+import { currentCommit, publishable } from "../publish/publishable.ts";
+import { PUBLISHING_MS_MAX, publishingItems } from "../publish/publishing-plan.ts";
 import { createProgress } from "../report/progress.ts";
 import type { Report } from "../report/report.ts";
 import { reportJson } from "../report/report-json.ts";
@@ -27,6 +29,8 @@ export interface RunRequest {
   readonly latencyMs: number | undefined;
   /** Measure what the gates need, and judge them. */
   readonly gate: boolean;
+  /** Run the plan behind the manual's figures. */
+  readonly isPublishing: boolean;
   /** The user's own servers; none for servers that the run starts. */
   readonly urls: readonly ServerUrl[];
   /** Too short to conclude from, and labelled so. */
@@ -57,16 +61,31 @@ export async function carryOut(
   request: RunRequest,
   { write, ...control }: Control,
 ): Promise<Report> {
-  const { seconds, rounds, urls } = request;
+  const { seconds, rounds, urls, isPublishing } = request;
+  const commit = isPublishing ? currentCommit() : undefined;
+  const reportOf = (measured: Measured): Report => {
+    const report = concluded({ ...measured, ...(commit && { commit }) }, request);
+    return isPublishing ? publishable(report) : report;
+  };
   const onPart = (soFar: Measured): void => {
     try {
-      write(concluded(soFar, request));
+      write(reportOf(soFar));
     } catch (error) {
       control.progress.say(`could not write the partial results: ${String(error)}`);
     }
   };
   const plan = { items: itemsOf(request), seconds, rounds };
-  return concluded(await measure(plan, urls, { ...control, onPart }), request);
+  const signal = isPublishing ? withTimeLimit(control) : control.signal;
+  return reportOf(await measure(plan, urls, { ...control, signal, onPart }));
+}
+
+function withTimeLimit({ signal, progress }: Omit<Control, "write">): AbortSignal {
+  const limit = new AbortController();
+  setTimeout(() => {
+    progress.say("the time limit was reached; stopping and keeping the finished rounds");
+    limit.abort();
+  }, PUBLISHING_MS_MAX).unref();
+  return AbortSignal.any([signal, limit.signal]);
 }
 
 /** Measures, prints and writes the results, and gives the exit code. */
@@ -93,12 +112,16 @@ export async function runCommand(request: RunRequest): Promise<number> {
 }
 
 /** What is measured of whom; with `--gate`, what the targets need. */
-export function itemsOf({
-  gate,
-  scenarios,
-  strategies,
-  latencyMs,
-}: RunRequest): readonly PlanItem[] {
+export function itemsOf(request: RunRequest): readonly PlanItem[] {
+  const { gate, isPublishing, scenarios, strategies, latencyMs } = request;
+  if (isPublishing) {
+    return publishingItems
+      .map((item) => ({
+        ...item,
+        strategies: item.strategies.filter((one) => strategies.includes(one)),
+      }))
+      .filter((item) => scenarios.includes(item.scenario) && item.strategies.length > 0);
+  }
   const items = (gate ? gatePlanItems : planItems)(scenarios, strategies);
   return items.map((item) => withLatency(item, latencyMs));
 }

@@ -1,5 +1,6 @@
 import { html, Markup } from "@holdfast/command-line/markup";
 import { answerChart, valueText } from "../page/answer-chart.ts";
+import { contention } from "../publish/workloads.ts";
 import { answersOf, bestOfEach } from "../report/answers.ts";
 import { crowdQuestion } from "../report/questions.ts";
 import type { Report } from "../report/report.ts";
@@ -12,7 +13,9 @@ const STYLE = `
 
 /** How often a lock that everybody wants passes on: of every other library its best way on the same servers. */
 export function crowdChart(report: Report): string {
-  const answers = answersOf(crowdQuestion, report);
+  const answers = answersOf(crowdQuestion, report).filter(
+    ({ variant }) => variant === contention.variant.title,
+  );
   const values = answers
     .flatMap(({ candidates }) => bestOfEach(candidates))
     .map((one) => `${one.strategy} ${valueText(one)}`);

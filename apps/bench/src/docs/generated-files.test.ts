@@ -14,14 +14,14 @@ test.each(generatedFiles())(
   },
 );
 
-test("every contention and latency figure on the benchmarks page is generated", () => {
-  const page = withBlocks(committed("docs/internals/benchmarks.md"), {
-    source: "",
-    strategies: "",
-  });
-  // The command-line figures come from a separate result.
-  const prose = page.replace(/^## Command line\n[^#]*/m, "");
-  expect(prose).toContain("## Latency");
+test("the committed result is not a rehearsal", () => {
+  expect(JSON.parse(committed("docs/benchmarks/published.json")).notForGating).toBe(false);
+});
+
+test("every figure on the benchmarks page is generated", () => {
+  const page = committed("docs/internals/benchmarks.md");
+  const prose = page.replaceAll(/<!-- bench:.*?<!-- \/bench -->|```.*?```/gs, "");
+  expect(prose).toContain("## Contention");
   expect(prose.match(/\d[\d.,]*\s?(?:[µnm]?s\b|KiB|%|×|\/s)/g)).toBeNull();
 });
 

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { readReport } from "../compare/read-report.ts";
 import { crowdChart } from "./crowd-chart.ts";
+import { figureBlocks } from "./figure-blocks.ts";
 import { FIGURES_FILE } from "./figures-file.ts";
 import { withBlocks } from "./generated-blocks.ts";
 import { measuredText, sourceText } from "./source-text.ts";
-import { strategyTable } from "./strategy-table.ts";
 
 const ROOT: URL = new URL("../../../../", import.meta.url);
 
@@ -19,16 +19,17 @@ export interface GeneratedFile {
 export function generatedFiles(): readonly GeneratedFile[] {
   const result = `docs/benchmarks/${FIGURES_FILE}`;
   const report = readReport(fileURLToPath(new URL(result, ROOT)));
+  const figures = figureBlocks(report);
   const page = (path: string, blocks: Readonly<Record<string, string>>): GeneratedFile => ({
     path,
     text: withBlocks(readFileSync(new URL(path, ROOT), "utf8"), blocks),
   });
   return [
     { path: "docs/crowd.svg", text: crowdChart(report) },
-    page("README.md", { measured: measuredText(report) }),
+    page("README.md", { ...figures, measured: `${measuredText(report)} ${figures["tally"]}` }),
     page("docs/internals/benchmarks.md", {
       source: sourceText(report, `../benchmarks/${FIGURES_FILE}`),
-      strategies: strategyTable(report),
+      ...figures,
     }),
   ];
 }

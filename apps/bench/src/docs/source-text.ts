@@ -1,7 +1,7 @@
 import { fixtures } from "@holdfast/backends";
 import { repeatCommand } from "../report/repeat-command.ts";
 import type { Report } from "../report/report.ts";
-import { FIGURES_BUILD } from "./figures-file.ts";
+import { latencyLines, warningsOf } from "../report/report-parts.ts";
 
 /** The display name of each program: the title of the first fixture that uses it. */
 const NAMED = [
@@ -10,9 +10,10 @@ const NAMED = [
 ].filter(([key], index, all) => all.findIndex(([other]) => other === key) === index);
 
 /** When the result was measured, and with which code. */
-export function measuredText({ startedAt }: Report): string {
+export function measuredText({ startedAt, commit, versions }: Report): string {
   if (startedAt === undefined) throw new Error("a published result must have a startedAt date");
-  return `Measured on ${startedAt.slice(0, 10)} with ${FIGURES_BUILD}.`;
+  const build = `Holdfast ${versions["@holdfast/core"]}${commit ? ` (commit \`${commit}\`)` : ""}`;
+  return `Measured on ${startedAt.slice(0, 10)} with ${build}.`;
 }
 
 /** The date, code, hardware and command of a result, with a link to its file. */
@@ -21,10 +22,16 @@ export function sourceText(report: Report, link: string): string {
   const software = NAMED.flatMap(([key, name]) =>
     versions[key] === undefined ? [] : [`${name} ${versions[key]}`],
   );
+  const missing = new Set(
+    report.notMeasured.map(({ strategy, scenario }) => `${strategy} (${scenario})`),
+  );
   const pinned = machine.pinnedCore === null ? "" : ", clients and servers pinned to one core";
   return [
     measuredText(report),
     `${machine.cores} cores of ${machine.cpu}${pinned}, ${machine.os.replace(/ \(linux .*/, "")}, ${software.join(", ")}.`,
+    ...latencyLines(report),
+    ...warningsOf(report),
+    ...(missing.size === 0 ? [] : [`Failed or unavailable: ${[...missing].join(", ")}.`]),
     `[Full results](${link}). To repeat: \`${repeatCommand(report)}\``,
   ].join("\n");
 }

@@ -9,6 +9,8 @@ export interface PlanItem {
   readonly strategies: readonly Strategy[];
   /** Added to each round trip. All delayed items of a plan have the same latency. */
   readonly latencyMs?: number;
+  /** Replaces the scenario's defaults. */
+  readonly effort?: Effort;
 }
 
 /** How long and how often to measure. */
@@ -63,10 +65,10 @@ export function serverUsers(items: readonly PlanItem[]): readonly Strategy[] {
 }
 
 /** The plan's wish for one of its items, or the scenario's own. */
-export function effortOf(plan: Plan, { scenario, variant }: PlanItem): Effort {
+export function effortOf(plan: Plan, { scenario, variant, effort }: PlanItem): Effort {
   return {
-    seconds: plan.seconds ?? scenario.secondsDefault,
-    rounds: plan.rounds ?? variant.roundsDefault ?? scenario.roundsDefault,
+    seconds: plan.seconds ?? effort?.seconds ?? scenario.secondsDefault,
+    rounds: plan.rounds ?? effort?.rounds ?? variant.roundsDefault ?? scenario.roundsDefault,
   };
 }
 

@@ -65,7 +65,8 @@ export function warningsOf(report: Report): readonly string[] {
   ];
 }
 
-function latencyLines({ latency }: Report): readonly string[] {
+/** States the latency that a run really added, if any. */
+export function latencyLines({ latency }: Report): readonly string[] {
   if (latency === undefined) return [];
   const { requestedMs, measuredMs } = latency;
   return [

@@ -52,6 +52,8 @@ export interface Report extends Outcome {
   readonly startedAt?: string;
   /** The flags that make such a run again, without passwords; absent as well. */
   readonly flags?: readonly string[];
+  /** The measured commit. Present with `--publish`. */
+  readonly commit?: string;
   /** Present with `--latency`. It applies to the results that have `latencyMs` in their `params`. */
   readonly latency?: AddedLatency;
   /** Present with `--url`. */

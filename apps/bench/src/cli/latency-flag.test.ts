@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { parseRun } from "./command-line.ts";
+
+test.each([
+  ["2ms", 2],
+  ["0.5ms", 0.5],
+  ["0ms", undefined],
+  ["0", undefined],
+])("--latency %s adds %s ms", (value, latencyMs) => {
+  expect(parseRun(["--latency", value]).latencyMs).toBe(latencyMs);
+});
+
+test.each([
+  [[]],
+  [["2"]],
+  [["-2ms"]],
+  [["2s"]],
+  [["101ms"]],
+  [["0.01ms"]],
+  [["1ms", "--latency", "2ms"]],
+])("--latency %j is rejected with the accepted form", (values) => {
+  expect(() => parseRun(["--latency", ...values])).toThrow("from 0.1ms to 100ms with its unit");
+});
+
+test.each([
+  [["--gate"], "cannot be combined"],
+  [["--publish"], "remove --latency"],
+  [["--strategies", "memory,file"], "applies to none"],
+  [["--scenarios", "shell,package"], "applies to none"],
+])("--latency is rejected with %j", (flags, message) => {
+  expect(() => parseRun(["--latency", "2ms", ...flags])).toThrow(message);
+});

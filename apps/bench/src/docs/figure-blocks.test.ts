@@ -1,0 +1,79 @@
+import { expect, test } from "vitest";
+import type { Result } from "../method/outcome.ts";
+import { spreadOf } from "../method/spread.ts";
+import {
+  contention,
+  distant,
+  noLocalHandoff,
+  oneCaller,
+  type Workload,
+} from "../publish/workloads.ts";
+import { figureBlocks } from "./figure-blocks.ts";
+
+function resultsOf(
+  { scenario, variant }: Workload,
+  metric: string,
+  rounds: Record<string, number[]>,
+): Result[] {
+  return Object.entries(rounds).map(([strategy, values]) => ({
+    ...{ strategy, scenario: scenario.id, variant: variant.title, params: {}, ratios: {} },
+    metrics: { [metric]: spreadOf(values) },
+    values: { [metric]: values },
+  }));
+}
+
+function rowsOf(table = ""): string[][] {
+  return table
+    .split("\n")
+    .slice(2)
+    .map((line) =>
+      line
+        .split("|")
+        .slice(1, -1)
+        .map((cell) => cell.trim()),
+    );
+}
+
+test("a library wins with a lower time or a higher rate, on the same servers and at the same latency", () => {
+  const results = [
+    ...resultsOf(oneCaller, "p50Us", {
+      "redis-ioredis": [120, 300, 110],
+      "redis-semaphore": [200, 400, 200],
+      verrou: [100, 200, 100],
+      "async-lock": [1, 1, 1],
+    }),
+    ...resultsOf(distant(oneCaller), "p50Us", { "redis-ioredis": [4_000], verrou: [5_000] }),
+    ...resultsOf(contention, "switchesPerSecond", {
+      "redis-ioredis": [800],
+      verrou: [200],
+      etcd: [100],
+      "etcd3-lock": [200],
+    }),
+  ];
+  const { peerWins, tally } = figureBlocks({ results });
+  expect(rowsOf(peerWins)).toEqual([
+    ["redis-ioredis: free lock", "120 µs", "verrou", "100 µs", "1.20 (1.10–1.50)"],
+    ["etcd: contended lock", "100/s", "etcd3-lock", "200/s", "0.50"],
+  ]);
+  expect(tally).toContain("faster in 2 of 4 comparisons");
+});
+
+test.each([
+  [800, 650, "25%"],
+  [800, 100, "all"],
+  [800, 900, "none"],
+  [150, 100, "no lead"],
+])(
+  "%i hand-offs, %i without local hand-off and 200 for a peer give the share %s",
+  (usual, strict, share) => {
+    const results = [
+      ...resultsOf(contention, "switchesPerSecond", { "redis-ioredis": [usual], verrou: [200] }),
+      ...resultsOf(noLocalHandoff, "switchesPerSecond", { "redis-ioredis": [strict] }),
+    ];
+    expect(rowsOf(figureBlocks({ results })["localHandoff"])[0]?.[4]).toBe(share);
+  },
+);
+
+test("a table that the run did not reach is marked as not measured", () => {
+  expect(figureBlocks({ results: [] })["lockTypes"]).toBe("Not measured in this run.");
+});

@@ -1,0 +1,62 @@
+import type { Result } from "../method/outcome.ts";
+import { type Spread, spreadOf } from "../method/spread.ts";
+import type { Workload } from "../publish/workloads.ts";
+import { groupOf, groupsOf } from "../report/backend-group.ts";
+import { familyOf, strategyOf } from "../report/family.ts";
+import { metricOf } from "../report/metric-of.ts";
+import type { Report } from "../report/report.ts";
+
+/** A metric of a workload. Higher is better for a rate, and lower for a time. */
+export interface Measure {
+  readonly workload: Workload;
+  readonly metric: string;
+}
+
+/** A Holdfast result beside the results that it competes with on the same servers. */
+export interface Matchup extends Measure {
+  readonly own: Result;
+  readonly raw: Result | undefined;
+  /** The other libraries, fastest first. */
+  readonly peers: readonly Result[];
+}
+
+/** Returns a matchup for each Holdfast strategy that has the measure, in the order of backends. */
+export function matchupsOf(report: Pick<Report, "results">, measure: Measure): readonly Matchup[] {
+  const { workload, metric } = measure;
+  const results = report.results.filter(
+    ({ scenario, variant, metrics }) =>
+      scenario === workload.scenario.id && variant === workload.variant.title && metric in metrics,
+  );
+  const cost = ({ metrics }: Result): number =>
+    (isRate(measure) ? -1 : 1) * (metrics[metric]?.median ?? 0);
+  return groupsOf({ results }).flatMap(({ id }) => {
+    const members = (family: string): readonly Result[] =>
+      results.filter(
+        ({ strategy }) => groupOf(strategy)?.id === id && familyOf(strategy) === family,
+      );
+    const peers = members("peer").toSorted((a, b) => cost(a) - cost(b));
+    return members("own").map((own) => {
+      const baselines = strategyOf(own.strategy)?.comparedWith ?? [];
+      const raw = members("raw").find(({ strategy }) => baselines.includes(strategy));
+      return { ...measure, own, raw, peers };
+    });
+  });
+}
+
+/** Holdfast's value divided by the other value of the same round. Undefined if no round has a finite ratio. */
+export function ratioOf({ own, metric }: Matchup, other: Result | undefined): Spread | undefined {
+  const ratios = (own.values[metric] ?? [])
+    .map((value, round) => (value ?? Number.NaN) / (other?.values[metric]?.[round] ?? Number.NaN))
+    .filter(Number.isFinite);
+  return ratios.length === 0 ? undefined : spreadOf(ratios);
+}
+
+/** Whether the median ratio favours the fastest other library, however small the difference. */
+export function isPeerFaster(matchup: Matchup): boolean {
+  const ratio = ratioOf(matchup, matchup.peers[0])?.median ?? 1;
+  return isRate(matchup) ? ratio < 1 : ratio > 1;
+}
+
+function isRate({ workload, metric }: Measure): boolean {
+  return metricOf(workload.scenario.id, metric)?.kind === "per-second";
+}

@@ -1,0 +1,24 @@
+import { spawnSync } from "node:child_process";
+import { hostname } from "node:os";
+import type { Report } from "../report/report.ts";
+
+const ABSOLUTE_PATH = /(?:file:\/\/|\b[A-Z]:|(?<![\w/]))(?:[\\/][^\s\\/'",)]+){2,}/g;
+
+/** Removes this machine's paths and host name from error messages, the only free text in a result. */
+export function publishable(report: Report): Report {
+  const host = new RegExp(`\\b${hostname().replaceAll(/\W/g, "\\$&")}\\b`, "g");
+  const notMeasured = report.notMeasured.map((gap) => ({
+    ...gap,
+    why: gap.why.replaceAll(ABSOLUTE_PATH, "PATH").replaceAll(host, "HOST"),
+  }));
+  return { ...report, notMeasured };
+}
+
+/** The commit of this checkout, with `-dirty` if files were changed. Undefined without git. */
+export function currentCommit(): string | undefined {
+  const { status, stdout } = spawnSync("git", ["describe", "--always", "--dirty", "--exclude=*"], {
+    cwd: new URL(".", import.meta.url),
+    encoding: "utf8",
+  });
+  return status === 0 ? stdout.trim() : undefined;
+}

@@ -1,0 +1,33 @@
+import { hostname } from "node:os";
+import { strategies } from "@holdfast/backends/bench/strategies";
+import { expect, test } from "vitest";
+import { sliceSeconds } from "../method/plan.ts";
+import { groupOf } from "../report/backend-group.ts";
+import type { Report } from "../report/report.ts";
+import { publishable } from "./publishable.ts";
+import { PUBLISHING_MS_MAX, publishingItems as items } from "./publishing-plan.ts";
+
+test("the plan covers every backend", () => {
+  const planned = items.flatMap((item) => item.strategies.map(({ backend }) => backend));
+  expect(new Set(planned)).toEqual(new Set(strategies.map(({ backend }) => backend)));
+});
+
+test("strategies that are divided by each other are in the same table", () => {
+  const keys = items.flatMap((item) => [
+    ...new Set(item.strategies.map(({ id }) => `${item.variant.title}: ${groupOf(id)?.id}`)),
+  ]);
+  expect(keys).toEqual([...new Set(keys)]);
+});
+
+test("the slices leave half of the time limit for starting processes and draining queues", () => {
+  const seconds = sliceSeconds({ items, seconds: undefined, rounds: undefined });
+  expect(seconds * 1000).toBeLessThan(PUBLISHING_MS_MAX / 2);
+});
+
+test("a published error message contains no path or host name", () => {
+  const why = `cannot open '/var/locks/a' or C:\\locks\\a, held by ${hostname()}:12`;
+  const report = { notMeasured: [{ why }] } as unknown as Report;
+  expect(publishable(report).notMeasured[0]?.why).toBe(
+    "cannot open 'PATH' or PATH, held by HOST:12",
+  );
+});

@@ -1,0 +1,46 @@
+import { type PlanItem, withLatency } from "../method/plan.ts";
+import type { Scenario } from "../scenario.ts";
+import { contended } from "../scenarios/contended.ts";
+import { crossProcess } from "../scenarios/cross-process.ts";
+import { handoff } from "../scenarios/handoff.ts";
+import { multiple } from "../scenarios/multiple.ts";
+import { readers } from "../scenarios/readers.ts";
+import { semaphore } from "../scenarios/semaphore.ts";
+import { shell } from "../scenarios/shell.ts";
+import { uncontended } from "../scenarios/uncontended.ts";
+
+/** A variant that the publishing run measures and the manual shows. */
+export interface Workload extends Omit<PlanItem, "strategies"> {
+  readonly label: string;
+}
+
+/** About the round trip between two availability zones. */
+const LATENCY_MS = 2;
+
+export const oneCaller: Workload = workload("free lock", uncontended, "1 caller");
+export const manyCallers: Workload = workload("64 free locks", uncontended, "64 callers");
+export const contention: Workload = workload("contended lock", contended, "16 contenders");
+export const noLocalHandoff: Workload = workload("no local hand-off", crossProcess, "no local");
+export const onePerProcess: Workload = workload("one caller per process", crossProcess, "× 1 ");
+export const oneWaiter: Workload = workload("hand-off to a waiter", handoff, "1 waiting");
+export const permits: Workload = workload("semaphore of 8", semaphore, "8 places");
+export const onlyReaders: Workload = workload("64 readers", readers, "no writer");
+export const readersAndWriters: Workload = workload(
+  "60 readers and 4 writers",
+  readers,
+  "a writer",
+);
+export const severalNames: Workload = workload("20 free names at once", multiple, "20 free");
+export const command: Workload = workload("command line", shell, "npm");
+
+/** The same workload with added latency. */
+export function distant(base: Workload): Workload {
+  const delayed = withLatency({ ...base, strategies: [] }, LATENCY_MS);
+  return { ...delayed, label: `${base.label}, ${LATENCY_MS} ms latency` };
+}
+
+function workload(label: string, scenario: Scenario, titlePart: string): Workload {
+  const variant = scenario.variants.find(({ title }) => title.includes(titlePart));
+  if (variant === undefined) throw new RangeError(`${scenario.id} has no variant "${titlePart}"`);
+  return { label, scenario, variant };
+}

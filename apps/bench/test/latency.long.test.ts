@@ -1,0 +1,67 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { backendStrategyIds, serverCountOf, strategies } from "@holdfast/backends/bench/strategies";
+import { startRedis } from "@holdfast/test-servers";
+import { expect, test } from "vitest";
+import { compareReports } from "../src/compare/compare-reports.ts";
+import type { Report } from "../src/report/report.ts";
+import { BenchProcess } from "./bench-process.ts";
+import { measured, medianIn, RUN_MS_MAX } from "./measured.ts";
+
+const SHORT = ["--rounds", "1", "--seconds", "0.05"];
+const networked = strategies.filter(
+  (one) => backendStrategyIds.includes(one.id) && serverCountOf(one) > 0,
+);
+
+test.each(networked.map(({ id }) => id))(
+  "--latency delays the acquire and the release of %s",
+  async (id) => {
+    const results = await measured(
+      "--strategies",
+      id,
+      "--scenarios",
+      "multiple",
+      "--latency",
+      "20ms",
+      ...SHORT,
+    );
+    expect(results.map(({ params }) => params)).toEqual([{ names: 20, latencyMs: 20 }]);
+    for (const result of results) expect(medianIn(result, "p50Us")).toBeGreaterThan(40_000);
+  },
+  2 * RUN_MS_MAX,
+);
+
+test(
+  "--latency delays a --url server for peers too, is recorded, and is not compared with another latency",
+  async () => {
+    await using server = await startRedis();
+    const run = async (...flags: string[]): Promise<Report> => {
+      const bench = new BenchProcess([
+        ...["--strategies", "redis-ioredis,node-redlock-5", "--scenarios", "multiple"],
+        ...["--url", server.url, "--rounds", "3", "--seconds", "0.05", "--json", "-", ...flags],
+      ]);
+      expect(await bench.exitCode(), bench.stderr).toBe(0);
+      return JSON.parse(bench.stdout) as Report;
+    };
+    const [before, after] = [await run(), await run("--latency", "20ms")];
+    expect(after.latency?.measuredMs).toBeGreaterThan(19);
+    expect(after.results).toHaveLength(2);
+    for (const result of after.results) expect(medianIn(result, "p50Us")).toBeGreaterThan(40_000);
+    expect(compareReports({ before: after, after }).comparedCount).toBeGreaterThan(0);
+    const { comparedCount, differences } = compareReports({ before, after });
+    expect(comparedCount).toBe(0);
+    expect(differences.join()).toContain("added latency: none → 20 ms");
+  },
+  2 * RUN_MS_MAX,
+);
+
+test("a connection without a route fails instead of bypassing the relay", async () => {
+  await using server = await startRedis();
+  const program = `
+    import { connect } from "node:net";
+    import { routeConnections } from "${new URL("../dist/network/routing.js", import.meta.url)}";
+    routeConnections({});
+    connect(${server.address.port}, "${server.address.host}").end();`;
+  const run = promisify(execFile)(process.execPath, ["--input-type=module", "-e", program]);
+  await expect(run).rejects.toThrow("--latency cannot delay the connection to");
+});

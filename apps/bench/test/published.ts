@@ -1,0 +1,18 @@
+import { fileURLToPath } from "node:url";
+import { readReport } from "../src/compare/read-report.ts";
+import { formatNumber } from "../src/report/format-number.ts";
+import type { Report } from "../src/report/report.ts";
+
+export const published: Report = readReport(
+  fileURLToPath(new URL("../../../docs/benchmarks/published.json", import.meta.url)),
+);
+
+const contended = published.results.find(
+  ({ strategy, scenario }) => strategy === "redis-ioredis" && scenario === "contended",
+);
+
+/** Holdfast's hand-offs per second on Redis, the first figure of the page. */
+export const firstFigure: string = formatNumber(
+  contended?.metrics["switchesPerSecond"]?.median ?? Number.NaN,
+  "per-second",
+);
