@@ -18,14 +18,14 @@ const POLLING_INTERVAL_MS_TUNED = 100;
  * a larger one than its successor. Tuned: a waiter that heard nothing asks after 100 ms and not 10 s.
  */
 export const simpleRedisMutex: readonly Strategy[] = [
-  strategy("simple-redis-mutex", "at its defaults", POLLING_INTERVAL_MS_DEFAULT),
+  strategy("simple-redis-mutex", "default settings", POLLING_INTERVAL_MS_DEFAULT),
   strategy("simple-redis-mutex-tuned", "tuned", POLLING_INTERVAL_MS_TUNED),
 ];
 
 function strategy(id: string, how: string, pollingInterval: number): Strategy {
   return {
     id,
-    about: `package simple-redis-mutex 3.0, through node-redis, ${how}`,
+    about: `package simple-redis-mutex 3.0, with node-redis, ${how}`,
     isPeer: true,
     backend: "redis",
     abilities: {

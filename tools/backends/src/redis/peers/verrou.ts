@@ -39,7 +39,7 @@ async function open(
   return {
     async acquire(name, { ttlMs = LEASE_TTL_MS } = {}) {
       const lock = locks.createLock(name, ttlMs);
-      if (!(await lock.acquire())) throw new Error(`verrou gave up on ${name}`);
+      if (!(await lock.acquire())) throw new Error(`verrou did not acquire ${name}`);
       return lock;
     },
     release: (_name, lock) => lock.release(),
