@@ -3,7 +3,7 @@ import { type PostgresServer, startPostgres, until } from "@holdfast/test-server
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { Session } from "../src/driver/session.ts";
 import { lockKey } from "../src/protocol/lock-key.ts";
-import { gateKey } from "../src/protocol/sql.ts";
+import { closeGates, gateKey } from "../src/protocol/sql.ts";
 import { advisoryLocks } from "./harness.ts";
 import { giveBack, providerOf, request, take } from "./requests.ts";
 
@@ -100,6 +100,41 @@ test("G-07 G-09 a writer whose slice ends holds back readers until it gives up",
   controller.abort();
   await expect(writer).rejects.toMatchObject({ code: "ABORTED" });
   expect(await reader).toBe(true);
+});
+
+test("G-07 a large request that gets a session while its gate closes does not wait for that gate", async () => {
+  await using locks = locksOf({ connectionCountMax: 2 });
+  await using other = locksOf();
+  const busy = await occupyWaiterSession(locks, other);
+  const small = await other.acquire("own gate", { atMost: 3 });
+  const { run } = Session.prototype;
+  vi.spyOn(Session.prototype, "run").mockImplementation(async function (this: Session, statement) {
+    const answer = await run.call(this, statement);
+    if (statement.text === closeGates([]).text) await busy.release();
+    return answer;
+  });
+  const large = locks.using("own gate", () => "ran", { atMost: 3, units: 3, waitMs: 15_000 });
+  await untilWaiting(other, "own gate");
+  await small.release();
+  expect(await large).toBe("ran");
+});
+
+test("G-07 readers do not overtake writers that take turns on one session", async () => {
+  await using locks = locksOf({ connectionCountMax: 2 });
+  await using reading = locksOf();
+  const busy = await occupyWaiterSession(locks, reading);
+  const names = ["first", "second"];
+  const held = await Promise.all(names.map((name) => reading.acquire(name, { shared: true })));
+  const order: string[] = [];
+  const writers = names.map((name) => locks.using(name, () => order.push(`write ${name}`)));
+  // Free the session when both writers are in the backlog, before a poll closes their gates.
+  for (const name of names) await locks.using(`round trip/${name}`, () => {});
+  await busy.release();
+  await untilWaiting(reading, "first");
+  const reader = reading.using("first", () => order.push("read first"), { shared: true });
+  await untilWaiting(reading, "second");
+  await Promise.all([...held.map((lease) => lease.release()), ...writers, reader]);
+  expect(order.filter((step) => step.endsWith("first"))).toEqual(["write first", "read first"]);
 });
 
 test("G-07 the last of 100 requests without a session is polled too", async () => {

@@ -119,7 +119,7 @@ test("G-07 the first semaphore waiter keeps its turn between waits until it leav
     permits: new Permits({ atMost: 2, units: 2 }),
   } as const;
   const wait = (isOver = false): Promise<Turn> =>
-    waiter.turn({ wanted, classMs: 1_000, sliceMs: 300, isOver: () => isOver });
+    waiter.turn({ wanted, classMs: 1_000, sliceMs: 300, hasGate: false, isOver: () => isOver });
   const other = await server.connect();
   await other.query("SELECT pg_advisory_lock(1024 # 1)");
   for (let round = 0; round < 2; round += 1) {

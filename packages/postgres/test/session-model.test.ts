@@ -204,7 +204,13 @@ class WaitWorld implements World {
     });
     const isOver = (): boolean => this.#isOver;
     void this.#waiter
-      .turn({ wanted: { key: "1", way: "alone" }, classMs: 60_000, sliceMs: 60_000, isOver })
+      .turn({
+        wanted: { key: "1", way: "alone" },
+        classMs: 60_000,
+        sliceMs: 60_000,
+        hasGate: false,
+        isOver,
+      })
       .then((turn) => {
         this.#turn = turn;
         this.#strayCount = this.#cancels.filter(({ hasArrived }) => !hasArrived).length;

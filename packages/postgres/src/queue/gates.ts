@@ -1,3 +1,4 @@
+import type { HeldLock } from "../locks/held-lock.ts";
 import type { LockSession } from "../locks/lock-session.ts";
 import type { LockSessions } from "../locks/lock-sessions.ts";
 import { closeGates, gateKey, TRUE, unlocks } from "../protocol/sql.ts";
@@ -8,7 +9,7 @@ const GATE_COUNT_MAX = 256;
 
 /**
  * Prevents starvation of writers and multi-permit requests that cannot stay in the server's queue, because
- * they have no session or their slice has ended. Such a request closes the name's gate: an extra advisory
+ * they have no session or their slice ends. Such a request closes the name's gate: an extra advisory
  * lock that every new shared request must find free. Closing a gate never blocks, so one session can hold
  * many. Gates affect only the order of grants, so it is safe to lose one or for older versions to ignore them.
  */
@@ -32,6 +33,11 @@ export class Gates {
       byClass.set(wait.classMs, [...(byClass.get(wait.classMs) ?? []), wait]);
     }
     await Promise.all([...byClass].map(([classMs, batch]) => this.#closeBatch(classMs, batch)));
+  }
+
+  /** Whether this request has closed its gate, or may have because the statement is in flight. */
+  isOwner({ key, holderId }: HeldLock): boolean {
+    return this.#owners.get(key)?.lock.holderId === holderId;
   }
 
   /** Opens the gate that this request closed, if any. */

@@ -220,13 +220,17 @@ export class WaiterPool {
   async #turns(waiter: WaiterSession, group: WaiterGroup): Promise<Turn> {
     const { lock: wanted, classMs } = group;
     const isOver = (): boolean => group.isOver;
+    const closeGate = (): Promise<void> =>
+      this.#host.answers.within(this.#gates.close(group.waits), () => undefined);
+    // Readers that queue behind a short slice would be granted as soon as it ends.
+    if (this.#backlog.size > 0) await closeGate();
     for (;;) {
       const sliceMs = this.#backlog.size > 0 ? SLICE_SHARED_MS : SLICE_MS;
-      const turn = await waiter.turn({ wanted, classMs, sliceMs, isOver });
+      const hasGate = this.#gates.isOwner(wanted);
+      const turn = await waiter.turn({ wanted, classMs, sliceMs, hasGate, isOver });
       if (turn.status === "granted") return turn;
       // Close the gate before queueing again, or readers would overtake at the end of every slice.
-      if (!turn.isNext)
-        await this.#host.answers.within(this.#gates.close(group.waits), () => undefined);
+      if (!turn.isNext) await closeGate();
       // A session at the head of a semaphore's queue continues, to keep its position.
       if (!turn.isNext && (group.isOver || this.#backlog.size > 0)) return turn;
     }

@@ -38,6 +38,8 @@ interface SliceRequest {
   readonly wanted: Wanted;
   readonly classMs: number;
   readonly sliceMs: number;
+  /** The gate belongs to this request, which therefore must not wait for it. */
+  readonly hasGate: boolean;
   /** Whether all callers have given up. */
   readonly isOver: () => boolean;
 }
@@ -89,7 +91,7 @@ export class WaiterSession implements LockHost {
   }
 
   /** Waits for one slice. If it rejects with a `StatementFault`, the session holds no locks or has ended. */
-  async turn({ wanted, classMs, sliceMs, isOver }: SliceRequest): Promise<Turn> {
+  async turn({ wanted, classMs, sliceMs, hasGate, isOver }: SliceRequest): Promise<Turn> {
     const { commandTimeoutMs } = this.#host;
     const { minting, hasBlocks } = this.session.facts;
     this.#limitMs = sliceMs + commandTimeoutMs;
@@ -99,7 +101,7 @@ export class WaiterSession implements LockHost {
       return this.#notGranted();
     }
     this.#isCancelled = false;
-    const { key, way, permits, hasGate = false } = wanted;
+    const { key, way, permits } = wanted;
     const slice = { key, sliceMs, minting, hasBlocks };
     const wait =
       permits === undefined
