@@ -1,14 +1,13 @@
 import { execFile } from "node:child_process";
-import { homedir } from "node:os";
-import { join } from "node:path";
 import { promisify } from "node:util";
+import { cachePath } from "./cache-folder.ts";
 import type { ProgramKind } from "./program-kind.ts";
 
 const INSTALL_TIMEOUT_MS = 600_000;
 
 /** The conda environment of one program, in the user's cache folder. */
 export function condaPrefix({ name }: ProgramKind): string {
-  return join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "holdfast", name);
+  return cachePath(name);
 }
 
 /** The micromamba arguments that install a program from conda-forge. */

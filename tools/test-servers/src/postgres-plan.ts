@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
+import { cachePath } from "./cache-folder.ts";
 import type { Certificate } from "./certificate.ts";
 import type { LaunchPlan, ServerPlace, ServerReach } from "./launch-plan.ts";
 import { connectPostgres } from "./postgres-client.ts";
@@ -27,11 +28,13 @@ const SHARED_MEMORY_LINE = 6;
  * Makes the data directory when there is none, then becomes the server, with the same pid. The server
  * refuses to run as root, so root hands its data over to `nobody`, and itself: `keep` lets the server
  * die with its parent even so.
+ *
+ * `initdb` takes seven times as long as unpacking its result, so the result is cached if possible.
  */
 const START = `
 set -eu
-program=$1 data=$2 primary=$3
-shift 3
+program=$1 data=$2 primary=$3 cache=$4
+shift 4
 # On macOS the server refuses to start without a valid locale.
 export LC_ALL=C
 files=$(dirname "$0")
@@ -44,14 +47,19 @@ if [ "$(id -u)" = 0 ]; then
   chmod go+x "$data/.."
   as="setpriv --reuid nobody --regid nogroup --clear-groups --pdeathsig keep"
 fi
+template=$cache/$({ "$folder/postgres" --version; echo "$folder"; cat "$0"; } | cksum | tr " " -).tar
 if [ -n "$primary" ] && ! [ -s "$data/PG_VERSION" ]; then
   $as "$folder/pg_basebackup" --dbname "$primary" --pgdata "$data" --write-recovery-conf \\
     --wal-method stream --checkpoint fast --no-sync
+elif ! [ -s "$data/PG_VERSION" ] && [ -r "$template" ]; then
+  mkdir -p "$data"
+  $as tar -xpf - -C "$data" <"$template"
 elif ! [ -s "$data/PG_VERSION" ]; then
   $as "$folder/initdb" --auth trust --no-sync --username postgres --encoding UTF8 --locale C \\
     --pgdata "$data"
   echo "host all all all trust" >>"$data/pg_hba.conf"
   echo "host replication all all trust" >>"$data/pg_hba.conf"
+  { mkdir -p "$cache" && tar -cf "$template.$$" -C "$data" . && mv "$template.$$" "$template"; } || true
 fi
 if [ -f "$files/server.key" ]; then
   for file in server.key server.crt; do
@@ -79,7 +87,14 @@ export function postgresPlan(
       }),
     },
     command: ({ host, port, dataDir, filesDir }, program) => [
-      ...["sh", `${filesDir}/start.sh`, program, dataDir, primaryOf(standbyOf)],
+      ...[
+        "sh",
+        `${filesDir}/start.sh`,
+        program,
+        dataDir,
+        primaryOf(standbyOf),
+        cachePath("initdb"),
+      ],
       ...["-h", host, "-p", String(port)],
       ...Object.entries({
         unix_socket_directories: "",

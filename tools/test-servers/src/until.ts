@@ -2,6 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 /** Small enough that a server ready in 40 ms is noticed at once, large enough not to spin. */
 const POLL_INTERVAL_MS = 5;
+/** Longer waits poll less often, because many conditions open a connection or start a process. */
+const POLL_INTERVAL_MS_MAX = 25;
+const POLL_SHARE_OF_WAIT = 0.05;
 const TIMEOUT_MS_DEFAULT = 30_000;
 
 /**
@@ -18,7 +21,8 @@ export async function until(
   const startedAtMs = performance.now();
   while (performance.now() - startedAtMs <= timeoutMs) {
     if (await condition()) return;
-    await sleep(POLL_INTERVAL_MS);
+    const backoffMs = (performance.now() - startedAtMs) * POLL_SHARE_OF_WAIT;
+    await sleep(Math.min(POLL_INTERVAL_MS + backoffMs, POLL_INTERVAL_MS_MAX));
   }
   throw new Error(`Not within ${timeoutMs} ms: ${what}`);
 }
