@@ -57,7 +57,8 @@ test("G-07 G-09 a name waits for another name with the same key, and leaves noth
   const two = locks.acquire("two");
   const [asked, controller] = waiting("three");
   const aborted = faultOf(provider.enqueue(asked));
-  await until("both wait", async () => (await advisoryLocks(server)).length === 3);
+  const waits = () => server.query("SELECT FROM pg_locks WHERE NOT granted");
+  await until("both wait", async () => (await waits()).length === 2);
   controller.abort();
   expect((await aborted).code).toBe("ABORTED");
   expect(await one.release()).toBe("released");
