@@ -1,31 +1,29 @@
+import { performance } from "node:perf_hooks";
 import { type RunnerTestCase, TestRunner } from "vitest";
 
-/** The number of consecutive idle checks that ends a test, and the duration of each check. */
-const IDLE_TURNS_MAX = 20;
-const TURN_MS = 50;
+/** The total time that a test may leave the event loop idle. */
+const IDLE_MS_MAX = 2_000;
+const CHECK_INTERVAL_MS = 100;
 
 /**
- * Fails a test that hangs, as mutants often cause. The tests use a manual clock, so they finish before a real timer
- * can fire. A real timer that fires repeatedly therefore indicates a hang on any machine, whereas a timeout would
- * also fail a test that is only starved of CPU.
+ * Fails a test that hangs, as mutants often cause. Nearly all tests use a manual clock, so an idle event loop
+ * indicates a hang on any machine, whereas a timeout would also fail a test that is only starved of CPU.
  */
 export default class MutationRunner extends TestRunner {
   async runTask(test: RunnerTestCase): Promise<void> {
     const run = TestRunner.getTestFn(test);
+    const start = performance.eventLoopUtilization();
     let timer: NodeJS.Timeout | undefined;
-    const waiting = new Promise<never>((_, reject) => {
-      const look = (turnsLeft: number): void => {
-        timer = setTimeout(() => {
-          if (turnsLeft > 0) look(turnsLeft - 1);
-          else reject(new Error("waits for what never comes"));
-        }, TURN_MS);
-      };
-      look(IDLE_TURNS_MAX);
+    const hang = new Promise<never>((_, reject) => {
+      timer = setInterval(() => {
+        if (performance.eventLoopUtilization(start).idle < IDLE_MS_MAX) return;
+        reject(new Error(`the test hangs: the event loop was idle for ${IDLE_MS_MAX} ms`));
+      }, CHECK_INTERVAL_MS);
     });
     try {
-      await Promise.race([run(), waiting]);
+      await Promise.race([run(), hang]);
     } finally {
-      clearTimeout(timer);
+      clearInterval(timer);
     }
   }
 }

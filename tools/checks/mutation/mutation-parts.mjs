@@ -13,7 +13,7 @@ const LEFT_OUT = ["quorum/round-context.ts", "time/clock.ts", "time/manual-clock
  * @type {ReadonlyMap<string, readonly string[]>}
  */
 export const mutationParts = new Map(
-  ["quorum", "keeping", "waiting", "time"].map((folder) => [folder, filesIn(folder)]),
+  ["quorum", "lease", "waiting", "time"].map((folder) => [folder, filesIn(folder)]),
 );
 
 /**

@@ -5,6 +5,7 @@ import { mutationParts } from "./mutation-parts.mjs";
 
 /**
  * @typedef {object} Mutant
+ * @property {string} id
  * @property {string} file From `packages/core/src`.
  * @property {number} line
  * @property {string} code The line it begins in.
@@ -44,9 +45,10 @@ export function readMutants(file) {
     const result = report.files[`src/${name}`];
     const lines = result?.source.split("\n") ?? [];
     return (result?.mutants ?? []).map((/** @type {any} */ found) => {
-      const { status, location, replacement } = found;
+      const { id, status, location, replacement } = found;
       const code = lines[location.start.line - 1].trim();
       const mutant = {
+        id,
         file: name,
         line: location.start.line,
         code,

@@ -1,4 +1,5 @@
 import { strykerPlugins as vitestPlugins } from "@stryker-mutator/vitest-runner";
+import { isSampled } from "./sample.mjs";
 
 /** How often a run that lost its tests is made again. */
 const RUNS_MAX = 5;
@@ -14,9 +15,14 @@ const [vitest] = vitestPlugins;
  */
 function wholeRuns(injector) {
   const runner = injector.injectFunction(vitest?.factory);
+  const sample = JSON.parse(process.env["HOLDFAST_MUTATION_SAMPLE"] ?? "");
   const runOnce = runner.mutantRun.bind(runner);
-  /** @param {{ testFilter?: string[] }} options */
+  /** @param {{ activeMutant: { id: string }, testFilter?: string[] }} options */
   runner.mutantRun = async (options) => {
+    // Stryker cannot sample mutants, but it leaves errors out of the score.
+    if (!isSampled(options.activeMutant.id, sample)) {
+      return { status: "error", errorMessage: "not in the sample" };
+    }
     const testCount = options.testFilter?.length ?? 1;
     for (let run = 0; run < RUNS_MAX; run += 1) {
       const result = await runOnce(options).catch(brokenRun);
