@@ -1,33 +1,48 @@
 import path from "node:path";
 import { defineConfig } from "vitest/config";
-import { rootFolder, workspacePackages } from "./scripts/workspace.mjs";
+import { relativePath, rootFolder, workspacePackages } from "./scripts/workspace.mjs";
+import { FileOrder } from "./test/file-order.ts";
 import { SummaryReporter } from "./test/summary-reporter.ts";
 
 /** `*.long.test.ts` run only in `npm run test:all`: they take longer than all others together. */
 const LONG = process.env["HOLDFAST_LONG_TESTS"] === "1" ? [] : ["**/*.long.test.ts"];
-const packages = workspacePackages().map(({ folder, manifest }) => ({
-  name: manifest.name,
-  root: folder,
-  include: ["src/**/*.test.ts", "test/**/*.test.ts"],
-  exclude: LONG,
-}));
-const repository = {
-  name: "repository",
-  root: rootFolder,
-  include: ["test/**/*.test.ts"],
-  exclude: LONG,
-};
+/** Tests that install packages, and so may need the machine's extra certificates to reach a registry. */
+const ONLINE = ["test/{frameworks/*,next-build}.long.test.ts"];
+/** Node 20 parses these certificates at startup, which adds about 50 ms to every process that a test starts. */
+const OFFLINE_ENV = { NODE_EXTRA_CA_CERTS: "" };
+
+const folders = workspacePackages().map(({ folder }) => relativePath(rootFolder, folder));
+const testsIn = (part: string) => folders.map((folder) => `${folder}/${part}/**/*.test.ts`);
+const unit = [...testsIn("src"), "packages/core/test/**/*.test.ts"];
+
+/** Each project starts new workers and transforms its modules again, so packages share projects. */
+const repository = [
+  { name: "online", include: ONLINE, exclude: LONG },
+  {
+    name: "integration",
+    include: ["test/**/*.test.ts", ...testsIn("test")],
+    exclude: [...LONG, ...ONLINE, ...unit],
+    env: OFFLINE_ENV,
+  },
+  { name: "unit", include: unit, exclude: LONG, env: OFFLINE_ENV },
+];
 
 /** `vitest run` inside a package runs that package; at the root, everything. */
-const here = packages.filter(({ root }) => process.cwd() === root);
+const isInPackage = folders.includes(relativePath(rootFolder, process.cwd()));
+const onePackage = [
+  { name: "package", include: ["{src,test}/**/*.test.ts"], exclude: LONG, env: OFFLINE_ENV },
+];
 
 export default defineConfig({
   test: {
-    projects: (here.length > 0 ? here : [...packages, repository]).map((project) => ({
+    projects: (isInPackage ? onePackage : repository).map((project) => ({
       extends: true as const,
-      root: project.root,
+      root: isInPackage ? process.cwd() : rootFolder,
       test: project,
     })),
+    sequence: { sequencer: FileOrder },
+    /** Node loads built packages directly, which is faster than transforming them. */
+    server: { deps: { external: [/\/dist\/.*\.js$/] } },
     pool: "forks",
     /** The next file finds the sources and drivers loaded, which takes longer than most tests. */
     isolate: false,

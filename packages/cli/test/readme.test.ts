@@ -36,9 +36,9 @@ test("the README commands work in a project that has installed the package", asy
   const here = commands.join("\n").replace("redis://localhost:6379", server.url);
   expect(here).toContain(server.url);
   const offline = { npm_config_offline: "true", npm_config_update_notifier: "false" };
-  const { stdout, code } = await new Holdfast("/bin/sh", ["-c", here], {
+  const { stdout, stderr, code } = await new Holdfast("/bin/sh", ["-c", here], {
     cwd: project,
     env: offline,
   }).finished();
-  expect({ code, stdout }).toEqual({ code: 0, stdout: "running the report\n".repeat(2) });
+  expect({ code, stdout }, stderr).toEqual({ code: 0, stdout: "running the report\n".repeat(2) });
 });

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { createLocks } from "@holdfast/core";
 import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
 import { Redis } from "ioredis";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { redis } from "../src/index.ts";
 import { faultOf, giveBack, request, take } from "./requests.ts";
 
@@ -85,6 +85,10 @@ test("G-01 a grant waits for replicas even if the client returns numbers as stri
   await using master = await startRedis();
   await using replica = await startRedis({ replicaOf: master });
   const client = new Redis(master.url, { stringNumbers: true });
+  onTestFinished(() => client.disconnect());
+  // A new replica receives writes only after its first acknowledgement, which can take a second.
+  await client.set("replicated", "");
+  await client.wait(1, 0);
   await using provider = redis({ client, replicas: 1, commandTimeoutMs: 400 });
   // The first grant reads the server's time, so that the next request can propose a token. A new replica can take a
   // second to send its first acknowledgement.
@@ -98,7 +102,6 @@ test("G-01 a grant waits for replicas even if the client returns numbers as stri
   const fault = await faultOf(provider.tryAcquire(request("d")));
   await replica.resume();
   expect(fault).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
-  client.disconnect();
 });
 
 test("G-01 an acknowledgement from another server after a resend does not count", async () => {

@@ -1,0 +1,24 @@
+import { hash } from "node:crypto";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { relativePath, rootFolder } from "../scripts/workspace.mjs";
+
+/** Files that can take a minute or more. */
+const SLOW = /\.long\.|\/conformance[^/]*$|^test\/(?:api|released)\/|^packages\/cli\/test\//;
+/** Slow files start within this fraction of their project, so that no slow file runs alone at the end. */
+const SLOW_SHARE = 0.6;
+
+/**
+ * Runs the projects in their configured order, and the files of each project in a fixed pseudorandom order.
+ * Neighboring files tend to be all CPU-bound or all waiting for TTLs; mixing them keeps the load even.
+ */
+export class FileOrder extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return files.toSorted((a, b) => this.#position(a) - this.#position(b));
+  }
+
+  #position({ project, moduleId }: TestSpecification): number {
+    const file = relativePath(rootFolder, moduleId);
+    const fraction = hash("sha256", file, "buffer").readUInt32BE() / 2 ** 32;
+    return this.ctx.projects.indexOf(project) + fraction * (SLOW.test(file) ? SLOW_SHARE : 1);
+  }
+}
