@@ -59,8 +59,10 @@ export const composedCases: readonly ConformanceCase[] = [
       const controller = new AbortController();
       const { signal } = controller;
       const asked = rejectsWith("ABORTED", acquireAll(locks, [last, taken, first], { signal }));
-      const hasFirst = (): boolean => probe.calls.some(({ names }) => names.includes(taken));
-      await eventually(3 * TURN_BOUND_MS, "the set has its first name", hasFirst);
+      // The first request for a name may be sent before the earlier names are held.
+      const isWaiting = (): boolean =>
+        probe.calls.filter(({ names }) => names.includes(taken)).length > 1;
+      await eventually(3 * TURN_BOUND_MS, "the set waits for the held name", isWaiting);
       controller.abort();
       assert.equal((await asked).lockName, taken);
       const free = await acquireAll(other, [last, first], { waitMs: TURN_BOUND_MS });
