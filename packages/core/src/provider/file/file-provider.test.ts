@@ -166,3 +166,28 @@ test.each([{}, { shared: true }, { atMost: 3 }, { renew: false }])(
     }
   },
 );
+
+test.skipIf(process.platform === "win32")(
+  "an uncontended cycle lists two folders and commits once",
+  async () => {
+    const locks = createLocks({ provider: file({ folder, clock }) });
+    await locks.using("orders", () => undefined);
+    const [listings, commits] = [vi.spyOn(fs, "readdirSync"), vi.spyOn(fs, "renameSync")];
+    syncBuiltinESMExports();
+    expect(await (await locks.acquire("orders")).release()).toBe("released");
+    expect([listings.mock.calls.length, commits.mock.calls.length]).toEqual([2, 1]);
+    expect(await locks.inspect("orders")).toMatchObject({ held: false });
+  },
+);
+
+test("a release after adoption also removes the record of another process's unfinished renewal", async () => {
+  const locks = createLocks({ provider: file({ folder, clock }) });
+  const lease = await locks.adopt((await locks.acquire("orders")).detach());
+  const held = lockFile();
+  copyFileSync(
+    held,
+    held.replace(/\d+(?=\.\w+$)/, (endsAtMs) => String(Number(endsAtMs) + 5)),
+  );
+  expect(await lease.release()).toBe("released");
+  expect(await locks.inspect("orders")).toMatchObject({ held: false });
+});

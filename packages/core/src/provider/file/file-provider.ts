@@ -21,6 +21,7 @@ import type {
 import { Tombstones } from "../tombstones.ts";
 import { admits } from "./admission.ts";
 import { accessFindings, defaultRoot, prepareRoot } from "./folders.ts";
+import { FreshGrants } from "./fresh-grants.ts";
 import { formatNote, holdersIn, listFolder, stateOf } from "./inspection.ts";
 import { hashOf } from "./lock-record.ts";
 import { removeOwnerLine } from "./owner-process.ts";
@@ -66,6 +67,7 @@ class FileProvider implements FencedProvider {
   readonly #root: string;
   /** Has an entry for each lock name that a caller is waiting for. */
   readonly #reservations = new Map<string, Reservations>();
+  readonly #freshGrants = new FreshGrants();
   #isPrepared = false;
   #isClosed = false;
 
@@ -84,15 +86,19 @@ class FileProvider implements FencedProvider {
   }
 
   async renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
+    for (const { holderId } of requests) this.#freshGrants.forget(holderId);
     const byName = new Map(requests.map(({ name }) => [name, [] as RenewRequest[]]));
     for (const request of requests) byName.get(request.name)?.push(request);
     const outcomes = new Map([...byName].flatMap(([name, group]) => this.#renewGroup(name, group)));
     return requests.flatMap((request) => outcomes.get(request) ?? []);
   }
 
-  release({ name, holderId, ttlMs, inDoubt }: ReleaseRequest): Reply<ReleaseOutcome> {
+  release(request: ReleaseRequest): Reply<ReleaseOutcome> {
+    const { name, holderId, ttlMs, inDoubt } = request;
     try {
-      if (inDoubt) tombstones.add(holderId, ttlMs, this.clock.monotonicMs());
+      const nowMs = this.clock.monotonicMs();
+      if (inDoubt) tombstones.add(holderId, ttlMs, nowMs);
+      else if (this.#freshGrants.release(request, nowMs)) return "released";
       const hash = hashOf(holderId);
       return this.#storeOf(name).release(({ holder }) => holder === hash) ? "released" : "absent";
     } catch {
@@ -186,7 +192,7 @@ class FileProvider implements FencedProvider {
     const note = formatNote(request, this.clock);
     let others: readonly StoredRecord[] = [];
     const fencingToken = store.acquire(
-      { ...recordRequest(request), note, freeOnExit },
+      Object.assign(recordRequest(request), { note, freeOnExit }),
       (records) => {
         if (admits(records, share, position)) return true;
         others = store.removeAbandoned(records);
@@ -195,6 +201,8 @@ class FileProvider implements FencedProvider {
     );
     if (fencingToken !== undefined) {
       reservations?.cancel(share);
+      const validUntilMs = sentAtMs + ttlMs;
+      this.#freshGrants.add(holderId, { name, file: store.lastFile, validUntilMs });
       return { granted: true, name, holderId, fencingToken, ttlMs, sentAtMs, validMs: ttlMs };
     }
     const delaysMs = others.map(({ remainingMs }) => remainingMs);

@@ -23,7 +23,7 @@ const FILE_NAME =
 /** Returns the part of the file name that follows the hash of the lock name. */
 export function formatRecord(record: LockRecord): string {
   const { holder, units, token, ttlMs, endsAtMs, clockId } = record;
-  return [holder, units, token, ttlMs, endsAtMs, clockId].join(".");
+  return `${holder}.${units}.${token}.${ttlMs}.${endsAtMs}.${clockId}`;
 }
 
 /** The inverse of {@link formatRecord}. Returns undefined for unrelated files. */
@@ -58,8 +58,10 @@ export function isHolder(record: LockRecord): boolean {
   return !isWaiter(record);
 }
 
+/** Loaded on first use. A static import would load node:crypto in programs that never use this provider. */
+let crypto: typeof import("node:crypto") | undefined;
+
 export function hashOf(text: string): string {
-  // A static import would load node:crypto in programs that never use this provider.
-  const { createHash } = process.getBuiltinModule("node:crypto");
-  return createHash("sha256").update(text).digest("hex").slice(0, 32);
+  crypto ??= process.getBuiltinModule("node:crypto");
+  return crypto.hash("sha256", text, "hex").slice(0, 32);
 }

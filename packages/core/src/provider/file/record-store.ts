@@ -44,6 +44,8 @@ export class RecordStore {
   readonly folder: string;
   /** The start of the file names that belong to this lock. */
   readonly prefix: string;
+  /** The file that this store wrote last. After a successful `acquire`, it is the record of the grant. */
+  lastFile = "";
   readonly #clock: Clock;
 
   constructor(root: string, name: string, clock: Clock) {
@@ -132,9 +134,10 @@ export class RecordStore {
     try {
       for (const { request, token, replaced } of changes) {
         const { holder, units, ttlMs } = request;
-        const record = { holder, units, token, ...expiry.after(ttlMs) };
+        const { endsAtMs, clockId } = expiry.after(ttlMs);
+        const record = { holder, units, token, ttlMs, endsAtMs, clockId };
         // Never reuse a file: another process may have written it in the same clock step and may still roll it back.
-        while (replaced.some(({ endsAtMs }) => endsAtMs === record.endsAtMs)) record.endsAtMs += 1;
+        while (replaced.some((old) => old.endsAtMs === record.endsAtMs)) record.endsAtMs += 1;
         const file = this.fileOf(record);
         const [source] = replaced;
         if (
@@ -144,6 +147,7 @@ export class RecordStore {
         )
           return false;
         obsolete.push(file);
+        this.lastFile = file;
       }
       if (!version.commit()) return false;
       obsolete = changes.flatMap(({ replaced }) => replaced.map(({ file }) => file));
@@ -180,7 +184,8 @@ export function contentOf(
 
 function create(file: string, content: string): boolean {
   try {
-    return winsRace(() => writeFileSync(file, content, { flag: "wx" }));
+    // With an explicit encoding, Node.js opens, writes and closes the file in one native call.
+    return winsRace(() => writeFileSync(file, content, { flag: "wx", encoding: "utf8" }));
   } catch (error) {
     // A full disk leaves an empty file, which would count as a holder.
     remove(file, "unknown");

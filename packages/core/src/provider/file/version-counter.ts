@@ -20,7 +20,7 @@ let highestVersion = 0n;
 
 /** Reads a shard's version. Returns undefined if the counter had to be initialized and must be read again. */
 export function readVersion(shard: string, clock: Clock): Version | undefined {
-  const folder = path.join(shard, "turn");
+  const folder = `${shard}${path.sep}turn`;
   const versions = versionsIn(folder);
   // During a rename, a listing can contain both names or neither.
   const current = versions.reduce(larger, 0n);
@@ -84,7 +84,7 @@ function versionsIn(folder: string): readonly bigint[] {
 }
 
 function fileOf(folder: string, version: bigint): string {
-  return path.join(folder, String(version));
+  return `${folder}${path.sep}${version}`;
 }
 
 function larger(one: bigint, other: bigint): bigint {
