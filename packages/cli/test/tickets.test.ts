@@ -89,6 +89,18 @@ holdfast renew --ticket-fd 3 3<${file} && holdfast release --ticket-fd 3 3<${fil
     expect(stdout).toMatch(/^\d+\n$/);
   });
 
+  test("can still be renewed after 62 renewals, and its token does not fall", async () => {
+    const ticket = newFile();
+    let lease = await locks.acquire("often", { ttlMs: 60_000 });
+    for (let count = 0; count < 62; count += 1) lease = await locks.adopt(lease.detach());
+    writeFileSync(ticket, JSON.stringify(lease.detach()));
+    const renewed = await holdfast(["renew", "--ticket", ticket, "--json"], { url: url() });
+    expect(renewed).toMatchObject({ code: 0, stderr: "" });
+    expect(JSON.parse(renewed.stdout).fencingToken).toBe(`${lease.fencingToken}`);
+    await using next = await locks.adopt(JSON.parse(readFileSync(ticket, "utf8")));
+    expect(next.fencingToken).toBe((lease.fencingToken ?? 0n) + 1n);
+  });
+
   test("of a lost lock causes exit code 76 and is deleted", async () => {
     const ticket = newFile();
     await acquire("lost", ticket);

@@ -5,6 +5,9 @@ import { UsageError } from "../usage-error.ts";
 import { mayBeHeldElsewhere } from "./ticket-origin.ts";
 import { discard, readTicket, type TicketStore, ticketStore } from "./ticket-store.ts";
 
+/** The highest `localIndex` of a ticket. Its adopter gets the last token of the grant, and cannot detach again. */
+const LAST_TICKET_INDEX = 62;
+
 /** Adopts the lease of a ticket and passes it to `use`. Rejects with LEASE_LOST if the lock is not held. */
 export async function useTicket(
   commandLine: CommandLine,
@@ -15,7 +18,7 @@ export async function useTicket(
   const locks = await openLocks(commandLine.flags);
   try {
     assertSupportsTickets(locks);
-    const lease = await locks.adopt(ticket).catch((error: unknown) => {
+    const lease = await locks.adopt(detachable(ticket)).catch((error: unknown) => {
       if (LockError.is(error) && error.code === "LEASE_LOST" && "file" in store) {
         const action = discardIfLost(store.file, ticket, locationOf(commandLine.flags));
         throw new LockError("LEASE_LOST", `${error.message}; ${action}`, error);
@@ -32,6 +35,15 @@ export async function useTicket(
   } finally {
     await locks.close();
   }
+}
+
+/**
+ * Each `renew` adopts and detaches, which uses up one of the grant's tokens. The holder stays the same, so it keeps
+ * its current token once they run out.
+ */
+function detachable(ticket: Ticket): Ticket {
+  if (ticket?.localIndex !== LAST_TICKET_INDEX) return ticket;
+  return { ...ticket, localIndex: LAST_TICKET_INDEX - 1 };
 }
 
 export function assertSupportsTickets({ capabilities }: Locks): void {
