@@ -38,7 +38,7 @@ test(
     ]);
     const code = await chaos.exitCode();
     requireServer(chaos);
-    expect(chaos.stdout).toMatch(/Nothing was found\.\n/);
+    expect(chaos.stdout).toMatch(/No violations found\.\n/);
     expect(code).toBe(0);
     const result = JSON.parse(await readFile(json, "utf8"));
     expect(result).toMatchObject({ backend: "redis", subject: "holdfast", seed: 7, problems: [] });
@@ -48,7 +48,7 @@ test(
     expect(result.counts.shared).toBeGreaterThan(10);
     const written = result.writes.map(({ accepted }: { accepted: number }) => accepted);
     expect(Math.min(...written)).toBeGreaterThan(0);
-    expect(await readFile(page, "utf8")).toContain("no checker found anything");
+    expect(await readFile(page, "utf8")).toContain("No violations or leaks found");
     // Of the run, of each worker, and of the one that came when everything was mended.
     expect(await readdir(history)).toEqual(
       expect.arrayContaining(["chaos.jsonl", "w1.jsonl", "w4.jsonl", "probe.jsonl"]),
@@ -79,7 +79,7 @@ test(
     const messages = problems.map(({ message }: { message: string }) => message);
     expect(messages).toContainEqual(expect.stringContaining("key left:fence was left"));
     expect(messages).toContainEqual(expect.stringContaining("nobody handles this"));
-    expect(chaos.stdout).toMatch(/^exclusion: \d+ \(beside \d+ holders\)$/m);
+    expect(chaos.stdout).toMatch(/^exclusion: \d+ \(overlapping \d+ holders\)$/m);
     expect(await readFile(page, "utf8")).toMatch(/<svg[^>]*>.*both rely on the lock/s);
     expect(existsSync(path.join(historyFolder, "chaos.jsonl"))).toBe(true);
     await rm(historyFolder, { recursive: true });
@@ -128,7 +128,7 @@ test.runIf(existsSync("/proc/self/task")).each([
     chaos.signalGroup(signal);
     expect(await ended).toBe(code);
     expect(chaos.stdout).toMatch(/^holdfast on redis, seed 3: .*, ended early$/m);
-    expect(chaos.stdout).toContain("Nothing was found.");
+    expect(chaos.stdout).toContain("No violations found.");
     await until("no child is left", () => children.every((child) => !existsSync(`/proc/${child}`)));
   },
   RUN_MS_MAX,

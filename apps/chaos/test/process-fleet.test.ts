@@ -38,7 +38,7 @@ test.runIf(process.platform !== "win32")(
       await rm(folder, { recursive: true });
     }
     expect(blamed).toEqual([
-      expect.stringMatching(/^background: process w1 ended with 1 as it closed: Error: too late/),
+      expect.stringMatching(/^background: process w1 ended with 1 while closing: Error: too late/),
     ]);
   },
   60_000,

@@ -93,7 +93,7 @@ describe("the command", () => {
   test("prints its progress and its result", async () => {
     expect((await run(["--help"])).stdout).toContain("--cycles n");
     const { code, stdout } = await run(["--backend", "memory", "--cycles", "1000"]);
-    expect(stdout).toContain("nothing is left\nclean\n");
+    expect(stdout).toContain("no leftovers\nclean\n");
     expect(code).toBe(0);
   });
 });
@@ -108,7 +108,7 @@ test.each(["memory", "redis"])(
     // As a terminal does: the whole group.
     process.kill(-pid, "SIGINT");
     const { code, stdout } = await ended(child);
-    expect(stdout).toContain("nothing is left\nclean, ended early\n");
+    expect(stdout).toContain("no leftovers\nclean, ended early\n");
     expect(code).toBe(130);
     expect(tree.filter(isRunning)).toEqual([]);
   },

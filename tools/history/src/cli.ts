@@ -81,7 +81,7 @@ function parse(args: readonly string[]): CommandLine {
   }
   const { values, positionals } = parsed;
   const [command, ...files] = positionals;
-  if (command === undefined) throw new UsageError("say what to do: check FILE...");
+  if (command === undefined) throw new UsageError("missing command; expected check FILE...");
   if (command !== "check") {
     throw new UsageError(`there is no command ${JSON.stringify(command)}, only check FILE...`);
   }
@@ -169,6 +169,6 @@ try {
   const isUsage = error instanceof UsageError;
   if (!isUsage && !isOfFiles(error)) throw error;
   process.stderr.write(`history: ${error.message}\n`);
-  if (isUsage) process.stderr.write("--help says what it takes\n");
+  if (isUsage) process.stderr.write("Use --help for usage.\n");
   process.exitCode = isUsage ? EXIT_USAGE : EXIT_FILES;
 }

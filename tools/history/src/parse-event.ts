@@ -7,7 +7,7 @@ const text: FieldRule = (value) => (typeof value === "string" ? undefined : "a s
 const wholeNs: FieldRule = (value) =>
   Number.isSafeInteger(value) ? undefined : "a whole number of nanoseconds";
 const count: FieldRule = (value) =>
-  Number.isSafeInteger(value) && Number(value) > 0 ? undefined : "a whole number from 1 on";
+  Number.isSafeInteger(value) && Number(value) > 0 ? undefined : "a positive whole number";
 const duration: FieldRule = (value) =>
   typeof value === "number" && value > 0 ? undefined : "a positive number of milliseconds";
 const oneOf =

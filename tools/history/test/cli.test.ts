@@ -66,7 +66,7 @@ describe("history check", () => {
       ),
     );
     const { code, stdout } = await run("check", ...files, "--hand-off-ms", "49");
-    expect(stdout).toContain("hand-off of lock: a was over and b waited 50 ms more");
+    expect(stdout).toContain("hand-off of lock: a had ended and b waited 50 ms more");
     expect(stdout).toContain("8 events, 1 lock, 1 violation\n");
     expect(code).toBe(1);
   });
@@ -82,7 +82,7 @@ describe("history check", () => {
   });
 
   test.each([
-    [[], "say what to do"],
+    [[], "missing command"],
     [[""], 'there is no command "", only check'],
     [["look", "file"], 'there is no command "look", only check'],
     [["check"], "check needs the files of a run"],

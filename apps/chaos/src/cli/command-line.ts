@@ -88,7 +88,9 @@ function readSubject(wish: unknown, { id: backend }: BackendFixture): string {
   const here = subjects.filter((subject) => subject.backends.includes(backend));
   if (here.some(({ id }) => id === name)) return name;
   const ids = here.map(({ id }) => id).join(", ");
-  throw new UsageError(`--peer does not know "${name}" on ${backend}; it takes ${ids}, or a file`);
+  throw new UsageError(
+    `--peer: unknown library "${name}" on ${backend}; expected one of ${ids}, or a file`,
+  );
 }
 
 function readFaults(wish: unknown): readonly Fault[] | undefined {
@@ -99,7 +101,7 @@ function readFaults(wish: unknown): readonly Fault[] | undefined {
   const unknown = ids.find((id) => !faults.some((fault) => fault.id === id));
   if (unknown === undefined) return faults.filter(({ id }) => ids.includes(id));
   const known = faults.map(({ id }) => id).join(", ");
-  throw new UsageError(`--faults does not know "${unknown}"; it takes ${known}`);
+  throw new UsageError(`--faults: unknown fault "${unknown}"; expected one of ${known}`);
 }
 
 /** The history of one run, and of nothing else. */

@@ -101,7 +101,7 @@ export const workerFaults: readonly Fault[] = [
       const waiterCount = random.integer(WAITERS_MIN, WAITERS_MAX);
       const name = random.pick(fleet.names);
       const waitMsMax = Math.round(random.between(0.05, 0.5) * ttlMsMax);
-      note(`${waiterCount} of ${name}, for ${waitMsMax} ms at most`);
+      note(`${waiterCount} waiters on ${name}, for up to ${waitMsMax} ms`);
       for (let index = 0; index < fleet.size; index += 1) {
         fleet.gather(index, { name, waiterCount: Math.ceil(waiterCount / fleet.size), waitMsMax });
       }

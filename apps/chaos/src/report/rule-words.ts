@@ -9,5 +9,5 @@ export function ruleWords(rule: string, problems: readonly Problem[]): string {
   const broken = problems.filter((problem) => problem.rule === rule);
   if (rule !== "exclusion") return `${rule}: ${broken.length}`;
   const holders = new Set(broken.map(({ events }) => events[0]?.hold));
-  return `${rule}: ${broken.length} (beside ${counted(holders.size, "holder")})`;
+  return `${rule}: ${broken.length} (overlapping ${counted(holders.size, "holder")})`;
 }

@@ -31,30 +31,33 @@ export function figuresOf(result: RunResult): readonly (readonly [what: string, 
   const sum = (of: (tally: (typeof writes)[number]) => number): number =>
     writes.reduce((total, tally) => total + of(tally), 0);
   const fence = isFenced
-    ? `${number(sum(({ refused }) => refused))} refused by their token`
+    ? `${number(sum(({ refused }) => refused))} rejected by fencing`
     : "no tokens";
   const written = `${number(sum(({ accepted }) => accepted))} accepted, ${fence}, ${number(sum(({ lost }) => lost))} lost`;
   return [
     [
       "workers",
-      `${processCount} at a time, ${number(counts.processes)} in all, on ${counted(names.length, "name")}, with ttls of ${ttlsMs.map(number).join(", ")} ms`,
+      `${processCount} at a time, ${number(counts.processes)} in total, on ${counted(names.length, "name")}, with TTLs of ${ttlsMs.map(number).join(", ")} ms`,
     ],
     [
       "locks",
-      `${number(counts.cycles)} granted, ${number(counts.shared)} of them shared, ${number(counts.refused)} refused, ${number(counts.unknown)} unknown, ${counted(counts.renewals, "renewal")}, ${counted(counts.losses, "loss", "losses")} told`,
+      `${number(counts.cycles)} granted, ${number(counts.shared)} of them shared, ${number(counts.refused)} refused, ${number(counts.unknown)} unknown, ${counted(counts.renewals, "renewal")}, ${counted(counts.losses, "loss", "losses")} reported`,
     ],
     ["writes", written],
-    ["calm", `${calmSeconds.toFixed(1)} s, in which what has to come in time was looked at`],
-    ["hand-off in calm", quantiles(handOffMs)],
-    ["from the kill of a holder in calm to the next", quantiles(crashHandOffMs)],
+    [
+      "calm periods",
+      `${calmSeconds.toFixed(1)} s without faults, in which time limits were checked`,
+    ],
+    ["hand-offs in calm periods", quantiles(handOffMs)],
+    ["crash recoveries in calm periods", quantiles(crashHandOffMs)],
     ["checked", `${counted(counts.events, "event")} in ${checkSeconds.toFixed(1)} s`],
   ];
 }
 
 function quantiles(times: Quantiles | undefined): string {
-  if (times === undefined) return "none without a fault near it";
+  if (times === undefined) return "no samples";
   const { count, p50, p99, max } = times;
-  return `${number(count)}, p50 ${p50.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, at most ${max.toFixed(1)} ms`;
+  return `${number(count)}, p50 ${p50.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, max ${max.toFixed(1)} ms`;
 }
 
 function number(value: number): string {

@@ -21,13 +21,13 @@ export function summaryText(result: RunResult): string {
     figuresOf(result)
       .map(([what, figure]) => `${what}: ${figure}`)
       .join("\n"),
-    ...leftOut.map(({ id, why }) => `not done: ${id}: ${why}`),
+    ...leftOut.map(({ id, why }) => `skipped ${id}: ${why}`),
     ...(undecided.length === 0
       ? []
-      : [`no order was found, nor that there is none: ${undecided.join(", ")}`]),
+      : [`the linearizability check was inconclusive for: ${undecided.join(", ")}`]),
     verdictText(result),
     ...(historyFolder === undefined ? [] : [`The history is in ${historyFolder}`]),
-    `The same faults again: ${repeatCommand(result)}`,
+    `To repeat these faults: ${repeatCommand(result)}`,
   ];
   return `${parts.join("\n")}\n`;
 }
@@ -35,14 +35,15 @@ export function summaryText(result: RunResult): string {
 function faultTable({ faults }: RunResult): string {
   const rows = faultRows(faults);
   return drawnTable(
-    ["fault", "times", "seconds"],
+    ["fault", "count", "seconds"],
     rows.map(({ id, count, seconds }) => [id, String(count), seconds.toFixed(1)]),
   );
 }
 
 function verdictText({ problems, brokenOff }: RunResult): string {
-  const broken = brokenOff === undefined ? [] : [colors.yellow(`The run broke off: ${brokenOff}`)];
-  if (problems.length === 0) return [...broken, colors.green("Nothing was found.")].join("\n");
+  const broken =
+    brokenOff === undefined ? [] : [colors.yellow(`The run was aborted: ${brokenOff}`)];
+  if (problems.length === 0) return [...broken, colors.green("No violations found.")].join("\n");
   const rules = Object.keys(countsBy(problems, ({ rule }) => rule));
   const found = rules.flatMap((rule) => [
     colors.red(ruleWords(rule, problems)),

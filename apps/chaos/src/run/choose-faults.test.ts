@@ -21,7 +21,7 @@ test("a fault for other backends is reported as skipped only if it was requested
   });
   expect(chooseFaults(redis, holdfast, { known, asked })).toEqual({
     faults: named("worker-killed"),
-    leftOut: [{ id: "compacted", why: "it is for other backends" }],
+    leftOut: [{ id: "compacted", why: "it does not apply to this backend" }],
   });
 });
 
@@ -41,6 +41,6 @@ test("clock faults are skipped for a library that does not use the injected cloc
   expect(chooseFaults(redis, holdfast, { known, asked: undefined }).faults).toEqual(known);
   expect(chooseFaults(redis, {}, { known, asked: undefined })).toEqual({
     faults: [],
-    leftOut: [{ id: "worker-suspended", why: "this library looks at other clocks" }],
+    leftOut: [{ id: "worker-suspended", why: "this library does not use the injected clock" }],
   });
 });

@@ -34,7 +34,9 @@ export function chooseFaults(
     // What is for other backends is missing here only to who asked for it.
     if (applies === false && !isAsked) continue;
     const isSeen = fault.movesTargetClock !== true || subject.isOnTargetClock === true;
-    const why = isSeen ? whyNot(fault, applies, isAsked) : "this library looks at other clocks";
+    const why = isSeen
+      ? whyNot(fault, applies, isAsked)
+      : "this library does not use the injected clock";
     if (why === undefined) faults.push(fault);
     else leftOut.push({ id: fault.id, why });
   }
@@ -51,7 +53,7 @@ function whyNot(
   applies: boolean | string,
   isAsked: boolean,
 ): string | undefined {
-  if (applies === false) return "it is for other backends";
+  if (applies === false) return "it does not apply to this backend";
   if (applies !== true) return applies;
   return isAsked ? undefined : leftOut;
 }

@@ -16,13 +16,13 @@ export type Blame = (rule: string, message: string) => void;
 
 /** Rules of the run itself; all others are checkers of the history. */
 export const runRules: Readonly<Record<string, string>> = {
-  background: "a process ended, or rejected, although nobody had asked for it",
-  close: "a process that was asked to close did not end",
-  hang: "a call was not answered, long after every fault was over",
-  error: "a call ended with an error that it may not end with",
-  leaks: "something was left when everybody had gone",
-  "spurious-loss": "a lock that is renewed was lost, and nothing had been broken meanwhile",
-  sleep: "a lock was relied on although its machine had slept past its end",
-  untold: "a holder found a loss by asking, and its signal had not told",
-  progress: "a fresh client was not given a free name when everything was mended",
+  background: "a process exited unexpectedly or had an unhandled rejection",
+  close: "a process did not exit after closing",
+  hang: "a call was still pending long after all faults had healed",
+  error: "a call failed with an unexpected error",
+  leaks: "data or connections remained after all clients had closed",
+  "spurious-loss": "a renewed lock was lost although no fault was active",
+  sleep: "a lease was still valid after a suspend that outlasted it",
+  untold: "a lease was invalid, but its signal had not aborted",
+  progress: "a new client could not acquire a free lock after all faults had healed",
 };

@@ -204,17 +204,16 @@ export class ProcessFleet implements Fleet {
   async #judge(slot: WorkerSlot, { code, signal, stderr }: ProcessEnd): Promise<void> {
     const { blame, signal: ended } = this.#options;
     const name = slot.process.plan.process;
-    if (code === LEFTOVER_EXIT_CODE)
-      blame("leaks", `process ${name} had closed, and kept ${stderr}`);
+    if (code === LEFTOVER_EXIT_CODE) blame("leaks", `process ${name} closed but leaked ${stderr}`);
     if (slot.fate === "closes" && !GOOD_ENDS.has(code ?? signal) && !ended.aborted)
-      blame("background", `process ${name} ended with ${code ?? signal} as it closed: ${stderr}`);
+      blame("background", `process ${name} ended with ${code ?? signal} while closing: ${stderr}`);
     if (slot.fate !== "runs") return;
     // Nobody saw when it began to end; by now it relies on nothing any more.
     this.#record(slot, "crash", "ended by itself");
     if (code === UNCONNECTED_EXIT_CODE) {
       await sleep(RECONNECT_PAUSE_MS);
     } else if (code !== BACKGROUND_EXIT_CODE && !ended.aborted) {
-      blame("background", `process ${name} ended by itself: ${signal ?? code} ${stderr}`);
+      blame("background", `process ${name} exited unexpectedly: ${signal ?? code} ${stderr}`);
     }
   }
 

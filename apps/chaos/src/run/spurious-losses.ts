@@ -3,7 +3,10 @@ import { NOT_RENEWED } from "../worker/worker-message.ts";
 import type { Problem } from "./problem.ts";
 
 /** Losses by time alone, as the word of no backend told them. */
-const BY_TIME: ReadonlySet<string | undefined> = new Set(["expired", "found when asked"]);
+const BY_TIME: ReadonlySet<string | undefined> = new Set([
+  "expired",
+  "detected by a validity check",
+]);
 /** A busy machine may hold up the renewals of a shorter lock for too long, which nobody notices. */
 const BY_TIME_TTL_MS_MIN = 2_000;
 

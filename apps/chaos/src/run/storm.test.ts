@@ -46,7 +46,7 @@ test("if a fault cannot be injected, concurrent faults are healed before the sto
   };
   const scene = { deployment, fleet, ttlMsMax: 1_000, signal };
   const storm = new Storm({ seed: 1, faults: [lasting, impossible], scene, recorder });
-  await expect(storm.rage(HOUR_MS)).rejects.toThrow("impossible could not be done");
+  await expect(storm.rage(HOUR_MS)).rejects.toThrow("impossible could not be injected");
   expect(isBroken).toBe(false);
   expect(storm.underWay.size).toBe(0);
 });

@@ -93,7 +93,7 @@ export class Storm {
         note: (text) => void notes.push(text),
       });
     } catch (error) {
-      throw new Error(`${fault.id} could not be done: ${String(error)}`, { cause: error });
+      throw new Error(`${fault.id} could not be injected: ${String(error)}`, { cause: error });
     } finally {
       this.underWay.delete(fault.id);
       const note = notes.join(", ");

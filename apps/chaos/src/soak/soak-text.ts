@@ -10,26 +10,26 @@ export function soakText(result: SoakResult): string {
   const rate = seconds > 0 ? Math.round(cycles / seconds) : 0;
   const failed = Object.entries(faults).map(([code, count]) => `${count} × ${code}`);
   return [
-    `${backend}: ${counted(cycles, "cycle")} of ${counted(callers, "caller")} in ${seconds.toFixed(1)} s, ${whole(rate)} a second`,
-    `  ${whole(result.serverCycles)} granted by the backend, ${whole(result.localCycles)} handed on inside the process`,
-    `  ${counted(result.withdrawn, "wait")} withdrawn, ${counted(result.renewals, "renewal")}${failed.length > 0 ? `; failed: ${failed.join(", ")}` : ""}`,
+    `${backend}: ${counted(cycles, "cycle")} of ${counted(callers, "caller")} in ${seconds.toFixed(1)} s, ${whole(rate)} per second`,
+    `  ${whole(result.serverCycles)} granted by the backend, ${whole(result.localCycles)} handed off locally`,
+    `  ${counted(result.withdrawn, "wait")} cancelled, ${counted(result.renewals, "renewal")}${failed.length > 0 ? `; failed: ${failed.join(", ")}` : ""}`,
     `  ${slopeText(result.slope)}`,
     `  ${memoryText(result)}`,
-    ...(leftovers.length === 0 ? ["  nothing is left"] : ["  left behind:"]),
+    ...(leftovers.length === 0 ? ["  no leftovers"] : ["  leftovers:"]),
     ...leftovers.map((what) => `    ${what}`),
     `${isClean(result) ? "clean" : "NOT CLEAN"}${result.isInterrupted ? ", ended early" : ""}`,
   ].join("\n");
 }
 
 function slopeText({ leastSquares, median, resolution, verdict }: Slope): string {
-  const fits = `${leastSquares.toFixed(3)} bytes a cycle by least squares, ${median.toFixed(3)} by the median`;
+  const fits = `${leastSquares.toFixed(3)} bytes per cycle (least squares), ${median.toFixed(3)} (median)`;
   switch (verdict) {
     case "flat":
       return `memory: ${fits}; below ${BYTES_PER_CYCLE_MAX}`;
     case "leaks":
       return `memory GROWS: ${fits}`;
     case "too-short":
-      return `memory: ${fits}; too few cycles to tell less than ${resolution.toFixed(1)} from nothing`;
+      return `memory: ${fits}; too few cycles to detect growth below ${resolution.toFixed(1)}`;
   }
 }
 

@@ -115,6 +115,6 @@ async function leave(child: ChildProcess): Promise<readonly string[]> {
   child.send({ order: "leave" } satisfies SoakOrder);
   return await gone.then(
     () => [],
-    () => ["process: it does not end by itself"],
+    () => ["process: did not exit after close()"],
   );
 }

@@ -49,7 +49,7 @@ describe("a caller of a library that has no timeout", () => {
     const first = held(await client.acquire(WISH));
     const waiting = client.acquire(WISH);
     await until("the hang is told", () => hangs.length > 0);
-    expect(hangs).toEqual(["acquire of orders: no answer for 20 ms"]);
+    expect(hangs).toEqual(["acquire of orders: no response for 20 ms"]);
     await first.release();
     await held(await waiting).release();
   });

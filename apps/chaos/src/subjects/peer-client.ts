@@ -97,7 +97,7 @@ class PeerClient implements SubjectClient {
     const holding: Holding = {
       name,
       ...(client.onLost && {
-        onLost: (tell) => client.onLost?.(held, () => tell("the library says so")),
+        onLost: (tell) => client.onLost?.(held, () => tell("reported by the library")),
       }),
       ...(client.validForMs && {
         validForMs: () => client.validForMs?.(held) ?? 0,
@@ -128,7 +128,7 @@ class PeerClient implements SubjectClient {
 
   /** Tells when a call has no answer for much too long. The watch does not keep the process alive. */
   async #watched<Result>(what: string, call: () => Promise<Result>): Promise<Result> {
-    const tell = (): void => this.#onHang(`${what}: no answer for ${this.#hangMs} ms`);
+    const tell = (): void => this.#onHang(`${what}: no response for ${this.#hangMs} ms`);
     const timer = setTimeout(tell, this.#hangMs).unref();
     try {
       return await call();

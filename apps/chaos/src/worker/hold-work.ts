@@ -68,6 +68,7 @@ async function add(tracked: TrackedHolding, host: WorkerHost): Promise<void> {
 
 function mayWrite(tracked: TrackedHolding, { blame }: WorkerHost): boolean {
   const answer = tracked.mayWrite();
-  if (tracked.isUntold) blame("untold", `${tracked.facts.hold} had to ask to learn of its loss`);
+  if (tracked.isUntold)
+    blame("untold", `${tracked.facts.hold} was lost, but its signal had not aborted`);
   return answer;
 }

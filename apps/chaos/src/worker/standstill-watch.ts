@@ -41,7 +41,7 @@ export class StandstillWatch implements Disposable {
     const stoodMs = (nowNs - this.#lastNs) / NS_PER_MS;
     const { user, system } = process.cpuUsage(this.#cpu);
     if (stoodMs > LATE_MS_MIN && (user + system) / US_PER_MS < stoodMs * CPU_SHARE_MAX) {
-      const detail = "not let on the processor";
+      const detail = "not scheduled by the operating system";
       this.#stoodMs += stoodMs;
       this.#record({ operation: "pause", atNs: this.#lastNs, detail });
       this.#record({ operation: "resume", atNs: nowNs, detail });

@@ -53,7 +53,7 @@ export class TrackedHolding {
     this.#look();
     if (!this.isOver && this.holding.isValid?.() !== false) return true;
     this.#isUntold = !this.isOver && this.holding.onLost !== undefined;
-    this.#lost("found when asked");
+    this.#lost("detected by a validity check");
     return false;
   }
 
@@ -68,7 +68,7 @@ export class TrackedHolding {
     if (this.isOver || this.holding.validForMs === undefined) return false;
     this.#look();
     if (this.holding.validForMs() > ms) return false;
-    this.#lost("slept past its end");
+    this.#lost("expired during a suspend");
     return true;
   }
 

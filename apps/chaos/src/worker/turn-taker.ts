@@ -96,7 +96,8 @@ export class TurnTaker {
       held.push(tracked);
       const lease: Pick<Lease, "assertValid" | "release"> = {
         assertValid: () => {
-          if (!tracked.mayWrite()) throw new Error(`${name} was lost before the other was had`);
+          if (!tracked.mayWrite())
+            throw new Error(`${name} was lost before the second lock was acquired`);
         },
         release: async () => {
           // `acquireAll` cancels the minimum holds of a set that it could not complete.
@@ -156,7 +157,7 @@ export class TurnTaker {
     const { random, pending } = this.#host;
     pending.add(controller);
     if (!random.chance(ABORT_CHANCE)) return;
-    const abort = (): void => controller.abort(new Error("the caller has changed its mind"));
+    const abort = (): void => controller.abort(new Error("cancelled by the caller"));
     // Before it is asked, at once after, and any time later.
     const afterMs = random.pick([-1, 0, 1, random.between(0, this.#ttlMs)]);
     if (afterMs < 0) abort();

@@ -128,7 +128,10 @@ export class Worker {
     clock.sleptMs += ms;
     for (const { holding, facts } of ended) {
       if (holding.isValid?.() !== true) continue;
-      host.blame("sleep", `${facts.hold} is relied on after a sleep of ${ms} ms, past its end`);
+      host.blame(
+        "sleep",
+        `${facts.hold} is still valid after a suspend of ${ms} ms that outlasted it`,
+      );
     }
   }
 
@@ -154,7 +157,7 @@ export class Worker {
         // A process that did not run for much of its wait has seen too little to say anything.
         const hasRun = this.#watch.stoodMs - stoodMs < probeWaitMs * STOOD_SHARE_MAX;
         if (!hasRun && tryCount < PROBE_TRIES_MAX) continue;
-        return host.blame("progress", `${name} was not given to a fresh client: ${why}`);
+        return host.blame("progress", `${name} was not granted to a new client: ${why}`);
       }
     };
     await Promise.all(names.map(probeOne));

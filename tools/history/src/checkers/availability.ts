@@ -81,7 +81,7 @@ function violation(hold: Hold, asked: HistoryEvent, answered: HistoryEvent): Vio
   return {
     checker: "availability",
     name: hold.name,
-    message: `${hold.hold} was answered ${answered.phase} after ${took}, and nobody can have held the lock`,
+    message: `${hold.hold} ended with ${answered.phase} after ${took}, although the lock was free`,
     events: [asked, answered],
   };
 }

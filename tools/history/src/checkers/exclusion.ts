@@ -53,14 +53,14 @@ function crowded(belief: Belief, others: readonly Belief[]): readonly Violation[
     const units = inside.reduce((sum, { hold }) => sum + (hold.share?.units ?? 1), 0);
     if (units <= limit) continue;
     const who = inside.map(({ hold }) => hold.hold).join(", ");
-    return [violation(belief, `${who} rely on ${units} of ${limit} places`, inside)];
+    return [violation(belief, `${who} rely on ${units} of ${limit} permits`, inside)];
   }
   return [];
 }
 
 function overlap(one: Belief, other: Belief): Violation {
   const lastsNs = Math.min(one.endNs, other.endNs) - other.startNs;
-  const lasts = Number.isFinite(lastsNs) ? `for ${inMilliseconds(lastsNs)}` : "without an end";
+  const lasts = Number.isFinite(lastsNs) ? `for ${inMilliseconds(lastsNs)}` : "indefinitely";
   const message = `${one.hold.hold} and ${other.hold.hold} both rely on the lock ${lasts}`;
   return violation(other, message, [one, other]);
 }

@@ -93,7 +93,7 @@ function miscounts(writes: readonly Call[], reads: readonly Call[]): readonly Fi
     const atLeast = countWhile(accepted, (atNs) => atNs < invoke.atNs);
     const atMost = countWhile(begun, (atNs) => atNs <= end.atNs);
     if (atLeast <= end.value && end.value <= atMost) return [];
-    const bounds = `${atLeast} were accepted before it and ${atMost} asked for`;
+    const bounds = `${atLeast} were accepted before it and ${atMost} requested`;
     return [[`a read counted ${end.value} additions, when ${bounds}`, invoke, end]];
   });
 }

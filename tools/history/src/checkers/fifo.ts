@@ -51,7 +51,7 @@ function violation(earlier: Hold, later: Hold): Violation {
   return {
     checker: "fifo",
     name: later.name,
-    message: `${later.hold} was served before ${earlier.hold}, which stood in line before it asked`,
+    message: `${later.hold} was served before ${earlier.hold}, which was already queued`,
     events: proof.sort((one, other) => one.atNs - other.atNs),
   };
 }

@@ -62,7 +62,7 @@ function slow(
     .filter(([vacancy, { asked }]) => asked.atNs < vacancy.startNs)
     .map(([{ name, after }, { asked, startNs, endNs }]) => ({
       name,
-      message: `${after?.hold} was over and ${asked.hold} waited ${inMilliseconds(endNs - startNs)} more`,
+      message: `${after?.hold} had ended and ${asked.hold} waited ${inMilliseconds(endNs - startNs)} more`,
       events: [...(after?.events ?? []), asked],
     }));
 }

@@ -45,7 +45,7 @@ function violation(
   return {
     checker: "linearizability",
     name,
-    message: `no order of what succeeded is possible: ${when} comes none of ${what}`,
+    message: `the history is not linearizable: ${when}, none of these can follow: ${what}`,
     events: events.sort((one, other) => one.atNs - other.atNs),
   };
 }

@@ -37,7 +37,7 @@ interface Cause {
 
 function causesOf(hold: Hold): readonly Cause[] {
   const { granted, believed, finalNs, events } = hold;
-  const [never, over] = [Number.POSITIVE_INFINITY, "its validity was over"];
+  const [never, over] = [Number.POSITIVE_INFINITY, "its lease had expired"];
   const causes: Cause[] = believed.flatMap(({ endNs, from }, index) => {
     const untilNs = believed[index + 1]?.startNs ?? never;
     return endNs < finalNs ? [{ atNs: endNs, untilNs, what: over, event: from }] : [];
@@ -56,8 +56,8 @@ function violation(hold: Hold, cause: Cause): Violation {
   const told = hold.events.find(({ operation }) => operation === "lost");
   const when =
     told === undefined
-      ? "was not told"
-      : `was told ${inMilliseconds(told.atNs - cause.atNs)} later`;
+      ? "was not notified"
+      : `was notified ${inMilliseconds(told.atNs - cause.atNs)} later`;
   const granted = hold.granted === undefined ? [] : [hold.granted];
   const events = new Set([...granted, cause.event, ...(told === undefined ? [] : [told])]);
   return {

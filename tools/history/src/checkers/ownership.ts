@@ -61,7 +61,7 @@ function offenceOf(hold: Hold, { invoke }: Call, { released, lost }: Ends): Offe
   if (invoke.operation !== "renew" || lost === undefined || lost.atNs >= invoke.atNs) {
     return undefined;
   }
-  return { although: "its loss was told", proof: [lost] };
+  return { although: "its loss was reported", proof: [lost] };
 }
 
 /** Another holder that began to rely on the lock after this one was granted and before the call. */

@@ -12,8 +12,8 @@ export function checkTermination(history: readonly HistoryEvent[]): readonly Vio
   const { calls, orphans } = pairCalls(history);
   const open = calls.filter(({ invoke, end }) => end === undefined && !crashNs.has(invoke.process));
   return [
-    ...open.map(({ invoke }) => violation(invoke, "was never answered")),
-    ...orphans.map((event) => violation(event, `was answered ${event.phase} and nobody had asked`)),
+    ...open.map(({ invoke }) => violation(invoke, "never completed")),
+    ...orphans.map((event) => violation(event, `ended with ${event.phase} without an invocation`)),
   ];
 }
 

@@ -34,8 +34,8 @@ export function waitsBesideSharers(
       const idle = isReader(hold) ? gaps(wait, taken) : [];
       const passed = gaps(wait, conditions.faults).flatMap((calm) => passing(calm, sharing));
       return [
-        ...longer(idle, wakeUpMs).map(found(hold, "for a lock that all others shared")),
-        ...longer(passed, turnMs).map(found(hold, "while others who asked later came to share")),
+        ...longer(idle, wakeUpMs).map(found(hold, "for a lock that had only shared holders")),
+        ...longer(passed, turnMs).map(found(hold, "while later shared requests overtook it")),
       ].slice(0, 1);
     });
   });

@@ -9,7 +9,7 @@ const FREED_BYTES_MIN = 1_024;
 /** Collects the garbage and measures what is left. Needs `--expose-gc`. */
 export async function measureMemory(cycles: number): Promise<MemorySample> {
   const collect = globalThis.gc;
-  if (collect === undefined) throw new Error("memory is measured under --expose-gc only");
+  if (collect === undefined) throw new Error("measuring memory requires --expose-gc");
   let before = Number.POSITIVE_INFINITY;
   for (let count = 0; count < COLLECTION_COUNT_MAX; count += 1) {
     await turnOfLoop();
