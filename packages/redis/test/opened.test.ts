@@ -210,22 +210,13 @@ test.each(drivers)("TLS through %s sends the server name (SNI)", async (driver) 
       driver,
       tls: { ca: certificatePem },
     });
-    await new Promise<void>((resolve) => router.listen(0, "127.0.0.1", resolve));
-    const { port } = router.address() as AddressInfo;
-    for (const host of ["localhost", "127.0.0.1"]) {
-      await using provider = redis({
-        url: `rediss://${host}:${port}`,
-        driver,
-        tls: { ca: certificatePem },
-      });
-      const before = named.length;
-      const failure = faultOf(provider.ping());
-      await until("the router receives a connection", () => named.length > before);
-      // Otherwise ioredis reconnects until the connection timeout.
-      await provider[Symbol.asyncDispose]();
-      await failure;
-    }
-    expect(new Set(named)).toEqual(new Set(["localhost", false]));
-    router.close();
-  },
-);
+    const before = named.length;
+    const failure = faultOf(provider.ping());
+    await until("the router receives a connection", () => named.length > before);
+    // Otherwise ioredis reconnects until the connection timeout.
+    await provider[Symbol.asyncDispose]();
+    await failure;
+  }
+  expect(new Set(named)).toEqual(new Set(["localhost", false]));
+  router.close();
+});
