@@ -21,6 +21,9 @@ catalogs:
     mysql2:
       specifier: 3.27.0
       version: 3.27.0
+    node-zookeeper-client:
+      specifier: 1.1.3
+      version: 1.1.3
     pg:
       specifier: 8.23.1
       version: 8.23.1
@@ -267,6 +270,9 @@ importers:
       '@holdfast/test-servers':
         specifier: workspace:*
         version: link:../../tools/test-servers
+      '@holdfast/zookeeper':
+        specifier: workspace:*
+        version: link:../zookeeper
       etcd3:
         specifier: 'catalog:'
         version: 1.1.2
@@ -279,6 +285,9 @@ importers:
       mysql2:
         specifier: 'catalog:'
         version: 3.27.0(@types/node@20.19.43)
+      node-zookeeper-client:
+        specifier: 'catalog:'
+        version: 1.1.3
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -313,6 +322,9 @@ importers:
       '@holdfast/test-servers':
         specifier: workspace:*
         version: link:../../tools/test-servers
+      '@holdfast/zookeeper':
+        specifier: workspace:*
+        version: link:../zookeeper
       ajv:
         specifier: 8.20.0
         version: 8.20.0
@@ -331,6 +343,9 @@ importers:
       mysql2:
         specifier: 'catalog:'
         version: 3.27.0(@types/node@20.19.43)
+      node-zookeeper-client:
+        specifier: 'catalog:'
+        version: 1.1.3
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -535,6 +550,25 @@ importers:
         version: 6.3.1(@opentelemetry/api@1.9.0)
     publishDirectory: .package
 
+  packages/zookeeper:
+    devDependencies:
+      '@holdfast/conformance':
+        specifier: workspace:*
+        version: link:../conformance
+      '@holdfast/core':
+        specifier: workspace:*
+        version: link:../core
+      '@holdfast/history':
+        specifier: workspace:*
+        version: link:../../tools/history
+      '@holdfast/test-servers':
+        specifier: workspace:*
+        version: link:../../tools/test-servers
+      node-zookeeper-client:
+        specifier: 'catalog:'
+        version: 1.1.3
+    publishDirectory: .package
+
   tools/backends:
     dependencies:
       '@holdfast/command-line':
@@ -570,6 +604,9 @@ importers:
       '@holdfast/test-servers':
         specifier: workspace:*
         version: link:../test-servers
+      '@holdfast/zookeeper':
+        specifier: workspace:*
+        version: link:../../packages/zookeeper
       '@verrou/core':
         specifier: 0.5.2
         version: 0.5.2(ioredis@6.0.0)
@@ -597,6 +634,9 @@ importers:
       mysql2:
         specifier: 'catalog:'
         version: 3.27.0(@types/node@20.19.43)
+      node-zookeeper-client:
+        specifier: 'catalog:'
+        version: 1.1.3
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -3679,6 +3719,10 @@ packages:
   node-releases@2.0.65:
     resolution: {integrity: sha512-PfvofsGQ+MiOQIPkX9fU8ELUWmy5zL74CdQaph/ismKszfFkfwXaw0cGiwbwym2hT9k5+mdyl8O5WQ1MD8EHmA==}
     engines: {node: '>=18'}
+
+  node-zookeeper-client@1.1.3:
+    resolution: {integrity: sha512-S7DWrIpr16E03LSTbiuahcHvE/Aj3AJEh2X7+bL8sx/PoR8YNwUQlVspX1QslkD5Pk9RsC8ZTMN2GapS8IrOYQ==}
+    engines: {node: '>=8.10.0'}
 
   normalize-path@3.0.0:
     resolution: {integrity: sha512-6eZs5Ls3WtCisHWp9S2GUy8dqkpGi4BVSz3GaqiE6ezub0512ESztXUwUB6C6IKbQkY2Pnb/mD4WYojCRwcwLA==}
@@ -7408,6 +7452,11 @@ snapshots:
       skin-tone: 2.0.0
 
   node-releases@2.0.65: {}
+
+  node-zookeeper-client@1.1.3:
+    dependencies:
+      async: 3.2.6
+      underscore: 1.13.8
 
   normalize-path@3.0.0: {}
 

@@ -9,6 +9,7 @@ catalog:
   ioredis: 6.0.0
   mongodb: 7.10.1
   mysql2: 3.27.0
+  node-zookeeper-client: 1.1.3
   pg: 8.23.1
   redis: 6.3.1
 ignoredBuiltDependencies:

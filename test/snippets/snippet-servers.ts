@@ -16,6 +16,7 @@ export function withServerUrls(snippet: Snippet): Snippet {
   // etcd3 takes HTTP endpoints, where connectLocks takes etcd:// URLs.
   const endpoint = '"etcd://localhost".replace("etcd:", "http:")';
   let text = snippet.text.replaceAll('"http://localhost:2379"', endpoint);
+  text = text.replaceAll('"localhost:2181"', 'new URL("zookeeper://localhost").host');
   for (const { variable, literal } of SERVERS) {
     text = text.replaceAll(literal, `(process.env.${variable} ?? "")`);
   }

@@ -16,6 +16,7 @@ export const fixtures: readonly BackendFixture[] = [
   await import("./mysql/fixture.ts"),
   await import("./mongodb/fixture.ts"),
   await import("./etcd/fixture.ts"),
+  await import("./zookeeper/fixture.ts"),
 ].map(({ fixture }) => fixture);
 
 /** The fixtures that the current test command covers: all of them under `npm run test:all`. */

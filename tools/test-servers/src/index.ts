@@ -52,4 +52,11 @@ export { startRedis } from "./start-redis.ts";
 export { type RedisClusterOptions, startRedisCluster } from "./start-redis-cluster.ts";
 export { startRedisMany } from "./start-redis-many.ts";
 export { startRedisSentinels } from "./start-redis-sentinels.ts";
+export {
+  startZookeeper,
+  startZookeeperEnsemble,
+  type ZookeeperEnsemble,
+  type ZookeeperServer,
+  zookeeperKind,
+} from "./start-zookeeper.ts";
 export { until } from "./until.ts";

@@ -56,6 +56,18 @@ export function oneAddress(
   return hosts.map((host) => withPort(host, portDefault));
 }
 
+/** Converts the credentials of a {@link HostsUrl} to an `auth` option. Both parts are required. */
+export function authOf(credentials: string, configPath: ConfigPath): { readonly auth?: object } {
+  if (credentials === "") return {};
+  const [, username, password] = /^([^:]+):([^:]+)@$/.exec(credentials) ?? [];
+  if (username === undefined || password === undefined) {
+    throw configPath.error("has invalid credentials; expected user:password@");
+  }
+  return {
+    auth: { username: decodeURIComponent(username), password: decodeURIComponent(password) },
+  };
+}
+
 /** Normalizes a host to lower-case `host:port`. */
 export function withPort(host: string, portDefault: number): string {
   return /:\d+$/.test(host) ? host.toLowerCase() : `${host.toLowerCase()}:${portDefault}`;

@@ -1,6 +1,6 @@
 import type { LockProvider } from "@holdfast/core";
 import type { BackendKind } from "./backend-kind.ts";
-import { hostsUrl, withPort } from "./checked-url.ts";
+import { authOf, hostsUrl, withPort } from "./checked-url.ts";
 import { COMMAND_FIELDS } from "./command-fields.ts";
 import { LOCK_PREFIX_FIELDS } from "./lock-prefix-fields.ts";
 import { TLS_FIELDS } from "./tls-fields.ts";
@@ -34,9 +34,7 @@ export const etcdKind: BackendKind = {
     const { credentials, hosts, path } = hostsUrl(url, configPath);
     if (path.length > 1)
       throw configPath.error("has a path; set the key prefix with ?prefix= instead");
-    if (credentials !== "" && !/^[^:]+:[^:]+@$/.test(credentials)) {
-      throw configPath.error("has invalid credentials; expected user:password@");
-    }
+    authOf(credentials, configPath);
     return hosts.map((host) => withPort(host, PORT));
   },
   create: (exports, { url, options, configPath, clock }) => {
@@ -45,14 +43,9 @@ export const etcdKind: BackendKind = {
     const scheme = /^etcds:/i.test(url) ? "https" : "http";
     return etcd({
       ...options,
-      ...(credentials === "" ? {} : { auth: authOf(credentials) }),
+      ...authOf(credentials, configPath),
       hosts: hosts.map((host) => `${scheme}://${withPort(host, PORT)}`),
       clock,
     });
   },
 };
-
-function authOf(credentials: string): { readonly username: string; readonly password: string } {
-  const [username = "", password = ""] = credentials.slice(0, -1).split(":");
-  return { username: decodeURIComponent(username), password: decodeURIComponent(password) };
-}

@@ -21,6 +21,7 @@ import { type REDLOCK_FIELDS, redlockKind } from "./redlock-kind.ts";
 import type { LEASE_TABLE_FIELDS, SQL_TABLE_FIELDS } from "./table-fields.ts";
 import type { TLS_FIELDS } from "./tls-fields.ts";
 import type { VOTE_FIELDS } from "./vote-fields.ts";
+import { type ZOOKEEPER_FIELDS, zookeeperKind } from "./zookeeper-kind.ts";
 
 /** All built-in backends. Register a new backend here, and add its options to `BackendOptions`. */
 export const KINDS: readonly BackendKind[] = [
@@ -37,6 +38,7 @@ export const KINDS: readonly BackendKind[] = [
   mysqlKind,
   mongodbKind,
   etcdKind,
+  zookeeperKind,
   quorumKind,
   bridgeKind,
 ];
@@ -55,6 +57,7 @@ export interface BackendOptions
     OptionsOf<typeof SQL_TABLE_FIELDS>,
     OptionsOf<typeof MONGODB_FIELDS>,
     OptionsOf<typeof ETCD_FIELDS>,
+    OptionsOf<typeof ZOOKEEPER_FIELDS>,
     OptionsOf<typeof QUORUM_FIELDS, string | BackendOptions>,
     OptionsOf<typeof REDIS_SERVER_FIELDS>,
     OptionsOf<typeof BRIDGE_FIELDS, string | BackendOptions>,

@@ -1,0 +1,66 @@
+import type { Finding } from "@holdfast/core/provider";
+import { serverStatus } from "../driver/server-status.ts";
+import { DEFAULT_TTL_MS, type Sessions } from "../driver/sessions.ts";
+import type { Settings } from "../zookeeper-options.ts";
+
+/** Checks the negotiated session timeout and each server. Rejects if no session can be opened. */
+export async function examine(sessions: Sessions, settings: Settings): Promise<readonly Finding[]> {
+  const { session, connection } = await sessions.open(DEFAULT_TTL_MS);
+  await connection.check([settings.root]);
+  const perServer = settings.servers.map(async (server) => {
+    const [status, config] = await Promise.all([
+      serverStatus(server, "srvr", settings),
+      serverStatus(server, "conf", settings),
+    ]);
+    return [
+      ...modeFindings(server.address, status, settings.servers.length),
+      ...tickFindings(server.address, config),
+    ];
+  });
+  return [...timeoutFindings(session.timeoutMs), ...(await Promise.all(perServer)).flat()];
+}
+
+function* timeoutFindings(timeoutMs: number): Iterable<Finding> {
+  if (timeoutMs >= 2 * DEFAULT_TTL_MS) return;
+  yield {
+    severity: "warning",
+    what: `sessions are limited to ${timeoutMs} ms, so leases can be valid for less than the default TTL`,
+    remedy: "set maxSessionTimeout on the servers to at least twice the longest ttlMs",
+  };
+}
+
+function* modeFindings(address: string, status: string, serverCount: number): Iterable<Finding> {
+  const [, mode] = /^Mode: (\S+)/m.exec(status) ?? [];
+  if (mode === undefined || mode === "read-only") {
+    yield {
+      severity: "warning",
+      what: `${address} is ${mode ?? "unreachable or has no leader"}`,
+      remedy: "check that the server is running and can reach the rest of the ensemble",
+    };
+  } else if (mode === "standalone" && serverCount > 1) {
+    yield {
+      severity: "error",
+      what: `${address} is a standalone server, so its locks do not exclude those on the other hosts`,
+      remedy: "list only the servers of one ensemble",
+    };
+  } else if (mode === "observer") {
+    yield {
+      severity: "warning",
+      what: `${address} is an observer; with observerMasterPort, a session can expire before its leases`,
+      remedy: "list only voting servers, or leave observerMasterPort unset",
+    };
+  }
+}
+
+/** Checks an assumption of `SessionValidity`, if the server allows the `conf` command. */
+function* tickFindings(address: string, config: string): Iterable<Finding> {
+  const tickMs = Number(/^tickTime=(\d+)/m.exec(config)?.[1]);
+  const timeoutMsMin = Number(/^minSessionTimeout=(\d+)/m.exec(config)?.[1]);
+  if (timeoutMsMin < 2 * tickMs) {
+    yield {
+      severity: "error",
+      what: `minSessionTimeout on ${address} is below two ticks, so a short session can expire before its leases`,
+      remedy: `set minSessionTimeout to at least ${2 * tickMs}, or lower tickTime`,
+    };
+  }
+}

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { SessionValidity } from "./session-validity.ts";
+
+const TIMEOUT_MS = 6_000;
+
+/** The proven end of a session whose handshake was sent at 0, after writes given as [sent, answered]. */
+function untilMsAfter(...writes: (readonly [number, number])[]): number {
+  const validity = new SessionValidity(TIMEOUT_MS, { sentAtMs: 0, answeredAtMs: 10 });
+  for (const [sentAtMs, answeredAtMs] of writes) validity.record({ sentAtMs, answeredAtMs });
+  return validity.untilMs;
+}
+
+test("G-01 a handshake counts only after a committed write", () => {
+  expect(untilMsAfter()).toBeLessThan(0);
+  expect(untilMsAfter([500, 510])).toBe(TIMEOUT_MS);
+});
+
+test("G-01 a write counts after a ping gap and two consecutive writes", () => {
+  expect(untilMsAfter([500, 600], [2_600, 2_610])).toBe(TIMEOUT_MS);
+  expect(untilMsAfter([500, 600], [2_600, 2_610], [2_610, 2_620])).toBe(500 + TIMEOUT_MS);
+});
+
+test("G-01 the ping gap runs from a response to the next request", () => {
+  expect(untilMsAfter([500, 600], [2_599, 3_000], [3_000, 3_010])).toBe(TIMEOUT_MS);
+});
+
+test("G-01 pipelined writes do not confirm each other", () => {
+  expect(untilMsAfter([500, 600], [2_600, 2_610], [2_605, 2_620])).toBe(TIMEOUT_MS);
+});
+
+test("continuously overlapping writes keep extending the validity", () => {
+  const writes = Array.from({ length: 2_000 }, (_, at) => [10 + at * 10, 45 + at * 10] as const);
+  const remainingMs = untilMsAfter(...writes) - 20_000;
+  expect(remainingMs).toBeGreaterThan(TIMEOUT_MS * 0.6);
+  expect(remainingMs).toBeLessThan((TIMEOUT_MS * 2) / 3);
+});

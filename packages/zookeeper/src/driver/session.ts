@@ -1,0 +1,174 @@
+import type { Timer } from "@holdfast/core";
+import type { Fault } from "@holdfast/core/provider";
+import {
+  CLOSED,
+  Failure,
+  hasReason,
+  isRetryable,
+  permanent,
+  SESSION_EXPIRED,
+} from "../protocol/faults.ts";
+import type { Server, Settings } from "../zookeeper-options.ts";
+import { type Driver, loadDriver, type SessionOptions } from "./client.ts";
+import { Connection } from "./connection.ts";
+import { refusalOf, serverStatus } from "./server-status.ts";
+
+/** Two intervals just exceed the ping gap of `SessionValidity`, so about half the timeout is always proven. */
+const HEARTBEAT_FRACTION = 0.17;
+/** With less than this fraction of the timeout proven, a lease could end before heartbeats extend it. */
+const PROVEN_FRACTION_MIN = 0.35;
+const RECONNECT_MS_MAX = 400;
+/** A session without nodes is closed after this time, which stops its heartbeats. */
+const IDLE_MS = 60_000;
+
+/** The owner of an ephemeral node. */
+export interface SessionNode {
+  onHeartbeat(): void;
+  onSessionEnd(): void;
+}
+
+/** One ZooKeeper session, which moves to the next server when its connection fails. */
+export class Session {
+  readonly nodes: Set<SessionNode> = new Set();
+  readonly #settings: Settings;
+  #options: SessionOptions;
+  #serverIndex: number;
+  #current: Connection | undefined;
+  #connecting: Promise<Connection> | undefined;
+  #timer: Timer | undefined;
+  #usedAtMs = 0;
+  #endedBy: Fault | undefined;
+
+  constructor(settings: Settings, sessionTimeout: number) {
+    this.#settings = settings;
+    this.#options = { sessionTimeout };
+    this.#serverIndex = Math.floor(settings.random.fraction() * settings.servers.length);
+  }
+
+  get isEnded(): boolean {
+    return this.#endedBy !== undefined;
+  }
+
+  /** The negotiated timeout, once the session is open. */
+  get timeoutMs(): number {
+    return this.#options.sessionTimeout;
+  }
+
+  /** The connection, if it is ready for requests. */
+  get connection(): Connection | undefined {
+    return this.#current?.isOpen && !this.#connecting && !this.isEnded ? this.#current : undefined;
+  }
+
+  /** Returns the connection. Without one, it tries each server once. */
+  connect(): Connection | Promise<Connection> {
+    this.#usedAtMs = this.#settings.clock.monotonicMs();
+    return this.connection ?? this.#reconnect();
+  }
+
+  /**
+   * Returns a time before which the session cannot expire. Call it after a write on `connection`. It sends requests
+   * only if heartbeats were missed: first another write, and then a new handshake.
+   */
+  async validUntilMs(connection: Connection): Promise<number> {
+    const { clock, root } = this.#settings;
+    const wantedMs = clock.monotonicMs() + this.timeoutMs * PROVEN_FRACTION_MIN;
+    if (connection.validUntilMs < wantedMs) await connection.check([root]);
+    if (connection.validUntilMs >= wantedMs) return connection.validUntilMs;
+    connection.end();
+    return (await this.connect()).validUntilMs;
+  }
+
+  async close(): Promise<void> {
+    const { connection } = this;
+    this.#end(CLOSED);
+    await connection?.closeSession();
+    this.#current?.end(CLOSED);
+  }
+
+  #reconnect(): Promise<Connection> {
+    this.#connecting ??= this.#tryServers().finally(() => {
+      this.#connecting = undefined;
+    });
+    return this.#connecting;
+  }
+
+  async #tryServers(): Promise<Connection> {
+    const driver = await loadDriver();
+    const { servers } = this.#settings;
+    const faults: Fault[] = [];
+    while (faults.length < servers.length && !this.isEnded) {
+      this.#serverIndex = (this.#serverIndex + 1) % servers.length;
+      const server = servers[this.#serverIndex] as Server;
+      try {
+        return await this.#open(driver, server);
+      } catch (error) {
+        this.#current?.end();
+        if (!isRetryable(error)) throw error;
+        const isRefused = hasReason(error, "CONNECTION_LOSS") || hasReason(error, "ECONNRESET");
+        const refusal = isRefused && refusalOf(await serverStatus(server, "srvr", this.#settings));
+        // A server that explains its refusal gives the most useful error.
+        if (refusal) faults.unshift({ ...refusal, address: server.address });
+        else faults.push({ ...error.fault, kind: "passing" });
+      }
+    }
+    throw new Failure(this.#endedBy ?? (faults[0] as Fault));
+  }
+
+  async #open(driver: Driver, server: Server): Promise<Connection> {
+    const { chroot, root, servers, commandTimeoutMs, connectTimeoutMs } = this.#settings;
+    const session = this.#options;
+    const onEnd = (fault: Fault): void => {
+      if (fault === SESSION_EXPIRED) this.#end(fault);
+      else this.#scheduleHeartbeat();
+    };
+    const connection = new Connection(driver, this.#settings, { server, session, onEnd });
+    this.#current = connection;
+    const timeoutMs = session.sessionId
+      ? commandTimeoutMs
+      : Math.ceil(connectTimeoutMs / servers.length);
+    this.#options = await connection.handshake(timeoutMs);
+    // This write confirms the handshake, and makes the writes of earlier connections visible on this server.
+    const hasRoot = await connection.check([root]);
+    if (!hasRoot && chroot !== "/" && !(await connection.check([chroot]))) {
+      throw missingChroot(chroot);
+    }
+    this.#scheduleHeartbeat();
+    return connection;
+  }
+
+  #scheduleHeartbeat(): void {
+    const { clock, random } = this.#settings;
+    this.#timer?.cancel();
+    if (this.isEnded) return;
+    const delayMs = this.#current?.isOpen
+      ? this.timeoutMs * HEARTBEAT_FRACTION
+      : (RECONNECT_MS_MAX * (1 + random.fraction())) / 2;
+    this.#timer = clock.setTimer(delayMs, () => void this.#heartbeat(), { ref: false });
+  }
+
+  async #heartbeat(): Promise<void> {
+    const { clock, root } = this.#settings;
+    if (this.nodes.size === 0) {
+      if (this.connection === undefined) return;
+      if (clock.monotonicMs() - this.#usedAtMs > IDLE_MS) return await this.close();
+    }
+    try {
+      await (this.connection?.check([root]) ?? this.#reconnect());
+      for (const node of this.nodes) node.onHeartbeat();
+    } catch {
+      // The next heartbeat retries. Callers receive the error from their own requests.
+    }
+    this.#scheduleHeartbeat();
+  }
+
+  #end(fault: Fault): void {
+    this.#endedBy ??= fault;
+    this.#timer?.cancel();
+    for (const node of this.nodes) node.onSessionEnd();
+  }
+}
+
+export function missingChroot(chroot: string): Failure {
+  const text = `the chroot ${JSON.stringify(chroot)} does not exist; create that node or correct the path`;
+  return new Failure(permanent("NO_CHROOT", text));
+}

@@ -1,0 +1,182 @@
+import type { Timer } from "@holdfast/core";
+import type { AcquireRequest, Loss, ReleaseOutcome } from "@holdfast/core/provider";
+import type { Connection } from "../driver/connection.ts";
+import type { Session, SessionNode } from "../driver/session.ts";
+import type { OpenSession } from "../driver/sessions.ts";
+import { contenderOf, nodePrefix } from "../protocol/contenders.ts";
+import { Failure, hasReason, transient } from "../protocol/faults.ts";
+import { lockPath } from "../protocol/paths.ts";
+import type { Settings } from "../zookeeper-options.ts";
+import type { Parents } from "./parents.ts";
+
+/** Another client can remove the empty parent between its creation and that of the node. */
+const CREATE_COUNT_MAX = 5;
+
+/** The state that all nodes of a provider share. */
+export interface NodeContext {
+  readonly settings: Settings;
+  readonly parents: Parents;
+  /** By {@link nodeKey}. */
+  readonly nodes: Map<string, LockNode>;
+  readonly onLoss: (loss: Loss) => void;
+}
+
+export function nodeKey({ name, holderId }: Pick<Loss, "name" | "holderId">): string {
+  return `${holderId} ${name}`;
+}
+
+/** The ephemeral node of one attempt, from the create request until the node is known to be gone. */
+export class LockNode implements SessionNode {
+  readonly session: Session;
+  readonly parent: string;
+  readonly data: Buffer;
+  /** Resolves with the children of the parent just after the creation. */
+  readonly created: Promise<readonly string[] | undefined>;
+  /** Interrupts the waits for this node's turn. */
+  readonly onLeave: Set<() => void> = new Set();
+  /** The last path segment. Empty until the server has responded. */
+  name = "";
+  czxid = 0n;
+  readonly #context: NodeContext;
+  readonly #request: AcquireRequest;
+  #state: "waiting" | "held" | "leaving" | "gone" = "waiting";
+  #expiry: Timer | undefined;
+  #unwatch: (() => void) | undefined;
+  #removal: Promise<ReleaseOutcome> | undefined;
+
+  constructor(context: NodeContext, request: AcquireRequest, { session, connection }: OpenSession) {
+    this.#context = context;
+    this.#request = request;
+    this.session = session;
+    this.parent = lockPath(context.settings.root, request.name);
+    this.data = Buffer.from(request.description ?? "");
+    context.nodes.set(nodeKey(request), this);
+    session.nodes.add(this);
+    this.created = this.#create(connection);
+  }
+
+  get path(): string {
+    return `${this.parent}/${this.name}`;
+  }
+
+  get isHeld(): boolean {
+    return this.#state === "held";
+  }
+
+  get isActive(): boolean {
+    return this.#state === "waiting" || this.isHeld;
+  }
+
+  /** Holds the lock for `ttlMs`. Heartbeats keep the session alive, so the client must expire an unrenewed lock. */
+  hold(ttlMs: number): void {
+    this.#state = "held";
+    this.#expiry?.cancel();
+    this.#expiry = this.#context.settings.clock.setTimer(ttlMs, () => void this.remove(), {
+      ref: false,
+    });
+  }
+
+  /** Reports a deletion by another client immediately. Called on renewal, so that short locks need no watch. */
+  watch(connection: Connection): void {
+    if (this.#unwatch !== undefined || !connection.isOpen) return;
+    this.#unwatch = connection.watches.listen(this.path, (event) => {
+      this.#unwatch?.();
+      this.#unwatch = undefined;
+      if (event === "deleted") this.#lose("deleted");
+    });
+    connection.getData(this.path, "watch").catch(() => undefined);
+  }
+
+  /** Deletes the node. After an unknown outcome, every heartbeat retries for as long as the session lasts. */
+  async remove(): Promise<ReleaseOutcome> {
+    if (this.#state === "gone") return "absent";
+    this.#leave("leaving");
+    this.#removal ??= this.#delete().catch(() => {
+      this.#removal = undefined;
+      return this.session.isEnded ? "absent" : "unknown";
+    });
+    return await this.#removal;
+  }
+
+  onHeartbeat(): void {
+    if (this.#state === "leaving") void this.remove();
+  }
+
+  onSessionEnd(): void {
+    this.#lose("session ended");
+  }
+
+  /** The requests are pipelined, so they take one round trip. */
+  async #create(connection: Connection): Promise<readonly string[] | undefined> {
+    const { parents } = this.#context;
+    const path = `${this.parent}/${nodePrefix(this.#request)}`;
+    for (let count = 0; count < CREATE_COUNT_MAX; count += 1) {
+      const hasParent = parents.reuse(this.parent) && count === 0;
+      const parent = hasParent ? undefined : connection.create(this.parent, "container");
+      // This error matters only if the parent is missing: the server checks ACLs before existence.
+      parent?.catch(() => undefined);
+      const creation = connection.create(path, "ephemeralSequential", this.data);
+      const listing = connection.getChildren(this.parent);
+      listing.catch(() => undefined);
+      const node = await creation.catch(async (error: unknown) => {
+        // An error code that the driver does not know closes the connection, so report that cause.
+        await parent?.catch((cause: unknown) => {
+          if (!hasReason(cause, "NO_AUTH")) throw cause;
+        });
+        throw error;
+      });
+      if (node !== undefined) {
+        this.name = node.value.slice(this.parent.length + 1);
+        this.czxid = node.zxid;
+        if (contenderOf(this.name) !== undefined) return (await listing)?.value;
+        await connection.remove(this.path);
+        await connection.remove(this.parent);
+        const text =
+          "the lock's sequence numbers are used up; they restart when its queue is empty";
+        throw new Failure(transient("SEQUENCE_OVERFLOW", text));
+      }
+      if (!hasParent && !(await parent)) await parents.createRoot(connection);
+    }
+    throw new Failure(transient("NO_NODE", "other clients keep deleting the lock's parent node"));
+  }
+
+  async #delete(): Promise<ReleaseOutcome> {
+    if (this.name === "") await this.created.catch(() => undefined);
+    const connection = await this.session.connect();
+    if (this.name === "") {
+      // An unanswered create cannot arrive later: its connection is closed, or the leader rejects it as `SessionMoved`.
+      const prefix = nodePrefix(this.#request);
+      const children = await connection.getChildren(this.parent).catch((error: unknown) => {
+        // The parent belongs to another user, so the create was rejected too.
+        if (hasReason(error, "NO_AUTH")) return undefined;
+        throw error;
+      });
+      this.name = children?.value.find((child) => child.startsWith(prefix)) ?? "";
+    }
+    const isDeleted = this.name !== "" && (await connection.remove(this.path));
+    this.#forget();
+    return isDeleted ? "released" : "absent";
+  }
+
+  #lose(why: string): void {
+    const { isHeld } = this;
+    const { name, holderId } = this.#request;
+    this.#forget();
+    if (isHeld) this.#context.onLoss({ name, holderId, why });
+  }
+
+  #forget(): void {
+    if (this.#state === "gone") return;
+    this.#leave("gone");
+    this.session.nodes.delete(this);
+    this.#context.nodes.delete(nodeKey(this.#request));
+    this.#context.parents.removeLater(this.parent);
+  }
+
+  #leave(state: "leaving" | "gone"): void {
+    this.#state = state;
+    this.#expiry?.cancel();
+    this.#unwatch?.();
+    for (const wake of this.onLeave) wake();
+  }
+}

@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { lockNameOf, lockPath } from "./protocol/paths.ts";
+import { settingsOf, type ZookeeperOptions } from "./zookeeper-options.ts";
+
+test("parses hosts and joins the chroot with the prefix", () => {
+  expect(settingsOf({ hosts: "a, [::1]:2182", chroot: "/app", prefix: "x/y" })).toMatchObject({
+    servers: [
+      { host: "a", port: 2181 },
+      { host: "::1", port: 2182 },
+    ],
+    root: "/app/x/y",
+  });
+});
+
+test.each([
+  [{ hosts: [] }, "hosts must list"],
+  [{ hosts: "a,b/app" }, "entry 2 of hosts"],
+  [{ hosts: "user:secret@a" }, "entry 1 of hosts"],
+  [{ hosts: "a:70000" }, "entry 1 of hosts"],
+  [{ chroot: "app" }, "chroot must"],
+  [{ prefix: "a/../b" }, "prefix must"],
+  [{ prefix: "" }, "prefix must"],
+  [{ auth: "user:secret" }, "auth must"],
+  [{ acl: "creator" }, "requires credentials"],
+  [{ commandTimeoutMs: 0 }, "commandTimeoutMs"],
+  [{ tls: {} }, "unknown option"],
+])("rejects %j", (options, message) => {
+  const create = () => settingsOf({ hosts: "a", ...options } as ZookeeperOptions);
+  expect(create).toThrow(message);
+  expect(create).not.toThrow("secret");
+});
+
+test.each([
+  ["orders:42 é.x", "orders:42 é.x"],
+  ["a/b", "a%2Fb"],
+  ["a%2Fb", "a%252Fb"],
+  ["..", "%2E%2E"],
+  ["\u{1f512}\ue000", "%F0%9F%94%92%EE%80%80"],
+])("stores the name %s as %s", (name, segment) => {
+  expect(lockPath("/root", name)).toBe(`/root/${segment}`);
+  expect(lockNameOf(segment)).toBe(name);
+});

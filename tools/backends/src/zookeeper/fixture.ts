@@ -1,0 +1,60 @@
+import {
+  startZookeeper,
+  startZookeeperEnsemble,
+  type ZookeeperServer,
+  zookeeperKind,
+} from "@holdfast/test-servers";
+import { contentionTargets } from "../bench/bench-profile.ts";
+import { holdfastStrategy, urlOf } from "../bench/holdfast-strategy.ts";
+import { type BackendFixture, deploymentOf, hostsOf } from "../fixture.ts";
+import { type ZookeeperDeployment, zookeeperFaults } from "./faults.ts";
+import { rawZookeeper } from "./raw-zookeeper.ts";
+
+const id = "zookeeper";
+
+export const fixture: BackendFixture<ZookeeperDeployment> = {
+  id,
+  title: "ZooKeeper",
+  programs: [zookeeperKind],
+  suite: "test:all",
+  async start({ purpose } = {}) {
+    const ensemble = purpose === "chaos" ? await startZookeeperEnsemble() : undefined;
+    const servers = ensemble?.members ?? [await startZookeeper()];
+    return {
+      ...deploymentOf(`zookeeper://${hostsOf(servers)}`, servers),
+      leader: async () => servers[0] as ZookeeperServer,
+      linksOf: () => [],
+      ...ensemble,
+      ready: async () => void (await ensemble?.leader()),
+      leftovers: async () =>
+        (await Promise.all(servers.map((server) => server.ephemeralPaths()))).flat(),
+    };
+  },
+  bench: {
+    strategies: [
+      holdfastStrategy({
+        id,
+        about: "Holdfast on ZooKeeper",
+        backend: id,
+        comparedWith: [rawZookeeper.id],
+        packageName: "@holdfast/zookeeper",
+        cliUrl: urlOf,
+      }),
+      rawZookeeper,
+    ],
+    packages: ["node-zookeeper-client"],
+    targets: `
+uncontended · 1 caller
+  commandsPerCycle        at most 3.1    ${id}
+${contentionTargets(id)}`,
+    calls: async (server) => new Map([["request", await server.metric("packets_received")]]),
+  },
+  chaos: {
+    about: "a ZooKeeper ensemble of three servers",
+    faults: zookeeperFaults,
+    ttlsMs: [1_000, 2_000],
+    // A crashed process keeps its nodes for the session timeout: twice the TTL, restarted by every election.
+    check: { settleMs: 6_000, crashHandOffMs: 5_500 },
+    progressMs: 25_000,
+  },
+};
