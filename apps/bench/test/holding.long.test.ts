@@ -4,8 +4,8 @@ import type { Probe } from "../src/scenario.ts";
 const HOLDING_MS_MAX = 180_000;
 const TTL_MS = 3_000;
 const LEASES = 1_000;
-/** Every lease is to be renewed three times a ttl, which is once in the second that is watched. */
-const WATCH_SECONDS = 1;
+/** All leases are renewed in a burst once a second. The watch must be long enough that one burst is a small part. */
+const WATCH_SECONDS = 7;
 /** Leases that are due within a thirtieth of a ttl may be renewed together: ten batches a second. */
 const BATCHES_MAX = 10;
 /** And a batch has its limit. */
