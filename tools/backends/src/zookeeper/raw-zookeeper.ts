@@ -34,8 +34,9 @@ export const rawZookeeper: Strategy = {
         const join = (): Promise<string> =>
           create(`${parent}/${randomUUID()}-lock-`, EPHEMERAL_SEQUENTIAL);
         const path = await join().catch(() => create(parent).then(join));
-        if ((await getChildren(parent)).length > 1) throw new Error(`${name} is already held`);
-        return path;
+        if ((await getChildren(parent)).length === 1) return path;
+        await remove(path);
+        throw new Error(`${name} is already held`);
       },
       release: (_name, path) => remove(path),
       close: async () => client.close(),
