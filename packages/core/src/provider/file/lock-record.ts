@@ -59,9 +59,9 @@ export function isHolder(record: LockRecord): boolean {
 }
 
 /** Loaded on first use. A static import would load node:crypto in programs that never use this provider. */
-let crypto: typeof import("node:crypto") | undefined;
+let hash: typeof import("node:crypto").hash | undefined;
 
 export function hashOf(text: string): string {
-  crypto ??= process.getBuiltinModule("node:crypto");
-  return crypto.hash("sha256", text, "hex").slice(0, 32);
+  hash ??= process.getBuiltinModule("node:crypto").hash;
+  return hash("sha256", text, "hex").slice(0, 32);
 }
