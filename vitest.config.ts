@@ -4,8 +4,9 @@ import { relativePath, rootFolder, workspacePackages } from "./scripts/workspace
 import { FileOrder } from "./test/file-order.ts";
 import { SummaryReporter } from "./test/summary-reporter.ts";
 
+const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
 /** `*.long.test.ts` run only in `npm run test:all`: they take longer than all others together. */
-const LONG = process.env["HOLDFAST_LONG_TESTS"] === "1" ? [] : ["**/*.long.test.ts"];
+const LONG = isLong ? [] : ["**/*.long.test.ts"];
 /** Tests that install packages, and so may need the machine's extra certificates to reach a registry. */
 const ONLINE = ["test/{frameworks/*,next-build}.long.test.ts"];
 /** Node 20 parses these certificates at startup, which adds about 50 ms to every process that a test starts. */
@@ -51,8 +52,8 @@ export default defineConfig({
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
     setupFiles: [path.join(rootFolder, "test", "open-handles.ts")],
-    testTimeout: 60_000,
-    hookTimeout: 120_000,
+    testTimeout: isLong ? 180_000 : 60_000,
+    hookTimeout: isLong ? 300_000 : 120_000,
     teardownTimeout: 10_000,
     passWithNoTests: true,
     runner: path.join(rootFolder, "test", "no-server-runner.ts"),

@@ -2,10 +2,11 @@ import { hash } from "node:crypto";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { relativePath, rootFolder } from "../scripts/workspace.mjs";
 
+/** These files cover every backend or driver in turn, and take the longest. */
+const SLOWEST =
+  /^test\/api\/(?:specification\.|lock-types\.long|changing)|^packages\/red\w+\/test\/conformance.*\.long\./;
 /** Files that can take a minute or more. */
 const SLOW = /\.long\.|\/conformance[^/]*$|^test\/(?:api|released)\/|^packages\/cli\/test\//;
-/** Slow files start within this fraction of their project, so that no slow file runs alone at the end. */
-const SLOW_SHARE = 0.6;
 
 /**
  * Runs the projects in their configured order, and the files of each project in a fixed pseudorandom order.
@@ -19,6 +20,12 @@ export class FileOrder extends BaseSequencer {
   #position({ project, moduleId }: TestSpecification): number {
     const file = relativePath(rootFolder, moduleId);
     const fraction = hash("sha256", file, "buffer").readUInt32BE() / 2 ** 32;
-    return this.ctx.projects.indexOf(project) + fraction * (SLOW.test(file) ? SLOW_SHARE : 1);
+    return this.ctx.projects.indexOf(project) + fraction * shareOf(file);
   }
+}
+
+/** The fraction of its project within which a file starts, so that no slow file runs alone at the end. */
+function shareOf(file: string): number {
+  if (SLOWEST.test(file)) return 0.2;
+  return SLOW.test(file) ? 0.6 : 1;
 }

@@ -10,8 +10,11 @@ import { holdfast, isAlive, shell, start } from "./holdfast.ts";
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-run-"));
 let backends: Backends;
 
+/** Each backend's tests start dozens of processes, so the other backends run only in `npm run test:all`. */
+const NAMES = process.env["HOLDFAST_LONG_TESTS"] === "1" ? BACKEND_NAMES : ["redis", "postgres"];
+
 beforeAll(async () => {
-  backends = await startBackends();
+  backends = await startBackends(NAMES);
 });
 
 afterAll(async () => {
@@ -54,9 +57,7 @@ test("two competing loops lose updates where nothing excludes them", async () =>
   expect(count).toBeLessThan(UPDATE_COUNT);
 });
 
-/** Each case starts dozens of processes, so the remaining cases run only in `npm run test:all`. */
-const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
-describe.each(isLong ? BACKEND_NAMES : (["redis", "postgres"] as const))("over %s", (name) => {
+describe.each(NAMES)("over %s", (name) => {
   test("two competing loops write a file without a lost update", async () => {
     const wanted = { count: UPDATE_COUNT, said: "" };
     expect(await compete(backends.urlOf(name), 2)).toEqual(wanted);
