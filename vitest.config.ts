@@ -8,7 +8,10 @@ const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
 /** `*.long.test.ts` run only in `npm run test:all`: they take longer than all others together. */
 const LONG = isLong ? [] : ["**/*.long.test.ts"];
 /** Tests that install packages, and so may need the machine's extra certificates to reach a registry. */
-const ONLINE = ["test/{frameworks/*,next-build}.long.test.ts"];
+const ONLINE = [
+  "test/{frameworks/*,next-build}.long.test.ts",
+  "packages/postgres/test/query-builders.long.test.ts",
+];
 /** Node 20 parses these certificates at startup, which adds about 50 ms to every process that a test starts. */
 const OFFLINE_ENV = { NODE_EXTRA_CA_CERTS: "" };
 
@@ -51,7 +54,9 @@ export default defineConfig({
     maxWorkers: 5,
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
-    setupFiles: [path.join(rootFolder, "test", "open-handles.ts")],
+    setupFiles: ["open-handles.ts", "adapter-registry.ts"].map((file) =>
+      path.join(rootFolder, "test", file),
+    ),
     testTimeout: isLong ? 180_000 : 60_000,
     hookTimeout: isLong ? 300_000 : 120_000,
     teardownTimeout: 10_000,

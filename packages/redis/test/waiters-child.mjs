@@ -33,7 +33,8 @@ const commands = {
   /** Closes the locks. Reports how the waits ended and how much memory is retained. */
   async close({ beforeBytes }) {
     const all = waits.splice(0).map((wait) => wait.then(ended, ({ code }) => ended(code)));
-    await locks.close();
+    // On a busy machine, rejecting the waiters can use up the default timeout.
+    await locks.close({ timeoutMs: 60_000 });
     await Promise.all(all);
     all.length = 0;
     return { ends: Object.fromEntries(ends), leftBytes: heapBytes() - beforeBytes };

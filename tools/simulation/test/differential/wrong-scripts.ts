@@ -312,8 +312,8 @@ export const wrongScripts: readonly WrongScript[] = [
   {
     what: "inspect: the description ends at a colon",
     script: INSPECT,
-    right: ":(.*)$')\nlocal units",
-    wrong: ":([^:]*)')\nlocal units",
+    right: ":(.*)$')\n  return {waiting",
+    wrong: ":([^:]*)')\n  return {waiting",
   },
   {
     what: "break: any holding is that one",
@@ -558,7 +558,7 @@ export const wrongScripts: readonly WrongScript[] = [
   {
     what: "inspect: no waiter is counted",
     script: INSPECT,
-    right: "redis.call('ZCARD', KEYS[2])",
+    right: "call('ZCARD', KEYS[2])",
     wrong: "0",
   },
   {
