@@ -5,7 +5,7 @@ import { sliceSeconds } from "../method/plan.ts";
 import { groupOf } from "../report/backend-group.ts";
 import type { Report } from "../report/report.ts";
 import { publishable } from "./publishable.ts";
-import { PUBLISHING_MS_MAX, publishingItems as items } from "./publishing-plan.ts";
+import { publishingItems as items, PUBLISHING_MS_MAX } from "./publishing-plan.ts";
 
 test("the plan covers every backend", () => {
   const planned = items.flatMap((item) => item.strategies.map(({ backend }) => backend));
