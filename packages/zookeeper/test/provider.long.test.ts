@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import path from "node:path";
 import { inspect } from "node:util";
-import { type Lease, type Locks, listLocks } from "@holdfast/core";
+import { createLocks, type Lease, type Locks, listLocks, systemClock } from "@holdfast/core";
 import { ProgramProcess, startFaultProxy, startZookeeper, until } from "@holdfast/test-servers";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { Connection } from "../src/driver/connection.ts";
@@ -107,6 +107,17 @@ describe("nodes", () => {
     expect(await childrenOf(server, "/deep/names")).toEqual([]);
   });
 
+  test("a persistent parent of another program is kept", async () => {
+    await withConnection(server, async (connection) => {
+      await connection.create("/orders", "persistent");
+      await connection.create("/orders/43", "persistent", Buffer.from("data"));
+    });
+    const locks = locksAt(server, { prefix: "orders" });
+    for (const name of ["43", "43", "44", "44"]) await locks.using(name, () => undefined);
+    await locks.close();
+    expect(await childrenOf(server, "/orders")).toEqual(["43"]);
+  });
+
   test("a renewed holder notices the deletion of its node without another renewal", async () => {
     const locks = locksAt(server);
     const lease = await locks.acquire("broken", QUIET);
@@ -167,6 +178,21 @@ describe("connections", () => {
     expect(lease.validForMs).toBeGreaterThan(1_000);
   });
 
+  test("G-01 a suspend before an acquire counts against the session", async () => {
+    let sleptMs = 0;
+    const clock = {
+      monotonicMs: () => systemClock.monotonicMs(),
+      wallMs: () => systemClock.wallMs() + sleptMs,
+      bootMs: () => systemClock.bootMs() + sleptMs,
+      setTimer: systemClock.setTimer.bind(systemClock),
+    };
+    const locks = locksAt(server, { clock });
+    await (await locks.acquire("suspend", QUIET)).release();
+    sleptMs = 70_000;
+    await using lease = await locks.acquire("suspend", QUIET);
+    expect(lease.validForMs).toBeLessThan(120_000 - sleptMs);
+  });
+
   test("a process stays alive while it waits, and exits without close", async () => {
     const locks = locksAt(server);
     const lease = await locks.acquire("exit");
@@ -222,6 +248,17 @@ describe("configuration", () => {
     expect(long.validForMs).toBeLessThan(8_000);
     await using short = await locks.acquire("short", { ttlMs: 2_000 });
     expect(short.validForMs).toBeLessThan(2_000);
+
+    // With fixed allowances, a renewal that proves nothing new leaves the next renewal due at once.
+    const paced = zookeeper({ hosts: hostOf(narrow) });
+    const renew = vi.spyOn(paced, "renew");
+    await using fixed = createLocks({ provider: paced, driftMs: 10, marginMs: 10 });
+    await using lease = await fixed.acquire("paced", QUIET);
+    const deadlineMs = () => performance.now() + lease.validForMs;
+    const firstMs = deadlineMs();
+    await until("the deadline moves", () => deadlineMs() > firstMs + 1_000);
+    lease.assertValid();
+    expect(renew.mock.calls.length).toBeLessThan(60);
 
     async function findingsOf(...hosts: string[]) {
       await using provider = zookeeper({ hosts });

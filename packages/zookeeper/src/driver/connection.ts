@@ -54,6 +54,7 @@ export class Connection {
   readonly #clock: Clock;
   readonly #acl: object[];
   readonly #startedAtMs: number;
+  readonly #startedAtWallMs: number;
   readonly #limit: TimeLimit;
   /** Rejects each unanswered request, oldest first. */
   readonly #pending = new Set<(failure: Failure) => void>();
@@ -69,6 +70,7 @@ export class Connection {
     this.#clock = clock;
     this.#acl = acl === "open" ? driver.ACL.OPEN_ACL_UNSAFE : driver.ACL.CREATOR_ALL_ACL;
     this.#limit = new TimeLimit(clock, commandTimeoutMs, { ref: false });
+    this.#startedAtWallMs = clock.wallMs();
     this.#startedAtMs = clock.monotonicMs();
     if (auth) client.addAuthInfo("digest", Buffer.from(`${auth.username}:${auth.password}`));
     client.once("expired", () => this.end(SESSION_EXPIRED));
@@ -92,7 +94,16 @@ export class Connection {
 
   /** The session cannot expire before this time. */
   get validUntilMs(): number {
-    return this.#validity?.untilMs ?? Number.NEGATIVE_INFINITY;
+    return (this.#validity?.untilMs ?? Number.NEGATIVE_INFINITY) - this.suspendedMs;
+  }
+
+  /**
+   * Time that the monotonic clock may have missed during a system suspend. Core corrects only for suspends after it
+   * made a request, but the validity rests on earlier requests. A step of the wall clock also counts, which is safe.
+   */
+  get suspendedMs(): number {
+    const elapsedMs = this.#clock.monotonicMs() - this.#startedAtMs;
+    return Math.abs(this.#clock.wallMs() - this.#startedAtWallMs - elapsedMs);
   }
 
   /** Waits for the session, and returns the options with which another connection can resume it. */

@@ -17,6 +17,8 @@ import { refusalOf, serverStatus } from "./server-status.ts";
 const HEARTBEAT_FRACTION = 0.17;
 /** With less than this fraction of the timeout proven, a lease could end before heartbeats extend it. */
 const PROVEN_FRACTION_MIN = 0.35;
+/** After a suspend of this fraction of the timeout, a new handshake restores the full validity. */
+const SUSPENDED_FRACTION_MAX = 0.05;
 const RECONNECT_MS_MAX = 400;
 /** A session without nodes is closed after this time, which stops its heartbeats. */
 const IDLE_MS = 60_000;
@@ -152,6 +154,9 @@ export class Session {
       if (this.connection === undefined) return;
       if (clock.monotonicMs() - this.#usedAtMs > IDLE_MS) return await this.close();
     }
+    const { connection } = this;
+    if (connection && connection.suspendedMs > this.timeoutMs * SUSPENDED_FRACTION_MAX)
+      connection.end();
     try {
       await (this.connection?.check([root]) ?? this.#reconnect());
       for (const node of this.nodes) node.onHeartbeat();

@@ -3,11 +3,11 @@ import type { AcquireRequest, Loss, ReleaseOutcome } from "@holdfast/core/provid
 import type { Connection } from "../driver/connection.ts";
 import type { Session, SessionNode } from "../driver/session.ts";
 import type { OpenSession } from "../driver/sessions.ts";
-import { contenderOf, nodePrefix } from "../protocol/contenders.ts";
+import { nodePrefix } from "../protocol/contenders.ts";
 import { Failure, hasReason, transient } from "../protocol/faults.ts";
 import { lockPath } from "../protocol/paths.ts";
 import type { Settings } from "../zookeeper-options.ts";
-import type { Parents } from "./parents.ts";
+import type { Creator, Parents } from "./parents.ts";
 
 /** Another client can remove the empty parent between its creation and that of the node. */
 const CREATE_COUNT_MAX = 5;
@@ -37,9 +37,12 @@ export class LockNode implements SessionNode {
   /** The last path segment. Empty until the server has responded. */
   name = "";
   czxid = 0n;
+  /** The end of the validity that the last grant or renewal reported. */
+  untilMs = 0;
   readonly #context: NodeContext;
   readonly #request: AcquireRequest;
   #state: "waiting" | "held" | "leaving" | "gone" = "waiting";
+  #parentCreator: Creator = "other";
   #expiry: Timer | undefined;
   #unwatch: (() => void) | undefined;
   #removal: Promise<ReleaseOutcome> | undefined;
@@ -68,7 +71,8 @@ export class LockNode implements SessionNode {
   }
 
   /** Holds the lock for `ttlMs`. Heartbeats keep the session alive, so the client must expire an unrenewed lock. */
-  hold(ttlMs: number): void {
+  hold(ttlMs: number, untilMs: number): void {
+    this.untilMs = untilMs;
     this.#state = "held";
     this.#expiry?.cancel();
     this.#expiry = this.#context.settings.clock.setTimer(ttlMs, () => void this.remove(), {
@@ -111,8 +115,9 @@ export class LockNode implements SessionNode {
     const { parents } = this.#context;
     const path = `${this.parent}/${nodePrefix(this.#request)}`;
     for (let count = 0; count < CREATE_COUNT_MAX; count += 1) {
-      const hasParent = parents.reuse(this.parent) && count === 0;
-      const parent = hasParent ? undefined : connection.create(this.parent, "container");
+      const creator = count === 0 ? parents.reuse(this.parent) : undefined;
+      this.#parentCreator = creator ?? "other";
+      const parent = creator ? undefined : this.#createParent(connection);
       // This error matters only if the parent is missing: the server checks ACLs before existence.
       parent?.catch(() => undefined);
       const creation = connection.create(path, "ephemeralSequential", this.data);
@@ -128,16 +133,17 @@ export class LockNode implements SessionNode {
       if (node !== undefined) {
         this.name = node.value.slice(this.parent.length + 1);
         this.czxid = node.zxid;
-        if (contenderOf(this.name) !== undefined) return (await listing)?.value;
-        await connection.remove(this.path);
-        await connection.remove(this.parent);
-        const text =
-          "the lock's sequence numbers are used up; they restart when its queue is empty";
-        throw new Failure(transient("SEQUENCE_OVERFLOW", text));
+        return (await listing)?.value;
       }
-      if (!hasParent && !(await parent)) await parents.createRoot(connection);
+      if (!creator && !(await parent)) await parents.createRoot(connection);
     }
     throw new Failure(transient("NO_NODE", "other clients keep deleting the lock's parent node"));
+  }
+
+  async #createParent(connection: Connection): Promise<boolean> {
+    const isCreated = (await connection.create(this.parent, "container")) !== undefined;
+    if (isCreated) this.#parentCreator = "self";
+    return isCreated;
   }
 
   async #delete(): Promise<ReleaseOutcome> {
@@ -170,7 +176,7 @@ export class LockNode implements SessionNode {
     this.#leave("gone");
     this.session.nodes.delete(this);
     this.#context.nodes.delete(nodeKey(this.#request));
-    this.#context.parents.removeLater(this.parent);
+    this.#context.parents.leave(this.parent, this.#parentCreator);
   }
 
   #leave(state: "leaving" | "gone"): void {

@@ -4,19 +4,21 @@ import { missingChroot } from "../driver/session.ts";
 import type { Sessions } from "../driver/sessions.ts";
 import type { Settings } from "../zookeeper-options.ts";
 
+export type Creator = "self" | "other";
+
 const SWEEP_MS = 1_000;
 /** Limits how long a sweep delays the requests behind it. */
 const UNUSED_COUNT_MAX = 256;
 
 /**
  * Creates and removes the ancestors of lock nodes. The parent of a queue is a container, which the server removes once
- * it is empty, but by default at most 10,000 a minute. The client therefore removes parents too, after a delay that
- * lets a busy lock reuse its parent.
+ * it is empty, but by default at most 10,000 a minute. The client therefore removes the parents that it created, after
+ * a delay that lets a busy lock reuse them. Other parents may be persistent nodes that belong to another program.
  */
 export class Parents {
   readonly #settings: Settings;
   readonly #sessions: Sessions;
-  readonly #unused = new Set<string>();
+  readonly #unused = new Map<string, Creator>();
   #timer: Timer | undefined;
 
   constructor(settings: Settings, sessions: Sessions) {
@@ -24,21 +26,25 @@ export class Parents {
     this.#sessions = sessions;
   }
 
-  /** Cancels the removal of a parent. Returns true if the parent probably exists. */
-  reuse(path: string): boolean {
-    return this.#unused.delete(path);
+  /** Cancels the removal of a parent. Returns its creator if it probably exists. */
+  reuse(path: string): Creator | undefined {
+    const creator = this.#unused.get(path);
+    this.#unused.delete(path);
+    return creator;
   }
 
-  removeLater(path: string): void {
+  leave(path: string, creator: Creator): void {
     if (this.#unused.size >= UNUSED_COUNT_MAX) this.sweep();
-    this.#unused.add(path);
+    if (this.#unused.get(path) !== "self") this.#unused.set(path, creator);
     this.#timer ??= this.#settings.clock.setTimer(SWEEP_MS, () => this.sweep(), { ref: false });
   }
 
   /** The server refuses to remove a parent that has children, and cleans up after a failed request. */
   sweep(): void {
     const { connection } = this.#sessions;
-    for (const path of this.#unused) connection?.remove(path).catch(() => undefined);
+    for (const [path, creator] of this.#unused) {
+      if (creator === "self") connection?.remove(path).catch(() => undefined);
+    }
     this.#unused.clear();
     this.#timer?.cancel();
     this.#timer = undefined;

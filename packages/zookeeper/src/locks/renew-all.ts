@@ -5,6 +5,8 @@ import { type LockNode, type NodeContext, nodeKey } from "./lock-node.ts";
 
 /** Keeps a transaction well below the server's request limit of 1 MB. */
 const BATCH_COUNT_MAX = 250;
+/** Delays a renewal that cannot move the deadline yet, because core would repeat it immediately. */
+const PACE_MS = 50;
 const LOST: RenewOutcome = { status: "lost", why: "not the holder" };
 
 /** Renews locks with one transaction per session and batch, which checks on the leader that their nodes exist. */
@@ -33,8 +35,11 @@ export function renewAll(
         return { status: "lost", why: "deleted" };
       }
       const validMs = Math.min(ttlMs, (await session.validUntilMs(connection)) - sentAtMs);
+      if (validMs < ttlMs && sentAtMs + validMs < node.untilMs + PACE_MS) {
+        await new Promise<void>((resolve) => context.settings.clock.setTimer(PACE_MS, resolve));
+      }
       if (!node.isHeld) return LOST;
-      node.hold(ttlMs);
+      node.hold(ttlMs, sentAtMs + validMs);
       node.watch(connection);
       return { status: "renewed", sentAtMs, validMs, fencingToken: node.czxid };
     }

@@ -3,7 +3,7 @@ import type { AcquireRequest, Grant, Refusal, Tombstones } from "@holdfast/core/
 import type { Connection } from "../driver/connection.ts";
 import type { Sessions } from "../driver/sessions.ts";
 import { LockNode, type NodeContext, nodeKey } from "../locks/lock-node.ts";
-import { type Contender, holderCount, queueOf } from "../protocol/contenders.ts";
+import { type Contender, contenderOf, holderCount, queueOf } from "../protocol/contenders.ts";
 import { Failure, isRetryable, toLockError, transient } from "../protocol/faults.ts";
 import { waitForChange } from "./wait-for-change.ts";
 
@@ -16,6 +16,10 @@ const REFUSED: Refusal = { granted: false, why: "held" };
 const RETRY_MS = 200;
 /** How long a waiter keeps its position without a connection before it reports the outage. */
 const OUTAGE_MS_MAX = 3_000;
+const SEQUENCE_OVERFLOW = transient(
+  "SEQUENCE_OVERFLOW",
+  "the lock's sequence numbers are used up; they restart when its empty parent node is deleted",
+);
 const NODE_GONE = transient("NODE_GONE", "the request's node was deleted, or its session ended");
 
 /** One acquire request: creates a node, and grants the lock when that node is among the holders. */
@@ -69,6 +73,7 @@ export class Attempt {
     const node = earlier ?? new LockNode(this.#context, request, open);
     this.#node = node;
     const queue = queueOf(await node.created);
+    if (contenderOf(node.name) === undefined) throw new Failure(SEQUENCE_OVERFLOW);
     const isLast = queue.at(-1)?.node === node.name;
     // The create is the write that confirms this grant, and no successor needs a notification.
     if (!earlier && isLast && holderCount(queue) === queue.length) {
@@ -121,9 +126,9 @@ export class Attempt {
 
   async #grant(node: LockNode, connection: Connection, sentAtMs: number): Promise<Grant> {
     const { name, holderId, ttlMs, share } = this.#request;
-    const untilMs = await node.session.validUntilMs(connection);
+    const validMs = Math.min(ttlMs, (await node.session.validUntilMs(connection)) - sentAtMs);
     if (!node.isActive) throw new Failure(NODE_GONE);
-    node.hold(ttlMs);
+    node.hold(ttlMs, sentAtMs + validMs);
     return {
       granted: true,
       name,
@@ -132,7 +137,7 @@ export class Attempt {
       ...(share && { share }),
       fencingToken: node.czxid,
       sentAtMs,
-      validMs: Math.min(ttlMs, untilMs - sentAtMs),
+      validMs,
       isAtOnce: this.#isAtOnce,
     };
   }
