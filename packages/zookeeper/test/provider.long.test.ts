@@ -141,6 +141,28 @@ describe("connections", () => {
     expect(await kept.renew()).toBeGreaterThan(0);
   });
 
+  test("G-09 a create that takes effect after its cleanup is removed on the next connection", async () => {
+    await using proxy = await startFaultProxy({ target: server });
+    await using locks = locksAt(proxy, { prefix: "late" });
+    await using _kept = await locks.acquire("job", { ...QUIET, shared: true });
+    const [creates, listings] = [spyOn("create"), spyOn("getChildren")];
+    proxy.drop("to-server", "-lock-");
+    await expect(locks.tryAcquire("job", { ttlMs: QUIET.ttlMs, shared: true })).rejects.toThrow(
+      "TIMEOUT",
+    );
+    await proxy.heal();
+    await until("the cleanup has listed the queue", () =>
+      listings.mock.settledResults.some(({ type }) => type === "fulfilled"),
+    );
+    const [prefix] = creates.mock.lastCall ?? [];
+    await withConnection(server, (connection) =>
+      connection.create(`${prefix}0000000009`, "persistent"),
+    );
+    expect(await childrenOf(server, "/late/job")).toHaveLength(2);
+    proxy.reset();
+    await expect.poll(() => childrenOf(server, "/late/job"), POLL).toHaveLength(1);
+  });
+
   test("a waiter keeps its node and its credentials across a reconnection", async () => {
     await using proxy = await startFaultProxy({ target: server });
     const options = { prefix: "reconnect", auth: { username: "app", password: "pw" } };

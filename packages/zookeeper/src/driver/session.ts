@@ -11,6 +11,7 @@ import {
 import type { Server, Settings } from "../zookeeper-options.ts";
 import { type Driver, loadDriver, type SessionOptions } from "./client.ts";
 import { Connection } from "./connection.ts";
+import { LateCreates } from "./late-creates.ts";
 import { refusalOf, serverStatus } from "./server-status.ts";
 
 /** Two intervals just exceed the ping gap of `SessionValidity`, so about half the timeout is always proven. */
@@ -32,6 +33,7 @@ export interface SessionNode {
 /** One ZooKeeper session, which moves to the next server when its connection fails. */
 export class Session {
   readonly nodes: Set<SessionNode> = new Set();
+  readonly lateCreates: LateCreates = new LateCreates();
   readonly #settings: Settings;
   #options: SessionOptions;
   #serverIndex: number;
@@ -134,6 +136,7 @@ export class Session {
     if (!hasRoot && chroot !== "/" && !(await connection.check([chroot]))) {
       throw missingChroot(chroot);
     }
+    this.lateCreates.removeAll(connection);
     this.#scheduleHeartbeat();
     return connection;
   }
@@ -151,6 +154,7 @@ export class Session {
   async #heartbeat(): Promise<void> {
     const { clock, root } = this.#settings;
     if (this.nodes.size === 0) {
+      // Without a connection the session expires, which also removes the nodes of late creates.
       if (this.connection === undefined) return;
       if (clock.monotonicMs() - this.#usedAtMs > IDLE_MS) return await this.close();
     }

@@ -1,6 +1,7 @@
 import type { Timer } from "@holdfast/core";
 import type { AcquireRequest, Loss, ReleaseOutcome } from "@holdfast/core/provider";
 import type { Connection } from "../driver/connection.ts";
+import { removeByPrefix } from "../driver/late-creates.ts";
 import type { Session, SessionNode } from "../driver/session.ts";
 import type { OpenSession } from "../driver/sessions.ts";
 import { nodePrefix } from "../protocol/contenders.ts";
@@ -149,19 +150,23 @@ export class LockNode implements SessionNode {
   async #delete(): Promise<ReleaseOutcome> {
     if (this.name === "") await this.created.catch(() => undefined);
     const connection = await this.session.connect();
-    if (this.name === "") {
-      // An unanswered create cannot arrive later: its connection is closed, or the leader rejects it as `SessionMoved`.
-      const prefix = nodePrefix(this.#request);
-      const children = await connection.getChildren(this.parent).catch((error: unknown) => {
-        // The parent belongs to another user, so the create was rejected too.
-        if (hasReason(error, "NO_AUTH")) return undefined;
-        throw error;
-      });
-      this.name = children?.value.find((child) => child.startsWith(prefix)) ?? "";
-    }
-    const isDeleted = this.name !== "" && (await connection.remove(this.path));
+    const isDeleted = await (this.name === ""
+      ? this.#deleteUnnamed(connection)
+      : connection.remove(this.path));
     this.#forget();
     return isDeleted ? "released" : "absent";
+  }
+
+  async #deleteUnnamed(connection: Connection): Promise<boolean> {
+    const prefix = nodePrefix(this.#request);
+    try {
+      if (await removeByPrefix(connection, this.parent, prefix)) return true;
+      this.session.lateCreates.add(this.parent, prefix);
+    } catch (error) {
+      // The parent belongs to another user, so the create was rejected too.
+      if (!hasReason(error, "NO_AUTH")) throw error;
+    }
+    return false;
   }
 
   #lose(why: string): void {

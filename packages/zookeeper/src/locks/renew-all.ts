@@ -1,4 +1,5 @@
 import { type RenewOutcome, type RenewRequest, renewTogether } from "@holdfast/core/provider";
+import type { Connection } from "../driver/connection.ts";
 import type { Session } from "../driver/session.ts";
 import { toLockError } from "../protocol/faults.ts";
 import { type LockNode, type NodeContext, nodeKey } from "./lock-node.ts";
@@ -19,17 +20,21 @@ export function renewAll(
     const nodes = batch.map((request) => context.nodes.get(nodeKey(request)));
     const checks = new Map<Session, Promise<unknown>>();
 
-    async function renew(node: LockNode, ttlMs: number): Promise<RenewOutcome> {
-      const { session } = node;
-      const connection = await session.connect();
-      if (!node.isHeld) return LOST;
+    function checkAll(session: Session, connection: Connection): Promise<unknown> | undefined {
       if (!checks.has(session)) {
         const paths = nodes.flatMap((each) =>
           each?.session === session && each.isHeld ? each.path : [],
         );
         checks.set(session, connection.check(paths));
       }
-      const exists = (await checks.get(session)) ?? (await connection.check([node.path]));
+      return checks.get(session);
+    }
+
+    async function renew(node: LockNode, ttlMs: number): Promise<RenewOutcome> {
+      const { session } = node;
+      const connection = await session.connect();
+      if (!node.isHeld) return LOST;
+      const exists = (await checkAll(session, connection)) ?? (await connection.check([node.path]));
       if (!exists) {
         void node.remove();
         return { status: "lost", why: "deleted" };
