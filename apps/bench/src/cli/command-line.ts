@@ -10,6 +10,7 @@ import {
 } from "@holdfast/command-line";
 import { ReportError, readReport } from "../compare/read-report.ts";
 import { planItems, serverUsers, withLatency } from "../method/plan.ts";
+import { publishingItemsOf } from "../publish/publishing-plan.ts";
 import type { Report } from "../report/report.ts";
 import type { Scenario } from "../scenario.ts";
 import { scenarios } from "../scenarios.ts";
@@ -106,6 +107,11 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
     compareWith,
   };
   if (request.latencyMs !== undefined) checkLatencyApplies(request);
+  if (isPublishing && publishingItemsOf(asked, request.strategies).length === 0) {
+    throw new UsageError(
+      "the plan of --publish has none of the selected strategies and scenarios; remove --publish to measure them",
+    );
+  }
   return request;
 }
 

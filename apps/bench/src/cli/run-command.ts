@@ -6,7 +6,7 @@ import { gatePlanItems, judge } from "../gates/judge.ts";
 import { isShut } from "../gates/judgement.ts";
 import { type PlanItem, planItems, withLatency } from "../method/plan.ts";
 import { currentCommit, publishable } from "../publish/publishable.ts";
-import { PUBLISHING_MS_MAX, publishingItems } from "../publish/publishing-plan.ts";
+import { PUBLISHING_MS_MAX, publishingItemsOf } from "../publish/publishing-plan.ts";
 import { createProgress } from "../report/progress.ts";
 import type { Report } from "../report/report.ts";
 import { reportJson } from "../report/report-json.ts";
@@ -114,14 +114,7 @@ export async function runCommand(request: RunRequest): Promise<number> {
 /** What is measured of whom; with `--gate`, what the targets need. */
 export function itemsOf(request: RunRequest): readonly PlanItem[] {
   const { gate, isPublishing, scenarios, strategies, latencyMs } = request;
-  if (isPublishing) {
-    return publishingItems
-      .map((item) => ({
-        ...item,
-        strategies: item.strategies.filter((one) => strategies.includes(one)),
-      }))
-      .filter((item) => scenarios.includes(item.scenario) && item.strategies.length > 0);
-  }
+  if (isPublishing) return publishingItemsOf(scenarios, strategies);
   const items = (gate ? gatePlanItems : planItems)(scenarios, strategies);
   return items.map((item) => withLatency(item, latencyMs));
 }

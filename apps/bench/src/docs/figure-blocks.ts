@@ -63,7 +63,13 @@ export function figureBlocks(report: Pick<Report, "results">): Blocks {
     headline: headlineTable([
       ...of("p50Us", oneCaller, distant(oneCaller)),
       ...of("cyclesPerSecond", manyCallers),
-      ...of(HANDOFFS, contention, distant(contention), onePerProcess),
+      ...of(HANDOFFS, contention),
+      // Other libraries have no such setting, so their usual results apply.
+      ...strict.map((one) => ({
+        ...one,
+        peers: sameStrategy(of(HANDOFFS, contention), one.own)?.peers ?? [],
+      })),
+      ...of(HANDOFFS, distant(contention), onePerProcess),
     ]),
     tally: tallyText(all),
     oneCaller: freeLockTable(of("p50Us", oneCaller)),
@@ -83,6 +89,13 @@ export function figureBlocks(report: Pick<Report, "results">): Blocks {
       commandRows,
     ),
   };
+}
+
+function sameStrategy(
+  matchups: readonly Matchup[],
+  { strategy }: Matchup["own"],
+): Matchup | undefined {
+  return matchups.find(({ own }) => own.strategy === strategy);
 }
 
 function headlineTable(matchups: readonly Matchup[]): string {
@@ -109,7 +122,7 @@ function localHandoffTable(
 ): string {
   const rows = usual.flatMap(({ own, peers: [peer] }) => {
     const [without, single] = [strict, perProcess].map(
-      (matchups) => matchups.find((one) => one.own.strategy === own.strategy)?.own,
+      (matchups) => sameStrategy(matchups, own)?.own,
     );
     if (without === undefined) return [];
     const results = [own, without, peer];

@@ -2,11 +2,12 @@ import { fixtures } from "@holdfast/backends";
 import { repeatCommand } from "../report/repeat-command.ts";
 import type { Report } from "../report/report.ts";
 import { latencyLines, warningsOf } from "../report/report-parts.ts";
+import { versionKeyOf } from "../report/versions.ts";
 
 /** The display name of each program: the title of the first fixture that uses it. */
 const NAMED = [
   ["node", "Node"] as const,
-  ...fixtures.map(({ programs, title }) => [programs[0]?.binary ?? "", title] as const),
+  ...fixtures.map(({ programs, title }) => [programs.map(versionKeyOf)[0] ?? "", title] as const),
 ].filter(([key], index, all) => all.findIndex(([other]) => other === key) === index);
 
 /** When the result was measured, and with which code. */

@@ -1,6 +1,7 @@
 import { hostname } from "node:os";
 import { strategies } from "@holdfast/backends/bench/strategies";
 import { expect, test } from "vitest";
+import { parseRun } from "../cli/command-line.ts";
 import { sliceSeconds } from "../method/plan.ts";
 import { groupOf } from "../report/backend-group.ts";
 import type { Report } from "../report/report.ts";
@@ -22,6 +23,10 @@ test("strategies that are divided by each other are in the same table", () => {
 test("the slices leave half of the time limit for starting processes and draining queues", () => {
   const seconds = sliceSeconds({ items, seconds: undefined, rounds: undefined });
   expect(seconds * 1000).toBeLessThan(PUBLISHING_MS_MAX / 2);
+});
+
+test("a selection outside the plan is rejected", () => {
+  expect(() => parseRun(["--publish", "--scenarios", "pause"])).toThrow("remove --publish");
 });
 
 test("a published error message contains no path or host name", () => {

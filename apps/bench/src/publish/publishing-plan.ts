@@ -6,6 +6,7 @@ import {
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { type Effort, type PlanItem, paramsOf } from "../method/plan.ts";
 import { groupOf } from "../report/backend-group.ts";
+import type { Scenario } from "../scenario.ts";
 import {
   command,
   contention,
@@ -83,6 +84,16 @@ export const publishingItems: readonly PlanItem[] = [
   table(oneWaiter, waiting.filter(isMain), { seconds: 0.25, rounds: 3 }),
   table(command, own.filter(isMain), { seconds: 0, rounds: 1 }),
 ];
+
+/** The part of the plan that covers these scenarios and strategies. */
+export function publishingItemsOf(
+  scenarios: readonly Scenario[],
+  chosen: Strategies,
+): readonly PlanItem[] {
+  return publishingItems
+    .map((item) => ({ ...item, strategies: item.strategies.filter((one) => chosen.includes(one)) }))
+    .filter((item) => scenarios.includes(item.scenario) && item.strategies.length > 0);
+}
 
 /** Orders the strategies by backend, so that the two sides of a ratio are measured close together. */
 function table(workload: Workload, chosen: Strategies, effort: Effort): PlanItem {

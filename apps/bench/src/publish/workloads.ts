@@ -20,7 +20,11 @@ const LATENCY_MS = 2;
 export const oneCaller: Workload = workload("free lock", uncontended, "1 caller");
 export const manyCallers: Workload = workload("64 free locks", uncontended, "64 callers");
 export const contention: Workload = workload("contended lock", contended, "16 contenders");
-export const noLocalHandoff: Workload = workload("no local hand-off", crossProcess, "no local");
+export const noLocalHandoff: Workload = workload(
+  "contended lock, no local hand-off",
+  crossProcess,
+  "no local",
+);
 export const onePerProcess: Workload = workload("one caller per process", crossProcess, "× 1 ");
 export const oneWaiter: Workload = workload("hand-off to a waiter", handoff, "1 waiting");
 export const permits: Workload = workload("semaphore of 8", semaphore, "8 places");

@@ -4,9 +4,15 @@ import { fileURLToPath } from "node:url";
 import { resolvePackage } from "@holdfast/backends";
 import { backendOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
+import type { ProgramKind } from "@holdfast/test-servers";
 
 /** Name to version: node, the servers that run, and the packages that are measured or used for it. */
 export type Versions = Readonly<Record<string, string>>;
+
+/** The name under which a result records a server's version. A Java server is not named after its executable. */
+export function versionKeyOf({ name, binary }: ProgramKind): string {
+  return binary === "java" ? name : binary;
+}
 
 export function describeVersions(servers: Versions, strategies: readonly Strategy[]): Versions {
   const used = strategies.flatMap((one) => [

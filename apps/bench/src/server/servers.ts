@@ -4,6 +4,7 @@ import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
 import type { ServerAddress } from "@holdfast/test-servers";
 import { type Relay, startRelay } from "../network/relay.ts";
 import type { GivenServersNote } from "../report/report.ts";
+import { versionKeyOf } from "../report/versions.ts";
 import type { Scenario } from "../scenario.ts";
 import type { CorePinning } from "./core-pinning.ts";
 import { type ServerUnderTest, startUnderTest } from "./server-under-test.ts";
@@ -80,7 +81,7 @@ export class Servers {
     for (let index = 0; index < count; index += 1) {
       const server = await startUnderTest(fixture, pinning);
       this.#started.push(server);
-      if (program !== undefined) this.versions[program.binary] ??= await server.version();
+      if (program !== undefined) this.versions[versionKeyOf(program)] ??= await server.version();
     }
   }
 
