@@ -263,10 +263,12 @@ class ProviderLocks implements Locks {
       const call: Call = { kind: "timed-try", isReentrant };
       const attempt = attemptAhead(name, () => this.#traced(name, settings, call));
       speculation.isGranted = isFulfilled(attempt);
+      speculation.promise = attempt;
       return attempt;
     }
     const pending = this.#traced(name, settings, { kind: "wait", isReentrant });
     speculation.isGranted = this.#queues.find(name)?.watchAttempt();
+    speculation.promise = pending;
     return pending;
   }
 

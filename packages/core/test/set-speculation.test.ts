@@ -93,6 +93,10 @@ describe("a set with a conflict", () => {
       Promise.resolve().then(() => locks.acquire(name, options)),
     "retries errors": (locks) => (name, options) =>
       locks.acquire(name, options).catch(() => locks.acquire(name, options)),
+    "first takes a read lock on a parent": (locks) => async (name, options) => {
+      await locks.acquire("parent", { ...options, shared: true });
+      return await locks.acquire(name, options);
+    },
     "sets minHoldMs on one name": (locks) => (name, options) =>
       locks.acquire(name, { ...options, ...(name === "c" && { minHoldMs: 60_000 }) }),
   };
@@ -120,6 +124,34 @@ describe("a set with a conflict", () => {
     expect(requested()).toEqual(names);
     await clock.advance(1_000);
     expect(new Set(requested().slice(names.length))).toEqual(new Set(["b"]));
+  });
+
+  test("rejects with ABORTED if the signal aborts while it releases the later names", async () => {
+    const { locks, others, clock, heldOf } = distantBackend();
+    await others.acquire("b");
+    const controller = new AbortController();
+    clock.setTimer(1.5 * ROUND_TRIP_MS, () => controller.abort("shutdown"));
+    const call = settled(acquireAll(locks, names, { signal: controller.signal }));
+    await clock.advance(100);
+    expect((await call).error).toMatchObject({ code: "ABORTED", cause: "shutdown" });
+    expect(await heldOf(names)).toEqual(["b"]);
+  });
+
+  test("does not report a refused attempt to a wrapper that handles errors", async () => {
+    const { locks, others, clock } = distantBackend();
+    const lease = await others.acquire("b");
+    const errors: unknown[] = [];
+    const acquire: Locks["acquire"] = (name, options) =>
+      locks.acquire(name, options).catch((error: unknown) => {
+        errors.push(error);
+        throw error;
+      });
+    const set = acquireAll({ acquire }, names);
+    await clock.advance(100);
+    await lease.release();
+    await clock.advance(2_000);
+    await set;
+    expect(errors).toEqual([]);
   });
 
   test("keeps its position among the local waiters of its first name", async () => {

@@ -1,6 +1,7 @@
 import { type CallContext, withContext } from "../call-context.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import type { Lease } from "../lease.ts";
+import { LockError } from "../lock-error.ts";
 import type { Locks } from "../locks.ts";
 import type { AcquireOptions } from "../locks-options.ts";
 import { systemClock } from "../time/clock.ts";
@@ -66,8 +67,13 @@ export class SetAcquisition<Token extends bigint | undefined> {
     await this.#keep(requests.slice(0, keptCount));
     if (conflict === undefined) return;
     this.#hadConflict = true;
-    const isOver = this.#options.signal?.aborted || this.#remainingOptions().waitMs === 0;
-    if (isOver && "error" in conflict) throw conflict.error;
+    if ("error" in conflict && this.#isFinal(conflict.error)) throw conflict.error;
+  }
+
+  /** Whether the error of an attempt ends the call. An abort after the attempt is reported by the next acquire. */
+  #isFinal(error: unknown): boolean {
+    if (this.#options.signal?.aborted) return LockError.is(error) && error.code === "ABORTED";
+    return this.#remainingOptions().waitMs === 0;
   }
 
   /** Stops after a request that may wait for a holder, because no later name may be held during that wait. */
@@ -79,19 +85,20 @@ export class SetAcquisition<Token extends bigint | undefined> {
       const speculation: Speculation = { isAhead: requests.length > 0 };
       // Only a `Locks` that receives the call synchronously sees the speculation. Any other `acquire` might ignore it.
       this.#context.speculation = speculation;
-      const result = this.#acquire(name, options);
+      const promise = this.#acquire(name, options);
       this.#context.speculation = undefined;
-      requests.push({ name, result, isGranted: speculation.isGranted });
-      if (speculation.isGranted === undefined) break;
+      requests.push({ name, result: resultOf(promise), isGranted: speculation.isGranted });
+      // A wrapper that returns its own promise may wait for another lock, or treat a refused attempt as a failure.
+      if (speculation.isGranted === undefined || speculation.promise !== promise) break;
     }
     return requests;
   }
 
-  async #acquire(name: string, options: AcquireOptions): Request<Token>["result"] {
+  #acquire(name: string, options: AcquireOptions): Promise<Lease<Token>> {
     try {
-      return { lease: await this.#locks.acquire(name, withContext(options, this.#context)) };
+      return this.#locks.acquire(name, withContext(options, this.#context));
     } catch (error) {
-      return { error };
+      return Promise.reject(error);
     }
   }
 
@@ -119,6 +126,16 @@ export class SetAcquisition<Token extends bigint | undefined> {
 }
 
 type AnyRequest = Request<bigint | undefined>;
+
+async function resultOf<Token extends bigint | undefined>(
+  promise: Promise<Lease<Token>>,
+): Request<Token>["result"] {
+  try {
+    return { lease: await promise };
+  } catch (error) {
+    return { error };
+  }
+}
 
 /** Returns the number of requests before the first attempt that was refused or failed. */
 async function countInOrder(requests: readonly AnyRequest[]): Promise<number> {

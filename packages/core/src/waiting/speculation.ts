@@ -11,6 +11,8 @@ export interface Speculation {
    * holder. Otherwise the call is an ordinary acquire.
    */
   isGranted?: Promise<boolean> | undefined;
+  /** The promise that the `Locks` returned for the call. */
+  promise?: Promise<unknown>;
 }
 
 /**
