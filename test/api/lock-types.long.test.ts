@@ -14,7 +14,7 @@ const useBackend = usePackage();
 
 describe.each(backends)("on $id", (backend) => {
   const subject = useBackend(backend);
-  const { acquireAll, lead } = subject.api;
+  const { acquireAll, lead, usingAll } = subject.api;
   const scenario = scenariosOn(subject);
 
   for (const options of [
@@ -42,6 +42,29 @@ describe.each(backends)("on $id", (backend) => {
       },
     );
   }
+
+  scenario("overlapping sets finish and leak no lock while others abort", async (scene) => {
+    const { a, b, name, open } = scene;
+    const names = Array.from({ length: 5 }, (_, index) => `${name}/${index}`);
+    const held = new Set<string>();
+    const work = async (set: readonly string[]): Promise<string> => {
+      expect(set.filter((one) => held.has(one))).toEqual([]);
+      for (const one of set) held.add(one);
+      await sleep(1);
+      for (const one of set) held.delete(one);
+      return "done";
+    };
+    const callers = [a, b, await open()].map(async (locks, caller) => {
+      for (let round = 0; round < 6; round += 1) {
+        const set = names.filter((_, index) => (index + caller + round) % 3 !== 0);
+        const run = (options: object) => outcomeOf(usingAll(locks, set, () => work(set), options));
+        expect(await run({ signal: AbortSignal.timeout(round) })).toBeOneOf(["done", "ABORTED"]);
+        expect(await run(PATIENT)).toBe("done");
+      }
+    });
+    await Promise.all(callers);
+    expect(await usingAll(a, names, () => work(names), PATIENT)).toBe("done");
+  });
 
   scenario("the default timeout applies to acquireAll as a whole", async ({ b, name, open }) => {
     const locks = await open({ waitMs: 1_000 });
