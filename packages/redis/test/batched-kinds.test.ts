@@ -146,6 +146,22 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
     expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
   });
 
+  test("a member's alternating votes and releases are batched in the order of each name", async () => {
+    const member = await warmedUp(true);
+    const held = requests();
+    await acquireEach(member, held);
+    await server.command("CONFIG", "RESETSTAT");
+    const results = held.map((each) =>
+      Promise.all([
+        member.tryAcquire(request(each.name)),
+        member.release({ ...each, inDoubt: false }),
+        member.tryAcquire(request(each.name)),
+      ]),
+    );
+    expect(await Promise.all(results)).toMatchObject(held.map(() => [{ granted: false }, "released", { granted: true }]));
+    expect(await commandCount()).toBe(COMMANDS + 2);
+  });
+
   test("G-01 a member that lost its data grants no vote of a batch", async () => {
     const member = await warmedUp(true);
     await server.command("FLUSHALL");

@@ -17,8 +17,8 @@ const TURNS_AFTER_BATCH = 20;
  * Each caller gets its own outcome, with validity counted from when the batch was sent. A call that is aborted while
  * buffered is never sent.
  *
- * Calls are sent in order, and the runner flushes the buffer before any other command. A quorum relies on this: its
- * next vote for a name, and the release of its turn, must follow the release of the lock.
+ * Calls for one name are sent in order, and the runner flushes the buffer before any other command. A quorum relies on
+ * this: its next vote for a name, and the release of its turn, must follow the release of the lock.
  */
 export class Coalescer {
   readonly #runner: CommandRunner;
@@ -47,18 +47,12 @@ export class Coalescer {
     return this.#runner.send(current, call, this.#onSingleSettled);
   }
 
-  /** Sends the buffered calls. Consecutive calls with the same batch header share a command. */
+  /** Sends the buffered calls. */
   flush(): void {
     if (this.#buffered.length === 0) return;
     const buffered = this.#buffered.splice(0);
     for (const asked of buffered) asked.forget();
-    const wanted = buffered.filter(isWanted);
-    let from = 0;
-    for (let to = 1; to <= wanted.length; to += 1) {
-      if (headerOf(wanted[to]) === headerOf(wanted[from])) continue;
-      this.#send(wanted.slice(from, to));
-      from = to;
-    }
+    for (const batch of intoBatches(buffered.filter(isWanted))) this.#send(batch);
   }
 
   /** Whether a call can be sent immediately. */
@@ -104,6 +98,21 @@ export class Coalescer {
       this.#runner.run(call).then(resolve, reject);
     }
   }
+}
+
+/** Groups calls by batch header. A call never joins a batch that precedes an earlier call for the same name. */
+function intoBatches(calls: PendingCall<unknown>[]): readonly PendingCall<unknown>[][] {
+  if (calls.every((asked) => headerOf(asked) === headerOf(calls[0]))) return [calls];
+  const batches: PendingCall<unknown>[][] = [];
+  const lastBatchOf = new Map<string | undefined, number>();
+  for (const asked of calls) {
+    let at = lastBatchOf.get(asked.call.lockName) ?? 0;
+    while (at < batches.length && headerOf(batches[at]?.[0]) !== headerOf(asked)) at += 1;
+    if (at === batches.length) batches.push([]);
+    batches[at]?.push(asked);
+    lastBatchOf.set(asked.call.lockName, at);
+  }
+  return batches;
 }
 
 function headerOf(asked: PendingCall<unknown> | undefined): unknown {
