@@ -7,7 +7,6 @@ const DOORS = [
   "packages/core/src/time/clock.ts",
   "packages/core/src/time/event-loop.ts",
   "packages/core/src/random.ts",
-  "packages/redis/src/locks/end-of-iteration.ts",
 ];
 
 const BANNED_CODE: Readonly<Record<string, RegExp>> = {

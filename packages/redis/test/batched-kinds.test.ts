@@ -158,7 +158,9 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
         member.tryAcquire(request(each.name)),
       ]),
     );
-    expect(await Promise.all(results)).toMatchObject(held.map(() => [{ granted: false }, "released", { granted: true }]));
+    expect(await Promise.all(results)).toMatchObject(
+      held.map(() => [{ granted: false }, "released", { granted: true }]),
+    );
     expect(await commandCount()).toBe(COMMANDS + 2);
   });
 

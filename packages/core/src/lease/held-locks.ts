@@ -4,11 +4,12 @@ import type { Ticket } from "../lease.ts";
 import { LockError } from "../lock-error.ts";
 import type { ReleaseOutcome } from "../provider/provider.ts";
 import type { AcquireSettings, Settings } from "../settings.ts";
-import { fitsBeside, unitsOf } from "../share-options.ts";
+import { fitsBeside, isReadLock, unitsOf } from "../share-options.ts";
 import { type CallSite, LeaseRef } from "./forgotten-leases.ts";
 import { HeldLease, type LeaseOwner, RELEASED } from "./held-lease.ts";
 import type { Holding, HoldingOwner } from "./holding.ts";
 import type { InDoubt } from "./in-doubt.ts";
+import { LingeringReads } from "./lingering-reads.ts";
 import type { MinimumHold } from "./minimum-hold.ts";
 import type { Releaser } from "./releaser.ts";
 import { leaseLost } from "./renewal.ts";
@@ -31,6 +32,7 @@ export interface LeaseServices {
 }
 
 export interface HeldLocksOwner {
+  readonly waiterCount: number;
   /** Passes the lock to the first local waiter. Returns false if that is not allowed. */
   handOff(holding: Holding, localIndex: number): boolean;
   /** Called when the held units change. `afterRelease` is true if the backend has just responded to a release. */
@@ -52,6 +54,8 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
   #units = 0;
   #releasingUnits = 0;
   #leaseCount = 0;
+  /** Created when the releases of two read locks first overlap. */
+  #lingering: LingeringReads | undefined;
   #onChange: (() => void) | undefined;
 
   constructor(owner: HeldLocksOwner, services: LeaseServices) {
@@ -151,7 +155,14 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
 
   release({ holding, localIndex }: HeldLease): Promise<ReleaseOutcome> {
     this.#closeLease(holding);
-    return this.#owner.handOff(holding, localIndex + 1) ? RELEASED : this.#end(holding);
+    if (this.#owner.handOff(holding, localIndex + 1)) return RELEASED;
+    return this.#linger(holding, localIndex + 1) ?? this.#end(holding);
+  }
+
+  /** Hands a lingering read lock to a new waiter, or releases the lingering locks if the waiter cannot use them. */
+  onWaiter(isWaitingReader: boolean): void {
+    if (isWaitingReader) this.#lingering?.onReader(this.#releasingUnits > 0);
+    else this.#lingering?.releaseAll();
   }
 
   detach({ holding, localIndex }: HeldLease): Ticket {
@@ -193,6 +204,8 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
 
   /** Aborts every lease. A lock with a running callback stays held until the callback settles. */
   interrupt(reason: () => LockError): void {
+    this.#lingering?.releaseAll();
+    this.#lingering = undefined;
     for (const holding of this.#holdings()) {
       const lease = holding.leaseRef?.lease;
       if (lease !== undefined) {
@@ -224,6 +237,20 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     const holdings: Holding[] = [];
     for (let holding = this.#first; holding; holding = holding.next) holdings.push(holding);
     return holdings;
+  }
+
+  /** Keeps a read lock for the next reader. Returns undefined if the lock should end now. */
+  #linger(holding: Holding, localIndex: number): Promise<ReleaseOutcome> | undefined {
+    if (this.#releasingUnits === 0 || !isReadLock(holding.share)) return undefined;
+    if (this.#owner.waiterCount > 0 || !this.mayHandOff(holding, localIndex)) return undefined;
+    this.#lingering ??= new LingeringReads(
+      {
+        handOff: (lock, index) => this.#owner.handOff(lock, index),
+        release: (lock) => runTraced(lock.trace, () => this.#releaseOnBackend(lock)),
+      },
+      this.settings,
+    );
+    return this.#lingering.isWorthwhile ? this.#lingering.add(holding, localIndex) : undefined;
   }
 
   /** Ends a lock that has no lease: now, or when its minimum hold is over. */
@@ -260,6 +287,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
   #endRelease(holding: Holding, outcome: ReleaseOutcome): ReleaseOutcome {
     this.#releasingUnits -= unitsOf(holding.share);
     this.#publishReleased(holding, outcome, false);
+    this.#lingering?.onReleaseResponse();
     this.#changed(true);
     return outcome;
   }

@@ -26,6 +26,15 @@ export function eventLoopTurn(clock: Clock): Promise<void> | undefined {
   return undefined;
 }
 
+/**
+ * Runs `callback` after the timers and I/O callbacks of this event loop iteration. A custom clock schedules the
+ * callback itself, so that a simulation stays deterministic.
+ */
+export function atEndOfIteration(clock: Clock, callback: () => void): void {
+  if (clock === systemClock) setImmediate(callback);
+  else clock.setTimer(0, callback);
+}
+
 /** Detects the next iteration of the event loop. */
 class Probe {
   isPending = true;

@@ -1,6 +1,6 @@
 import type { Clock } from "@holdfast/core";
+import { atEndOfIteration } from "@holdfast/core/provider";
 import type { CommandRunner } from "./command-runner.ts";
-import { atEndOfIteration } from "./end-of-iteration.ts";
 import type { LockCall } from "./lock-call.ts";
 import { aborted, PendingCall } from "./sent-command.ts";
 

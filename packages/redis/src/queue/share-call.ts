@@ -1,6 +1,6 @@
-import type { BatchHeader } from "../protocol/batch-script.ts";
 import type { LockCall } from "../locks/lock-call.ts";
 import type { Answer } from "../locks/sent-command.ts";
+import type { BatchHeader } from "../protocol/batch-script.ts";
 import { evalsha, type Script } from "../protocol/scripts.ts";
 
 interface ShareCallParts<Result>
