@@ -136,6 +136,14 @@ test.each(["a local writer", "close()"])("%s releases lingering locks at once", 
   expect(new Set(await outcomes)).toEqual(new Set(["released"]));
 });
 
+test("lingering locks do not refuse a local tryAcquire", async () => {
+  const { clock, locks, linger } = scene();
+  void (await linger())();
+  const writer = locks.tryAcquire("a");
+  await clock.advance(2 * ROUND_TRIP_MS);
+  expect(await writer).toBeDefined();
+});
+
 test("a lock lingers for at most 20 ms if the backend is slow", async () => {
   const { clock, network, linger } = scene();
   const release = await linger();

@@ -71,6 +71,11 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     return this.#units;
   }
 
+  /** Like `units`, but without lingering read locks, which a new caller causes to be released. */
+  get unitsInUse(): number {
+    return this.#units - (this.#lingering?.units ?? 0);
+  }
+
   /** Units whose release is in flight. */
   get releasingUnits(): number {
     return this.#releasingUnits;

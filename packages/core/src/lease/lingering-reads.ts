@@ -1,5 +1,6 @@
 import type { ReleaseOutcome } from "../provider/provider.ts";
 import type { Settings } from "../settings.ts";
+import { unitsOf } from "../share-options.ts";
 import type { Timer } from "../time/clock.ts";
 import { atEndOfIteration } from "../time/event-loop.ts";
 import type { Holding } from "./holding.ts";
@@ -47,6 +48,12 @@ export class LingeringReads {
   constructor(owner: LingeringOwner, settings: Pick<Settings, "clock" | "elapsed">) {
     this.#owner = owner;
     this.#settings = settings;
+  }
+
+  get units(): number {
+    let units = 0;
+    for (const { holding } of this.#lingering) if (!holding.ended) units += unitsOf(holding.share);
+    return units;
   }
 
   get isWorthwhile(): boolean {

@@ -55,7 +55,7 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
 
   /** True if holders or waiters in this process rule out an immediate grant. */
   wouldWait(share: Share | undefined): boolean {
-    if (!fitsBeside(share, this.held.units + this.#waitingUnits)) return true;
+    if (!fitsBeside(share, this.held.unitsInUse + this.#waitingUnits)) return true;
     return this.#waiting.isBlocked;
   }
 
