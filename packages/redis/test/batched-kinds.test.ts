@@ -65,9 +65,9 @@ async function warmedUp(
   const target = isMember ? (await provider.asMember(MEMBERSHIP)).provider : provider;
   const asked = requests(more);
   await acquireEach(target, asked);
-  // Releases that directly follow a batch are all batched, which would leave the single script uncached.
-  await provider.ping();
   await releaseEach(target, asked);
+  // A lone release caches its own script and ends the burst.
+  await releaseEach(target, asked.slice(0, 1));
   await server.command("CONFIG", "RESETSTAT");
   return target;
 }
@@ -93,7 +93,7 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
     { kind: "exclusive locks on a quorum member", isMember: true, more: {} },
     { kind: "read locks on a quorum member", isMember: true, more: READ },
   ])("$kind", ({ isMember, more }) => {
-    test("20 acquires take one round trip and three commands, and so do their releases", async () => {
+    test("20 acquires take one round trip and three commands, and their releases one of each", async () => {
       const target = await warmedUp(isMember, more);
       const asked = requests(more);
       proxy.hold("to-client");
@@ -108,7 +108,7 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
       await until("all are free before any reply", async () => (await lockCount()) === 0);
       proxy.deliver("to-client");
       expect(new Set(await outcomes)).toEqual(new Set(["released"]));
-      expect(await commandCount()).toBe(2 * COMMANDS);
+      expect(await commandCount()).toBe(COMMANDS + 1);
     });
 
     test("G-06 a tombstone, a holder or an error affects only its own call", async () => {
@@ -161,7 +161,7 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
     expect(await Promise.all(results)).toMatchObject(
       held.map(() => [{ granted: false }, "released", { granted: true }]),
     );
-    expect(await commandCount()).toBe(COMMANDS + 2);
+    expect(await commandCount()).toBe(3);
   });
 
   test("G-01 a member that lost its data grants no vote of a batch", async () => {

@@ -8,12 +8,14 @@ import { aborted, PendingCall } from "./sent-command.ts";
 const SINGLES_MAX = 2;
 /** Limits a batch to a few milliseconds of server time, so that it does not delay other clients. */
 const BATCH_ITEMS_MAX = 100;
-/** Microtasks to wait after a batch, so that callers that release their new locks immediately join the next batch. */
-const TURNS_AFTER_BATCH = 20;
+/** Microtasks to wait for concurrent callers, so that their calls join the same batch. */
+const GATHER_TURNS = 20;
 
 /**
- * Batches acquires and releases under load. A call is sent immediately if at most one other is in flight.
- * Otherwise it is buffered until the end of the event loop iteration at most, so batching never costs a round trip.
+ * Batches acquires and releases under load. A call is sent immediately if at most one other is in flight and the
+ * previous calls did not arrive as a burst. Otherwise it is buffered until the end of the event loop iteration at
+ * most, so batching never costs a round trip.
+ *
  * Each caller gets its own outcome, with validity counted from when the batch was sent. A call that is aborted while
  * buffered is never sent.
  *
@@ -27,6 +29,13 @@ export class Coalescer {
   readonly #buffered: PendingCall<unknown>[] = [];
   #singleCount = 0;
   #batchCount = 0;
+  #gatherCount = 0;
+  /** True if the last flush had several calls. Each command costs a system call, so the next burst is sent whole. */
+  #expectsBurst = false;
+  readonly #onBatchSettled = (): void => {
+    this.#batchCount -= 1;
+    void this.#gather();
+  };
   readonly #onSingleSettled = (): void => {
     this.#singleCount -= 1;
     this.#flushIfIdle();
@@ -42,6 +51,7 @@ export class Coalescer {
     const { current, hasRoom } = this.#runner;
     // Without a usable connection, the runner waits for one or rejects the call.
     if (current === undefined || !hasRoom || call.signal?.aborted) return this.#runner.run(call);
+    if (this.#expectsBurst && this.#isOpen) void this.#gather();
     if (!this.#isOpen || this.#buffered.length > 0) return this.#buffer(call);
     this.#singleCount += 1;
     return this.#runner.send(current, call, this.#onSingleSettled);
@@ -51,23 +61,25 @@ export class Coalescer {
   flush(): void {
     if (this.#buffered.length === 0) return;
     const buffered = this.#buffered.splice(0);
+    this.#expectsBurst = buffered.length > SINGLES_MAX;
     for (const asked of buffered) asked.forget();
     for (const batch of intoBatches(buffered.filter(isWanted))) this.#send(batch);
   }
 
   /** Whether a call can be sent immediately. */
   get #isOpen(): boolean {
-    return this.#batchCount === 0 && this.#singleCount < SINGLES_MAX;
+    return this.#batchCount === 0 && this.#gatherCount === 0 && this.#singleCount < SINGLES_MAX;
   }
 
   #flushIfIdle(): void {
     if (this.#isOpen) this.flush();
   }
 
-  /** Lets the batch's callers issue their next calls first, so that those are batched too. */
-  async #onBatchSettled(): Promise<void> {
-    for (let turn = 0; turn < TURNS_AFTER_BATCH; turn += 1) await undefined;
-    this.#batchCount -= 1;
+  /** Buffers the calls of the next few microtasks. */
+  async #gather(): Promise<void> {
+    this.#gatherCount += 1;
+    for (let turn = 0; turn < GATHER_TURNS; turn += 1) await undefined;
+    this.#gatherCount -= 1;
     this.#flushIfIdle();
   }
 
@@ -91,7 +103,7 @@ export class Coalescer {
     const { current, hasRoom } = this.#runner;
     if (wanted.length > 1 && current !== undefined && hasRoom) {
       this.#batchCount += 1;
-      this.#runner.sendTogether(current, wanted, () => void this.#onBatchSettled());
+      this.#runner.sendTogether(current, wanted, this.#onBatchSettled);
       return;
     }
     for (const { call, resolve, reject } of wanted) {
