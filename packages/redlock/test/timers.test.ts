@@ -24,7 +24,8 @@ test.each([
   const clock: Clock = {
     ...systemClock,
     setTimer: (...timer) => {
-      timerCount += 1;
+      // A delay of zero sends the batch of a lagging member. The system clock needs no timer for that.
+      if (timer[0] > 0) timerCount += 1;
       return systemClock.setTimer(...timer);
     },
   };
