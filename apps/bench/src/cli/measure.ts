@@ -39,6 +39,7 @@ export async function measure(
   { signal, progress, onPart, onLocks }: RunControl,
 ): Promise<Measured> {
   const pinning = CorePinning.find();
+  const idleMachine = describeMachine(pinning.core);
   const servers = urls.length > 0 ? await GivenServers.reach(urls) : new Servers();
   // With --url, only backends that need no server are started.
   const users = serverUsers(plan.items).filter(
@@ -48,7 +49,7 @@ export async function measure(
   if (servers.note) progress.say(`keys of this run contain ${servers.note.namePrefix}`);
   const seconds = sliceSeconds(plan);
   if (seconds > 0) progress.say(`measuring takes at least ${durationText(seconds)}`);
-  const machine = describeMachine(pinning.core, servers.pinned);
+  const machine = { ...idleMachine, serverPinned: servers.pinned ?? null };
   const strategies = plan.items.flatMap((item) => item.strategies);
   const versions = describeVersions(servers.versions, strategies);
   const startedAt = new Date().toISOString();

@@ -16,10 +16,8 @@ export interface Machine {
   readonly serverPinned: boolean | null;
 }
 
-export function describeMachine(
-  pinnedCore: number | undefined,
-  serverPinned: boolean | undefined,
-): Machine {
+/** Call this before starting servers, which raises the load. */
+export function describeMachine(pinnedCore: number | undefined): Omit<Machine, "serverPinned"> {
   return {
     cpu: cpus()[0]?.model.trim() ?? "unknown",
     cores: cpus().length,
@@ -28,7 +26,6 @@ export function describeMachine(
     arch: arch(),
     loadBefore: Math.round((loadavg()[0] ?? 0) * 100) / 100,
     pinnedCore: pinnedCore ?? null,
-    serverPinned: serverPinned ?? null,
   };
 }
 
