@@ -103,8 +103,7 @@ test(
     expect(await page.evaluate("document.activeElement.textContent")).toBe("Skip to the report");
     await page.keyboard.press("Enter");
     expect(new URL(page.url()).hash).toBe("#main");
-    const folded = page.locator("details", { hasText: /^uncontended · 1 caller/ });
-    await folded.locator("summary").focus();
+    await page.getByText("uncontended · 1 caller", { exact: true }).focus();
     await page.keyboard.press("Enter");
     const table = page.getByRole("region", { name: "uncontended · 1 caller", exact: true });
     await table.focus();
