@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { once } from "node:events";
 import { promisify } from "node:util";
 import {
   LEASE_TTL_MS,
@@ -28,6 +29,7 @@ export const rawZookeeper: Strategy = {
     const getChildren = promisify(client.getChildren.bind(client));
     const remove = promisify(client.remove.bind(client));
     client.connect();
+    await once(client, "connected");
     return {
       async acquire(name) {
         const parent = `/raw-${encodeURIComponent(name)}`;
