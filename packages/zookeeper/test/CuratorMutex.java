@@ -14,7 +14,7 @@ public class CuratorMutex {
         var command = input.nextLine();
         if (command.equals("release")) mutex.release();
         else mutex.acquire(command.equals("try") ? 0 : 60, TimeUnit.SECONDS);
-        System.out.println(mutex.isAcquiredInThisProcess() ? "held" : "free");
+        System.out.println(mutex.isAcquiredInThisProcess() ? "held" : "not held");
       }
     }
   }

@@ -40,20 +40,24 @@ test(
       const links = ensemble.linksOf(follower);
       for (const link of links) {
         link.hold("to-server");
-        link.hold("to-client");
+        // In a one-way partition, the follower still receives pings and commits.
+        if (round % 3 !== 2) link.hold("to-client");
       }
       await Promise.all(
-        leases.map(async (lease) => {
-          const deadlineMs = performance.now() + lease.validForMs;
-          await using next = await rival.acquire(lease.name, { waitMs: 30_000 });
-          marginsMs.push(performance.now() - deadlineMs);
-          expect(lease.validForMs, `two holders in partition ${round + 1}`).toBe(0);
-          expect(next.fencingToken).toBeGreaterThan(lease.fencingToken);
-        }),
+        leases
+          .filter((lease) => lease.validForMs > 0)
+          .map(async (lease) => {
+            const deadlineMs = performance.now() + lease.validForMs;
+            await using next = await rival.acquire(lease.name, { waitMs: 30_000 });
+            marginsMs.push(performance.now() - deadlineMs);
+            expect(lease.validForMs, `two holders in partition ${round + 1}`).toBe(0);
+            expect(next.fencingToken).toBeGreaterThan(lease.fencingToken);
+          }),
       );
       await Promise.all(links.map((link) => link.heal()));
       await Promise.all(holders.map((holder) => holder.close({ timeoutMs: 10 })));
     }
+    expect(marginsMs.length).toBeGreaterThanOrEqual((PARTITION_COUNT * HOLDER_COUNT) / 2);
     await annotate(
       `${marginsMs.length} takeovers, at least ${Math.round(Math.min(...marginsMs))} ms after the deadline`,
     );

@@ -77,7 +77,7 @@ test.each([
       await queued();
       await foreign("release");
       const lease = await waiting;
-      expect(await foreign("try")).toBe("free");
+      expect(await foreign("try")).toBe("not held");
       const foreignWaiting = foreign("acquire");
       await queued();
       await lease.release();

@@ -10,5 +10,5 @@ for line in sys.stdin:
         lock.release()
     else:
         lock.acquire(blocking=line == "acquire\n")
-    print("held" if lock.is_acquired else "free", flush=True)
+    print("held" if lock.is_acquired else "not held", flush=True)
 client.stop()

@@ -215,7 +215,7 @@ describe("connections", () => {
     expect(lease.validForMs).toBeLessThan(120_000 - sleptMs);
   });
 
-  test("a process stays alive while it waits, and exits without close", async () => {
+  test("a process stays alive while it waits or holds, and exits without close", async () => {
     const locks = locksAt(server);
     const lease = await locks.acquire("exit");
     const child = new ProgramProcess(path.join(import.meta.dirname, "exits-by-itself.mjs"), [

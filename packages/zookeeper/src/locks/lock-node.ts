@@ -77,7 +77,8 @@ export class LockNode implements SessionNode {
     this.#state = "held";
     this.#expiry?.cancel();
     this.#expiry = this.#context.settings.clock.setTimer(ttlMs, () => void this.remove(), {
-      ref: false,
+      // As on other backends, a process that is renewing a lock stays alive.
+      ref: this.#request.renewable,
     });
   }
 

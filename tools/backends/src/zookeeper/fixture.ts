@@ -26,8 +26,7 @@ export const fixture: BackendFixture<ZookeeperDeployment> = {
       linksOf: () => [],
       ...ensemble,
       ready: async () => void (await ensemble?.leader()),
-      leftovers: async () =>
-        (await Promise.all(servers.map((server) => server.ephemeralPaths()))).flat(),
+      leftovers: async () => (await Promise.all(servers.map(leftoversOn))).flat(),
     };
   },
   bench: {
@@ -53,8 +52,18 @@ ${contentionTargets(id)}`,
     about: "a ZooKeeper ensemble of three servers",
     faults: zookeeperFaults,
     ttlsMs: [1_000, 2_000],
-    // A crashed process keeps its nodes for the session timeout: twice the TTL, restarted by every election.
-    check: { settleMs: 6_000, crashHandOffMs: 5_500 },
+    check: {
+      // A crashed process keeps its nodes for the session timeout: twice the TTL, restarted by every election.
+      settleMs: 6_000,
+      crashHandOffMs: 5_500,
+      // Requests that join while a caller is still queued in its process can be behind several long holds.
+      turnMs: 10_000,
+    },
     progressMs: 25_000,
   },
 };
+
+/** Names the server, because a node that remains on only one member shows that the replicas have diverged. */
+async function leftoversOn(server: ZookeeperServer, index: number): Promise<readonly string[]> {
+  return (await server.ephemeralPaths()).map((path) => `${path} on member ${index + 1}`);
+}
