@@ -103,6 +103,10 @@ class LockUser {
   }
 }
 
+// Loading a driver later would block the clients of other tests that share this process.
+if (process.env["HAND_OFF_IS_SHARED"] === "1")
+  await Promise.all([import("ioredis"), import("redis")]);
+
 const users = new Map();
 
 async function run({ user, command, options }) {

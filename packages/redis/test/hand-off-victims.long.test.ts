@@ -37,7 +37,7 @@ const clock = hostClock();
 let bystanders: HandOffProcess;
 
 beforeAll(async () => {
-  bystanders = await HandOffProcess.start(clock.env);
+  bystanders = await HandOffProcess.start({ ...clock.env, HAND_OFF_IS_SHARED: "1" });
 });
 afterAll(() => bystanders.kill());
 
