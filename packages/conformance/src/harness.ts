@@ -30,6 +30,9 @@ export interface Harness {
   /** The module with which child processes open a client. Default: skip the multi-process cases. */
   readonly child?: ChildModule;
 
+  /** The documented time in milliseconds for which a crashed process keeps a lock beyond a short TTL. Default: 0. */
+  readonly crashDelayMs?: number;
+
   /**
    * Lists the lock data that the backend still stores, such as keys, leases and queue entries. Omit
    * fencing counters and tombstones that expire. Called after every case, once all clients are

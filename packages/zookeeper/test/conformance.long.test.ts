@@ -21,6 +21,8 @@ await runConformance({
   harness: {
     name: "zookeeper",
     revision: 2,
+    // A session lasts for twice the TTL of one second, plus a tick.
+    crashDelayMs: 1_100,
     open: async ({ answerMs } = {}) =>
       zookeeper({ hosts: hostOf(answerMs ? server : proxy), commandTimeoutMs: answerMs ?? 800 }),
     faults: {

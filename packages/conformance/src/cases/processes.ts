@@ -13,6 +13,10 @@ import { eventually, nowMs, pause } from "../waits.ts";
 const CRASH_BOUND_MS = 1_000;
 const WAIT_MS = 10_000;
 
+function crashBoundMs({ harness }: CaseContext): number {
+  return CRASH_BOUND_MS + (harness.crashDelayMs ?? 0);
+}
+
 /** Creates a file that is removed when the case ends. */
 async function temporaryFile(context: CaseContext, text: string): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-conformance-"));
@@ -54,7 +58,7 @@ export const processCases: readonly ConformanceCase[] = [
       const killedMs = nowMs();
       const lease = await waiting;
       const tookMs = nowMs() - killedMs;
-      assert.ok(tookMs <= ttlMs + CRASH_BOUND_MS, `${tookMs} ms after the kill`);
+      assert.ok(tookMs <= ttlMs + crashBoundMs(context), `${tookMs} ms after the kill`);
       if (held.fencingToken !== undefined) {
         assert.ok((lease.fencingToken ?? 0n) > BigInt(held.fencingToken));
       }
@@ -73,7 +77,11 @@ export const processCases: readonly ConformanceCase[] = [
       await worker.ask({ do: "once", name, ttlMs, everyMs: context.ttl(60_000) });
       assert.deepEqual(await run(), { ran: false });
       await worker.kill();
-      await eventually(ttlMs + CRASH_BOUND_MS, "the next run", async () => (await run()).ran);
+      await eventually(
+        ttlMs + crashBoundMs(context),
+        "the next run",
+        async () => (await run()).ran,
+      );
     },
   },
   {
@@ -142,7 +150,7 @@ export const processCases: readonly ConformanceCase[] = [
       const releasedMs = nowMs();
       const next = await waiting;
       const tookMs = nowMs() - releasedMs;
-      assert.ok(tookMs <= 3_000 + CRASH_BOUND_MS, `${tookMs} ms after the release`);
+      assert.ok(tookMs <= 3_000 + crashBoundMs(context), `${tookMs} ms after the release`);
       await witness.release(next);
     },
   },
