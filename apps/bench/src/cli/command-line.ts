@@ -106,13 +106,20 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
     flags: repeatFlags(flags),
     compareWith,
   };
+  checkSelection(request);
+  return request;
+}
+
+function checkSelection(request: RunRequest): void {
   if (request.latencyMs !== undefined) checkLatencyApplies(request);
-  if (isPublishing && publishingItemsOf(asked, request.strategies).length === 0) {
+  if (
+    request.isPublishing &&
+    publishingItemsOf(request.scenarios, request.strategies).length === 0
+  ) {
     throw new UsageError(
       "the plan of --publish has none of the selected strategies and scenarios; remove --publish to measure them",
     );
   }
-  return request;
 }
 
 function readPublish(flags: Flags): boolean {

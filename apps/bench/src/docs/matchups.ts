@@ -7,7 +7,7 @@ import { metricOf } from "../report/metric-of.ts";
 import type { Report } from "../report/report.ts";
 
 /** A metric of a workload. Higher is better for a rate, and lower for a time. */
-export interface Measure {
+interface Measure {
   readonly workload: Workload;
   readonly metric: string;
 }
