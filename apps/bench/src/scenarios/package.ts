@@ -75,7 +75,7 @@ async function sizesOf(folder: string): Promise<Record<"packedKib" | "codeKib", 
   const [tarball] = JSON.parse(stdout) as readonly Tarball[];
   if (tarball === undefined) throw new Error(`npm pack returned no result for ${folder}`);
   const code = tarball.files
-    .filter((file) => /\.[cm]?[jt]s$/.test(file.path) && !file.path.startsWith("dist/cjs/"))
+    .filter((file) => /\.[cm]?[jt]s$/.test(file.path) && !/^dist\/cjs\/.*\.js$/.test(file.path))
     .map((file) => readFileSync(path.join(folder, file.path)));
   return { packedKib: tarball.size / 1024, codeKib: gzipSync(Buffer.concat(code)).length / 1024 };
 }
