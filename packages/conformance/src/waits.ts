@@ -73,3 +73,8 @@ function withReject(): { promise: Promise<never>; reject: (reason: Error) => voi
   });
   return { promise, reject };
 }
+
+/** Connects clients in advance, so that connecting does not use up a short TTL. */
+export async function connect(...clients: readonly { ping?(): Promise<void> }[]): Promise<void> {
+  await Promise.allSettled(clients.map(async (client) => await client.ping?.()));
+}

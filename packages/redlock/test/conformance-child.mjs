@@ -4,5 +4,7 @@ import { redlock } from "@holdfast/redlock";
 export async function open() {
   const urls = process.env["HOLDFAST_TEST_REDIS_URLS"]?.split(",");
   const driver = process.env["HOLDFAST_TEST_REDIS_DRIVER"];
+  // On a busy machine, loading the driver can take longer than the member timeout.
+  await import(driver ?? "ioredis");
   return redlock({ urls, driver, restartGuardMs: 0, memberTimeoutMs: 1_000 });
 }

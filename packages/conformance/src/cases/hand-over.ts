@@ -3,7 +3,7 @@ import type { Ticket } from "@holdfast/core";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { capability, expiry, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { pause } from "../waits.ts";
+import { connect, pause } from "../waits.ts";
 
 const transferable = capability("transferable", true);
 
@@ -20,6 +20,7 @@ export const handOverCases: readonly ConformanceCase[] = [
         await context.locks(),
         await context.open(),
       ];
+      await connect(locks, adopter, other);
       const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(400) });
       const ticket = JSON.parse(JSON.stringify(lease.detach())) as Ticket;
       assert.throws(() => lease.assertValid(), "the detached lease must be invalid");

@@ -5,7 +5,7 @@ import { Gate } from "../gate.ts";
 import { LoopLateness } from "../loop-lateness.ts";
 import { harnessFault, needs } from "../needs.ts";
 import { fault, ProbeProvider } from "../probe-provider.ts";
-import { aborts, nextTurn, nowMs, pause, stall } from "../waits.ts";
+import { aborts, connect, nextTurn, nowMs, pause, stall } from "../waits.ts";
 
 /** The time allowed for reporting a detected loss. It covers timer lag on a loaded machine. */
 const AT_ONCE_MS = 100;
@@ -57,6 +57,7 @@ export const lossCases: readonly ConformanceCase[] = [
     title: "assertValid throws immediately after the event loop was blocked past the TTL",
     async run(context) {
       const locks = await context.locks();
+      await connect(locks);
       const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(150) });
       lease.assertValid();
       stall(lease.ttlMs * 1.2);

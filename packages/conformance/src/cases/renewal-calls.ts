@@ -3,7 +3,7 @@ import type { RenewRequest } from "@holdfast/core";
 import type { RawRequest } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { expiry, harnessFault, needs, revision } from "../needs.ts";
-import { eventually, nowMs, pause } from "../waits.ts";
+import { connect, eventually, nowMs, pause } from "../waits.ts";
 
 function claimOf({ name, holderId, ttlMs }: RawRequest): RenewRequest {
   return { name, holderId, ttlMs };
@@ -17,6 +17,7 @@ export const renewalCallCases: readonly ConformanceCase[] = [
     title: "a renewed lock is held past its first TTL",
     async run(context) {
       const [provider, other] = [await context.open(), await context.open()];
+      await connect(provider, other);
       const request = context.request(context.name(), { ttlMs: 300 });
       const grant = await context.grant(provider, request);
       const untilMs = grant.sentAtMs + 2 * request.ttlMs;
