@@ -1,6 +1,6 @@
 import { runConformance } from "@holdfast/conformance";
 import { afterAll, describe, test } from "vitest";
-import { drivers, ioredis6 } from "./drivers.ts";
+import { ioredis6, nodeRedis6 } from "./drivers.ts";
 import { redisHarness } from "./harness.ts";
 
 const runner = { describe, test, after: afterAll };
@@ -8,13 +8,12 @@ const runner = { describe, test, after: afterAll };
 /** Drivers differ in how they handle connections and deliver messages. */
 const OF_CONNECTIONS = /^(?:unknown|waiting|close)-/;
 
-for (const driver of drivers.filter((each) => each !== ioredis6)) {
-  await runConformance({
-    harness: { name: `redis (${driver.name})`, ...(await redisHarness(driver)) },
-    runner,
-    choose: ({ id }) => OF_CONNECTIONS.test(id),
-  });
-}
+// conformance-drivers.long.test.ts runs every case with every supported major version.
+await runConformance({
+  harness: { name: `redis (${nodeRedis6.name})`, ...(await redisHarness(nodeRedis6)) },
+  runner,
+  choose: ({ id }) => OF_CONNECTIONS.test(id),
+});
 
 /** The cases that depend on lock names. */
 const OF_NAMES = /^(?:names|inspect|break|hand-over|loss)-/;

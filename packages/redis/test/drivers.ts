@@ -71,3 +71,7 @@ export const drivers: readonly Driver[] = [
   nodeRedis5,
   nodeRedisDriver("redis 4", (options) => createClient4(options)),
 ];
+
+/** The drivers for slow tests. Older major versions run those tests only in `npm run test:all`. */
+export const slowTestDrivers: readonly Driver[] =
+  process.env["HOLDFAST_LONG_TESTS"] === "1" ? drivers : [ioredis6, nodeRedis6];

@@ -4,7 +4,7 @@ import { createLocks, systemClock } from "@holdfast/core";
 import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { redis } from "../src/index.ts";
-import { type DriverClient, drivers, ioredis6, nodeRedis6 } from "./drivers.ts";
+import { type DriverClient, ioredis6, nodeRedis6, slowTestDrivers } from "./drivers.ts";
 import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
 
 const KEY = "holdfast:{a}";
@@ -91,7 +91,7 @@ async function channelOf(holderId: string): Promise<string> {
   return entry.slice(entry.indexOf(" ", entry.indexOf(" ") + 1) + 1, entry.indexOf("\n"));
 }
 
-describe.each(drivers)("the queue through $name", (driver) => {
+describe.each(slowTestDrivers)("the queue through $name", (driver) => {
   test("a release grants the lock to the first waiter and notifies only its process", async () => {
     const [holder, first, second] = [
       await provide(driver),
