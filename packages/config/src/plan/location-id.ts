@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import { isBare } from "../kinds/checked-url.ts";
 import { fileKind } from "../kinds/file-kind.ts";
 import type { BackendPlan } from "./backend-plan.ts";
@@ -15,6 +14,8 @@ export function locationId({ kind, url, options, members }: BackendPlan): string
   // Each user has a separate default folder.
   if (kind === fileKind && isBare(url)) selected.push(process.geteuid?.());
   const location = JSON.stringify([servers, prefix, members.map(locationId), ...selected]);
+  // A static import would add several milliseconds to every import of the package.
+  const { createHash } = process.getBuiltinModule("node:crypto");
   return createHash("sha256").update(location).digest("hex");
 }
 

@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import { LockError } from "../lock-error.ts";
 import type { AcquireRequest, Claim, Grant, Refusal } from "../provider/provider.ts";
 import { Tombstones } from "../provider/tombstones.ts";
@@ -15,6 +14,8 @@ const HELD: Refusal = { granted: false, why: "held" };
 
 /** Rows store a hash, so that reading the table does not reveal the holder ID in a ticket. */
 export function entryId(holderId: string): string {
+  // A static import would add several milliseconds to every import of the package.
+  const { createHash } = process.getBuiltinModule("node:crypto");
   return createHash("sha256").update(holderId).digest("base64url").slice(0, 20);
 }
 
