@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { bridge, createLocks, manualClock, memory, noop, quorum } from "../src/index.ts";
 import { faultyProvider, refusedConnection, settled } from "./faulty-provider.ts";
 import { after } from "./two-clients.ts";
@@ -120,4 +120,15 @@ test("a bridge counts readers only if both backends do", () => {
   const to = faultyProvider();
   const from = { ...to, capabilities: { ...to.capabilities, countsReaders: false } };
   expect(bridge({ id: "move", from, to }).capabilities.countsReaders).toBe(false);
+});
+
+test("an acquire retries while the token switch is visible without its description", async () => {
+  const clock = manualClock();
+  const switchStore = faultyProvider(clock);
+  const options = { id: "move", from: memory({ clock }), to: memory({ clock }), switchStore };
+  const fenceBase = await bridge(options).switchTokens();
+  vi.spyOn(switchStore, "inspect").mockImplementationOnce(async (name) => ({ name, held: true }));
+  const lease = createLocks({ provider: bridge(options) }).acquire("a");
+  await clock.advance(1_000);
+  expect((await lease).fencingToken).toBeGreaterThan(fenceBase);
 });

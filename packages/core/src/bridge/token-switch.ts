@@ -40,7 +40,12 @@ export class TokenSwitch {
     if (this.#offset !== undefined) return this.#offset;
     const state = await this.#backends.store.inspect?.(this.name);
     if (!state?.held) return undefined;
-    const digits = RECORD.exec(state.description ?? "")?.[1];
+    if (!state.description) {
+      // `file()` creates a record before it writes the description.
+      const message = `the token switch ${JSON.stringify(this.name)} is still being written; if this persists, break that lock and switch tokens again`;
+      throw new LockError("BACKEND_UNAVAILABLE", message);
+    }
+    const digits = RECORD.exec(state.description)?.[1];
     if (digits === undefined) {
       const message = `lock ${JSON.stringify(this.name)} is not a token switch that this version can read; upgrade Holdfast or use another bridge id`;
       throw new LockError("BACKEND_REJECTED", message);
