@@ -35,7 +35,7 @@ import { checkBoolean, checkFunction, checkKeys, checkName } from "./validation.
 import type { NameQueue } from "./waiting/name-queue.ts";
 import { NameQueues } from "./waiting/name-queues.ts";
 import { outerLease, reenter, warnOfSelfWait } from "./waiting/reentrancy.ts";
-import { attemptAhead, isFulfilled, maySpeculate } from "./waiting/speculation.ts";
+import { attemptAhead, maySpeculate, reportAttempt } from "./waiting/speculation.ts";
 import type { WaiterKind } from "./waiting/waiter.ts";
 
 /** The type of a provider's fencing tokens, derived from its declared `fencing` capability. */
@@ -252,9 +252,12 @@ class ProviderLocks implements Locks {
     const context = receiveContext(options, this.#settings);
     const isReentrant = context?.isReentrant === true;
     const outer = isReentrant ? outerLease(this.#settings, name) : undefined;
-    if (outer !== undefined) return Promise.resolve(this.#reenter(outer, options));
-    const settings = resolveAcquireOptions(this.#settings, options);
     const speculation = context?.speculation;
+    if (outer !== undefined) {
+      // A set continues synchronously after a reentry, because the outer call may end at any await.
+      return reportAttempt(speculation, Promise.resolve(this.#reenter(outer, options)));
+    }
+    const settings = resolveAcquireOptions(this.#settings, options);
     if (speculation === undefined || isTry || !maySpeculate(settings)) {
       const waitKind = settings.waitMs === 0 ? "no-wait" : "wait";
       return this.#traced(name, settings, { kind: isTry ? "try" : waitKind, isReentrant });
@@ -262,9 +265,7 @@ class ProviderLocks implements Locks {
     if (speculation.isAhead) {
       const call: Call = { kind: "timed-try", isReentrant };
       const attempt = attemptAhead(name, () => this.#traced(name, settings, call));
-      speculation.isGranted = isFulfilled(attempt);
-      speculation.promise = attempt;
-      return attempt;
+      return reportAttempt(speculation, attempt);
     }
     const pending = this.#traced(name, settings, { kind: "wait", isReentrant });
     speculation.isGranted = this.#queues.find(name)?.watchAttempt();

@@ -201,3 +201,12 @@ describe("a set with a conflict", () => {
     });
   });
 });
+
+test("a nested set re-enters all names even if the outer call ends at once", async () => {
+  const provider = faultyProvider();
+  const locks = createLocks({ provider });
+  const reentrant = { reentrant: true };
+  const startNested = () => [usingAll(locks, seats(20), () => undefined, reentrant)];
+  await Promise.all(await usingAll(locks, seats(20), startNested, reentrant));
+  expect(provider.acquires).toHaveLength(20);
+});

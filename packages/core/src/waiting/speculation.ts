@@ -34,6 +34,17 @@ export async function attemptAhead(
   throw new LockError("WAIT_TIMEOUT", message, { lockName });
 }
 
+/** Records the promise of a call that cannot wait for a holder, and returns it. */
+export function reportAttempt<Value>(
+  speculation: Speculation | undefined,
+  promise: Promise<Value>,
+): Promise<Value> {
+  if (speculation === undefined) return promise;
+  speculation.isGranted = isFulfilled(promise);
+  speculation.promise = promise;
+  return promise;
+}
+
 export function isFulfilled(promise: Promise<unknown>): Promise<boolean> {
   return promise.then(
     () => true,
