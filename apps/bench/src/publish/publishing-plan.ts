@@ -66,9 +66,9 @@ const sets = named("redis-ioredis", "node-redlock-5");
  */
 export const publishingItems: readonly PlanItem[] = [
   table(oneCaller, free.filter(isMain), { seconds: 0.15, rounds: 8 }),
-  table(manyCallers, free.filter(isMain), { seconds: 0.2, rounds: 8 }),
+  table(manyCallers, free.filter(isMain), { seconds: 0.3, rounds: 8 }),
   table(contention, waiting.filter(isOneRedis), { seconds: 0.75, rounds: 8 }),
-  table(distant(severalNames), sets, { seconds: 0.3, rounds: 8 }),
+  table(distant(severalNames), sets, { seconds: 0.5, rounds: 8 }),
   table(permits, sharing, { seconds: 0.75, rounds: 8 }),
   table(distant(permits), sharing, { seconds: 0.75, rounds: 8 }),
   table(distant(onlyReaders), sharing, { seconds: 0.75, rounds: 8 }),
