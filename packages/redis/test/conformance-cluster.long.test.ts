@@ -1,6 +1,6 @@
 import { runConformance } from "@holdfast/conformance";
 import { ensureServers } from "@holdfast/test-servers";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, describe, test } from "vitest";
 import { clusterHarness } from "./cluster-harness.ts";
 
 const [source] = await ensureServers(["redis"]);
@@ -16,6 +16,4 @@ for (const driver of isLocal ? (["ioredis", "redis"] as const) : []) {
   });
 }
 
-test.runIf(!isLocal)("clusters are tested only on local servers", () => {
-  expect(isLocal).toBe(false);
-});
+if (!isLocal) test("cluster conformance", ({ skip }) => skip("not run: no local redis-server"));

@@ -24,10 +24,16 @@ describe("a seed determines its world", () => {
   });
 
   test.each(topologies)("in a process of its own, with %s", async (topology) => {
-    const here = await runSeed(7, { topology });
+    // Not in this worker: once any test file has used reentrancy, `using` takes a path with more microtasks.
+    const program = `
+      import { runSeed } from "${new URL("../dist/run/run-seed.js", import.meta.url)}";
+      await runSeed(8, { topology: "${topology}" });
+      console.log("trace hash", (await runSeed(7, { topology: "${topology}" })).traceHash);`;
+    const afterAnother = await run(process.execPath, ["--input-type=module", "-e", program]);
     const words = ["--seed", "7", "--topology", topology, "--trace"];
     const { stdout } = await run(process.execPath, [MAIN, ...words], { maxBuffer: 2 ** 26 });
-    expect(stdout).toContain(`trace hash ${here.traceHash}\n`);
+    expect(afterAnother.stdout).toMatch(/^trace hash \w{16}\n$/);
+    expect(stdout).toContain(afterAnother.stdout);
   });
 
   test("and another seed makes another world", async () => {

@@ -7,7 +7,8 @@ import { findServer, type ProgramKind } from "@holdfast/test-servers";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { fixtureOf, withOptions } from "../../dist/index.js";
 
-const TURN_COUNT = 250;
+/** Must span several offers: after an unused offer, Holdfast takes every turn for over a second. */
+const TURN_COUNT = 600;
 const WAIT = { timeout: 90_000, interval: 100 };
 const PYTHON: ProgramKind = {
   name: "python",
