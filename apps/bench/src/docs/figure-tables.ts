@@ -83,6 +83,8 @@ function peerCells(matchup: Matchup, peer = matchup.peers[0]): readonly string[]
 }
 
 function ratioText(matchup: Matchup, other: Result | undefined): string {
+  // The ratio would come only from the few rounds in which the other side made progress.
+  if (other?.metrics[matchup.metric]?.median === 0) return NONE;
   const ratio = ratioOf(matchup, other);
   return ratio === undefined ? NONE : spreadText(ratio, "ratio");
 }

@@ -58,7 +58,9 @@ export function warningsOf(report: Report): readonly string[] {
       ? ["A single round cannot estimate noise. Use --rounds 3 or more."]
       : []),
     ...(machine.loadBefore > machine.cores
-      ? [`The machine was busy (load ${machine.loadBefore}). Repeat the run when it is idle.`]
+      ? [
+          `The machine was busy in the minute before the run (load ${machine.loadBefore}). Results are reliable only if that work had ended.`,
+        ]
       : []),
     ...(watched ? ["Live lock monitoring was enabled, and all figures include its overhead."] : []),
     ...(complete ? [] : ["Interrupted: only finished rounds are shown."]),
