@@ -57,7 +57,8 @@ const contended: Turn = async ({ locks, tally, signal, hotName }) => {
 
 const timedOut: Turn = async ({ locks, tally, hotName }) => {
   const wait = locks.acquire(hotName(), { waitMs: WAIT_MS });
-  await giveBackIfGranted(wait, "WAIT_TIMEOUT", tally);
+  // A wait that ends before the first response rejects with BACKEND_UNAVAILABLE. The other turns count real outages.
+  await giveBackIfGranted(wait, ["WAIT_TIMEOUT", "BACKEND_UNAVAILABLE"], tally);
 };
 
 const aborted: Turn = async ({ locks, tally, hotName }) => {
@@ -65,18 +66,18 @@ const aborted: Turn = async ({ locks, tally, hotName }) => {
   const wait = locks.acquire(hotName(), { signal: leaving.signal });
   await turnOfLoop();
   leaving.abort();
-  await giveBackIfGranted(wait, "ABORTED", tally);
+  await giveBackIfGranted(wait, ["ABORTED"], tally);
 };
 
 async function giveBackIfGranted(
   wait: Promise<Lease>,
-  whyNot: LockErrorCode,
+  expectedCodes: readonly LockErrorCode[],
   tally: Tally,
 ): Promise<void> {
   try {
     await giveBack(await wait, tally);
   } catch (error) {
-    if (!LockError.is(error) || error.code !== whyNot) throw error;
+    if (!LockError.is(error) || !expectedCodes.includes(error.code)) throw error;
     tally.withdrawn += 1;
   }
 }
