@@ -138,3 +138,16 @@ test("renew() warns once about a numeric argument", async () => {
     [expect.any(String), { code: "HOLDFAST_RENEW_ARGUMENT" }],
   ]);
 });
+
+test("G-02 refuses while a renewal with the shorter TTL is still unanswered", async () => {
+  const provider = faultyProvider();
+  const lease = await createLocks({ provider }).acquire("a");
+  provider.faults.renew = (_, real) => after(provider.clock, 30_000).then(real);
+  void lease.renew().catch(() => undefined);
+  await provider.clock.advance(1);
+  delete provider.faults.renew;
+  const extension = extend(lease, 60_000).catch(({ code }) => code);
+  await provider.clock.advance(20_000);
+  expect(await extension).toBe("BACKEND_UNAVAILABLE");
+  expect(lease.ttlMs).toBe(10_000);
+});
