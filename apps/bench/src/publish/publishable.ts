@@ -6,12 +6,13 @@ const ABSOLUTE_PATH = /(?:file:\/\/|\b[A-Z]:|(?<![\w/]))(?:[\\/][^\s\\/'",)]+){2
 
 /** Removes this machine's paths and host name from error messages, the only free text in a result. */
 export function publishable(report: Report): Report {
-  const host = new RegExp(`\\b${hostname().replaceAll(/\W/g, "\\$&")}\\b`, "g");
-  const notMeasured = report.notMeasured.map((gap) => ({
-    ...gap,
-    why: gap.why.replaceAll(ABSOLUTE_PATH, "PATH").replaceAll(host, "HOST"),
-  }));
+  const notMeasured = report.notMeasured.map((gap) => ({ ...gap, why: redact(gap.why) }));
   return { ...report, notMeasured };
+}
+
+export function redact(message: string): string {
+  const host = new RegExp(`\\b${hostname().replaceAll(/\W/g, "\\$&")}\\b`, "g");
+  return message.replaceAll(ABSOLUTE_PATH, "PATH").replaceAll(host, "HOST");
 }
 
 /** The commit of this checkout, with `-dirty` if files were changed. Undefined without git. */

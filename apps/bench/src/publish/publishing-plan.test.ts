@@ -4,8 +4,7 @@ import { expect, test } from "vitest";
 import { parseRun } from "../cli/command-line.ts";
 import { sliceSeconds } from "../method/plan.ts";
 import { groupOf } from "../report/backend-group.ts";
-import type { Report } from "../report/report.ts";
-import { publishable } from "./publishable.ts";
+import { redact } from "./publishable.ts";
 import { publishingItems as items, PUBLISHING_MS_MAX } from "./publishing-plan.ts";
 
 test("the plan covers every backend", () => {
@@ -31,8 +30,5 @@ test("a selection outside the plan is rejected", () => {
 
 test("a published error message contains no path or host name", () => {
   const why = `cannot open '/var/locks/a' or C:\\locks\\a, held by ${hostname()}:12`;
-  const report = { notMeasured: [{ why }] } as unknown as Report;
-  expect(publishable(report).notMeasured[0]?.why).toBe(
-    "cannot open 'PATH' or PATH, held by HOST:12",
-  );
+  expect(redact(why)).toBe("cannot open 'PATH' or PATH, held by HOST:12");
 });
