@@ -37,6 +37,6 @@ test.each([
   ["..", "%2E%2E"],
   ["\u{1f512}\ue000", "%F0%9F%94%92%EE%80%80"],
 ])("stores the name %s as %s", (name, segment) => {
-  expect(lockPath("/root", name)).toBe(`/root/${segment}`);
+  expect(lockPath("/locks", name)).toBe(`/locks/${segment}`);
   expect(lockNameOf(segment)).toBe(name);
 });

@@ -80,7 +80,7 @@ export class LingeringReads {
     }
   }
 
-  /** Ends the lingering, after the caller of the completed release has had a chance to acquire again. */
+  /** Releases the lingering locks at the end of this event loop iteration, so that a reader can still reuse one. */
   onReleaseResponse(): void {
     this.#respondedAtMs = this.#settings.elapsed.nowMs();
     if (this.#timer === undefined || this.#isEnding) return;

@@ -217,7 +217,7 @@ export class Connection {
     return this.#failure(fault);
   }
 
-  /** The driver has no read timeout. Each response restarts this one, so a burst of requests does not trigger it. */
+  /** Restarts the read timeout, which the driver lacks. Called on each response, so a long burst does not time out. */
   #restartTimeout(nowMs: number): void {
     this.#silence?.cancel();
     if (this.#pending.size === 0) return;
