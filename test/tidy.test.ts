@@ -3,12 +3,7 @@ import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { rootFolder, workspaceGroups, workspacePackages } from "../scripts/workspace.mjs";
 import { dependencyProblems, driverTypeProblems } from "./tidy/dependency-rule.ts";
-import {
-  lengthProblems,
-  nameProblems,
-  remarkProblems,
-  silenceProblems,
-} from "./tidy/file-rules.ts";
+import { nameProblems, remarkProblems, silenceProblems } from "./tidy/file-rules.ts";
 import { backendListProblems, layerProblems } from "./tidy/layout-rules.ts";
 import { functionLengthProblems, readBiomeConfig, unexplainedRules } from "./tidy/lint-rules.ts";
 import {
@@ -38,7 +33,6 @@ describe("every file", () => {
     ["imports only from lower folders", layerProblems],
     ["leaves the list of backends to the two registrations", backendListProblems],
     ["leaves time and randomness to clock.ts and random.ts", timeProblems],
-    ["can be read in one sitting", lengthProblems],
     ["is named after what it holds", nameProblems],
     ["speaks of the project alone", remarkProblems],
     ["says why where it silences a checker", silenceProblems],

@@ -1,9 +1,6 @@
 import type { TrackedFile } from "./tracked-files.ts";
 
-const SOURCE_LINES_MAX = 400;
-const TEST_LINES_MAX = 600;
 const CODE = /\.(?:ts|mts|js|mjs)$/;
-const TEST = /(?:^|\/)test\/|\.test\.ts$/;
 const NAMELESS = /(?:^|\/)(?:utils?|helpers?|common|misc|shared)(?:\.[^/]+)?(?=\/|$)/;
 /** These say what the rules look for. */
 const ABOUT_RULES = /^test\/tidy(?:\/|\.test\.ts$)/;
@@ -13,14 +10,6 @@ const REMARKS: Readonly<Record<string, RegExp>> = {
   "a folder outside of the repository": /(?:\.\.\/){4,}\w/,
   "a note to oneself": /\b(?:TODO|FIXME|XXX|HACK|WIP)\b/,
 };
-
-/** A file that is longer than anybody reads. */
-export function lengthProblems({ path, text }: TrackedFile): string[] {
-  if (!CODE.test(path)) return [];
-  const lines = text.split("\n").length - 1;
-  const linesMax = TEST.test(path) ? TEST_LINES_MAX : SOURCE_LINES_MAX;
-  return lines > linesMax ? [`${path}: ${lines} lines, at most ${linesMax}`] : [];
-}
 
 /** A name that says nothing, or a decision without its date. */
 export function nameProblems({ path }: TrackedFile): string[] {

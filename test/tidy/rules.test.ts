@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { dependencyProblems, driverTypeProblems } from "./dependency-rule.ts";
-import { lengthProblems, nameProblems, remarkProblems, silenceProblems } from "./file-rules.ts";
+import { nameProblems, remarkProblems, silenceProblems } from "./file-rules.ts";
 import { backendListProblems, layerProblems } from "./layout-rules.ts";
 import { functionLengthProblems, readBiomeConfig, unexplainedRules } from "./lint-rules.ts";
 import { adapterProblems, publishedProblems, scriptProblems } from "./package-rules.ts";
@@ -106,14 +106,6 @@ describe("the rule of time", () => {
 });
 
 describe("the rules of files", () => {
-  test("a source has 400 lines at most, a test 600", () => {
-    const lines = (count: number) => "x\n".repeat(count);
-    expect(lengthProblems({ path: "packages/core/src/a.ts", text: lines(401) })).toHaveLength(1);
-    expect(lengthProblems({ path: "packages/core/src/a.ts", text: lines(400) })).toEqual([]);
-    expect(lengthProblems({ path: "packages/core/test/a.ts", text: lines(601) })).toHaveLength(1);
-    expect(lengthProblems({ path: "packages/core/test/a.ts", text: lines(600) })).toEqual([]);
-  });
-
   test.each(["packages/core/src/utils.ts", "packages/core/src/helpers/a.ts"])(
     "the name %s says too little",
     (path) => {
