@@ -26,6 +26,9 @@ const CASES = [
   ...["unknown-own-residue", "close-releases", "events-of-a-life"],
 ];
 
+/** Programs in `written` that implement, mock or wrap `Locks`, `Lease` and `ConnectedLocks`. */
+const IMPLEMENTATIONS = ["own-locks", "wrapped-locks"];
+
 /** Stands in the READMEs for the reader's own module. */
 const STAND_IN = `declare module "my-provider" {
   import type { FencedProvider } from "@holdfast/core";
@@ -51,6 +54,10 @@ beforeAll(async () => {
   writeFileSync(path.join(installations.folderOf("current"), "my-provider.d.ts"), STAND_IN);
   const provider = fileURLToPath(new URL("written/table-provider.ts", import.meta.url));
   copyFileSync(provider, path.join(installations.folderOf("core-upgraded"), "table-provider.ts"));
+  for (const module of IMPLEMENTATIONS) {
+    const source = fileURLToPath(new URL(`written/${module}.ts`, import.meta.url));
+    copyFileSync(source, path.join(installations.folderOf("current"), `${module}.ts`));
+  }
   errors["programs"] = await compile(installations.folderOf("current"));
   errors["provider"] = await compile(installations.folderOf("core-upgraded"));
 });
@@ -98,6 +105,12 @@ test("the released programs that need no server run", async () => {
   const words = ["--unhandled-rejections=strict", "--input-type=module", "--eval", imports];
   const options = { cwd: installations.folderOf("current"), timeout: RUN_MS_MAX };
   await promisify(execFile)(process.execPath, words, options);
+});
+
+test.each(IMPLEMENTATIONS)("the assertions of the released program %s hold", async (module) => {
+  const options = { cwd: installations.folderOf("current"), timeout: RUN_MS_MAX };
+  const run = promisify(execFile)(process.execPath, [`${module}.js`], options);
+  await expect(run).resolves.toMatchObject({ stderr: "" });
 });
 
 describe("the released provider passes the released case", () => {
