@@ -3,6 +3,7 @@
 export { cancelMinHold } from "./lease/unwrap.ts";
 export { provideListing } from "./list-locks.ts";
 export { offerAdapter, offeredAdapter } from "./provider/adapters.ts";
+export { type ConnectionSettings, connectionSettings } from "./provider/connection-settings.ts";
 export { driverError, driverExport, isModuleMissing } from "./provider/driver-module.ts";
 export { type Fault, faultError } from "./provider/fault.ts";
 export type { Member, Membership, TurnQueue, Vote } from "./provider/membership.ts";
@@ -36,4 +37,4 @@ export { deadlineMs, type SafetyAllowance } from "./time/deadline.ts";
 export { atEndOfIteration } from "./time/event-loop.ts";
 export { startPatientTimer } from "./time/patient-timer.ts";
 export { TimeLimit } from "./time/time-limit.ts";
-export { checkBoolean, checkInteger, checkKeys, checkLockPrefix } from "./validation.ts";
+export { checkBoolean, checkInteger, checkKeys, checkLockPrefix, checkText } from "./validation.ts";

@@ -115,6 +115,9 @@ const LIMITS_DEFAULT: Required<Limits> = {
 };
 
 export function resolveLocksOptions(options: LocksOptions): Settings {
+  if (typeof options === "string") {
+    throw new TypeError("createLocks(options) takes { provider }; to pass a URL, use connectLocks");
+  }
   checkKeys(options, "createLocks(options)", LOCKS_KEYS);
   const provider = checkedProvider(options);
   const clock = checkedClock(options, provider);

@@ -1,6 +1,6 @@
 /**
  * Argument validation. Invalid input throws a `TypeError` or `RangeError` before any request is sent. The message
- * names the parameter, its value and the accepted values.
+ * names the parameter and the accepted values. It never quotes a string that could be a URL or a password.
  */
 
 const NAME_BYTES_MAX = 255;
@@ -10,6 +10,8 @@ export const DESCRIPTION_BYTES_MAX = 200;
 const PLAIN_NAME = /^[\x20-\x7e]{1,255}$/;
 const CONTROL_CHARACTER = /\p{Cc}/u;
 const LONE_SURROGATE = /\p{Cs}/u;
+const SCALAR_TEXT = /^(-?[\d.]{1,16} ?(ms|s|m|h|d)?|true|false|)$/;
+const CONNECTION_STRING = /:\/\/|@|(password|pwd)\s*=/i;
 
 /** A name or prefix: 1 to 255 bytes of UTF-8, no control characters, no lone surrogates. */
 export function checkName(name: unknown, parameter = "name"): asserts name is string {
@@ -18,13 +20,13 @@ export function checkName(name: unknown, parameter = "name"): asserts name is st
   if (typeof name !== "string") throw new TypeError(`${expected}, not ${show(name)}`);
   const bytes = Buffer.byteLength(name);
   if (bytes < 1 || bytes > NAME_BYTES_MAX) {
-    throw new RangeError(`${expected}; ${show(name)} has ${bytes}`);
+    throw new RangeError(`${expected}; ${showName(name)} has ${bytes}`);
   }
   if (CONTROL_CHARACTER.test(name)) {
-    throw new RangeError(`${expected} without control characters; ${show(name)} has one`);
+    throw new RangeError(`${expected} without control characters; ${showName(name)} has one`);
   }
   if (LONE_SURROGATE.test(name)) {
-    throw new RangeError(`${expected} without lone surrogates; ${show(name)} has one`);
+    throw new RangeError(`${expected} without lone surrogates; ${showName(name)} has one`);
   }
 }
 
@@ -123,25 +125,65 @@ export function checkSignal(value: unknown, parameter: string): asserts value is
  */
 export function checkKeys(value: unknown, parameter: string, known: readonly string[]): void {
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw new TypeError(`${parameter} must be an object, not ${show(value)}`);
+    throw new TypeError(
+      `${parameter} must be an object, not ${typeName(value)}; valid options: ${known.join(", ")}`,
+    );
   }
   for (const key of Object.keys(value)) {
     if (known.includes(key)) continue;
     throw new TypeError(
-      `unknown option ${JSON.stringify(key)} in ${parameter}; valid options: ${known.join(", ")}`,
+      `unknown option ${showName(key)} in ${parameter}; valid options: ${known.join(", ")}`,
     );
   }
 }
 
-/** Formats a value for an error message. Long strings are truncated, and the contents of objects are never shown. */
-function show(value: unknown): string {
-  if (typeof value === "string") {
-    return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value);
+/**
+ * Requires a string without control characters whose length in bytes of UTF-8 is in range. The error never quotes it.
+ *
+ * @example
+ * ```ts
+ * checkText(options.prefix ?? "holdfast:", "prefix", { bytesMax: 128 });
+ * ```
+ */
+export function checkText(
+  value: unknown,
+  parameter: string,
+  { bytesMin = 0, bytesMax }: { readonly bytesMin?: number; readonly bytesMax: number },
+): asserts value is string {
+  const expected = `${parameter} must be a string of ${bytesMin} to ${bytesMax} bytes`;
+  if (typeof value !== "string") throw new TypeError(`${expected}, not ${typeName(value)}`);
+  const bytes = Buffer.byteLength(value);
+  if (bytes < bytesMin || bytes > bytesMax) throw new RangeError(`${expected}; it has ${bytes}`);
+  if (CONTROL_CHARACTER.test(value)) throw new RangeError(`${expected} without control characters`);
+}
+
+/** Like {@link checkText}, and also rejects lone surrogates, which UTF-8 cannot encode. */
+export function checkWellFormedText(
+  value: unknown,
+  parameter: string,
+  range: Parameters<typeof checkText>[2],
+): asserts value is string {
+  checkText(value, parameter, range);
+  if (LONE_SURROGATE.test(value)) {
+    throw new RangeError(`${parameter} must be a string without lone surrogates`);
   }
-  if (value === null) return "null";
-  if (typeof value === "object" || typeof value === "function")
-    return `a value of type ${typeof value}`;
-  return String(value);
+}
+
+function typeName(value: unknown): string {
+  if (value === null || value === undefined) return String(value);
+  return Array.isArray(value) ? "an array" : `a value of type ${typeof value}`;
+}
+
+/** Formats a value of the wrong type. Of strings, only a number, a duration or a boolean is quoted. */
+function show(value: unknown): string {
+  if (typeof value === "string" && SCALAR_TEXT.test(value)) return JSON.stringify(value);
+  return ["number", "boolean", "bigint"].includes(typeof value) ? String(value) : typeName(value);
+}
+
+/** Formats a lock name or an option's key, truncated. */
+function showName(name: string): string {
+  if (CONNECTION_STRING.test(name)) return "<redacted>";
+  return JSON.stringify(name.length > 40 ? `${name.slice(0, 40)}…` : name);
 }
 
 const LOCK_PREFIX_BYTES_MAX = 128;
@@ -155,9 +197,5 @@ const LOCK_PREFIX_BYTES_MAX = 128;
  * ```
  */
 export function checkLockPrefix(lockPrefix: unknown): void {
-  const wanted = `lockPrefix must be a string of 0 to ${LOCK_PREFIX_BYTES_MAX} bytes without control characters`;
-  if (typeof lockPrefix !== "string") throw new TypeError(`${wanted}, not ${typeof lockPrefix}`);
-  if (Buffer.byteLength(lockPrefix) > LOCK_PREFIX_BYTES_MAX || /[\p{Cc}\p{Cs}]/u.test(lockPrefix)) {
-    throw new RangeError(wanted);
-  }
+  checkWellFormedText(lockPrefix, "lockPrefix", { bytesMax: LOCK_PREFIX_BYTES_MAX });
 }

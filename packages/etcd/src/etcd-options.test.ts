@@ -31,7 +31,7 @@ test.each([
   ["half a millisecond", { hosts: HOSTS, commandTimeoutMs: 10.5 }],
   ["a largest ttl below the smallest", { hosts: HOSTS, ttlMsMax: 1_000 }],
 ])("refused: %s", (_what, options) => {
-  expect(() => etcdSettings(options as never)).toThrow(/etcd\(\)|must|belong/);
+  expect(() => etcdSettings(options as never)).toThrow(/etcd\(|must|belong/);
 });
 
 test("hosts are converted to URLs, with TLS if requested", () => {

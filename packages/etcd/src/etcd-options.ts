@@ -1,5 +1,11 @@
-import { type Clock, systemClock } from "@holdfast/core";
-import { checkInteger, checkLockPrefix } from "@holdfast/core/provider";
+import type { Clock } from "@holdfast/core";
+import {
+  checkInteger,
+  checkKeys,
+  checkLockPrefix,
+  checkText,
+  connectionSettings,
+} from "@holdfast/core/provider";
 import type { EtcdClient } from "./protocol/etcd-client.ts";
 
 /** Options of `etcd()` that apply with both `hosts` and `client`. */
@@ -86,24 +92,25 @@ export interface EtcdSettings {
 /** etcd's minimum lease TTL with the default election timeout. */
 export const TTL_MS_MIN = 2_000;
 const TTL_MS_MAX = 31_536_000_000;
-const COMMAND_TIMEOUT_MS_MAX = 60_000;
-const CONNECT_TIMEOUT_MS = 10_000;
 const PREFIX_BYTES_MAX = 128;
 const HOST_COUNT_MAX = 16;
 
-const KNOWN: ReadonlySet<string> = new Set([
-  ...["client", "hosts", "auth", "tls", "prefix", "commandTimeoutMs", "connectTimeoutMs"],
-  ...["lockPrefix", "ttlMsMax", "clock"],
-]);
+const KNOWN = [
+  "client",
+  "hosts",
+  "auth",
+  "tls",
+  "prefix",
+  "lockPrefix",
+  "commandTimeoutMs",
+  "connectTimeoutMs",
+  "ttlMsMax",
+  "clock",
+];
 
 /** Validates every option except `hosts`. Throws TypeError or RangeError. */
 export function etcdSettings(options: EtcdOptions): EtcdSettings {
-  if (typeof options !== "object" || options === null) {
-    throw new TypeError("etcd() requires an options object with client or hosts");
-  }
-  for (const key of Object.keys(options)) {
-    if (!KNOWN.has(key)) throw new TypeError(`etcd() has no option ${JSON.stringify(key)}`);
-  }
+  checkKeys(options, "etcd(options)", KNOWN);
   if ((options.client === undefined) === (options.hosts === undefined)) {
     throw new TypeError("etcd() requires either client or hosts, but not both");
   }
@@ -112,16 +119,15 @@ export function etcdSettings(options: EtcdOptions): EtcdSettings {
       "auth and tls must be used with hosts; with client, set them on the Etcd3 instance",
     );
   }
-  const { prefix = "holdfast", commandTimeoutMs = 2_000, ttlMsMax = 86_400_000 } = options;
-  const { connectTimeoutMs = Math.max(CONNECT_TIMEOUT_MS, commandTimeoutMs) } = options;
+  const { prefix = "holdfast", ttlMsMax = 86_400_000 } = options;
   if (options.client !== undefined) checkClient(options.client);
   checkPrefix(prefix);
   const { lockPrefix } = options;
   if (lockPrefix !== undefined) checkLockPrefix(lockPrefix);
-  checkInteger(commandTimeoutMs, "commandTimeoutMs", { min: 10, max: COMMAND_TIMEOUT_MS_MAX });
-  checkInteger(connectTimeoutMs, "connectTimeoutMs", { min: 10, max: COMMAND_TIMEOUT_MS_MAX });
+  const { commandTimeoutMs, connectTimeoutMs, clock } = connectionSettings(options, {
+    commandTimeoutMs: 2_000,
+  });
   checkInteger(ttlMsMax, "ttlMsMax", { min: TTL_MS_MIN, max: TTL_MS_MAX });
-  const clock = options.clock ?? systemClock;
   return { prefix, lockPrefix, commandTimeoutMs, connectTimeoutMs, ttlMsMax, clock };
 }
 
@@ -158,16 +164,12 @@ function hostUrl(host: unknown, isSecure: boolean): string {
 }
 
 function checkPrefix(prefix: unknown): void {
-  if (typeof prefix !== "string") throw new TypeError("prefix must be a string");
-  const bytes = Buffer.byteLength(prefix);
-  if (bytes < 1 || bytes > PREFIX_BYTES_MAX) {
-    throw new RangeError(`prefix must have 1 to ${PREFIX_BYTES_MAX} bytes, not ${bytes}`);
-  }
-  if (/^\/|\/$|\/\/|[\p{Cc}\p{Cs}]/u.test(prefix)) {
+  if (typeof prefix === "string" && /^\/|\/$|\/\/|[\p{Cc}\p{Cs}]/u.test(prefix)) {
     throw new TypeError(
       "prefix must not contain control characters, a double slash, or a leading or trailing slash",
     );
   }
+  checkText(prefix, "prefix", { bytesMin: 1, bytesMax: PREFIX_BYTES_MAX });
 }
 
 /** The provider calls the raw gRPC clients, to which etcd3 does not apply a namespace. */

@@ -6,10 +6,10 @@ import type { PostgresOptions } from "./postgres-options.ts";
 const url = "postgres://user:secret@127.0.0.1:1/db";
 
 test.each([
-  ["nothing", undefined, /takes \{ url \} or \{ connection \}/],
+  ["nothing", undefined, /must be an object.*url, connection/],
   ["neither", {}, /either url or connection/],
   ["both", { url, connection: {} }, /either url or connection/],
-  ["an unknown option", { url, pool: 3 }, /no option "pool"/],
+  ["an unknown option", { url, pool: 3 }, /unknown option "pool"/],
   ["another scheme", { url: "mysql://127.0.0.1" }, /must begin with postgres/],
   ["a port that is none", { url: "postgres://user:secret@a:99999/db" }, /not a valid URL/],
   ["a host that is none", { url: "postgres://user:secret@[::a/db" }, /not a valid URL/],

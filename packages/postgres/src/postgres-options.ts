@@ -1,5 +1,11 @@
-import { type Clock, type Random, systemClock, systemRandom } from "@holdfast/core";
-import { checkBoolean, checkInteger } from "@holdfast/core/provider";
+import type { Clock, Random } from "@holdfast/core";
+import {
+  checkBoolean,
+  checkInteger,
+  checkKeys,
+  checkText,
+  connectionSettings,
+} from "@holdfast/core/provider";
 import { checkConnectionKeys, checkUrlParameters, parseUrl } from "./driver/ignored-settings.ts";
 import type { PostgresConnection } from "./driver/postgres-client.ts";
 import { checkKeyOption } from "./protocol/lock-key.ts";
@@ -89,8 +95,6 @@ export interface PostgresSettings {
 }
 
 export const DEFAULT_PREFIX = "holdfast:";
-const TIMEOUT_MS_RANGE = { min: 10, max: 60_000 };
-const CONNECT_TIMEOUT_MS = 10_000;
 const CONNECTION_COUNT_RANGE = { min: 2, max: 100 };
 const PREFIX_BYTES_MAX = 128;
 /** PostgreSQL truncates longer identifiers. */
@@ -101,7 +105,7 @@ const KEEP_ALIVE_DELAY_MS = 5_000;
 /** Matches `sslmode`, `sslrootcert` and similar URL parameters. */
 const SSL_PARAMETER = /[?&]ssl/;
 
-const KNOWN: ReadonlySet<string> = new Set([
+const KNOWN = [
   "url",
   "connection",
   "tls",
@@ -116,35 +120,23 @@ const KNOWN: ReadonlySet<string> = new Set([
   "pooling",
   "clock",
   "random",
-]);
+];
 
 /** Validates the options without connecting. Throws a `TypeError` or `RangeError`. */
 export function postgresSettings(options: PostgresOptions): PostgresSettings {
-  if (typeof options !== "object" || options === null) {
-    throw new TypeError("postgres() takes { url } or { connection }");
-  }
-  for (const key of Object.keys(options)) {
-    if (!KNOWN.has(key)) throw new TypeError(`postgres() has no option ${JSON.stringify(key)}`);
-  }
-  const { prefix = DEFAULT_PREFIX, commandTimeoutMs = 1_000 } = options;
-  const { fencing = true, flushEachToken = true } = options;
-  const { connectTimeoutMs = Math.max(CONNECT_TIMEOUT_MS, commandTimeoutMs) } = options;
+  checkKeys(options, "postgres(options)", KNOWN);
+  const { prefix = DEFAULT_PREFIX, fencing = true, flushEachToken = true } = options;
   const { connectionCountMax = 8, applicationName = "holdfast", pooling } = options;
-  const { clock = systemClock, random = systemRandom } = options;
-  checkText({ prefix }, PREFIX_BYTES_MAX);
+  checkText(prefix, "prefix", { bytesMax: PREFIX_BYTES_MAX });
   checkKeyOption(options.key);
-  checkText({ applicationName }, APPLICATION_NAME_BYTES_MAX);
-  const timeouts = { commandTimeoutMs, connectTimeoutMs };
-  checkInteger(commandTimeoutMs, "commandTimeoutMs", TIMEOUT_MS_RANGE);
-  checkInteger(connectTimeoutMs, "connectTimeoutMs", TIMEOUT_MS_RANGE);
+  checkText(applicationName, "applicationName", { bytesMax: APPLICATION_NAME_BYTES_MAX });
+  const settings = connectionSettings(options, { commandTimeoutMs: 1_000 });
   checkInteger(connectionCountMax, "connectionCountMax", CONNECTION_COUNT_RANGE);
   checkBoolean(fencing, "fencing");
   checkBoolean(flushEachToken, "flushEachToken");
   if (pooling !== undefined && pooling !== "session") {
-    throw new TypeError(`pooling must be "session" or omitted, not ${JSON.stringify(pooling)}`);
+    throw new TypeError('pooling must be "session" or omitted');
   }
-  if (typeof clock?.monotonicMs !== "function") throw new TypeError("clock must be a Clock");
-  if (typeof random?.fraction !== "function") throw new TypeError("random must be a Random");
   const client = {
     ...connectionOf(options, prefix),
     application_name: applicationName,
@@ -154,9 +146,13 @@ export function postgresSettings(options: PostgresOptions): PostgresSettings {
   const isPooled = pooling === "session";
   const minted = flushEachToken ? "flushed" : "ahead";
   return {
-    ...{ client, prefix, key: options.key, ...timeouts },
+    ...settings,
+    client,
+    prefix,
+    key: options.key,
     minting: fencing ? minted : "none",
-    ...{ connectionCountMax, isPooled, clock, random },
+    connectionCountMax,
+    isPooled,
   };
 }
 
@@ -193,14 +189,4 @@ function connectionOf(options: PostgresOptions, prefix: string): object {
     throw new TypeError("set either the tls option or SSL parameters in url, not both");
   }
   return { connectionString: url, ...(tls === undefined ? {} : { ssl: tls }) };
-}
-
-function checkText(values: Readonly<Record<string, unknown>>, bytesMax: number): void {
-  for (const [parameter, value] of Object.entries(values)) {
-    const wanted = `${parameter} must be a string of 0 to ${bytesMax} bytes`;
-    if (typeof value !== "string") throw new TypeError(`${wanted}, not ${typeof value}`);
-    const bytes = Buffer.byteLength(value);
-    if (bytes > bytesMax) throw new RangeError(`${wanted}; it has ${bytes}`);
-    if (/\p{Cc}/u.test(value)) throw new RangeError(`${wanted} without control characters`);
-  }
 }

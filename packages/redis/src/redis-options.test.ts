@@ -16,7 +16,7 @@ describe("bad options", () => {
     [{ client: {} }, TypeError, /client must be/],
     [{ client: null }, TypeError, /client must be .* not null/],
     [{ url: "http://h" }, TypeError, /url must begin with redis:.*not http:/],
-    [{ url, prefix: "a{b}" }, RangeError, /prefix must be .* without braces.*"a\{b\}"/],
+    [{ url, prefix: "a{b}" }, RangeError, /prefix must be .* without braces/],
     [{ url, prefix: "x".repeat(129) }, RangeError, /prefix must be .* 128 bytes; it has 129/],
     [{ url, prefix: 1 }, TypeError, /prefix must be a string/],
     [{ url, commandTimeoutMs: 9 }, RangeError, /commandTimeoutMs .* from 10 to 60000, not 9/],

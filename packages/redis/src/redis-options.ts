@@ -1,6 +1,13 @@
 import type { ConnectionOptions } from "node:tls";
-import { type Clock, type Random, systemClock, systemRandom } from "@holdfast/core";
-import { checkBoolean, checkInteger, checkKeys, checkLockPrefix } from "@holdfast/core/provider";
+import type { Clock, Random } from "@holdfast/core";
+import {
+  checkBoolean,
+  checkInteger,
+  checkKeys,
+  checkLockPrefix,
+  checkText,
+  connectionSettings,
+} from "@holdfast/core/provider";
 import type { IoredisCluster, NodeRedisCluster } from "./cluster/supplied-cluster.ts";
 import type { RedisClient, RedisDriver } from "./driver/redis-client.ts";
 import type { NodeRedisSentinel } from "./sentinel/node-redis-sentinel.ts";
@@ -98,8 +105,6 @@ export interface RedisSettings {
 
 export const TTL_MS_MIN = 10;
 const TTL_MS_MAX = 31_536_000_000;
-const COMMAND_TIMEOUT_MS_MAX = 60_000;
-const CONNECT_TIMEOUT_MS = 10_000;
 const REPLICAS_MAX = 16;
 const PREFIX_BYTES_MAX = 128;
 
@@ -121,48 +126,25 @@ const KNOWN: readonly string[] = [
 
 /** Validates the common options and applies their defaults. Throws a TypeError or RangeError. */
 export function redisSettings(options: RedisOptions): RedisSettings {
-  if (typeof options !== "object" || options === null) {
-    throw new TypeError("redis() takes { client } or { url }");
-  }
-  checkKeys(options, "redis()", KNOWN);
+  checkKeys(options, "redis(options)", KNOWN);
   if ((options.client === undefined) === (options.url === undefined)) {
     throw new TypeError("redis() requires exactly one of client and url");
   }
   if (options.client !== undefined && ("driver" in options || "tls" in options)) {
     throw new TypeError("driver and tls apply only with url; configure TLS on the client instead");
   }
-  const { prefix = "holdfast:", commandTimeoutMs = 1_000, fencing = true } = options;
-  const { connectTimeoutMs = Math.max(CONNECT_TIMEOUT_MS, commandTimeoutMs) } = options;
-  const {
-    replicas = 0,
-    ttlMsMax = 86_400_000,
-    clock = systemClock,
-    random = systemRandom,
-  } = options;
+  const { prefix = "holdfast:", fencing = true, replicas = 0, ttlMsMax = 86_400_000 } = options;
   checkPrefix(prefix);
   const { lockPrefix } = options;
   if (lockPrefix !== undefined) checkLockPrefix(lockPrefix);
-  const timeoutRange = { min: TTL_MS_MIN, max: COMMAND_TIMEOUT_MS_MAX };
-  checkInteger(commandTimeoutMs, "commandTimeoutMs", timeoutRange);
-  checkInteger(connectTimeoutMs, "connectTimeoutMs", timeoutRange);
+  const settings = connectionSettings(options, { commandTimeoutMs: 1_000 });
   checkInteger(ttlMsMax, "ttlMsMax", { min: TTL_MS_MIN, max: TTL_MS_MAX });
   checkInteger(replicas, "replicas", { min: 0, max: REPLICAS_MAX });
   checkBoolean(fencing, "fencing");
-  if (typeof clock?.monotonicMs !== "function") throw new TypeError("clock must be a Clock");
-  if (typeof random?.fraction !== "function") throw new TypeError("random must be a Random");
-  const limits = { commandTimeoutMs, connectTimeoutMs, ttlMsMax };
-  return { prefix, lockPrefix, ...limits, fencing, replicas, clock, random };
+  return { ...settings, prefix, lockPrefix, ttlMsMax, fencing, replicas };
 }
 
 function checkPrefix(prefix: unknown): asserts prefix is string {
-  const wanted = `prefix must be a string of 0 to ${PREFIX_BYTES_MAX} bytes`;
-  if (typeof prefix !== "string") throw new TypeError(`${wanted}, not ${typeof prefix}`);
-  const bytes = Buffer.byteLength(prefix);
-  if (bytes > PREFIX_BYTES_MAX) throw new RangeError(`${wanted}; it has ${bytes}`);
-  // A brace in the prefix would replace the name's hash tag and change its cluster slot.
-  if (/[{}]|\p{Cc}/u.test(prefix)) {
-    throw new RangeError(
-      `${wanted} without braces and control characters, not ${JSON.stringify(prefix)}`,
-    );
-  }
+  checkText(prefix, "prefix", { bytesMax: PREFIX_BYTES_MAX });
+  if (/[{}]/.test(prefix)) throw new RangeError("prefix must be a string without braces");
 }

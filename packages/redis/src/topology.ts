@@ -77,7 +77,7 @@ function clientSettings(
   isTls: boolean,
 ): ClientSettings {
   if (driver !== undefined && driver !== "ioredis" && driver !== "redis") {
-    throw new TypeError(`driver must be "ioredis" or "redis", not ${JSON.stringify(driver)}`);
+    throw new TypeError('driver must be "ioredis" or "redis"');
   }
   if (tls !== undefined && !isTls) throw new TypeError("tls needs a url with rediss://");
   return { tls, driver, connectTimeoutMs, random };

@@ -1,4 +1,5 @@
 import type { QuorumOptions } from "@holdfast/core";
+import { checkKeys } from "@holdfast/core/provider";
 import type { RedisClient, RedisClientOptions, RedisUrlOptions } from "@holdfast/redis";
 
 /** Options shared by both forms of `redlock()`. Durations are integers in milliseconds. */
@@ -71,16 +72,7 @@ export interface RedlockPlan {
  * `TypeError` for an unknown option or an invalid server list.
  */
 export function redlockPlan(options: RedlockOptions): RedlockPlan {
-  if (typeof options !== "object" || options === null) {
-    throw new TypeError("redlock() takes { clients } or { urls }");
-  }
-  for (const key of Object.keys(options)) {
-    if (KNOWN.includes(key)) continue;
-    const known = KNOWN.join(", ");
-    throw new TypeError(
-      `redlock() has no option ${JSON.stringify(key)}; valid options are ${known}`,
-    );
-  }
+  checkKeys(options, "redlock(options)", KNOWN);
   if ((options.clients === undefined) === (options.urls === undefined)) {
     throw new TypeError("redlock() requires either clients or urls; set exactly one of them");
   }

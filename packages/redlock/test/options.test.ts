@@ -46,7 +46,7 @@ describe("redlock() immediately rejects", () => {
     [
       "an unknown option",
       { urls: URLS, quorum: 2 },
-      /^TypeError: .*"quorum"; valid options are .*restartGuardMs/,
+      /^TypeError: .*"quorum" in redlock\(options\); valid options: .*restartGuardMs/,
     ],
     [
       "a url twice",

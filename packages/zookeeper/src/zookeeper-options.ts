@@ -1,5 +1,5 @@
-import { type Clock, type Random, systemClock, systemRandom } from "@holdfast/core";
-import { checkInteger, checkKeys } from "@holdfast/core/provider";
+import type { Clock, Random } from "@holdfast/core";
+import { checkKeys, connectionSettings } from "@holdfast/core/provider";
 import { isPath } from "./protocol/paths.ts";
 
 /** Options of {@link zookeeper}. */
@@ -51,19 +51,12 @@ const KEYS = [
   ...["hosts", "chroot", "prefix", "auth", "acl"],
   ...["commandTimeoutMs", "connectTimeoutMs", "clock", "random"],
 ];
-const TIMEOUT_RANGE = { min: 10, max: 60_000 };
 const HOST = /^(?:([\w.-]+)|\[([\da-f:.]+)\])(?::(\d{1,5}))?$/i;
 
 /** Throws TypeError or RangeError if an option is invalid. */
 export function settingsOf(options: ZookeeperOptions): Settings {
-  // A string may be a URL with a password, which `checkKeys` would quote.
-  if (typeof options !== "object") {
-    throw new TypeError("zookeeper() requires an options object with hosts");
-  }
-  checkKeys(options, "the options of zookeeper()", KEYS);
+  checkKeys(options, "zookeeper(options)", KEYS);
   const { chroot = "/", prefix = "holdfast", auth, acl = auth ? "creator" : "open" } = options;
-  const { commandTimeoutMs = 2_000, connectTimeoutMs = 10_000 } = options;
-  const { clock = systemClock, random = systemRandom } = options;
   if (typeof chroot !== "string" || (chroot !== "/" && !isPath(chroot))) {
     throw new TypeError("chroot must be an absolute ZooKeeper path, such as /apps/shop");
   }
@@ -73,11 +66,13 @@ export function settingsOf(options: ZookeeperOptions): Settings {
   if (auth !== undefined) checkAuth(auth);
   if (acl !== "creator" && acl !== "open") throw new TypeError('acl must be "creator" or "open"');
   if (acl === "creator" && !auth) throw new TypeError('acl "creator" requires credentials');
-  checkInteger(commandTimeoutMs, "commandTimeoutMs", TIMEOUT_RANGE);
-  checkInteger(connectTimeoutMs, "connectTimeoutMs", TIMEOUT_RANGE);
+  const settings = connectionSettings(options, {
+    commandTimeoutMs: 2_000,
+    connectTimeoutMs: 10_000,
+  });
   const servers = serversOf(options.hosts);
   const root = `${chroot === "/" ? "" : chroot}/${prefix}`;
-  return { servers, chroot, root, auth, acl, commandTimeoutMs, connectTimeoutMs, clock, random };
+  return { ...settings, servers, chroot, root, auth, acl };
 }
 
 function checkAuth(auth: ZookeeperAuth): void {

@@ -1,6 +1,7 @@
-import { type Random, systemRandom } from "../random.ts";
-import { type Clock, systemClock } from "../time/clock.ts";
-import { checkInteger } from "../validation.ts";
+import { connectionSettings } from "../provider/connection-settings.ts";
+import type { Random } from "../random.ts";
+import type { Clock } from "../time/clock.ts";
+import { checkInteger, checkWellFormedText } from "../validation.ts";
 
 /** The options common to all lease tables. */
 export interface LeaseTableOptions {
@@ -34,28 +35,22 @@ export const LEASE_TABLE_KEYS: readonly string[] = [
 ];
 
 export const YEAR_MS = 31_536_000_000;
-const TIMEOUT_MS_RANGE = { min: 10, max: 60_000 };
 /** PostgreSQL silently truncates longer identifiers. */
 const IDENTIFIER_BYTES_MAX = 63;
 
 export function tableSettings(options: LeaseTableOptions): TableSettings {
-  const { commandTimeoutMs = 2_000, connectTimeoutMs = 10_000, retentionMs = 3_600_000 } = options;
-  const { prefix = "", clock = systemClock, random = systemRandom } = options;
-  checkInteger(commandTimeoutMs, "commandTimeoutMs", TIMEOUT_MS_RANGE);
-  checkInteger(connectTimeoutMs, "connectTimeoutMs", TIMEOUT_MS_RANGE);
+  const { prefix = "", retentionMs = 3_600_000 } = options;
+  const settings = connectionSettings(options, {
+    commandTimeoutMs: 2_000,
+    connectTimeoutMs: 10_000,
+  });
   checkInteger(retentionMs, "retentionMs", { min: 1_000, max: YEAR_MS });
-  if (typeof clock?.monotonicMs !== "function") throw new TypeError("clock must be a Clock");
-  if (typeof random?.holderId !== "function") throw new TypeError("random must be a Random");
-  return { prefix, commandTimeoutMs, connectTimeoutMs, retentionMs, clock, random };
+  return { ...settings, prefix, retentionMs };
 }
 
 /** Throws a `TypeError` or `RangeError` unless `value` can name a table. The store must still quote it. */
 export function checkIdentifier(value: unknown, parameter: string): asserts value is string {
-  const message = `${parameter} must be a string of 1 to ${IDENTIFIER_BYTES_MAX} bytes without control characters`;
-  if (typeof value !== "string") throw new TypeError(message);
-  if (!/^[^\p{Cc}\p{Cs}]+$/u.test(value) || Buffer.byteLength(value) > IDENTIFIER_BYTES_MAX) {
-    throw new RangeError(message);
-  }
+  checkWellFormedText(value, parameter, { bytesMin: 1, bytesMax: IDENTIFIER_BYTES_MAX });
 }
 
 /**

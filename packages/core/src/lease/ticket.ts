@@ -76,7 +76,10 @@ export function readTicket(
 function checkTicket(ticket: Ticket, settings: Settings): void {
   checkKeys(ticket, "ticket", TICKET_KEYS);
   const { version, name, holderId, localIndex, ttlMs, renewable, serverToken, state } = ticket;
-  if (version !== 1) throw new RangeError(`ticket.version must be 1, not ${String(version)}`);
+  if (version !== 1) {
+    const found = typeof version === "number" ? `, not ${version}` : "";
+    throw new RangeError(`ticket.version must be 1${found}`);
+  }
   checkName(name, "ticket.name");
   if (typeof holderId !== "string" || !/^[\w-]{1,64}$/.test(holderId)) {
     throw new TypeError("ticket.holderId must be 1 to 64 letters, digits, - and _");
