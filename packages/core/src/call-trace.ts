@@ -77,11 +77,6 @@ export function traceCall(settings: Settings, share: Share | undefined): CallTra
   return hasSubscribers() ? new CallTrace(settings, share) : undefined;
 }
 
-/** Runs `work` in the caller's async context, so that events from the work that it starts appear there too. */
-export function runTraced<Result>(trace: CallTrace | undefined, work: () => Result): Result {
-  return trace === undefined ? work() : trace.run(work);
-}
-
 const CHANNELS = Object.values(events);
 
 function hasSubscribers(): boolean {

@@ -1,6 +1,7 @@
 import { type Channel, channel } from "node:diagnostics_channel";
 import type { LockErrorCode, Outcome } from "./lock-error.ts";
 import type { ReleaseOutcome } from "./provider/provider.ts";
+import { withoutAsyncContext } from "./time/async-context.ts";
 
 /** Identifies the call behind an event. Absent if no channel had a subscriber when the call began. */
 export interface CallFields {
@@ -89,7 +90,7 @@ export class EventChannel<Message extends LockEvent> {
   /** Publishes in a microtask, so that a subscriber that acquires, releases or aborts sees a consistent state. */
   publish(message: Message, origin?: Origin): void {
     const send = (): void => this.#channel.publish({ ...message, ...origin?.fields });
-    queueMicrotask(origin === undefined ? send : () => origin.run(send));
+    queueMicrotask(() => (origin === undefined ? withoutAsyncContext(send) : origin.run(send)));
   }
 }
 

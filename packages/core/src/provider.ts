@@ -33,6 +33,7 @@ export type {
 export { renewTogether } from "./provider/renew-together.ts";
 export { sharedState } from "./provider/shared-state.ts";
 export { Tombstones, tombstoneMs } from "./provider/tombstones.ts";
+export { withoutAsyncContext } from "./time/async-context.ts";
 export { deadlineMs, type SafetyAllowance } from "./time/deadline.ts";
 export { atEndOfIteration } from "./time/event-loop.ts";
 export { startPatientTimer } from "./time/patient-timer.ts";

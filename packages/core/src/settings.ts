@@ -4,6 +4,7 @@ import type { CallTrace } from "./call-trace.ts";
 import { LOCAL_INDEX_MAX } from "./fencing-token.ts";
 import { LockError } from "./lock-error.ts";
 import type { AcquireOptions, Limits, LocksOptions } from "./locks-options.ts";
+import { isolatedProvider } from "./provider/isolated-provider.ts";
 import type { Capabilities, LockProvider, Share } from "./provider/provider.ts";
 import { type Random, systemRandom } from "./random.ts";
 import { resolveShare, SHARE_KEYS } from "./share-options.ts";
@@ -136,7 +137,7 @@ export function resolveLocksOptions(options: LocksOptions): Settings {
   const marginMs = optionalNumber(options.marginMs, "marginMs", 0);
   const allowance =
     driftMs === undefined && marginMs === undefined ? undefined : { driftMs, marginMs };
-  const base = { provider, ttlMsMax, allowance };
+  const base = { provider: isolatedProvider(provider), ttlMsMax, allowance };
   return {
     ...base,
     clock,

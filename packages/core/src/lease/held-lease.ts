@@ -4,6 +4,7 @@ import type { Lease, Ticket } from "../lease.ts";
 import { LockError } from "../lock-error.ts";
 import type { ReleaseOutcome } from "../provider/provider.ts";
 import type { Settings } from "../settings.ts";
+import { withoutAsyncContext } from "../time/async-context.ts";
 import { eventLoopTurn } from "../time/event-loop.ts";
 import { nestingDepth } from "./context.ts";
 import type { Holding } from "./holding.ts";
@@ -211,7 +212,9 @@ export class HeldLease implements Lease {
   #abort(reason: LockError): void {
     this.#state = "lost";
     this.#loss ??= reason;
-    this.#controller?.abort(reason);
+    const controller = this.#controller;
+    // Another caller can detect the loss, and the listeners must not enter that caller's reentrant leases.
+    if (controller !== undefined) withoutAsyncContext(() => controller.abort(reason));
   }
 
   #lossAt(nowMs: number): LockError | undefined {

@@ -1,4 +1,4 @@
-import { runTraced, traceCall } from "../call-trace.ts";
+import { traceCall } from "../call-trace.ts";
 import { events, type LeaseEndEvent } from "../events.ts";
 import type { Ticket } from "../lease.ts";
 import { LockError } from "../lock-error.ts";
@@ -195,7 +195,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     minimumHold.stopKeeping(holding);
     const hasExpired = why === "expired" || why === "max-hold";
     if (hasExpired || settings.provider.capabilities.partialLoss) {
-      void runTraced(holding.trace, () => inDoubt.begin(new NewRelease(holding)));
+      void inDoubt.begin(new NewRelease(holding), holding.trace);
     }
     if (events.lost.hasSubscribers)
       events.lost.publish({ ...this.#endEvent(holding), why }, holding.trace);
@@ -251,7 +251,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     this.#lingering ??= new LingeringReads(
       {
         handOff: (lock, index) => this.#owner.handOff(lock, index),
-        release: (lock) => runTraced(lock.trace, () => this.#releaseOnBackend(lock)),
+        release: (lock) => this.#releaseOnBackend(lock),
       },
       this.settings,
     );
@@ -277,7 +277,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     const reply = releaser.release(request, (response) => {
       const outcome = response === "closed" ? "unknown" : response;
       if (outcome === "unknown") {
-        void runTraced(holding.trace, () => inDoubt.release({ ...request, inDoubt: true }));
+        void inDoubt.release({ ...request, inDoubt: true }, holding.trace);
       }
       return this.#endRelease(holding, outcome);
     });

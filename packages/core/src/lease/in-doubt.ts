@@ -1,3 +1,4 @@
+import type { CallTrace } from "../call-trace.ts";
 import { events } from "../events.ts";
 import { LockError } from "../lock-error.ts";
 import type { LockProvider, ReleaseOutcome, ReleaseRequest } from "../provider/provider.ts";
@@ -15,6 +16,8 @@ type InDoubtSettings = Pick<Settings, "clock" | "elapsed" | "random"> & {
 
 interface PendingRelease {
   request: ReleaseRequest;
+  /** The call that left the request, if it is traced. */
+  readonly trace: CallTrace | undefined;
   /** When the TTL has passed, so that a lock left by the request has expired. */
   readonly untilMs: number;
   /** Created when the first attempt fails. */
@@ -67,11 +70,12 @@ export class InDoubt {
    * request with `inDoubt: false` is first sent as an ordinary release. If the client is closed, the promise resolves
    * early and the retries continue. Never rejects.
    */
-  release(request: ReleaseRequest, tried?: () => void): Promise<ReleaseOutcome> {
+  release(request: ReleaseRequest, trace?: CallTrace, tried?: () => void): Promise<ReleaseOutcome> {
     const { elapsed } = this.#settings;
     return new Promise((settled) => {
       const entry: PendingRelease = {
         request,
+        trace,
         untilMs: elapsed.nowMs() + request.ttlMs,
         backoff: undefined,
         timer: undefined,
@@ -85,8 +89,8 @@ export class InDoubt {
   }
 
   /** Like {@link release}, but resolves after the first attempt. Retries continue in the background. */
-  begin(request: ReleaseRequest): Promise<void> {
-    return new Promise((tried) => void this.release(request, tried));
+  begin(request: ReleaseRequest, trace?: CallTrace): Promise<void> {
+    return new Promise((tried) => void this.release(request, trace, tried));
   }
 
   /** Resolves when every pending release has completed or is blocked by a closed client. */
@@ -163,7 +167,7 @@ export class InDoubt {
   #publish(entry: PendingRelease, state: "opened" | "settled" | "given-up"): void {
     if (!events.inDoubt.hasSubscribers) return;
     const provider = this.#settings.provider.name;
-    events.inDoubt.publish({ name: entry.request.name, provider, state });
+    events.inDoubt.publish({ name: entry.request.name, provider, state }, entry.trace);
   }
 }
 

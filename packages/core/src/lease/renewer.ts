@@ -2,6 +2,7 @@ import { events } from "../events.ts";
 import type { RenewOutcome } from "../provider/provider.ts";
 import { renewAt } from "../provider/renew-together.ts";
 import type { Settings } from "../settings.ts";
+import { withoutAsyncContext } from "../time/async-context.ts";
 import type { Timer } from "../time/clock.ts";
 import { deadlineMs, renewalMs } from "../time/deadline.ts";
 import type { Holding } from "./holding.ts";
@@ -111,7 +112,9 @@ export class Renewer {
     this.#timer?.cancel();
     this.#timerAtMs = atMs;
     const delayMs = Math.max(0, Math.ceil(atMs - elapsed.nowMs()));
-    this.#timer = clock.setTimer(delayMs, () => this.#tick(), { ref: false });
+    this.#timer = withoutAsyncContext(() =>
+      clock.setTimer(delayMs, () => this.#tick(), { ref: false }),
+    );
   }
 
   #tick(): void {

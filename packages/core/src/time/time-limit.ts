@@ -1,3 +1,4 @@
+import { withoutAsyncContext } from "./async-context.ts";
 import type { Clock, Timer } from "./clock.ts";
 import { startPatientTimer } from "./patient-timer.ts";
 
@@ -106,7 +107,9 @@ export class TimeLimit {
   }
 
   #arm(delayMs: number): void {
-    this.#timer = startPatientTimer(this.#clock, delayMs, () => this.#end(), { ref: this.#ref });
+    this.#timer = withoutAsyncContext(() =>
+      startPatientTimer(this.#clock, delayMs, () => this.#end(), { ref: this.#ref }),
+    );
   }
 
   #disarm(): void {

@@ -3,6 +3,7 @@ import { LockError } from "../lock-error.ts";
 import type { Refusal, Share } from "../provider/provider.ts";
 import type { Settings } from "../settings.ts";
 import { isSameShare } from "../share-options.ts";
+import { withoutAsyncContext } from "../time/async-context.ts";
 import { Backoff } from "../time/backoff.ts";
 import type { Acquirer } from "./acquirer.ts";
 import type { ForeignTurns } from "./foreign-turns.ts";
@@ -91,8 +92,10 @@ export class AcquireLoop {
 
   /** Ends the current request or delay. The loop continues only if a waiter still needs it. */
   cancel(): void {
-    if (this.#controller?.signal.aborted === false) {
-      this.#controller.abort(new LockError("ABORTED", "no caller is waiting for this lock"));
+    const controller = this.#controller;
+    if (controller?.signal.aborted === false) {
+      const reason = new LockError("ABORTED", "no caller is waiting for this lock");
+      withoutAsyncContext(() => controller.abort(reason));
     }
     this.#wakeUp?.();
   }

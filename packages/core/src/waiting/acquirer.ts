@@ -1,4 +1,4 @@
-import { type CallTrace, runTraced } from "../call-trace.ts";
+import type { CallTrace } from "../call-trace.ts";
 import { type AttemptEvent, events } from "../events.ts";
 import { Holding } from "../lease/holding.ts";
 import { type InDoubt, inDoubtLimit } from "../lease/in-doubt.ts";
@@ -123,7 +123,7 @@ export class Acquirer {
   /** Releases a grant that no caller needs. Resolves after the first attempt; retries continue in the background. */
   discard(holding: Holding): Promise<void> {
     holding.ended = true;
-    return this.#inDoubt.begin(new NewRelease(holding));
+    return this.#inDoubt.begin(new NewRelease(holding), holding.trace);
   }
 
   /**
@@ -196,6 +196,7 @@ export class Acquirer {
         ? renewalMs(sentAtMs, answer.validMs, endMs)
         : Number.POSITIVE_INFINITY,
     });
+    holding.trace = sent.trace;
     if (holding.deadlineMs > holding.acceptedAtMs) {
       this.#publish(sent, "granted");
       return holding;
@@ -222,7 +223,7 @@ export class Acquirer {
     const error = LockError.is(reason) ? reason : this.#unexpectedError(name, reason);
     if (error.outcome !== "not-applied") {
       const request = { name, holderId, ttlMs, inDoubt: true, ...(share && { share }) };
-      void runTraced(sent.trace, () => this.#inDoubt.release(request));
+      void this.#inDoubt.release(request, sent.trace);
     }
     this.#publish(sent, "fault", error);
     throw error;
