@@ -1,13 +1,32 @@
-import type { Version } from "./installations.ts";
+import { testFixtures } from "../../tools/backends/dist/index.js";
+import { RELEASES, type Release, type Version } from "./installations.ts";
 
-const IN_5415524 = ["redis", "redlock", "postgres", "etcd", "quorum"] as const;
+/** The release that introduced each backend. A new backend is added here only after its release. */
+const INTRODUCED_IN = {
+  redis: "5415524",
+  redlock: "5415524",
+  postgres: "5415524",
+  etcd: "5415524",
+  quorum: "5415524",
+  file: "93df301",
+  "redis-cluster": "93df301",
+  "redis-sentinel": "93df301",
+  "postgres-table": "17b08522",
+  mariadb: "17b08522",
+  mysql: "17b08522",
+  mongodb: "17b08522",
+  zookeeper: "17b08522",
+} as const satisfies Record<string, Release>;
 
-/** The backends of the released versions. A new backend is added here only after its release. */
-export const BACKENDS = [...IN_5415524, "file", "redis-cluster", "redis-sentinel"] as const;
-export type Backend = (typeof BACKENDS)[number];
+export type Backend = keyof typeof INTRODUCED_IN;
+
+/** The released backends that the current test command covers. */
+export const BACKENDS: readonly Backend[] = (Object.keys(INTRODUCED_IN) as Backend[]).filter(
+  (name) => name === "quorum" || testFixtures.some(({ id }) => id === name),
+);
 
 export function supports(version: Version, backend: Backend): boolean {
-  return (
-    version === "current" || version === "93df301" || IN_5415524.some((name) => name === backend)
-  );
+  if (version === "current") return true;
+  const release = version === "core-upgraded" ? "5415524" : version;
+  return RELEASES.indexOf(release) >= RELEASES.indexOf(INTRODUCED_IN[backend]);
 }

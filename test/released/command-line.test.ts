@@ -6,7 +6,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Finished, Holdfast } from "../../packages/cli/test/holdfast.ts";
 import { type RedisServer, startRedis } from "../../tools/test-servers/dist/index.js";
-import { Installations, RELEASES, type Version } from "./installations.ts";
+import { Installations, isBundledRelease, RELEASES, type Version } from "./installations.ts";
 
 /** Scripts written for the released `holdfast`: its flags, exit codes, variables and ticket files. */
 const installations = new Installations();
@@ -35,10 +35,9 @@ afterAll(async () => {
 });
 
 function start(version: Version, args: readonly string[], url = patientUrl()): Holdfast {
-  const main =
-    version === "93df301"
-      ? path.join(installations.packageOf(version, "holdfast"), "dist", "cli.js")
-      : path.join(installations.packageOf(version, "@holdfast/cli"), "dist", "main.js");
+  const main = isBundledRelease(version)
+    ? path.join(installations.packageOf(version, "holdfast"), "dist", "cli.js")
+    : path.join(installations.packageOf(version, "@holdfast/cli"), "dist", "main.js");
   const env = { NODE_NO_WARNINGS: "1" };
   return new Holdfast(process.execPath, [main, ...args], { url, env, cwd: folder });
 }

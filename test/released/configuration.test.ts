@@ -3,7 +3,13 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { readJson } from "../../scripts/workspace.mjs";
-import { Installations, RELEASES, type Release, type Version } from "./installations.ts";
+import {
+  Installations,
+  isBundledRelease,
+  RELEASES,
+  type Release,
+  type Version,
+} from "./installations.ts";
 import { Participant } from "./participant.ts";
 
 /**
@@ -64,7 +70,7 @@ describe.each(RELEASES)("like %s, the current version opens", (release) => {
 });
 
 test.each(RELEASES)("every option in the schema of %s still exists", (release) => {
-  const name = release === "93df301" ? "holdfast" : "@holdfast/config";
+  const name = isBundledRelease(release) ? "holdfast" : "@holdfast/config";
   const schemaOf = (version: Version) =>
     readJson(path.join(installations.packageOf(version, name), "dist", "holdfast.schema.json"));
   const [released, current] = [optionsOf(schemaOf(release)), optionsOf(schemaOf("current"))];

@@ -19,8 +19,11 @@ import { adapters, cacheFolder, rootFolder } from "../../scripts/workspace.mjs";
  */
 const TARBALLS = fileURLToPath(new URL("packages", import.meta.url));
 
-/** Released commits. 5415524 is a set of `@holdfast/*` packages; 93df301 is the `holdfast` package. */
-export const RELEASES = ["5415524", "93df301"] as const;
+/** The releases of the `holdfast` package, oldest first. */
+export const BUNDLED_RELEASES = ["93df301", "17b08522"] as const;
+
+/** Released commits, oldest first. 5415524 is a set of `@holdfast/*` packages. */
+export const RELEASES = ["5415524", ...BUNDLED_RELEASES] as const;
 export type Release = (typeof RELEASES)[number];
 
 /** `current` is the built workspace. `core-upgraded` is 5415524 with the current core. */
@@ -32,6 +35,10 @@ export const SCOPED_PACKAGES = [
   ...["cli", "config", "conformance", "core"],
   ...["etcd", "postgres", "redis", "redlock"],
 ];
+
+export function isBundledRelease(version: string): version is (typeof BUNDLED_RELEASES)[number] {
+  return BUNDLED_RELEASES.some((release) => release === version);
+}
 
 /** Installs each version on first use, with the drivers, in a temporary project of its own. */
 export class Installations {
@@ -64,8 +71,8 @@ function install(version: Version, project: string): void {
   linkDrivers(modules);
   // Without a manifest, Node resolves `holdfast` to the repository that contains the project.
   writeFileSync(path.join(project, "package.json"), JSON.stringify({ type: "module" }));
-  if (version === "93df301") {
-    unpack("holdfast-93df301.tgz", path.join(modules, "holdfast"));
+  if (isBundledRelease(version)) {
+    unpack(`holdfast-${version}.tgz`, path.join(modules, "holdfast"));
     return;
   }
   for (const name of SCOPED_PACKAGES) {

@@ -94,6 +94,15 @@ const calls = {
     await client.end();
   },
 
+  async switchTokens({ url }) {
+    const { provider } = await connectProvider(url, { cwd: folder });
+    try {
+      return await provider.switchTokens();
+    } finally {
+      await provider[Symbol.asyncDispose]();
+    }
+  },
+
   async configure(asked) {
     const { name, provider, options } = await connectProvider(undefined, asked);
     await provider[Symbol.asyncDispose]();

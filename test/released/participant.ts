@@ -67,6 +67,8 @@ export interface Calls {
   endTurns(asked: LockPlace): readonly Turn[];
   beginTransaction(asked: LockPlace): void;
   commit(asked: LockPlace): void;
+  /** Stores the token switch of the bridge at `url`, and returns the amount to add to `fenceBase`. */
+  switchTokens(asked: { readonly url: string }): bigint;
   configure(asked: ConfigurationPlace): Configured;
 }
 

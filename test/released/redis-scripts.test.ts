@@ -8,7 +8,7 @@ import {
   systemRandom,
 } from "../../packages/core/dist/index.js";
 import { type RedisServer, startRedis, until } from "../../tools/test-servers/dist/index.js";
-import { Installations, RELEASES, type Version } from "./installations.ts";
+import { Installations, isBundledRelease, RELEASES, type Version } from "./installations.ts";
 
 /**
  * The scripts of the released and of the current version on one server, in random order, as their providers send them: who
@@ -52,7 +52,7 @@ afterAll(async () => {
 
 async function redisOf(version: Version): Promise<(options: object) => LockProvider> {
   const { resolve } = createRequire(path.join(installations.folderOf(version), "program.js"));
-  const file = resolve(version === "93df301" ? "holdfast/redis" : "@holdfast/redis");
+  const file = resolve(isBundledRelease(version) ? "holdfast/redis" : "@holdfast/redis");
   const loaded = await import(pathToFileURL(file).href);
   return loaded.redis;
 }

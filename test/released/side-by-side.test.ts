@@ -2,7 +2,13 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Backends, startBackends } from "../../packages/config/test/backends.ts";
 import { until } from "../../tools/test-servers/dist/index.js";
 import { BACKENDS, type Backend, supports } from "./backends.ts";
-import { Installations, RELEASES, VERSIONS, type Version } from "./installations.ts";
+import {
+  BUNDLED_RELEASES,
+  Installations,
+  RELEASES,
+  VERSIONS,
+  type Version,
+} from "./installations.ts";
 import { type LockPlace, Participant } from "./participant.ts";
 import { handOversMs, inOrder, peakOverlap, violations } from "./turn-log.ts";
 
@@ -12,10 +18,10 @@ const TTL_MS = 30_000;
 /** The version that acquires a lock first, and the version that follows it. */
 type Pair = readonly [Version, Version];
 /** 5415524 has only exclusive locks. */
-const SHARING_PAIRS: readonly Pair[] = [
-  ["93df301", "current"],
-  ["current", "93df301"],
-];
+const SHARING_PAIRS: readonly Pair[] = BUNDLED_RELEASES.flatMap((release): Pair[] => [
+  [release, "current"],
+  ["current", release],
+]);
 const RELEASE_PAIRS: readonly Pair[] = [
   ["5415524", "current"],
   ["current", "5415524"],
@@ -23,8 +29,8 @@ const RELEASE_PAIRS: readonly Pair[] = [
 ];
 const PAIRS: readonly Pair[] = [...RELEASE_PAIRS, ["core-upgraded", "current"]];
 
-/** A lock on PostgreSQL ends with its session, so it has no ticket. */
-const TICKET_BACKENDS = BACKENDS.filter((name) => name !== "postgres");
+/** A lock that ends with its session has no ticket. */
+const TICKET_BACKENDS = BACKENDS.filter((name) => name !== "postgres" && name !== "zookeeper");
 const READER_BACKENDS = BACKENDS.filter((name) => name !== "quorum");
 const SEMAPHORE_BACKENDS = READER_BACKENDS.filter((name) => name !== "redlock");
 const SHARERS = [
@@ -33,6 +39,7 @@ const SHARERS = [
 ];
 
 const PREFIXED_BACKENDS = ["redis", "redlock", "postgres", "etcd"] as const;
+const LOCK_PREFIX_BACKENDS = ["redis", "redlock", "etcd"] as const;
 
 /** As many as say that a quick hand-over was not luck. */
 const HAND_OVER_COUNT_MIN = 5;
@@ -152,7 +159,7 @@ describe.each(SHARERS)("over %s, holders with %j", (backend, share) => {
 });
 
 describe.each(READER_BACKENDS)("over %s", (backend) => {
-  test.each(SHARING_PAIRS)(
+  test.each(pairsOn(backend, SHARING_PAIRS))(
     "a reader of %s shares with a reader of %s, which outlasts it",
     async (...pair) => {
       const [first, second] = pair.map(participant) as [Participant, Participant];
@@ -169,38 +176,47 @@ describe.each(READER_BACKENDS)("over %s", (backend) => {
 });
 
 describe.each(SEMAPHORE_BACKENDS)("G-13 over %s", (backend) => {
-  test.each(SHARING_PAIRS)("the permits of %s are counted by %s", async (...pair) => {
-    const [first, second] = pair.map(participant) as [Participant, Participant];
-    const lock = placeOn(backend, `permits of ${pair}`);
-    const permits = (units: number) => ({ ...lock, atMost: 5, units });
-    await first.ask("acquire", permits(3));
-    expect(await second.ask("tryAcquire", permits(3))).toBeUndefined();
-    expect(await second.ask("tryAcquire", permits(2))).toBeDefined();
-    expect(await first.ask("tryAcquire", permits(1))).toBeUndefined();
-    expect(await first.ask("release", lock)).toBe("released");
-    expect(await first.ask("tryAcquire", permits(4))).toBeUndefined();
-    expect(await second.ask("tryAcquire", permits(3))).toBeDefined();
-  });
+  test.each(pairsOn(backend, SHARING_PAIRS))(
+    "the permits of %s are counted by %s",
+    async (...pair) => {
+      const [first, second] = pair.map(participant) as [Participant, Participant];
+      const lock = placeOn(backend, `permits of ${pair}`);
+      const permits = (units: number) => ({ ...lock, atMost: 5, units });
+      await first.ask("acquire", permits(3));
+      expect(await second.ask("tryAcquire", permits(3))).toBeUndefined();
+      expect(await second.ask("tryAcquire", permits(2))).toBeDefined();
+      expect(await first.ask("tryAcquire", permits(1))).toBeUndefined();
+      expect(await first.ask("release", lock)).toBe("released");
+      expect(await first.ask("tryAcquire", permits(4))).toBeUndefined();
+      expect(await second.ask("tryAcquire", permits(3))).toBeDefined();
+    },
+  );
 
-  test("callers of 93df301 and of the current version stay within one limit", async () => {
-    const options = { atMost: 3, callerCount: 4 };
-    const log = await takeTurns(
-      placeOn(backend, "semaphore"),
-      ["93df301", "current"],
-      [options, options],
-    );
-    expect(peakOverlap(log)).toBeLessThanOrEqual(options.atMost);
-  });
+  test.each(BUNDLED_RELEASES.filter((release) => supports(release, backend)))(
+    "callers of %s and of the current version stay within one limit",
+    async (release) => {
+      const options = { atMost: 3, callerCount: 4 };
+      const log = await takeTurns(
+        placeOn(backend, `semaphore of ${release}`),
+        [release, "current"],
+        [options, options],
+      );
+      expect(peakOverlap(log)).toBeLessThanOrEqual(options.atMost);
+    },
+  );
 });
 
 describe.each(TICKET_BACKENDS)("over %s", (backend) => {
-  test.each(SHARING_PAIRS)("a minimum hold of %s excludes %s", async (...pair) => {
-    const [holder, other] = pair.map(participant) as [Participant, Participant];
-    const lock = placeOn(backend, `minimum hold of ${pair}`);
-    await holder.ask("acquire", { ...lock, minHoldMs: TTL_MS });
-    expect(await holder.ask("release", lock)).toBe("released");
-    expect(await other.ask("tryAcquire", lock)).toBeUndefined();
-  });
+  test.each(pairsOn(backend, SHARING_PAIRS))(
+    "a minimum hold of %s excludes %s",
+    async (...pair) => {
+      const [holder, other] = pair.map(participant) as [Participant, Participant];
+      const lock = placeOn(backend, `minimum hold of ${pair}`);
+      await holder.ask("acquire", { ...lock, minHoldMs: TTL_MS });
+      expect(await holder.ask("release", lock)).toBe("released");
+      expect(await other.ask("tryAcquire", lock)).toBeUndefined();
+    },
+  );
 
   test.each(pairsOn(backend))("a ticket of %s is adopted by %s", async (...pair) => {
     const [holder, heir] = pair.map(participant) as [Participant, Participant];
@@ -216,19 +232,24 @@ describe.each(TICKET_BACKENDS)("over %s", (backend) => {
   });
 });
 
-describe.each(SHARERS.filter(([backend]) => backend !== "postgres"))(
+describe.each(SHARERS.filter(([backend]) => TICKET_BACKENDS.some((name) => name === backend)))(
   "over %s, with %j",
   (backend, share) => {
-    test.each(SHARING_PAIRS)("a ticket of %s is adopted by %s", async (...pair) => {
-      const [holder, adopter] = pair.map(participant) as [Participant, Participant];
-      const lock = placeOn(backend, `${Object.keys(share)} ticket of ${pair}`);
-      await holder.ask("acquire", { ...lock, ...share, ttlMs: TTL_MS });
-      const ticket = await holder.ask("detach", lock);
-      const token = await adopter.ask("adopt", { url: lock.url, ticket });
-      expect(await holder.ask("tryAcquire", lock)).toBeUndefined();
-      expect(await adopter.ask("release", lock)).toBe("released");
-      expect(await holder.ask("acquire", { ...lock, waitMs: LATE_MS_MAX })).toBeGreaterThan(token);
-    });
+    test.each(pairsOn(backend, SHARING_PAIRS))(
+      "a ticket of %s is adopted by %s",
+      async (...pair) => {
+        const [holder, adopter] = pair.map(participant) as [Participant, Participant];
+        const lock = placeOn(backend, `${Object.keys(share)} ticket of ${pair}`);
+        await holder.ask("acquire", { ...lock, ...share, ttlMs: TTL_MS });
+        const ticket = await holder.ask("detach", lock);
+        const token = await adopter.ask("adopt", { url: lock.url, ticket });
+        expect(await holder.ask("tryAcquire", lock)).toBeUndefined();
+        expect(await adopter.ask("release", lock)).toBe("released");
+        expect(await holder.ask("acquire", { ...lock, waitMs: LATE_MS_MAX })).toBeGreaterThan(
+          token,
+        );
+      },
+    );
   },
 );
 
@@ -254,6 +275,15 @@ test.each(PREFIXED_BACKENDS)("a prefix on %s is the same in all versions", async
     expect(await current.ask("release", lock)).toBe("released");
   }
 });
+
+test.each(LOCK_PREFIX_BACKENDS)(
+  "17b08522 and the current version take turns over %s with lockPrefix",
+  async (backend) => {
+    const { url, name } = placeOn(backend, "under lockPrefix");
+    const log = await takeTurns({ url: `${url}&lockPrefix=/jobs/`, name }, ["17b08522", "current"]);
+    expect(violations(log)).toEqual([]);
+  },
+);
 
 test.concurrent.each(RELEASE_PAIRS)(
   "what a killed process of %s held is free for %s within its ttl, on every backend",

@@ -8,7 +8,7 @@ import { type Installations, type Release, SCOPED_PACKAGES } from "./installatio
  * current type. Programs receive all other types, so those must be assignable the other way round.
  */
 const INPUT_TYPES =
-  /(?:Options|Config|Settings|Provider|Client|Backend|Harness|Faults|Runner)$|^(?:Limits|Clock|Random|Capabilities|Grant|Refusal|RenewOutcome|Vote|Loss|LockState|Finding|Member|TurnQueue|Ticket)$/;
+  /(?:Options|Config|Settings|Provider|Client|Backend|Harness|Faults|Runner|Pool|Auth)$|^(?:LeaseStore|StoreConnection|StoreFault|Row|Limits|Clock|Random|Capabilities|Grant|Refusal|RenewOutcome|Vote|Loss|LockState|Finding|Member|TurnQueue|Ticket)$/;
 
 /** Unions that may gain members, and the package that exports each. */
 const OPEN_UNIONS = { LockMode: "core", LockErrorCode: "core", InvariantId: "conformance" };
@@ -24,6 +24,11 @@ interface Entry {
   readonly index: string;
 }
 
+const PACKAGES_IN_17B08522 = [
+  ...SCOPED_PACKAGES.filter((name) => name !== "cli"),
+  ...["mongodb", "mysql", "nestjs", "opentelemetry", "zookeeper"],
+];
+
 const ENTRIES: Record<Release, readonly Entry[]> = {
   "5415524": SCOPED_PACKAGES.map((name) => ({
     name,
@@ -31,13 +36,22 @@ const ENTRIES: Record<Release, readonly Entry[]> = {
     specifier: `@holdfast/${name}`,
     index: "dist/index.d.ts",
   })),
-  "93df301": SCOPED_PACKAGES.filter((name) => name !== "cli").map((name) => ({
-    name,
-    packageName: "holdfast",
-    specifier: name === "core" || name === "config" ? "holdfast" : `holdfast/${name}`,
-    index: `dist/types/${name}/index.d.ts`,
-  })),
+  "93df301": SCOPED_PACKAGES.filter((name) => name !== "cli").map((name) =>
+    bundledEntry(name, `dist/types/${name}/index.d.ts`),
+  ),
+  "17b08522": [
+    ...PACKAGES_IN_17B08522.map((name) =>
+      bundledEntry(name, `dist/cjs/types/${name}/src/index.d.ts`),
+    ),
+    bundledEntry("provider", "dist/cjs/types/core/src/provider.d.ts"),
+    bundledEntry("lease-table", "dist/cjs/types/core/src/lease-table.d.ts"),
+  ],
 };
+
+function bundledEntry(name: string, index: string): Entry {
+  const specifier = name === "core" || name === "config" ? "holdfast" : `holdfast/${name}`;
+  return { name: name.replace("-", "_"), packageName: "holdfast", specifier, index };
+}
 
 /**
  * Writes a project that compiles only if every export of `release` still exists with a compatible type.
@@ -106,7 +120,7 @@ function comparisons(name: string, index: string): readonly string[] {
 
 /** A released index file never changes, and contains only `export { … } from` statements. */
 function releasedExports(index: string) {
-  const text = readFileSync(index, "utf8");
+  const text = readFileSync(index, "utf8").replaceAll(/\/\*\*.*?\*\//gs, "");
   const statements = [...text.matchAll(/^export (type )?\{([^}]*)\} from "(.+)\.[jt]s";/gm)];
   if (statements.length !== text.match(/^export /gm)?.length) {
     throw new Error(`${index} contains an export statement of an unexpected form`);

@@ -1,0 +1,101 @@
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { type Backends, startBackends } from "../../packages/config/test/backends.ts";
+import { until } from "../../tools/test-servers/dist/index.js";
+import { Installations } from "./installations.ts";
+import { type LockPlace, Participant } from "./participant.ts";
+import { inOrder, violations } from "./turn-log.ts";
+
+/** A move between backends during which some processes run 17b08522 and others the current version. */
+const VERSIONS = ["17b08522", "current"] as const;
+type Version = (typeof VERSIONS)[number];
+
+const TURNS_PER_STEP = 5;
+const STEP_MS_MAX = 20_000;
+const YEAR_MS = 31_536_000_000;
+
+/** Tokens on etcd are far below those on Redis, so only the switch keeps them rising. */
+const MOVES = [
+  { from: "redis", to: "etcd", store: "etcd" },
+  { from: "redis", to: "etcd", store: "redis" },
+  { from: "postgres", to: "postgres-table", store: "postgres-table" },
+];
+
+const installations = new Installations();
+let participants: Record<Version, Participant>;
+let backends: Backends;
+
+beforeAll(async () => {
+  const start = (version: Version) => new Participant(installations.folderOf(version));
+  participants = { "17b08522": start("17b08522"), current: start("current") };
+  backends = await startBackends(["redis", "etcd", "postgres", "postgres-table"]);
+});
+
+afterAll(async () => {
+  await Promise.all(Object.values(participants).map((each) => each.close()));
+  await backends?.stop();
+  installations.remove();
+});
+
+function bridgeUrl(id: string, { from, to, store }: (typeof MOVES)[number]): string {
+  const urlOf = (name: string) => {
+    const url = new URL(backends.urlOf(name));
+    // A bridge rejects lock options on its members.
+    url.searchParams.delete("unavailableMs");
+    if (name === store && name !== "postgres-table") url.searchParams.set("ttlMsMax", `${YEAR_MS}`);
+    return url.href;
+  };
+  const query = new URLSearchParams({
+    id,
+    from: urlOf(from),
+    to: urlOf(to),
+    unavailableMs: `${STEP_MS_MAX}`,
+  });
+  if (store !== to) query.set("switchStore", urlOf(store));
+  return `bridge:?${query}`;
+}
+
+/** Waits until each version has held the lock several more times. */
+async function takeMoreTurns(lock: LockPlace): Promise<void> {
+  for (const participant of Object.values(participants)) {
+    const count = async () => (await participant.ask("turns", lock)).length;
+    const wanted = (await count()) + TURNS_PER_STEP;
+    await until(
+      "the process has held the lock",
+      async () => (await count()) >= wanted,
+      STEP_MS_MAX,
+    );
+  }
+}
+
+describe.each(MOVES)("from $from to $to, with the switch on $store", (move) => {
+  test.each(VERSIONS)("G-01 G-04 both versions follow a switch stored by %s", async (writer) => {
+    const id = `${move.store}-${writer}`;
+    const lock = { url: bridgeUrl(id, move), name: id };
+    const { current, "17b08522": released } = participants;
+    await Promise.all([released, current].map((each) => each.ask("beginTurns", lock)));
+    await takeMoreTurns(lock);
+    const fenceBase = await participants[writer].ask("switchTokens", lock);
+    await takeMoreTurns(lock);
+    const log = inOrder({
+      released: await released.ask("endTurns", lock),
+      current: await current.ask("endTurns", lock),
+    });
+    expect(violations(log)).toEqual([]);
+
+    let token = log.at(-1)?.fencingToken ?? 0n;
+    const moved = { ...lock, url: `${backends.urlOf(move.to)}&fenceBase=${fenceBase}` };
+    for (const [holder, other] of [
+      [released, current],
+      [current, released],
+    ] as const) {
+      expect(await holder.ask("switchTokens", lock)).toBe(fenceBase);
+      const next = await holder.ask("acquire", moved);
+      expect(next).toBeGreaterThan(token);
+      expect(await other.ask("tryAcquire", lock)).toBeUndefined();
+      expect(await holder.ask("release", moved)).toBe("released");
+      token = await other.ask("acquire", lock);
+      expect(token).toBeGreaterThan(next);
+      expect(await other.ask("release", lock)).toBe("released");
+    }
+  });
+});
