@@ -1,4 +1,20 @@
 import { LockError } from "./lock-error.ts";
+import type { Clock } from "./time/clock.ts";
+import { eventLoopTurn } from "./time/event-loop.ts";
+
+/** Makes one call to the provider, and gives its error the stack trace of the caller. */
+export async function callProvider<Value>(
+  clock: Clock,
+  call: () => Value | PromiseLike<Value>,
+): Promise<Value> {
+  try {
+    const value = await call();
+    await eventLoopTurn(clock);
+    return value;
+  } catch (error) {
+    throw seenByCaller(error);
+  }
+}
 
 /**
  * Replaces an error's stack trace with the caller's, instead of that of the timer or response that produced the error.

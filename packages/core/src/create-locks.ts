@@ -1,8 +1,8 @@
-import { seenByCaller } from "./at-caller.ts";
+import { Administration } from "./administration.ts";
+import { callProvider } from "./at-caller.ts";
 import { receiveContext, withContext } from "./call-context.ts";
 import { traceCall } from "./call-trace.ts";
 import { lostDuringCallback, runAndRelease } from "./composed/run-locked.ts";
-import { composeToken } from "./fencing-token.ts";
 import { isContextTracked } from "./lease/context.ts";
 import { CallSiteSampler } from "./lease/forgotten-leases.ts";
 import { HeldLease } from "./lease/held-lease.ts";
@@ -20,7 +20,6 @@ import type {
   UsingOptions,
 } from "./locks-options.ts";
 import type { Capabilities, LockProvider, LockState } from "./provider/provider.ts";
-import { serializable } from "./serializable.ts";
 import {
   type AcquireSettings,
   NO_OPTIONS,
@@ -31,7 +30,7 @@ import {
 import { checkSharing } from "./share-options.ts";
 import { closedError, resolveCloseOptions, shutDown } from "./shutdown.ts";
 import { eventLoopTurn } from "./time/event-loop.ts";
-import { checkBoolean, checkFunction, checkKeys, checkName } from "./validation.ts";
+import { checkBoolean, checkFunction, checkName } from "./validation.ts";
 import type { NameQueue } from "./waiting/name-queue.ts";
 import { NameQueues } from "./waiting/name-queues.ts";
 import { outerLease, reenter, warnOfSelfWait } from "./waiting/reentrancy.ts";
@@ -57,6 +56,7 @@ interface Call {
 class ProviderLocks implements Locks {
   readonly #settings: Settings;
   readonly #queues: NameQueues;
+  readonly #administration: Administration;
   readonly #lossWatch: Disposable | undefined;
   readonly #adoptions = new Set<Promise<Lease>>();
   readonly #callSites = new CallSiteSampler();
@@ -65,7 +65,8 @@ class ProviderLocks implements Locks {
   constructor(settings: Settings) {
     this.#settings = settings;
     this.#queues = new NameQueues(settings);
-    provideListing(this, (prefix) => this.#list(prefix));
+    this.#administration = new Administration(this.#queues, (name) => this.#refuseIfClosed(name));
+    provideListing(this, (prefix) => this.#administration.list(prefix));
     this.#lossWatch = settings.provider.onLoss?.(({ name, holderId, why }) => {
       const holding = this.#queues.find(name)?.held.find((each) => each.holderId === holderId);
       if (holding !== undefined) this.#queues.renewer.lose(holding, why);
@@ -137,59 +138,16 @@ class ProviderLocks implements Locks {
     return await runAndRelease(lease, () => work(outer ?? lease), reentrant);
   }
 
-  async inspect(name: string): Promise<LockState> {
-    checkName(name);
-    this.#refuseIfClosed(name);
-    const { provider } = this.#settings;
-    const inspect = provider.inspect?.bind(provider);
-    if (inspect === undefined) throw this.#unsupported("inspect");
-    return serializable(this.#withLocalState(await this.#callProvider(() => inspect(name))));
+  inspect(name: string): Promise<LockState> {
+    return this.#administration.inspect(name);
   }
 
-  async *#list(prefix: string): AsyncIterable<LockState> {
-    this.#refuseIfClosed(undefined);
-    const { provider, clock } = this.#settings;
-    if (provider.list === undefined) throw this.#unsupported("list");
-    for await (const state of provider.list({ prefix })) {
-      yield this.#withLocalState(state);
-      await eventLoopTurn(clock);
-      this.#refuseIfClosed(undefined);
-    }
-    await eventLoopTurn(clock);
+  breakLock(name: string, target: BreakOptions): Promise<boolean> {
+    return this.#administration.breakLock(name, target);
   }
 
-  /** Copies the backend's state, adding this instance's waiters and converting the token to a lease's token. */
-  #withLocalState(state: LockState): LockState {
-    const queue = this.#queues.find(state.name);
-    const copy = { ...state, ...(queue?.waiterCount ? { localWaiters: queue.waiterCount } : {}) };
-    if (state.fencingToken === undefined) return copy;
-    const own = queue?.held.find((each) => each.serverToken === state.fencingToken);
-    const index = own?.leaseRef?.lease?.localIndex ?? 0;
-    copy.fencingToken = composeToken(state.fencingToken, index, this.#settings.fenceBase);
-    return copy;
-  }
-
-  async breakLock(name: string, target: BreakOptions): Promise<boolean> {
-    checkName(name);
-    checkKeys(target, "breakLock(target)", ["incarnation", "any", "force"]);
-    const { incarnation, any, force } = target as {
-      incarnation?: string;
-      any?: true;
-      force?: boolean;
-    };
-    const hasIncarnation = typeof incarnation === "string" && incarnation !== "any";
-    if (hasIncarnation === (any === true)) {
-      throw new TypeError(
-        "breakLock requires either { incarnation } from inspect() or { any: true }",
-      );
-    }
-    if (force !== undefined) checkBoolean(force, "force");
-    this.#refuseIfClosed(name);
-    const { provider } = this.#settings;
-    const breakLock = provider.breakLock?.bind(provider);
-    if (breakLock === undefined) throw this.#unsupported("breakLock");
-    const which = { incarnation: incarnation ?? "any", ...(force === undefined ? {} : { force }) };
-    return await this.#callProvider(() => breakLock(name, which));
+  ping(): Promise<void> {
+    return this.#administration.ping();
   }
 
   adopt(ticket: Ticket): Promise<Lease> {
@@ -213,21 +171,15 @@ class ProviderLocks implements Locks {
         },
       );
     }
-    const holding = await this.#callProvider(() => this.#queues.acquirer.adopt(ticket));
+    const holding = await callProvider(this.#settings.clock, () =>
+      this.#queues.acquirer.adopt(ticket),
+    );
     if (this.#closing !== undefined) {
       await this.#queues.acquirer.discard(holding);
       throw closedError(ticket.name);
     }
     const queue = this.#queues.find(ticket.name) ?? this.#queues.open(ticket.name);
     return queue.held.adopt(holding, ticket.localIndex + 1, minHoldMs);
-  }
-
-  async ping(): Promise<void> {
-    this.#refuseIfClosed(undefined);
-    const { provider } = this.#settings;
-    const ping = provider.ping?.bind(provider);
-    if (ping === undefined) throw this.#unsupported("ping");
-    await this.#callProvider(ping);
   }
 
   async close(options: CloseOptions = {}): Promise<CloseReport> {
@@ -345,26 +297,8 @@ class ProviderLocks implements Locks {
     });
   }
 
-  /** Gives the provider's errors the stack trace of the caller. */
-  async #callProvider<Value>(call: () => Value | PromiseLike<Value>): Promise<Value> {
-    try {
-      const value = await call();
-      await eventLoopTurn(this.#settings.clock);
-      return value;
-    } catch (error) {
-      throw seenByCaller(error);
-    }
-  }
-
   #refuseIfClosed(name: string | undefined): void {
     if (this.#closing !== undefined) throw closedError(name);
-  }
-
-  #unsupported(method: string): LockError {
-    return new LockError(
-      "UNSUPPORTED",
-      `provider ${this.#settings.provider.name} does not support ${method}()`,
-    );
   }
 }
 

@@ -1,0 +1,95 @@
+import { callProvider } from "./at-caller.ts";
+import { composeToken } from "./fencing-token.ts";
+import { LockError } from "./lock-error.ts";
+import type { BreakOptions } from "./locks-options.ts";
+import type { LockState } from "./provider/provider.ts";
+import { serializable } from "./serializable.ts";
+import type { Settings } from "./settings.ts";
+import { eventLoopTurn } from "./time/event-loop.ts";
+import { checkBoolean, checkKeys, checkName } from "./validation.ts";
+import type { NameQueues } from "./waiting/name-queues.ts";
+
+/** The calls of one `Locks` that examine or repair the backend without acquiring a lock. */
+export class Administration {
+  readonly #settings: Settings;
+  readonly #queues: NameQueues;
+  readonly #refuseIfClosed: (name: string | undefined) => void;
+
+  constructor(queues: NameQueues, refuseIfClosed: (name: string | undefined) => void) {
+    this.#settings = queues.settings;
+    this.#queues = queues;
+    this.#refuseIfClosed = refuseIfClosed;
+  }
+
+  async inspect(name: string): Promise<LockState> {
+    checkName(name);
+    this.#refuseIfClosed(name);
+    const { provider } = this.#settings;
+    const inspect = provider.inspect?.bind(provider);
+    if (inspect === undefined) throw this.#unsupported("inspect");
+    return serializable(
+      this.#withLocalState(await callProvider(this.#settings.clock, () => inspect(name))),
+    );
+  }
+
+  async *list(prefix: string): AsyncIterable<LockState> {
+    this.#refuseIfClosed(undefined);
+    const { provider, clock } = this.#settings;
+    if (provider.list === undefined) throw this.#unsupported("list");
+    for await (const state of provider.list({ prefix })) {
+      yield this.#withLocalState(state);
+      await eventLoopTurn(clock);
+      this.#refuseIfClosed(undefined);
+    }
+    await eventLoopTurn(clock);
+  }
+
+  async breakLock(name: string, target: BreakOptions): Promise<boolean> {
+    checkName(name);
+    checkKeys(target, "breakLock(target)", ["incarnation", "any", "force"]);
+    const { incarnation, any, force } = target as {
+      incarnation?: string;
+      any?: true;
+      force?: boolean;
+    };
+    const hasIncarnation = typeof incarnation === "string" && incarnation !== "any";
+    if (hasIncarnation === (any === true)) {
+      throw new TypeError(
+        "breakLock requires either { incarnation } from inspect() or { any: true }",
+      );
+    }
+    if (force !== undefined) checkBoolean(force, "force");
+    this.#refuseIfClosed(name);
+    const { provider } = this.#settings;
+    const breakLock = provider.breakLock?.bind(provider);
+    if (breakLock === undefined) throw this.#unsupported("breakLock");
+    const which = { incarnation: incarnation ?? "any", ...(force === undefined ? {} : { force }) };
+    return await callProvider(this.#settings.clock, () => breakLock(name, which));
+  }
+
+  async ping(): Promise<void> {
+    this.#refuseIfClosed(undefined);
+    const { provider } = this.#settings;
+    const ping = provider.ping?.bind(provider);
+    if (ping === undefined) throw this.#unsupported("ping");
+    await callProvider(this.#settings.clock, ping);
+  }
+
+  /** Copies the backend's state, adding this instance's waiters and converting the token to a lease's token. */
+  #withLocalState(state: LockState): LockState {
+    const queue = this.#queues.find(state.name);
+    const copy = { ...state, ...(queue?.waiterCount ? { localWaiters: queue.waiterCount } : {}) };
+    if (state.fencingToken === undefined) return copy;
+    const own = queue?.held.find((each) => each.serverToken === state.fencingToken);
+    const index = own?.leaseRef?.lease?.localIndex ?? 0;
+    copy.fencingToken = composeToken(state.fencingToken, index, this.#settings.fenceBase);
+    return copy;
+  }
+
+  #unsupported(method: string): LockError {
+    return new LockError(
+      "UNSUPPORTED",
+      `provider ${this.#settings.provider.name} does not support ${method}()`,
+    );
+  }
+}
