@@ -5,7 +5,7 @@ export { provideListing } from "./list-locks.ts";
 export { offerAdapter, offeredAdapter } from "./provider/adapters.ts";
 export { type ConnectionSettings, connectionSettings } from "./provider/connection-settings.ts";
 export { driverError, driverExport, isModuleMissing } from "./provider/driver-module.ts";
-export { type Fault, faultError } from "./provider/fault.ts";
+export { certificateFault, type Fault, faultError, redactedMessage } from "./provider/fault.ts";
 export type { Member, Membership, TurnQueue, Vote } from "./provider/membership.ts";
 export type {
   AcquireRequest,

@@ -1,4 +1,5 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
+import { certificateFault, redactedMessage } from "@holdfast/core/provider";
 
 const NOT_PRIMARY =
   "the server is not the primary; connect to the replica set instead of one member";
@@ -22,7 +23,7 @@ const INVALID_SETTINGS =
 
 /** Most errors leave the outcome unknown, because the driver retries writes and a bulk write can fail partway. */
 export function classifyError(error: unknown): StoreFault {
-  const { name, code, codeName, message } = Object(error);
+  const { name, code, codeName } = Object(error);
   const reason = String(CODE_NAMES[code] ?? codeName ?? code ?? name);
   const text = PERMANENT[reason];
   if (text !== undefined) return { kind: "permanent", reason, text };
@@ -30,11 +31,12 @@ export function classifyError(error: unknown): StoreFault {
   // Server messages can quote the command.
   if (typeof code === "number")
     return { kind: "unknown", reason, text: "the server reported an error" };
+  const certificate = certificateFault(error);
+  if (certificate !== undefined) return certificate;
   const isPermanent = INVALID_SETTINGS.test(name) || code === "ENOENT";
-  const detail = String(message).replace(/:\/\/\S*@/g, "://***@");
   return {
     kind: isPermanent ? "permanent" : "unknown",
     reason,
-    text: `the connection failed: ${detail}`,
+    text: `the connection failed: ${redactedMessage(error)}`,
   };
 }

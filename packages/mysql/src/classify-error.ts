@@ -1,4 +1,5 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
+import { certificateFault, redactedMessage } from "@holdfast/core/provider";
 
 /** Matched against the driver's error code. Server messages are omitted, because they can quote users and statements. */
 const FAULTS: readonly (Omit<StoreFault, "reason"> & { readonly codes: RegExp })[] = [
@@ -67,7 +68,7 @@ const FAULTS: readonly (Omit<StoreFault, "reason"> & { readonly codes: RegExp })
 const PERMANENT_STATE = /^(2[1238]|3D|42)/;
 
 export function classifyError(error: unknown): StoreFault {
-  const { code, errno, sqlState, message } = Object(error);
+  const { code, errno, sqlState } = Object(error);
   const reason = String(code ?? errno ?? "CONNECTION");
   const known = FAULTS.find(({ codes }) => codes.test(reason));
   if (known !== undefined) return { ...known, reason };
@@ -80,6 +81,10 @@ export function classifyError(error: unknown): StoreFault {
   }
   if (sqlState !== undefined)
     return { kind: "unknown", reason, text: "the server reported an error" };
+  const certificate = certificateFault(error);
+  if (certificate !== undefined) return { ...certificate, reason };
+  const message = redactedMessage(error);
+  // mysql2 replaces the error code, so rarer problems, such as a revoked certificate, have only their message.
   if (reason === "HANDSHAKE_SSL_ERROR" && /cert/i.test(message)) {
     return {
       kind: "permanent",

@@ -51,5 +51,5 @@ test("the socket's error is reported for an ioredis client without an error list
   const client = new Redis(server.url, { retryStrategy: null });
   onTestFinished(() => client.disconnect());
   await using provider = redis({ client });
-  expect((await faultOf(provider.ping())).message).toContain("tls: { ca }");
+  expect((await faultOf(provider.ping())).message).toContain("tls.ca");
 });

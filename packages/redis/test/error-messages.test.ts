@@ -75,7 +75,7 @@ describe.each(DRIVERS)("through %s", (driver) => {
     const startedAtMs = performance.now();
     const error = await faultOf(locks.acquire("a"));
     expect(error).toMatchObject({ code: "BACKEND_REJECTED", outcome: "not-applied" });
-    expect(error.message).toContain("pass the CA certificate in tls: { ca }");
+    expect(error.message).toContain("untrusted authority; set tls.ca");
     // An unreachable server would be retried for 10 s.
     expect(performance.now() - startedAtMs).toBeLessThan(5_000);
   });

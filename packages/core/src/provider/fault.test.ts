@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Fault, faultError } from "./fault.ts";
+import { certificateFault, type Fault, faultError, redactedMessage } from "./fault.ts";
 
 test("a fault's kind determines its error code and outcome", () => {
   for (const [kind, code, outcome] of [
@@ -26,4 +26,35 @@ test("a fault can set its code, and the caller can mark it as never sent", () =>
     outcome: "not-applied",
     message: "backend: X: x",
   });
+});
+
+test("a certificate error is found by its code or message, also among causes", () => {
+  const expired = Object.assign(new Error("handshake failed"), { code: "CERT_HAS_EXPIRED" });
+  const wrapped = new Error("no server was selected", {
+    cause: new AggregateError([expired], "all failed"),
+  });
+  expect(certificateFault(wrapped)).toMatchObject({
+    kind: "permanent",
+    reason: "CERT_HAS_EXPIRED",
+  });
+  expect(certificateFault(new Error("Last error: self-signed certificate"))).toMatchObject({
+    reason: "CERTIFICATE",
+    text: expect.stringContaining("tls.ca"),
+  });
+});
+
+test("other errors are not certificate faults, even with a cycle of causes", () => {
+  const reset = Object.assign(new Error("read ECONNRESET"), { code: "ECONNRESET" });
+  reset.cause = reset;
+  for (const error of [reset, undefined, "closed"]) expect(certificateFault(error)).toBeUndefined();
+});
+
+test.each([
+  ["cannot reach redis://app:p@ss@db:6379/0", "cannot reach redis://***@db:6379/0"],
+  ["bad URL mysql://db/shop?token=secret&a=b here", "bad URL mysql://db/shop?*** here"],
+  ["host=db password='two words' user=app", "host=db password=*** user=app"],
+  ["first\r\nsecond\n", "first second"],
+])("the message %j is redacted to %j", (message, redacted) => {
+  expect(redactedMessage(new Error(message))).toBe(redacted);
+  expect(redactedMessage(new AggregateError([new Error(message)], "all failed"))).toBe(redacted);
 });

@@ -56,3 +56,92 @@ export function faultError(
     cause,
   });
 }
+
+/** Matched against Node.js error codes, and against messages, because gRPC and mysql2 discard the code. */
+const CERTIFICATE_FAULTS = [
+  {
+    codes: /^CERT_(HAS_EXPIRED|NOT_YET_VALID)/,
+    messages: /certificate (has expired|is not yet valid)/,
+    text: "the server's certificate has expired or is not yet valid",
+  },
+  {
+    codes: /ALTNAME_INVALID|HOSTNAME_MISMATCH/,
+    messages: /does not match certificate/,
+    text: "the server's certificate is for another host name",
+  },
+  {
+    codes: /^ERR_SSL_.*ALERT.*(CERT|_CA$)/,
+    messages: /SSL alert number (4[2-68]|116)\b/,
+    text: "the server requires a valid client certificate; set tls.cert and tls.key, or the driver's equivalents",
+  },
+  {
+    codes: /^(?!ERR_).*(CERT|ISSUER|LEAF_SIGNATURE)/,
+    messages: /self.signed certificate|unable to (get|verify) .*certificate/,
+    text: "the server's certificate was issued by an untrusted authority; set tls.ca, or the driver's equivalent",
+  },
+] as const;
+
+/** Also ends the search in a cycle of causes. */
+const CAUSE_DEPTH_MAX = 8;
+
+/**
+ * Returns a permanent fault if the error or one of its causes is a rejected TLS certificate, and otherwise
+ * `undefined`. The `reason` is the Node.js error code, or `CERTIFICATE` if the driver discarded it.
+ *
+ * @example
+ * ```ts
+ * const fault = certificateFault(error) ?? { kind: "unknown", reason: "CONNECTION", text: redactedMessage(error) };
+ * ```
+ */
+export function certificateFault(error: unknown): Fault | undefined {
+  const chain = causeChain(error);
+  for (const { code } of chain) {
+    if (typeof code !== "string") continue;
+    const match = CERTIFICATE_FAULTS.find(({ codes }) => codes.test(code));
+    if (match !== undefined) return { kind: "permanent", reason: code, text: match.text };
+  }
+  const message = chain.map((each) => String(each.message)).join("\n");
+  const match = CERTIFICATE_FAULTS.find(({ messages }) => messages.test(message));
+  return match && { kind: "permanent", reason: "CERTIFICATE", text: match.text };
+}
+
+/**
+ * Returns the error's message on one line, without passwords and without the credentials and query of any URL.
+ * For an empty message or an `AggregateError`, returns the message of the nearest cause.
+ *
+ * @example
+ * ```ts
+ * const text = `the connection failed: ${redactedMessage(error)}`;
+ * ```
+ */
+export function redactedMessage(error: unknown): string {
+  const isText = (value: unknown): value is string => typeof value === "string" && value !== "";
+  const messages = causeChain(error)
+    .filter(({ errors }) => !Array.isArray(errors))
+    .map(({ message }) => message);
+  return (messages.find(isText) ?? "")
+    .replaceAll(/(?<=:\/\/)\S*@/g, "***@")
+    .replaceAll(/\?\S+=\S*/g, "?***")
+    .replaceAll(/(?<=password=)('[^']*'|\S*)/gi, "***")
+    .replaceAll(/\p{Cc}+/gu, " ")
+    .trim();
+}
+
+interface ErrorLike {
+  readonly code?: unknown;
+  readonly message?: unknown;
+  readonly cause?: unknown;
+  readonly errors?: unknown;
+}
+
+function causeChain(error: unknown): readonly ErrorLike[] {
+  const chain: ErrorLike[] = [];
+  let next = error;
+  while (next !== undefined && next !== null && chain.length < CAUSE_DEPTH_MAX) {
+    const link: ErrorLike = typeof next === "object" ? next : { message: String(next) };
+    chain.push(link);
+    // Node.js reports the failures of a host's several addresses as an AggregateError without a message.
+    next = link.cause ?? (Array.isArray(link.errors) ? link.errors[0] : undefined);
+  }
+  return chain;
+}

@@ -1,5 +1,6 @@
 import { LockError, type Outcome } from "@holdfast/core";
 import type { Fault } from "@holdfast/core/provider";
+import { certificateFault } from "@holdfast/core/provider";
 
 /** A classified etcd or driver error. `reason` is a code such as `NOSPACE` or `AUTH`, or a gRPC status. */
 export interface EtcdFault extends Fault {
@@ -12,7 +13,6 @@ export interface EtcdFault extends Fault {
 /** Fault kinds that allow an immediate retry. */
 const REMEDIES = {
   unsent: { kind: "passing", isOfEndpoint: true },
-  untrusted: { kind: "permanent", isOfEndpoint: true },
   stale: { kind: "passing", isLoginStale: true },
 } as const;
 
@@ -74,30 +74,6 @@ const MESSAGES: readonly (readonly [RegExp, ...Classification])[] = [
     "the endpoint is a learner; add a voting member to hosts",
   ],
   [
-    /certificate (has expired|is not yet valid)/,
-    "untrusted",
-    "CERTIFICATE",
-    "the server's certificate has expired or is not yet valid",
-  ],
-  [
-    /does not match certificate/,
-    "untrusted",
-    "CERTIFICATE",
-    "the server's certificate is for another host name",
-  ],
-  [
-    /self.signed certificate|unable to (get|verify)/,
-    "untrusted",
-    "CERTIFICATE",
-    "the server's certificate was issued by an authority that is not trusted; set tls.ca",
-  ],
-  [
-    /SSL alert number (4[2-68]|116)\b/,
-    "untrusted",
-    "CERTIFICATE",
-    "the server rejected the client's certificate; check tls.cert and tls.key",
-  ],
-  [
     /Last error: (Failed to connect|.*before secure TLS|.*ECONNRESET)/,
     "unsent",
     "UNAVAILABLE",
@@ -138,6 +114,8 @@ const STATUS = /(?:^|\b)(\d{1,2}) [A-Z_]+:/;
 
 /** Classifies a driver error by message and status code, because error classes differ between versions. */
 export function classifyError(error: unknown): EtcdFault {
+  const certificate = certificateFault(error);
+  if (certificate !== undefined) return { ...certificate, isOfEndpoint: true };
   const { message, code } = error as { readonly message?: unknown; readonly code?: unknown };
   const details = typeof message === "string" ? message : "";
   const [, ...known] = MESSAGES.find(([pattern]) => pattern.test(details)) ?? [];

@@ -1,9 +1,9 @@
 import { LockError } from "@holdfast/core";
 import type { TimeLimit } from "@holdfast/core/provider";
+import { redactedMessage } from "@holdfast/core/provider";
 import type { ConnectionBudget } from "../driver/connection-budget.ts";
 import { inTime, type Session } from "../driver/session.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
-import { messageOf } from "../protocol/classify-error.ts";
 import { hasNoWaiters, isOpen, TRUE } from "../protocol/sql.ts";
 import type { Wanted } from "./held-lock.ts";
 import { LockSession } from "./lock-session.ts";
@@ -181,7 +181,7 @@ export class LockSessions {
     try {
       await lock.raise(classMs);
     } catch (cause) {
-      const message = `postgres: could not raise the session's idle timeout to ${classMs} ms: ${messageOf(cause)}`;
+      const message = `postgres: could not raise the session's idle timeout to ${classMs} ms: ${redactedMessage(cause)}`;
       throw new LockError("BACKEND_UNAVAILABLE", message, { cause });
     }
   }

@@ -23,7 +23,7 @@ test.each([
 
 test.each([
   [{ code: "CERT_HAS_EXPIRED" }, /has expired/],
-  [{ code: "ERR_TLS_CERT_ALTNAME_INVALID" }, /match the host name/],
+  [{ code: "ERR_TLS_CERT_ALTNAME_INVALID" }, /another host name/],
   [{ code: "SELF_SIGNED_CERT_IN_CHAIN" }, /authority/],
   [{ code: "UNABLE_TO_VERIFY_LEAF_SIGNATURE" }, /authority/],
   [{ code: "ERR_SSL_TLSV1_ALERT_UNKNOWN_CA" }, /client certificate/],

@@ -1,5 +1,5 @@
 import { LockError } from "@holdfast/core";
-import { type Fault, faultError } from "@holdfast/core/provider";
+import { certificateFault, type Fault, faultError, redactedMessage } from "@holdfast/core/provider";
 import { describeProblem, SHARED_SESSIONS } from "./unsuitable-server.ts";
 
 /** A classified error from PostgreSQL or the driver. */
@@ -50,13 +50,7 @@ const MEANINGS: Readonly<Record<string, Meaning>> = {
 
 /** Permanent connection failures, matched by the error code or message from Node.js or the driver. */
 const CONNECTIONS: readonly (readonly [pattern: RegExp, text: string])[] = [
-  [/^CERT_(HAS_EXPIRED|NOT_YET_VALID)/, "the server's certificate has expired or is not yet valid"],
-  [/ALTNAME_INVALID|HOSTNAME_MISMATCH/, "the server's certificate does not match the host name"],
   [/^ERR_SSL_.*ALERT/, "the server rejected the TLS handshake; check the client certificate"],
-  [
-    /CERT|ISSUER|LEAF_SIGNATURE/,
-    "the server's certificate is signed by an untrusted authority; set tls.ca or connection.ssl.ca",
-  ],
   [
     /does not support SSL/,
     "the server does not support TLS; enable it on the server, or connect without TLS",
@@ -84,19 +78,21 @@ export function classifyError(error: unknown): PostgresFault {
   if (typeof code !== "string" || typeof severity !== "string" || !SQLSTATE.test(code)) {
     return connectionFault(error, code);
   }
-  const isUnknownTenant = code === "XX000" && NO_TENANT.test(messageOf(error));
+  const isUnknownTenant = code === "XX000" && NO_TENANT.test(redactedMessage(error));
   const [kind, meaning, ours] = MEANINGS[isUnknownTenant ? "28000" : code] ?? meaningOfClass(code);
   // The server's message can name users and hosts, so it is added only if the code does not explain the error.
   const isGeneric = MEANINGS[code] === undefined || (code === "XX000" && !isUnknownTenant);
-  const text = isGeneric ? `${meaning}: ${messageOf(error)}` : meaning;
+  const text = isGeneric ? `${meaning}: ${redactedMessage(error)}` : meaning;
   const isEnd = SESSION_OVER.has(code);
   const isAnswer = !isEnd && severity !== "FATAL" && severity !== "PANIC";
   return { kind, reason: code, text, code: ours, isAnswer, isEnd };
 }
 
 function connectionFault(error: unknown, code: unknown): PostgresFault {
+  const certificate = certificateFault(error);
+  if (certificate !== undefined) return certificate;
   const reason = typeof code === "string" && /^[A-Z][A-Z0-9_]+$/.test(code) ? code : "CONNECTION";
-  const detail = reason === "CONNECTION" ? messageOf(error) : reason;
+  const detail = reason === "CONNECTION" ? redactedMessage(error) : reason;
   const [, broken] = CONNECTIONS.find(([pattern]) => pattern.test(detail)) ?? [];
   if (broken !== undefined) return { kind: "permanent", reason, text: broken };
   // Omit the message of a system error, because it contains only the error code and the address.
@@ -104,25 +100,13 @@ function connectionFault(error: unknown, code: unknown): PostgresFault {
     reason !== "CONNECTION" && "syscall" in Object(error) && !("path" in Object(error));
   const text = isSystemError
     ? "the connection failed"
-    : `the connection failed: ${messageOf(error)}`;
+    : `the connection failed: ${redactedMessage(error)}`;
   return { kind: "unknown", reason, text };
-}
-
-/** The message of an error, on one line and without URL credentials. */
-export function messageOf(error: unknown): string {
-  // Node.js reports a host with several unreachable addresses as an AggregateError without a message.
-  const first: unknown = error instanceof AggregateError ? error.errors[0] : error;
-  const { message = first } = Object(first) as { readonly message?: unknown };
-  return String(message)
-    .replace(/:\/\/\S*@/g, "://***@")
-    .replace(/password=[^&\s]*/gi, "password=***")
-    .replace(/\p{Cc}+/gu, " ")
-    .trim();
 }
 
 /** The error for settings that the driver rejects before connecting, such as a missing certificate file. */
 export function invalidConnection(error: unknown): LockError {
-  const message = `postgres: the driver rejected the connection settings: ${messageOf(error)}`;
+  const message = `postgres: the driver rejected the connection settings: ${redactedMessage(error)}`;
   return new LockError("CONFIG_INVALID", message);
 }
 

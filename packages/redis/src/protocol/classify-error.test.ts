@@ -104,10 +104,10 @@ describe("classifyError", () => {
   test.each([
     ["CERT_HAS_EXPIRED", /has expired/],
     ["ERR_TLS_CERT_ALTNAME_INVALID", /another host name/],
-    ["SELF_SIGNED_CERT_IN_CHAIN", /tls: \{ ca \}/],
-    ["UNABLE_TO_VERIFY_LEAF_SIGNATURE", /tls: \{ ca \}/],
-    ["ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", /tls: \{ cert, key \}/],
-    ["ERR_SSL_TLSV1_ALERT_UNKNOWN_CA", /tls: \{ cert, key \}/],
+    ["SELF_SIGNED_CERT_IN_CHAIN", /tls\.ca/],
+    ["UNABLE_TO_VERIFY_LEAF_SIGNATURE", /tls\.ca/],
+    ["ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", /tls\.cert and tls\.key/],
+    ["ERR_SSL_TLSV1_ALERT_UNKNOWN_CA", /tls\.cert and tls\.key/],
   ])("%s is a permanent failure", (code, text) => {
     const fault = classifyError(Object.assign(new Error("certificate"), { code }));
     expect(fault).toMatchObject({ kind: "permanent", reason: code });

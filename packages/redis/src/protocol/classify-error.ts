@@ -1,5 +1,6 @@
 import { LockError } from "@holdfast/core";
 import type { Fault } from "@holdfast/core/provider";
+import { certificateFault, redactedMessage } from "@holdfast/core/provider";
 
 /** A classified error from Redis or a driver. */
 export interface RedisFault extends Fault {
@@ -104,20 +105,6 @@ const ERR_TEXTS: readonly (readonly [RegExp, string])[] = [
   [/non local keys|same slot|cluster/i, "CROSSSLOT"],
 ];
 
-/** Certificate problems, by Node.js error code. */
-const CERTIFICATES: readonly (readonly [code: RegExp, text: string])[] = [
-  [/^CERT_(HAS_EXPIRED|NOT_YET_VALID)/, "the server's certificate has expired or is not yet valid"],
-  [/ALTNAME_INVALID|HOSTNAME_MISMATCH/, "the server's certificate is for another host name"],
-  [
-    /^ERR_SSL_.*ALERT.*(CERT|_CA$)/,
-    "the server requires a valid client certificate; set tls: { cert, key }",
-  ],
-  [
-    /^(?!ERR_).*(CERT|ISSUER|LEAF_SIGNATURE)/,
-    "the server's certificate was issued by an untrusted authority; pass the CA certificate in tls: { ca }",
-  ],
-];
-
 /** The drivers' messages for a command that was never written. */
 const UNSENT = /^(Stream isn't writeable|The client is (offline|closed)|The queue is full)/;
 
@@ -143,38 +130,27 @@ export function classifyError(error: unknown): RedisFault {
     const denied = reason === "NOPERM" ? deniedBy(errorText) : undefined;
     return denied === undefined ? faultFor(reason) : withoutPermission(denied);
   }
-  return { ...connectionFault(errorText || innerMessage(error), code), isOfConnection: true };
+  return { ...connectionFault(error, code), isOfConnection: true };
 }
 
-function connectionFault(errorText: string, code: unknown): RedisFault {
+function connectionFault(error: unknown, code: unknown): RedisFault {
+  const errorText = redactedMessage(error);
   const own = errorText === "Connection timeout" ? "ETIMEDOUT" : "CONNECTION";
   const reason = typeof code === "string" && /^[A-Z][A-Z0-9_]+$/.test(code) ? code : own;
   if (UNSENT.test(errorText)) {
     return { kind: "passing", reason, text: "the client is not connected", isUnsent: true };
   }
-  const [, broken] = CERTIFICATES.find(([pattern]) => pattern.test(reason)) ?? [];
-  if (broken !== undefined) return { kind: "permanent", reason, text: broken };
+  const certificate = certificateFault(error);
+  if (certificate !== undefined) return certificate;
   // A system error such as "connect ECONNREFUSED host:port" only repeats the reason and the address.
   const detail = errorText.split(" ")[1] === reason ? "" : detailOf(errorText);
   return { kind: "unknown", reason, text: `the connection failed${detail}` };
 }
 
-/** Node.js reports the failures of a host's several addresses as an AggregateError without a message. */
-function innerMessage(error: unknown): string {
-  if (typeof error === "string") return error;
-  return error instanceof AggregateError ? String(error.errors[0]?.message ?? "") : "";
-}
-
-/** The driver's message on one line, without the credentials and query of any URL in it. */
 function detailOf(message: string): string {
   // ioredis blames this option for every command that was in flight when a connection closed.
   if (message.includes("maxRetriesPerRequest")) return ": closed before the reply arrived";
-  const detail = message
-    .replaceAll(/(?<=:\/\/)\S*@/g, "***@")
-    .replaceAll(/\?\S+=\S*/g, "?***")
-    .replaceAll(/\p{Cc}+/gu, " ")
-    .trim();
-  return detail === "" ? "" : `: ${detail}`;
+  return message === "" ? "" : `: ${message}`;
 }
 
 function faultFor(reason: string): RedisFault {
