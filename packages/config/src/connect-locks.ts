@@ -1,14 +1,19 @@
-import type { Locks } from "@holdfast/core";
+import { systemClock } from "@holdfast/core";
 import { ConfigError } from "./config-error.ts";
 import type { ConnectOptions } from "./connect-options.ts";
-import { BackendLocks, type ConnectedLocks, type LocksMaker } from "./connected-locks.ts";
+import {
+  BackendLocks,
+  type ConnectedLockManager,
+  type ConnectedLocks,
+  type LocksMaker,
+} from "./connected-locks.ts";
 import { type ConfigInput, Connection } from "./connection.ts";
 
 /** With `requireFencing: true`, rejects backends without fencing tokens, so every token is a `bigint`. */
 export function connectLocks(
   input: ConfigInput | undefined,
   options: ConnectOptions & { readonly requireFencing: true },
-): Promise<ConnectedLocks<bigint>>;
+): Promise<ConnectedLockManager<bigint>>;
 /**
  * Creates locks on the configured backend. The configuration is `input` if given, otherwise the URL in
  * `HOLDFAST_URL`, otherwise the nearest `holdfast.config.{ts,mts,js,mjs,json}`. Connections open on
@@ -26,22 +31,33 @@ export function connectLocks(
 export function connectLocks(
   input?: ConfigInput,
   options?: ConnectOptions,
+): Promise<ConnectedLockManager>;
+/**
+ * No call selects this overload. `ReturnType` and mocking libraries do, so a mock needs to implement
+ * only `ConnectedLocks`.
+ */
+export function connectLocks(
+  input?: ConfigInput,
+  options?: ConnectOptions,
 ): Promise<ConnectedLocks>;
 export async function connectLocks(
   input?: ConfigInput,
   options: ConnectOptions = {},
-): Promise<ConnectedLocks> {
+): Promise<ConnectedLockManager> {
   const connection = await Connection.read(input, options);
   const { name, plan } = connection;
   const makers = new Map<string, LocksMaker>([[name, await connection.loadLocks(name)]]);
   for (const other of plan.backends.keys()) {
     if (other !== name) makers.set(other, await makerOrError(connection, other));
   }
-  return new BackendLocks(name, makers, plan.configPath.at("backends"));
+  return new BackendLocks(name, makers, {
+    configPath: plan.configPath.at("backends"),
+    clock: options.clock ?? systemClock,
+  });
 }
 
 /** Defers a backend's configuration error until it is used. Only the selected backend must load. */
-async function makerOrError(connection: Connection, name: string): Promise<() => Locks> {
+async function makerOrError(connection: Connection, name: string): Promise<LocksMaker> {
   try {
     return await connection.loadLocks(name);
   } catch (error) {

@@ -2,23 +2,44 @@ import {
   type AcquireOptions,
   type BreakOptions,
   type Capabilities,
+  type Clock,
   type CloseOptions,
   type CloseReport,
-  type Lease,
+  type Finding,
+  type IdleOptions,
+  type ListedLock,
+  type ListOptions,
   LockError,
+  type LockManager,
   type LockState,
   type Locks,
   listLocks,
+  type ManagedLease,
+  type ManagedLeaseSet,
+  type OnceOptions,
+  type OnceResult,
   type Ticket,
   type TryAcquireOptions,
+  type TryUsingOptions,
+  type TryUsingResult,
   type UsingOptions,
 } from "@holdfast/core";
 import { provideListing } from "@holdfast/core/provider";
 import type { ConfigPath } from "./config-path.ts";
 
-/** Locks on the selected backend, with access to the other configured backends. */
+/** The basic operations of a {@link ConnectedLockManager}. Implement this interface in a wrapper or a mock. */
 export interface ConnectedLocks<Token extends bigint | undefined = bigint | undefined>
   extends Locks<Token> {
+  /** Returns the locks of a named backend in the configuration. */
+  backend(name: string): Locks<Token>;
+}
+
+/**
+ * Locks on the selected backend, with access to the other configured backends. `whenIdle()` and
+ * `close()` apply to all of them.
+ */
+export interface ConnectedLockManager<Token extends bigint | undefined = bigint | undefined>
+  extends LockManager<Token> {
   /**
    * Returns the locks of a named backend in the configuration. `close()` on this object closes them
    * too.
@@ -30,28 +51,36 @@ export interface ConnectedLocks<Token extends bigint | undefined = bigint | unde
    * @throws LockError `CONFIG_INVALID` if the name is unknown or the backend lacks a package or
    * environment variable, and `PROVIDER_CLOSED` after `close()`.
    */
-  backend(name: string): Locks<Token>;
+  backend(name: string): LockManager<Token>;
 }
 
+type Work<Held, Result> = (held: Held) => Result | PromiseLike<Result>;
+
 /** Creates the locks of a backend, or throws its configuration error. */
-export type LocksMaker = () => Locks;
+export type LocksMaker = () => LockManager;
 
 /** Delegates to the selected backend, creates other backends on demand and closes them all. */
-export class BackendLocks implements ConnectedLocks {
-  readonly #chosen: Locks;
+export class BackendLocks implements ConnectedLockManager {
+  readonly #chosen: LockManager;
   readonly #makers: ReadonlyMap<string, LocksMaker>;
-  readonly #made = new Map<string, Locks>();
+  readonly #made = new Map<string, LockManager>();
   readonly #configPath: ConfigPath;
+  readonly #clock: Clock;
   #isClosed = false;
 
-  constructor(chosen: string, makers: ReadonlyMap<string, LocksMaker>, configPath: ConfigPath) {
+  constructor(
+    chosen: string,
+    makers: ReadonlyMap<string, LocksMaker>,
+    { configPath, clock }: { readonly configPath: ConfigPath; readonly clock: Clock },
+  ) {
     this.#makers = makers;
     this.#configPath = configPath;
+    this.#clock = clock;
     this.#chosen = this.backend(chosen);
     provideListing(this, (prefix) => listLocks(this.#chosen, { prefix }));
   }
 
-  backend(name: string): Locks {
+  backend(name: string): LockManager {
     const made = this.#made.get(name);
     if (made !== undefined) return made;
     const make = this.#makers.get(name);
@@ -69,20 +98,64 @@ export class BackendLocks implements ConnectedLocks {
     return this.#chosen.capabilities;
   }
 
-  acquire(name: string, options?: AcquireOptions): Promise<Lease> {
+  acquire(name: string, options?: AcquireOptions): Promise<ManagedLease> {
     return this.#chosen.acquire(name, options);
   }
 
-  tryAcquire(name: string, options?: TryAcquireOptions): Promise<Lease | undefined> {
+  tryAcquire(name: string, options?: TryAcquireOptions): Promise<ManagedLease | undefined> {
     return this.#chosen.tryAcquire(name, options);
   }
 
   using<Result>(
     name: string,
-    work: (lease: Lease) => Result | PromiseLike<Result>,
+    work: Work<ManagedLease, Result>,
     options?: UsingOptions,
   ): Promise<Result> {
     return this.#chosen.using(name, work, options);
+  }
+
+  tryUsing<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options?: TryUsingOptions,
+  ): Promise<TryUsingResult<Result>> {
+    return this.#chosen.tryUsing(name, work, options);
+  }
+
+  acquireAll(names: readonly string[], options?: AcquireOptions): Promise<ManagedLeaseSet> {
+    return this.#chosen.acquireAll(names, options);
+  }
+
+  usingAll<Result>(
+    names: readonly string[],
+    work: Work<ManagedLeaseSet, Result>,
+    options?: UsingOptions,
+  ): Promise<Result> {
+    return this.#chosen.usingAll(names, work, options);
+  }
+
+  once<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options: OnceOptions,
+  ): Promise<OnceResult<Result>> {
+    return this.#chosen.once(name, work, options);
+  }
+
+  lead<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options?: UsingOptions,
+  ): Promise<Result> {
+    return this.#chosen.lead(name, work, options);
+  }
+
+  list(options?: ListOptions): AsyncIterable<ListedLock> {
+    return this.#chosen.list(options);
+  }
+
+  doctor(): Promise<readonly Finding[]> {
+    return this.#chosen.doctor();
   }
 
   inspect(name: string): Promise<LockState> {
@@ -93,12 +166,30 @@ export class BackendLocks implements ConnectedLocks {
     return this.#chosen.breakLock(name, target);
   }
 
-  adopt(ticket: Ticket): Promise<Lease> {
+  adopt(ticket: Ticket): Promise<ManagedLease> {
     return this.#chosen.adopt(ticket);
   }
 
   ping(): Promise<void> {
     return this.#chosen.ping();
+  }
+
+  /** Repeats until all backends are idle at the same time, because work can move between them. */
+  async whenIdle(options: IdleOptions = {}): Promise<boolean> {
+    const startedAtMs = this.#clock.monotonicMs();
+    // The first round validates the options.
+    let remaining = options;
+    while (await this.#eachIsIdle(remaining)) {
+      if (await this.#eachIsIdle({ timeoutMs: 0 })) return true;
+      const { timeoutMs = Number.POSITIVE_INFINITY } = options;
+      remaining = { timeoutMs: Math.max(0, startedAtMs + timeoutMs - this.#clock.monotonicMs()) };
+    }
+    return false;
+  }
+
+  async #eachIsIdle(options: IdleOptions): Promise<boolean> {
+    const results = [...this.#made.values()].map((locks) => locks.whenIdle(options));
+    return !(await Promise.all(results)).includes(false);
   }
 
   async close(options?: CloseOptions): Promise<CloseReport> {

@@ -1,7 +1,7 @@
 import {
   createLocks,
+  type LockManager,
   type LockProvider,
-  type Locks,
   type LocksOptions,
   systemClock,
   systemRandom,
@@ -95,7 +95,7 @@ export class Connection {
   }
 
   /** Like `load`, but the factory creates `Locks`. */
-  async loadLocks(name: string): Promise<() => Locks> {
+  async loadLocks(name: string): Promise<() => LockManager> {
     const connect = await this.load(name);
     return () => {
       const { provider, options } = connect();

@@ -2,7 +2,7 @@ import { callProvider } from "./at-caller.ts";
 import { composeToken } from "./fencing-token.ts";
 import { LockError } from "./lock-error.ts";
 import type { BreakOptions } from "./locks-options.ts";
-import type { LockState } from "./provider/provider.ts";
+import type { Finding, LockState } from "./provider/provider.ts";
 import { serializable } from "./serializable.ts";
 import type { Settings } from "./settings.ts";
 import { eventLoopTurn } from "./time/event-loop.ts";
@@ -28,20 +28,25 @@ export class Administration {
     const inspect = provider.inspect?.bind(provider);
     if (inspect === undefined) throw this.#unsupported("inspect");
     return serializable(
-      this.#withLocalState(await callProvider(this.#settings.clock, () => inspect(name))),
+      this.#withLocalState(await callProvider(this.#settings, () => inspect(name))),
     );
   }
 
   async *list(prefix: string): AsyncIterable<LockState> {
     this.#refuseIfClosed(undefined);
-    const { provider, clock } = this.#settings;
+    const { provider, clock, activity } = this.#settings;
     if (provider.list === undefined) throw this.#unsupported("list");
-    for await (const state of provider.list({ prefix })) {
-      yield this.#withLocalState(state);
+    activity.begin();
+    try {
+      for await (const state of provider.list({ prefix })) {
+        yield this.#withLocalState(state);
+        await eventLoopTurn(clock);
+        this.#refuseIfClosed(undefined);
+      }
       await eventLoopTurn(clock);
-      this.#refuseIfClosed(undefined);
+    } finally {
+      activity.end();
     }
-    await eventLoopTurn(clock);
   }
 
   async breakLock(name: string, target: BreakOptions): Promise<boolean> {
@@ -64,7 +69,7 @@ export class Administration {
     const breakLock = provider.breakLock?.bind(provider);
     if (breakLock === undefined) throw this.#unsupported("breakLock");
     const which = { incarnation: incarnation ?? "any", ...(force === undefined ? {} : { force }) };
-    return await callProvider(this.#settings.clock, () => breakLock(name, which));
+    return await callProvider(this.#settings, () => breakLock(name, which));
   }
 
   async ping(): Promise<void> {
@@ -72,7 +77,12 @@ export class Administration {
     const { provider } = this.#settings;
     const ping = provider.ping?.bind(provider);
     if (ping === undefined) throw this.#unsupported("ping");
-    await callProvider(this.#settings.clock, ping);
+    await callProvider(this.#settings, ping);
+  }
+
+  async doctor(): Promise<readonly Finding[]> {
+    this.#refuseIfClosed(undefined);
+    return await callProvider(this.#settings, () => this.#settings.provider.doctor?.() ?? []);
   }
 
   /** Copies the backend's state, adding this instance's waiters and converting the token to a lease's token. */

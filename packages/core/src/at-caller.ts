@@ -1,18 +1,21 @@
 import { LockError } from "./lock-error.ts";
-import type { Clock } from "./time/clock.ts";
+import type { Settings } from "./settings.ts";
 import { eventLoopTurn } from "./time/event-loop.ts";
 
 /** Makes one call to the provider, and gives its error the stack trace of the caller. */
 export async function callProvider<Value>(
-  clock: Clock,
+  { clock, activity }: Settings,
   call: () => Value | PromiseLike<Value>,
 ): Promise<Value> {
+  activity.begin();
   try {
     const value = await call();
     await eventLoopTurn(clock);
     return value;
   } catch (error) {
     throw seenByCaller(error);
+  } finally {
+    activity.end();
   }
 }
 

@@ -2,15 +2,20 @@ import { Administration } from "./administration.ts";
 import { callProvider } from "./at-caller.ts";
 import { receiveContext, withContext } from "./call-context.ts";
 import { traceCall } from "./call-trace.ts";
+import { acquireAll, type LeaseSet, usingAll } from "./composed/acquire-all.ts";
+import { lead } from "./composed/lead.ts";
+import { type OnceOptions, type OnceResult, once } from "./composed/once.ts";
 import { lostDuringCallback, runAndRelease } from "./composed/run-locked.ts";
+import { type TryUsingOptions, type TryUsingResult, tryUsing } from "./composed/try-using.ts";
 import { isContextTracked } from "./lease/context.ts";
 import { CallSiteSampler } from "./lease/forgotten-leases.ts";
 import { HeldLease } from "./lease/held-lease.ts";
 import type { NestedLease } from "./lease/nested-lease.ts";
 import { readTicket } from "./lease/ticket.ts";
-import type { Lease, Ticket } from "./lease.ts";
-import { provideListing } from "./list-locks.ts";
+import type { Lease, ManagedLease, Ticket } from "./lease.ts";
+import { type ListedLock, type ListOptions, listLocks, provideListing } from "./list-locks.ts";
 import { LockError, type Outcome } from "./lock-error.ts";
+import type { IdleOptions, LockManager, ManagedLeaseSet } from "./lock-manager.ts";
 import type { CloseOptions, CloseReport, Locks } from "./locks.ts";
 import type {
   AcquireOptions,
@@ -19,7 +24,7 @@ import type {
   TryAcquireOptions,
   UsingOptions,
 } from "./locks-options.ts";
-import type { Capabilities, LockProvider, LockState } from "./provider/provider.ts";
+import type { Capabilities, Finding, LockProvider, LockState } from "./provider/provider.ts";
 import {
   type AcquireSettings,
   NO_OPTIONS,
@@ -53,12 +58,18 @@ interface Call {
   readonly isReentrant: boolean;
 }
 
-class ProviderLocks implements Locks {
+type Work<Held, Result> = (held: Held) => Result | PromiseLike<Result>;
+
+/**
+ * The composed methods acquire through `this`, so that instrumentation of `acquire` and `tryAcquire` applies to them.
+ * Their functions are typed for any `Locks`, but pass on the leases of this class, which the casts express.
+ */
+class ProviderLocks implements LockManager {
   readonly #settings: Settings;
   readonly #queues: NameQueues;
   readonly #administration: Administration;
   readonly #lossWatch: Disposable | undefined;
-  readonly #adoptions = new Set<Promise<Lease>>();
+  readonly #adoptions = new Set<Promise<ManagedLease>>();
   readonly #callSites = new CallSiteSampler();
   #closing: Promise<CloseReport> | undefined;
 
@@ -79,15 +90,18 @@ class ProviderLocks implements Locks {
     return { ...capabilities, fair: capabilities.fair && localHandoffMax === 0 };
   }
 
-  acquire(name: string, options: AcquireOptions = NO_OPTIONS): Promise<Lease> {
+  acquire(name: string, options: AcquireOptions = NO_OPTIONS): Promise<ManagedLease> {
     try {
-      return this.#acquire(name, options, false) as Promise<Lease>;
+      return this.#acquire(name, options, false) as Promise<ManagedLease>;
     } catch (error) {
       return Promise.reject(error);
     }
   }
 
-  tryAcquire(name: string, options: TryAcquireOptions = NO_OPTIONS): Promise<Lease | undefined> {
+  tryAcquire(
+    name: string,
+    options: TryAcquireOptions = NO_OPTIONS,
+  ): Promise<ManagedLease | undefined> {
     try {
       return this.#acquire(name, options, true);
     } catch (error) {
@@ -97,7 +111,7 @@ class ProviderLocks implements Locks {
 
   async using<Result>(
     name: string,
-    work: (lease: Lease<bigint | undefined>) => Result | PromiseLike<Result>,
+    work: Work<ManagedLease, Result>,
     options: UsingOptions = NO_OPTIONS,
   ): Promise<Result> {
     checkFunction(work, "work");
@@ -125,7 +139,7 @@ class ProviderLocks implements Locks {
 
   async #usingInContext<Result>(
     name: string,
-    work: (lease: Lease<bigint | undefined>) => Result | PromiseLike<Result>,
+    work: Work<ManagedLease, Result>,
     { reentrant = false, ...rest }: UsingOptions,
   ): Promise<Result> {
     checkBoolean(reentrant, "reentrant");
@@ -136,6 +150,54 @@ class ProviderLocks implements Locks {
       ? (this.#reenter(outer, options) as NestedLease)
       : await this.acquire(name, options);
     return await runAndRelease(lease, () => work(outer ?? lease), reentrant);
+  }
+
+  tryUsing<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options?: TryUsingOptions,
+  ): Promise<TryUsingResult<Result>> {
+    return tryUsing(this, name, work as Work<Lease, Result>, options);
+  }
+
+  acquireAll(names: readonly string[], options?: AcquireOptions): Promise<ManagedLeaseSet> {
+    return acquireAll(this, names, options) as Promise<ManagedLeaseSet>;
+  }
+
+  usingAll<Result>(
+    names: readonly string[],
+    work: Work<ManagedLeaseSet, Result>,
+    options?: UsingOptions,
+  ): Promise<Result> {
+    return usingAll(this, names, work as Work<LeaseSet, Result>, options);
+  }
+
+  once<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options: OnceOptions,
+  ): Promise<OnceResult<Result>> {
+    return once(this, name, work as Work<Lease, Result>, options);
+  }
+
+  lead<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options?: UsingOptions,
+  ): Promise<Result> {
+    return lead(this, name, work as Work<Lease, Result>, options);
+  }
+
+  list(options?: ListOptions): AsyncIterable<ListedLock> {
+    return listLocks(this, options);
+  }
+
+  doctor(): Promise<readonly Finding[]> {
+    return this.#administration.doctor();
+  }
+
+  whenIdle(options: IdleOptions = {}): Promise<boolean> {
+    return this.#settings.activity.whenIdle(options);
   }
 
   inspect(name: string): Promise<LockState> {
@@ -150,7 +212,7 @@ class ProviderLocks implements Locks {
     return this.#administration.ping();
   }
 
-  adopt(ticket: Ticket): Promise<Lease> {
+  adopt(ticket: Ticket): Promise<ManagedLease> {
     const adoption = this.#adopt(ticket);
     this.#adoptions.add(adoption);
     const forget = (): void => void this.#adoptions.delete(adoption);
@@ -158,7 +220,7 @@ class ProviderLocks implements Locks {
     return adoption;
   }
 
-  async #adopt(input: Ticket): Promise<Lease> {
+  async #adopt(input: Ticket): Promise<ManagedLease> {
     const { ticket, minHoldMs } = readTicket(input, this.#settings);
     this.#admit(ticket.name);
     const { capabilities, name: provider } = this.#settings.provider;
@@ -171,9 +233,7 @@ class ProviderLocks implements Locks {
         },
       );
     }
-    const holding = await callProvider(this.#settings.clock, () =>
-      this.#queues.acquirer.adopt(ticket),
-    );
+    const holding = await callProvider(this.#settings, () => this.#queues.acquirer.adopt(ticket));
     if (this.#closing !== undefined) {
       await this.#queues.acquirer.discard(holding);
       throw closedError(ticket.name);
@@ -200,7 +260,11 @@ class ProviderLocks implements Locks {
   }
 
   /** Throws synchronously if the call is invalid or exceeds a limit. */
-  #acquire(name: string, options: AcquireOptions, isTry: boolean): Promise<Lease | undefined> {
+  #acquire(
+    name: string,
+    options: AcquireOptions,
+    isTry: boolean,
+  ): Promise<ManagedLease | undefined> {
     const context = receiveContext(options, this.#settings);
     const isReentrant = context?.isReentrant === true;
     const outer = isReentrant ? outerLease(this.#settings, name) : undefined;
@@ -225,7 +289,7 @@ class ProviderLocks implements Locks {
     return pending;
   }
 
-  #traced(name: string, settings: AcquireSettings, call: Call): Promise<Lease | undefined> {
+  #traced(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
     const trace = traceCall(this.#settings, settings.share);
     if (trace === undefined) return this.#request(name, settings, call);
     return trace.observe(name, () => this.#request(name, { ...settings, trace }, call));
@@ -235,7 +299,7 @@ class ProviderLocks implements Locks {
     name: string,
     settings: AcquireSettings,
     { kind, isReentrant }: Call,
-  ): Promise<Lease | undefined> {
+  ): Promise<ManagedLease | undefined> {
     const queue = this.#admit(name);
     throwIfAborted(name, settings);
     const { share } = settings;
@@ -283,7 +347,11 @@ class ProviderLocks implements Locks {
     return turn?.then(() => Promise.reject(error)) ?? Promise.reject(error);
   }
 
-  #join(queue: NameQueue, kind: WaiterKind, settings: AcquireSettings): Promise<Lease | undefined> {
+  #join(
+    queue: NameQueue,
+    kind: WaiterKind,
+    settings: AcquireSettings,
+  ): Promise<ManagedLease | undefined> {
     const callSite = this.#callSites.sample(this.#settings.elapsed.nowMs(), this.#acquire);
     const pending = queue.join(kind, settings, callSite);
     const { signal } = settings;
@@ -311,12 +379,12 @@ function abortedError(lockName: string, signal: AbortSignal, outcome: Outcome): 
   return new LockError("ABORTED", message, { lockName, outcome, cause: signal.reason });
 }
 
-/** Creates a {@link Locks} instance whose leases always have a fencing token. See the general overload. */
+/** Creates a {@link LockManager} whose leases always have a fencing token. See the general overload. */
 export function createLocks<Provider extends LockProvider>(
   options: LocksOptions<Provider> & { readonly requireFencing: true },
-): Locks<bigint>;
+): LockManager<bigint>;
 /**
- * Creates a {@link Locks} instance on a provider. Connections open on first use.
+ * Creates a {@link LockManager} on a provider. Connections open on first use.
  *
  * @example
  * ```ts
@@ -328,7 +396,11 @@ export function createLocks<Provider extends LockProvider>(
  */
 export function createLocks<Provider extends LockProvider>(
   options: LocksOptions<Provider>,
+): LockManager<TokenOf<Provider>>;
+/** No call selects this overload. `ReturnType` and mocking libraries do, so a mock needs to implement only `Locks`. */
+export function createLocks<Provider extends LockProvider>(
+  options: LocksOptions<Provider>,
 ): Locks<TokenOf<Provider>>;
-export function createLocks(options: LocksOptions): Locks {
+export function createLocks(options: LocksOptions): LockManager {
   return new ProviderLocks(resolveLocksOptions(options));
 }

@@ -3,6 +3,7 @@ export { type BridgeOptions, type BridgeProvider, bridge } from "./bridge/bridge
 export { acquireAll, type LeaseSet, usingAll } from "./composed/acquire-all.ts";
 export { lead } from "./composed/lead.ts";
 export { type OnceOptions, type OnceResult, once } from "./composed/once.ts";
+export type { TryUsingOptions, TryUsingResult } from "./composed/try-using.ts";
 export { within } from "./composed/within.ts";
 export { createLocks, type TokenOf } from "./create-locks.ts";
 export type {
@@ -17,7 +18,7 @@ export type {
   WaitEvent,
 } from "./events.ts";
 export { extend } from "./lease/extend.ts";
-export type { Lease, Ticket } from "./lease.ts";
+export type { Lease, ManagedLease, Ticket } from "./lease.ts";
 export { type ListedLock, type ListOptions, listLocks } from "./list-locks.ts";
 export {
   LockError,
@@ -25,6 +26,7 @@ export {
   type LockErrorOptions,
   type Outcome,
 } from "./lock-error.ts";
+export type { IdleOptions, LockManager, ManagedLeaseSet } from "./lock-manager.ts";
 export type { CloseOptions, CloseReport, Locks } from "./locks.ts";
 export type {
   AcquireOptions,

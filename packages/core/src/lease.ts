@@ -33,7 +33,7 @@ export interface Lease<Token extends bigint | undefined = bigint | undefined>
   assertValid(): void;
   /**
    * Renews the lease now, or waits for the renewal in flight. Resolves with the new `validForMs`. For a longer TTL,
-   * use `extend(lease, ttlMs)`.
+   * use `lease.extend(ttlMs)`.
    *
    * @throws {LockError} `LEASE_LOST`; `LIMIT_EXCEEDED` after `maxHoldMs`; or `BACKEND_UNAVAILABLE`, in which case the
    * previous deadline still applies and the call can be retried.
@@ -56,6 +56,29 @@ export interface Lease<Token extends bigint | undefined = bigint | undefined>
    * between processes.
    */
   detach(): Ticket;
+}
+
+/** A {@link Lease} from a `LockManager`. */
+export interface ManagedLease<Token extends bigint | undefined = bigint | undefined>
+  extends Lease<Token> {
+  /**
+   * Renews the lease so that the lock lasts for at least `ttlMs` milliseconds from now, and resolves with the new
+   * `validForMs`. Later renewals of this lease use the longer TTL. A value below the current TTL renews with the current
+   * TTL, so the lease never gets shorter. If the call fails, the previous deadline still applies.
+   *
+   * @example
+   * ```ts
+   * await locks.using("report", async (lease) => {
+   *   await lease.extend(60_000);
+   *   renderSynchronously();
+   * });
+   * ```
+   * @throws {LockError} `LEASE_LOST`; `BACKEND_UNAVAILABLE`, which can be retried; `LIMIT_EXCEEDED` after `maxHoldMs`,
+   * or if an earlier renewal had an unknown outcome and could still undo the extension; `UNSUPPORTED` if a session fixes
+   * the TTL, or for a longer TTL on an adopted lease.
+   * @throws {TypeError | RangeError} Unless `ttlMs` is a positive number within `ttlMsMax`.
+   */
+  extend(ttlMs: number): Promise<number>;
 }
 
 /** A detached lease as plain JSON. Treat it as a secret: it is enough to renew or release the lock. */

@@ -4,13 +4,13 @@ import type { LockHolder, LockState } from "./provider/provider.ts";
 import { serializable } from "./serializable.ts";
 import { checkKeys, checkName } from "./validation.ts";
 
-/** Options for {@link listLocks}. */
+/** Options for `list`. */
 export interface ListOptions {
   /** Lists only names that start with this text. It is not a pattern. Default: all names. */
   readonly prefix?: string | undefined;
 }
 
-/** A held lock, as {@link listLocks} yields it. */
+/** A held lock, as `list` yields it. */
 export interface ListedLock extends LockState {
   /** `shared` for read locks and semaphores. */
   readonly mode: "exclusive" | "shared";
@@ -39,15 +39,14 @@ export function provideListing(
 }
 
 /**
- * Lists the held locks of all processes, in no particular order. The result is not a snapshot: a lock that is
- * acquired, released or passed on during the listing may be missing.
+ * `locks.list` as a function, for a wrapper or mock that implements only `Locks`. The wrapper must call
+ * `provideListing`.
  *
  * @example
  * ```ts
- * for await (const lock of listLocks(locks, { prefix: "orders/" })) console.log(lock.name, lock.holders);
+ * for await (const lock of listLocks(wrapper, { prefix: "orders/" })) console.log(lock.name);
  * ```
- * @throws {TypeError | RangeError} If an option is invalid.
- * @throws {LockError} A backend error, `PROVIDER_CLOSED`, or `UNSUPPORTED` if the provider cannot list locks.
+ * @throws As `locks.list` does.
  */
 export async function* listLocks(
   locks: Locks,
@@ -56,7 +55,7 @@ export async function* listLocks(
   if (typeof locks?.inspect !== "function") {
     throw new TypeError("locks must be the result of createLocks() or await connectLocks()");
   }
-  checkKeys(options, "listLocks(options)", ["prefix"]);
+  checkKeys(options, "list(options)", ["prefix"]);
   const { prefix = "" } = options;
   if (prefix !== "") checkName(prefix, "prefix");
   const listing = (locks as { readonly [LISTING]?: Listing })[LISTING];

@@ -29,7 +29,7 @@ export interface CloseReport {
   readonly interrupted?: readonly string[];
 }
 
-/** Locks on one backend, created by `createLocks` or `connectLocks`. Use one instance per backend and process. */
+/** The basic operations of a `LockManager`. Implement this interface in a wrapper or a mock. */
 export interface Locks<Token extends bigint | undefined = bigint | undefined>
   extends AsyncDisposable {
   /** The provider's capabilities. `fair` is true only with `localHandoffMax: 0`. */
@@ -126,7 +126,8 @@ export interface Locks<Token extends bigint | undefined = bigint | undefined>
   ping(): Promise<void>;
 
   /**
-   * Shuts down in four steps. Later calls return the same report. A user-supplied client stays open.
+   * Shuts down in four steps. Later calls return the same report. A user-supplied client stays open. To let running
+   * work take further locks, await `whenIdle` first.
    *
    * 1. Waiting calls and new calls reject with `PROVIDER_CLOSED`.
    * 2. For up to `drainMs`, running work continues, including reentrant calls on locks that it holds.
@@ -136,7 +137,8 @@ export interface Locks<Token extends bigint | undefined = bigint | undefined>
    *
    * @example
    * ```ts
-   * process.once("SIGTERM", () => locks.close({ drainMs: 20_000 }));
+   * await locks.whenIdle({ timeoutMs: 20_000 });
+   * const { inDoubt } = await locks.close();
    * ```
    * @throws {TypeError | RangeError} If an option is invalid. Backend failures appear in the report instead.
    */

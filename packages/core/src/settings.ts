@@ -1,4 +1,5 @@
 import { hostname } from "node:os";
+import { Activity } from "./activity.ts";
 import { contextOf } from "./call-context.ts";
 import type { CallTrace } from "./call-trace.ts";
 import { LOCAL_INDEX_MAX } from "./fencing-token.ts";
@@ -32,6 +33,7 @@ export interface Settings {
   readonly clock: Clock;
   readonly random: Random;
   readonly elapsed: Elapsed;
+  readonly activity: Activity;
   readonly ttlMsMax: number;
   /** Undefined if both `driftMs` and `marginMs` have their defaults. */
   readonly allowance: SafetyAllowance | undefined;
@@ -95,7 +97,7 @@ const LOCKS_KEYS = [
   "clock",
   "random",
 ] as const satisfies readonly (keyof LocksOptions)[];
-const CALL_KEYS = [
+export const CALL_KEYS: readonly string[] = [
   ...[
     "ttlMs",
     "waitMs",
@@ -143,6 +145,7 @@ export function resolveLocksOptions(options: LocksOptions): Settings {
     clock,
     random: checkedRandom(options.random ?? systemRandom),
     elapsed: new Elapsed(clock),
+    activity: new Activity(clock),
     // A lock that is handed off never becomes free, so other libraries could not acquire it.
     localHandoffMax: provider.capabilities.foreignHolders ? 0 : localHandoffMax,
     localHandoffMaxMs: optionalNumber(options.localHandoffMaxMs, "localHandoffMaxMs", 0),

@@ -1,7 +1,7 @@
 import {
   createLocks,
+  type LockManager,
   type LockProvider,
-  type Locks,
   type LocksOptions,
   type ManualClock,
   manualClock,
@@ -10,9 +10,9 @@ import {
 
 export interface TwoClients {
   readonly clock: ManualClock;
-  readonly locks: Locks;
+  readonly locks: LockManager;
   /** Stands for another process. */
-  readonly other: Locks;
+  readonly other: LockManager;
   /** The provider methods that `locks` has called. */
   readonly calls: string[];
 }

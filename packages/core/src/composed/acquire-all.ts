@@ -20,15 +20,14 @@ export interface LeaseSet<Token extends bigint | undefined = bigint | undefined>
 }
 
 /**
- * Acquires several locks, all or none. Free names are requested together. The call waits for held names in sorted
- * order, so overlapping sets cannot deadlock. `waitMs` applies to the whole set.
+ * `locks.acquireAll` as a function, for a wrapper or mock that implements only `Locks`. Through a wrapper, the names
+ * are acquired one by one.
  *
  * @example
  * ```ts
- * await using accounts = await acquireAll(locks, ["account/7", "account/12"], { waitMs: 5_000 });
+ * await using accounts = await acquireAll(wrapper, ["account/7", "account/12"]);
  * ```
- * @throws {LockError} As `acquire` does, after releasing the locks that were already acquired.
- * @throws {TypeError} If `names` is not a non-empty array of strings.
+ * @throws As `locks.acquireAll` does.
  */
 export function acquireAll<Token extends bigint | undefined>(
   locks: Pick<Locks<Token>, "acquire">,
@@ -39,14 +38,14 @@ export function acquireAll<Token extends bigint | undefined>(
 }
 
 /**
- * Acquires several locks as {@link acquireAll} does, runs `work`, and releases the locks when `work` settles.
+ * `locks.usingAll` as a function, for a wrapper or mock that implements only `Locks`. Through a wrapper, the names
+ * are acquired one by one.
  *
  * @example
  * ```ts
- * await usingAll(locks, ["account/7", "account/12"], ({ signal }) => transfer(7, 12, signal));
+ * await usingAll(wrapper, ["account/7", "account/12"], ({ signal }) => transfer(7, 12, signal));
  * ```
- * @throws {LockError} As `acquire` does, and `LEASE_LOST` if a lock is lost before `work` settles. Errors from `work`
- * are rethrown.
+ * @throws As `locks.usingAll` does.
  */
 export async function usingAll<Token extends bigint | undefined, Result>(
   locks: Pick<Locks<Token>, "acquire">,

@@ -15,20 +15,13 @@ const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 250;
 
 /**
- * Waits to become the leader, then runs `work`. If the lease is lost, its signal aborts, and once `work` has settled
- * this process rejoins the election, retrying through outages. If `work` returns while still the leader, `lead`
- * releases the lock and resolves with its value.
- *
- * `lead` ignores the default `waitMs` of `locks`. `options.signal` ends the wait and also aborts the leader's signal.
+ * `locks.lead` as a function, for a wrapper or mock that implements only `Locks`.
  *
  * @example
  * ```ts
- * await lead(locks, "scheduler", async ({ signal }) => {
- *   while (!signal.aborted) await dispatchNextJob(signal);
- * });
+ * await lead(wrapper, "scheduler", ({ signal }) => dispatchJobsUntil(signal));
  * ```
- * @throws {LockError} `ABORTED`, `PROVIDER_CLOSED`, a permanent backend error, or `WAIT_TIMEOUT` if `options.waitMs` is
- * set. An error that `work` throws while still the leader is rethrown.
+ * @throws As `locks.lead` does.
  */
 export async function lead<Token extends bigint | undefined, Result>(
   locks: Locks<Token>,
@@ -74,10 +67,16 @@ async function retryThroughOutages<Value>(
       const code = LockError.is(error) ? error.code : undefined;
       if (code !== "BACKEND_UNAVAILABLE" && code !== "NO_QUORUM") throw error;
     }
-    const { clock = systemClock, random = systemRandom } = context.receiver?.settings ?? {};
+    const {
+      clock = systemClock,
+      random = systemRandom,
+      activity,
+    } = context.receiver?.settings ?? {};
     backoff ??= new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
     const delayMs = backoff.nextMs();
+    activity?.begin();
     await new Promise<void>((resolve) => clock.setTimer(delayMs, resolve));
+    activity?.end();
   }
 }
 

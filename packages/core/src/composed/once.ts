@@ -6,8 +6,9 @@ import type { TryAcquireOptions, UsingOptions } from "../locks-options.ts";
 import { checkHoldMs } from "../settings.ts";
 import { checkBoolean, checkFunction } from "../validation.ts";
 import { runLocked } from "./run-locked.ts";
+import type { TryUsingResult } from "./try-using.ts";
 
-/** Options for {@link once}. */
+/** Options for `once`. */
 export interface OnceOptions
   extends Omit<TryAcquireOptions, "minHoldMs">,
     Pick<UsingOptions, "reentrant"> {
@@ -19,23 +20,16 @@ export interface OnceOptions
 }
 
 /** Whether this call ran the job, and the job's result if it did. */
-export type OnceResult<Result> =
-  | { readonly ran: true; readonly value: Result }
-  | { readonly ran: false };
+export type OnceResult<Result> = TryUsingResult<Result>;
 
 /**
- * Runs a scheduled job unless any process is running it or has started a successful run in the last `everyMs`.
- *
- * A run does not count if it throws or is interrupted by `close()`. If its process dies, the job can run again after
- * the TTL. On backends whose locks end with the session, the promise resolves only when `everyMs` has passed.
+ * `locks.once` as a function, for a wrapper or mock that implements only `Locks`.
  *
  * @example
  * ```ts
- * const { ran } = await once(locks, "report", sendReport, { everyMs: 50_000 });
+ * const { ran } = await once(wrapper, "report", sendReport, { everyMs: 50_000 });
  * ```
- * @throws {LockError} As `tryAcquire` does, and `LEASE_LOST` if the lock is lost during the job. Errors from `work` are
- * rethrown.
- * @throws {RangeError} If `everyMs` exceeds the backend's maximum TTL.
+ * @throws As `locks.once` does.
  */
 export async function once<Token extends bigint | undefined, Result>(
   locks: Locks<Token>,

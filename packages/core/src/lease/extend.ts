@@ -3,7 +3,6 @@ import { LockError } from "../lock-error.ts";
 import { roundedTtlMs } from "../settings.ts";
 import { deadlineMs } from "../time/deadline.ts";
 import type { HeldLease } from "./held-lease.ts";
-import { NestedLease } from "./nested-lease.ts";
 import { unwrap } from "./unwrap.ts";
 
 /** An extension can take two renewals: a provider may confirm the first with a keepalive that was sent before the call. */
@@ -12,21 +11,13 @@ const RENEWAL_COUNT_MAX = 2;
 const TOLERANCE_MS = 1;
 
 /**
- * Renews a lease so that the lock lasts for at least `ttlMs` milliseconds from now, and resolves with the new
- * `validForMs`. Later renewals of this lease use the longer TTL. A value below the current TTL renews with the current
- * TTL, so the lease never gets shorter. If the call fails, the previous deadline still applies.
+ * `lease.extend(ttlMs)` as a function, for a lease inside a wrapper that implements only `Lease`.
  *
  * @example
  * ```ts
- * await locks.using("report", async (lease) => {
- *   await extend(lease, 60_000);
- *   renderSynchronously();
- * });
+ * await extend(wrappedLease, 60_000);
  * ```
- * @throws {LockError} `LEASE_LOST`; `BACKEND_UNAVAILABLE`, which can be retried; `LIMIT_EXCEEDED` after `maxHoldMs`, or
- * if an earlier renewal had an unknown outcome and could still undo the extension; `UNSUPPORTED` if a session fixes the
- * TTL, if Holdfast did not create the lease, or for a longer TTL on an adopted lease.
- * @throws {TypeError | RangeError} Unless `ttlMs` is a positive number within `ttlMsMax`.
+ * @throws As `lease.extend` does, and `UNSUPPORTED` if Holdfast did not create the lease.
  */
 export async function extend(lease: Lease, ttlMs: number): Promise<number> {
   const held = extensible(lease);
@@ -55,7 +46,7 @@ function extensible(lease: Lease): HeldLease {
   if (found === undefined) {
     throw notExtended(lease, "UNSUPPORTED", "this copy of Holdfast did not create the lease");
   }
-  const held = found instanceof NestedLease ? found.outer : found;
+  const held = "outer" in found ? found.outer : found;
   const { name, capabilities } = held.settings.provider;
   if (capabilities.endsBy === "ttl") return held;
   const reason = `the session fixes the TTL on ${name}; acquire the lock with a longer ttlMs`;

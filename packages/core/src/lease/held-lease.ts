@@ -1,12 +1,13 @@
 import { seenByCaller } from "../at-caller.ts";
 import { composeToken } from "../fencing-token.ts";
-import type { Lease, Ticket } from "../lease.ts";
+import type { ManagedLease, Ticket } from "../lease.ts";
 import { LockError } from "../lock-error.ts";
 import type { ReleaseOutcome } from "../provider/provider.ts";
 import type { Settings } from "../settings.ts";
 import { withoutAsyncContext } from "../time/async-context.ts";
 import { eventLoopTurn } from "../time/event-loop.ts";
 import { nestingDepth } from "./context.ts";
+import { extend } from "./extend.ts";
 import type { Holding } from "./holding.ts";
 import { checkOnRead } from "./signals.ts";
 import { reportToUnwrap } from "./unwrap.ts";
@@ -25,7 +26,7 @@ export interface LeaseOwner {
 }
 
 /** One caller's use of a {@link Holding}. */
-export class HeldLease implements Lease {
+export class HeldLease implements ManagedLease {
   readonly name: string;
   readonly localIndex: number;
   /** True for a lease of `once`, whose minimum hold does not apply if `close()` interrupts the job. */
@@ -124,6 +125,10 @@ export class HeldLease implements Lease {
     }
   }
 
+  extend(ttlMs: number): Promise<number> {
+    return extend(this, ttlMs);
+  }
+
   /** The release is deferred while nested calls, other than those that enclose the caller, still use the lock. */
   release(): Promise<ReleaseOutcome> {
     const isInUse = this.#nestedCount > 0 && this.#nestedCount > nestingDepth(this);
@@ -173,19 +178,23 @@ export class HeldLease implements Lease {
   /** Records that a callback runs under this lease. The caller must release the lease after {@link endCallback}. */
   beginCallback(isReentrant: boolean): void {
     this.#callback = isReentrant ? "reentrant" : "plain";
+    this.settings.activity.begin();
   }
 
   endCallback(): void {
     this.#callback = undefined;
+    this.settings.activity.end();
   }
 
   beginNestedCall(): void {
     this.#nestedCount += 1;
+    this.settings.activity.begin();
   }
 
   /** The last nested call to end performs a deferred release. */
   endNestedCall(): Promise<ReleaseOutcome> {
     this.#nestedCount -= 1;
+    this.settings.activity.end();
     if (this.#nestedCount === 0 && this.#isReleaseDeferred) return this.releaseNow();
     return this.#released ?? RELEASED;
   }
@@ -241,6 +250,6 @@ function warnOfRenewArgument(): void {
   process.emitWarning("lease.renew() ignores its argument and renews with the current TTL", {
     type: "HoldfastWarning",
     code: "HOLDFAST_RENEW_ARGUMENT",
-    detail: "Use extend(lease, ttlMs) for a longer TTL.",
+    detail: "Use lease.extend(ttlMs) for a longer TTL.",
   });
 }

@@ -286,11 +286,13 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
 
   #beginRelease(holding: Holding): void {
     this.#releasingUnits += unitsOf(holding.share);
+    this.settings.activity.begin();
     this.#remove(holding);
   }
 
   #endRelease(holding: Holding, outcome: ReleaseOutcome): ReleaseOutcome {
     this.#releasingUnits -= unitsOf(holding.share);
+    this.settings.activity.end();
     this.#publishReleased(holding, outcome, false);
     this.#lingering?.onReleaseResponse();
     this.#changed(true);
@@ -325,6 +327,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     if (minHoldMs !== undefined) lease.beginMinHold();
     holding.leaseRef = new LeaseRef(lease, callSite);
     this.#leaseCount += 1;
+    this.settings.activity.begin();
     holding.trace = trace;
     trace?.leaseOpened();
     if (events.granted.hasSubscribers) {
@@ -348,6 +351,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     holding.leaseRef.stopTracking();
     holding.leaseRef = undefined;
     this.#leaseCount -= 1;
+    this.settings.activity.end();
     holding.trace?.leaseClosed();
     this.#onChange?.();
   }

@@ -1,11 +1,12 @@
-import type { Lease, Ticket } from "../lease.ts";
+import type { ManagedLease, Ticket } from "../lease.ts";
 import type { ReleaseOutcome } from "../provider/provider.ts";
 import { eventLoopTurn } from "../time/event-loop.ts";
+import { extend } from "./extend.ts";
 import type { HeldLease } from "./held-lease.ts";
 import { reportToUnwrap } from "./unwrap.ts";
 
 /** A reentrant call's use of an outer call's lease. The lock stays held until every nested lease is released. */
-export class NestedLease implements Lease {
+export class NestedLease implements ManagedLease {
   readonly name: string;
   readonly outer: HeldLease;
   #minHoldUntilMs: number | undefined;
@@ -51,6 +52,10 @@ export class NestedLease implements Lease {
 
   renew(ignored?: unknown): Promise<number> {
     return this.outer.renew(ignored);
+  }
+
+  extend(ttlMs: number): Promise<number> {
+    return extend(this, ttlMs);
   }
 
   detach(): Ticket {

@@ -73,6 +73,8 @@ export class NameQueues implements QueueServices {
 
   countWaiter(change: 1 | -1): void {
     this.#waiterCount += change;
+    if (change === 1) this.settings.activity.begin();
+    else this.settings.activity.end();
   }
 
   onIdle(queue: NameQueue): void {

@@ -24,10 +24,10 @@ export function maySpeculate({ waitMs, minHoldMs }: AcquireSettings): boolean {
 }
 
 /** Runs a single attempt, which may throw synchronously. A refusal rejects, because `acquire` must return a lease. */
-export async function attemptAhead(
+export async function attemptAhead<Held extends Lease>(
   lockName: string,
-  attempt: () => Promise<Lease | undefined>,
-): Promise<Lease> {
+  attempt: () => Promise<Held | undefined>,
+): Promise<Held> {
   const lease = await attempt();
   if (lease !== undefined) return lease;
   const message = `lock ${JSON.stringify(lockName)} was not acquired: it is held by another caller`;
