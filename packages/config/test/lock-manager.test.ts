@@ -2,10 +2,10 @@ import { manualClock } from "@holdfast/core";
 import { expect, test } from "vitest";
 import { connectLocks } from "../src/index.ts";
 
-const TWO_BACKENDS = { backend: "first", backends: { first: "memory:", second: "memory:" } };
+const TWO_BACKENDS = { backends: { first: "memory:", second: "memory:" } };
 
 test("the methods use the selected backend", async () => {
-  await using locks = await connectLocks(TWO_BACKENDS, { env: {} });
+  await using locks = await connectLocks(TWO_BACKENDS, { backend: "first", env: {} });
   const held = async () => {
     const names: string[] = [];
     for await (const { name } of locks.list({ prefix: "job/" })) names.push(name);
@@ -21,7 +21,7 @@ test("the methods use the selected backend", async () => {
 });
 
 test("whenIdle follows work that moves between backends", async () => {
-  await using locks = await connectLocks(TWO_BACKENDS, { env: {} });
+  await using locks = await connectLocks(TWO_BACKENDS, { backend: "first", env: {} });
   const ended: string[] = [];
   const job = async (): Promise<void> => {
     for (const backend of ["first", "second", "first", "second"]) {
@@ -37,7 +37,7 @@ test("whenIdle follows work that moves between backends", async () => {
 
 test("whenIdle times out while any backend is in use", async () => {
   const clock = manualClock();
-  await using locks = await connectLocks(TWO_BACKENDS, { env: {}, clock });
+  await using locks = await connectLocks(TWO_BACKENDS, { backend: "first", env: {}, clock });
   await using _ = await locks.backend("second").acquire("a");
   const idle = locks.whenIdle({ timeoutMs: 1_000 });
   await clock.advance(1_000);

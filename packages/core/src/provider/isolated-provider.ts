@@ -9,6 +9,7 @@ const OPTIONAL_METHODS = [
   "inspect",
   "breakLock",
   "ping",
+  "doctor",
 ] as const;
 
 /**
