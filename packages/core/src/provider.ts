@@ -3,6 +3,7 @@
 export { cancelMinHold } from "./lease/unwrap.ts";
 export { provideListing } from "./list-locks.ts";
 export { offerAdapter, offeredAdapter } from "./provider/adapters.ts";
+export { abortedError, closedError } from "./provider/common-errors.ts";
 export { type ConnectionSettings, connectionSettings } from "./provider/connection-settings.ts";
 export { driverError, driverExport, isModuleMissing } from "./provider/driver-module.ts";
 export { certificateFault, type Fault, faultError, redactedMessage } from "./provider/fault.ts";
@@ -38,4 +39,5 @@ export { deadlineMs, type SafetyAllowance } from "./time/deadline.ts";
 export { atEndOfIteration } from "./time/event-loop.ts";
 export { startPatientTimer } from "./time/patient-timer.ts";
 export { TimeLimit } from "./time/time-limit.ts";
+export { sleep, untilAborted } from "./time/waits.ts";
 export { checkBoolean, checkInteger, checkKeys, checkLockPrefix, checkText } from "./validation.ts";

@@ -28,7 +28,7 @@ describe("an attempt", () => {
     expect((await aborted).error?.cause).toBe("enough");
     expect(await told(provider.tryAcquire(attempt("mine", { signal })))).toEqual({
       code: "ABORTED",
-      message: "the attempt was aborted before it started",
+      message: 'quorum: the attempt for lock "a" was aborted',
       lockName: "a",
       outcome: "not-applied",
     });
@@ -51,7 +51,7 @@ describe("an attempt", () => {
     const { error } = await asked;
     expect(error).toMatchObject({
       code: "ABORTED",
-      message: "quorum: the attempt was aborted",
+      message: 'quorum: the attempt for lock "a" was aborted',
       lockName: "a",
       outcome: "unknown",
       cause: "enough",

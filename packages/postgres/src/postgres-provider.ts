@@ -3,6 +3,7 @@ import {
   type AcquireRequest,
   type BreakTarget,
   type Capabilities,
+  closedError,
   type EnqueueRequest,
   type Finding,
   faultError,
@@ -259,7 +260,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
   #refusedAtOnce(request: AcquireRequest): LockError | undefined {
     const { name, mode, holderId, signal } = request;
     if (this.#isClosed) {
-      return new LockError("PROVIDER_CLOSED", "postgres: the provider is closed", {
+      return closedError("postgres", {
         lockName: name,
       });
     }

@@ -19,6 +19,7 @@ import type {
 import { renewAt } from "../provider/renew-together.ts";
 import { statesByName } from "../provider/states-by-name.ts";
 import { type Clock, systemClock } from "../time/clock.ts";
+import { sleep } from "../time/waits.ts";
 import { checkKeys } from "../validation.ts";
 import { acquireBoth, type Sides } from "./acquire-both.ts";
 import { pairRenewals, requestOn } from "./paired-lock.ts";
@@ -176,7 +177,7 @@ class Bridge implements BridgeProvider {
    * the delay gives processes that poll a chance to acquire the lock.
    */
   async #tryAfterDelay(side: LockProvider, request: EnqueueRequest): Promise<Grant | Refusal> {
-    await new Promise<void>((resolve) => this.clock.setTimer(YIELD_MS, resolve));
+    await sleep(this.clock, YIELD_MS);
     return await side.tryAcquire(request);
   }
 

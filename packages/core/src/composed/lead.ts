@@ -7,6 +7,7 @@ import type { AcquireOptions, UsingOptions } from "../locks-options.ts";
 import { systemRandom } from "../random.ts";
 import { Backoff } from "../time/backoff.ts";
 import { systemClock } from "../time/clock.ts";
+import { sleep } from "../time/waits.ts";
 import { checkBoolean, checkFunction, checkSignal } from "../validation.ts";
 import { lossOf, runLocked } from "./run-locked.ts";
 
@@ -75,7 +76,7 @@ async function retryThroughOutages<Value>(
     backoff ??= new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
     const delayMs = backoff.nextMs();
     activity?.begin();
-    await new Promise<void>((resolve) => clock.setTimer(delayMs, resolve));
+    await sleep(clock, delayMs);
     activity?.end();
   }
 }

@@ -1,7 +1,9 @@
 import { LockError } from "../lock-error.ts";
+import { abortedError } from "../provider/common-errors.ts";
 import type { AcquireRequest, Claim, Grant, Refusal } from "../provider/provider.ts";
 import { Tombstones } from "../provider/tombstones.ts";
 import type { Clock } from "../time/clock.ts";
+import { untilAborted } from "../time/waits.ts";
 import { type Batcher, type Receipt, staleReadError } from "./batcher.ts";
 import { PollTimer } from "./poll-timer.ts";
 import { type Acquire, EXCLUSIVE, UNLIMITED } from "./rules.ts";
@@ -43,10 +45,12 @@ export class Attempts {
         lockName,
       });
     }
-    if (signal?.aborted) throw abortError(request, "not-applied");
+    if (signal?.aborted) throw abortedError(this.#backend, { lockName, signal });
     if (this.#abandoned.has(holderId)) return HELD;
     try {
-      const result = await untilAborted(this.#attempt(request, wait), request);
+      const result = await untilAborted(this.#attempt(request, wait), signal, () =>
+        abortedError(this.#backend, { lockName, signal, outcome: "unknown" }),
+      );
       this.#lastWrites.delete(holderId);
       return result;
     } catch (error) {
@@ -144,19 +148,4 @@ function acquireOperation(request: AcquireRequest, wait: boolean): Acquire {
     wait,
     text: request.description,
   };
-}
-
-function untilAborted<Result>(work: Promise<Result>, request: AcquireRequest): Promise<Result> {
-  const { signal } = request;
-  if (signal === undefined) return work;
-  return new Promise((resolve, reject) => {
-    const onAbort = (): void => reject(abortError(request, "unknown"));
-    signal.addEventListener("abort", onAbort, { once: true });
-    work.finally(() => signal.removeEventListener("abort", onAbort)).then(resolve, reject);
-  });
-}
-
-function abortError({ name, signal }: AcquireRequest, outcome: LockError["outcome"]): LockError {
-  const message = `acquiring lock ${JSON.stringify(name)} was aborted`;
-  return new LockError("ABORTED", message, { lockName: name, outcome, cause: signal?.reason });
 }

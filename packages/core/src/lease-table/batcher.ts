@@ -1,8 +1,9 @@
+import { closedError } from "../provider/common-errors.ts";
 import { faultError } from "../provider/fault.ts";
 import type { TableSettings } from "./options.ts";
 import { EMPTY_VIEW, rowWrite, type View } from "./row-format.ts";
 import { Ledger, type Operation } from "./rules.ts";
-import { closedError, restated, Session, type Statement } from "./session.ts";
+import { restated, Session, type Statement } from "./session.ts";
 import type { LeaseStore, Row, RowWrite } from "./store.ts";
 import { type Reading, readingOf, Views } from "./views.ts";
 

@@ -1,4 +1,5 @@
 import { LockError } from "../lock-error.ts";
+import { closedError } from "../provider/common-errors.ts";
 import { faultError } from "../provider/fault.ts";
 import { TimeLimit } from "../time/time-limit.ts";
 import type { TableSettings } from "./options.ts";
@@ -163,10 +164,6 @@ export class Session {
     this.#connection?.destroy();
     this.#connection = undefined;
   }
-}
-
-export function closedError(backend: string): LockError {
-  return new LockError("PROVIDER_CLOSED", `${backend}: the provider is closed`);
 }
 
 /** Copies an error that several requests share, with the details of one request. */

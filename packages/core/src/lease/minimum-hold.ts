@@ -3,6 +3,7 @@ import { renewOne } from "../provider/renew-together.ts";
 import type { Settings } from "../settings.ts";
 import { Backoff } from "../time/backoff.ts";
 import { TimeLimit } from "../time/time-limit.ts";
+import { sleep } from "../time/waits.ts";
 import type { Holding } from "./holding.ts";
 import type { Renewer } from "./renewer.ts";
 import { NewRelease } from "./requests.ts";
@@ -77,9 +78,7 @@ export class MinimumHold {
       const ttlMs = Math.ceil(leftMs / ttlResolutionMs) * ttlResolutionMs;
       const { status } = await renewOne(provider, { ...claim, ttlMs, isFinal: true });
       if (status !== "unknown") return status === "renewed" ? "released" : "absent";
-      await new Promise<void>((resolve) =>
-        clock.setTimer(backoff.nextMs(), resolve, { ref: false }),
-      );
+      await sleep(clock, backoff.nextMs(), { ref: false });
     } while (this.#state !== "stopped" && elapsed.nowMs() < holding.deadlineMs);
     return "unknown";
   }

@@ -1,4 +1,5 @@
 import { LockError, type LockErrorCode } from "../lock-error.ts";
+import { abortedError } from "../provider/common-errors.ts";
 import type { AcquireRequest, Grant, Refusal } from "../provider/provider.ts";
 import type { Timer } from "../time/clock.ts";
 import { deadlineMs } from "../time/deadline.ts";
@@ -366,11 +367,11 @@ export class AcquireRound {
     if (this.#isOver) return;
     const { name: lockName } = this.#request;
     this.#end();
-    const message = `${this.#host.settings.name}: the attempt was aborted`;
-    const cause: unknown = this.#signal?.reason;
     const isSent = this.#holding.seats.some(({ requestCount }) => requestCount > 0);
     const outcome = isSent ? "unknown" : "not-applied";
-    this.#reject(new LockError("ABORTED", message, { lockName, outcome, cause }));
+    this.#reject(
+      abortedError(this.#host.settings.name, { lockName, outcome, signal: this.#signal }),
+    );
   }
 
   /** Starts the timeout of a round. Members that have not responded by then do not vote. */

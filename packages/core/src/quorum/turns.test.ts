@@ -168,7 +168,7 @@ describe("a failing lead member", () => {
     const error = await turns.take(asked, members).catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: "ABORTED",
-      message: 'the wait for lock "a" was aborted',
+      message: 'quorum: the attempt for lock "a" was aborted',
       lockName: "a",
       outcome: "not-applied",
       cause: "enough",

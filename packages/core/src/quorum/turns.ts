@@ -1,4 +1,5 @@
 import { LockError } from "../lock-error.ts";
+import { abortedError } from "../provider/common-errors.ts";
 import type { AcquireRequest, EnqueueRequest, Grant } from "../provider/provider.ts";
 import { deadlineMs } from "../time/deadline.ts";
 import { startPatientTimer } from "../time/patient-timer.ts";
@@ -163,7 +164,7 @@ export class Turns {
       const isNothing = LockError.is(error) && error.outcome === "not-applied";
       if (!isNothing) turnQueue.release({ ...claim, inDoubt: true });
     }
-    if (signal.aborted) throw abortError(request);
+    if (signal.aborted) throw abortedError("quorum", { lockName: request.name, signal });
     return isSilent ? "silent" : undefined;
   }
 }
@@ -174,10 +175,4 @@ async function isWriterWaiting(lead: Seat, name: string): Promise<boolean> {
   // A refusal does not prove that a writer is waiting: the lead may still store a finished writer's lock.
   const turn = await lead.member.turnQueue?.queue.inspect?.(name);
   return turn?.held === true && !turn.units;
-}
-
-function abortError({ name: lockName, signal }: EnqueueRequest): LockError {
-  const cause: unknown = signal.reason;
-  const message = `the wait for lock ${JSON.stringify(lockName)} was aborted`;
-  return new LockError("ABORTED", message, { lockName, outcome: "not-applied", cause });
 }

@@ -1,5 +1,5 @@
-import { type Clock, LockError } from "@holdfast/core";
-import { type Fault, faultError, TimeLimit } from "@holdfast/core/provider";
+import type { Clock } from "@holdfast/core";
+import { closedError, type Fault, faultError, TimeLimit } from "@holdfast/core/provider";
 import type { EtcdSettings } from "../etcd-options.ts";
 import { classifyError, type EtcdFault } from "../protocol/classify-error.ts";
 import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
@@ -130,7 +130,7 @@ export class Caller {
 
   assertOpen(lockName?: string): void {
     if (!this.#isClosed) return;
-    throw new LockError("PROVIDER_CLOSED", "etcd: the provider is closed", { lockName });
+    throw closedError("etcd", { lockName });
   }
 
   /** Rejects new calls, settles calls in flight as `unknown` and closes the provider's own clients. */

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { type Clock, LockError } from "@holdfast/core";
-import { type Claim, type Loss, tombstoneMs } from "@holdfast/core/provider";
+import type { Clock } from "@holdfast/core";
+import { type Claim, closedError, type Loss, tombstoneMs } from "@holdfast/core/provider";
 import type { Caller } from "../driver/caller.ts";
 import { keepAliveOnce } from "../driver/keep-alive.ts";
 import { reasonOf } from "../protocol/classify-error.ts";
@@ -279,7 +279,7 @@ export class Leases {
 
   /** `close` waits for pending grants, so that it can revoke them. */
   async #grant(wanted: GrantWanted): Promise<Lease> {
-    if (this.#isClosed) throw new LockError("PROVIDER_CLOSED", "etcd: the provider is closed");
+    if (this.#isClosed) throw closedError("etcd");
     const pending = this.#request(wanted);
     this.#pendingGrants.add(pending);
     try {

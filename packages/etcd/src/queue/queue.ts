@@ -1,8 +1,9 @@
 import { LockError } from "@holdfast/core";
 import type { AcquireRequest, EnqueueRequest, Grant, Refusal } from "@holdfast/core/provider";
+import { untilAborted } from "@holdfast/core/provider";
 import type { Answer } from "../driver/caller.ts";
 import type { Watches } from "../driver/watches.ts";
-import { type AbortableRequest, abortable, aborted } from "../locks/abortable.ts";
+import { type AbortableRequest, aborted } from "../locks/abortable.ts";
 import {
   type Acquisition,
   type AcquisitionTarget,
@@ -64,7 +65,9 @@ export class Queue {
   /** Resolves with the grant. Rejects on abort, on a permanent fault, or if an outage outlasts the lease. */
   async enqueue(request: EnqueueRequest): Promise<Grant> {
     const progress = this.#acquisition.begin(request);
-    return await abortable(this.#queueUp(request, progress), progress);
+    return await untilAborted(this.#queueUp(request, progress), progress.signal, () =>
+      aborted(progress),
+    );
   }
 
   /** One attempt without waiting. Only requests that involve a semaphore go through the queue. */
@@ -74,7 +77,7 @@ export class Queue {
     const attempt = isCounted(request.share)
       ? throughQueue()
       : this.#acquisition.tryDirect(request, progress).then((result) => result ?? throughQueue());
-    return await abortable(attempt, progress);
+    return await untilAborted(attempt, progress.signal, () => aborted(progress));
   }
 
   /** Joins the queue if there is capacity, and leaves again if a concurrent request took it first. */

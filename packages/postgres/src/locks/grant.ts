@@ -1,5 +1,6 @@
-import { LockError, type Outcome } from "@holdfast/core";
+import type { LockError, Outcome } from "@holdfast/core";
 import type { Claim, Grant } from "@holdfast/core/provider";
+import { abortedError } from "@holdfast/core/provider";
 import type { HeldLock, LockHost } from "./held-lock.ts";
 
 /** The number of token bits for the WAL position: enough for 256 TiB of WAL. */
@@ -22,7 +23,9 @@ export function grantOf(lock: HeldLock, host: LockHost, sentAtMs: number): Grant
 }
 
 /** The error for a request that its caller abandoned. */
-export function aborted({ name }: Pick<Claim, "name">, outcome: Outcome): LockError {
-  const message = `postgres: the attempt to acquire lock ${JSON.stringify(name)} was aborted`;
-  return new LockError("ABORTED", message, { lockName: name, outcome });
+export function aborted(
+  { name, signal }: Pick<Claim, "name"> & { readonly signal?: AbortSignal | undefined },
+  outcome: Outcome,
+): LockError {
+  return abortedError("postgres", { lockName: name, signal, outcome });
 }

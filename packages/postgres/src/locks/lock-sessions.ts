@@ -1,6 +1,6 @@
 import { LockError } from "@holdfast/core";
 import type { TimeLimit } from "@holdfast/core/provider";
-import { redactedMessage } from "@holdfast/core/provider";
+import { closedError, redactedMessage } from "@holdfast/core/provider";
 import type { ConnectionBudget } from "../driver/connection-budget.ts";
 import { inTime, type Session } from "../driver/session.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
@@ -68,7 +68,7 @@ export class LockSessions {
   async get(classMs: number): Promise<LockSession> {
     const ready = this.ready(classMs);
     if (ready !== undefined) return ready;
-    if (this.#isClosed) throw new LockError("PROVIDER_CLOSED", "postgres: the provider is closed");
+    if (this.#isClosed) throw closedError("postgres");
     this.#prune();
     const opening = this.#opening.get(classMs);
     if (opening !== undefined) return await opening;
@@ -202,7 +202,7 @@ export class LockSessions {
     if (this.#isClosed) {
       lock.stop();
       await session.close();
-      throw new LockError("PROVIDER_CLOSED", "postgres: the provider is closed");
+      throw closedError("postgres");
     }
     this.#byClass.set(classMs, lock);
     return lock;

@@ -1,4 +1,5 @@
 import type { Clock } from "@holdfast/core";
+import { sleep } from "@holdfast/core/provider";
 import type { SessionFacts } from "../driver/session-setup.ts";
 import { terminate } from "../protocol/sql.ts";
 import type { LockSession } from "./lock-session.ts";
@@ -57,9 +58,7 @@ export class OrphanedSessions {
     for (let delayMs = RETRY_MS_MIN; this.#untilMs.has(facts); ) {
       const isOver = clock.monotonicMs() >= (this.#untilMs.get(facts) ?? 0);
       if (isOver || (await this.#isGone(facts))) break;
-      await new Promise<void>((resolve) => {
-        clock.setTimer(delayMs, resolve, { ref: false });
-      });
+      await sleep(clock, delayMs, { ref: false });
       delayMs = Math.min(2 * delayMs, RETRY_MS_MAX);
     }
     this.#untilMs.delete(facts);

@@ -1,4 +1,4 @@
-import { LockError, type Outcome } from "@holdfast/core";
+import type { LockError, Outcome } from "@holdfast/core";
 import type { Grant } from "@holdfast/core/provider";
 import { aborted, grantOf } from "../locks/grant.ts";
 import type { HeldLock, LockHost } from "../locks/held-lock.ts";
@@ -67,9 +67,4 @@ export class Wait {
     this.lock.withdraw = undefined;
     this.#signal.removeEventListener("abort", this.#onAbort);
   }
-}
-
-/** The error for a request that is still waiting when the provider closes. */
-export function closedError({ name }: HeldLock): LockError {
-  return new LockError("PROVIDER_CLOSED", "postgres: the provider is closed", { lockName: name });
 }

@@ -1,5 +1,6 @@
 import { LockError, type Timer } from "@holdfast/core";
 import {
+  closedError,
   type Grant,
   type ReleaseOutcome,
   startPatientTimer,
@@ -17,7 +18,7 @@ import { INDEX_BUILDS } from "../protocol/sql.ts";
 import { Backlog } from "./backlog.ts";
 import { Gates } from "./gates.ts";
 import { tryOn, waitFault } from "./poll.ts";
-import { closedError, Wait } from "./wait.ts";
+import { Wait } from "./wait.ts";
 import { WaiterGroup } from "./waiter-group.ts";
 import { type Turn, WaiterSession } from "./waiter-session.ts";
 
@@ -105,7 +106,7 @@ export class WaiterPool {
     const waits = [...this.#backlog, ...[...this.#busy.values()].flatMap((group) => group.waits)];
     for (const wait of waits) {
       this.#backlog.delete(wait);
-      wait.failed(closedError(wait.lock));
+      wait.failed(closedError("postgres", { lockName: wait.lock.name }));
     }
   }
 

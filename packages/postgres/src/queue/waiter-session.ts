@@ -1,5 +1,5 @@
 import type { Clock } from "@holdfast/core";
-import { TimeLimit } from "@holdfast/core/provider";
+import { sleep, TimeLimit } from "@holdfast/core/provider";
 import { type Answer, type Session, StatementFault } from "../driver/session.ts";
 import type { LockHost, Wanted } from "../locks/held-lock.ts";
 import type { LockSession } from "../locks/lock-session.ts";
@@ -219,7 +219,7 @@ export class WaiterSession implements LockHost {
         return;
       }
       if (!session.isBusy || session.sentAtMs !== sentAtMs) return;
-      await this.#pause(CANCEL_AGAIN_MS);
+      await sleep(this.#host.clock, CANCEL_AGAIN_MS, { ref: false });
     }
   }
 
@@ -234,12 +234,6 @@ export class WaiterSession implements LockHost {
     // Allow time to open a connection first.
     const limit = new TimeLimit(clock, 2 * commandTimeoutMs);
     return limit.within(cancelled, () => false);
-  }
-
-  #pause(delayMs: number): Promise<void> {
-    return new Promise((resolve) => {
-      this.#host.clock.setTimer(delayMs, resolve, { ref: false });
-    });
   }
 }
 

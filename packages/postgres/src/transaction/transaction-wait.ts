@@ -1,4 +1,5 @@
 import { LockError, systemClock } from "@holdfast/core";
+import { abortedError } from "@holdfast/core/provider";
 import type { AdvisoryMode } from "../protocol/sql.ts";
 import {
   lockAll,
@@ -25,10 +26,7 @@ const FIRST_DEADLOCK_CHECK = 4;
 const SLICE_MS_MAX = 86_400_000;
 
 export function throwIfAborted(signal: AbortSignal | undefined): void {
-  if (!signal?.aborted) return;
-  throw new LockError("ABORTED", "postgres: the wait for the transaction lock was aborted", {
-    cause: signal.reason,
-  });
+  if (signal?.aborted) throw abortedError("postgres", { signal });
 }
 
 /** Waits for the locks. When it settles, no statement is left running on the user's connection. */

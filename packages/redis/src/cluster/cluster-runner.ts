@@ -1,5 +1,5 @@
 import { LockError } from "@holdfast/core";
-import { faultError } from "@holdfast/core/provider";
+import { faultError, sleep, untilAborted } from "@holdfast/core/provider";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import type { CommandRunner, Runner } from "../locks/command-runner.ts";
 import { type Answer, aborted, type Call } from "../locks/sent-command.ts";
@@ -167,10 +167,10 @@ export class ClusterRunner implements Runner {
   }
 
   #pause(purpose: Purpose): Promise<void> {
-    const pause = new Promise<void>((resolve) => {
-      this.#settings.clock.setTimer(RETRY_MS, resolve);
-    });
-    return unlessAborted(pause, purpose);
+    return unlessAborted(
+      sleep(this.#settings.clock, RETRY_MS, { signal: purpose.signal }),
+      purpose,
+    );
   }
 }
 
@@ -182,12 +182,5 @@ function transientError({ lockName }: Purpose, reason: string, text: string): Lo
 
 /** Waits for `settling`, but rejects as soon as the caller's signal aborts. */
 function unlessAborted(settling: Promise<void>, purpose: Purpose): Promise<void> {
-  const { signal } = purpose;
-  if (signal === undefined) return settling;
-  return new Promise((resolve, reject) => {
-    const onAbort = (): void => reject(aborted(purpose, "not-applied"));
-    if (signal.aborted) onAbort();
-    signal.addEventListener("abort", onAbort);
-    settling.then(resolve, reject).finally(() => signal.removeEventListener("abort", onAbort));
-  });
+  return untilAborted(settling, purpose.signal, () => aborted(purpose, "not-applied"));
 }

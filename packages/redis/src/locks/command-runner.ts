@@ -1,6 +1,6 @@
 import { type Clock, LockError } from "@holdfast/core";
 import type { Finding } from "@holdfast/core/provider";
-import { faultError, TimeLimit } from "@holdfast/core/provider";
+import { closedError, faultError, TimeLimit } from "@holdfast/core/provider";
 import { faultAt, firstFaultAt } from "../driver/connection-fault.ts";
 import type { ConnectionSource } from "../driver/connection-source.ts";
 import { ReplyHandlers } from "../driver/ioredis-command.ts";
@@ -148,7 +148,7 @@ export class CommandRunner implements Runner {
   }
 
   #assertMayStart(purpose: Purpose): void {
-    if (this.#isClosed) throw closed(purpose);
+    if (this.#isClosed) throw closedError("redis", { lockName: purpose.lockName });
     if (purpose.signal?.aborted) throw aborted(purpose, "not-applied");
   }
 
@@ -278,7 +278,7 @@ export class CommandRunner implements Runner {
       };
       const fail = (error: unknown): void => settle(() => reject(error));
       const onAbort = (): void => fail(aborted(purpose, "not-applied"));
-      const onClose = (): void => fail(closed(purpose));
+      const onClose = (): void => fail(closedError("redis", { lockName: purpose.lockName }));
       const use = (connection: RedisConnection): void => {
         if (isOver) return;
         opened = connection;
@@ -320,10 +320,6 @@ async function detectSentinel(connection: RedisConnection, error: unknown): Prom
   const role = await connection.send(["ROLE"]).catch(() => undefined);
   const isSentinel = Array.isArray(role) && String(role[0]) === "sentinel";
   return isSentinel ? new Error("SENTINEL keeps no locks") : error;
-}
-
-function closed({ lockName }: Purpose): LockError {
-  return new LockError("PROVIDER_CLOSED", "redis: the provider is closed", { lockName });
 }
 
 function unconnected(text: string): RedisFault {

@@ -1,5 +1,5 @@
-import { LockError, type Outcome } from "@holdfast/core";
-import { faultError } from "@holdfast/core/provider";
+import type { LockError, Outcome } from "@holdfast/core";
+import { abortedError, faultError } from "@holdfast/core/provider";
 import { faultAt } from "../driver/connection-fault.ts";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import { classifyError, type RedisFault } from "../protocol/classify-error.ts";
@@ -204,6 +204,5 @@ export function aborted(
   { signal, lockName }: Pick<Call<unknown>, "signal" | "lockName">,
   outcome: Outcome,
 ): LockError {
-  const cause: unknown = signal?.reason;
-  return new LockError("ABORTED", "redis: the attempt was aborted", { lockName, outcome, cause });
+  return abortedError("redis", { lockName, signal, outcome });
 }

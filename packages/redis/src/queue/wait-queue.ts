@@ -1,5 +1,11 @@
 import { type Clock, LockError, type Timer } from "@holdfast/core";
-import { type EnqueueRequest, faultError, type Grant, type Refusal } from "@holdfast/core/provider";
+import {
+  closedError,
+  type EnqueueRequest,
+  faultError,
+  type Grant,
+  type Refusal,
+} from "@holdfast/core/provider";
 import type { Runner } from "../locks/command-runner.ts";
 import { RedisGrant, refusalOf, tombstoned } from "../locks/grant.ts";
 import { type Answer, aborted } from "../locks/sent-command.ts";
@@ -90,7 +96,7 @@ export class WaitQueue {
     for (const entry of [...this.#entries.values()]) {
       const { name: lockName } = entry.request;
       const outcome = entry.phase === "opening" ? "not-applied" : "unknown";
-      const error = new LockError("PROVIDER_CLOSED", "redis: the provider is closed", {
+      const error = closedError("redis", {
         lockName,
         outcome,
       });

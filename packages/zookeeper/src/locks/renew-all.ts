@@ -1,4 +1,9 @@
-import { type RenewOutcome, type RenewRequest, renewTogether } from "@holdfast/core/provider";
+import {
+  type RenewOutcome,
+  type RenewRequest,
+  renewTogether,
+  sleep,
+} from "@holdfast/core/provider";
 import type { Connection } from "../driver/connection.ts";
 import type { Session } from "../driver/session.ts";
 import { toLockError } from "../protocol/faults.ts";
@@ -41,7 +46,7 @@ export function renewAll(
       }
       const validMs = Math.min(ttlMs, (await session.validUntilMs(connection)) - sentAtMs);
       if (validMs < ttlMs && sentAtMs + validMs < node.untilMs + PACE_MS) {
-        await new Promise<void>((resolve) => context.settings.clock.setTimer(PACE_MS, resolve));
+        await sleep(context.settings.clock, PACE_MS);
       }
       if (!node.isHeld) return LOST;
       node.hold(ttlMs, sentAtMs + validMs);

@@ -1,5 +1,6 @@
 import { LockError } from "@holdfast/core";
 import type { AcquireRequest, Grant, Refusal, Tombstones } from "@holdfast/core/provider";
+import { sleep } from "@holdfast/core/provider";
 import type { Connection } from "../driver/connection.ts";
 import type { Sessions } from "../driver/sessions.ts";
 import { LockNode, type NodeContext, nodeKey } from "../locks/lock-node.ts";
@@ -106,7 +107,7 @@ export class Attempt {
         failedAtMs ??= clock.monotonicMs();
         const isOutage = clock.monotonicMs() - failedAtMs >= OUTAGE_MS_MAX;
         if (!this.#waits || !isRetryable(error) || isOutage) throw error;
-        await new Promise<void>((resolve) => clock.setTimer(RETRY_MS, resolve, { ref: false }));
+        await sleep(clock, RETRY_MS, { ref: false });
       }
     }
     if (this.#isAtOnce) throw new Failure(NODE_GONE);

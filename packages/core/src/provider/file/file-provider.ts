@@ -2,6 +2,7 @@ import path from "node:path";
 import { LockError } from "../../lock-error.ts";
 import { type Clock, systemClock } from "../../time/clock.ts";
 import { checkKeys } from "../../validation.ts";
+import { abortedError, closedError } from "../common-errors.ts";
 import type {
   AcquireRequest,
   BreakTarget,
@@ -151,7 +152,7 @@ class FileProvider implements FencedProvider {
   }
 
   async ping(): Promise<void> {
-    if (this.#isClosed) throw closed(undefined);
+    if (this.#isClosed) throw closedError("file");
     prepareRoot(this.#root);
   }
 
@@ -166,13 +167,13 @@ class FileProvider implements FencedProvider {
   }
 
   #assertUsable({ mode, signal, holderId, name: lockName }: AcquireRequest): void {
-    if (this.#isClosed) throw closed(lockName);
+    if (this.#isClosed) throw closedError("file", { lockName });
     if (mode !== "exclusive") {
       const message = `file: mode ${String(mode)} is not supported; use "exclusive"`;
       throw new LockError("UNSUPPORTED", message, { lockName });
     }
     if (signal?.aborted || tombstones.has(holderId)) {
-      throw new LockError("ABORTED", "file: the acquire attempt was cancelled", { lockName });
+      throw abortedError("file", { lockName, signal });
     }
   }
 
@@ -213,7 +214,7 @@ class FileProvider implements FencedProvider {
   /** An expired lock is lost even if no other process has acquired it: a renewal never recreates a record. */
   #renewGroup(name: string, requests: readonly RenewRequest[]): [RenewRequest, RenewOutcome][] {
     try {
-      if (this.#isClosed) throw closed(name);
+      if (this.#isClosed) throw closedError("file", { lockName: name });
       for (const request of requests) if (request.isFinal) this.outliveProcess(request);
       const sentAtMs = this.clock.monotonicMs();
       const tokens = this.#storeOf(name).renew(requests.map(recordRequest));
@@ -231,11 +232,6 @@ class FileProvider implements FencedProvider {
 
 function recordRequest({ holderId, ttlMs, share }: Claim): RecordRequest {
   return { holder: hashOf(holderId), units: share?.units ?? 0, ttlMs };
-}
-
-function closed(lockName: string | undefined): LockError {
-  const message = "file: the provider is closed; create a new one with file()";
-  return new LockError("PROVIDER_CLOSED", message, { lockName });
 }
 
 /**

@@ -1,6 +1,7 @@
 import { LockError } from "../../lock-error.ts";
 import { type Clock, systemClock, type Timer } from "../../time/clock.ts";
 import { checkKeys } from "../../validation.ts";
+import { abortedError, closedError } from "../common-errors.ts";
 import type { Member, Membership } from "../membership.ts";
 import type {
   AcquireRequest,
@@ -113,7 +114,7 @@ class MemoryProvider implements FencedProvider {
 
   /** The first membership is permanent. No restart guard is needed, because this provider never loses data. */
   async asMember(membership: Membership): Promise<Member> {
-    if (this.#isClosed) throw closed();
+    if (this.#isClosed) throw closedError("memory");
     this.#membership ??= membership;
     if (this.#membership.fingerprint !== membership.fingerprint) throw membershipConflict();
     return { identity: this.#identity, provider: this };
@@ -167,19 +168,19 @@ class MemoryProvider implements FencedProvider {
   }
 
   async ping(): Promise<void> {
-    if (this.#isClosed) throw closed();
+    if (this.#isClosed) throw closedError("memory");
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isClosed = true;
-    for (const queue of this.#queues.values()) queue.close(closed());
+    for (const queue of this.#queues.values()) queue.close(closedError("memory"));
     this.#queues.clear();
     this.#held.clear();
     this.#lossListeners.clear();
   }
 
   #requestError({ mode, signal, holderId, name: lockName }: AcquireRequest): LockError | undefined {
-    if (this.#isClosed) return closed();
+    if (this.#isClosed) return closedError("memory");
     if (mode !== "exclusive") {
       return new LockError("UNSUPPORTED", `memory does not support mode ${String(mode)}`, {
         lockName,
@@ -189,7 +190,7 @@ class MemoryProvider implements FencedProvider {
       return new LockError("ABORTED", "this attempt was already cancelled", { lockName });
     }
     if (!signal?.aborted) return undefined;
-    return new LockError("ABORTED", "the signal was aborted", { lockName });
+    return abortedError("memory", { lockName, signal });
   }
 
   /** A new request does not overtake waiters, even between an expiry and its timer. */
@@ -292,7 +293,7 @@ class MemoryProvider implements FencedProvider {
   }
 
   #renewOne({ name, holderId, ttlMs, raiseFenceTo }: RenewRequest): RenewOutcome {
-    if (this.#isClosed) return { status: "unknown", cause: closed() };
+    if (this.#isClosed) return { status: "unknown", cause: closedError("memory") };
     const held = this.#present(name);
     if (held === undefined || !this.#isHolder(held, holderId)) {
       return { status: "lost", why: "not held any more" };
@@ -366,10 +367,6 @@ function membershipConflict(): LockError {
     "CONFIG_INVALID",
     "this memory provider already belongs to a quorum with a different configuration",
   );
-}
-
-function closed(): LockError {
-  return new LockError("PROVIDER_CLOSED", "this memory provider was disposed");
 }
 
 /**

@@ -1,5 +1,6 @@
-import { LockError } from "../../lock-error.ts";
+import type { LockError } from "../../lock-error.ts";
 import type { Timer } from "../../time/clock.ts";
+import { abortedError } from "../common-errors.ts";
 import type { EnqueueRequest, Grant } from "../provider.ts";
 
 interface Waiting {
@@ -30,8 +31,7 @@ export class MemoryQueue {
       const onAbort = (): void => {
         this.remove(request.holderId);
         onLeave();
-        const message = "the signal aborted while waiting";
-        reject(new LockError("ABORTED", message, { lockName: request.name }));
+        reject(abortedError("memory", { lockName: request.name, signal: request.signal }));
       };
       this.#waiting.set(request.holderId, { request, resolve, reject, onAbort });
       request.signal.addEventListener("abort", onAbort, { once: true });
