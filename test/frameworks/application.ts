@@ -70,8 +70,8 @@ export function useApplication(pages: string[], packages: string[]) {
   }
 
   /** Runs Node to a successful end and returns its output. */
-  async function run(args: string[]) {
-    const { exited, output } = start(args);
+  async function run(args: string[], variables: Record<string, string> = {}) {
+    const { exited, output } = start(args, variables);
     expect(await exited, output()).toBe(0);
     return output();
   }
@@ -93,5 +93,5 @@ export function useApplication(pages: string[], packages: string[]) {
     return { ...server, post };
   }
 
-  return { cwd, run, serve };
+  return { cwd, run, serve, start };
 }

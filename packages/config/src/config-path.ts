@@ -32,10 +32,11 @@ export class ConfigPath {
     return new ConfigPath(this.path, this.secrets, placeholder);
   }
 
-  /** The error for an invalid value. */
+  /** The error for an invalid value. An undefined or empty value usually comes from an unset variable. */
   invalid(given: unknown, accepted: string, nearest?: string): ConfigError {
     const hint = nearest === undefined ? "" : `; did you mean ${nearest}?`;
-    return this.error(`is ${this.#placeholder ?? formatValue(given)}; expected ${accepted}${hint}`);
+    const predicate = `is ${this.#placeholder ?? formatValue(given)}; expected ${accepted}${hint}`;
+    return given === undefined || given === "" ? this.unset(predicate) : this.error(predicate);
   }
 
   /** The error for a path whose last segment, `key`, is not recognized. */
@@ -63,6 +64,11 @@ export class ConfigPath {
   /** The error for a package or environment variable that is missing on this machine. */
   missing(what: string): ConfigError {
     return new ConfigError(`${this.path}: ${what}`, { isMissing: true, path: this.path });
+  }
+
+  /** The error for a value that may be set on other machines, such as `process.env.NAME`. */
+  unset(predicate: string): ConfigError {
+    return new ConfigError(`${this.path} ${predicate}`, { isMissing: true, path: this.path });
   }
 
   error(predicate: string, separator = ""): ConfigError {

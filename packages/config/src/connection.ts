@@ -9,7 +9,7 @@ import {
 import { ConfigError } from "./config-error.ts";
 import { ConfigPath } from "./config-path.ts";
 import type { ConnectOptions } from "./connect-options.ts";
-import type { HoldfastConfig } from "./holdfast-config.ts";
+import type { HoldfastConfigInput } from "./holdfast-config.ts";
 import type { BackendOptions } from "./kinds/kind-table.ts";
 import { LOCKS_FIELDS } from "./locks-fields.ts";
 import { asConfigError, loadBackend, type OpenContext } from "./open/open-backend.ts";
@@ -22,7 +22,7 @@ import { Secrets } from "./secrets.ts";
 import { findSource } from "./source/config-source.ts";
 
 /** A backend URL, the options of one backend, or a complete configuration. */
-export type ConfigInput = string | BackendOptions | HoldfastConfig;
+export type ConfigInput = string | BackendOptions | HoldfastConfigInput;
 
 /** The result of `connectProvider`. */
 export interface ConnectedProvider {
@@ -70,7 +70,7 @@ export class Connection {
     const { clock = systemClock, random = systemRandom } = others;
     const overrides = readValue(SETTINGS, settings, { configPath: at, env }) as typeof settings;
     const { given, configPath, folder } = await findSource(input, { env, cwd });
-    const plan = planConfig(given, { configPath, env, schemes });
+    const plan = planConfig(given, { configPath, env, baseFolder: folder, schemes });
     const { backend, environment } = others;
     const name = chooseBackend(plan, { backend, environment, env });
     const context = { folder, schemes: plan.schemes, env, clock, random };

@@ -15,6 +15,17 @@ export interface HoldfastConfig {
   readonly schemes?: Readonly<Record<string, string>> | undefined;
 }
 
+/** A configuration whose backend URLs may be undefined, as `process.env.NAME` is. Such a backend fails only if it is used. */
+export interface HoldfastConfigInput extends Omit<HoldfastConfig, "backends"> {
+  /** Backends by name, each a URL or an options object. At least one is required. */
+  readonly backends: Readonly<
+    Record<
+      string,
+      string | undefined | (Omit<BackendOptions, "url"> & { readonly url: string | undefined })
+    >
+  >;
+}
+
 /**
  * Returns `config` unchanged, to provide type checking and completion in a configuration file.
  *
@@ -24,6 +35,6 @@ export interface HoldfastConfig {
  * ```
  * @throws Never. `connectLocks` validates the configuration.
  */
-export function defineConfig(config: HoldfastConfig): HoldfastConfig {
-  return config;
+export function defineConfig(config: HoldfastConfigInput): HoldfastConfig {
+  return config as HoldfastConfig;
 }

@@ -79,9 +79,6 @@ describe("a pasted URL", () => {
     await using others = await connectLocks(pathToFileURL(folder).href);
     await using _lease = await locks.acquire("a");
     expect(await others.tryAcquire("a")).toBeUndefined();
-    await expect(connectLocks("file:relative")).rejects.toThrow(
-      /expected file: or file:\/\/\/path/,
-    );
   });
 });
 

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test, vi } from "vitest";
 import { type ConnectOptions, connectLocks, connectProvider, defineConfig } from "../src/index.ts";
 
 const root = mkdtempSync(path.join(tmpdir(), "holdfast-sources-"));
@@ -45,6 +45,8 @@ describe("the source", () => {
     ["holdfast.config.json", one],
     ["holdfast.config.mjs", module],
     ["holdfast.config.js", `module.exports = ${one};`],
+    ["holdfast.config.cjs", `module.exports = ${one};`],
+    ["holdfast.config.cjs", `exports.__esModule = true; exports.default = ${one};`],
   ])("can be %s", async (file, text) => {
     expect((await chosen({ cwd: folderWith({ [file]: text }) })).ttlMs).toBe(5_000);
   });
@@ -58,6 +60,19 @@ describe("the source", () => {
     });
     expect((await chosen({ cwd: path.join(cwd, "near", "by") })).ttlMs).toBe(8_000);
     expect((await chosen({ cwd: path.join(cwd, "far") })).ttlMs).toBe(5_000);
+  });
+
+  test("stays a parent's file, with a warning, if a nearer file is .cjs", async () => {
+    using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+    const cwd = folderWith({
+      "holdfast.config.json": one,
+      "near/holdfast.config.cjs": `module.exports = ${one.replace("5000", "8000")};`,
+    });
+    expect((await chosen({ cwd: path.join(cwd, "near") })).ttlMs).toBe(5_000);
+    expect(warn).toHaveBeenCalledWith(
+      expect.stringContaining("holdfast.config.cjs is ignored"),
+      expect.objectContaining({ code: "HOLDFAST_CONFIG_IGNORED" }),
+    );
   });
 
   test("in TypeScript loads if Node.js strips types, and otherwise fails with an explanation", async () => {
@@ -164,6 +179,34 @@ describe("the backend", () => {
     expect(await chosen({ env: set }, several)).toMatchObject({ name: "prod", provider: "redis" });
     await using locks = await connectLocks(several, { env: { NODE_ENV: "test" } });
     expect(() => locks.backend("prod")).toThrow("REDIS_PASSWORD is not set");
+  });
+
+  const unset = process.env["HOLDFAST_TEST_UNSET"];
+
+  test.each([
+    unset,
+    "",
+    "${EMPTY}",
+    { url: unset, prefix: "a" },
+    { url: "quorum:", member: [unset, unset, unset] as never },
+    { url: "redlock:", urls: [unset, unset, unset] as never },
+    { url: "bridge:", id: "move", from: unset, to: "memory:" },
+  ])("that depends on an unset variable fails only where it is used: %j", async (prod) => {
+    const config = defineConfig({
+      backends: { local: "memory:", prod },
+      environments: { test: "local", production: "prod" },
+    });
+    const env = { EMPTY: "" };
+    expect(await chosen({ env, environment: "test" }, config)).toMatchObject({ name: "local" });
+    await expect(chosen({ env, environment: "production" }, config)).rejects.toMatchObject({
+      code: "CONFIG_INVALID",
+      message: expect.stringContaining("config.backends.prod"),
+    });
+  });
+
+  test("is the only defined one if there are no environments", async () => {
+    const config = { backends: { local: "memory:", prod: unset } };
+    expect(await chosen({}, config)).toMatchObject({ name: "local" });
   });
 
   test("can be used with other named backends, which close with it", async () => {

@@ -16,6 +16,12 @@ interface ProviderRequest {
   readonly members: readonly LockProvider[];
 }
 
+/** The second argument of `BackendKind.resolveUrl`. */
+interface ResolveRequest extends Pick<ProviderRequest, "options" | "configPath"> {
+  /** The folder of the configuration file, or the working directory if there is no file. */
+  readonly baseFolder: string;
+}
+
 /** Describes a built-in backend: its URL schemes, its options and how to create its provider. */
 export interface BackendKind {
   /** The name used in error messages. */
@@ -49,6 +55,8 @@ export interface BackendKind {
    * is imported. Errors must not quote the URL.
    */
   addressesOf(url: string, configPath: ConfigPath): readonly string[];
+  /** Makes a URL with a relative path absolute, so that it identifies one location. */
+  resolveUrl?(url: string, request: ResolveRequest): string;
   /** Creates the provider from the adapter's exports. Throws TypeError or RangeError. */
   create(exports: Readonly<Record<string, unknown>>, request: ProviderRequest): LockProvider;
 }

@@ -78,7 +78,7 @@ function isHost(text: string): boolean {
   return whole !== undefined && Number(port) >= 1 && Number(port) <= PORT_MAX;
 }
 
-function checkEncoding(text: string, configPath: ConfigPath): void {
+export function checkEncoding(text: string, configPath: ConfigPath): void {
   try {
     decodeURIComponent(text);
   } catch {

@@ -4,7 +4,7 @@ import type { BackendKind } from "./backend-kind.ts";
 import { type BRIDGE_FIELDS, bridgeKind } from "./bridge-kind.ts";
 import type { COMMAND_FIELDS } from "./command-fields.ts";
 import { type ETCD_FIELDS, etcdKind } from "./etcd-kind.ts";
-import { fileKind } from "./file-kind.ts";
+import { type FILE_FIELDS, fileKind } from "./file-kind.ts";
 import type { LOCK_PREFIX_FIELDS } from "./lock-prefix-fields.ts";
 import { memoryKind } from "./memory-kind.ts";
 import { type MONGODB_FIELDS, mongodbKind } from "./mongodb-kind.ts";
@@ -60,6 +60,7 @@ export interface BackendOptions
     OptionsOf<typeof ZOOKEEPER_FIELDS>,
     OptionsOf<typeof QUORUM_FIELDS, string | BackendOptions>,
     OptionsOf<typeof REDIS_SERVER_FIELDS>,
+    OptionsOf<typeof FILE_FIELDS>,
     OptionsOf<typeof BRIDGE_FIELDS, string | BackendOptions>,
     OptionsOf<typeof LOCK_PREFIX_FIELDS>,
     OptionsOf<typeof VOTE_FIELDS>,

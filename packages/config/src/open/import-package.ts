@@ -1,12 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import { isModuleMissing, offeredAdapter } from "@holdfast/core/provider";
 import type { ConfigPath } from "../config-path.ts";
+import { type Exports, loadModule } from "../source/load-module.ts";
+import { missingPackage, ownFolder } from "./missing-package.ts";
 import { OWN_PACKAGES } from "./own-packages.ts";
-
-/** What a module exports. */
-export type Exports = Readonly<Record<string, unknown>>;
 
 /**
  * Loads an adapter. One that the program imported or bundled comes first, then the package as
@@ -19,11 +17,11 @@ export async function importPackage(
   configPath: ConfigPath,
 ): Promise<Exports> {
   const found = findPackage(name, folder);
-  if (found === undefined) throw missing(name, configPath);
+  if (found === undefined) throw missingPackage(name, configPath);
   const exports = await found.load().catch((error: unknown) => {
     const [reason = ""] = String(error).split("\n");
-    const [, other] = /Cannot find package '([\w@./-]+)'/.exec(reason) ?? [];
-    if (other !== undefined) throw missing(other, configPath);
+    const [, other] = /Cannot find (?:package|module) '([\w@][\w@./-]*)'/.exec(reason) ?? [];
+    if (other !== undefined) throw missingPackage(other, configPath);
     throw configPath.wrap(`cannot load the package ${name}: ${reason}`);
   });
   const isOnDisk = drivers.some((driver) => found.seenFrom.some((from) => entryOf(driver, from)));
@@ -40,11 +38,11 @@ async function checkBundledDriver(
   const [driver] = drivers;
   if (driver === undefined) return;
   const adapter = offeredAdapter(name);
-  if (adapter === undefined) throw missing(driver, configPath);
+  if (adapter === undefined) throw missingPackage(driver, configPath);
   const { loadDriver } = adapter as { loadDriver?(driver?: string): Promise<unknown> };
   await loadDriver?.(drivers.length === 1 ? driver : undefined).catch((error: Error) => {
     throw isModuleMissing(error.cause)
-      ? missing(driver, configPath)
+      ? missingPackage(driver, configPath)
       : configPath.wrap(error.message);
   });
 }
@@ -60,31 +58,24 @@ function findPackage(name: string, folder: string): Found | undefined {
   const offered = offeredAdapter(name);
   const load = offered === undefined ? OWN_PACKAGES[name] : async () => offered;
   if (load !== undefined) return { seenFrom, load };
-  const entry = seenFrom.map((from) => entryOf(name, from)).find((file) => file !== undefined);
-  if (entry === undefined) return undefined;
-  const url = pathToFileURL(entry).href;
-  return {
-    seenFrom: [path.dirname(entry)],
-    load: () => import(/* webpackIgnore: true */ /* @vite-ignore */ url),
-  };
-}
-
-function ownFolder(): string | undefined {
-  try {
-    return path.dirname(fileURLToPath(import.meta.url));
-  } catch {
-    return undefined; // esbuild leaves `import.meta` empty in CommonJS output.
+  for (const from of seenFrom) {
+    const entry = entryOf(name, from);
+    if (entry === undefined) continue;
+    const request = { specifier: name, from: fileIn(from) };
+    return { seenFrom: [path.dirname(entry)], load: () => loadModule(entry, request) };
   }
+  return undefined;
 }
 
-function missing(name: string, configPath: ConfigPath): Error {
-  return configPath.missing(`the package ${name} is not installed: npm install ${name}`);
+/** `createRequire` resolves from a file, which need not exist. */
+function fileIn(folder: string): string {
+  return path.join(folder, "holdfast.config.js");
 }
 
 function entryOf(name: string, folder: string): string | undefined {
   // Not imported, because webpack replaces an imported `createRequire` with its own resolver.
   const { createRequire } = process.getBuiltinModule("node:module");
-  const require = createRequire(path.join(folder, "holdfast.config.js"));
+  const require = createRequire(fileIn(folder));
   try {
     return require.resolve(name);
   } catch (error) {

@@ -1,4 +1,4 @@
-import type { Exports } from "./import-package.ts";
+import type { Exports } from "../source/load-module.ts";
 
 /**
  * Loaders for the adapters that ship in the same package as this module. Empty in

@@ -3,9 +3,8 @@ import type { ConfigPath } from "../config-path.ts";
 import { formatNames } from "../format-value.ts";
 import { LOCKS_FIELDS } from "../locks-fields.ts";
 import { readValue, recordEntries } from "../schema/read-value.ts";
-import type { Environment } from "../variables.ts";
 import type { BackendPlan } from "./backend-plan.ts";
-import { planBackend } from "./plan-backend.ts";
+import { type PlanContext, planBackend } from "./plan-backend.ts";
 
 /** A complete configuration, validated as far as possible without importing packages. */
 export interface ConfigPlan {
@@ -17,6 +16,11 @@ export interface ConfigPlan {
   readonly environments: ReadonlyMap<string, string>;
   /** Maps third-party schemes to package names. */
   readonly schemes: ReadonlyMap<string, string>;
+}
+
+interface ConfigContext extends Pick<PlanContext, "configPath" | "env" | "baseFolder"> {
+  /** The `schemes` option of the call. */
+  readonly schemes?: unknown;
 }
 
 /** The name of the backend if the input is a single URL or options object. */
@@ -31,11 +35,7 @@ const PACKAGE = /^(?:@[a-z0-9~-][\w.~-]*\/)?[a-z0-9~-][\w.~-]*$/;
 /** Validates a URL, the options of one backend, or a complete configuration. */
 export function planConfig(
   given: unknown,
-  {
-    configPath,
-    env,
-    schemes = {},
-  }: { readonly configPath: ConfigPath; readonly env: Environment; readonly schemes?: unknown },
+  { configPath, env, baseFolder, schemes = {} }: ConfigContext,
 ): ConfigPlan {
   const isWhole = typeof given === "object" && given !== null && !Object.hasOwn(given, "url");
   const config = isWhole ? given : { backends: { [ONLY_NAME]: given } };
@@ -51,16 +51,10 @@ export function planConfig(
   ]);
   const where = configPath.at("backends");
   const backends = new Map<string, BackendPlan | ConfigError>();
-  for (const [name, backend] of recordEntries(
-    parts.get("backends"),
-    where,
-    "an object with a URL for each name",
-  )) {
+  const context = { env, baseFolder, foreignSchemes: [...foreign.keys()], depth: 0 };
+  for (const [name, backend] of backendEntries(parts, where)) {
     const inside = isWhole ? where.at(name) : configPath;
-    backends.set(
-      name,
-      planOrError(backend, { configPath: inside, env, foreignSchemes: [...foreign.keys()] }),
-    );
+    backends.set(name, planOrError(backend, { ...context, configPath: inside }));
   }
   if (backends.size === 0 || backends.size > BACKEND_COUNT_MAX) {
     throw where.error(`has ${backends.size} entries; expected 1 to ${BACKEND_COUNT_MAX}`);
@@ -79,16 +73,23 @@ export function planConfig(
   };
 }
 
-function planOrError(
-  given: unknown,
-  context: {
-    readonly configPath: ConfigPath;
-    readonly env: Environment;
-    readonly foreignSchemes: readonly string[];
-  },
-): BackendPlan | ConfigError {
+/**
+ * An undefined backend, such as an unset `process.env.NAME`, keeps its name so that an environment can
+ * refer to it. Without environments it is omitted, so that the only defined backend is selected.
+ */
+function backendEntries(
+  parts: ReadonlyMap<string, unknown>,
+  configPath: ConfigPath,
+): readonly (readonly [string, unknown])[] {
+  const backends = parts.get("backends");
+  const defined = recordEntries(backends, configPath, "an object with a URL for each name");
+  const hasEnvironments = Object.values(parts.get("environments") ?? {}).some(Boolean);
+  return hasEnvironments || defined.length === 0 ? Object.entries(backends as object) : defined;
+}
+
+function planOrError(given: unknown, context: PlanContext): BackendPlan | ConfigError {
   try {
-    return planBackend(given, { ...context, depth: 0 });
+    return planBackend(given, context);
   } catch (error) {
     if (error instanceof ConfigError && error.isMissing) return error;
     throw error;

@@ -15,6 +15,8 @@ import { type SplitUrl, splitUrl } from "./split-url.ts";
 export interface PlanContext {
   readonly configPath: ConfigPath;
   readonly env: Environment;
+  /** The folder at which relative paths start. */
+  readonly baseFolder: string;
   /** Schemes implemented by third-party packages. */
   readonly foreignSchemes: readonly string[];
   /** Number of enclosing quorums. */
@@ -36,6 +38,8 @@ export function planBackend(given: unknown, context: PlanContext): BackendPlan {
     options.set(key, { value, configPath: configPath.at(key) });
   }
   const url = options.get("url");
+  if (url === undefined && Object.hasOwn(given as object, "url"))
+    throw configPath.at("url").invalid(undefined, "a URL");
   if (url === undefined || !("value" in url))
     throw configPath.error(`has no url; expected ${ACCEPTED}`);
   if (typeof url.value !== "string") throw url.configPath.invalid(url.value, "a URL");
@@ -48,7 +52,7 @@ function planned(
   inObject: ReadonlyMap<string, GivenOption>,
   context: PlanContext & { readonly urlPath: ConfigPath },
 ): BackendPlan {
-  const { env, foreignSchemes, urlPath } = context;
+  const { env, baseFolder, foreignSchemes, urlPath } = context;
   const whole = /^\$\{[^}]*\}$/.test(template)
     ? expandUrl(template, env, urlPath)
     : { text: template, configPath: urlPath };
@@ -73,7 +77,7 @@ function planned(
   return {
     kind,
     scheme: split.scheme,
-    url,
+    url: kind?.resolveUrl?.(url, { options: own, baseFolder, configPath }) ?? url,
     configPath,
     addresses,
     locks: readOptions(LOCKS_FIELDS, given, env),

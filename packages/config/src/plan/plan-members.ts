@@ -19,7 +19,7 @@ export function planMembers(
 ): readonly BackendPlan[] {
   const { configPath, depth } = context;
   if (given === undefined)
-    throw configPath.error(`has no ${field} option; list the URL of each member in it`);
+    throw configPath.unset(`has no ${field} option; list the URL of each member in it`);
   if (depth >= DEPTH_MAX) {
     throw configPath.error("is a quorum; quorums cannot be nested");
   }
@@ -60,7 +60,7 @@ export function planParts(
     throw configPath.error("is a bridge; a bridge cannot be nested in another backend");
   const missing = required.find((field) => options[field] === undefined);
   if (missing !== undefined)
-    throw configPath.error(`has no ${missing} option; set it to the URL of a backend`);
+    throw configPath.unset(`has no ${missing} option; set it to the URL of a backend`);
   const fields = options[optional] === undefined ? required : [...required, optional];
   return fields.map((field) => {
     const where = configPath.at(field);

@@ -10,7 +10,7 @@ import { readConfigFile } from "./read-config-file.ts";
 export interface ConfigSource {
   readonly given: unknown;
   readonly configPath: ConfigPath;
-  /** The folder from which packages are resolved. */
+  /** The folder from which packages and relative paths are resolved. */
   readonly folder: string;
 }
 
@@ -27,7 +27,7 @@ export async function findSource(
   if (file === undefined) {
     throw new ConfigError(
       "No backend is configured. Pass a URL or a configuration to connectLocks, set HOLDFAST_URL, or create " +
-        "holdfast.config.json (or .ts, .mts, .js, .mjs) in the working directory or a parent",
+        "holdfast.config.json (or .ts, .mts, .js, .mjs, .cjs) in the working directory or a parent",
       { why: "no-backend" },
     );
   }

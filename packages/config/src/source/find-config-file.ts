@@ -10,15 +10,28 @@ const CONFIG_FILES: readonly string[] = ["ts", "mts", "js", "mjs", "json"].map(
   (ending) => `holdfast.config.${ending}`,
 );
 
+/** Earlier versions ignore this file. If it overrode a parent's file, old and new processes would use different locks. */
+const FALLBACK_FILE = "holdfast.config.cjs";
+
 /** Finds the nearest configuration file in `folder` or its parents. Throws if that file is untrusted. */
 export function findConfigFile(folder: string): string | undefined {
-  const here = CONFIG_FILES.map((name) => path.join(folder, name)).find((file) => existsSync(file));
-  if (here !== undefined) {
-    assertTrusted(here);
-    return here;
+  const fallback = findNearest(folder, [FALLBACK_FILE]);
+  const file = findNearest(folder, CONFIG_FILES) ?? fallback;
+  if (file === undefined) return undefined;
+  assertTrusted(file);
+  if (fallback !== undefined && path.dirname(fallback).length > path.dirname(file).length) {
+    process.emitWarning(
+      `${fallback} is ignored because ${file} takes precedence; to use it, convert it to .js, .mjs or .json`,
+      { type: "HoldfastWarning", code: "HOLDFAST_CONFIG_IGNORED" },
+    );
   }
+  return file;
+}
+
+function findNearest(folder: string, names: readonly string[]): string | undefined {
+  const here = names.map((name) => path.join(folder, name)).find((file) => existsSync(file));
   const above = path.dirname(folder);
-  return above === folder ? undefined : findConfigFile(above);
+  return here ?? (above === folder ? undefined : findNearest(above, names));
 }
 
 /**

@@ -1,7 +1,12 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import type { ConfigPath } from "../config-path.ts";
+import {
+  type Exports,
+  ImportUnavailableError,
+  isTakenForCommonJs,
+  loadModule,
+} from "./load-module.ts";
 import { plainJson, textOf } from "./normalize-text.ts";
 
 const AS_MODULE = '; use the extension .mjs or .mts, or set "type": "module" in package.json';
@@ -18,23 +23,26 @@ export async function readConfigFile(file: string, configPath: ConfigPath): Prom
       `requires type stripping (Node.js 22.18 or later), but this is ${version}; upgrade, or use .js, .mjs or .json`,
     );
   }
-  let module: { readonly default?: unknown };
+  let module: Exports;
   try {
-    module = await import(/* webpackIgnore: true */ /* @vite-ignore */ pathToFileURL(file).href);
+    module = await loadModule(file);
   } catch (error) {
+    if (error instanceof ImportUnavailableError)
+      throw configPath.error(`cannot be loaded: ${error.message} (.cjs) or .json`);
     const problem = `cannot be loaded: ${nameOf(error)}${lineOf(error, file)}`;
     throw configPath.error(`${problem}${isTakenForCommonJs(error) ? AS_MODULE : ""}`);
   }
-  const { default: config } = module;
+  const config = defaultExport(module);
   if (config === undefined) {
     throw configPath.error("has no default export; expected export default defineConfig({ … })");
   }
   return config;
 }
 
-/** True if Node.js failed because it parsed an ES module as CommonJS. */
-function isTakenForCommonJs(error: unknown): boolean {
-  return error instanceof SyntaxError && /outside a module|token 'export'/.test(error.message);
+/** A file that was compiled to CommonJS has its default export inside `module.exports`. */
+function defaultExport({ default: exported }: Exports): unknown {
+  const compiled = exported as Exports | null | undefined;
+  return compiled?.["__esModule"] === true ? compiled["default"] : exported;
 }
 
 function stripsTypes(): boolean {
