@@ -3,6 +3,7 @@ import type { LockProvider } from "@holdfast/core";
 import type { LaunchedServer, ProgramKind, ServerClock } from "@holdfast/test-servers";
 import type { BenchProfile } from "./bench/bench-profile.ts";
 import type { ChaosProfile } from "./chaos/fault.ts";
+import type { OutageProfile, ServerOutageId } from "./outage-profile.ts";
 
 /** Describes one cross-process backend to the shared tests, the benchmark, chaos and soak. */
 export interface BackendFixture<Started extends Deployment = Deployment> {
@@ -18,6 +19,8 @@ export interface BackendFixture<Started extends Deployment = Deployment> {
   start(options?: StartOptions): Promise<Started>;
   /** Converts a deployment's URL to what raw drivers and other libraries accept. Default: the URL itself. */
   driverUrls?(url: string): readonly string[];
+  /** Enables the checks of G-14 and G-15. */
+  readonly outages?: OutageProfile<Started>;
   readonly bench?: BenchProfile<Started>;
   readonly chaos?: ChaosProfile<Started>;
   readonly soak?: SoakProfile;
@@ -25,8 +28,10 @@ export interface BackendFixture<Started extends Deployment = Deployment> {
 
 /** Hints for `start`. A fixture may ignore them. */
 export interface StartOptions {
-  /** Undefined for tests. Chaos kills servers, so they must not lose acknowledged writes in a crash. */
-  readonly purpose?: "bench" | "chaos" | "soak";
+  /** Undefined for most tests. Chaos kills servers, so they must not lose acknowledged writes in a crash. */
+  readonly purpose?: "bench" | "chaos" | "soak" | "outage";
+  /** The outage that will be prepared on the deployment, if it needs the backend's own commands. */
+  readonly outage?: ServerOutageId | undefined;
   /** Creates an adjustable clock for one server, which enables the clock faults. The caller disposes of it. */
   readonly newClock?: () => ServerClock | undefined;
 }

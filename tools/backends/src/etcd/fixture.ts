@@ -9,6 +9,7 @@ import {
 import { type BackendFixture, hostsOf, urlPerHost } from "../fixture.ts";
 import { etcdBench } from "./bench.ts";
 import { type EtcdDeployment, etcdFaults } from "./faults.ts";
+import { etcdOutages } from "./outages.ts";
 
 /** Every acquire and release creates a revision, so a long run needs compaction. */
 const COMPACTION = ["--auto-compaction-mode", "revision", "--auto-compaction-retention", "10000"];
@@ -20,10 +21,10 @@ export const fixture: BackendFixture<EtcdDeployment> = {
   title: "etcd",
   programs: [serverKinds.etcd],
   suite: "test",
-  async start({ purpose } = {}) {
+  async start({ purpose, outage } = {}) {
     const cluster =
-      purpose === "chaos"
-        ? await startEtcdCluster(3, { isIsolable: true })
+      purpose === "chaos" || outage === "blocked"
+        ? await startEtcdCluster(3, { isIsolable: purpose === "chaos" })
         : new EtcdCluster([await startEtcd({ args: purpose === "soak" ? COMPACTION : [] })]);
     const servers = cluster.members;
     const areHealthy = async () => (await Promise.all(servers.map(isHealthy))).every(Boolean);
@@ -37,6 +38,7 @@ export const fixture: BackendFixture<EtcdDeployment> = {
     };
   },
   driverUrls: (url) => urlPerHost(url, "http"),
+  outages: etcdOutages,
   bench: etcdBench,
   chaos: {
     about: "an etcd cluster of three members",

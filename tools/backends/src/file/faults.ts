@@ -4,7 +4,7 @@ import type { Deployment } from "../fixture.ts";
 import type { Disk } from "./disk.ts";
 
 export interface FileDeployment extends Deployment {
-  /** Undefined outside chaos runs, and without permission to mount a file system. */
+  /** Undefined if no disk fault is planned, and without permission to mount a file system. */
   readonly disk: Disk | undefined;
 }
 

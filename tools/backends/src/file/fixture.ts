@@ -9,6 +9,7 @@ import type { BackendFixture } from "../fixture.ts";
 import { mountDisk } from "./disk.ts";
 import { diskFaults, type FileDeployment } from "./faults.ts";
 import { flock } from "./flock.ts";
+import { fileOutages } from "./outages.ts";
 import { properLockfile } from "./proper-lockfile.ts";
 
 /** The name of a holder's file contains its expiry time. */
@@ -19,9 +20,9 @@ export const fixture: BackendFixture<FileDeployment> = {
   title: "Local files",
   programs: [],
   suite: "test",
-  async start({ purpose } = {}) {
+  async start({ purpose, outage } = {}) {
     const home = mkdtempSync(path.join(tmpdir(), `holdfast-locks-${process.pid}-`));
-    const disk = purpose === "chaos" ? mountDisk(home) : undefined;
+    const disk = purpose === "chaos" || outage === "read-only" ? mountDisk(home) : undefined;
     const folder = disk === undefined ? home : path.join(home, "locks");
     return {
       url: pathToFileURL(folder).href,
@@ -35,6 +36,7 @@ export const fixture: BackendFixture<FileDeployment> = {
     };
   },
   driverUrls: (url) => [fileURLToPath(url)],
+  outages: fileOutages,
   bench: {
     strategies: [
       holdfastStrategy({

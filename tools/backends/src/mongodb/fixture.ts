@@ -8,6 +8,7 @@ import type { LockClient } from "../bench/strategy.ts";
 import { tableStrategies, tableTargets } from "../bench/table-strategies.ts";
 import type { Fault } from "../chaos/fault.ts";
 import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
+import { mongodbOutages } from "./outages.ts";
 
 type MongodbDeployment = Deployment<MongodbServer> & Pick<MongodbReplicaSet, "primary">;
 
@@ -35,6 +36,7 @@ export const fixture: BackendFixture<MongodbDeployment> = {
     });
     return { ...deploymentOf(url, members), primary, ready: async () => void (await primary()) };
   },
+  outages: mongodbOutages,
   bench: {
     strategies: tableStrategies({
       id,

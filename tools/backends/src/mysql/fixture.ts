@@ -2,6 +2,7 @@ import { type MysqlServer, mysqlKind, type ServerKind, startMysql } from "@holdf
 import type { LockClient } from "../bench/strategy.ts";
 import { tableStrategies, tableTargets } from "../bench/table-strategies.ts";
 import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
+import { mysqlOutages } from "./outages.ts";
 
 const DURABLE = { "innodb-flush-log-at-trx-commit": "1", "sync-binlog": "1" };
 const BENCH_SETUP = "CREATE TABLE raw_locks (name VARBINARY(512) PRIMARY KEY)";
@@ -29,6 +30,7 @@ export function mysqlFixture(
       if (purpose === "bench") await server.query(BENCH_SETUP);
       return deploymentOf(server.url.replace("mysql", id), [server]);
     },
+    outages: mysqlOutages,
     bench: {
       strategies: tableStrategies({
         id,

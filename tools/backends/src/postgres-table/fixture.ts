@@ -7,6 +7,7 @@ import {
 import type { LockClient } from "../bench/strategy.ts";
 import { tableStrategies, tableTargets } from "../bench/table-strategies.ts";
 import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
+import { postgresTableOutages } from "./outages.ts";
 
 const id = "postgres-table";
 const BENCH_SETTINGS = { fsync: "on", shared_preload_libraries: "pg_stat_statements" };
@@ -24,15 +25,18 @@ export const fixture: BackendFixture<Deployment<PostgresServer>> = {
   async start({ purpose, newClock } = {}) {
     const settings = purpose === "bench" ? BENCH_SETTINGS : {};
     const server = await startPostgres({ settings, clock: newClock?.() });
+    // A pooler would hide how many connections the provider uses, and which account.
+    if (purpose === "outage") return deploymentOf(tableUrl(server), [server]);
     try {
       if (purpose === "bench") await server.query(BENCH_SETUP);
       const pooler = await startPgBouncer({ server, poolMode: "transaction" });
-      return deploymentOf(pooler.url.replace("postgres:", "postgres+table:"), [server, pooler]);
+      return deploymentOf(tableUrl(pooler), [server, pooler]);
     } catch (error) {
       await server.stop();
       throw error;
     }
   },
+  outages: postgresTableOutages,
   bench: {
     strategies: tableStrategies({
       id,
@@ -51,6 +55,10 @@ export const fixture: BackendFixture<Deployment<PostgresServer>> = {
   },
   chaos: { about: "one PostgreSQL server behind PgBouncer in transaction mode" },
 };
+
+function tableUrl({ url }: PostgresServer): string {
+  return url.replace("postgres:", "postgres+table:");
+}
 
 async function openRaw(url: string): Promise<LockClient<void>> {
   const { default: pg } = await import("pg");

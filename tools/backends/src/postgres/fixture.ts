@@ -2,6 +2,7 @@ import { type PostgresServer, serverKinds, startPostgres } from "@holdfast/test-
 import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
 import { postgresBench, startMeteredPostgres } from "./bench.ts";
 import { postgresFaults } from "./faults.ts";
+import { postgresOutages } from "./outages.ts";
 
 /** Enough for chaos workers with eight connections per client, and few enough for a fault to exhaust. */
 const SETTINGS = { max_connections: "120" };
@@ -28,6 +29,7 @@ export const fixture: BackendFixture<Deployment<PostgresServer>> = {
       leftovers: async () => (await server.query(LEFTOVERS)).map(({ what }) => String(what)),
     };
   },
+  outages: postgresOutages,
   bench: postgresBench,
   chaos: {
     about: "one PostgreSQL server",

@@ -9,6 +9,7 @@ import {
 } from "../redis/failover-faults.ts";
 import { redisLeftovers } from "../redis/leftovers.ts";
 import { alternateDrivers, REPLICATED_KEY_TTL_MS_MAX } from "../redis/setup.ts";
+import { clusterOutages } from "./outages.ts";
 
 export interface ClusterDeployment extends ReplicatedDeployment {
   readonly cluster: RedisCluster;
@@ -47,6 +48,7 @@ export const fixture: BackendFixture<ClusterDeployment> = {
       leftovers: () => redisLeftovers(cluster.nodes, REPLICATED_KEY_TTL_MS_MAX),
     };
   },
+  outages: clusterOutages,
   bench: { isFullOnly: true },
   chaos: {
     about: "a Redis Cluster of three masters with one replica each; locks wait for the replica",

@@ -7,6 +7,7 @@ import {
 } from "../redis/failover-faults.ts";
 import { redisLeftovers } from "../redis/leftovers.ts";
 import { alternateDrivers, REPLICATED_KEY_TTL_MS_MAX } from "../redis/setup.ts";
+import { sentinelOutages } from "./outages.ts";
 
 export interface SentinelDeployment extends ReplicatedDeployment {
   readonly group: RedisSentinels;
@@ -35,6 +36,7 @@ export const fixture: BackendFixture<SentinelDeployment> = {
       leftovers: () => redisLeftovers(servers, REPLICATED_KEY_TTL_MS_MAX),
     };
   },
+  outages: sentinelOutages,
   bench: { isFullOnly: true },
   chaos: {
     about:

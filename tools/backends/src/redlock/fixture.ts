@@ -1,5 +1,6 @@
 import { type RedisServer, serverKinds } from "@holdfast/test-servers";
 import { type BackendFixture, type Deployment, urlPerHost } from "../fixture.ts";
+import { redisOutages } from "../redis/outages.ts";
 import { redisServerFaults } from "../redis/server-faults.ts";
 import { alternateDrivers, connectClients, startIndependent } from "../redis/setup.ts";
 import { redlockBench } from "./bench.ts";
@@ -17,6 +18,7 @@ export const fixture: BackendFixture<Deployment<RedisServer>> = {
     return { ...deployment, url: `${deployment.url}?restartGuardMs=0` };
   },
   driverUrls: (url) => urlPerHost(url, "redis"),
+  outages: redisOutages,
   bench: redlockBench,
   chaos: {
     about: "three independent Redis servers",

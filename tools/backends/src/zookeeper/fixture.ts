@@ -8,6 +8,7 @@ import { contentionTargets } from "../bench/bench-profile.ts";
 import { holdfastStrategy, urlOf } from "../bench/holdfast-strategy.ts";
 import { type BackendFixture, deploymentOf, hostsOf } from "../fixture.ts";
 import { type ZookeeperDeployment, zookeeperFaults } from "./faults.ts";
+import { zookeeperOutages } from "./outages.ts";
 import { rawZookeeper } from "./raw-zookeeper.ts";
 
 const id = "zookeeper";
@@ -29,6 +30,7 @@ export const fixture: BackendFixture<ZookeeperDeployment> = {
       leftovers: async () => (await Promise.all(servers.map(leftoversOn))).flat(),
     };
   },
+  outages: zookeeperOutages,
   bench: {
     strategies: [
       holdfastStrategy({

@@ -1,0 +1,96 @@
+import type { EtcdServer } from "@holdfast/test-servers";
+import { hostsOf } from "../fixture.ts";
+import { socketsOf } from "../kernel-sockets.ts";
+import {
+  ACCOUNT,
+  type Footprint,
+  largestFootprint,
+  type OutageProfile,
+  type ServerOutage,
+  withAccount,
+} from "../outage-profile.ts";
+import type { EtcdDeployment } from "./faults.ts";
+
+const ROOT = { name: "root", password: "root-password" };
+
+export const etcdOutages: OutageProfile<EtcdDeployment> = {
+  limits: {
+    footprint: { connections: 4, requests: 64 },
+    replacementsPerMinute: 24,
+    recoveryMs: 15_000,
+  },
+  footprint: ({ servers }) => largestFootprint(servers, footprintOn),
+  async prepare(id, { servers, url }) {
+    const [server, ...others] = servers as [EtcdServer, ...EtcdServer[]];
+    if (id === "revoked") return await revoked(server, url);
+    if (id === "blocked") {
+      // A member without a quorum accepts requests and cannot complete them.
+      return {
+        url: `etcd://${hostsOf([server])}`,
+        begin: () => Promise.all(others.map((member) => member.pause())),
+        end: () => Promise.all(others.map((member) => member.resume())),
+      };
+    }
+    const { header } = await server.ask("/v3/maintenance/status", {});
+    const memberID = (header as { readonly member_id: string }).member_id;
+    const alarm = (action: string) =>
+      server.ask("/v3/maintenance/alarm", { action, memberID, alarm: "NOSPACE" });
+    return { begin: () => alarm("ACTIVATE"), end: () => alarm("DEACTIVATE") };
+  },
+};
+
+async function revoked(server: EtcdServer, url: string): Promise<ServerOutage> {
+  const addUser = async (login: typeof ROOT, token?: string): Promise<void> => {
+    await post(server, { path: "user/add", body: login, token });
+    await post(server, { path: "user/grant", body: { user: login.name, role: "root" }, token });
+  };
+  const logIn = async () => (await post(server, { path: "authenticate", body: ROOT })).token;
+  const account = { name: ACCOUNT.user, password: ACCOUNT.password };
+  await post(server, { path: "role/add", body: { name: "root" } });
+  await addUser(ROOT);
+  await addUser(account);
+  await post(server, { path: "enable", body: {} });
+  return {
+    url: withAccount(url),
+    begin: async () =>
+      post(server, { path: "user/delete", body: { name: account.name }, token: await logIn() }),
+    end: async () => addUser(account, await logIn()),
+  };
+}
+
+interface AuthRequest {
+  readonly path: string;
+  readonly body: object;
+  readonly token?: string | undefined;
+}
+
+async function post(
+  server: EtcdServer,
+  { path, body, token }: AuthRequest,
+): Promise<{ readonly token?: string }> {
+  const response = await fetch(`${server.url}/v3/auth/${path}`, {
+    method: "POST",
+    body: JSON.stringify(body),
+    headers: { connection: "close", ...(token && { authorization: token }) },
+  });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`etcd rejected ${path}: ${text}`);
+  return JSON.parse(text);
+}
+
+/** etcd has no metric for connections, so they are counted in the kernel. */
+async function footprintOn(server: EtcdServer): Promise<Footprint> {
+  const sockets = socketsOf(server.address);
+  const metrics = await server.metrics();
+  const total = (name: string): number =>
+    [...metrics.matchAll(new RegExp(`^${name}\\{.*\\} (\\S+)$`, "gm"))].reduce(
+      (sum, [, value]) => sum + Number(value),
+      0,
+    );
+  // A local server's JSON gateway keeps one connection to the same port.
+  const gatewayCount = server.source === "local" ? 1 : 0;
+  return {
+    connections: Math.max(0, (sockets?.open ?? 0) - gatewayCount),
+    requests: total("grpc_server_started_total") - total("grpc_server_handled_total"),
+  };
+}

@@ -1,0 +1,72 @@
+import type { LaunchedServer, ServerAddress } from "@holdfast/test-servers";
+import type { UrlOptions } from "./connect.ts";
+import type { Deployment } from "./fixture.ts";
+
+/** What the clients occupy on one server, including the work that they have abandoned. */
+export interface Footprint {
+  readonly connections: number;
+  /** Requests that the server is executing, has blocked or has queued. */
+  readonly requests: number;
+}
+
+/** The limits that the backend's page states under "During an outage", for one provider with default options. */
+export interface OutageLimits {
+  /** G-14: the largest footprint on one server. */
+  readonly footprint: Footprint;
+  /**
+   * G-14: how many unanswered connections the provider replaces per minute on one server. A stopped server
+   * process cannot close its side, so its kernel keeps them until it continues.
+   */
+  readonly replacementsPerMinute: number;
+  /** G-15: the longest time from when a new process can acquire a lock until a running one can. */
+  readonly recoveryMs: number;
+}
+
+/** The outages that need the backend's own commands. */
+export type ServerOutageId = "blocked" | "revoked" | "read-only";
+
+/** An outage that is ready to begin. */
+export interface ServerOutage {
+  /** The URL that clients must use, for example with the account that `begin` removes. Default: the deployment's. */
+  readonly url?: string;
+  /** Set if the outage affects only new connections. Existing ones are then reset after `begin`. */
+  readonly needsReset?: boolean;
+  begin(): Promise<unknown>;
+  end(): Promise<unknown>;
+}
+
+/** Describes how to check G-14 and G-15 on a backend. */
+export interface OutageProfile<Started extends Deployment = Deployment> {
+  readonly limits: OutageLimits;
+  /**
+   * Asks each server for the footprint of all its clients together, and returns the largest values. Excludes
+   * other servers and the fixture's own connections. Rejects or blocks while a server is down or paused.
+   */
+  footprint(deployment: Started): Promise<Footprint>;
+  /** Prepares an outage before any client connects, or returns the reason why it does not apply. */
+  prepare(id: ServerOutageId, deployment: Started): Promise<ServerOutage | string>;
+  /** Makes clients that learn addresses from the servers connect through proxies. */
+  announce?(deployment: Started, proxyOf: (server: LaunchedServer) => ServerAddress): Promise<void>;
+  /** Returns URL options for one of the providers, such as its driver. */
+  clientOptions?(clientIndex: number): Promise<UrlOptions>;
+}
+
+/** The login of the account that the `revoked` outage removes and creates again. */
+export const ACCOUNT = { user: "locker", password: "locker-password" } as const;
+
+/** Replaces the login in a URL with that of {@link ACCOUNT}. */
+export function withAccount(url: string): string {
+  return url.replace(/\/\/(?:[^@/]*@)?/, `//${ACCOUNT.user}:${ACCOUNT.password}@`);
+}
+
+/** Measures every server and returns the largest values. */
+export async function largestFootprint<Server>(
+  servers: readonly Server[],
+  measure: (server: Server) => Promise<Footprint>,
+): Promise<Footprint> {
+  const all = await Promise.all(servers.map(measure));
+  return {
+    connections: Math.max(0, ...all.map(({ connections }) => connections)),
+    requests: Math.max(0, ...all.map(({ requests }) => requests)),
+  };
+}

@@ -1,0 +1,72 @@
+import type { PostgresServer } from "@holdfast/test-servers";
+import type { Deployment } from "../fixture.ts";
+import {
+  ACCOUNT,
+  type Footprint,
+  type OutageProfile,
+  type ServerOutage,
+  withAccount,
+} from "../outage-profile.ts";
+
+type PostgresDeployment = Deployment<PostgresServer>;
+
+/** The fixture's own connections have no application name. */
+const FOOTPRINT = `SELECT count(*) AS connections, count(*) FILTER (WHERE state = 'active') AS requests
+  FROM pg_stat_activity WHERE backend_type = 'client backend' AND application_name <> ''`;
+const END_SESSIONS = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name <> ''`;
+
+export const postgresOutages: OutageProfile<PostgresDeployment> = {
+  limits: {
+    footprint: { connections: 8, requests: 8 },
+    replacementsPerMinute: 24,
+    recoveryMs: 12_000,
+  },
+  footprint: postgresFootprint,
+  async prepare(id, deployment) {
+    const server = serverOf(deployment);
+    if (id === "read-only") return demoted(server);
+    if (id === "blocked") {
+      // With this standby name, which is Neon's, new sessions wait for a confirmation of every token.
+      // The server does not notice that a client has disconnected during that wait.
+      const requireStandby = async (name: string): Promise<void> => {
+        await server.query(`ALTER SYSTEM SET synchronous_standby_names = '${name}'`);
+        await server.query("SELECT pg_reload_conf()");
+      };
+      return {
+        needsReset: true,
+        begin: () => requireStandby("walproposer"),
+        end: () => requireStandby(""),
+      };
+    }
+    const create = () => server.query(`CREATE USER ${ACCOUNT.user}`);
+    await create();
+    return {
+      url: withAccount(deployment.url),
+      // Advisory locks need no privilege, so the sessions of a dropped role would keep working.
+      begin: () => server.query(`DROP USER ${ACCOUNT.user}`).then(() => server.query(END_SESSIONS)),
+      end: create,
+    };
+  },
+};
+
+/** The database server of a deployment. A pooler comes after it. */
+export function serverOf({ servers }: PostgresDeployment): PostgresServer {
+  return servers[0] as PostgresServer;
+}
+
+export async function postgresFootprint(deployment: PostgresDeployment): Promise<Footprint> {
+  const [row] = await serverOf(deployment).query(FOOTPRINT);
+  return { connections: Number(row?.["connections"]), requests: Number(row?.["requests"]) };
+}
+
+/** Restarts the server as a standby, and promotes it at the end. */
+export function demoted(server: PostgresServer): ServerOutage {
+  return {
+    async begin() {
+      const [row] = await server.query("SHOW data_directory");
+      await server.query(`COPY (SELECT) TO '${row?.["data_directory"]}/standby.signal'`);
+      await server.restart({ keepData: true });
+    },
+    end: () => server.promote(),
+  };
+}
