@@ -24,7 +24,7 @@ import {
   type TryUsingResult,
   type UsingOptions,
 } from "@holdfast/core";
-import { provideListing } from "@holdfast/core/provider";
+import { forwardSets, provideListing } from "@holdfast/core/provider";
 import type { ConfigPath } from "./config-path.ts";
 
 /** The basic operations of a {@link ConnectedLockManager}. Implement this interface in a wrapper or a mock. */
@@ -77,6 +77,7 @@ export class BackendLocks implements ConnectedLockManager {
     this.#configPath = configPath;
     this.#clock = clock;
     this.#chosen = this.backend(chosen);
+    forwardSets(this, ORIGINAL_ACQUIRE, this.#chosen);
     provideListing(this, (prefix) => listLocks(this.#chosen, { prefix }));
   }
 
@@ -205,3 +206,5 @@ export class BackendLocks implements ConnectedLockManager {
     await this.close();
   }
 }
+
+const ORIGINAL_ACQUIRE = BackendLocks.prototype.acquire;

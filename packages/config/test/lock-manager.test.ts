@@ -1,6 +1,7 @@
-import { manualClock } from "@holdfast/core";
-import { expect, test } from "vitest";
+import { acquireAll, manualClock } from "@holdfast/core";
+import { expect, onTestFinished, test } from "vitest";
 import { connectLocks } from "../src/index.ts";
+import { startBackends } from "./backends.ts";
 
 const TWO_BACKENDS = { backends: { first: "memory:", second: "memory:" } };
 
@@ -42,4 +43,16 @@ test("whenIdle times out while any backend is in use", async () => {
   const idle = locks.whenIdle({ timeoutMs: 1_000 });
   await clock.advance(1_000);
   expect(await idle).toBe(false);
+});
+
+test("the method and the function both request the free names of a set together", async () => {
+  const backends = await startBackends(["redis"]);
+  onTestFinished(() => backends.stop());
+  await using locks = await connectLocks(backends.urlOf("redis"));
+  for (const acquire of [locks.acquireAll.bind(locks), acquireAll.bind(undefined, locks)]) {
+    const pending = acquire(["a", "b", "c"]);
+    // No response has arrived yet, so the set waits for its last name only if it has requested all of them.
+    expect(await locks.tryAcquire("c")).toBeUndefined();
+    await (await pending).release();
+  }
 });

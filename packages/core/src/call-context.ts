@@ -1,8 +1,7 @@
 import type { Settings } from "./settings.ts";
-import type { Speculation } from "./waiting/speculation.ts";
 
 /**
- * Data that `acquireAll`, `once` and `lead` exchange with the `Locks` that serves their call. It travels in the call's
+ * Data that the composed functions exchange with the `Locks` that serves their call. It travels in the call's
  * options under a symbol, so it passes through any wrapper that forwards or spreads the options.
  */
 export interface CallContext {
@@ -11,8 +10,6 @@ export interface CallContext {
   readonly isScheduledJob?: boolean;
   /** Set by the `Locks` on the first call. Stays undefined with an independent implementation of `Locks`. */
   receiver?: { readonly settings: Settings; readonly startedAtMs: number };
-  /** Set by `acquireAll` for the synchronous part of each `acquire`. */
-  speculation?: Speculation | undefined;
 }
 
 const CONTEXT = Symbol("holdfast.call");

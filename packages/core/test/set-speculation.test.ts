@@ -6,6 +6,7 @@ import {
   type Locks,
   usingAll,
 } from "../src/index.ts";
+import { forwardSets } from "../src/provider.ts";
 import { faultyProvider, settled, unknownFault } from "./faulty-provider.ts";
 
 const ROUND_TRIP_MS = 10;
@@ -54,7 +55,7 @@ describe("a set of free names", () => {
     [20, { minHoldMs: 5_000 }, 20],
   ])("%i names with %j take %i round trips", async (count, options, expected) => {
     const { locks, roundTripsOf, requested } = distantBackend();
-    const set = acquireAll(locks, seats(count), options);
+    const set = locks.acquireAll(seats(count), options);
     expect(await roundTripsOf(set)).toBe(expected);
     expect(requested()).toHaveLength(count);
     expect(await roundTripsOf((await set).release())).toBeLessThanOrEqual(1);
@@ -70,11 +71,18 @@ describe("a set of free names", () => {
     },
   );
 
-  test("takes one round trip through a wrapper that forwards the options", async () => {
+  test("is acquired name by name through a wrapper, which sees every name", async () => {
+    const { locks, roundTripsOf, requested } = distantBackend();
+    const acquire: Locks["acquire"] = (name, options) => locks.acquire(`app/${name}`, options);
+    expect(await roundTripsOf(acquireAll({ acquire }, ["b", "a", "c"]))).toBe(3);
+    expect(requested()).toEqual(["app/a", "app/b", "app/c"]);
+  });
+
+  test("takes one round trip through a wrapper that declares that it only forwards", async () => {
     const { locks, roundTripsOf } = distantBackend();
-    const acquire: Locks["acquire"] = (name, options) =>
-      locks.acquire(`app/${name}`, { ...options });
-    expect(await roundTripsOf(acquireAll({ acquire }, seats(20)))).toBe(1);
+    const wrapper = { acquire: locks.acquire.bind(locks) };
+    forwardSets(wrapper, wrapper.acquire, locks);
+    expect(await roundTripsOf(acquireAll(wrapper, seats(20)))).toBe(1);
   });
 
   test("may be larger than limits.waitersMax", async () => {
@@ -101,11 +109,19 @@ describe("a set with a conflict", () => {
       locks.acquire(name, { ...options, ...(name === "c" && { minHoldMs: 60_000 }) }),
   };
 
-  describe.each(Object.entries(wrappers))("through a wrapper that %s", (_, wrap) => {
+  const routes: [string, (locks: Locks) => Pick<Locks, "acquire">][] = [
+    ["directly", (locks) => locks],
+    ...Object.entries(wrappers).map(([title, wrap]): (typeof routes)[number] => [
+      `through a wrapper that ${title}`,
+      (locks) => ({ acquire: wrap(locks) }),
+    ]),
+  ];
+
+  describe.each(routes)("acquired %s", (_, route) => {
     test.each(names)("G-07 holds no later name while it waits for %s", async (taken) => {
       const { locks, others, clock, heldOf } = distantBackend();
       const lease = await others.acquire(taken);
-      const set = acquireAll({ acquire: wrap(locks) }, names);
+      const set = acquireAll(route(locks), names);
       await clock.advance(1_000);
       expect(await heldOf(names)).toEqual(names.filter((name) => name <= taken));
       await lease.release();

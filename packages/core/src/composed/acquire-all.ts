@@ -56,7 +56,7 @@ export async function usingAll<Token extends bigint | undefined, Result>(
   const { reentrant = false, ...rest } = options;
   checkFunction(work, "work");
   checkBoolean(reentrant, "reentrant");
-  const set = await acquireSet(new SetAcquisition(locks, rest, reentrant), names);
+  const set = await acquireSet<Token>(new SetAcquisition(locks, rest, reentrant), names);
   try {
     return await runLocked([...new Set(set.leases)], () => work(set), reentrant);
   } finally {
@@ -65,7 +65,7 @@ export async function usingAll<Token extends bigint | undefined, Result>(
 }
 
 async function acquireSet<Token extends bigint | undefined>(
-  acquisition: SetAcquisition<Token>,
+  acquisition: SetAcquisition,
   names: readonly string[],
 ): Promise<LeaseSet<Token>> {
   checkNames(names);

@@ -5,17 +5,15 @@ import { LockError } from "../lock-error.ts";
 import type { Locks } from "../locks.ts";
 import type { AcquireOptions } from "../locks-options.ts";
 import { systemClock } from "../time/clock.ts";
-import type { Speculation } from "../waiting/speculation.ts";
+import type { NameRequest } from "../waiting/speculation.ts";
+import { requestNames } from "./set-requests.ts";
 
 /** Maximum number of concurrent requests, so that a large set does not cause timeouts on a backend without batching. */
 const BATCH_SIZE_MAX = 64;
 
-/** One call of `acquire`. Its promises never reject. */
-interface Request<Token extends bigint | undefined> {
-  readonly name: string;
-  readonly result: Promise<{ readonly lease: Lease<Token> } | { readonly error: unknown }>;
-  /** See {@link Speculation.isGranted}. */
-  readonly isGranted: Promise<boolean> | undefined;
+/** A {@link NameRequest} whose promises never reject. */
+interface Request extends Omit<NameRequest, "lease"> {
+  readonly result: Promise<{ readonly lease: Lease } | { readonly error: unknown }>;
 }
 
 /**
@@ -26,22 +24,22 @@ interface Request<Token extends bigint | undefined> {
  * one. A set never keeps a later name while it waits for an earlier name, which rules out deadlocks, and it backs off
  * at most once, which rules out livelocks.
  */
-export class SetAcquisition<Token extends bigint | undefined> {
-  readonly #locks: Pick<Locks<Token>, "acquire">;
+export class SetAcquisition {
+  readonly #locks: Pick<Locks, "acquire">;
   readonly #options: AcquireOptions;
   readonly #context: CallContext;
-  readonly #held = new Map<string, Lease<Token>>();
+  readonly #held = new Map<string, Lease>();
   readonly #systemStartMs = systemClock.monotonicMs();
   #hadConflict = false;
 
-  constructor(locks: Pick<Locks<Token>, "acquire">, options: AcquireOptions, isReentrant: boolean) {
+  constructor(locks: Pick<Locks, "acquire">, options: AcquireOptions, isReentrant: boolean) {
     this.#locks = locks;
     this.#options = options;
     this.#context = { isReentrant };
   }
 
   /** Returns a valid lease for every name, or releases all leases and throws. */
-  async run(names: readonly string[]): Promise<ReadonlyMap<string, Lease<Token>>> {
+  async run(names: readonly string[]): Promise<ReadonlyMap<string, Lease>> {
     const held = this.#held;
     // The default sort compares code units, so the order does not depend on the locale.
     const sorted = [...new Set(names)].sort();
@@ -76,36 +74,21 @@ export class SetAcquisition<Token extends bigint | undefined> {
     return this.#remainingOptions().waitMs === 0;
   }
 
-  /** Stops after a request that may wait for a holder, because no later name may be held during that wait. */
-  #sendBatch(names: readonly string[]): readonly Request<Token>[] {
-    // The first acquire receives the caller's options unchanged, so that it validates them.
+  #sendBatch(names: readonly string[]): readonly Request[] {
+    // The first request receives the caller's options unchanged, so that it validates them.
     const options = this.#held.size === 0 ? this.#options : this.#remainingOptions();
-    const requests: Request<Token>[] = [];
-    for (const name of names) {
-      const speculation: Speculation = { isAhead: requests.length > 0 };
-      // Only a `Locks` that receives the call synchronously sees the speculation. Any other `acquire` might ignore it.
-      this.#context.speculation = speculation;
-      const promise = this.#acquire(name, options);
-      this.#context.speculation = undefined;
-      requests.push({ name, result: resultOf(promise), isGranted: speculation.isGranted });
-      // A wrapper that returns its own promise may wait for another lock, or treat a refused attempt as a failure.
-      if (speculation.isGranted === undefined || speculation.promise !== promise) break;
-    }
-    return requests;
-  }
-
-  #acquire(name: string, options: AcquireOptions): Promise<Lease<Token>> {
-    try {
-      return this.#locks.acquire(name, withContext(options, this.#context));
-    } catch (error) {
-      return Promise.reject(error);
-    }
+    const requests = requestNames(this.#locks, names, withContext(options, this.#context));
+    return requests.map(({ name, lease, isGranted }) => ({
+      name,
+      result: resultOf(lease),
+      isGranted,
+    }));
   }
 
   /** Records all leases before it throws the first error, so that none is left unreleased. */
-  async #keep(requests: readonly Request<Token>[]): Promise<void> {
+  async #keep(requests: readonly Request[]): Promise<void> {
     const errors: unknown[] = [];
-    const record = async (request: Request<Token>): Promise<void> => {
+    const record = async (request: Request): Promise<void> => {
       const result = await request.result;
       if ("lease" in result) this.#held.set(request.name, result.lease);
       else errors.push(result.error);
@@ -125,11 +108,7 @@ export class SetAcquisition<Token extends bigint | undefined> {
   }
 }
 
-type AnyRequest = Request<bigint | undefined>;
-
-async function resultOf<Token extends bigint | undefined>(
-  promise: Promise<Lease<Token>>,
-): Request<Token>["result"] {
+async function resultOf(promise: Promise<Lease>): Request["result"] {
   try {
     return { lease: await promise };
   } catch (error) {
@@ -138,14 +117,14 @@ async function resultOf<Token extends bigint | undefined>(
 }
 
 /** Returns the number of requests before the first attempt that was refused or failed. */
-async function countInOrder(requests: readonly AnyRequest[]): Promise<number> {
+async function countInOrder(requests: readonly Request[]): Promise<number> {
   for (const [index, { isGranted }] of requests.entries()) {
     if ((await isGranted) === false) return index;
   }
   return requests.length;
 }
 
-async function undo(request: AnyRequest): AnyRequest["result"] {
+async function undo(request: Request): Request["result"] {
   const result = await request.result;
   if ("lease" in result) await releaseUnused(result.lease);
   return result;

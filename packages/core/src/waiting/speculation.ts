@@ -2,17 +2,12 @@ import type { Lease } from "../lease.ts";
 import { LockError } from "../lock-error.ts";
 import type { AcquireSettings } from "../settings.ts";
 
-/** The part of a call's context with which `acquireAll` requests several names in one round trip. */
-export interface Speculation {
-  /** True if earlier names of the set are not held yet. The call must then make a single attempt and not wait. */
-  readonly isAhead: boolean;
-  /**
-   * Whether the call's first attempt was granted. The `Locks` sets it only if it will settle without waiting for a
-   * holder. Otherwise the call is an ordinary acquire.
-   */
-  isGranted?: Promise<boolean> | undefined;
-  /** The promise that the `Locks` returned for the call. */
-  promise?: Promise<unknown>;
+/** The request for one name of a set. */
+export interface NameRequest {
+  readonly name: string;
+  readonly lease: Promise<Lease>;
+  /** Whether the first attempt was granted. Undefined if the request may wait for a holder before that is known. */
+  readonly isGranted?: Promise<boolean> | undefined;
 }
 
 /**
@@ -23,26 +18,15 @@ export function maySpeculate({ waitMs, minHoldMs }: AcquireSettings): boolean {
   return waitMs !== 0 && minHoldMs === undefined;
 }
 
-/** Runs a single attempt, which may throw synchronously. A refusal rejects, because `acquire` must return a lease. */
-export async function attemptAhead<Held extends Lease>(
+/** Runs a single attempt, which may throw synchronously. A refusal rejects with the error for a set that is out of time. */
+export async function attemptAhead(
   lockName: string,
-  attempt: () => Promise<Held | undefined>,
-): Promise<Held> {
+  attempt: () => Promise<Lease | undefined>,
+): Promise<Lease> {
   const lease = await attempt();
   if (lease !== undefined) return lease;
   const message = `lock ${JSON.stringify(lockName)} was not acquired: it is held by another caller`;
   throw new LockError("WAIT_TIMEOUT", message, { lockName });
-}
-
-/** Records the promise of a call that cannot wait for a holder, and returns it. */
-export function reportAttempt<Value>(
-  speculation: Speculation | undefined,
-  promise: Promise<Value>,
-): Promise<Value> {
-  if (speculation === undefined) return promise;
-  speculation.isGranted = isFulfilled(promise);
-  speculation.promise = promise;
-  return promise;
 }
 
 export function isFulfilled(promise: Promise<unknown>): Promise<boolean> {
