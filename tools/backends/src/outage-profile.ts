@@ -33,6 +33,8 @@ export interface ServerOutage {
   readonly needsReset?: boolean;
   begin(): Promise<unknown>;
   end(): Promise<unknown>;
+  /** Replaces the profile's probe during the outage, for example because some servers are paused. */
+  footprint?(): Promise<Footprint>;
 }
 
 /** Describes how to check G-14 and G-15 on a backend. */

@@ -29,6 +29,7 @@ export const etcdOutages: OutageProfile<EtcdDeployment> = {
         url: `etcd://${hostsOf([server])}`,
         begin: () => Promise.all(others.map((member) => member.pause())),
         end: () => Promise.all(others.map((member) => member.resume())),
+        footprint: () => footprintOn(server),
       };
     }
     const { header } = await server.ask("/v3/maintenance/status", {});

@@ -1,0 +1,170 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, type TestContext, test, vi } from "vitest";
+import {
+  type BackendFixture,
+  type OutageLimits,
+  withOptions,
+} from "../../tools/backends/dist/index.js";
+import { until } from "../../tools/test-servers/dist/index.js";
+import { Application, connect } from "./application.ts";
+import { PENDING } from "./pending.ts";
+import { type Outage, type Sample, SCENARIOS, type Scenario, type Setting } from "./scenarios.ts";
+
+/** Two providers, so that each also waits for the other's locks. The server reports their sum. */
+const APPLICATION_COUNT = 2;
+const SAMPLE_EVERY_MS = 1_000;
+/** Requests that were under way when an outage began may still succeed. */
+const ONSET_MS = 1_500;
+/** Bounds the steps that no guarantee covers, such as the recovery of the servers themselves. */
+const SETUP_MS_MAX = 60_000;
+/** The tests mostly wait. */
+const CONCURRENT_TEST_COUNT = 20;
+
+/** The state of one test. */
+interface Run extends Setting {
+  readonly scenario: Scenario;
+  readonly outage: Outage;
+  readonly applications: readonly Application[];
+  readonly context: TestContext;
+}
+
+/** Defines a test of G-14 and G-15 for every scenario on every backend. Each test starts its own servers. */
+export function defineOutageTests(fixtures: readonly BackendFixture[], outageMs: number): void {
+  vi.setConfig({ maxConcurrency: CONCURRENT_TEST_COUNT });
+  const timeout = outageMs + 4 * SETUP_MS_MAX;
+  describe.concurrent("G-14 G-15 the footprint is bounded and a running process recovers", () => {
+    for (const scenario of SCENARIOS) {
+      for (const fixture of fixtures) {
+        test(`${fixture.id}: ${scenario.title}`, { timeout }, async (context) => {
+          const isPending = PENDING.includes(`${fixture.id} ${scenario.id}`);
+          context.skip(isPending && process.env["PENDING"] === undefined, "known to fail");
+          const run = await start(fixture, scenario, context);
+          const { count = 1 } = scenario;
+          for (let done = 0; done < count; done += 1) {
+            await checkFootprint(run, outageMs / count);
+            await checkRecovery(run);
+          }
+        });
+      }
+    }
+  });
+}
+
+/** Starts the servers and the applications, and resolves when every caller has held its lock. */
+async function start(
+  fixture: BackendFixture,
+  scenario: Scenario,
+  context: TestContext,
+): Promise<Run> {
+  const profile = fixture.outages ?? context.skip("the fixture has no outage profile");
+  const own = (resource: AsyncDisposable): void =>
+    context.onTestFinished(async () => await resource[Symbol.asyncDispose]());
+  const deployment = await fixture.start({ purpose: "outage", outage: scenario.serverOutage });
+  own(deployment);
+  const outage = await scenario.prepare({ deployment, profile, own });
+  if (typeof outage === "string") return context.skip(outage);
+  const applications: Application[] = [];
+  while (applications.length < APPLICATION_COUNT) {
+    const options = (await profile.clientOptions?.(applications.length)) ?? {};
+    const application = new Application(await connect(withOptions(outage.url, options)));
+    own(application);
+    applications.push(application);
+  }
+  await untilAllServed(applications, SETUP_MS_MAX);
+  return { deployment, profile, own, scenario, outage, applications, context };
+}
+
+/** G-14: runs the outage and compares the largest footprint with the documented limits. */
+async function checkFootprint(run: Run, outageMs: number): Promise<void> {
+  const { deployment, profile, outage, applications, scenario, context } = run;
+  const samples: Sample[] = [await profile.footprint(deployment)];
+  await outage.begin();
+  const begunAtMs = performance.now();
+  try {
+    while (performance.now() - begunAtMs < outageMs) {
+      await sleep(SAMPLE_EVERY_MS);
+      samples.push(await (outage.footprint?.() ?? profile.footprint(deployment)));
+    }
+    const served = applications.map((one) => one.callersServedSince(begunAtMs + ONSET_MS));
+    if (!scenario.staysUsable) {
+      context.expect(Math.max(...served), "callers that the outage did not affect").toBe(0);
+    }
+  } finally {
+    await outage.end();
+  }
+  const limits = limitsOf(profile.limits, performance.now() - begunAtMs);
+  const peakOf = (key: keyof Sample) => Math.max(...samples.map((sample) => sample[key] ?? 0));
+  await context.annotate(
+    `${peakOf("connections")} connections, ${peakOf("requests")} requests, ${peakOf("abandoned")} abandoned`,
+  );
+  for (const key of ["connections", "requests", "abandoned"] as const) {
+    context.expect(peakOf(key), `G-14 ${key}`).toBeLessThanOrEqual(limits[key]);
+  }
+  if (deployment.servers.length > 0) {
+    context.expect(peakOf("connections"), "connections seen by the probe").toBeGreaterThan(0);
+  }
+}
+
+function limitsOf(
+  { footprint, replacementsPerMinute }: OutageLimits,
+  outageMs: number,
+): Required<Sample> {
+  const replacements = Math.ceil((replacementsPerMinute * outageMs) / 60_000);
+  return {
+    connections: APPLICATION_COUNT * footprint.connections,
+    requests: APPLICATION_COUNT * footprint.requests,
+    abandoned: APPLICATION_COUNT * (footprint.connections + replacements),
+  };
+}
+
+/** G-15: once a new provider has acquired a lock, the running ones must follow within the documented time. */
+async function checkRecovery({ profile, outage, applications, context }: Run): Promise<void> {
+  await retry("a new provider acquires a lock", SETUP_MS_MAX, async (signal) => {
+    await using locks = await connect(outage.url);
+    await locks.using(crypto.randomUUID(), () => {}, { signal });
+  });
+  const possibleAtMs = performance.now();
+  await Promise.all(
+    applications.map(({ locks }) =>
+      retry("G-15 a running provider acquires a lock", profile.limits.recoveryMs, (signal) =>
+        locks.using(crypto.randomUUID(), () => {}, { signal }),
+      ),
+    ),
+  );
+  await context.annotate(`recovered in ${Math.round(performance.now() - possibleAtMs)} ms`);
+  // A name that was held when the outage began may stay locked, for new processes too, until its TTL has passed.
+  await untilAllServed(applications, SETUP_MS_MAX);
+}
+
+async function untilAllServed(
+  applications: readonly Application[],
+  timeoutMs: number,
+): Promise<void> {
+  const sinceMs = performance.now();
+  const areServed = () => applications.every((one) => one.areAllServedSince(sinceMs));
+  await until("every caller acquires its lock", areServed, timeoutMs).catch((error: Error) => {
+    throw new Error(
+      `${error.message}; ${applications.map(({ lastError }) => lastError).join("; ")}`,
+    );
+  });
+}
+
+/** Repeats `attempt` until it succeeds. Rejects with the last errors after `timeoutMs`. */
+async function retry(
+  goal: string,
+  timeoutMs: number,
+  attempt: (signal: AbortSignal) => Promise<unknown>,
+): Promise<void> {
+  const signal = AbortSignal.timeout(timeoutMs);
+  const errors = new Set<string>();
+  while (!signal.aborted) {
+    try {
+      await attempt(signal);
+      return;
+    } catch (error) {
+      errors.add(String(error));
+      await sleep(100);
+    }
+  }
+  throw new Error(`not within ${timeoutMs} ms: ${goal}; ${[...errors].slice(-2).join("; ")}`);
+}

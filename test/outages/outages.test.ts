@@ -1,0 +1,7 @@
+import { fixtures } from "../../tools/backends/dist/index.js";
+import { defineOutageTests } from "./outage-tests.ts";
+
+defineOutageTests(
+  fixtures.filter(({ suite }) => suite === "test"),
+  10_000,
+);
