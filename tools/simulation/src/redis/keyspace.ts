@@ -29,12 +29,12 @@ const UNFLUSHED_US = 1_000_000;
 export class Keyspace {
   readonly #entries = new Map<string, Entry>();
   readonly #unflushed = new UndoLog<Entry>(UNFLUSHED_US);
-  readonly #publish: (channel: string, message: string) => void;
+  readonly #publish: (channel: string, message: string) => number;
   #nowUs = 0;
   #nowMs = 0;
 
   /** `publish` is told what scripts publish, in their order. */
-  constructor(publish: (channel: string, message: string) => void) {
+  constructor(publish: (channel: string, message: string) => number) {
     this.#publish = publish;
   }
 
@@ -129,8 +129,8 @@ export class Keyspace {
   }
 
   /** As PUBLISH. */
-  publish(channel: string, message: string): void {
-    this.#publish(channel, message);
+  publish(channel: string, message: string): number {
+    return this.#publish(channel, message);
   }
 
   /** The keys that exist, in the order of their making. */

@@ -10,4 +10,10 @@ export const NO_SCRIPT: ReplyError = new ReplyError(
 export const WRONG_TYPE: ReplyError = new ReplyError(
   "WRONGTYPE Operation against a key holding the wrong kind of value",
 );
-export const FENCE_MAX: ReplyError = new ReplyError("FENCEMAX the fence counter is at its largest");
+export const NOT_AN_INTEGER: ReplyError = new ReplyError(
+  "ERR value is not an integer or out of range",
+);
+export const NOT_A_FLOAT: ReplyError = new ReplyError("ERR value is not a valid float");
+export const INVALID_EXPIRY: ReplyError = new ReplyError(
+  "ERR invalid expire time in 'set' command",
+);

@@ -106,5 +106,13 @@ describe("a clock that is set", () => {
 test("an unsupported command throws instead of returning a reply", () => {
   const { server } = serverAt(0);
   expect(() => server.execute(["LPUSH", "key", "value"])).toThrow("not simulated");
-  expect(() => server.execute(["eval", "return 1", "0"])).toThrow("without a state machine");
+  const script = "return redis.pcall('LPUSH', 'key', 'value')";
+  expect(() => server.execute(["eval", script, "0"])).toThrow("LPUSH is not simulated");
+});
+
+test("a script cannot leave a global variable for the next script", () => {
+  const { server } = serverAt(0);
+  expect(server.execute(["eval", "leaked = 1", "0"])).toBeInstanceOf(Error);
+  expect(server.execute(["eval", "return leaked", "0"])).toBeInstanceOf(Error);
+  expect(server.execute(["eval", "return {1.9, 'a', false}", "0"])).toEqual([1, "a", null]);
 });

@@ -1,10 +1,9 @@
-import { createHash } from "node:crypto";
-import type { Script } from "@holdfast/redis/scripts";
+import { executeCommand, OK } from "./commands.ts";
 import { Keyspace } from "./keyspace.ts";
+import { runScript, sha1 } from "./lua.ts";
+import { operand } from "./operand.ts";
 import { PushMessage } from "./push-message.ts";
-import { NO_SCRIPT, ReplyError, WRONG_TYPE } from "./reply-error.ts";
-import { operand, type ScriptMachine } from "./script-machine.ts";
-import { type KnownScript, knownScripts } from "./script-machines.ts";
+import { NO_SCRIPT, ReplyError } from "./reply-error.ts";
 
 /** What a crash takes: all of memory, what was written in the last second, or nothing. */
 export type CrashLoss = "nothing" | "last-second" | "everything";
@@ -20,10 +19,6 @@ interface SimulatedRedisOptions {
 /** How a connection is told what it did not ask for. */
 type Push = (message: PushMessage) => void;
 
-const scriptOfText: ReadonlyMap<string, KnownScript> = new Map(
-  knownScripts.map((known) => [known.script.text, known]),
-);
-
 /**
  * One Redis server, single-threaded and in memory, for exactly the commands that `@holdfast/redis` sends
  * and the few with which an operator or a test disturbs it. Expiry, TIME and uptime all follow the wall
@@ -32,8 +27,8 @@ const scriptOfText: ReadonlyMap<string, KnownScript> = new Map(
 export class SimulatedRedis {
   readonly #nowUs: () => number;
   readonly #keyspace: Keyspace;
-  /** The script cache, by hash. */
-  readonly #loaded = new Map<string, KnownScript>();
+  /** The script cache: source text by SHA-1 hash. */
+  readonly #loaded = new Map<string, string>();
   /** Of each channel. Connections that have ended stay: what they are told goes nowhere. */
   readonly #subscribers = new Map<string, Push[]>();
   #runId = "";
@@ -44,9 +39,9 @@ export class SimulatedRedis {
     this.#nowUs = nowUs;
     this.#keyspace = new Keyspace((channel, text) => {
       onPublish?.(channel, text);
-      for (const push of this.#subscribers.get(channel) ?? []) {
-        push(new PushMessage(channel, text));
-      }
+      const subscribers = this.#subscribers.get(channel) ?? [];
+      for (const push of subscribers) push(new PushMessage(channel, text));
+      return subscribers.length;
     });
     this.start(runId);
   }
@@ -100,9 +95,9 @@ export class SimulatedRedis {
   #reply(command: readonly string[]): unknown {
     switch (command[0]) {
       case "evalsha":
-        return this.#run(this.#loaded.get(operand(command, 1))?.machine, command);
+        return this.#run(this.#loaded.get(operand(command, 1)), command);
       case "eval":
-        return this.#run(this.#load(operand(command, 1)).machine, command);
+        return this.#run(this.#load(operand(command, 1)), command);
       case "INFO":
         return this.#info();
       case "PING":
@@ -115,8 +110,10 @@ export class SimulatedRedis {
       case "FLUSHALL":
         this.#keyspace.clear();
         return "OK";
-      default:
-        return this.#keyCommand(command);
+      default: {
+        const reply = executeCommand(this.#keyspace, command);
+        return reply === OK ? "OK" : reply;
+      }
     }
   }
 
@@ -127,23 +124,21 @@ export class SimulatedRedis {
     return ["subscribe", channel, 1];
   }
 
-  #run(machine: ScriptMachine | undefined, command: readonly string[]): unknown {
-    if (machine === undefined) return NO_SCRIPT;
+  #run(source: string | undefined, command: readonly string[]): unknown {
+    if (source === undefined) return NO_SCRIPT;
     const argsAt = 3 + Number(command[2]);
-    return machine(this.#keyspace, command.slice(3, argsAt), command.slice(argsAt));
+    const operands = { keys: command.slice(3, argsAt), argv: command.slice(argsAt) };
+    return runScript(source, operands, (inner) => executeCommand(this.#keyspace, inner));
   }
 
-  /** The script of a text or hash that was sent, for who watches. */
-  scriptOf(name: string): Script | undefined {
-    return (this.#loaded.get(name) ?? knownAs(name))?.script;
+  /** Returns the source of a cached script. */
+  sourceOf(sha: string): string | undefined {
+    return this.#loaded.get(sha);
   }
 
-  #load(text: string): KnownScript {
-    const known = knownAs(text);
-    if (known === undefined) throw new Error("a script without a state machine was sent");
-    const { script } = known;
-    this.#loaded.set(text === script.text ? script.sha : hashOf(text), known);
-    return known;
+  #load(source: string): string {
+    this.#loaded.set(sha1(source), source);
+    return source;
   }
 
   #script(verb: string): string {
@@ -157,60 +152,6 @@ export class SimulatedRedis {
     const uptimeS = secondsOf(this.#keyspace.nowUs) - secondsOf(this.#startedUs);
     return `# Server\r\nrun_id:${this.#runId}\r\nuptime_in_seconds:${uptimeS}\r\n`;
   }
-
-  /** What operators and foreign programs do to single keys. */
-  #keyCommand(command: readonly string[]): unknown {
-    const keyspace = this.#keyspace;
-    const key = operand(command, 1);
-    switch (command[0]) {
-      case "GET":
-        return keyspace.get(key) ?? null;
-      case "SET":
-        return this.#set(key, command);
-      case "DEL":
-        return keyspace.delete(key) ? 1 : 0;
-      case "HGETALL":
-        return [...keyspace.fields(key)].flat();
-      case "ZRANGE":
-        return [...keyspace.scores(key)]
-          .sort(([one, a], [other, b]) => a - b || (one < other ? -1 : 1))
-          .flatMap(([member, score]) => [member, String(score)]);
-      case "PTTL":
-        return keyspace.remainingMs(key);
-      case "SADD":
-        return this.#addToSet(key);
-      default:
-        throw new Error(`${command[0]} is not simulated`);
-    }
-  }
-
-  /** SET key value [NX] [PX ttlMs]. */
-  #set(key: string, command: readonly string[]): "OK" | null {
-    const hasNx = command[3] === "NX";
-    if (hasNx && this.#keyspace.has(key)) return null;
-    const ttlMs = command[hasNx ? 5 : 4];
-    this.#keyspace.set(key, operand(command, 2), ttlMs === undefined ? undefined : Number(ttlMs));
-    return "OK";
-  }
-
-  /** A value that is not a string, always of the same one member. */
-  #addToSet(key: string): 0 | 1 {
-    if (this.#keyspace.has(key)) {
-      if (!this.#keyspace.isForeign(key)) throw WRONG_TYPE;
-      return 0;
-    }
-    this.#keyspace.set(key, undefined);
-    return 1;
-  }
-}
-
-/** A script may end with a comment that names its server. */
-function knownAs(text: string): KnownScript | undefined {
-  return scriptOfText.get(text) ?? scriptOfText.get(text.replace(/\n-- .*$/, ""));
-}
-
-function hashOf(text: string): string {
-  return createHash("sha1").update(text).digest("hex");
 }
 
 function secondsOf(us: number): number {

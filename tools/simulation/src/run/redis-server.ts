@@ -6,11 +6,12 @@ import {
   JOIN_QUEUE,
   RELEASE,
   RELEASE_IN_DOUBT,
+  type Script,
   SHARE,
   SHARE_AS_MEMBER,
   UNSHARE,
 } from "@holdfast/redis/scripts";
-import { itemsOf } from "../redis/batch-machine.ts";
+import { itemsOf } from "../redis/batch-items.ts";
 import { type CrashLoss, SimulatedRedis } from "../redis/simulated-redis.ts";
 import type { Wire } from "../redis/wire.ts";
 import { Connection, ServerPort } from "../world/connection.ts";
@@ -24,14 +25,17 @@ import { drawClock, serverClock } from "./clock-traits.ts";
 
 /** What may stay on a server when nobody holds or waits: fence counters, tombstones, expiring holder details, the member marker. */
 const MAY_STAY = /(?:^holdfast:(?:fence|member)|\}:f|\}:[st]:[\w-]+)$/;
-const ACQUIRES: ReadonlySet<unknown> = new Set([
+const ACQUIRES: ReadonlySet<Script> = new Set([
   ACQUIRE,
   ACQUIRE_AS_MEMBER,
   JOIN_QUEUE,
   SHARE,
   SHARE_AS_MEMBER,
 ]);
-const RELEASES: ReadonlySet<unknown> = new Set([RELEASE, RELEASE_IN_DOUBT, UNSHARE]);
+const RELEASES: ReadonlySet<Script> = new Set([RELEASE, RELEASE_IN_DOUBT, UNSHARE]);
+const AUDITED: ReadonlyMap<string, Script> = new Map(
+  [...ACQUIRES, ...RELEASES, BATCH, BATCH_AS_MEMBER].map((script) => [script.text, script]),
+);
 const RUN_ID_LENGTH = 22;
 /** Copies of a message that arrive, by its fate; any other is told once. */
 const COPIES: Readonly<Record<number, number>> = { 0: 0, 1: 2 };
@@ -157,9 +161,11 @@ export class RedisServer implements Server {
     return this.#redis.keys().filter((key) => !MAY_STAY.test(key));
   }
 
-  #audit([, name = "", keyCount, ...operands]: readonly string[], reply: unknown): void {
+  #audit([verb, name = "", keyCount, ...operands]: readonly string[], reply: unknown): void {
     if (reply instanceof Error) return;
-    const script = this.#redis.scriptOf(name);
+    const source = verb === "eval" ? name : this.#redis.sourceOf(name);
+    const script = source === undefined ? undefined : auditedScript(source);
+    if (script === undefined) return;
     const argv = operands.slice(Number(keyCount));
     const batch = [BATCH, BATCH_AS_MEMBER].find((each) => each === script);
     if (batch === undefined) {
@@ -173,7 +179,7 @@ export class RedisServer implements Server {
   }
 
   /** A grant is a number, or `+` and a token. The first argument is the holder ID, which may end with a colon. */
-  #auditCall(script: unknown, argv: readonly string[], reply: unknown): void {
+  #auditCall(script: Script, argv: readonly string[], reply: unknown): void {
     const holderId = argv[0]?.replace(":", "") ?? "";
     if (RELEASES.has(script)) this.auditor.released(holderId);
     else if (ACQUIRES.has(script) && (typeof reply === "number" || String(reply).startsWith("+"))) {
@@ -185,6 +191,11 @@ export class RedisServer implements Server {
     this.#startCount += 1;
     return `${this.host.name}-run-${this.#startCount}`.padEnd(RUN_ID_LENGTH, "0");
   }
+}
+
+/** Ignores the comment with a `run_id` that a quorum member appends to its scripts. */
+function auditedScript(source: string): Script | undefined {
+  return AUDITED.get(source) ?? AUDITED.get(source.replace(/\n-- .*$/, ""));
 }
 
 /** A command for a reader: the hash of a script shortened, its text left out. */

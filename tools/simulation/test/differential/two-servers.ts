@@ -1,4 +1,4 @@
-import { INSPECT, type Script } from "@holdfast/redis/scripts";
+import { INSPECT } from "@holdfast/redis/scripts";
 import type { RedisServer } from "@holdfast/test-servers";
 import { SimulatedRedis } from "../../src/redis/simulated-redis.ts";
 import { type Asked, commandOf, type Memory } from "./commands.ts";
@@ -7,9 +7,6 @@ import type { Step } from "./steps.ts";
 import { PUBLISHED, toldTimeArgs, withToldTime } from "./told-time.ts";
 
 type RealClient = Awaited<ReturnType<RedisServer["connect"]>>;
-
-/** What the real server runs in the place of each script: the script itself, or one that is wrong. */
-export type TextOf = (script: Script) => string;
 
 interface Exchange {
   readonly asked: Asked;
@@ -26,13 +23,12 @@ const STARTED_US = 1_700_000_000_000_000;
 export async function difference(
   client: RealClient,
   steps: readonly Step[],
-  textOf: TextOf = ({ text }) => text,
 ): Promise<string | undefined> {
   const { exchanges, server, published } = simulate(steps);
   const cleared = [client.command("FLUSHALL"), client.command("SCRIPT", "FLUSH")];
   const replies = await Promise.all(
     exchanges.map((exchange) =>
-      client.command(...toRealServer(exchange, textOf)).catch((error: unknown) => error),
+      client.command(...toRealServer(exchange)).catch((error: unknown) => error),
     ),
   );
   await Promise.all(cleared);
@@ -101,10 +97,10 @@ function remembering(memory: Memory, step: Step, reply: unknown): Memory {
 }
 
 /** The command with the text that the real server runs, and the time that its script is told. */
-function toRealServer({ asked, nowUs }: Exchange, textOf: TextOf): readonly string[] {
+function toRealServer({ asked, nowUs }: Exchange): readonly string[] {
   const { command, script } = asked;
   if (script === undefined) return command;
-  const told = withToldTime(textOf(script));
+  const told = withToldTime(script.text);
   const [verb = "", , ...operands] = command;
   const known = verb === "evalsha" ? told.sha : told.text;
   return [verb, known, ...operands, ...toldTimeArgs(nowUs)];
