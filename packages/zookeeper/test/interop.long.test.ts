@@ -5,6 +5,7 @@ import { createInterface } from "node:readline";
 import { findServer, type ProgramKind, startZookeeper, until } from "@holdfast/test-servers";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { hostOf, locksAt } from "./clients.ts";
+import { hasCompiler } from "./jdk.ts";
 
 const JARS = [
   "curator-recipes",
@@ -17,8 +18,7 @@ const JARS = [
 const CURATOR = {
   name: "curator",
   binary: "java",
-  accepts: (java: string) =>
-    JARS.every(existsSync) && spawnSync(java, ["--list-modules"]).stdout.includes("jdk.compiler"),
+  accepts: (java: string) => JARS.every(existsSync) && hasCompiler(java),
   debianPackages: ["libcurator-recipes-java", "libzookeeper-java", "default-jdk-headless"],
   args: ["-XX:TieredStopAtLevel=1", "-cp", JARS.join(":"), "CuratorMutex.java"],
 };

@@ -1,5 +1,6 @@
 import type { Finding } from "@holdfast/core/provider";
 import { serverStatus } from "../driver/server-status.ts";
+import { resolveHost } from "../driver/servers.ts";
 import { DEFAULT_TTL_MS, type Sessions } from "../driver/sessions.ts";
 import type { Settings } from "../zookeeper-options.ts";
 
@@ -7,17 +8,27 @@ import type { Settings } from "../zookeeper-options.ts";
 export async function examine(sessions: Sessions, settings: Settings): Promise<readonly Finding[]> {
   const { session, connection } = await sessions.open(DEFAULT_TTL_MS);
   await connection.check([settings.root]);
-  const perServer = settings.servers.map(async (server) => {
+  const resolved = await Promise.all(
+    settings.servers.map((host) => resolveHost(host, settings).catch(() => [])),
+  );
+  const servers = resolved.flat();
+  const unresolved = settings.servers.filter((_, at) => resolved[at]?.length === 0);
+  const serverCount = servers.length + unresolved.length;
+  const perServer = servers.map(async (server) => {
     const [status, config] = await Promise.all([
       serverStatus(server, "srvr", settings),
       serverStatus(server, "conf", settings),
     ]);
     return [
-      ...modeFindings(server.address, status, settings.servers.length),
+      ...modeFindings(server.address, status, serverCount),
       ...tickFindings(server.address, config),
     ];
   });
-  return [...timeoutFindings(session.timeoutMs), ...(await Promise.all(perServer)).flat()];
+  return [
+    ...timeoutFindings(session.timeoutMs),
+    ...unresolved.flatMap(({ address }) => [...modeFindings(address, "", serverCount)]),
+    ...(await Promise.all(perServer)).flat(),
+  ];
 }
 
 function* timeoutFindings(timeoutMs: number): Iterable<Finding> {

@@ -1,6 +1,6 @@
 import type { Socket } from "node:net";
 import { driverError, driverExport } from "@holdfast/core/provider";
-import type { Server } from "../zookeeper-options.ts";
+import type { ResolvedServer } from "./servers.ts";
 
 /** The driver represents 64-bit integers as big-endian buffers. */
 export interface Stat {
@@ -31,12 +31,17 @@ export interface Client {
   setData(path: string, data: Buffer, done: Callback<Stat>): void;
   getData(path: string, watcher: Watcher | undefined, done: Callback<Buffer | undefined>): void;
   getChildren(path: string, watcher: Watcher | undefined, done: Callback<string[]>): void;
-  transaction(): { check(path: string): void; commit(done: Callback<unknown>): void };
+  transaction(): {
+    check(path: string): void;
+    remove(path: string): void;
+    commit(done: Callback<unknown>): void;
+  };
   /** Undocumented, so the peer dependency is an exact version. Only this file uses it. */
   readonly connectionManager: {
     readonly socket: Socket;
     readonly zxid: Buffer;
-    findNextServer(use: (server: Server) => void): void;
+    readonly connectTimeoutHandler: NodeJS.Timeout;
+    findNextServer(use: (server: ResolvedServer) => void): void;
     onSocketData(data: Buffer): void;
     queue(request: { toBuffer(): Buffer }, done: unknown): void;
   };
@@ -76,7 +81,7 @@ export async function loadDriver(): Promise<Driver> {
  */
 export function connectOnce(
   client: Client,
-  server: Server,
+  server: ResolvedServer,
   onThrow: (code?: number) => void,
 ): Socket {
   const manager = client.connectionManager;
@@ -94,6 +99,8 @@ export function connectOnce(
     }
   };
   client.connect();
+  // The driver would give up after the session timeout, which can be shorter than `connectTimeoutMs`.
+  clearTimeout(manager.connectTimeoutHandler);
   return manager.socket;
 }
 

@@ -9,7 +9,7 @@ import {
   SESSION_EXPIRED,
   transient,
 } from "../protocol/faults.ts";
-import type { Server, Settings } from "../zookeeper-options.ts";
+import type { Settings } from "../zookeeper-options.ts";
 import {
   type Callback,
   type Client,
@@ -20,6 +20,8 @@ import {
   type SessionOptions,
   type Stat,
 } from "./client.ts";
+import { RequestWindow } from "./request-window.ts";
+import type { ResolvedServer } from "./servers.ts";
 import { SessionValidity } from "./session-validity.ts";
 import { Watches } from "./watches.ts";
 
@@ -40,7 +42,7 @@ interface Response<Value> {
 type Result<Value> = Promise<Response<Value> | undefined>;
 
 interface Target {
-  readonly server: Server;
+  readonly server: ResolvedServer;
   readonly session: SessionOptions;
   readonly onEnd: (fault: Fault) => void;
 }
@@ -58,13 +60,15 @@ export class Connection {
   readonly #limit: TimeLimit;
   /** Rejects each unanswered request, oldest first. */
   readonly #pending = new Set<(failure: Failure) => void>();
+  readonly #window = new RequestWindow();
   #silence: Timer | undefined;
   #validity: SessionValidity | undefined;
   #endedBy: Fault | undefined;
   #requestCount = 0;
 
   constructor(driver: Driver, { auth, acl, clock, commandTimeoutMs }: Settings, target: Target) {
-    const client = driver.createClient(target.server.address, target.session);
+    // The driver requires a connection string, but `connectOnce` selects the server.
+    const client = driver.createClient("unused", target.session);
     this.#client = client;
     this.#target = target;
     this.#clock = clock;
@@ -148,8 +152,13 @@ export class Connection {
 
   /** Checks on the leader that all nodes exist. Later reads see everything that was committed before. */
   check(paths: readonly string[]): Result<unknown> {
-    const transaction = this.#client.transaction();
-    for (const path of paths) transaction.check(path);
+    return this.#send("write", (done) => this.#checking(paths).commit(done));
+  }
+
+  /** Deletes a node only if the leader has all nodes in `present`. */
+  removeIf(path: string, present: readonly string[]): Result<unknown> {
+    const transaction = this.#checking(present);
+    transaction.remove(path);
     return this.#send("write", (done) => transaction.commit(done));
   }
 
@@ -176,40 +185,59 @@ export class Connection {
     this.#endedBy = fault;
     this.#limit.stop();
     const failure = this.#failure(fault);
-    // The driver clears its connect timer only on an error.
-    this.#socket.destroy(failure);
+    this.#socket.destroy();
     for (const reject of this.#pending) reject(failure);
     this.#pending.clear();
+    this.#window.cancelUnsent();
     this.#target.onEnd(fault);
     this.watches.disconnect();
+  }
+
+  #checking(paths: readonly string[]): ReturnType<Client["transaction"]> {
+    const transaction = this.#client.transaction();
+    for (const path of paths) transaction.check(path);
+    return transaction;
   }
 
   #send<Value>(kind: "read" | "write", send: (done: Callback<Value>) => void): Result<Value> {
     this.#requestCount += 1;
     if (this.#requestCount > REQUEST_COUNT_MAX) this.end();
-    if (this.#endedBy) {
-      return Promise.reject(this.#failure(transient(this.#endedBy.reason, this.#endedBy.text)));
-    }
+    return new Promise((resolve, reject) => {
+      const cancel = (): void => {
+        const { reason, text } = this.#endedBy as Fault;
+        reject(this.#failure(transient(reason, text)));
+      };
+      const sendNow = (): void => send(this.#track(kind, resolve, reject));
+      if (this.isOpen) this.#window.add({ send: sendNow, cancel });
+      else cancel();
+    });
+  }
+
+  /** Records a request that is about to be sent, and returns the callback for its response. */
+  #track<Value>(
+    kind: "read" | "write",
+    resolve: (response: Response<Value> | undefined) => void,
+    reject: (failure: Failure) => void,
+  ): Callback<Value> {
     if (this.#socket.writableCorked === 0) {
       this.#socket.cork();
       queueMicrotask(() => this.#socket.uncork());
     }
-    return new Promise((resolve, reject) => {
-      const sentAtMs = this.#clock.monotonicMs();
-      this.#pending.add(reject);
-      if (this.#pending.size === 1) this.#restartTimeout(sentAtMs);
-      send((error, value, stat) => {
-        if (!this.#pending.delete(reject)) return;
-        const answeredAtMs = this.#clock.monotonicMs();
-        this.#restartTimeout(answeredAtMs);
-        if (error && !EXPECTED_CODES.includes(error.code)) {
-          reject(this.#onError(faultOfCode(error.code)));
-          return;
-        }
+    const sentAtMs = this.#clock.monotonicMs();
+    this.#pending.add(reject);
+    if (this.#pending.size === 1) this.#restartTimeout(sentAtMs);
+    return (error, value, stat) => {
+      if (!this.#pending.delete(reject)) return;
+      const answeredAtMs = this.#clock.monotonicMs();
+      this.#restartTimeout(answeredAtMs);
+      if (error && !EXPECTED_CODES.includes(error.code)) {
+        reject(this.#onError(faultOfCode(error.code)));
+      } else {
         if (kind === "write") this.#validity?.record({ sentAtMs, answeredAtMs });
         resolve(error ? undefined : { value, stat, zxid: responseZxid(this.#client) });
-      });
-    });
+      }
+      this.#window.onResponse();
+    };
   }
 
   #onError(fault: Fault): Failure {

@@ -1,6 +1,5 @@
+import { sessionBytes } from "../protocol/session-size.ts";
 import type { Connection } from "./connection.ts";
-
-const COUNT_MAX = 10_000;
 
 /**
  * Unanswered creates whose nodes were not found, but can still appear.
@@ -11,9 +10,16 @@ const COUNT_MAX = 10_000;
  */
 export class LateCreates {
   readonly #creates: { readonly parent: string; readonly prefix: string }[] = [];
+  #bytes = 0;
+
+  /** The size that these nodes could add to the session. The limit on that size also bounds their number. */
+  get bytes(): number {
+    return this.#bytes;
+  }
 
   add(parent: string, prefix: string): void {
-    if (this.#creates.push({ parent, prefix }) > COUNT_MAX) this.#creates.shift();
+    this.#creates.push({ parent, prefix });
+    this.#bytes += sessionBytes(parent, prefix);
   }
 
   /** A transient failure ends the connection, so the next connection retries. */

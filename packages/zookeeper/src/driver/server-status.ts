@@ -1,19 +1,20 @@
 import { connect } from "node:net";
 import type { Fault } from "@holdfast/core/provider";
 import { transient } from "../protocol/faults.ts";
-import type { Server, Settings } from "../zookeeper-options.ts";
+import type { Settings } from "../zookeeper-options.ts";
+import type { ResolvedServer } from "./servers.ts";
 
 const RESPONSE_LENGTH_MAX = 16_384;
 
 /** Runs a four-letter command, and returns an empty string on failure. Servers allow only `srvr` by default. */
 export function serverStatus(
-  server: Server,
+  server: ResolvedServer,
   command: "srvr" | "conf",
   settings: Settings,
 ): Promise<string> {
   return new Promise((resolve) => {
     let text = "";
-    const socket = connect(server.port, server.host).setEncoding("utf8").unref();
+    const socket = connect(server).setEncoding("utf8").unref();
     const timer = settings.clock.setTimer(settings.commandTimeoutMs, () => socket.destroy(), {
       ref: false,
     });

@@ -1,18 +1,13 @@
 import type { Timer } from "@holdfast/core";
-import type { Fault } from "@holdfast/core/provider";
-import {
-  CLOSED,
-  Failure,
-  hasReason,
-  isRetryable,
-  permanent,
-  SESSION_EXPIRED,
-} from "../protocol/faults.ts";
-import type { Server, Settings } from "../zookeeper-options.ts";
+import { type Fault, withoutAsyncContext } from "@holdfast/core/provider";
+import { CLOSED, Failure, isRetryable, permanent, SESSION_EXPIRED } from "../protocol/faults.ts";
+import { SESSION_BYTES_MAX } from "../protocol/session-size.ts";
+import type { Settings } from "../zookeeper-options.ts";
 import { type Driver, loadDriver, type SessionOptions } from "./client.ts";
 import { Connection } from "./connection.ts";
 import { LateCreates } from "./late-creates.ts";
-import { refusalOf, serverStatus } from "./server-status.ts";
+import { ServerRotation } from "./server-rotation.ts";
+import type { ResolvedServer } from "./servers.ts";
 
 /** Two intervals just exceed the ping gap of `SessionValidity`, so about half the timeout is always proven. */
 const HEARTBEAT_FRACTION = 0.17;
@@ -26,17 +21,22 @@ const IDLE_MS = 60_000;
 
 /** The owner of an ephemeral node. */
 export interface SessionNode {
+  /** The size that the node adds to its session. */
+  readonly bytes: number;
+  /** False once the node is only waiting to be deleted. */
+  readonly isActive: boolean;
   onHeartbeat(): void;
   onSessionEnd(): void;
 }
 
 /** One ZooKeeper session, which moves to the next server when its connection fails. */
 export class Session {
-  readonly nodes: Set<SessionNode> = new Set();
   readonly lateCreates: LateCreates = new LateCreates();
   readonly #settings: Settings;
+  readonly #rotation: ServerRotation;
+  readonly #nodes = new Set<SessionNode>();
+  #nodeBytes = 0;
   #options: SessionOptions;
-  #serverIndex: number;
   #current: Connection | undefined;
   #connecting: Promise<Connection> | undefined;
   #timer: Timer | undefined;
@@ -46,7 +46,7 @@ export class Session {
   constructor(settings: Settings, sessionTimeout: number) {
     this.#settings = settings;
     this.#options = { sessionTimeout };
-    this.#serverIndex = Math.floor(settings.random.fraction() * settings.servers.length);
+    this.#rotation = new ServerRotation(settings);
   }
 
   get isEnded(): boolean {
@@ -61,6 +61,21 @@ export class Session {
   /** The connection, if it is ready for requests. */
   get connection(): Connection | undefined {
     return this.#current?.isOpen && !this.#connecting && !this.isEnded ? this.#current : undefined;
+  }
+
+  /** Counts every node that exists or could still appear. */
+  hasRoomFor(bytes: number): boolean {
+    return this.#nodeBytes + this.lateCreates.bytes + bytes <= SESSION_BYTES_MAX;
+  }
+
+  /** Call this before the node's create request is sent. */
+  add(node: SessionNode): void {
+    this.#nodes.add(node);
+    this.#nodeBytes += node.bytes;
+  }
+
+  delete(node: SessionNode): void {
+    if (this.#nodes.delete(node)) this.#nodeBytes -= node.bytes;
   }
 
   /** Returns the connection. Without one, it tries each server once. */
@@ -82,44 +97,38 @@ export class Session {
     return (await this.connect()).validUntilMs;
   }
 
-  async close(): Promise<void> {
+  /** Requests that still need the session fail with `fault`. */
+  async close(fault: Fault = CLOSED): Promise<void> {
     const { connection } = this;
-    this.#end(CLOSED);
+    this.#end(fault);
     await connection?.closeSession();
-    this.#current?.end(CLOSED);
+    this.#current?.end(fault);
   }
 
   #reconnect(): Promise<Connection> {
-    this.#connecting ??= this.#tryServers().finally(() => {
+    // The socket and the heartbeats outlive this call, which need not come from core: it can be `doctor()`.
+    this.#connecting ??= withoutAsyncContext(() => this.#tryServers()).finally(() => {
       this.#connecting = undefined;
     });
     return this.#connecting;
   }
 
   async #tryServers(): Promise<Connection> {
+    if (this.#endedBy) throw new Failure(this.#endedBy);
     const driver = await loadDriver();
-    const { servers } = this.#settings;
-    const faults: Fault[] = [];
-    while (faults.length < servers.length && !this.isEnded) {
-      this.#serverIndex = (this.#serverIndex + 1) % servers.length;
-      const server = servers[this.#serverIndex] as Server;
+    return await this.#rotation.tryEach(async (server, timeoutMs) => {
       try {
-        return await this.#open(driver, server);
+        return await this.#open(driver, server, timeoutMs);
       } catch (error) {
         this.#current?.end();
-        if (!isRetryable(error)) throw error;
-        const isRefused = hasReason(error, "CONNECTION_LOSS") || hasReason(error, "ECONNRESET");
-        const refusal = isRefused && refusalOf(await serverStatus(server, "srvr", this.#settings));
-        // A server that explains its refusal gives the most useful error.
-        if (refusal) faults.unshift({ ...refusal, address: server.address });
-        else faults.push({ ...error.fault, kind: "passing" });
+        throw this.#endedBy ? new Failure(this.#endedBy) : error;
       }
-    }
-    throw new Failure(this.#endedBy ?? (faults[0] as Fault));
+    });
   }
 
-  async #open(driver: Driver, server: Server): Promise<Connection> {
-    const { chroot, root, servers, commandTimeoutMs, connectTimeoutMs } = this.#settings;
+  async #open(driver: Driver, server: ResolvedServer, timeoutMs: number): Promise<Connection> {
+    if (this.#endedBy) throw new Failure(this.#endedBy);
+    const { chroot, root } = this.#settings;
     const session = this.#options;
     const onEnd = (fault: Fault): void => {
       if (fault === SESSION_EXPIRED) this.#end(fault);
@@ -127,9 +136,6 @@ export class Session {
     };
     const connection = new Connection(driver, this.#settings, { server, session, onEnd });
     this.#current = connection;
-    const timeoutMs = session.sessionId
-      ? commandTimeoutMs
-      : Math.ceil(connectTimeoutMs / servers.length);
     this.#options = await connection.handshake(timeoutMs);
     // This write confirms the handshake, and makes the writes of earlier connections visible on this server.
     const hasRoot = await connection.check([root]);
@@ -153,18 +159,22 @@ export class Session {
 
   async #heartbeat(): Promise<void> {
     const { clock, root } = this.#settings;
-    if (this.nodes.size === 0) {
+    if (this.#nodes.size === 0) {
+      const isIdle = !this.#connecting && clock.monotonicMs() - this.#usedAtMs > IDLE_MS;
+      if (isIdle) return await this.close(SESSION_EXPIRED);
       // Without a connection the session expires, which also removes the nodes of late creates.
-      if (this.connection === undefined) return;
-      if (clock.monotonicMs() - this.#usedAtMs > IDLE_MS) return await this.close();
+      if (this.connection === undefined) return this.#scheduleHeartbeat();
     }
     const { connection } = this;
     if (connection && connection.suspendedMs > this.timeoutMs * SUSPENDED_FRACTION_MAX)
       connection.end();
     try {
       await (this.connection?.check([root]) ?? this.#reconnect());
-      for (const node of this.nodes) node.onHeartbeat();
-    } catch {
+      for (const node of this.#nodes) node.onHeartbeat();
+    } catch (error) {
+      // A client that has lost its permissions may be unable to delete its nodes, and heartbeats would keep them alive.
+      const isUseless = !isRetryable(error) && ![...this.#nodes].some((node) => node.isActive);
+      if (isUseless) return await this.close(SESSION_EXPIRED);
       // The next heartbeat retries. Callers receive the error from their own requests.
     }
     this.#scheduleHeartbeat();
@@ -173,7 +183,7 @@ export class Session {
   #end(fault: Fault): void {
     this.#endedBy ??= fault;
     this.#timer?.cancel();
-    for (const node of this.nodes) node.onSessionEnd();
+    for (const node of this.#nodes) node.onSessionEnd();
   }
 }
 

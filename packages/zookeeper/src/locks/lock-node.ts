@@ -7,6 +7,7 @@ import type { OpenSession } from "../driver/sessions.ts";
 import { nodePrefix } from "../protocol/contenders.ts";
 import { Failure, hasReason, transient } from "../protocol/faults.ts";
 import { lockPath } from "../protocol/paths.ts";
+import { sessionBytes } from "../protocol/session-size.ts";
 import type { Settings } from "../zookeeper-options.ts";
 import type { Creator, Parents } from "./parents.ts";
 
@@ -26,10 +27,23 @@ export function nodeKey({ name, holderId }: Pick<Loss, "name" | "holderId">): st
   return `${holderId} ${name}`;
 }
 
+/** Where a request's node is created, and the size that it adds to its session. */
+export interface NodeLocation {
+  readonly parent: string;
+  readonly prefix: string;
+  readonly bytes: number;
+}
+
+export function locationOf(root: string, request: AcquireRequest): NodeLocation {
+  const [parent, prefix] = [lockPath(root, request.name), nodePrefix(request)];
+  return { parent, prefix, bytes: sessionBytes(parent, prefix) };
+}
+
 /** The ephemeral node of one attempt, from the create request until the node is known to be gone. */
 export class LockNode implements SessionNode {
   readonly session: Session;
   readonly parent: string;
+  readonly bytes: number;
   readonly data: Buffer;
   /** Resolves with the children of the parent just after the creation. */
   readonly created: Promise<readonly string[] | undefined>;
@@ -42,20 +56,29 @@ export class LockNode implements SessionNode {
   untilMs = 0;
   readonly #context: NodeContext;
   readonly #request: AcquireRequest;
+  readonly #prefix: string;
+  /** True if the create request was sent, but its outcome is unknown. */
+  #isInDoubt = false;
   #state: "waiting" | "held" | "leaving" | "gone" = "waiting";
   #parentCreator: Creator = "other";
   #expiry: Timer | undefined;
   #unwatch: (() => void) | undefined;
   #removal: Promise<ReleaseOutcome> | undefined;
 
-  constructor(context: NodeContext, request: AcquireRequest, { session, connection }: OpenSession) {
+  constructor(
+    context: NodeContext,
+    request: AcquireRequest,
+    { session, connection, parent, prefix, bytes }: OpenSession & NodeLocation,
+  ) {
     this.#context = context;
     this.#request = request;
     this.session = session;
-    this.parent = lockPath(context.settings.root, request.name);
+    this.parent = parent;
+    this.#prefix = prefix;
+    this.bytes = bytes;
     this.data = Buffer.from(request.description ?? "");
     context.nodes.set(nodeKey(request), this);
-    session.nodes.add(this);
+    session.add(this);
     this.created = this.#create(connection);
   }
 
@@ -104,6 +127,14 @@ export class LockNode implements SessionNode {
     return await this.#removal;
   }
 
+  /** Deletes the node only if the leader has all of the siblings. Returns false if the node was not deleted. */
+  async removeIfBehind(connection: Connection, siblings: readonly string[]): Promise<boolean> {
+    const paths = siblings.map((name) => `${this.parent}/${name}`);
+    if (!(await connection.removeIf(this.path, paths))) return false;
+    this.#forget();
+    return true;
+  }
+
   onHeartbeat(): void {
     if (this.#state === "leaving") void this.remove();
   }
@@ -115,7 +146,7 @@ export class LockNode implements SessionNode {
   /** The requests are pipelined, so they take one round trip. */
   async #create(connection: Connection): Promise<readonly string[] | undefined> {
     const { parents } = this.#context;
-    const path = `${this.parent}/${nodePrefix(this.#request)}`;
+    const path = `${this.parent}/${this.#prefix}`;
     for (let count = 0; count < CREATE_COUNT_MAX; count += 1) {
       const creator = count === 0 ? parents.reuse(this.parent) : undefined;
       this.#parentCreator = creator ?? "other";
@@ -126,6 +157,7 @@ export class LockNode implements SessionNode {
       const listing = connection.getChildren(this.parent);
       listing.catch(() => undefined);
       const node = await creation.catch(async (error: unknown) => {
+        this.#isInDoubt = error instanceof Failure && error.fault.kind === "unknown";
         // An error code that the driver does not know closes the connection, so report that cause.
         await parent?.catch((cause: unknown) => {
           if (!hasReason(cause, "NO_AUTH")) throw cause;
@@ -150,6 +182,10 @@ export class LockNode implements SessionNode {
 
   async #delete(): Promise<ReleaseOutcome> {
     if (this.name === "") await this.created.catch(() => undefined);
+    if (this.name === "" && !this.#isInDoubt) {
+      this.#forget();
+      return "absent";
+    }
     const connection = await this.session.connect();
     const isDeleted = await (this.name === ""
       ? this.#deleteUnnamed(connection)
@@ -159,7 +195,7 @@ export class LockNode implements SessionNode {
   }
 
   async #deleteUnnamed(connection: Connection): Promise<boolean> {
-    const prefix = nodePrefix(this.#request);
+    const prefix = this.#prefix;
     try {
       if (await removeByPrefix(connection, this.parent, prefix)) return true;
       this.session.lateCreates.add(this.parent, prefix);
@@ -180,7 +216,7 @@ export class LockNode implements SessionNode {
   #forget(): void {
     if (this.#state === "gone") return;
     this.#leave("gone");
-    this.session.nodes.delete(this);
+    this.session.delete(this);
     this.#context.nodes.delete(nodeKey(this.#request));
     this.#context.parents.leave(this.parent, this.#parentCreator);
   }

@@ -13,6 +13,7 @@ export interface Contender {
 const CONTENDER = /(?:-(\d+)of(\d+|Infinity)-)?(?:lock-|__r?lock__)(\d{10})$/;
 /** From this value on, the server's 32-bit counter repeats or turns negative, and no longer orders nodes. */
 const SEQUENCE_END = 2 ** 31 - 1;
+const BLOCKER_COUNT_MAX = 16;
 
 /** The name to which the server appends the sequence number. It identifies the node if the response is lost. */
 export function nodePrefix({ holderId, share }: Claim): string {
@@ -65,4 +66,15 @@ export function obstacleOf(queue: readonly Contender[], position: number): Obsta
   const { node, share } = queue[ahead] as Contender;
   if (!share || !queue[position]?.share) return { until: "deleted", node };
   return ahead < holderCount(queue) ? { until: "queue-changed" } : { until: "granted", node };
+}
+
+/**
+ * The nodes whose existence keeps the waiter at `position` from being granted. A semaphore can have many holders, so
+ * only the oldest are included; a node that is never deleted soon becomes one of them.
+ */
+export function blockersOf(queue: readonly Contender[], position: number): readonly string[] {
+  const obstacle = obstacleOf(queue, position);
+  if (obstacle.until === "deleted") return [obstacle.node];
+  const oldest = queue.slice(0, Math.min(position, BLOCKER_COUNT_MAX)).map(({ node }) => node);
+  return obstacle.until === "granted" ? [...new Set([...oldest, obstacle.node])] : oldest;
 }

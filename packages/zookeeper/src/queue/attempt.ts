@@ -2,11 +2,18 @@ import { LockError } from "@holdfast/core";
 import type { AcquireRequest, Grant, Refusal, Tombstones } from "@holdfast/core/provider";
 import { sleep } from "@holdfast/core/provider";
 import type { Connection } from "../driver/connection.ts";
-import type { Sessions } from "../driver/sessions.ts";
-import { LockNode, type NodeContext, nodeKey } from "../locks/lock-node.ts";
-import { type Contender, contenderOf, holderCount, queueOf } from "../protocol/contenders.ts";
+import type { OpenSession, Sessions } from "../driver/sessions.ts";
+import { LockNode, locationOf, type NodeContext, nodeKey } from "../locks/lock-node.ts";
+import {
+  blockersOf,
+  type Contender,
+  contenderOf,
+  holderCount,
+  queueOf,
+} from "../protocol/contenders.ts";
 import { Failure, isRetryable, toLockError, transient } from "../protocol/faults.ts";
-import { waitForChange } from "./wait-for-change.ts";
+import { StaleNodes } from "./stale-nodes.ts";
+import { type Wait, waitForChange } from "./wait-for-change.ts";
 
 export interface AttemptContext extends NodeContext {
   readonly sessions: Sessions;
@@ -67,11 +74,15 @@ export class Attempt {
   async #acquire(): Promise<Grant | Refusal> {
     const { sessions, nodes, tombstones, settings } = this.#context;
     const request = this.#request;
-    const open = await sessions.open(request.ttlMs);
+    const location = locationOf(settings.root, request);
+    let open: OpenSession;
+    // Concurrent attempts can fill the session while it connects. Nothing is awaited from this check to the create.
+    do open = await sessions.open(request.ttlMs, location.bytes);
+    while (!open.session.hasRoomFor(location.bytes));
     if (request.signal?.aborted || tombstones.has(request.holderId)) return REFUSED;
     const sentAtMs = settings.clock.monotonicMs();
     const earlier = nodes.get(nodeKey(request));
-    const node = earlier ?? new LockNode(this.#context, request, open);
+    const node = earlier ?? new LockNode(this.#context, request, { ...open, ...location });
     this.#node = node;
     const queue = queueOf(await node.created);
     if (contenderOf(node.name) === undefined) throw new Failure(SEQUENCE_OVERFLOW);
@@ -91,18 +102,17 @@ export class Attempt {
     first: readonly Contender[] | undefined,
   ): Promise<Grant | Refusal> {
     const { clock } = this.#context.settings;
+    const stale = new StaleNodes(node, clock);
     let failedAtMs: number | undefined;
     for (let queue = first; node.isActive; queue = undefined) {
       try {
         const connection = await node.session.connect();
-        queue ??= queueOf((await connection.getChildren(node.parent))?.value);
+        queue ??= await stale.readQueue(connection);
         failedAtMs = undefined;
         const position = queue.findIndex((contender) => contender.node === node.name);
         if (position === -1) break;
         if (position < holderCount(queue)) return await this.#confirm(node, connection);
-        if (!this.#waits) return REFUSED;
-        this.#isAtOnce = false;
-        await waitForChange(node, connection, queue);
+        if (!(await this.#onBlocked(connection, { node, stale, queue, position }))) return REFUSED;
       } catch (error) {
         failedAtMs ??= clock.monotonicMs();
         const isOutage = clock.monotonicMs() - failedAtMs >= OUTAGE_MS_MAX;
@@ -112,6 +122,19 @@ export class Attempt {
     }
     if (this.#isAtOnce) throw new Failure(NODE_GONE);
     return REFUSED;
+  }
+
+  /** Returns true when the queue must be read again, and false if a single attempt is refused. */
+  async #onBlocked(connection: Connection, wait: Wait): Promise<boolean> {
+    if (this.#waits) {
+      this.#isAtOnce = false;
+      await waitForChange(connection, wait);
+      return true;
+    }
+    // One transaction confirms the refusal and removes the node. If it fails, `#acquire` removes the node.
+    const blockers = blockersOf(wait.queue, wait.position);
+    const isRefused = await wait.node.removeIfBehind(connection, blockers).catch(() => true);
+    return !isRefused && (await wait.stale.find(connection, blockers));
   }
 
   /**

@@ -1,15 +1,31 @@
 import type { Connection } from "../driver/connection.ts";
 import type { WatchEvent } from "../driver/watches.ts";
 import type { LockNode } from "../locks/lock-node.ts";
-import { type Contender, obstacleOf } from "../protocol/contenders.ts";
+import { blockersOf, type Contender, obstacleOf } from "../protocol/contenders.ts";
+import type { StaleNodes } from "./stale-nodes.ts";
+
+/** A waiter and its last listing of the queue. */
+export interface Wait {
+  readonly node: LockNode;
+  readonly stale: StaleNodes;
+  readonly queue: readonly Contender[];
+  readonly position: number;
+}
 
 /** Resolves when a waiter must read the queue again, or has left it. */
-export async function waitForChange(
-  node: LockNode,
+export async function waitForChange(connection: Connection, wait: Wait): Promise<void> {
+  const timer = wait.stale.findLater(connection, blockersOf(wait.queue, wait.position));
+  try {
+    await watchObstacle(connection, wait);
+  } finally {
+    timer.cancel();
+  }
+}
+
+async function watchObstacle(
   connection: Connection,
-  queue: readonly Contender[],
+  { node, stale, queue, position }: Wait,
 ): Promise<void> {
-  const position = queue.findIndex((contender) => contender.node === node.name);
   const obstacle = obstacleOf(queue, position);
 
   /** `watch` sets the watch, and returns false if the awaited change has already happened. */
@@ -17,7 +33,7 @@ export async function waitForChange(
     path: string,
     watch: () => Promise<boolean>,
   ): Promise<WatchEvent | undefined> {
-    if (!node.isActive) return undefined;
+    if (!node.isActive || queue.some((each) => stale.has(each.node))) return undefined;
     let wake!: (event?: WatchEvent) => void;
     const event = new Promise<WatchEvent | undefined>((resolve) => {
       wake = resolve;

@@ -1,0 +1,68 @@
+import type { Fault } from "@holdfast/core/provider";
+import { Failure, hasReason, isRetryable } from "../protocol/faults.ts";
+import type { Server, Settings } from "../zookeeper-options.ts";
+import { refusalOf, serverStatus } from "./server-status.ts";
+import { hostTimeoutMs, type ResolvedServer, resolveHost } from "./servers.ts";
+
+type Open<Value> = (server: ResolvedServer, timeoutMs: number) => Promise<Value>;
+
+/** The order in which a session tries the servers. It starts at random, and continues after the last server used. */
+export class ServerRotation {
+  readonly #settings: Settings;
+  readonly #startFraction: number;
+  /** For each host, the index of the address that was tried last. */
+  readonly #addressIndexes = new Map<Server, number>();
+  #hostIndex: number;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+    this.#startFraction = settings.random.fraction();
+    this.#hostIndex = Math.floor(this.#startFraction * settings.servers.length);
+  }
+
+  /** Tries each address of each host once, until `open` succeeds or fails permanently. */
+  async tryEach<Value extends object>(open: Open<Value>): Promise<Value> {
+    const { servers } = this.#settings;
+    const faults: Fault[] = [];
+    for (let count = 0; count < servers.length; count += 1) {
+      this.#hostIndex = (this.#hostIndex + 1) % servers.length;
+      const value = await this.#tryHost(servers[this.#hostIndex] as Server, open, faults);
+      if (value !== undefined) return value;
+    }
+    throw new Failure(faults[0] as Fault);
+  }
+
+  async #tryHost<Value>(
+    host: Server,
+    open: Open<Value>,
+    faults: Fault[],
+  ): Promise<Value | undefined> {
+    const settings = this.#settings;
+    const servers = await resolveHost(host, settings).catch((error: Failure) => {
+      faults.push(error.fault);
+      return [];
+    });
+    const shareMs = Math.ceil(hostTimeoutMs(settings) / servers.length);
+    for (let count = 0; count < servers.length; count += 1) {
+      const server = this.#nextOf(host, servers);
+      try {
+        return await open(server, Math.max(shareMs, settings.commandTimeoutMs));
+      } catch (error) {
+        if (!isRetryable(error) || hasReason(error, "SESSION_EXPIRED")) throw error;
+        const isRefused = hasReason(error, "CONNECTION_LOSS") || hasReason(error, "ECONNRESET");
+        const refusal = isRefused && refusalOf(await serverStatus(server, "srvr", settings));
+        // A server that explains its refusal gives the most useful error.
+        if (refusal) faults.unshift({ ...refusal, address: server.address });
+        else faults.push({ ...error.fault, kind: "passing" });
+      }
+    }
+    return undefined;
+  }
+
+  #nextOf(host: Server, servers: readonly ResolvedServer[]): ResolvedServer {
+    const last = this.#addressIndexes.get(host) ?? Math.floor(this.#startFraction * servers.length);
+    const index = (last + 1) % servers.length;
+    this.#addressIndexes.set(host, index);
+    return servers[index] as ResolvedServer;
+  }
+}
