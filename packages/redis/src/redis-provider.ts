@@ -30,8 +30,8 @@ import { breakReply, releaseReply } from "./locks/release-reply.ts";
 import { renewAll, renewByMode } from "./locks/renewal.ts";
 import { type Proposal, TokenProposals } from "./locks/token-proposals.ts";
 import { joinAsMember } from "./member/join-as-member.ts";
-import { reasonOf } from "./protocol/classify-error.ts";
 import { type Keyspace, permitsKey, queueKey, tombstoneKey } from "./protocol/keyspace.ts";
+import { isLockOfOtherType } from "./protocol/other-type.ts";
 import { inspectReply } from "./protocol/reply.ts";
 import { evalInFull, evalsha, INSPECT } from "./protocol/scripts.ts";
 import { Sharing } from "./queue/sharing.ts";
@@ -186,7 +186,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   async #renewExclusive(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
     const outcomes = await renewAll(requests, {
       runner: this.#runner,
-      lockKey: (name) => this.#keyspace.lock(name),
+      keyspace: this.#keyspace,
       fence: { key: (lock) => this.#keyspace.fence(lock), ttlMs: 0 },
     });
     return this.#settings.fencing ? outcomes : outcomes.map(withoutToken);
@@ -197,7 +197,9 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     const isDoubtful = inDoubt || state === DOUBTFUL;
     const own = isDoubtful ? this.#releaseInDoubt : this.#releaseConfirmed;
     const released = share ? this.#sharing.release(request, isDoubtful) : own.call(this, request);
-    return released.catch((error: unknown) => this.#noOutcome(error));
+    return released.catch((error: unknown) =>
+      !isDoubtful && isLockOfOtherType(this.#keyspace, error) ? "absent" : this.#noOutcome(error),
+    );
   }
 
   /**
@@ -255,7 +257,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     });
     if (!this.capabilities.foreignHolders) return state;
     return state.catch((error: unknown) => {
-      if (reasonOf(error) !== "WRONGTYPE") throw error;
+      if (!isLockOfOtherType(this.#keyspace, error)) throw error;
       return inspectOtherType(this.#runner, name, lock);
     });
   }

@@ -1,5 +1,6 @@
 import type { LockState } from "@holdfast/core/provider";
 import type { Runner } from "../locks/command-runner.ts";
+import { OTHER_TYPE } from "../protocol/lock-scripts.ts";
 import { remainingOf } from "../protocol/reply.ts";
 import { evalsha, script } from "../protocol/script.ts";
 
@@ -24,7 +25,7 @@ export async function inspectOtherType(
   return {
     name,
     held: true,
-    incarnation: "foreign",
+    incarnation: OTHER_TYPE,
     ...(remainingMs !== undefined && { remainingMs }),
   };
 }

@@ -1,5 +1,7 @@
 import { LockError } from "@holdfast/core";
 import { type RenewOutcome, type RenewRequest, renewTogether } from "@holdfast/core/provider";
+import type { Keyspace } from "../protocol/keyspace.ts";
+import { isLockOfOtherType } from "../protocol/other-type.ts";
 import { listOf, renewReply } from "../protocol/reply.ts";
 import { evalsha, RENEW, RENEW_AND_RAISE } from "../protocol/scripts.ts";
 import type { Runner } from "./command-runner.ts";
@@ -8,7 +10,7 @@ import type { Answer } from "./sent-command.ts";
 /** The parts of a provider that renewal uses. */
 interface RenewTarget {
   readonly runner: Runner;
-  lockKey(name: string): string;
+  readonly keyspace: Keyspace;
   /** The fence counter to raise together with a token, and its TTL. A TTL of 0 means no expiry. */
   readonly fence: { key(lockKey: string): string; readonly ttlMs: number };
   /** Throws if the response must not be trusted. */
@@ -32,13 +34,13 @@ export function renewAll(
 /** Renews one batch. If any request raises its token, the others pass 0, which leaves their tokens unchanged. */
 function renewBatch(
   batch: readonly RenewRequest[],
-  { runner, lockKey, fence, check }: RenewTarget,
+  { runner, keyspace, fence, check }: RenewTarget,
 ): Promise<readonly RenewOutcome[]> {
   const isRaising = batch.some(({ raiseFenceTo }) => raiseFenceTo !== undefined);
   const keys: string[] = [];
   const operands: string[] = [];
   for (const { name, holderId, ttlMs, raiseFenceTo = 0n } of batch) {
-    const lock = lockKey(name);
+    const lock = keyspace.lock(name);
     keys.push(lock);
     operands.push(`${holderId}:`, String(ttlMs));
     if (!isRaising) continue;
@@ -52,7 +54,11 @@ function renewBatch(
     const replies = listOf(answer.reply);
     return batch.map(({ ttlMs, raiseFenceTo = 0n }, at) => {
       if (raiseFenceTo > TOKEN_MAX) return { status: "unknown", cause: tooLarge(raiseFenceTo) };
-      return markIfResent(renewReply(replies[at], answer.sentAtMs, ttlMs), answer);
+      const outcome = renewReply(replies[at], answer.sentAtMs, ttlMs);
+      if (outcome.status === "unknown" && isLockOfOtherType(keyspace, outcome.cause)) {
+        return { status: "lost", why: "taken" };
+      }
+      return markIfResent(outcome, answer);
     });
   };
   return runner.run({ script, command, decode });

@@ -138,7 +138,7 @@ export class RedisMember implements LockProvider {
       const verification = guard.present ?? (await guard.verified());
       return await renewAll(requests, {
         runner,
-        lockKey: (name) => keyspace.lock(name),
+        keyspace,
         fence: { key: (lock) => nameFenceKey(keyspace.stem(lock)), ttlMs: membership.fenceTtlMs },
         check: (answer) => {
           if (!guard.covers(verification, answer)) throw unverified(undefined);

@@ -1,7 +1,7 @@
 import { LockError } from "@holdfast/core";
 import { hashTagFor } from "../cluster/slot-of.ts";
 import type { BatchHeader } from "./batch-script.ts";
-import { type LockScripts, lockScripts } from "./lock-scripts.ts";
+import { type LockScripts, lockScripts, withOtherTypes } from "./lock-scripts.ts";
 import { BATCH } from "./scripts.ts";
 
 interface KeyspaceOptions {
@@ -51,7 +51,8 @@ export class Keyspace {
     const { kind = "", fenceTtlMs, keyPrefix = "" } = options;
     this.#ownPrefix = ownPrefix;
     this.#options = options;
-    this.scripts = lockScripts(fenceTtlMs);
+    const scripts = lockScripts(fenceTtlMs);
+    this.scripts = options.lockPrefix === undefined ? scripts : withOtherTypes(scripts);
     this.hasOwnFences = fenceTtlMs !== undefined;
     const prefix = keyPrefix + ownPrefix;
     this.#prefix = prefix;

@@ -50,3 +50,28 @@ export function lockScripts(fenceTtlMs: number | undefined): LockScripts {
     shareBeat: own(SHARE_BEAT),
   };
 }
+
+/** The incarnation of every lock that is not a string. */
+export const OTHER_TYPE = "foreign";
+
+/**
+ * Returns the scripts for lock keys that another library may store as another type, such as Redisson's hash, on which
+ * GET fails. An in-doubt release must still write its tombstone, and `breakLock` must match the lock.
+ */
+export function withOtherTypes(scripts: LockScripts): LockScripts {
+  const read = "redis.call('GET', lock)";
+  const readString = "redis.call('MGET', lock)[1]";
+  const { releaseInDoubt, breakLock } = scripts;
+  return {
+    ...scripts,
+    releaseInDoubt: script(releaseInDoubt.text.replace(read, readString)),
+    breakLock: script(
+      breakLock.text
+        .replace(read, readString)
+        .replace(
+          "not value or incarnation(value)",
+          `(value and incarnation(value) or '${OTHER_TYPE}')`,
+        ),
+    ),
+  };
+}
