@@ -97,5 +97,12 @@ describe.each(MOVES)("from $from to $to, with the switch on $store", (move) => {
       expect(token).toBeGreaterThan(next);
       expect(await other.ask("release", lock)).toBe("released");
     }
+
+    // The current version has stored the bridge's base by now, also beside a switch of 17b08522.
+    if (fenceBase === 0n) return;
+    const rolledBack = { ...lock, url: `${lock.url}&fenceBase=${fenceBase}` };
+    await expect(current.ask("acquire", rolledBack)).rejects.toThrow(
+      "set fenceBase=0 on the bridge",
+    );
   });
 });

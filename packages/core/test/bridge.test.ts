@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { bridge, createLocks, manualClock, memory, noop, quorum } from "../src/index.ts";
+import type { LockProvider } from "../src/provider.ts";
 import { faultyProvider, refusedConnection, settled } from "./faulty-provider.ts";
 import { after } from "./two-clients.ts";
 
@@ -131,4 +132,50 @@ test("an acquire retries while the token switch is visible without its descripti
   const lease = createLocks({ provider: bridge(options) }).acquire("a");
   await clock.advance(1_000);
   expect((await lease).fencingToken).toBeGreaterThan(fenceBase);
+});
+
+test.each([
+  { own: 0n, isPassed: false },
+  { own: 0n, isPassed: true },
+  { own: 2n ** 70n, isPassed: true },
+])(
+  "G-04 a bridge with base $own rejects the new backend's fenceBase",
+  async ({ own, isPassed }) => {
+    const { to, open, old } = fleet();
+    const tokenOn = (provider: LockProvider, fenceBase: bigint) =>
+      createLocks({ provider, fenceBase }).using("a", (lease) => lease.fencingToken ?? 0n);
+    const fenceBase = own + (await open().switchTokens(isPassed ? { fenceBase: own } : {}));
+    const moved = await tokenOn(to, fenceBase);
+    const rejection = {
+      code: "CONFIG_INVALID",
+      message: expect.stringContaining(`set fenceBase=${own} on the bridge`),
+    };
+    await expect(tokenOn(open(), fenceBase)).rejects.toMatchObject(rejection);
+    await expect(open().switchTokens({ fenceBase })).rejects.toMatchObject(rejection);
+    expect((await old.inspect("a")).held).toBe(false);
+    const rolledBack = await tokenOn(open(), own);
+    expect(rolledBack).toBeGreaterThan(moved);
+    expect(await tokenOn(to, fenceBase)).toBeGreaterThan(rolledBack);
+  },
+);
+
+test("G-04 a second move accepts the fenceBase of the first", async () => {
+  const { clock, to, open } = fleet();
+  const fenceBase = await open().switchTokens();
+  const provider = bridge({ id: "again", from: to, to: memory({ clock }) });
+  await provider.switchTokens();
+  const lease = await createLocks({ provider, fenceBase }).acquire("a");
+  expect(lease.fencingToken).toBeGreaterThan(fenceBase);
+});
+
+test("G-04 a bridge can keep a higher fenceBase once the stored base is replaced", async () => {
+  const { to, open, next } = fleet();
+  const raised = await open().switchTokens({ fenceBase: 0n });
+  const locks = createLocks({ provider: open(), fenceBase: raised });
+  await expect(locks.acquire("a")).rejects.toThrow('break lock "holdfast-bridge/move/fence-base"');
+  await next.breakLock("holdfast-bridge/move/fence-base", { any: true });
+  const fenceBase = raised + (await open().switchTokens({ fenceBase: raised }));
+  const token = await locks.using("a", (lease) => lease.fencingToken ?? 0n);
+  const lease = await createLocks({ provider: to, fenceBase }).acquire("a");
+  expect(lease.fencingToken).toBeGreaterThan(token);
 });

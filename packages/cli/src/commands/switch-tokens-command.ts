@@ -21,8 +21,9 @@ export async function switchTokensCommand({ flags }: CommandLine): Promise<numbe
         "confirm with --yes once no process uses the old backend alone",
       );
     }
-    const offset = await (provider as BridgeProvider).switchTokens();
-    const fenceBase = String((options.fenceBase ?? 0n) + offset);
+    const { fenceBase: ownBase = 0n } = options;
+    const offset = await (provider as BridgeProvider).switchTokens({ fenceBase: ownBase });
+    const fenceBase = String(ownBase + offset);
     print(
       flags.has("json")
         ? jsonLine({ fenceBase })

@@ -30,7 +30,7 @@ export async function acquireBoth(
       return second;
     }
     const token = await tokenSwitch?.choose(
-      request.name,
+      request,
       first.fencingToken ?? 0n,
       second.fencingToken ?? 0n,
     );

@@ -46,9 +46,13 @@ export interface BridgeProvider extends LockProvider {
    * Makes every process on this bridge take its fencing tokens from the new backend. Call it when no process uses the
    * old backend alone. Idempotent. Resolves with the offset to add to `fenceBase` when the bridge is removed.
    *
-   * @throws {LockError} A backend error, after which the call can be retried.
+   * Pass the `fenceBase` that the fleet uses with the bridge (`0n` if none), so that the bridge can later reject the
+   * sum. Without it, the bridge rejects only a `fenceBase` equal to the offset.
+   *
+   * @throws {LockError} A backend error, after which the call can be retried, or `CONFIG_INVALID` if `fenceBase`
+   * already includes the offset.
    */
-  switchTokens(): Promise<bigint>;
+  switchTokens(options?: { readonly fenceBase?: bigint | undefined }): Promise<bigint>;
 }
 
 class Bridge implements BridgeProvider {
@@ -70,8 +74,13 @@ class Bridge implements BridgeProvider {
     this.capabilities = commonCapabilities(from.capabilities, to.capabilities);
   }
 
-  async switchTokens(): Promise<bigint> {
-    return composeToken((await this.#sides.tokenSwitch?.set()) ?? 0n, 0, 0n);
+  async switchTokens(options: { readonly fenceBase?: bigint | undefined } = {}): Promise<bigint> {
+    checkKeys(options, "switchTokens(options)", ["fenceBase"]);
+    const { fenceBase } = options;
+    if (fenceBase !== undefined && typeof fenceBase !== "bigint") {
+      throw new TypeError(`fenceBase must be a bigint, not a ${typeof fenceBase}`);
+    }
+    return composeToken((await this.#sides.tokenSwitch?.set(fenceBase)) ?? 0n, 0, 0n);
   }
 
   tryAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
@@ -79,11 +88,12 @@ class Bridge implements BridgeProvider {
   }
 
   enqueue(request: EnqueueRequest): Promise<Grant | Refusal> {
-    return acquireBoth(
-      this.#sides,
-      request,
-      (side) => side.enqueue?.(request) ?? this.#tryAfterDelay(side, request),
-    );
+    return acquireBoth(this.#sides, request, (side) => {
+      // Like core, the bridge polls a backend that shares its keys. Redlock's queue does not depend on `lockPrefix`,
+      // so a holder of the old lock would otherwise queue behind the processes that wait for it.
+      const queued = side.capabilities.foreignHolders ? undefined : side.enqueue?.(request);
+      return queued ?? this.#tryAfterDelay(side, request);
+    });
   }
 
   async renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
@@ -139,7 +149,7 @@ class Bridge implements BridgeProvider {
     ]);
     const offset = await tokenSwitch?.read();
     for (const name of new Set([...onFrom.keys(), ...onTo.keys()])) {
-      if (name === tokenSwitch?.name) continue;
+      if (tokenSwitch?.isStoredAs(name)) continue;
       const free = { name, held: false };
       yield mergedState(onFrom.get(name) ?? free, onTo.get(name) ?? free, offset);
     }

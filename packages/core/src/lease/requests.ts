@@ -18,6 +18,7 @@ export class NewAcquire implements AcquireRequest {
   readonly description: string;
   declare readonly share?: Share;
   declare allowance?: SafetyAllowance;
+  declare fenceBase?: bigint;
   declare signal?: AbortSignal;
   declare freeOnExit?: boolean;
 

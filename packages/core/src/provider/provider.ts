@@ -76,6 +76,8 @@ export interface AcquireRequest extends Claim, QuorumAcquire {
    * grant has enough validity left.
    */
   readonly allowance?: SafetyAllowance;
+  /** The user's `fenceBase`, unless it is 0. Core adds it to the grant's token, so a provider must not. */
+  readonly fenceBase?: bigint;
   /** Text for `inspect` that describes the holder. At most 200 bytes of UTF-8. */
   readonly description?: string;
   /**

@@ -154,11 +154,12 @@ export class Acquirer {
   }
 
   #prepare(name: string, settings: AcquireSettings, signal: AbortSignal | undefined): SentRequest {
-    const { random, elapsed, allowance } = this.#settings;
+    const { random, elapsed, allowance, fenceBase } = this.#settings;
     // Detects an earlier system suspend now, so that it is not subtracted from this grant's validity.
     elapsed.nowWatchfulMs();
     const request = new NewAcquire(name, random.holderId(), settings);
     if (allowance !== undefined) request.allowance = allowance;
+    if (fenceBase !== 0n) request.fenceBase = fenceBase;
     if (signal !== undefined) request.signal = signal;
     if (this.#settings.freeOnExit && settings.renewable && settings.minHoldMs === undefined) {
       request.freeOnExit = true;
