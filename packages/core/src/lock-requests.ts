@@ -66,7 +66,7 @@ export class LockRequests {
    */
   acquireTogether(names: readonly string[], options: AcquireOptions): NameRequest[] {
     const isReentrant = receiveContext(options, this.#settings)?.isReentrant === true;
-    const settings = resolveAcquireOptions(this.#settings, options);
+    const settings = { ...resolveAcquireOptions(this.#settings, options), defersMinHold: true };
     const requests: NameRequest[] = [];
     for (const name of names) {
       let request: NameRequest;

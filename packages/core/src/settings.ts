@@ -66,6 +66,8 @@ export interface AcquireSettings {
   readonly share: Share | undefined;
   /** True for a call from `once`. */
   readonly isScheduledJob: boolean;
+  /** True for a name of a set, which starts the minimum hold itself. */
+  readonly defersMinHold?: boolean;
   readonly trace?: CallTrace | undefined;
 }
 

@@ -1,12 +1,9 @@
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { createLocks, type Lease, type Locks } from "../src/index.ts";
 import { CallSiteSampler } from "../src/lease/forgotten-leases.ts";
+import { collectGarbage } from "./collect-garbage.ts";
 import { faultyProvider } from "./faulty-provider.ts";
 
-setFlagsFromString("--expose-gc");
-const collect = runInNewContext("gc") as () => void;
 const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
 
 afterEach(() => {
@@ -23,11 +20,7 @@ function scene() {
   const locks = createLocks({ provider, ttlMs: 3_000 });
   /** Collects garbage and returns the details of the warnings about this lock. */
   const warned = async (name: string): Promise<readonly unknown[]> => {
-    // Finalizers run in separate event loop iterations.
-    for (let turn = 0; turn < 3; turn += 1) {
-      collect();
-      await new Promise((resolve) => setImmediate(resolve));
-    }
+    await collectGarbage();
     const all = emitWarning.mock.calls as unknown as [string, { code: string; detail: string }][];
     return all.filter(([words]) => words.includes(`"${name}"`)).map(([, { detail }]) => detail);
   };

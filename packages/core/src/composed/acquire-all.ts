@@ -1,8 +1,9 @@
-import { anySignal } from "../lease/signals.ts";
+import { unwrap } from "../lease/unwrap.ts";
 import type { Lease } from "../lease.ts";
 import type { Locks } from "../locks.ts";
 import type { AcquireOptions, UsingOptions } from "../locks-options.ts";
 import { checkBoolean, checkFunction, checkName } from "../validation.ts";
+import { SetSignal } from "./combined-signal.ts";
 import { runLocked } from "./run-locked.ts";
 import { SetAcquisition } from "./set-acquisition.ts";
 
@@ -29,12 +30,12 @@ export interface LeaseSet<Token extends bigint | undefined = bigint | undefined>
  * ```
  * @throws As `locks.acquireAll` does.
  */
-export function acquireAll<Token extends bigint | undefined>(
+export async function acquireAll<Token extends bigint | undefined>(
   locks: Pick<Locks<Token>, "acquire">,
   names: readonly string[],
   options: AcquireOptions = {},
 ): Promise<LeaseSet<Token>> {
-  return acquireSet(new SetAcquisition(locks, options, false), names);
+  return deliver(await acquireSet<Token>(new SetAcquisition(locks, options, false), names));
 }
 
 /**
@@ -58,7 +59,7 @@ export async function usingAll<Token extends bigint | undefined, Result>(
   checkBoolean(reentrant, "reentrant");
   const set = await acquireSet<Token>(new SetAcquisition(locks, rest, reentrant), names);
   try {
-    return await runLocked([...new Set(set.leases)], () => work(set), reentrant);
+    return await runLocked([...new Set(set.leases)], () => work(deliver(set)), reentrant);
   } finally {
     await set.release();
   }
@@ -73,20 +74,32 @@ async function acquireSet<Token extends bigint | undefined>(
   const assertValid = (): void => {
     for (const lease of held.values()) lease.assertValid();
   };
+  let combined: SetSignal | undefined;
+  let isReleased = false;
   const release = async (): Promise<void> => {
+    isReleased = true;
+    combined?.onRelease();
     await Promise.all([...held.values()].map((lease) => lease.release()));
   };
-  let signal: AbortSignal | undefined;
   return {
     leases: names.map((name) => held.get(name) as Lease<Token>),
     get signal() {
-      signal ??= anySignal([...held.values()].map((lease) => lease.signal));
-      return signal;
+      if (combined === undefined) {
+        combined = new SetSignal([...held.values()]);
+        if (isReleased) combined.onRelease();
+      }
+      return combined.signal;
     },
     assertValid,
     release,
     [Symbol.asyncDispose]: release,
   };
+}
+
+/** Starts the minimum holds, which apply only once the caller receives the whole set. */
+function deliver<Held extends LeaseSet>(set: Held): Held {
+  for (const lease of set.leases) unwrap(lease)?.startMinHold();
+  return set;
 }
 
 function checkNames(names: readonly string[]): void {

@@ -1,5 +1,4 @@
 import { type CallContext, withContext } from "../call-context.ts";
-import { anySignal } from "../lease/signals.ts";
 import type { Lease } from "../lease.ts";
 import { LockError } from "../lock-error.ts";
 import type { Locks } from "../locks.ts";
@@ -9,6 +8,7 @@ import { Backoff } from "../time/backoff.ts";
 import { systemClock } from "../time/clock.ts";
 import { sleep } from "../time/waits.ts";
 import { checkBoolean, checkFunction, checkSignal } from "../validation.ts";
+import { CombinedSignal } from "./combined-signal.ts";
 import { lossOf, runLocked } from "./run-locked.ts";
 
 const RETRY_MS_MIN = 50;
@@ -39,10 +39,9 @@ export async function lead<Token extends bigint | undefined, Result>(
   const acquireOptions: AcquireOptions = withContext({ ...rest, waitMs }, context);
   for (;;) {
     const lease = await retryThroughOutages(() => locks.acquire(name, acquireOptions), context);
-    const leaderLease = signal === undefined ? lease : withSignal(lease, signal);
     let returned: { readonly value: Result } | undefined;
     const term = async (): Promise<Result> => {
-      returned = { value: await work(leaderLease) };
+      returned = { value: await runWithSignal(lease, signal, work) };
       return returned.value;
     };
     try {
@@ -81,9 +80,23 @@ async function retryThroughOutages<Value>(
   }
 }
 
-/** Returns a view of the lease whose signal also aborts with `other`. */
-function withSignal<Held extends Lease>(lease: Held, other: AbortSignal): Held {
-  const signal = anySignal([lease.signal, other]);
+/** Runs `work` with a lease whose signal also aborts with `other`. */
+async function runWithSignal<Held extends Lease, Result>(
+  lease: Held,
+  other: AbortSignal | undefined,
+  work: (lease: Held) => Result | PromiseLike<Result>,
+): Promise<Result> {
+  if (other === undefined) return await work(lease);
+  const combined = new CombinedSignal([lease.signal, other]);
+  try {
+    return await work(withSignal(lease, combined.signal));
+  } finally {
+    combined.unsubscribe();
+  }
+}
+
+/** Returns a view of the lease with another signal. */
+function withSignal<Held extends Lease>(lease: Held, signal: AbortSignal): Held {
   return new Proxy(lease, {
     get(target, key) {
       if (key === "signal") return signal;

@@ -51,7 +51,7 @@ export class SetAcquisition {
       for (const lease of held.values()) lease.assertValid();
       return held;
     } catch (error) {
-      await Promise.all([...held.values()].map(releaseUnused));
+      await Promise.all([...held.values()].map((lease) => lease.release()));
       throw error;
     }
   }
@@ -110,7 +110,10 @@ export class SetAcquisition {
 
 async function resultOf(promise: Promise<Lease>): Request["result"] {
   try {
-    return { lease: await promise };
+    const lease = await promise;
+    // A lease from a wrapper or a nested call has started its minimum hold, but the caller has no set yet.
+    unwrap(lease)?.cancelMinHold();
+    return { lease };
   } catch (error) {
     return { error };
   }
@@ -126,12 +129,6 @@ async function countInOrder(requests: readonly Request[]): Promise<number> {
 
 async function undo(request: Request): Request["result"] {
   const result = await request.result;
-  if ("lease" in result) await releaseUnused(result.lease);
+  if ("lease" in result) await result.lease.release();
   return result;
-}
-
-/** No work ran under the lock, so its minimum hold does not apply. */
-async function releaseUnused(lease: Lease): Promise<void> {
-  unwrap(lease)?.cancelMinHold();
-  await lease.release();
 }

@@ -14,10 +14,43 @@ export interface Frame {
   isRunning: boolean;
 }
 
-const NO_FRAMES: readonly Frame[] = [];
+/** The frames of one callback, which start and settle together. A callback under a set has a frame for each name. */
+class Scope {
+  #frames: readonly Frame[];
+  /** Built on the first lookup in a set, so that a nested call does not scan the whole set. */
+  #byName: Map<string, Frame[]> | undefined;
 
-/** Innermost frame first. Created by the first reentrant call, because it slows down every `await` in the process. */
-let storage: AsyncLocalStorage<readonly Frame[]> | undefined;
+  constructor(frames: readonly Frame[]) {
+    this.#frames = frames;
+  }
+
+  named(name: string): readonly Frame[] {
+    if (this.#frames.length <= 1) return this.#frames.filter(({ lease }) => lease.name === name);
+    if (this.#byName === undefined) {
+      this.#byName = new Map();
+      for (const frame of this.#frames) {
+        const { name: key } = frame.lease;
+        this.#byName.set(key, [...(this.#byName.get(key) ?? []), frame]);
+      }
+    }
+    return this.#byName.get(name) ?? [];
+  }
+
+  /** The part of this scope that is still needed around `inner`. */
+  around(inner: Scope): Scope[] {
+    if (this.#frames[0]?.isRunning) return [this];
+    // These frames can never be used again, so later calls need not examine them.
+    this.#frames = this.#frames.filter(({ kind, lease }) => kind !== "plain" && !lease.isGivenUp);
+    this.#byName = undefined;
+    const kept = this.#frames.filter(
+      ({ lease }) => !inner.named(lease.name).some((frame) => frame.lease === lease),
+    );
+    return kept.length === 0 ? [] : [new Scope(kept)];
+  }
+}
+
+/** Innermost scope first. Created by the first reentrant call, because it slows down every `await` in the process. */
+let storage: AsyncLocalStorage<readonly Scope[]> | undefined;
 
 export function isContextTracked(): boolean {
   return storage !== undefined;
@@ -29,25 +62,27 @@ export function runInContext<Result>(frames: readonly Frame[], work: () => Resul
     if (frames.every(({ kind }) => kind === "plain")) return work();
     storage = new (process.getBuiltinModule("node:async_hooks").AsyncLocalStorage)();
   }
+  const inner = new Scope(frames);
+  const scopes = [inner];
   // Without pruning, the context of a job that schedules its own next run would grow forever.
-  const outer = (storage.getStore() ?? NO_FRAMES).filter((frame) => {
-    if (frame.isRunning) return true;
-    if (frame.kind === "plain" || frame.lease.isGivenUp) return false;
-    return !frames.some(({ lease }) => lease === frame.lease);
-  });
-  return storage.run([...frames, ...outer], work);
+  for (const scope of storage.getStore() ?? []) scopes.push(...scope.around(inner));
+  return storage.run(scopes, work);
 }
 
 /** The caller's frames for one name of one `Locks`, without leases that their holder has released. */
 export function framesOf(settings: Settings, name: string): readonly Frame[] {
-  const matches = ({ lease }: Frame): boolean =>
-    lease.settings === settings && lease.name === name && !lease.isGivenUp;
-  return storage?.getStore()?.filter(matches) ?? NO_FRAMES;
+  return framesNamed(name).filter(({ lease }) => lease.settings === settings && !lease.isGivenUp);
 }
 
 /** The number of running nested calls on this lease that enclose the caller. */
 export function nestingDepth(lease: HeldLease): number {
-  const frames = storage?.getStore() ?? NO_FRAMES;
-  return frames.filter((each) => each.lease === lease && each.kind === "nested" && each.isRunning)
-    .length;
+  const encloses = (frame: Frame): boolean =>
+    frame.lease === lease && frame.kind === "nested" && frame.isRunning;
+  return framesNamed(lease.name).filter(encloses).length;
+}
+
+function framesNamed(name: string): readonly Frame[] {
+  const frames: Frame[] = [];
+  for (const scope of storage?.getStore() ?? []) frames.push(...scope.named(name));
+  return frames;
 }

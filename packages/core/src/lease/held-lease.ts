@@ -31,6 +31,7 @@ export class HeldLease implements ManagedLease {
   readonly localIndex: number;
   /** True for a lease of `once`, whose minimum hold does not apply if `close()` interrupts the job. */
   isScheduledJob = false;
+  minHoldMs: number | undefined = undefined;
   readonly #owner: LeaseOwner;
   readonly #holding: Holding;
   readonly #serverToken: bigint | undefined;
@@ -147,8 +148,15 @@ export class HeldLease implements ManagedLease {
     return this.#released;
   }
 
+  /** Keeps the lock for `minHoldMs` from now, even if this lease is released earlier. */
+  startMinHold(): void {
+    if (this.minHoldMs === undefined || this.#state !== "held") return;
+    this.#holding.minHoldUntilMs = this.settings.elapsed.nowMs() + this.minHoldMs;
+    this.keepAfterExit();
+  }
+
   /** Makes the lock outlive this process. After a hand-off, it may still have the previous caller's `freeOnExit`. */
-  beginMinHold(): void {
+  keepAfterExit(): void {
     try {
       this.#outliveProcess();
     } catch {

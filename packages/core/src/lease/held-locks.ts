@@ -41,7 +41,10 @@ export interface HeldLocksOwner {
 
 /** The call that a lease is opened for. */
 interface Caller {
-  readonly settings: Pick<AcquireSettings, "maxHoldMs" | "minHoldMs" | "isScheduledJob" | "trace">;
+  readonly settings: Pick<
+    AcquireSettings,
+    "maxHoldMs" | "minHoldMs" | "defersMinHold" | "isScheduledJob" | "trace"
+  >;
   readonly callSite: CallSite | undefined;
 }
 
@@ -317,14 +320,15 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
   }
 
   #openLease(holding: Holding, localIndex: number, { settings, callSite }: Caller): HeldLease {
-    const { maxHoldMs, minHoldMs, isScheduledJob, trace } = settings;
+    const { maxHoldMs, minHoldMs, defersMinHold, isScheduledJob, trace } = settings;
     const { elapsed, provider } = this.settings;
     holding.maxHoldAtMs =
       maxHoldMs === undefined ? Number.POSITIVE_INFINITY : elapsed.nowMs() + maxHoldMs;
-    holding.minHoldUntilMs = minHoldMs === undefined ? undefined : elapsed.nowMs() + minHoldMs;
+    holding.minHoldUntilMs = undefined;
     const lease = new HeldLease(this, holding, localIndex);
     lease.isScheduledJob = isScheduledJob;
-    if (minHoldMs !== undefined) lease.beginMinHold();
+    lease.minHoldMs = minHoldMs;
+    if (!defersMinHold) lease.startMinHold();
     holding.leaseRef = new LeaseRef(lease, callSite);
     this.#leaseCount += 1;
     this.settings.activity.begin();

@@ -9,16 +9,15 @@ import { reportToUnwrap } from "./unwrap.ts";
 export class NestedLease implements ManagedLease {
   readonly name: string;
   readonly outer: HeldLease;
+  readonly #minHoldMs: number | undefined;
   #minHoldUntilMs: number | undefined;
   #released: Promise<ReleaseOutcome> | undefined;
 
   constructor(outer: HeldLease, minHoldMs?: number) {
     this.name = outer.name;
     this.outer = outer;
-    if (minHoldMs !== undefined) {
-      this.#minHoldUntilMs = outer.settings.elapsed.nowMs() + minHoldMs;
-      outer.beginMinHold();
-    }
+    this.#minHoldMs = minHoldMs;
+    this.startMinHold();
     outer.beginNestedCall();
   }
 
@@ -60,6 +59,12 @@ export class NestedLease implements ManagedLease {
 
   detach(): Ticket {
     return this.outer.detach();
+  }
+
+  startMinHold(): void {
+    if (this.#minHoldMs === undefined) return;
+    this.#minHoldUntilMs = this.outer.settings.elapsed.nowMs() + this.#minHoldMs;
+    this.outer.keepAfterExit();
   }
 
   cancelMinHold(): void {

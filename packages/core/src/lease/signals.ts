@@ -20,8 +20,3 @@ export function checkOnRead(signal: AbortSignal, check: () => unknown): AbortSig
     throwIfAborted: { configurable: true, writable: true, value: throwIfAborted },
   });
 }
-
-/** Like `AbortSignal.any`, but reading the result also checks the deadlines behind its sources. */
-export function anySignal(sources: AbortSignal[]): AbortSignal {
-  return checkOnRead(AbortSignal.any(sources), () => sources.some((source) => source.aborted));
-}
