@@ -1,4 +1,16 @@
-import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import {
+  chmodSync,
+  chownSync,
+  constants,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
+import { open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
@@ -47,4 +59,60 @@ test("a syntax error in a long JSON file is located with few parses", async () =
   using parse = vi.spyOn(JSON, "parse");
   await expect(connect()).rejects.toThrow("at line 5002");
   expect(parse.mock.calls.length).toBeLessThan(30);
+});
+
+test.each(["json", "mjs"])(
+  "a .%s file over 1 MiB is rejected with the limit",
+  async (extension) => {
+    const { file, connect } = project(extension, "");
+    truncateSync(file, 200_000_000);
+    await expect(connect()).rejects.toMatchObject({
+      code: "CONFIG_INVALID",
+      message: expect.stringContaining("is larger than the limit of 1 MiB"),
+    });
+  },
+);
+
+test("a JSON file of exactly 1 MiB is loaded", async () => {
+  await using locks = await project("json", '{ "url": "memory:" }'.padEnd(2 ** 20)).connect();
+  expect(locks.capabilities.scope).toBe("process");
+});
+
+describe.runIf(process.platform !== "win32")("a configuration that is not a regular file", () => {
+  function pipe(extension: string) {
+    const created = project(extension, "");
+    rmSync(created.file);
+    execFileSync("mkfifo", [created.file]);
+    return created;
+  }
+
+  test("is rejected if it is a device, or a pipe in place of a module", async () => {
+    const { file, connect } = project("json", "");
+    rmSync(file);
+    symlinkSync("/dev/zero", file);
+    await expect(connect()).rejects.toThrow("is not a regular file");
+    await expect(pipe("mjs").connect()).rejects.toThrow("is not a regular file");
+  });
+
+  test("is empty if it is a pipe without a writer", async () => {
+    await expect(pipe("json").connect()).rejects.toThrow("is empty");
+  });
+
+  test.each([
+    [2 ** 17, "process"],
+    [2 ** 20 + 1, expect.stringContaining("is larger than the limit")],
+  ])("is read from a pipe up to the limit (%i bytes)", async (length, expected) => {
+    const { file, connect } = pipe("json");
+    const writer = await open(file, constants.O_RDWR);
+    // The text exceeds the pipe's buffer, so the writer stays open until the pipe is being read.
+    const written = writer
+      .writeFile('{ "url": "memory:" }'.padEnd(length))
+      .then(() => writer.close());
+    const result = await connect().then(
+      (locks) => locks.close().then(() => locks.capabilities.scope),
+      (error: Error) => error.message,
+    );
+    await written;
+    expect(result).toEqual(expected);
+  });
 });

@@ -8,6 +8,7 @@ import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { systemClock, type Ticket } from "@holdfast/core";
 
 const RECORD = /^holdfast ([\da-f]{64}) ([\da-f]*)\n$/;
+const RECORD_BYTES_MAX = 1_024;
 
 export function recordOrigin(file: string, ticket: Ticket, locationId: string): void {
   try {
@@ -35,6 +36,8 @@ export function mayBeHeldElsewhere(file: string, ticket: Ticket, locationId: str
 
 function readOrigin(file: string): readonly string[] | undefined {
   try {
+    const found = statSync(`${file}.backend`);
+    if (!found.isFile() || found.size > RECORD_BYTES_MAX) return undefined;
     return RECORD.exec(readFileSync(`${file}.backend`, "utf8")) ?? undefined;
   } catch {
     return undefined;

@@ -1,5 +1,5 @@
-import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { ConfigError } from "../config-error.ts";
 import type { ConfigPath } from "../config-path.ts";
 import {
   type Exports,
@@ -8,6 +8,7 @@ import {
   loadModule,
 } from "./load-module.ts";
 import { plainJson, textOf } from "./normalize-text.ts";
+import { checkFile, readLimited } from "./read-limited.ts";
 
 const AS_MODULE = '; use the extension .mjs or .mts, or set "type": "module" in package.json';
 
@@ -16,6 +17,7 @@ const AS_MODULE = '; use the extension .mjs or .mts, or set "type": "module" in 
  * include passwords.
  */
 export async function readConfigFile(file: string, configPath: ConfigPath): Promise<unknown> {
+  await checkFile(file, configPath);
   if (file.endsWith(".json")) return readJson(file, configPath);
   if (/\.m?ts$/.test(file) && !stripsTypes()) {
     const { version } = process;
@@ -53,8 +55,9 @@ function stripsTypes(): boolean {
 async function readJson(file: string, configPath: ConfigPath): Promise<unknown> {
   let text: string;
   try {
-    text = plainJson(textOf(await readFile(file)));
+    text = plainJson(textOf(await readLimited(file, configPath)));
   } catch (error) {
+    if (error instanceof ConfigError) throw error;
     throw configPath.error(`cannot be read: ${nameOf(error)}`);
   }
   if (text.trim() === "") throw configPath.error("is empty");
