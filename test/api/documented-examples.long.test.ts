@@ -9,7 +9,7 @@ import type { Locks, ShareOptions } from "../../packages/core/dist/index.js";
 import { rootFolder } from "../../scripts/workspace.mjs";
 import { snippetsOf } from "../snippets/snippet.ts";
 import { gate, latestEndMs } from "./scenario.ts";
-import { type Api, backends, memoryFixture, supports, TIMEOUTS, usePackage } from "./subject.ts";
+import { backends, memoryFixture, supports, TIMEOUTS, usePackage } from "./subject.ts";
 
 /** Runs the lock-type examples of the manual on every backend, with their own durations and default options. */
 const FOLDER = "docs/lock-types";
@@ -28,12 +28,11 @@ const programs = pages.map((page) => ({
   output: /^```text\n([^`]*)/m.exec(read(page))?.[1],
 }));
 
-/** Calls in inline code, such as `once(locks, name, work, { everyMs: 50_000 })`. */
-const CALL =
-  /(?<=`)[\w.]+\((?:locks, )?names?, work(?:, \{(?: \w+: (?:true|[\d_]+),?)+ \})?\)(?=`)/g;
+/** Calls in inline code, such as `locks.once(name, work, { everyMs: 50_000 })`. */
+const CALL = /(?<=`)[\w.]+\(names?, work(?:, \{(?: \w+: (?:true|[\d_]+),?)+ \})?\)(?=`)/g;
 const calls = [...new Set(["README.md", ...pages].flatMap((page) => read(page).match(CALL) ?? []))];
 
-const useBackend = usePackage();
+const useBackend = usePackage("current");
 const subjects = backends.map((backend) => ({ backend, subject: useBackend(backend) }));
 
 test("the manual has a call for every lock type", () => {
@@ -57,7 +56,6 @@ test("every documented call holds its lock for the documented time", {
           const minimum = /(?:everyMs|minHoldMs): ([\d_]+)/.exec(call)?.[1];
           const holdMs = minimum ? Number(minimum.replaceAll("_", "")) : WORK_MS;
           const { sinceCallMs, sinceGrantMs } = await measureHold(call, {
-            api: subject.api,
             locks,
             rival,
             workMs: minimum ? 0 : WORK_MS,
@@ -98,14 +96,14 @@ test("every worked example prints its documented output", {
 /** Evaluates `call`, and returns the time until a rival that keeps trying gets the lock. */
 async function measureHold(
   call: string,
-  { api, locks, rival, workMs }: { api: Api; locks: Locks; rival: Locks; workMs: number },
+  { locks, rival, workMs }: { locks: Locks; rival: Locks; workMs: number },
 ) {
   const started = gate();
   const work = () => {
     started.open();
     return sleep(workMs);
   };
-  const scope = { ...api, locks, work, name: call, names: [call, `${call} 2`] };
+  const scope = { locks, work, name: call, names: [call, `${call} 2`] };
   const startMs = performance.now();
   const acquired = started.opened.then(async () => {
     const grantedMs = performance.now();

@@ -1,5 +1,5 @@
 import { describe, expect, vi } from "vitest";
-import type { Lease, ListedLock, Locks } from "../../packages/core/dist/index.js";
+import type { Lease, ListedLock, LockManager } from "../../packages/core/dist/index.js";
 import { scenariosOn } from "./scenario.ts";
 import { backends, PATIENCE_MS, supports, usePackage } from "./subject.ts";
 
@@ -13,9 +13,9 @@ describe.each(backends)("on $id", (backend) => {
   const subject = useBackend(backend);
   const scenario = scenariosOn(subject);
 
-  async function list(locks: Locks, prefix?: string): Promise<ListedLock[]> {
+  async function list(locks: LockManager, prefix?: string): Promise<ListedLock[]> {
     const found: ListedLock[] = [];
-    for await (const lock of subject.api.listLocks(locks, { prefix })) found.push(lock);
+    for await (const lock of locks.list({ prefix })) found.push(lock);
     return found;
   }
   const namesOf = (locks: readonly ListedLock[]) => locks.map(({ name }) => name).sort();

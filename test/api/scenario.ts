@@ -1,6 +1,12 @@
 import { type TestContext, test } from "vitest";
 import type { LocksSettings } from "../../packages/config/dist/index.js";
-import type { Capabilities, Lease, Locks, ShareOptions } from "../../packages/core/dist/index.js";
+import type {
+  Capabilities,
+  Lease,
+  LockManager,
+  Locks,
+  ShareOptions,
+} from "../../packages/core/dist/index.js";
 import { PATIENCE_MS, type Subject, supports } from "./subject.ts";
 
 /** A backend may free a lock this long after the requested time, beyond its resolution, on a loaded machine. */
@@ -9,11 +15,11 @@ const SCENARIO_MS_MAX = 120_000;
 
 /** Two independent clients, one from `connectLocks` and one from `createLocks`, and an unused name. */
 interface Scene {
-  readonly a: Locks;
-  readonly b: Locks;
+  readonly a: LockManager;
+  readonly b: LockManager;
   readonly name: string;
   /** Opens another client, which is closed with the test. */
-  open(options?: LocksSettings): Promise<Locks>;
+  open(options?: LocksSettings): Promise<LockManager>;
   /** Acquires `name`, and keeps the lease until it is released or the test ends. */
   hold(locks: Locks, options?: Parameters<Locks["acquire"]>[1]): Promise<Lease>;
   /** Skips the test unless the backend declares support for this mode. */

@@ -51,13 +51,15 @@ export const backends: readonly Fixture[] = process.env["HOLDFAST_API_BACKENDS"]
 /** The installed package under test, on one running backend. */
 export interface Subject {
   readonly api: Api;
+  /** False for a release whose clients have only the members of `Locks`. */
+  readonly hasMethods: boolean;
   readonly url: string;
   /** The folder of the project in which the package is installed. */
   readonly project: string;
   /** The messages of all `HOLDFAST_WAITS_FOR_ITSELF` warnings so far. */
   readonly selfWaitWarnings: readonly string[];
   /** Opens a client with its own connections, as another process would. The caller closes it. */
-  open(factory: Factory, options?: Config.LocksSettings): Promise<Core.Locks>;
+  open(factory: Factory, options?: Config.LocksSettings): Promise<Core.LockManager>;
 }
 
 /**
@@ -65,8 +67,10 @@ export interface Subject {
  * enclosing suite. `HOLDFAST_API_PACKAGE=93df301` tests that release instead of the current build.
  */
 export function usePackage(version = process.env["HOLDFAST_API_PACKAGE"] ?? "current") {
-  if (version !== "current" && version !== "93df301") {
-    throw new RangeError(`HOLDFAST_API_PACKAGE must be "current" or "93df301", not "${version}"`);
+  if (version !== "current" && version !== "93df301" && version !== "17b08522") {
+    throw new RangeError(
+      `HOLDFAST_API_PACKAGE must be "current", "93df301" or "17b08522", not "${version}"`,
+    );
   }
   const installations = new Installations();
   afterAll(() => installations.remove());
@@ -89,6 +93,7 @@ export function usePackage(version = process.env["HOLDFAST_API_PACKAGE"] ?? "cur
     });
     return {
       api,
+      hasMethods: version === "current",
       project: cwd,
       selfWaitWarnings,
       get url() {

@@ -2,7 +2,7 @@ import type { ShareOptions } from "../../../packages/core/dist/index.js";
 import * as fc from "../../../tools/toolchain/fast-check.ts";
 import type { Factory } from "../subject.ts";
 
-const NESTABLE = ["using", "usingAll", "once", "lead"] as const;
+const NESTABLE = ["using", "tryUsing", "usingAll", "once", "lead"] as const;
 const METHODS = [...NESTABLE, "acquire", "tryAcquire", "acquireAll", "within"] as const;
 
 export const NAMES = ["a", "b"] as const;
@@ -33,6 +33,7 @@ export type Shutdown = "graceful" | "drain" | "forced";
 export type Action = { readonly pick: number } & (
   | { readonly type: "call" | "nest"; readonly request: Request }
   | { readonly type: "finish" | "abort" | "lose" }
+  | { readonly type: "idle"; readonly timeoutMs: number | undefined }
   | { readonly type: "close"; readonly shutdown: Shutdown }
 );
 
@@ -74,6 +75,14 @@ const actions = fc.oneof(
   },
   { weight: 5, arbitrary: fc.record({ type: fc.constant("finish"), pick }) },
   { weight: 3, arbitrary: fc.record({ type: fc.constantFrom("abort", "lose"), pick }) },
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      type: fc.constant("idle"),
+      pick,
+      timeoutMs: fc.constantFrom(undefined, undefined, 20),
+    }),
+  },
   { weight: 1, arbitrary: fc.record({ type: fc.constant("close"), pick, shutdown }) },
 );
 

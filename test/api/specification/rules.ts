@@ -4,6 +4,7 @@ import {
   type Call,
   type Client,
   type Hold,
+  type IdleWait,
   isInUse,
   isSingleAttempt,
   type State,
@@ -160,6 +161,25 @@ export function* onClosed(state: State, client: Client): Generator<string> {
   }
 }
 
+/** Rules for the instant at which `whenIdle()` resolves. */
+export function* onIdle(state: State, wait: IdleWait): Generator<string> {
+  const { client, timeoutMs, earlierCalls, result } = wait;
+  if (result) {
+    // At the timeout, a call that has just been rejected may not have settled yet.
+    const isWaiting = ({ phase }: Call) => phase === "waiting" && timeoutMs === undefined;
+    const busy = earlierCalls.filter((call) => isWorking(call) || isWaiting(call));
+    if (busy.length > 0) yield `idle: whenIdle() resolved with true during ${ids(busy)}`;
+  } else if (timeoutMs === undefined || !state.calls.some((call) => call.client === client)) {
+    yield `idle: whenIdle() of client ${client.id} resolved with false without a cause`;
+  }
+}
+
+/** A callback counts until it ends, but a plain lease only while it is valid. */
+function isWorking(call: Call): boolean {
+  if (call.phase !== "running") return false;
+  return takesCallback(call.request) || !(isLost(call) || hasAbortedSignals(call.client));
+}
+
 /** Rules that hold between any two steps. */
 export function* always(state: State): Generator<string> {
   for (const call of state.calls.filter(({ phase }) => phase === "running")) {
@@ -195,10 +215,22 @@ export function* eventually(state: State): Generator<string> {
       yield `progress: #${call.id} has not settled`;
   }
   for (const client of state.clients.filter(({ shutdown, report }) => shutdown && !report)) {
-    const isIdle = state.calls.every((call) => call.client !== client || call.phase === "settled");
-    if (isIdle) yield `progress: client ${client.id} has not closed`;
+    if (hasSettledAll(state, client)) yield `progress: client ${client.id} has not closed`;
   }
+  yield* overdueIdleWaits(state);
   yield* grantable(state);
+}
+
+function* overdueIdleWaits(state: State): Generator<string> {
+  for (const { client, timeoutMs, result } of state.idleWaits) {
+    if (result === undefined && (timeoutMs !== undefined || hasSettledAll(state, client))) {
+      yield `idle: whenIdle() of client ${client.id} has not resolved`;
+    }
+  }
+}
+
+function hasSettledAll({ calls }: State, client: Client): boolean {
+  return calls.every((call) => call.client !== client || call.phase === "settled");
 }
 
 /** If every waiter for a name could be granted, then one of them must be, whatever their order. */

@@ -1,10 +1,18 @@
 import { AsyncResource } from "node:async_hooks";
-import type { Lease, LeaseSet, Locks } from "../../../packages/core/dist/index.js";
+import type { Lease, LeaseSet, LockManager } from "../../../packages/core/dist/index.js";
 import { PATIENCE_MS, type Subject } from "../subject.ts";
 import { invoke } from "./invoke.ts";
 import { type Action, NAMES, type Program, type Request, type Shutdown } from "./program.ts";
 import * as rules from "./rules.ts";
-import { allowsNesting, type Call, type Client, type Hold, isInUse, type State } from "./state.ts";
+import {
+  allowsNesting,
+  type Call,
+  type Client,
+  type Hold,
+  type IdleWait,
+  isInUse,
+  type State,
+} from "./state.ts";
 
 /** Longer than a program waits: no lease expires under load, and a leaked lock blocks the program. */
 const TTL_MS = 60_000;
@@ -32,7 +40,7 @@ const WORK_ERROR = new Error("the callback failed");
 export interface RunOptions {
   readonly subject: Subject;
   /** A client that stays open, to break locks and to make the final call. */
-  readonly operator: Locks;
+  readonly operator: LockManager;
   readonly patienceMs?: number | undefined;
 }
 
@@ -47,7 +55,7 @@ export async function runProgram(program: Program, options: RunOptions): Promise
       return { id, locks, defaultWaitMs: waitMs };
     }),
   );
-  const state: State = { clients, calls: [], holds: [] };
+  const state: State = { clients, calls: [], holds: [], idleWaits: [] };
   await new Run(state, options).execute(program);
   return state.calls;
 }
@@ -130,6 +138,8 @@ class Run {
       case "lose":
         await this.#settle();
         return withOneOf(this.#breakableNames(), (name) => this.#breakLock(name));
+      case "idle":
+        return withOneOf(clients, (client) => this.#awaitIdle(client, action.timeoutMs));
       case "close":
         return withOneOf(
           clients.filter(({ shutdown }) => !shutdown),
@@ -138,7 +148,10 @@ class Run {
     }
   }
 
-  #start(client: Client, request: Request, outer?: Hold): void {
+  #start(client: Client, generated: Request, outer?: Hold): void {
+    // In a release without `tryUsing`, `once` is the only single attempt that takes a callback.
+    const isMissing = generated.method === "tryUsing" && !this.#options.subject.hasMethods;
+    const request: Request = isMissing ? { ...generated, method: "once" } : generated;
     const names = request.method.endsWith("All") ? request.names : request.names.slice(0, 1);
     const call: Call = {
       id: this.#state.calls.length,
@@ -161,7 +174,7 @@ class Run {
     this.#log(
       `#${call.id} ${where}: ${method} ${names} ${shown.map((entry) => entry.join("=")).join(" ")}`,
     );
-    void invoke(this.#options.subject.api, call, (held) => this.#work(call, held))
+    void invoke(this.#options.subject, call, (held) => this.#work(call, held))
       .catch((error) => (error === WORK_ERROR ? "threw" : (error.code ?? String(error))))
       .then((outcome) => {
         call.outcome = outcome;
@@ -237,6 +250,22 @@ class Run {
     while (leases.some(({ validForMs }) => validForMs > 0) && performance.now() < deadlineMs) {
       await Promise.allSettled(leases.map((lease) => lease.renew()));
     }
+  }
+
+  #awaitIdle(client: Client, timeoutMs: number | undefined): void {
+    if (!this.#options.subject.hasMethods) return;
+    this.#log(`client ${client.id}: whenIdle timeoutMs=${timeoutMs}`);
+    const earlierCalls = this.#state.calls.filter((call) => call.client === client);
+    const wait: IdleWait = { client, timeoutMs, earlierCalls };
+    this.#state.idleWaits.push(wait);
+    client.locks.whenIdle({ timeoutMs }).then(
+      (result) => {
+        wait.result = result;
+        this.#log(`whenIdle of client ${client.id} resolves: ${result}`);
+        this.#check(rules.onIdle(this.#state, wait));
+      },
+      (error) => this.#check([`result: whenIdle() rejected with ${error}`]),
+    );
   }
 
   async #close(client: Client, shutdown: Shutdown): Promise<void> {

@@ -1,10 +1,10 @@
-import type { CloseReport, Lease, Locks } from "../../../packages/core/dist/index.js";
+import type { CloseReport, Lease, LockManager } from "../../../packages/core/dist/index.js";
 import type { Request, Shutdown } from "./program.ts";
 
 /** What a program has observed of one `Locks`. */
 export interface Client {
   readonly id: number;
-  readonly locks: Locks;
+  readonly locks: LockManager;
   readonly defaultWaitMs: number | undefined;
   shutdown?: Shutdown;
   report?: CloseReport;
@@ -41,10 +41,20 @@ export interface Hold {
   readonly broken: Set<string>;
 }
 
+/** One call of `whenIdle`. */
+export interface IdleWait {
+  readonly client: Client;
+  readonly timeoutMs: number | undefined;
+  /** The calls that the client had made before. */
+  readonly earlierCalls: readonly Call[];
+  result?: boolean;
+}
+
 export interface State {
   readonly clients: readonly Client[];
   readonly calls: Call[];
   readonly holds: Hold[];
+  readonly idleWaits: IdleWait[];
 }
 
 /** Whether a running call still relies on `name`. A nested call may use only some of its outer call's names. */
@@ -57,7 +67,7 @@ export function takesCallback({ method }: Request): boolean {
 }
 
 export function isSingleAttempt({ method }: Request): boolean {
-  return method === "tryAcquire" || method === "once";
+  return method === "tryAcquire" || method === "tryUsing" || method === "once";
 }
 
 /** Whether reentrant calls made by the callback run under its lease. */
