@@ -1,5 +1,5 @@
 import { EventEmitter, once } from "node:events";
-import { createLocks, type Lease, LockError, lead } from "@holdfast/core";
+import { createLocks, type Lease, LockError } from "@holdfast/core";
 import { etcd } from "@holdfast/etcd";
 import type { Settings } from "./settings.ts";
 
@@ -25,7 +25,7 @@ export class Node extends EventEmitter {
     await using locks = createLocks({ provider: etcd({ hosts: this.#hosts }), ttlMs: TTL_MS });
     const { signal } = this.#shutdown;
     try {
-      await lead(locks, "leader", (lease) => this.#serveTerm(lease), { signal });
+      await locks.lead("leader", (lease) => this.#serveTerm(lease), { signal });
     } catch (error) {
       if (!signal.aborted) throw error;
     }

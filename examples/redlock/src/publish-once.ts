@@ -1,13 +1,11 @@
-import type { Locks } from "@holdfast/core";
+import type { LockManager } from "@holdfast/core";
 
 /** Publishes a page unless another process is doing so. The store should check the token. */
 export async function publishOnce(
-  locks: Locks,
+  locks: LockManager,
   page: string,
   publish: (fencingToken: bigint | undefined) => Promise<void>,
 ): Promise<"published" | "skipped"> {
-  await using lease = await locks.tryAcquire(`pages/${page}`);
-  if (lease === undefined) return "skipped";
-  await publish(lease.fencingToken);
-  return "published";
+  const { ran } = await locks.tryUsing(`pages/${page}`, (lease) => publish(lease.fencingToken));
+  return ran ? "published" : "skipped";
 }

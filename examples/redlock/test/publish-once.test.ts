@@ -1,10 +1,10 @@
-import { createLocks, type Locks, memory, quorum } from "@holdfast/core";
+import { createLocks, type LockManager, memory, quorum } from "@holdfast/core";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { publishOnce } from "../src/publish-once.ts";
 
 /** Memory providers vote as Redis servers do, so these tests need no server. */
 let members: ReturnType<typeof memory>[];
-let locks: Locks[];
+let locks: LockManager[];
 
 beforeEach(() => {
   members = [memory(), memory(), memory()];
@@ -17,7 +17,7 @@ afterEach(async () => {
 });
 
 test("one of two processes publishes", async () => {
-  const [one, other] = locks as [Locks, Locks];
+  const [one, other] = locks as [LockManager, LockManager];
   let meanwhile = "";
   const first = await publishOnce(one, "front", async () => {
     meanwhile = await publishOnce(other, "front", async () => {});
