@@ -1,6 +1,7 @@
 import { Administration } from "./administration.ts";
 import { callProvider } from "./at-caller.ts";
 import { withContext } from "./call-context.ts";
+import { capabilitiesOf } from "./check-call-options.ts";
 import { acquireAll, type LeaseSet, usingAll } from "./composed/acquire-all.ts";
 import { lead } from "./composed/lead.ts";
 import { type OnceOptions, type OnceResult, once } from "./composed/once.ts";
@@ -71,9 +72,7 @@ class ProviderLocks implements LockManager {
   }
 
   get capabilities(): Capabilities {
-    const { provider, localHandoffMax } = this.#settings;
-    const { capabilities } = provider;
-    return { ...capabilities, fair: capabilities.fair && localHandoffMax === 0 };
+    return capabilitiesOf(this.#settings);
   }
 
   acquire(name: string, options: AcquireOptions = NO_OPTIONS): Promise<ManagedLease> {

@@ -1,5 +1,6 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
+export { checkCallOptions } from "./check-call-options.ts";
 export { forwardSets } from "./composed/set-requests.ts";
 export { cancelMinHold } from "./lease/unwrap.ts";
 export { provideListing } from "./list-locks.ts";
