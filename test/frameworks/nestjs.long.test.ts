@@ -10,6 +10,8 @@ const { cwd, run, serve } = useApplication(
     ...["common", "core", "testing", "platform-express"].map((name) => `@nestjs/${name}@11`),
     ...[
       "@nestjs/schedule@6",
+      "@nestjs/bullmq@11",
+      "bullmq@5",
       "reflect-metadata@0.2",
       "rxjs@7",
       "ioredis@5",
@@ -36,7 +38,9 @@ const compilerOptions = {
 let building: Promise<string> | undefined;
 
 function build() {
-  cpSync(path.join(import.meta.dirname, "nestjs"), path.join(cwd, "src"), { recursive: true });
+  for (const file of ["decorators.spec.ts", "migration.ts"]) {
+    cpSync(path.join(import.meta.dirname, "nestjs", file), path.join(cwd, "src", file));
+  }
   writeJson(path.join(cwd, "tsconfig.json"), { compilerOptions, include: ["src"] });
   building ??= run(["node_modules/typescript/bin/tsc"]);
   return building;
@@ -44,7 +48,7 @@ function build() {
 
 async function startInstances() {
   await build();
-  const args = ["--import", "./tracing.mjs", "dist/main.js"];
+  const args = ["--import", "./tracing.mjs", "dist/migration.js"];
   return Promise.all([serve(args), serve(args)]);
 }
 
@@ -93,8 +97,7 @@ describe("a CommonJS NestJS project", { timeout: STEP_MS_MAX }, () => {
     );
 
     const stopped = holder.stop();
-    await holder.post("/holdfast");
-    await eventually(() => expect(holder.output()).toContain("PROVIDER_CLOSED"));
+    await eventually(() => expect(holder.post("/unknown")).rejects.toThrow());
     await waiter.post("/resume");
     expect(await stuck).toEqual({ status: 201, text: "finished" });
     await stopped;

@@ -16,7 +16,7 @@ export function connectLocks(
 ): Promise<ConnectedLockManager<bigint>>;
 /**
  * Creates locks on the configured backend. The configuration is `input` if given, otherwise the URL in
- * `HOLDFAST_URL`, otherwise the nearest `holdfast.config.{ts,mts,js,mjs,json}`. Connections open on
+ * `HOLDFAST_URL`, otherwise the nearest `holdfast.config.{ts,mts,js,mjs,json,cjs}`. Connections open on
  * first use.
  *
  * @example

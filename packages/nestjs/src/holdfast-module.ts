@@ -1,21 +1,25 @@
-import { connectLocks } from "@holdfast/config";
 import type { Locks } from "@holdfast/core";
-import { type BeforeApplicationShutdown, type DynamicModule, Inject, Logger } from "@nestjs/common";
 import {
-  checkModuleOptions,
-  type HoldfastModuleAsyncOptions,
-  type HoldfastModuleOptions,
-} from "./module-options.ts";
+  type BeforeApplicationShutdown,
+  type DynamicModule,
+  Inject,
+  type OnModuleInit,
+} from "@nestjs/common";
+import { ModulesContainer } from "@nestjs/core";
+import type { HoldfastModuleAsyncOptions, HoldfastModuleOptions } from "./module-options.ts";
+import { SharedLocks } from "./shared-locks.ts";
+import { HoldfastSharedModule } from "./shared-module.ts";
+import { Shutdown } from "./shutdown/shutdown.ts";
+import { checkLockedMethods } from "./startup-check.ts";
 
-/** The injection token of the application's `Locks`. */
+/** The injection token of the application's `LockManager`. */
 export const HOLDFAST_LOCKS = "HOLDFAST_LOCKS";
 
 const OPTIONS = Symbol("HOLDFAST_OPTIONS");
-const SHUTDOWN = Symbol("HOLDFAST_SHUTDOWN");
-/** Together with the default `timeoutMs`, this keeps shutdown within the 30-second grace period of Kubernetes. */
-const DRAIN_MS_DEFAULT = 20_000;
+const HOOKS = Symbol("HOLDFAST_HOOKS");
+const CLOSE = Symbol("HOLDFAST_CLOSE");
 
-/** A global module that provides `Locks` and drains them on shutdown. Import it once, in the root module. */
+/** A global module that provides a `LockManager` and closes it on shutdown. Import it once, in the root module. */
 // biome-ignore lint/complexity/noStaticOnlyClass: NestJS identifies a module by its class.
 export class HoldfastModule {
   /**
@@ -25,7 +29,8 @@ export class HoldfastModule {
    * ```ts
    * HoldfastModule.forRoot({ config: "redis://localhost:6379" });
    * ```
-   * @throws {LockError | TypeError | RangeError} At application startup, if the configuration or an option is invalid.
+   * @throws {LockError | TypeError | RangeError} At application startup, if the configuration or an option is invalid,
+   * or if the backend does not support the options of a `@Locked` or `@RunOnce` method.
    */
   static forRoot(options: HoldfastModuleOptions = {}): DynamicModule {
     return HoldfastModule.forRootAsync({ useFactory: () => options });
@@ -53,11 +58,16 @@ export class HoldfastModule {
     return {
       module: HoldfastModule,
       global: true,
-      imports,
+      imports: [...imports, HoldfastSharedModule],
       providers: [
         { provide: OPTIONS, inject, useFactory },
-        { provide: HOLDFAST_LOCKS, inject: [OPTIONS], useFactory: openLocks },
-        { provide: SHUTDOWN, inject: [HOLDFAST_LOCKS, OPTIONS], useFactory: shutdownHook },
+        { provide: HOLDFAST_LOCKS, inject: [SharedLocks, OPTIONS], useFactory: openLocks },
+        {
+          provide: CLOSE,
+          inject: [Shutdown, HOLDFAST_LOCKS, OPTIONS],
+          useFactory: closeOnShutdown,
+        },
+        { provide: HOOKS, inject: [Shutdown, ModulesContainer], useFactory: lifecycleHooks },
       ],
       exports: [HOLDFAST_LOCKS],
     };
@@ -65,11 +75,11 @@ export class HoldfastModule {
 }
 
 /**
- * Injects the application's `Locks` into a constructor parameter or a property.
+ * Injects the application's `LockManager` into a constructor parameter or a property.
  *
  * @example
  * ```ts
- * constructor(@InjectLocks() private readonly locks: Locks) {}
+ * constructor(@InjectLocks() private readonly locks: LockManager) {}
  * ```
  * @throws At application startup, if `HoldfastModule` is not imported.
  */
@@ -77,36 +87,22 @@ export function InjectLocks(): PropertyDecorator & ParameterDecorator {
   return Inject(HOLDFAST_LOCKS);
 }
 
-async function openLocks(options: HoldfastModuleOptions): Promise<Locks> {
-  checkModuleOptions(options);
-  return options.locks ?? connectLocks(options.config);
+function openLocks(shared: SharedLocks, options: HoldfastModuleOptions): Promise<Locks> {
+  return shared.open(options);
 }
 
-/**
- * `onApplicationShutdown` would be too late: database modules disconnect in that phase, and it starts only after the
- * HTTP server has closed, which a request that waits for a lock can delay forever.
- */
-function shutdownHook(
-  locks: Locks,
-  { drainMs = DRAIN_MS_DEFAULT, timeoutMs }: HoldfastModuleOptions,
-): BeforeApplicationShutdown {
+/** A global module starts before other modules, and receives `beforeApplicationShutdown` after them. */
+function lifecycleHooks(
+  shutdown: Shutdown,
+  modules: ModulesContainer,
+): OnModuleInit & BeforeApplicationShutdown {
   return {
-    async beforeApplicationShutdown() {
-      const { inDoubt, interrupted } = await locks.close({
-        drainMs,
-        ...(timeoutMs !== undefined && { timeoutMs }),
-      });
-      const logger = new Logger("Holdfast");
-      if (interrupted !== undefined) {
-        logger.warn(
-          `Locks ${JSON.stringify(interrupted)} were released while their work was running; raise drainMs or stop the work when the lease's signal aborts`,
-        );
-      }
-      if (inDoubt.length > 0) {
-        logger.warn(
-          `The release of locks ${JSON.stringify(inDoubt)} was not confirmed; they may stay held until their TTL expires`,
-        );
-      }
-    },
+    onModuleInit: () => checkLockedMethods(modules, shutdown.allLocks),
+    beforeApplicationShutdown: () => shutdown.begin(),
   };
+}
+
+/** Receives the locks by their token, so that it also closes an instance from `overrideProvider`. */
+function closeOnShutdown(shutdown: Shutdown, locks: Locks, options: HoldfastModuleOptions): void {
+  shutdown.add(locks, options);
 }

@@ -9,7 +9,7 @@ export interface HoldfastModuleOptions {
   readonly config?: ConfigInput | undefined;
   /** An instance to use instead of `config`. The module closes it on shutdown. */
   readonly locks?: Locks | undefined;
-  /** How long running work may continue on shutdown before its signals abort, in milliseconds. Default: 20,000. */
+  /** How long accepted requests and running jobs may keep using locks on shutdown, in milliseconds. Default: 20,000. */
   readonly drainMs?: number | undefined;
   /** Time limit for the rest of the shutdown, in milliseconds. Default: 5,000. */
   readonly timeoutMs?: number | undefined;

@@ -1,84 +1,14 @@
-// Runs on the newest NestJS. The root's `test/frameworks` covers decorator syntax, CommonJS and Jest.
-import { once } from "node:events";
-import { createLocks, type Locks, memory } from "@holdfast/core";
-import { NestFactory } from "@nestjs/core";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { createLocks, memory } from "@holdfast/core";
+import { Scope } from "@nestjs/common";
+import { describe, expect, test, vi } from "vitest";
 import {
-  currentLease,
   HOLDFAST_LOCKS,
   HoldfastModule,
   type HoldfastModuleOptions,
   Locked,
   RunOnce,
 } from "../src/index.ts";
-
-class Orders {
-  async ship(_id: string, work: () => unknown) {
-    return work();
-  }
-  async report(work: () => unknown) {
-    return work();
-  }
-}
-const decorators = {
-  ship: Locked((id: string) => `orders/${id}`),
-  report: RunOnce("report", { everyMs: 50_000 }),
-};
-for (const [key, decorate] of Object.entries(decorators)) {
-  const descriptor = { ...Object.getOwnPropertyDescriptor(Orders.prototype, key) };
-  (decorate as MethodDecorator)(Orders.prototype, key, descriptor);
-  Object.defineProperty(Orders.prototype, key, descriptor);
-}
-
-async function start(options: HoldfastModuleOptions = { config: "memory:" }) {
-  const root = {
-    module: class App {},
-    imports: [HoldfastModule.forRoot(options)],
-    providers: [Orders],
-  };
-  const logger = { log() {}, error() {}, warn: vi.fn() };
-  const app = await NestFactory.createApplicationContext(root, { logger, abortOnError: false });
-  onTestFinished(() => app.close());
-  return { app, logger, orders: app.get(Orders), locks: app.get<Locks>(HOLDFAST_LOCKS) };
-}
-
-test("a method holds the lock named by its arguments, in its own application", async () => {
-  const { orders, locks } = await start();
-  const other = await start({ locks: createLocks({ provider: memory() }) });
-  const state = await orders.ship("42", () =>
-    Promise.all([
-      currentLease().name,
-      locks.inspect("orders/42"),
-      other.locks.inspect("orders/42"),
-    ]),
-  );
-  expect(state).toMatchObject(["orders/42", { held: true }, { held: false }]);
-  expect(await locks.inspect("orders/42")).toMatchObject({ held: false });
-});
-
-test("a job runs again after a failure, but not after a success", async () => {
-  const { orders } = await start();
-  await expect(orders.report(() => Promise.reject(new Error("failed")))).rejects.toThrow("failed");
-  expect(await orders.report(() => 1)).toBe(1);
-  expect(await orders.report(() => 2)).toBeUndefined();
-});
-
-test("shutdown rejects waiters and lets the holder finish", async () => {
-  const { app, orders } = await start();
-  const result = await orders.ship("42", async () => {
-    const waiter = orders.ship("42", () => {}).catch((error) => error.code);
-    void app.close();
-    return [await waiter, currentLease().signal.aborted];
-  });
-  expect(result).toEqual(["PROVIDER_CLOSED", false]);
-});
-
-test("work that outlasts the drain is aborted and logged", async () => {
-  const { app, orders, logger } = await start({ config: "memory:", drainMs: 10, timeoutMs: 100 });
-  const work = () => Promise.all([once(currentLease().signal, "abort"), app.close()]);
-  await expect(orders.ship("42", work)).rejects.toMatchObject({ code: "LEASE_LOST" });
-  expect(logger.warn).toHaveBeenCalledWith(expect.stringContaining("orders/42"), "Holdfast");
-});
+import { decorate, startModule, startService } from "./application.ts";
 
 test.each([
   ["memory:", "{ config: url }"],
@@ -87,15 +17,92 @@ test.each([
   [{ config: "memory:", locks: {} }, "not both"],
   [{ locks: memory() }, "createLocks"],
 ])("startup fails with the options %j", async (options, message) => {
-  await expect(start(options as never)).rejects.toThrow(message);
+  await expect(startService(class Service {}, options as never)).rejects.toThrow(message);
 });
 
-test("misuse fails instead of running without a lock", async () => {
-  await expect(new Orders().ship("42", () => {})).rejects.toThrow(
-    "Orders.ship has no injected locks",
-  );
-  expect(currentLease).toThrow("inside a @Locked");
-  expect(() => RunOnce("report", undefined as never)).toThrow("everyMs");
-  expect(() => Locked(undefined as never)).toThrow("lock name");
-  expect(() => Locked("a")(Orders.prototype, "field", {})).toThrow("instance methods");
+describe("two imports", () => {
+  /** Returns the locks that two feature modules receive, and the codes of the warnings. */
+  async function importTwice(...options: [HoldfastModuleOptions, HoldfastModuleOptions]) {
+    using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+    const imports = options.map((each, index) => ({
+      module: class Feature {},
+      imports: [HoldfastModule.forRootAsync({ useFactory: async () => each })],
+      providers: [{ provide: `locks${index}`, useExisting: HOLDFAST_LOCKS }],
+    }));
+    const { app } = await startModule({ imports });
+    const codes = warn.mock.calls.map(([, details]) => (details as { code?: string }).code);
+    return { app, one: app.get("locks0"), other: app.get("locks1"), codes };
+  }
+
+  test("with equal configurations share one instance", async () => {
+    const { one, other, codes } = await importTwice(
+      { config: { url: "memory:", ttlMs: 5_000 } },
+      { config: { ttlMs: 5_000, url: "memory:" }, drainMs: 100 },
+    );
+    expect(one === other).toBe(true);
+    expect(codes).toEqual([]);
+  });
+
+  test("with different configurations keep their own backends, warn, and both close", async () => {
+    const { app, one, other, codes } = await importTwice(
+      { config: "memory:?ttlMs=5000" },
+      { config: "memory:?ttlMs=6000" },
+    );
+    const ttlOf = (locks: typeof one) => locks.using("a", ({ ttlMs }: { ttlMs: number }) => ttlMs);
+    expect([await ttlOf(one), await ttlOf(other)]).toEqual([5_000, 6_000]);
+    expect(codes).toEqual(["HOLDFAST_SECOND_MODULE"]);
+    await app.close();
+    for (const locks of [one, other])
+      await expect(ttlOf(locks)).rejects.toMatchObject({ code: "PROVIDER_CLOSED" });
+  });
+});
+
+describe("decorator options", () => {
+  const WEEKLY = { everyMs: 6 * 24 * 3_600_000 };
+  /** The check sends no request, so no server is needed. */
+  const REDIS = "redis://127.0.0.1:1";
+
+  function serviceWith(decorator: unknown) {
+    class Reports {
+      async send() {}
+    }
+    decorate(Reports, { send: decorator });
+    return Reports;
+  }
+
+  test.each([
+    [REDIS, /everyMs .*the backend's ttlMsMax; to raise it/, RunOnce("a", WEEKLY)],
+    ["memory:", /ttlMs .*the ttlMsMax option/, Locked("a", { ttlMs: 3_600_000 })],
+    [`${REDIS}?lockPrefix=old:`, /only exclusive locks/, Locked("a", { shared: true })],
+    ["memory:", /"?wait"?/, Locked("a", { wait: 5 } as never)],
+  ])("stop the startup on %s: %s", async (config, reason, decorator) => {
+    const started = startService(serviceWith(decorator), { config });
+    await expect(started).rejects.toThrow(/^Reports\.send has invalid lock options/);
+    await expect(started).rejects.toMatchObject({
+      code: "CONFIG_INVALID",
+      message: expect.stringMatching(reason),
+    });
+  });
+
+  test("are checked on an inherited method of a request-scoped provider", async () => {
+    class Inherited extends serviceWith(RunOnce("a", WEEKLY)) {}
+    const providers = [{ provide: Inherited, useClass: Inherited, scope: Scope.REQUEST }];
+    const imports = [HoldfastModule.forRoot({ config: REDIS })];
+    await expect(startModule({ imports, providers })).rejects.toThrow("Inherited.send");
+  });
+
+  test("are accepted within a raised limit, on an overridden method and on a mock", async () => {
+    const Weekly = serviceWith(RunOnce("a", WEEKLY));
+    class Overridden extends Weekly {
+      override async send() {}
+    }
+    const mock = { using() {}, close: async () => ({ inDoubt: [] }) } as never;
+    const started = [
+      startService(Weekly, { config: `${REDIS}?ttlMsMax=604800000` }),
+      startService(Weekly, { locks: createLocks({ provider: memory() }) }),
+      startService(Weekly, { locks: mock }),
+      startService(Overridden, { config: REDIS }),
+    ];
+    await expect(Promise.all(started)).resolves.toHaveLength(4);
+  });
 });

@@ -1,0 +1,41 @@
+import { type LockManager, type Locks, systemClock } from "@holdfast/core";
+import { Logger } from "@nestjs/common";
+
+/** The time limits of a shutdown, with defaults applied. */
+export interface ShutdownLimits {
+  readonly drainMs: number;
+  readonly timeoutMs: number;
+}
+
+/** Closes the locks once no new work can arrive and they are idle, or after `drainMs`. */
+export async function closeLocks(
+  locks: Locks & Partial<Pick<LockManager, "whenIdle">>,
+  { drainMs, timeoutMs }: ShutdownLimits,
+  workStopped: Promise<unknown>,
+): Promise<void> {
+  const endsAtMs = systemClock.monotonicMs() + drainMs;
+  const idle = workStopped.then(() => locks.whenIdle?.());
+  await waitAtMost(drainMs, idle);
+  // A user's own implementation of `Locks` can drain only while it closes.
+  const leftMs = locks.whenIdle ? 0 : Math.max(0, Math.floor(endsAtMs - systemClock.monotonicMs()));
+  const { inDoubt, interrupted } = await locks.close({ drainMs: leftMs, timeoutMs });
+
+  const logger = new Logger("Holdfast");
+  if (interrupted !== undefined) {
+    logger.warn(
+      `Locks ${JSON.stringify(interrupted)} were released while their work was running; raise drainMs or stop the work when the lease's signal aborts`,
+    );
+  }
+  if (inDoubt.length > 0) {
+    logger.warn(
+      `The release of locks ${JSON.stringify(inDoubt)} was not confirmed; they may stay held until their TTL expires`,
+    );
+  }
+}
+
+function waitAtMost(limitMs: number, work: Promise<unknown>): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const timer = systemClock.setTimer(limitMs, () => resolve(undefined));
+    work.finally(() => timer.cancel()).then(resolve, reject);
+  });
+}
