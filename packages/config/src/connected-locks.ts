@@ -78,7 +78,7 @@ export class BackendLocks implements ConnectedLockManager {
     this.#clock = clock;
     this.#chosen = this.backend(chosen);
     forwardSets(this, ORIGINAL_ACQUIRE, this.#chosen);
-    provideListing(this, (prefix) => listLocks(this.#chosen, { prefix }));
+    provideListing(this, (prefix, options) => listLocks(this.#chosen, { ...options, prefix }));
   }
 
   backend(name: string): LockManager {

@@ -2,7 +2,7 @@ import { callProvider } from "./at-caller.ts";
 import { composeToken } from "./fencing-token.ts";
 import { LockError } from "./lock-error.ts";
 import type { BreakOptions } from "./locks-options.ts";
-import type { Finding, LockState } from "./provider/provider.ts";
+import type { Finding, ListRequest, LockState } from "./provider/provider.ts";
 import { serializable } from "./serializable.ts";
 import type { Settings } from "./settings.ts";
 import { eventLoopTurn } from "./time/event-loop.ts";
@@ -32,13 +32,13 @@ export class Administration {
     );
   }
 
-  async *list(prefix: string): AsyncIterable<LockState> {
+  async *list(request: ListRequest): AsyncIterable<LockState> {
     this.#refuseIfClosed(undefined);
     const { provider, clock, activity } = this.#settings;
     if (provider.list === undefined) throw this.#unsupported("list");
     activity.begin();
     try {
-      for await (const state of provider.list({ prefix })) {
+      for await (const state of provider.list(request)) {
         yield this.#withLocalState(state);
         await eventLoopTurn(clock);
         this.#refuseIfClosed(undefined);

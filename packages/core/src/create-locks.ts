@@ -64,7 +64,12 @@ class ProviderLocks implements LockManager {
     this.#requests = new LockRequests(this.#queues, refuseIfClosed);
     this.#administration = new Administration(this.#queues, refuseIfClosed);
     requestSetsDirectly(this, ORIGINAL_ACQUIRE, () => this.#requests);
-    provideListing(this, (prefix) => this.#administration.list(prefix));
+    provideListing(this, (prefix, options) =>
+      this.#administration.list({
+        prefix,
+        ...(options?.includeUnnamed && { includeUnnamed: true }),
+      }),
+    );
     this.#lossWatch = settings.provider.onLoss?.(({ name, holderId, why }) => {
       const holding = this.#queues.find(name)?.held.find((each) => each.holderId === holderId);
       if (holding !== undefined) this.#queues.renewer.lose(holding, why);

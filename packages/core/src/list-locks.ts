@@ -2,12 +2,14 @@ import { LockError } from "./lock-error.ts";
 import type { Locks } from "./locks.ts";
 import type { LockHolder, LockState } from "./provider/provider.ts";
 import { serializable } from "./serializable.ts";
-import { checkKeys, checkName } from "./validation.ts";
+import { checkBoolean, checkKeys, checkName } from "./validation.ts";
 
 /** Options for `list`. */
 export interface ListOptions {
   /** Lists only names that start with this text. It is not a pattern. Default: all names. */
   readonly prefix?: string | undefined;
+  /** With a prefix, also lists the locks whose name is unknown (`isHashed`), since they may match. Default: `false`. */
+  readonly includeUnnamed?: boolean | undefined;
 }
 
 /** A held lock, as `list` yields it. */
@@ -18,7 +20,10 @@ export interface ListedLock extends LockState {
   readonly holders: readonly LockHolder[];
 }
 
-type Listing = (prefix: string) => AsyncIterable<LockState>;
+type Listing = (
+  prefix: string,
+  options: { readonly includeUnnamed: boolean },
+) => AsyncIterable<LockState>;
 
 /** The key of the listing function. A new method on `Locks` would break users' implementations of that interface. */
 const LISTING = Symbol.for("holdfast.listing");
@@ -28,12 +33,12 @@ const LISTING = Symbol.for("holdfast.listing");
  *
  * @example
  * ```ts
- * provideListing(wrapper, (prefix) => listLocks(inner, { prefix }));
+ * provideListing(wrapper, (prefix, options) => listLocks(inner, { ...options, prefix }));
  * ```
  */
 export function provideListing(
   locks: Locks,
-  listing: (prefix: string) => AsyncIterable<LockState>,
+  listing: (prefix: string, options?: Omit<ListOptions, "prefix">) => AsyncIterable<LockState>,
 ): void {
   Object.defineProperty(locks, LISTING, { value: listing });
 }
@@ -55,8 +60,9 @@ export async function* listLocks(
   if (typeof locks?.inspect !== "function") {
     throw new TypeError("locks must be the result of createLocks() or await connectLocks()");
   }
-  checkKeys(options, "list(options)", ["prefix"]);
-  const { prefix = "" } = options;
+  checkKeys(options, "list(options)", ["prefix", "includeUnnamed"]);
+  const { prefix = "", includeUnnamed = false } = options;
+  checkBoolean(includeUnnamed, "includeUnnamed");
   if (prefix !== "") checkName(prefix, "prefix");
   const listing = (locks as { readonly [LISTING]?: Listing })[LISTING];
   if (listing === undefined) {
@@ -65,7 +71,7 @@ export async function* listLocks(
       "this implementation of Locks cannot list locks; pass the result of createLocks() or connectLocks()",
     );
   }
-  for await (const state of listing(prefix)) {
+  for await (const state of listing(prefix, { includeUnnamed })) {
     const mode = state.units === undefined ? "exclusive" : "shared";
     yield serializable({ ...state, mode, holders: state.holders ?? [soleHolder(state)] });
   }

@@ -19,6 +19,7 @@ export type {
   FencedProvider,
   Finding,
   Grant,
+  ListRequest,
   LockHolder,
   LockMode,
   LockProvider,

@@ -113,4 +113,8 @@ test("a file record without a name, as earlier versions write it, is listed by i
   const name = "ca978112ca1bbdcafac231b39a23dc4d";
   expect(await list(locks)).toMatchObject([{ name, isHashed: true, description: "old" }]);
   expect(await list(locks, { prefix: "ca" })).toEqual([]);
+  const options = { prefix: "orders/", includeUnnamed: true };
+  expect(await list(locks, options)).toMatchObject([{ name, isHashed: true }]);
+  await using prefixed = createLocks({ provider: withPrefix(file({ folder }), "shop/") });
+  expect(await list(prefixed, options)).toMatchObject([{ name, isHashed: true }]);
 });

@@ -8,6 +8,7 @@ import {
   type Finding,
   faultError,
   type Grant,
+  type ListRequest,
   type LockProvider,
   type LockState,
   type Loss,
@@ -194,8 +195,8 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
     return { [Symbol.dispose]: () => void this.#lossListeners.delete(own) };
   }
 
-  list({ prefix }: { readonly prefix: string }): AsyncIterable<LockState> {
-    return this.#inspector.list(prefix);
+  list(request: ListRequest): AsyncIterable<LockState> {
+    return this.#inspector.list(request);
   }
 
   inspect(name: string): Promise<LockState> {

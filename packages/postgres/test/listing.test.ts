@@ -17,9 +17,9 @@ function open(options: PostgresCommonOptions = {}): Locks {
   });
 }
 
-async function list(locks: Locks, prefix?: string): Promise<ListedLock[]> {
+async function list(locks: Locks, prefix?: string, includeUnnamed = false): Promise<ListedLock[]> {
   const found: ListedLock[] = [];
-  for await (const lock of listLocks(locks, { prefix })) found.push(lock);
+  for await (const lock of listLocks(locks, { prefix, includeUnnamed })) found.push(lock);
   return found.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -42,6 +42,8 @@ test("lists a silent session's lock by key, and omits permits and other prefixes
     },
     { name: "pool", units: 3 },
   ]);
+  expect(await list(operator, "orders/")).toEqual([]);
+  expect(await list(operator, "orders/", true)).toMatchObject([{ name: "-4096", isHashed: true }]);
 });
 
 test("truncates holders that exceed a notification, but keeps the name and total", async () => {

@@ -1,6 +1,7 @@
-import { type ListedLock, listLocks, systemClock } from "@holdfast/core";
+import { type ListedLock, type Locks, listLocks, systemClock } from "@holdfast/core";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
+import { printNotice } from "../notice.ts";
 import { openLocks } from "../open-locks.ts";
 import { jsonLine, print, textLines } from "../print.ts";
 import { SignalRelay } from "../run/signal-relay.ts";
@@ -16,11 +17,30 @@ type Printer = (current: Listing, previous?: Listing) => void;
 export async function listCommand({ words, flags }: CommandLine): Promise<number> {
   const [prefix = ""] = words;
   await using locks = await openLocks(flags);
-  const list = () => listLocks(locks, { prefix });
+  const list = listing(locks, prefix);
   if (flags.has("watch")) await watch(list, flags.has("json") ? printChanges : printChangedTable);
   else if (flags.has("json")) for await (const lock of list()) print(jsonLine(lock));
   else await printTable(list());
   return EXIT.done;
+}
+
+/** Lists the matching locks, and reports on stderr how many unnamed locks may also match, whenever that count changes. */
+function listing(locks: Locks, prefix: string): () => AsyncIterable<ListedLock> {
+  let reportedCount = 0;
+  return async function* list() {
+    let count = 0;
+    for await (const lock of listLocks(locks, { prefix, includeUnnamed: true })) {
+      if (lock.isHashed && prefix !== "") count += 1;
+      else yield lock;
+    }
+    if (count > 0 && count !== reportedCount) {
+      printNotice(
+        `omitted ${count} held ${count === 1 ? "lock" : "locks"} whose name is unknown and may match the prefix`,
+        "holdfast list without a prefix shows unnamed locks, and holdfast inspect NAME finds a lock by name",
+      );
+    }
+    reportedCount = count;
+  };
 }
 
 async function printTable(listing: AsyncIterable<ListedLock>): Promise<void> {

@@ -7,6 +7,7 @@ import type {
   EnqueueRequest,
   Finding,
   Grant,
+  ListRequest,
   LockProvider,
   LockState,
   Loss,
@@ -141,7 +142,7 @@ class Bridge implements BridgeProvider {
   }
 
   /** Omits the token switch, which is stored as a lock but must never be broken. */
-  async *list(options: { readonly prefix: string }): AsyncIterable<LockState> {
+  async *list(options: ListRequest): AsyncIterable<LockState> {
     const { from, to, tokenSwitch } = this.#sides;
     const [onFrom, onTo] = await Promise.all([
       statesByName(from, options),

@@ -198,6 +198,14 @@ export interface Capabilities {
   readonly foreignHolders?: boolean;
 }
 
+/** Selects the locks that a provider lists. */
+export interface ListRequest {
+  /** The literal start of the names. It may be empty. */
+  readonly prefix: string;
+  /** If true, locks with an unknown name are listed regardless of the prefix. */
+  readonly includeUnnamed?: boolean;
+}
+
 /** Reports a lock that ended without a release, for example because its session ended or its key was deleted. */
 export interface Loss {
   readonly name: string;
@@ -316,9 +324,10 @@ export interface LockProvider extends AsyncDisposable, QuorumMembership {
   /**
    * Yields each held lock whose name starts with `prefix` once, in any order, as `inspect` reports it. The prefix is
    * literal text and may be empty. Read in bounded pages, and keep no connection or transaction reserved between them.
-   * Limit the time of each request. Yield a lock with an unknown name (`isHashed`) only if the prefix is empty.
+   * Limit the time of each request. Yield a lock with an unknown name (`isHashed`) only if the prefix is empty or
+   * `includeUnnamed` is set.
    */
-  list?(options: { readonly prefix: string }): AsyncIterable<LockState>;
+  list?(options: ListRequest): AsyncIterable<LockState>;
 
   /** Returns true if the selected grant was ended, and false if it had already ended. Must not end a later grant. */
   breakLock?(name: string, target: BreakTarget): Promise<boolean>;

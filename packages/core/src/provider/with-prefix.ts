@@ -99,8 +99,12 @@ function prefixedQueries(source: Queries, prefix: string): Queries {
     }),
     ...(list && {
       async *list(options) {
-        for await (const state of list.call(source, { prefix: prefix + options.prefix })) {
-          if (state.name !== prefix) yield { ...state, name: state.name.slice(prefix.length) };
+        for await (const state of list.call(source, {
+          ...options,
+          prefix: prefix + options.prefix,
+        })) {
+          if (state.isHashed) yield state;
+          else if (state.name !== prefix) yield { ...state, name: state.name.slice(prefix.length) };
         }
       },
     }),

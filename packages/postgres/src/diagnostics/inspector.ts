@@ -1,4 +1,5 @@
 import { LockError } from "@holdfast/core";
+import type { ListRequest as Selection } from "@holdfast/core/provider";
 import {
   type BreakTarget,
   faultError,
@@ -81,8 +82,8 @@ export class Inspector {
     return { name, waiters, ...this.#location, ...heldState(await Promise.all(described)) };
   }
 
-  async *list(prefix: string): AsyncIterable<LockState> {
-    const states = nameLocks(heldByKey(await this.#query(ALL_LOCKS, undefined)), prefix, {
+  async *list(selection: Selection): AsyncIterable<LockState> {
+    const states = nameLocks(heldByKey(await this.#query(ALL_LOCKS, undefined)), selection, {
       key: (name) => this.#host.key(name),
       ask: async (request) =>
         (await answerToList(request, this.#own)) ?? (await this.#askOthers(request, isListAnswer)),

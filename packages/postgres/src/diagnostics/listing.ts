@@ -1,4 +1,4 @@
-import type { LockState } from "@holdfast/core/provider";
+import type { LockState, ListRequest as Selection } from "@holdfast/core/provider";
 import { type Held, turnKey } from "../protocol/holder-query.ts";
 import { PERMIT_NUMBER_MAX } from "../protocol/permit-sql.ts";
 import { gateKey } from "../protocol/sql.ts";
@@ -22,7 +22,7 @@ const SESSIONS_AT_ONCE = 32;
 /** Turns advisory locks into lock states. The server stores only keys, so the names come from the holders. */
 export async function* nameLocks(
   locks: ReadonlyMap<string, Held>,
-  prefix: string,
+  { prefix, includeUnnamed = false }: Selection,
   host: ListingHost,
 ): AsyncIterable<LockState> {
   const described = await describeHolders(locks, host);
@@ -32,7 +32,7 @@ export async function* nameLocks(
     const name = holders.map(({ answer }) => answer?.name).find((each) => hasKey(each, key, host));
     if (name?.startsWith(prefix)) yield { name, ...state };
     const isUnknown = state.held && holders.every(({ answer }) => answer === undefined);
-    if (isUnknown && prefix === "" && !isAuxiliary(key))
+    if (isUnknown && (includeUnnamed || prefix === "") && !isAuxiliary(key))
       yield { name: key, isHashed: true, ...state };
   }
 }

@@ -11,6 +11,7 @@ import type {
   FencedProvider,
   Finding,
   Grant,
+  ListRequest,
   LockState,
   Refusal,
   ReleaseOutcome,
@@ -138,9 +139,9 @@ class FileProvider implements FencedProvider {
     return stateOf(name, store.removeAbandoned(store.list()));
   }
 
-  async *list({ prefix }: { readonly prefix: string }): AsyncIterable<LockState> {
+  async *list(request: ListRequest): AsyncIterable<LockState> {
     await this.ping();
-    yield* listFolder(this.#root, prefix, this.clock);
+    yield* listFolder(this.#root, request, this.clock);
   }
 
   async breakLock(name: string, { incarnation }: BreakTarget): Promise<boolean> {

@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { Clock } from "../../time/clock.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
-import type { AcquireRequest, LockHolder, LockState } from "../provider.ts";
+import type { AcquireRequest, ListRequest, LockHolder, LockState } from "../provider.ts";
 import { sharedState } from "../shared-state.ts";
 import { isShared } from "./admission.ts";
 import { filesIn, readOrEmpty } from "./file-calls.ts";
@@ -42,7 +42,7 @@ export function stateOf(name: string, records: readonly StoredRecord[]): LockSta
 /** Lists the held locks, one shard at a time. */
 export async function* listFolder(
   root: string,
-  prefix: string,
+  { prefix, includeUnnamed = false }: ListRequest,
   clock: Clock,
 ): AsyncIterable<LockState> {
   for (const shard of filesIn(root).filter((name) => SHARD.test(name))) {
@@ -55,7 +55,8 @@ export async function* listFolder(
       return isStale ? listedState(hash, readShard(folder, hash, clock)) : state;
     });
     yield* states.filter(
-      ({ held, name, isHashed }) => held && (isHashed ? prefix === "" : name.startsWith(prefix)),
+      ({ held, name, isHashed }) =>
+        held && (isHashed ? includeUnnamed || prefix === "" : name.startsWith(prefix)),
     );
     await eventLoopTurn(clock);
   }
