@@ -44,6 +44,8 @@ export class QueueEntry {
   dueAtMs: number = Number.POSITIVE_INFINITY;
   /** When the entry expires on the server unless another heartbeat succeeds. */
   #diesAtMs: number = Number.POSITIVE_INFINITY;
+  /** When the latest heartbeat or the join was sent. */
+  #sentAtMs = 0;
   #basis: Basis | undefined;
   readonly #end: Settlers;
   readonly #onAbort: () => void;
@@ -70,9 +72,28 @@ export class QueueEntry {
     return this.isBeating ? this.#diesAtMs : Math.min(this.dueAtMs, this.#diesAtMs);
   }
 
+  /** Whether the entry is queued on the server and has no heartbeat in flight. */
+  get isIdle(): boolean {
+    return this.phase === "waiting" && !this.isBeating;
+  }
+
+  /** Includes a regular heartbeat that is due soon, so that heartbeats converge into one batch. */
+  mayBeat(nowMs: number): boolean {
+    return this.isIdle && Math.min(this.dueAtMs, this.#sentAtMs + this.periodMs / 2) <= nowMs;
+  }
+
+  /** Schedules the next heartbeat. The reply may move it earlier. */
+  beginBeat(sentAtMs: number): void {
+    this.isBeating = true;
+    this.isUrgent = false;
+    this.#sentAtMs = sentAtMs;
+    this.dueAtMs = sentAtMs + this.periodMs;
+  }
+
   /** Records that the request sent at `sentAtMs` found the entry in the queue. */
   confirm({ stamp, remainingMs, rank }: QueuedReply, sentAtMs: number, nowMs: number): void {
     this.#basis = { sentAtMs, stamp };
+    this.#sentAtMs = sentAtMs;
     this.#diesAtMs = sentAtMs + LIVE_MS;
     const beatAtMs = sentAtMs + this.periodMs;
     // PTTL is -1 if the lock never expires, and -2 if it is free but expired entries are still ahead of this one.
@@ -80,7 +101,6 @@ export class QueueEntry {
     const turnMs = remainingMs < 0 ? 0 : remainingMs + rank * RANK_DELAY_MS;
     const endsInMs = turnMs + HEAD_DELAY_MS;
     this.dueAtMs = isEndless ? beatAtMs : Math.min(beatAtMs, nowMs + endsInMs);
-    if (this.isUrgent) this.dueAtMs = nowMs;
   }
 
   /**

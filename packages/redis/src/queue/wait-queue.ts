@@ -55,6 +55,9 @@ export class WaitQueue {
   readonly #entries = new Map<string, QueueEntry>();
   #timer: Timer | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
+  /** Entries whose grant needs confirmation. They have their own timer, so that no grant causes a scan of all entries. */
+  readonly #urgent = new Set<QueueEntry>();
+  #urgentTimer: Timer | undefined;
 
   constructor(parts: WaitingParts) {
     const { runner, clock, channel, commandTimeoutMs: timeoutMs } = parts;
@@ -197,8 +200,7 @@ export class WaitQueue {
     if (mustConfirm || clock.monotonicMs() >= validUntilMs) {
       // A heartbeat confirms the grant and extends it to the full TTL.
       entry.isUrgent = true;
-      entry.dueAtMs = clock.monotonicMs();
-      this.#arm(entry.wakeAtMs);
+      this.#schedule(entry);
       return;
     }
     const fencingToken = fencing ? token : undefined;
@@ -245,7 +247,20 @@ export class WaitQueue {
     if (this.#entries.size === 0) this.#disarm();
   }
 
-  /** Sets the single timer to the earliest deadline. It may fire when nothing is due any more. */
+  #schedule(entry: QueueEntry): void {
+    if (entry.phase !== "waiting") return;
+    this.#arm(entry.wakeAtMs);
+    if (!entry.isUrgent || entry.isBeating) return;
+    this.#urgent.add(entry);
+    this.#urgentTimer ??= this.#parts.clock.setTimer(0, () => {
+      const urgent = [...this.#urgent].filter((one) => one.isUrgent && one.isIdle);
+      this.#urgent.clear();
+      this.#urgentTimer = undefined;
+      this.#beatAll(urgent);
+    });
+  }
+
+  /** Sets the shared timer to the earliest deadline. It may fire when nothing is due any more. */
   #arm(atMs: number): void {
     if (this.#entries.size === 0 || atMs >= this.#timerAtMs) return;
     this.#disarm();
@@ -265,49 +280,28 @@ export class WaitQueue {
     this.#timer = undefined;
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     const nowMs = this.#parts.clock.monotonicMs();
-    for (const entry of [...this.#entries.values()]) {
-      if (nowMs >= entry.diesAtMs) {
-        this.#reject(
-          entry,
-          unavailable(
-            entry,
-            `the wait queue entry expired because no heartbeat succeeded for ${LIVE_MS} ms; check the connection`,
-          ),
-        );
-      }
+    const soon: QueueEntry[] = [];
+    for (const entry of this.#entries.values()) {
+      if (nowMs >= entry.diesAtMs) this.#reject(entry, expired(entry));
+      else if (entry.mayBeat(nowMs)) soon.push(entry);
     }
-    const due = this.#due(nowMs);
-    const countMax = Math.min(BEAT_ITEMS_MAX, this.#parts.runner.namesMax);
-    for (let from = 0; from < due.length; from += countMax) {
-      void this.#beat(due.slice(from, from + countMax));
-    }
-    this.#armFirst();
-  }
-
-  #armFirst(): void {
+    if (soon.some(({ dueAtMs }) => dueAtMs <= nowMs)) this.#beatAll(soon);
     let firstAtMs = Number.POSITIVE_INFINITY;
     for (const { wakeAtMs } of this.#entries.values()) firstAtMs = Math.min(firstAtMs, wakeAtMs);
     this.#arm(firstAtMs);
   }
 
-  /** Includes entries that are due soon, so that heartbeats converge into one batch. */
-  #due(nowMs: number): readonly QueueEntry[] {
-    const idle = [...this.#entries.values()].filter(
-      ({ phase, isBeating }) => phase === "waiting" && !isBeating,
-    );
-    if (!idle.some(({ dueAtMs }) => dueAtMs <= nowMs)) return [];
-    return idle.filter(({ dueAtMs, periodMs }) => dueAtMs <= nowMs + periodMs / 2);
+  #beatAll(entries: readonly QueueEntry[]): void {
+    const countMax = Math.min(BEAT_ITEMS_MAX, this.#parts.runner.namesMax);
+    for (let from = 0; from < entries.length; from += countMax) {
+      void this.#beat(entries.slice(from, from + countMax));
+    }
   }
 
   async #beat(entries: readonly QueueEntry[]): Promise<void> {
     const { runner, beatKeys, beatArgs, clock, scripts } = this.#parts;
     const sentAtMs = clock.monotonicMs();
-    for (const entry of entries) {
-      entry.isBeating = true;
-      entry.isUrgent = false;
-      // Schedule the next heartbeat. The reply may move it earlier.
-      entry.dueAtMs = sentAtMs + entry.periodMs;
-    }
+    for (const entry of entries) entry.beginBeat(sentAtMs);
     const keys = entries.flatMap(({ request }) => beatKeys(request));
     const items = entries.flatMap(({ request }) => beatArgs(request));
     const args = [String(LIVE_MS), String(KEEP_MS), ...items];
@@ -320,7 +314,7 @@ export class WaitQueue {
     } catch (error) {
       this.#unanswered(entries, error as LockError);
     }
-    this.#armFirst();
+    for (const entry of entries) this.#schedule(entry);
   }
 
   #onHeartbeatReply(entries: readonly QueueEntry[], answer: Answer): void {
@@ -343,6 +337,13 @@ export class WaitQueue {
       this.#reject(entry, new LockError(code, message, { lockName, cause, outcome: "unknown" }));
     }
   }
+}
+
+function expired(entry: QueueEntry): LockError {
+  return unavailable(
+    entry,
+    `the wait queue entry expired because no heartbeat succeeded for ${LIVE_MS} ms; check the connection`,
+  );
 }
 
 function unavailable({ request }: QueueEntry, why: string): LockError {
