@@ -1,8 +1,5 @@
 /** Cases that are known to fail, as `backend scenario`. They run only with `PENDING=1`; select a backend with `-t "mariadb:"`. */
 export const PENDING: readonly string[] = [
-  "postgres blocked",
-  "postgres silent",
-  "postgres slow-connect",
   "postgres-table blocked",
   "postgres-table revoked",
   "mariadb blocked",

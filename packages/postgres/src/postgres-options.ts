@@ -25,12 +25,12 @@ export interface PostgresCommonOptions {
    */
   readonly key?: (name: string) => bigint;
   /**
-   * Timeout for each statement and for each connection after the first, in milliseconds (10 to 60,000). It
-   * does not limit waiting for a lock. Default: 1,000.
+   * Timeout for each statement, and for a request that waits for a reconnect, in milliseconds (10 to 60,000).
+   * It does not limit waiting for a lock. Default: 1,000.
    */
   readonly commandTimeoutMs?: number;
   /**
-   * Timeout for the first connection, in milliseconds (10 to 60,000), which lets a suspended database start.
+   * Timeout for establishing a connection, in milliseconds (10 to 60,000), which lets a suspended database start.
    * Default: 10,000, or `commandTimeoutMs` if that is greater.
    */
   readonly connectTimeoutMs?: number;

@@ -221,7 +221,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
     this.#orphans.close();
     this.#waiters.close();
     this.sessions.close();
-    await Promise.all(this.#budget.sessions.map((session) => session.close()));
+    await this.#budget.close();
     this.answers.stop();
   }
 

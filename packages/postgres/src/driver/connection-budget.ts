@@ -1,16 +1,33 @@
+import { setMaxListeners } from "node:events";
+import { closedError, faultError, sleep, TimeLimit, untilAborted } from "@holdfast/core/provider";
 import type { PostgresSettings } from "../postgres-options.ts";
+import { noAnswer } from "../protocol/classify-error.ts";
+import { AbandonedSessions } from "./abandoned-sessions.ts";
+import { Session, StatementFault } from "./session.ts";
 
-import { Session } from "./session.ts";
+/** The shortest interval between a failed connection attempt and the next one. */
+const RETRY_MS = 100;
 
-/** Opens and counts sessions, to keep the provider within `connectionCountMax`. */
+/**
+ * Opens and counts sessions. The provider uses at most `connectionCountMax` sessions, and together with those
+ * that it has abandoned, at most twice as many.
+ */
 export class ConnectionBudget {
   readonly #settings: PostgresSettings;
   readonly #sessions = new Set<Session>();
+  readonly #abandoned = new AbandonedSessions();
+  readonly #closed = new AbortController();
   #openingCount = 0;
   #wasConnected = false;
+  /** When the latest connection attempt failed. Undefined if it succeeded. */
+  #failedAtMs: number | undefined;
+  /** The only connection attempt in progress after a failure. Other requests share its error. */
+  #trial: Promise<Session> | undefined;
 
   constructor(settings: PostgresSettings) {
     this.#settings = settings;
+    // Each attempt in progress has a listener.
+    setMaxListeners(0, this.#closed.signal);
   }
 
   /** The number of sessions that may still be opened. */
@@ -19,7 +36,7 @@ export class ConnectionBudget {
     return this.#settings.connectionCountMax - this.#sessions.size - this.#openingCount;
   }
 
-  /** True after the first successful connection. Later connections use the shorter command timeout. */
+  /** True after the first successful connection. Requests then wait only the command timeout for a session. */
   get wasConnected(): boolean {
     return this.#wasConnected;
   }
@@ -28,18 +45,69 @@ export class ConnectionBudget {
     return [...this.#sessions].filter(({ isEnded }) => !isEnded);
   }
 
+  /** Opens a session. Rejects with a `LockError` whose outcome is `not-applied`. */
   async open(idleTimeoutMs: number): Promise<Session> {
     this.#openingCount += 1;
     try {
-      const { commandTimeoutMs, connectTimeoutMs } = this.#settings;
-      const limitMs = this.#wasConnected ? commandTimeoutMs : connectTimeoutMs;
-      const probesPooler = this.#settings.isPooled && !this.#wasConnected;
-      const session = await Session.open(this.#settings, { idleTimeoutMs, limitMs, probesPooler });
-      this.#wasConnected = true;
+      while (this.#trial !== undefined) await this.#trial;
+      const isHealthy = this.#failedAtMs === undefined && this.#abandoned.size === 0;
+      const session = await (isHealthy ? this.#connect(idleTimeoutMs) : this.#try(idleTimeoutMs));
       this.#sessions.add(session);
       return session;
     } finally {
       this.#openingCount -= 1;
+    }
+  }
+
+  /** Aborts the connection attempts and closes all sessions. */
+  async close(): Promise<void> {
+    this.#closed.abort();
+    await Promise.all(this.sessions.map((session) => session.close()));
+  }
+
+  #try(idleTimeoutMs: number): Promise<Session> {
+    this.#trial = this.#connect(idleTimeoutMs).finally(() => {
+      this.#trial = undefined;
+    });
+    return this.#trial;
+  }
+
+  async #connect(idleTimeoutMs: number): Promise<Session> {
+    const { clock, connectTimeoutMs: limitMs, isPooled } = this.#settings;
+    const { signal } = this.#closed;
+    const delayMs = (this.#failedAtMs ?? Number.NEGATIVE_INFINITY) + RETRY_MS - clock.monotonicMs();
+    if (delayMs > 0) await sleep(clock, delayMs, { signal });
+    try {
+      if (signal.aborted) throw closedError("postgres");
+      const probesPooler = isPooled && !this.#wasConnected;
+      const options = { idleTimeoutMs, limitMs, probesPooler, signal };
+      const session = await Session.open(this.#settings, options);
+      // A pooler limits the server's connections itself, and may have given the process to another client.
+      if (!isPooled) this.#abandoned.watch(session);
+      if (this.#abandoned.size > 0) await this.#endAbandoned(session);
+      this.#wasConnected = true;
+      this.#failedAtMs = undefined;
+      return session;
+    } catch (error) {
+      this.#failedAtMs = clock.monotonicMs();
+      throw error;
+    }
+  }
+
+  /** Closes the new session and rejects if the server still has too many abandoned ones. */
+  async #endAbandoned(session: Session): Promise<void> {
+    const { clock, connectTimeoutMs, connectionCountMax } = this.#settings;
+    const countMax = 2 * connectionCountMax - this.sessions.length - 1;
+    const ended = this.#abandoned.terminate(session, countMax);
+    try {
+      const wanted = untilAborted(ended, this.#closed.signal, () => closedError("postgres"));
+      await new TimeLimit(clock, connectTimeoutMs).within(wanted, () => {
+        throw new StatementFault(noAnswer(`could not connect within ${connectTimeoutMs} ms`));
+      });
+    } catch (error) {
+      await session.close();
+      if (!(error instanceof StatementFault)) throw error;
+      throw faultError("postgres", error.fault, { outcome: "not-applied" });
     }
   }
 }

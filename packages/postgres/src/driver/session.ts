@@ -1,5 +1,5 @@
 import { type Clock, LockError } from "@holdfast/core";
-import { faultError, TimeLimit } from "@holdfast/core/provider";
+import { closedError, faultError, TimeLimit, untilAborted } from "@holdfast/core/provider";
 import type { PostgresSettings } from "../postgres-options.ts";
 import {
   classifyError,
@@ -44,6 +44,8 @@ interface OpenOptions {
   readonly limitMs: number;
   /** Verifies that the pooler is in session mode before anything is set. */
   readonly probesPooler?: boolean;
+  /** Aborts when the provider is closed. */
+  readonly signal?: AbortSignal;
 }
 
 interface Pending {
@@ -97,7 +99,7 @@ export class Session {
    */
   static async open(
     settings: PostgresSettings,
-    { idleTimeoutMs, limitMs, probesPooler }: OpenOptions,
+    { idleTimeoutMs, limitMs, probesPooler, signal }: OpenOptions,
   ): Promise<Session> {
     const { clock } = settings;
     const client = await createClient(settings.client).catch((error: unknown) => {
@@ -123,7 +125,8 @@ export class Session {
           })
           .then(resolve, reject);
       });
-      const facts = await new TimeLimit(clock, limitMs).within(connected, () => {
+      const wanted = untilAborted(connected, signal, () => closedError("postgres"));
+      const facts = await new TimeLimit(clock, limitMs).within(wanted, () => {
         throw new StatementFault(noAnswer(`could not connect within ${limitMs} ms`));
       });
       const session = new Session(client, settings, facts);

@@ -17,8 +17,8 @@ const END_SESSIONS = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHE
 
 export const postgresOutages: OutageProfile<PostgresDeployment> = {
   limits: {
-    footprint: { connections: 8, requests: 8 },
-    replacementsPerMinute: 24,
+    footprint: { connections: 17, requests: 17 },
+    replacementsPerMinute: 6,
     recoveryMs: 12_000,
   },
   footprint: postgresFootprint,

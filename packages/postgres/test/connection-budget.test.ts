@@ -1,0 +1,84 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { createLocks } from "@holdfast/core";
+import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { faultOf, providerOf, request, sessionsOn, signal, take } from "./requests.ts";
+
+let server: PostgresServer;
+
+beforeAll(async () => {
+  server = await startPostgres();
+});
+
+afterAll(() => server.stop());
+
+test("G-14 server processes that never end count against twice connectionCountMax", async () => {
+  await using provider = providerOf(server, { connectionCountMax: 2, commandTimeoutMs: 300 });
+  await using locks = createLocks({ provider });
+  const stopped = new Set<number>();
+  const resumeAll = async (): Promise<void> => {
+    for (const pid of stopped) await signal(server, pid, "CONT");
+    stopped.clear();
+  };
+  onTestFinished(resumeAll);
+  // Every session that grants a lock then hangs, like one that is stuck in a disk write.
+  await until("the provider refuses to use another session", async () => {
+    const result = await provider.tryAcquire(request(crypto.randomUUID())).catch(String);
+    if (typeof result === "string") return result.includes("unresponsive sessions");
+    for (const pid of await sessionsOn(server)) {
+      if (!stopped.has(pid)) await signal(server, pid, "STOP");
+      stopped.add(pid);
+    }
+    expect(stopped.size).toBeLessThanOrEqual(4);
+    return false;
+  });
+  expect(stopped.size).toBe(4);
+
+  await resumeAll();
+  expect(await locks.using("after", () => "locked")).toBe("locked");
+});
+
+test("G-14 after a failed connection, concurrent requests share one attempt per 100 ms", async () => {
+  let attemptCount = 0;
+  const empty = createServer((socket) => {
+    attemptCount += 1;
+    socket.destroy();
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void empty.close());
+  await once(empty, "listening");
+  const { port } = empty.address() as AddressInfo;
+  await using provider = providerOf({ host: "127.0.0.1", port });
+  const startedAtMs = performance.now();
+  await faultOf(provider.ping());
+  for (let round = 0; round < 5; round += 1) {
+    const requests = [1_000, 2_000, 4_000].map((ttlMs) => request(`a${ttlMs}`, { ttlMs }));
+    await Promise.all(requests.map((asked) => faultOf(provider.tryAcquire(asked))));
+  }
+  expect(attemptCount).toBe(6);
+  expect(performance.now() - startedAtMs).toBeGreaterThan(450);
+});
+
+test("G-15 a reconnect continues after the request that started it has timed out", async () => {
+  await using proxy = await startFaultProxy({ target: server });
+  await using provider = providerOf(proxy, { commandTimeoutMs: 300 });
+  const lost = new Promise((resolve) => provider.onLoss(resolve));
+  await take(provider, request("before"));
+  // A statement needs one round trip, and a connection at least three.
+  proxy.delay("to-client", 120);
+  proxy.reset();
+  await lost;
+  await using locks = createLocks({ provider });
+  expect(await locks.using("after", () => "locked")).toBe("locked");
+});
+
+test("G-09 closing the provider aborts a connection attempt", async () => {
+  await using proxy = await startFaultProxy({ target: server });
+  proxy.hold("to-server");
+  const provider = providerOf(proxy, { connectTimeoutMs: 60_000 });
+  const fault = faultOf(provider.tryAcquire(request("a")));
+  await until("the provider is connecting", () => proxy.connections === 1);
+  await provider[Symbol.asyncDispose]();
+  expect(await fault).toMatchObject({ code: "PROVIDER_CLOSED" });
+  await until("the connection is closed", () => proxy.connections === 0, 5_000);
+}, 20_000);
