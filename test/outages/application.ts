@@ -2,6 +2,7 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as current from "../../packages/config/dist/index.js";
+import type { Locks } from "../../packages/core/dist/index.js";
 import { adaptersFolder } from "../../tools/backends/dist/index.js";
 
 /** A project with `holdfast` and the drivers installed, to run these tests on another version. */
@@ -17,7 +18,7 @@ const HOLD_MS = 20;
 const PAUSE_MS = 1_000;
 
 /** Connects with default options. */
-export function connect(url: string): Promise<current.ConnectedLocks> {
+export function connect(url: string): Promise<Locks> {
   return connectLocks(url, { cwd: INSTALLATION ?? adaptersFolder });
 }
 
@@ -26,7 +27,7 @@ export function connect(url: string): Promise<current.ConnectedLocks> {
  * applications use too, and retry after every error. It also competes for a lock that it holds indefinitely.
  */
 export class Application implements AsyncDisposable {
-  readonly locks: current.ConnectedLocks;
+  readonly locks: Locks;
   /** The latest error of any caller. */
   lastError: unknown;
   /** For each caller, when its latest successful call began. */
@@ -34,7 +35,7 @@ export class Application implements AsyncDisposable {
   readonly #stop = new AbortController();
   readonly #loops: Promise<void>[];
 
-  constructor(locks: current.ConnectedLocks) {
+  constructor(locks: Locks) {
     this.locks = locks;
     this.#loops = [
       this.#repeat(() => this.#lead()),

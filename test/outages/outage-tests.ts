@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, type TestContext, test, vi } from "vitest";
+import { createLocks } from "../../packages/core/dist/index.js";
 import {
   type BackendFixture,
   type OutageLimits,
+  type SharedClient,
   withOptions,
 } from "../../tools/backends/dist/index.js";
 import { until } from "../../tools/test-servers/dist/index.js";
@@ -25,20 +27,29 @@ interface Run extends Setting {
   readonly scenario: Scenario;
   readonly outage: Outage;
   readonly applications: readonly Application[];
+  readonly clients: readonly SharedClient[];
   readonly context: TestContext;
 }
 
-/** Defines a test of G-14 and G-15 for every scenario on every backend. Each test starts its own servers. */
-export function defineOutageTests(fixtures: readonly BackendFixture[], outageMs: number): void {
+/** A backend under test. With `sharesClient`, the providers run on the applications' own clients. */
+export interface Target {
+  readonly fixture: BackendFixture;
+  readonly sharesClient?: boolean;
+}
+
+/** Defines a test of G-14 and G-15 for every scenario on every target. Each test starts its own servers. */
+export function defineOutageTests(targets: readonly Target[], outageMs: number): void {
   vi.setConfig({ maxConcurrency: CONCURRENT_TEST_COUNT });
   const timeout = outageMs + 4 * SETUP_MS_MAX;
   describe.concurrent("G-14 G-15 the footprint is bounded and a running process recovers", () => {
     for (const scenario of SCENARIOS) {
-      for (const fixture of fixtures) {
-        test(`${fixture.id}: ${scenario.title}`, { timeout }, async (context) => {
+      for (const target of targets) {
+        const { fixture, sharesClient } = target;
+        const title = `${fixture.id}${sharesClient ? " on shared clients" : ""}: ${scenario.title}`;
+        test(title, { timeout }, async (context) => {
           const isPending = PENDING.includes(`${fixture.id} ${scenario.id}`);
           context.skip(isPending && process.env["PENDING"] === undefined, "known to fail");
-          const run = await start(fixture, scenario, context);
+          const run = await start(target, scenario, context);
           const { count = 1 } = scenario;
           for (let done = 0; done < count; done += 1) {
             await checkFootprint(run, outageMs / count);
@@ -52,11 +63,12 @@ export function defineOutageTests(fixtures: readonly BackendFixture[], outageMs:
 
 /** Starts the servers and the applications, and resolves when every caller has held its lock. */
 async function start(
-  fixture: BackendFixture,
+  { fixture, sharesClient }: Target,
   scenario: Scenario,
   context: TestContext,
 ): Promise<Run> {
   const profile = fixture.outages ?? context.skip("the fixture has no outage profile");
+  // Vitest runs these callbacks in reverse order.
   const own = (resource: AsyncDisposable): void =>
     context.onTestFinished(async () => await resource[Symbol.asyncDispose]());
   const deployment = await fixture.start({ purpose: "outage", outage: scenario.serverOutage });
@@ -64,14 +76,22 @@ async function start(
   const outage = await scenario.prepare({ deployment, profile, own });
   if (typeof outage === "string") return context.skip(outage);
   const applications: Application[] = [];
-  while (applications.length < APPLICATION_COUNT) {
-    const options = (await profile.clientOptions?.(applications.length)) ?? {};
-    const application = new Application(await connect(withOptions(outage.url, options)));
+  const clients: SharedClient[] = [];
+  for (let index = 0; index < APPLICATION_COUNT; index += 1) {
+    const client = sharesClient ? await profile.shareClient?.(outage.url, index) : undefined;
+    if (client !== undefined) {
+      own(client);
+      clients.push(client);
+    }
+    const url = withOptions(outage.url, (await profile.clientOptions?.(index)) ?? {});
+    const application = new Application(
+      client ? createLocks({ provider: client.provider }) : await connect(url),
+    );
     own(application);
     applications.push(application);
   }
   await untilAllServed(applications, SETUP_MS_MAX);
-  return { deployment, profile, own, scenario, outage, applications, context };
+  return { deployment, profile, own, scenario, outage, applications, clients, context };
 }
 
 /** G-14: runs the outage and compares the largest footprint with the documented limits. */
@@ -118,7 +138,13 @@ function limitsOf(
 }
 
 /** G-15: once a new provider has acquired a lock, the running ones must follow within the documented time. */
-async function checkRecovery({ profile, outage, applications, context }: Run): Promise<void> {
+async function checkRecovery({
+  profile,
+  outage,
+  applications,
+  clients,
+  context,
+}: Run): Promise<void> {
   await retry("a new provider acquires a lock", SETUP_MS_MAX, async (signal) => {
     await using locks = await connect(outage.url);
     await locks.using(crypto.randomUUID(), () => {}, { signal });
@@ -132,6 +158,7 @@ async function checkRecovery({ profile, outage, applications, context }: Run): P
     ),
   );
   await context.annotate(`recovered in ${Math.round(performance.now() - possibleAtMs)} ms`);
+  await Promise.all(clients.map((client) => client.use()));
   // A name that was held when the outage began may stay locked, for new processes too, until its TTL has passed.
   await untilAllServed(applications, SETUP_MS_MAX);
 }

@@ -2,4 +2,10 @@ import { fixtures } from "../../tools/backends/dist/index.js";
 import { defineOutageTests } from "./outage-tests.ts";
 
 // Long enough for every lease, session and retry period to expire with default options.
-defineOutageTests(fixtures, 45_000);
+defineOutageTests(
+  fixtures.flatMap((fixture) => [
+    { fixture },
+    ...(fixture.outages?.shareClient ? [{ fixture, sharesClient: true }] : []),
+  ]),
+  45_000,
+);

@@ -3,7 +3,13 @@ import type { BackendFixture } from "./fixture.ts";
 export { adaptersFolder, openProvider, resolvePackage, withOptions } from "./connect.ts";
 export type { BackendFixture, Deployment } from "./fixture.ts";
 export { socketsOf } from "./kernel-sockets.ts";
-export type { Footprint, OutageLimits, OutageProfile, ServerOutageId } from "./outage-profile.ts";
+export type {
+  Footprint,
+  OutageLimits,
+  OutageProfile,
+  ServerOutageId,
+  SharedClient,
+} from "./outage-profile.ts";
 
 /** Every cross-process backend, in the order of reports. Register a new backend with one line here. */
 export const fixtures: readonly BackendFixture[] = [

@@ -1,3 +1,4 @@
+import type { LockProvider } from "@holdfast/core";
 import type { LaunchedServer, ServerAddress } from "@holdfast/test-servers";
 import type { UrlOptions } from "./connect.ts";
 import type { Deployment } from "./fixture.ts";
@@ -37,6 +38,13 @@ export interface ServerOutage {
   footprint?(): Promise<Footprint>;
 }
 
+/** A provider on a client that the application owns. Disposing of it closes the client. */
+export interface SharedClient extends AsyncDisposable {
+  readonly provider: LockProvider;
+  /** Runs one of the application's own requests on the client. */
+  use(): Promise<unknown>;
+}
+
 /** Describes how to check G-14 and G-15 on a backend. */
 export interface OutageProfile<Started extends Deployment = Deployment> {
   readonly limits: OutageLimits;
@@ -49,6 +57,8 @@ export interface OutageProfile<Started extends Deployment = Deployment> {
   prepare(id: ServerOutageId, deployment: Started): Promise<ServerOutage | string>;
   /** Makes clients that learn addresses from the servers connect through proxies. */
   announce?(deployment: Started, proxyOf: (server: LaunchedServer) => ServerAddress): Promise<void>;
+  /** Connects a client with the driver's default options. The long test then repeats every outage with such clients. */
+  shareClient?(url: string, clientIndex: number): Promise<SharedClient>;
   /** Returns URL options for one of the providers, such as its driver. */
   clientOptions?(clientIndex: number): Promise<UrlOptions>;
 }

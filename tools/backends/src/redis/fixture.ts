@@ -2,7 +2,7 @@ import { type RedisServer, serverKinds } from "@holdfast/test-servers";
 import type { BackendFixture, Deployment } from "../fixture.ts";
 import { redisBench } from "./bench.ts";
 import { dataLossFaults } from "./data-loss-faults.ts";
-import { redisOutages } from "./outages.ts";
+import { redisOutages, shareClient } from "./outages.ts";
 import { redisServerFaults } from "./server-faults.ts";
 import { alternateDrivers, connectClients, startIndependent } from "./setup.ts";
 
@@ -12,7 +12,7 @@ export const fixture: BackendFixture<Deployment<RedisServer>> = {
   programs: [serverKinds.redis],
   suite: "test",
   start: (options) => startIndependent("redis", 1, options),
-  outages: redisOutages,
+  outages: { ...redisOutages, shareClient },
   bench: redisBench,
   chaos: {
     about: "one Redis server with appendfsync always",

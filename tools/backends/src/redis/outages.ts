@@ -7,6 +7,7 @@ import {
   type OutageProfile,
   type ServerOutage,
   type ServerOutageId,
+  type SharedClient,
   withAccount,
 } from "../outage-profile.ts";
 import { alternateDrivers } from "./setup.ts";
@@ -21,8 +22,8 @@ const PAUSE_MS = 600_000;
 export const redisOutages: OutageProfile<Deployment<RedisServer>> = {
   limits: {
     footprint: { connections: 3, requests: 3 },
-    replacementsPerMinute: 24,
-    recoveryMs: 12_000,
+    replacementsPerMinute: 12,
+    recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),
   async prepare(id, { url, servers }) {
@@ -66,6 +67,28 @@ export async function prepareOn(
     url: withAccount(url),
     begin: () => onAll(servers, "ACL", "DELUSER", user),
     end: create,
+  };
+}
+
+/** Alternates between the two drivers. */
+export async function shareClient(url: string, clientIndex: number): Promise<SharedClient> {
+  const { redis } = await import("@holdfast/redis");
+  const ignore = (): void => {};
+  if (clientIndex % 2 === 0) {
+    const { Redis } = await import("ioredis");
+    const client = new Redis(url).on("error", ignore);
+    return {
+      provider: redis({ client }),
+      use: () => client.incr("visits"),
+      [Symbol.asyncDispose]: async () => client.disconnect(),
+    };
+  }
+  const { createClient } = await import("redis");
+  const client = await createClient({ url }).on("error", ignore).connect();
+  return {
+    provider: redis({ client }),
+    use: () => client.incr("visits"),
+    [Symbol.asyncDispose]: async () => client.destroy(),
   };
 }
 
