@@ -9,7 +9,7 @@ const files = trackedFiles();
 const pages = files.filter(
   (file) => file.path.endsWith(".md") && !/^packages\/[^/]+\/api\.md$/.test(file.path),
 );
-const INVARIANTS = Array.from({ length: 13 }, (_, index) => `G-${`${index + 1}`.padStart(2, "0")}`);
+const INVARIANTS = Array.from({ length: 15 }, (_, index) => `G-${`${index + 1}`.padStart(2, "0")}`);
 
 function read(file: string): string {
   return readFileSync(path.join(rootFolder, file), "utf8");

@@ -37,7 +37,7 @@ describe("npm run red", () => {
     ]);
   });
 
-  test.each(["G-14", "g-10", "no-such-patch", ""])("rejects the unknown selector %j", (word) => {
+  test.each(["G-99", "g-10", "no-such-patch", ""])("rejects the unknown selector %j", (word) => {
     expect(selectPatches(patches, ["G-10", word]).unknown).toEqual([word]);
   });
 });
