@@ -77,7 +77,9 @@ test(
     expect(violations["fenced-resource"]).toBeGreaterThan(0);
     expect(violations.background).toBeGreaterThan(0);
     const messages = problems.map(({ message }: { message: string }) => message);
-    expect(messages).toContainEqual(expect.stringContaining("key left:fence was left"));
+    expect(messages).toContainEqual(
+      expect.stringContaining("key left:fence remained after the run"),
+    );
     expect(messages).toContainEqual(expect.stringContaining("nobody handles this"));
     expect(chaos.stdout).toMatch(/^exclusion: \d+ \(overlapping \d+ holders\)$/m);
     expect(await readFile(page, "utf8")).toMatch(/<svg[^>]*>.*both rely on the lock/s);

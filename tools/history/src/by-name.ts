@@ -1,4 +1,4 @@
-/** The items of each lock, in their order. */
+/** Groups items by lock name, preserving their order. */
 export function byName<Item extends { readonly name: string }>(
   items: readonly Item[],
 ): ReadonlyMap<string, readonly Item[]> {

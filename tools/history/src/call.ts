@@ -1,12 +1,12 @@
 import type { HistoryEvent } from "./history-event.ts";
 
-/** A call and its answer. */
+/** An invocation and the event that completed it, if any. */
 export interface Call {
   readonly invoke: HistoryEvent;
   readonly end: HistoryEvent | undefined;
 }
 
-/** Calls paired with their answers, and the answers that nobody asked for. */
+/** The calls of a history, and the completions that have no invocation (`orphans`). */
 export interface Paired {
   readonly calls: readonly Call[];
   readonly orphans: readonly HistoryEvent[];
@@ -14,7 +14,7 @@ export interface Paired {
 
 const CALLS: ReadonlySet<string> = new Set(["acquire", "renew", "release", "write", "read"]);
 
-/** An answer belongs to the oldest open call of the same operation of the same hold. */
+/** Matches each completion to the oldest open call with the same operation and hold. */
 export function pairCalls(events: readonly HistoryEvent[]): Paired {
   const paired: { invoke: HistoryEvent; end: HistoryEvent | undefined }[] = [];
   const open = new Map<string, (typeof paired)[number][]>();

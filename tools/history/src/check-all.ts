@@ -7,7 +7,7 @@ import { checkFifo } from "./checkers/fifo.ts";
 import { checkCrashHandOff, checkHandOff } from "./checkers/hand-off.ts";
 import { checkLeaks } from "./checkers/leaks.ts";
 import { checkLinearizability, verdictsOf } from "./checkers/linearizability.ts";
-import { checkLossTold } from "./checkers/loss-told.ts";
+import { checkLossNotice } from "./checkers/loss-told.ts";
 import { checkLostWakeUp } from "./checkers/lost-wake-up.ts";
 import { checkOwnership } from "./checkers/ownership.ts";
 import { checkTermination } from "./checkers/termination.ts";
@@ -15,19 +15,17 @@ import type { HistoryEvent } from "./history-event.ts";
 import type { CheckerName, Violation } from "./violation.ts";
 
 /**
- * Looks for one kind of violation. Pure.
+ * A pure function that finds one kind of violation.
  *
- * A checker never blames a correct lock: it counts what is certain, and what is not certain in the lock's favour. Faults
- * that were recorded excuse no violation of safety; they stop the clock of the checkers that have a bound. What nobody
- * can tell from the outside: a `validUntilNs` that is a lie which no other event contradicts, and a holder that was never
- * recorded. This package imports nothing of ours, so that what it checks cannot lend it its mistakes.
+ * A checker never reports a correct lock, because it resolves every uncertainty in the lock's favor. Recorded faults
+ * never excuse a safety violation, but their duration does not count toward a time bound. A checker cannot detect a
+ * false `validUntilNs` that no other event contradicts, or a holder that was never recorded.
  */
 export type Checker = (
   history: readonly HistoryEvent[],
   options: CheckOptions,
 ) => readonly Violation[];
 
-/** Every checker by its name. */
 export const checkers: Readonly<Record<CheckerName, Checker>> = {
   exclusion: checkExclusion,
   "fencing-order": checkFencingOrder,
@@ -37,14 +35,14 @@ export const checkers: Readonly<Record<CheckerName, Checker>> = {
   "hand-off": checkHandOff,
   "crash-hand-off": checkCrashHandOff,
   fifo: checkFifo,
-  "loss-told": checkLossTold,
+  "loss-told": checkLossNotice,
   availability: checkAvailability,
   termination: checkTermination,
   leaks: checkLeaks,
   linearizability: checkLinearizability,
 };
 
-/** Runs every checker over a history in the order of time, each with the bounds that it was given. */
+/** Runs every checker on a history that is sorted by time. */
 export function checkAll(
   history: readonly HistoryEvent[],
   options: CheckOptions = {},
@@ -52,7 +50,7 @@ export function checkAll(
   return Object.values(checkers).flatMap((check) => check(history, options));
 }
 
-/** The locks of which the search for a linearization was given up. */
+/** Returns the lock names for which the linearizability search reached its step limit. */
 export function undecided(
   history: readonly HistoryEvent[],
   options: CheckOptions = {},

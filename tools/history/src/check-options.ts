@@ -1,23 +1,25 @@
 import type { BackendFacts } from "./possession.ts";
 
-/** What a run promised. A bound that is left out is not checked. All bounds are milliseconds. */
+/** The bounds that a run must meet, in milliseconds. An omitted bound is not checked. */
 export interface CheckOptions extends BackendFacts {
-  /** Longest that a free lock may be waited for, however it became free. */
+  /** The longest wait for a free lock, regardless of how it became free. */
   readonly wakeUpMs?: number;
-  /** For how long others may be let in to share a lock, one after the other, past somebody who asked for it before. */
+  /** The longest time for which later shared requests may overtake a waiter. */
   readonly turnMs?: number;
-  /** Longest from a release to the grant of somebody who waited already. */
+  /** The longest time from a release until an existing waiter acquires the lock. */
   readonly handOffMs?: number;
-  /** Longest from the end of a dead holder's ttl (or session) to the grant of who waited already. */
+  /**
+   * The longest time from the expiry of a crashed holder's TTL or session until an existing waiter acquires the lock.
+   */
   readonly crashHandOffMs?: number;
-  /** Latest after the end of its validity, or the backend's no, that a holder is told of its loss. */
+  /** The longest time from a lease's deadline, or a refused renewal, until the holder is notified of the loss. */
   readonly noticeMs?: number;
-  /** How long a lock has been free when an acquire has no reason to fail any more. */
+  /** An acquire must succeed if the lock has been free for this long. */
   readonly availableMs?: number;
-  /** Waiters are served in the order in which they stood in line. Default false. */
+  /** Requires FIFO order among waiters. Default: false. */
   readonly fair?: boolean;
-  /** What is still there although everything has ended, besides the `leftover` events. */
+  /** Resources that remained after the run, in addition to the `leftover` events. */
   readonly leftovers?: readonly string[];
-  /** Steps of the search for a linearization, for each name. Default 200,000. */
+  /** The step limit of the linearizability search, per lock name. Default: 200,000. */
   readonly stepsMax?: number;
 }

@@ -14,9 +14,9 @@ import { timelineSvg } from "./report/timeline-svg.ts";
 import type { Violation } from "./violation.ts";
 
 const EXIT_VIOLATIONS = 1;
-/** The files are not what they should be. */
+/** The files are unreadable, malformed or empty. */
 const EXIT_FILES = 2;
-/** EX_USAGE of sysexits.h, as in all programs of the repository. */
+/** EX_USAGE from sysexits.h, as in the repository's other programs. */
 const EXIT_USAGE = 64;
 
 const USAGE = `usage: history check FILE... [options]
@@ -25,20 +25,20 @@ Reads the histories of all processes of a run, one file each, and checks them to
 
   --svg FILE                draw the first violation
   --json                    print the violations as JSON
-  --fair                    waiters have to be served in order
-  --session                 a dead process frees its locks at once, not after the ttl
+  --fair                    require FIFO order among waiters
+  --session                 a crash frees locks immediately instead of after the TTL
   --wake-up-ms N            longest wait for a free lock
-  --turn-ms N               longest time in which those who share pass somebody
-  --hand-off-ms N           longest from a release to the next grant
-  --crash-hand-off-ms N     longest from the end of a dead holder's ttl to the next grant
-  --notice-ms N             latest notice of a loss
-  --available-ms N          a lock that was free for so long is not refused
-  --delivery-ms N           longest that a request is on its way (default: for ever)
-  --settle-ms N             how long after a fault all may be in disorder (default: 0)
-  --steps N                 limit of the search for a linearization of each lock
+  --turn-ms N               longest time for which later shared requests may overtake a waiter
+  --hand-off-ms N           longest time from a release to the next grant
+  --crash-hand-off-ms N     longest time from the expiry of a crashed holder's TTL to the next grant
+  --notice-ms N             longest time until a holder is notified of a loss
+  --available-ms N          an acquire must succeed if the lock has been free for this long
+  --delivery-ms N           longest time for which a request can be in flight (default: unlimited)
+  --settle-ms N             recovery time that is allowed after a fault (default: 0)
+  --steps N                 step limit of the linearizability search, per lock
 
-A bound that is not given is not checked. Exits with 0, with ${EXIT_VIOLATIONS} when there are violations, with ${EXIT_FILES} when the
-files cannot be read or hold no events, with ${EXIT_USAGE} when the arguments make no sense.
+An omitted bound is not checked. The exit code is 0 without violations, ${EXIT_VIOLATIONS} with violations, ${EXIT_FILES} if the
+files are unreadable or empty, and ${EXIT_USAGE} for invalid arguments.
 `;
 
 const BOUNDS = {
@@ -55,7 +55,7 @@ const BOUNDS = {
 
 class UsageError extends Error {}
 
-/** Nothing was recorded: that no rule was broken then says nothing. */
+/** An empty history would pass every check, so it is an error. */
 class NoEventsError extends Error {}
 
 interface CommandLine {
@@ -83,9 +83,9 @@ function parse(args: readonly string[]): CommandLine {
   const [command, ...files] = positionals;
   if (command === undefined) throw new UsageError("missing command; expected check FILE...");
   if (command !== "check") {
-    throw new UsageError(`there is no command ${JSON.stringify(command)}, only check FILE...`);
+    throw new UsageError(`unknown command ${JSON.stringify(command)}; expected check FILE...`);
   }
-  if (files.length === 0) throw new UsageError("check needs the files of a run: check FILE...");
+  if (files.length === 0) throw new UsageError("missing files; expected check FILE...");
   const given = Object.entries(BOUNDS).flatMap(([name, key]) => {
     const value = values[name];
     return value === undefined ? [] : [[key, boundOf(name, `${value}`)] as const];
@@ -105,7 +105,7 @@ function parse(args: readonly string[]): CommandLine {
 function boundOf(name: string, text: string): number {
   const bound = Number(text);
   if (text.trim() === "" || !Number.isFinite(bound) || bound < 0) {
-    throw new UsageError(`--${name} is a number, 0 or more, and not ${text}`);
+    throw new UsageError(`--${name} must be a non-negative number, not ${text}`);
   }
   return bound;
 }
@@ -142,7 +142,8 @@ function summary(
     lines.push(`${count} after a ${after}, at most ${inMilliseconds(longestNs)}`);
   }
   const open = undecided(history, options);
-  if (open.length > 0) lines.push(`no order was found for ${open.join(", ")}: raise --steps`);
+  if (open.length > 0)
+    lines.push(`linearizability is undecided for ${open.join(", ")}; increase --steps`);
   const names = new Set(history.map(({ name }) => name).filter((name) => name !== ""));
   const counts = [
     counted(history.length, "event"),
@@ -157,8 +158,8 @@ function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-/** True for what is wrong with the files and not with this program. */
-function isOfFiles(error: unknown): error is Error {
+/** Distinguishes a problem with the input files from a defect in this program. */
+function isInputError(error: unknown): error is Error {
   if (error instanceof MalformedHistoryError || error instanceof NoEventsError) return true;
   return error instanceof Error && "code" in error;
 }
@@ -167,7 +168,7 @@ try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
   const isUsage = error instanceof UsageError;
-  if (!isUsage && !isOfFiles(error)) throw error;
+  if (!isUsage && !isInputError(error)) throw error;
   process.stderr.write(`history: ${error.message}\n`);
   if (isUsage) process.stderr.write("Use --help for usage.\n");
   process.exitCode = isUsage ? EXIT_USAGE : EXIT_FILES;

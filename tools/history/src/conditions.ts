@@ -1,19 +1,19 @@
 import type { HistoryEvent } from "./history-event.ts";
 import { type Interval, merged } from "./interval.ts";
 
-/** What went on around the locks while a history was recorded. */
+/** The crashes, pauses and faults that occurred during a history. */
 export interface Conditions {
-  /** When each process began to die. */
+  /** When each crashed process began to terminate. */
   readonly crashNs: ReadonlyMap<string, number>;
-  /** When each process stood still. */
+  /** The intervals in which each process was paused. */
   readonly pauses: ReadonlyMap<string, readonly Interval[]>;
-  /** When anything was broken on purpose or stood still. */
+  /** The intervals with an injected fault or a pause, including the recovery time. */
   readonly faults: readonly Interval[];
   /** The time of the last event. */
   readonly endNs: number;
 }
 
-/** `settleMs` is how long after the end of a fault or pause things may still be in disorder. */
+/** `settleMs` is the recovery time that is allowed after each fault or pause. */
 export function conditionsOf(history: readonly HistoryEvent[], settleMs = 0): Conditions {
   const crashNs = new Map<string, number>();
   const stops = new Map<string, Interval[]>();
@@ -28,8 +28,8 @@ export function conditionsOf(history: readonly HistoryEvent[], settleMs = 0): Co
         break;
       case "pause":
       case "fault":
-        // Stopping twice is stopping once, but for standstills of another kind: the first to resume it ends both.
-        if (!open.has(bandKey(event))) open.set(bandKey(event), event);
+        // A repeated pause or fault with the same key continues the first, and one end event closes both.
+        if (!open.has(intervalKey(event))) open.set(intervalKey(event), event);
         break;
       case "resume":
       case "heal":
@@ -43,8 +43,8 @@ export function conditionsOf(history: readonly HistoryEvent[], settleMs = 0): Co
   return { crashNs, pauses, faults: merged(faults), endNs };
 
   function close(end: HistoryEvent): void {
-    const begin = open.get(bandKey(end));
-    open.delete(bandKey(end));
+    const begin = open.get(intervalKey(end));
+    open.delete(intervalKey(end));
     if (begin !== undefined) keep(begin, end.atNs);
   }
 
@@ -58,13 +58,13 @@ export function conditionsOf(history: readonly HistoryEvent[], settleMs = 0): Co
   }
 }
 
-function bandKey({ operation, process, hold }: HistoryEvent): string {
+function intervalKey({ operation, process, hold }: HistoryEvent): string {
   return operation === "pause" || operation === "resume"
     ? `stop ${process} ${hold}`
     : `fault ${hold}`;
 }
 
-/** When a process that acts within `boundNs` of being awake has acted on what is due at `fromNs`. */
+/** Returns the deadline for work that is due at `fromNs`. The bound restarts after each pause that interrupts it. */
 export function actsBy(
   fromNs: number,
   boundNs: number,

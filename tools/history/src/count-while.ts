@@ -1,4 +1,4 @@
-/** How many items, from the first, have what all that have it share; by halving, so in log n. */
+/** Counts the leading items that satisfy `has`, by binary search. All such items must precede the others. */
 export function countWhile<Item>(items: readonly Item[], has: (item: Item) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {

@@ -1,25 +1,25 @@
 /**
- * What was done, or what happened.
+ * The type of an event.
  *
- * Calls of a lock's user, each an `invoke` and then one of the other phases:
- * - `acquire`: `ok` is the grant, with its token and validity; `fail` surely took no effect, and
- *   `detail` is `aborted` when its caller did not want it any more.
- * - `renew`: `ok` carries the new validity; `fail` is the backend's word that the lock is not ours.
- * - `release`: `ok` freed the lock, after its `minHoldMs`; `fail` says that it was not ours any more.
- * - `write`: adds one to what the lock guards, with the holder's token; `fail` is its refusal.
- * - `read`: `ok` carries in `value` how many additions it counted.
+ * A call has an `invoke` event, followed by one of the other phases:
+ * - `acquire`: `ok` is the grant, with its token and validity. `fail` means that it certainly had no effect; `detail`
+ *   is `aborted` if the caller cancelled it.
+ * - `renew`: `ok` has the new validity. `fail` means that the backend reported the lock as lost.
+ * - `release`: `ok` freed the lock, subject to `minHoldMs`. `fail` means that the lock was already lost.
+ * - `write`: increments the protected counter, using the holder's token. `fail` means that the counter rejected it.
+ * - `read`: `ok` has the counter in `value`.
  *
- * Facts, each an `ok` alone:
- * - `wait`: the acquire of this hold stands in the backend's line by now.
- * - `lost`: the holder was told, by its signal or by `assertValid`, whatever the cause.
- * - `crash`: the process begins to end without a word. Recorded before it is killed.
- * - `pause`, `resume`: the process stands still, and goes on.
- * - `fault`, `heal`: something else is broken on purpose; `hold` names the one and `detail` its kind.
- * - `leftover`: `detail` is still there although everything has ended.
+ * A notification is a single `ok` event:
+ * - `wait`: the acquire is now in the backend's queue.
+ * - `lost`: the holder was notified of a loss, by its signal or by `assertValid`.
+ * - `crash`: the process is about to be killed.
+ * - `pause`, `resume`: the process is paused or resumed.
+ * - `fault`, `heal`: an injected fault begins or ends. `hold` identifies the fault, and `detail` is its kind.
+ * - `leftover`: the resource in `detail` remained after the run.
  */
 export type Operation = (typeof operations)[number];
 
-/** `invoke` before a call leaves; then one of the others, unless its caller died. */
+/** `invoke` is recorded before a call is sent. One other phase follows, unless the caller crashes. */
 export type Phase = (typeof phases)[number];
 
 export const operations = [
@@ -40,32 +40,32 @@ export const operations = [
 
 export const phases = ["invoke", "ok", "fail", "unknown"] as const;
 
-/** One moment of a history: one JSON line of its file. */
+/** An event, stored as one JSON line. */
 export interface HistoryEvent {
   /** Whole nanoseconds since the base of the run, on one clock for all processes. */
   readonly atNs: number;
   readonly process: string;
   readonly client: string;
-  /** One acquisition, from its acquire to its end; its own in a history. */
+  /** Identifies one acquisition, from its request to its end. It is unique within a history. */
   readonly hold: string;
-  /** Of the lock. Empty for what concerns no lock. */
+  /** The lock name. Empty if the event concerns no lock. */
   readonly name: string;
   readonly operation: Operation;
   readonly phase: Phase;
   /** Fencing token in decimal digits. */
   readonly token?: string;
-  /** Of the invoke of an acquire: the ttl asked for. Without it no expiry is ever certain. */
+  /** On the `invoke` of an acquire: the requested TTL. Without it, checkers never assume that the lock expired. */
   readonly ttlMs?: number;
-  /** Of the same, where it is to stay taken for so long from the grant on, however early it is released. */
+  /** On the `invoke` of an acquire: the time from the grant for which the lock stays held, even if released earlier. */
   readonly minHoldMs?: number;
-  /** Of the invoke of an acquire that shares the lock: for how many it counts. Without, it is to be alone. */
+  /** On the `invoke` of a shared acquire: the number of permits to take. Omitted for an exclusive lock. */
   readonly units?: number;
-  /** Of such an invoke: how many may hold the lock together. Without, any number. */
+  /** On the `invoke` of a shared acquire: the semaphore's capacity. Omitted for a read lock. */
   readonly atMost?: number;
-  /** Until when the holder may rely on the lock, in nanoseconds since the same base. */
+  /** The lease's deadline, on the same clock as `atNs`. */
   readonly validUntilNs?: number;
-  /** Of a read. */
+  /** The result of a read. */
   readonly value?: number;
-  /** For people: a fault's kind, an error's code. */
+  /** Text for reports, such as the kind of a fault or an error code. */
   readonly detail?: string;
 }

@@ -3,39 +3,39 @@ import { type Conditions, conditionsOf } from "./conditions.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import type { Interval } from "./interval.ts";
 
-/** A stretch of time in which a holder definitely relied on its lock. */
+/** An interval in which a holder certainly relied on its lock. */
 export interface Belief extends Interval {
   readonly hold: Hold;
-  /** The grant or renewal that it starts with. */
+  /** The grant or renewal that starts the interval. */
   readonly from: HistoryEvent;
 }
 
-/** How many may hold a name together, by the word of one of them, and how many of these it is. */
+/** The capacity that a shared holder declared, and the number of permits that it took. */
 interface Share {
   readonly atMost: number;
   readonly units: number;
 }
 
-/** Everything that a history says about one acquisition. */
+/** All information that a history has about one acquisition. */
 export interface Hold {
   readonly hold: string;
   readonly name: string;
-  /** Who had it last: a hold can be carried to another process. */
+  /** The last process that had the hold. A ticket can transfer a hold between processes. */
   readonly process: string;
   /** In the order of the history. */
   readonly events: readonly HistoryEvent[];
   readonly calls: readonly Call[];
-  readonly asked: HistoryEvent | undefined;
-  /** The end of its acquire, whatever it was. */
-  readonly answered: HistoryEvent | undefined;
-  /** The end of its acquire, when that was a grant. */
+  readonly requested: HistoryEvent | undefined;
+  /** The event that completed the acquire, with any outcome. */
+  readonly completed: HistoryEvent | undefined;
+  /** The event that completed the acquire, if it succeeded. */
   readonly granted: HistoryEvent | undefined;
   readonly token: bigint | undefined;
-  /** Undefined for one that is alone. */
+  /** Undefined for an exclusive lock. */
   readonly share: Share | undefined;
-  /** When it asked for its release, was told of its loss or began to die. */
+  /** When the holder requested the release, was notified of a loss or crashed, whichever came first. */
   readonly finalNs: number;
-  /** Called D in the design: disjoint, in order, none empty. */
+  /** The intervals in which the holder relied on the lock. They are disjoint, sorted and not empty. */
   readonly believed: readonly Belief[];
 }
 
@@ -47,21 +47,21 @@ const HOLD_OPERATIONS: ReadonlySet<string> = new Set([
   "lost",
 ]);
 
-/** What is known of a history that was as long as this. */
-const known = new WeakMap<
+/** Caches the holds of each history, with the length that the history had then. */
+const cache = new WeakMap<
   readonly HistoryEvent[],
   { readonly length: number; readonly holds: readonly Hold[] }
 >();
 
 /**
- * The holds of a history, in the order of their first events. Every checker asks for them, so they are
- * remembered: a history may grow between two calls, and change in no other way.
+ * Returns the holds of a history, ordered by their first events. The result is cached because every checker needs it,
+ * so the caller may append events to a history but must not otherwise modify it.
  */
 export function holdsOf(history: readonly HistoryEvent[]): readonly Hold[] {
-  const before = known.get(history);
+  const before = cache.get(history);
   if (before?.length === history.length) return before.holds;
   const holds = newHoldsOf(history);
-  known.set(history, { length: history.length, holds });
+  cache.set(history, { length: history.length, holds });
   return holds;
 }
 
@@ -79,22 +79,22 @@ function newHoldsOf(history: readonly HistoryEvent[]): readonly Hold[] {
 
 function holdOf(events: readonly HistoryEvent[], crashNs: ReadonlyMap<string, number>): Hold {
   const acquires = events.filter(({ operation }) => operation === "acquire");
-  const answered = acquires.find(({ phase }) => phase !== "invoke");
-  const granted = answered?.phase === "ok" ? answered : undefined;
+  const completed = acquires.find(({ phase }) => phase !== "invoke");
+  const granted = completed?.phase === "ok" ? completed : undefined;
   const process = events.at(-1)?.process ?? "";
   const believed: Belief[] = [];
-  const asked = acquires.find(({ phase }) => phase === "invoke");
+  const requested = acquires.find(({ phase }) => phase === "invoke");
   const hold: Hold = {
     hold: events[0]?.hold ?? "",
     name: events[0]?.name ?? "",
     process,
     events,
     calls: pairCalls(events).calls,
-    asked,
-    answered,
+    requested,
+    completed,
     granted,
     token: granted?.token === undefined ? undefined : BigInt(granted.token),
-    share: shareOf(asked),
+    share: shareOf(requested),
     finalNs: Math.min(
       events.find(isFinal)?.atNs ?? Number.POSITIVE_INFINITY,
       crashNs.get(process) ?? Number.POSITIVE_INFINITY,
@@ -105,26 +105,24 @@ function holdOf(events: readonly HistoryEvent[], crashNs: ReadonlyMap<string, nu
   return hold;
 }
 
-function shareOf(asked: HistoryEvent | undefined): Share | undefined {
-  const { units, atMost = Number.POSITIVE_INFINITY } = asked ?? {};
+function shareOf(requested: HistoryEvent | undefined): Share | undefined {
+  const { units, atMost = Number.POSITIVE_INFINITY } = requested ?? {};
   return units === undefined ? undefined : { atMost, units };
 }
 
-/** From the question to its answer, or to the death of who asked. */
-export function waitOf({ asked, answered, process }: Hold, conditions: Conditions): Interval {
+/** The interval from the request until it completed or its process crashed. */
+export function waitOf({ requested, completed, process }: Hold, conditions: Conditions): Interval {
   const { crashNs, endNs } = conditions;
-  const leftNs = answered?.atNs ?? crashNs.get(process) ?? endNs;
-  return { startNs: asked?.atNs ?? leftNs, endNs: leftNs };
+  const leftNs = completed?.atNs ?? crashNs.get(process) ?? endNs;
+  return { startNs: requested?.atNs ?? leftNs, endNs: leftNs };
 }
 
-/** Whether the two can never hold a name together. */
 export function excludeEachOther(one: Hold, other: Hold): boolean {
   return one.share === undefined || other.share === undefined;
 }
 
 /**
- * A grant or renewal starts or prolongs a belief, which lasts until its validity is over, the release is
- * asked for, the loss is told or the process dies. After these last three there is none.
+ * Starts or extends a belief after a grant or renewal. A belief lasts until the lease expires or `finalNs` is reached.
  */
 function believe(believed: Belief[], hold: Hold, from: HistoryEvent): void {
   const validNs = from.validUntilNs ?? Number.POSITIVE_INFINITY;

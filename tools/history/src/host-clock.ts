@@ -1,15 +1,15 @@
-/** Where a child process finds the base of its parent's history. */
+/** Passes the clock's base from a parent process to its children. */
 const BASE_VARIABLE = "HOLDFAST_HISTORY_BASE_NS";
 
 /** A monotonic clock that all processes of this machine share, counted from a base. */
 export interface HostClock {
-  /** For the environment of child processes, so that they count from the same base. */
+  /** Environment variables that make a child process use the same base. */
   readonly env: Readonly<Record<string, string>>;
   /** Whole nanoseconds since the base; exact for 104 days. */
   readonly nowNs: () => number;
 }
 
-/** Counts from the base in the environment, else from now. */
+/** Uses the base from the environment, or the current time if there is none. */
 export function hostClock(env: NodeJS.ProcessEnv = process.env): HostClock {
   const given = env[BASE_VARIABLE];
   const baseNs = given === undefined ? process.hrtime.bigint() : BigInt(given);

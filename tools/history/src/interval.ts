@@ -1,10 +1,10 @@
-/** From `startNs` until just before `endNs`. */
+/** A half-open interval, which includes `startNs` and excludes `endNs`. */
 export interface Interval {
   readonly startNs: number;
   readonly endNs: number;
 }
 
-/** What no stretch of `covered`, which is disjoint and in order, has of an interval. */
+/** Returns the parts of an interval that are outside `covered`, which must be disjoint and sorted. */
 export function gaps(
   { startNs, endNs }: Interval,
   covered: readonly Interval[],
@@ -20,7 +20,7 @@ export function gaps(
   return left;
 }
 
-/** The stretches that any of the intervals covers: disjoint, in order. */
+/** Returns the union of the intervals, disjoint and sorted. */
 export function merged(intervals: readonly Interval[]): readonly Interval[] {
   const union: Interval[] = [];
   for (const next of [...intervals].sort((one, other) => one.startNs - other.startNs)) {

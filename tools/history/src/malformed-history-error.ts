@@ -2,7 +2,7 @@
 export class MalformedHistoryError extends Error {
   override readonly name = "MalformedHistoryError";
   readonly file: string;
-  /** Counted from 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly what: string;
 

@@ -1,6 +1,6 @@
 import { type HistoryEvent, operations, phases } from "./history-event.ts";
 
-/** What is wrong with a value in that field; undefined when it is right. */
+/** Returns a description of the expected value, or undefined if the value is valid. */
 type FieldRule = (value: unknown) => string | undefined;
 
 const text: FieldRule = (value) => (typeof value === "string" ? undefined : "a string");
@@ -37,7 +37,7 @@ const optional: Readonly<Record<string, FieldRule>> = {
   detail: text,
 };
 
-/** Reads one line. Throws an Error whose message says what is wrong with it. */
+/** Parses one line. Throws an `Error` that describes the first invalid field. */
 export function parseEvent(line: string): HistoryEvent {
   let parsed: unknown;
   try {
@@ -52,7 +52,7 @@ export function parseEvent(line: string): HistoryEvent {
   if (missing !== undefined) throw new Error(`${missing} is missing`);
   for (const [field, value] of Object.entries(parsed)) {
     const rule = required[field] ?? optional[field];
-    if (rule === undefined) throw new Error(`no event has a field ${JSON.stringify(field)}`);
+    if (rule === undefined) throw new Error(`unknown field ${JSON.stringify(field)}`);
     const wanted = rule(value);
     if (wanted !== undefined) {
       throw new Error(`${field} is ${JSON.stringify(value)} and should be ${wanted}`);

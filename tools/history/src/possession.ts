@@ -3,23 +3,23 @@ import type { HistoryEvent } from "./history-event.ts";
 import type { Hold } from "./hold.ts";
 import type { Interval } from "./interval.ts";
 
-/** What is known of the backend that a history was recorded on. */
+/** Properties of the backend on which a history was recorded. */
 export interface BackendFacts {
   /**
-   * How long after its caller gave up or died a request may still arrive. Default: for ever, and then
-   * nothing is said of a lock being free once a process that used it died.
+   * The longest time for which a request can still arrive after its caller gave up or crashed. Default: unlimited, in
+   * which case a lock never counts as free after a process that used it has crashed.
    */
   readonly deliveryMs?: number;
-  /** How long after a fault or pause ended things may still be in disorder. Default 0. */
+  /** The recovery time that is allowed after a fault or pause. Default: 0. */
   readonly settleMs?: number;
-  /** What ends the lock of a process that died: its ttl (the default), or its session at once. */
+  /** How a crashed holder's lock ends: after its TTL (the default), or immediately with its session. */
   readonly endsBy?: "ttl" | "session";
 }
 
-/** How a possession ended: given back, by its ttl, or by its session's or process's death. */
+/** How a possession ended: by a release, by its TTL, or with its process. */
 export type Ending = "release" | "ttl" | "crash";
 
-/** The time in which a hold may have had the lock on the backend. Called P in the design. */
+/** An interval in which a hold may have had the lock on the backend. */
 export interface Possession extends Interval {
   readonly hold: Hold;
   readonly ending: Ending;
@@ -27,56 +27,57 @@ export interface Possession extends Interval {
 
 const NEVER = Number.POSITIVE_INFINITY;
 const NS_PER_MS = 1e6;
-/** A backend's clock may run slower than ours by this much of the ttl, and a little. */
+/** The backend's clock may be slow by this fraction of the TTL, plus `DRIFT_MS`. */
 const DRIFT_SHARE = 0.01;
 const DRIFT_MS = 2;
 
 /**
- * From the acquire's invoke until the backend said that the hold does not have the lock any more, or
- * until its ttl, counted from the last moment at which it can have been set, is over. An acquire that
- * failed has the lock until it is told so, at most. A release that leaves the name taken does so for at most a ttl longer than it
- * says.
+ * Returns the intervals in which a hold may have had the lock.
  *
- * A second one begins when the process dies: of attempts that nobody tells of, requests may be on their
- * way, and nobody is left to release what they take.
+ * The first starts with the request. It ends when the backend reports that the hold does not have the lock, or when the
+ * TTL has elapsed since the last moment at which it can have been set. A minimum hold can extend it to one TTL after
+ * that hold ends.
+ *
+ * A second interval starts if the process crashes, because unrecorded requests may still be in flight and nothing will
+ * release the locks that they acquire.
  */
 export function possessionsOf(
   hold: Hold,
   conditions: Conditions,
   facts: BackendFacts,
 ): readonly Possession[] {
-  const { asked, answered, granted, events, process } = hold;
-  if (asked === undefined) return [];
+  const { requested, completed, granted, events, process } = hold;
+  if (requested === undefined) return [];
   const { deliveryMs = NEVER, endsBy = "ttl" } = facts;
   const crashNs = conditions.crashNs.get(process) ?? NEVER;
-  const refusedNs = answered?.phase === "fail" ? answered.atNs : NEVER;
-  const givenNs = Math.min(refusedNs, events.find(isOver)?.atNs ?? NEVER);
+  const refusedNs = completed?.phase === "fail" ? completed.atNs : NEVER;
+  const releasedNs = Math.min(refusedNs, events.find(isOver)?.atNs ?? NEVER);
   const sessionEndNs = endsBy === "session" ? crashNs : NEVER;
-  const ttlNs = ttlNsOf(asked);
+  const ttlNs = ttlNsOf(requested);
   const setNs = setUntilNs(hold, crashNs, deliveryMs * NS_PER_MS);
-  const { minHoldMs } = asked;
+  const { minHoldMs } = requested;
   const keptNs = minHoldMs && granted ? granted.atNs + minHoldMs * NS_PER_MS + ttlNs : 0;
-  const endNs = Math.min(sessionEndNs, Math.max(keptNs, Math.min(givenNs, setNs + ttlNs)));
+  const endNs = Math.min(sessionEndNs, Math.max(keptNs, Math.min(releasedNs, setNs + ttlNs)));
   const byTime = crashNs <= endNs ? "crash" : "ttl";
-  const ending = endNs === givenNs ? "release" : byTime;
-  const own: Possession = { startNs: asked.atNs, endNs, hold, ending };
+  const ending = endNs === releasedNs ? "release" : byTime;
+  const own: Possession = { startNs: requested.atNs, endNs, hold, ending };
   if (crashNs === NEVER || deliveryMs === 0 || endsBy === "session") return [own];
-  const ghostNs = crashNs + deliveryMs * NS_PER_MS + ttlNs;
-  return [own, { startNs: crashNs, endNs: ghostNs, hold, ending: "crash" }];
+  const inFlightEndNs = crashNs + deliveryMs * NS_PER_MS + ttlNs;
+  return [own, { startNs: crashNs, endNs: inFlightEndNs, hold, ending: "crash" }];
 }
 
-/** The backend's word that the lock is not this hold's any more. */
+/** Whether the event shows that the backend no longer has this hold's lock. */
 function isOver({ operation, phase }: HistoryEvent): boolean {
   if (operation === "release") return phase === "ok" || phase === "fail";
   return operation === "renew" && phase === "fail";
 }
 
-/** The longest that a backend counts for the ttl asked for. */
+/** The longest real duration of the requested TTL, allowing for clock drift. */
 function ttlNsOf({ ttlMs = NEVER }: HistoryEvent): number {
   return (ttlMs * (1 + DRIFT_SHARE) + DRIFT_MS) * NS_PER_MS;
 }
 
-/** Until when a request of the hold can have set its ttl, however late it arrived. */
+/** The latest time at which a request of the hold can have set its TTL. */
 function setUntilNs(hold: Hold, crashNs: number, deliveryNs: number): number {
   return hold.calls.reduce((latestNs, { invoke, end }) => {
     if (invoke.operation !== "acquire" && invoke.operation !== "renew") return latestNs;

@@ -1,15 +1,15 @@
-/** Something that took from `startNs` to `endNs` and has a place in an order that it must respect. */
+/** An operation whose rank must be consistent with real-time order. */
 export interface Ranked<Rank extends number | bigint = number | bigint> {
   readonly startNs: number;
   readonly endNs: number;
   readonly rank: Rank;
-  /** Those that share have no order among each other. */
+  /** Shared operations are not ordered among themselves. */
   readonly isShared?: boolean;
 }
 
 /**
- * Pairs of which the first was over before the second began, and yet has the larger rank. For each second
- * the one with the largest rank before it; n log n.
+ * Finds pairs in which the earlier item ended before the later item began, but has the higher rank. Each later item is
+ * paired with the highest-ranked earlier item. Runs in O(n log n).
  */
 export function inversions<Item extends Ranked>(
   items: readonly Item[],
@@ -18,16 +18,16 @@ export function inversions<Item extends Ranked>(
   const starts = [...items].sort((one, other) => one.startNs - other.startNs);
   const found: (readonly [Item, Item])[] = [];
   let largest: Item | undefined;
-  let largestAlone: Item | undefined;
+  let largestExclusive: Item | undefined;
   let next = 0;
   for (const later of starts) {
     for (let ended = ends[next]; ended !== undefined && ended.endNs < later.startNs; ) {
       largest = larger(largest, ended);
-      if (ended.isShared !== true) largestAlone = larger(largestAlone, ended);
+      if (ended.isShared !== true) largestExclusive = larger(largestExclusive, ended);
       next += 1;
       ended = ends[next];
     }
-    const earlier = later.isShared === true ? largestAlone : largest;
+    const earlier = later.isShared === true ? largestExclusive : largest;
     if (earlier !== undefined && earlier.rank > later.rank) found.push([earlier, later]);
   }
   return found;

@@ -3,7 +3,7 @@ import type { CheckOptions } from "./check-options.ts";
 import type { HistoryEvent } from "./history-event.ts";
 import { textReport } from "./report/text-report.ts";
 
-/** One report for each violation that {@link checkAll} finds; none when all is well. */
+/** Returns a text report for each violation that {@link checkAll} finds. */
 export function problemsOf(
   history: readonly HistoryEvent[],
   options: CheckOptions = {},

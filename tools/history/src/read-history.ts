@@ -4,11 +4,10 @@ import { MalformedHistoryError } from "./malformed-history-error.ts";
 import { parseEvent } from "./parse-event.ts";
 
 /**
- * Reads the files of all processes of a run as one history, in the order of time. Events of the
- * same nanosecond keep the order of their file.
+ * Merges the files of all processes of a run into one history, sorted by time. Events with equal times keep their order
+ * within a file, and empty lines are ignored.
  *
- * Rejects with {@link MalformedHistoryError} at the first line that is not an event, and as `readFile`
- * does for a file that cannot be read. Empty lines are passed over.
+ * Rejects with {@link MalformedHistoryError} at the first invalid line, or with the error of `readFile`.
  */
 export async function readHistory(files: readonly string[]): Promise<readonly HistoryEvent[]> {
   const histories = await Promise.all(
@@ -17,7 +16,7 @@ export async function readHistory(files: readonly string[]): Promise<readonly Hi
   return inOrder(histories.flat());
 }
 
-/** The same events in the order of time, stable. */
+/** Returns a copy that is stably sorted by time. */
 export function inOrder(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
   return [...events].sort((one, other) => one.atNs - other.atNs);
 }

@@ -1,14 +1,14 @@
 import { closeSync, openSync, writeSync } from "node:fs";
 import type { HistoryEvent } from "./history-event.ts";
 
-/** An event before the recorder has stamped it with the time. */
+/** An event without its timestamp. */
 export type Entry = Omit<HistoryEvent, "atNs">;
 
 /**
- * Stamps events with the time and keeps them in the order in which they were recorded.
+ * Timestamps events and stores them in order.
  *
- * Record the invoke before the call and the answer after it, in the process that makes the call; a `crash` before the
- * kill. A hold keeps its name through acquire, renewals, loss and release, also when another process adopts it.
+ * Record `invoke` before a call and its completion afterwards, in the calling process. Record `crash` before killing a
+ * process. A hold keeps its ID for its whole life, even if another process adopts it.
  */
 export interface Recorder {
   readonly nowNs: () => number;
@@ -20,7 +20,7 @@ export class MemoryRecorder implements Recorder {
   readonly events: HistoryEvent[] = [];
   readonly nowNs: () => number;
 
-  /** `nowNs` gives whole nanoseconds and never runs backwards. */
+  /** `nowNs` must return whole nanoseconds and never decrease. */
   constructor(nowNs: () => number) {
     this.nowNs = nowNs;
   }
@@ -31,10 +31,10 @@ export class MemoryRecorder implements Recorder {
 }
 
 /**
- * Appends the events to a file of JSON lines, one file for each process.
+ * Appends events to a file of JSON lines, one file per process.
  *
- * Every event is handed to the system before `record` returns, so that a process that is killed
- * leaves all it had recorded. A release that is missing would look like a lock held for longer.
+ * Writes are synchronous, so a killed process loses no events. A missing release would look like a lock that was held
+ * for longer.
  */
 export class FileRecorder implements Recorder, Disposable {
   readonly nowNs: () => number;

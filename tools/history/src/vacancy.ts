@@ -5,29 +5,29 @@ import { type Hold, holdsOf, waitOf } from "./hold.ts";
 import type { Interval } from "./interval.ts";
 import { type BackendFacts, type Ending, possessionsOf } from "./possession.ts";
 
-/** A stretch of time in which surely nobody held a lock, and nothing was broken on purpose. */
+/** An interval in which a lock was certainly free and no fault was active. */
 export interface Vacancy extends Interval {
   readonly name: string;
-  /** Who had the lock before; undefined at the beginning and after a fault. */
+  /** The previous holder. Undefined at the start of the history and after a fault. */
   readonly after: Hold | undefined;
   readonly ending: Ending | undefined;
-  /** Who was granted the lock at its end; undefined when it ended otherwise. */
+  /** The hold whose grant ended the vacancy, if a grant ended it. */
   readonly next: Hold | undefined;
 }
 
-/** One that asked for the lock, and the part of a vacancy in which it waited. */
+/** A hold, and the part of a vacancy during which it waited. */
 export interface Waiter extends Interval {
   readonly hold: Hold;
-  readonly asked: HistoryEvent;
+  readonly requested: HistoryEvent;
 }
 
-/** A stretch in which the lock is taken, or in which nothing can be said. */
+/** An interval in which the lock is held, or in which a fault makes its state unknown. */
 interface Block extends Interval {
   readonly hold?: Hold;
   readonly ending?: Ending;
 }
 
-/** The vacancies of every lock, in the order of time within each name. */
+/** Returns the vacancies of every lock, sorted by time within each name. */
 export function vacanciesOf(
   history: readonly HistoryEvent[],
   facts: BackendFacts,
@@ -41,7 +41,7 @@ export function vacanciesOf(
       if (startNs < endNs) vacancies.push({ name, startNs, endNs, after, ending, next });
     };
     for (const block of blocksOf(holds, conditions, facts)) {
-      // What a dead process may have sent begins at its death, and is no grant.
+      // The possession for a crashed process's requests in flight starts at the crash, and is not a grant.
       const isGrant = block.hold?.granted?.atNs === block.startNs;
       add(block.startNs, isGrant ? block.hold : undefined);
       if (block.endNs > last.endNs) last = block;
@@ -52,8 +52,8 @@ export function vacanciesOf(
 }
 
 /**
- * A lock is taken from a grant until its possession ends, and as long as an acquire with an unknown
- * outcome may have it. Acquires that still wait do not take it: they are what vacancies are about.
+ * A lock counts as held from a grant until its possession ends, and while an acquire with an unknown outcome may hold
+ * it. An acquire that is still waiting does not count.
  */
 function blocksOf(
   holds: readonly Hold[],
@@ -71,12 +71,12 @@ function blocksOf(
   return blocks.sort((one, other) => one.startNs - other.startNs);
 }
 
-/** Granted, or with an outcome that nobody knows. Not: refused, or still waiting. */
-function blocksOthers({ answered }: Hold): boolean {
-  return answered !== undefined && answered.phase !== "fail";
+/** True if the acquire succeeded or has an unknown outcome. */
+function blocksOthers({ completed }: Hold): boolean {
+  return completed !== undefined && completed.phase !== "fail";
 }
 
-/** The waiter of each vacancy that waited longest in it, where one waited longer than the bound. */
+/** Returns the longest waiter of each vacancy, if its wait exceeded the bound. */
 export function longestWaits(
   history: readonly HistoryEvent[],
   vacancies: readonly Vacancy[],
@@ -97,14 +97,14 @@ export function longestWaits(
 }
 
 function waitIn(vacancy: Vacancy, hold: Hold, conditions: Conditions): readonly Waiter[] {
-  const { asked } = hold;
-  if (asked === undefined) return [];
+  const { requested } = hold;
+  if (requested === undefined) return [];
   const whole = waitOf(hold, conditions);
   const wait = {
     startNs: Math.max(whole.startNs, vacancy.startNs),
     endNs: Math.min(whole.endNs, vacancy.endNs),
     hold,
-    asked,
+    requested,
   };
   return wait.startNs < wait.endNs ? [wait] : [];
 }

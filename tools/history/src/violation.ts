@@ -1,13 +1,12 @@
 import type { HistoryEvent } from "./history-event.ts";
 
-/** Something in a history that no correct lock does. */
+/** A part of a history that no correct lock can produce. */
 export interface Violation {
-  /** Which rule it breaks. */
   readonly checker: CheckerName;
-  /** Of the lock; empty where it concerns none. */
+  /** The lock name. Empty if the violation concerns no lock. */
   readonly name: string;
   readonly message: string;
-  /** The events that prove it, in the order of their times. */
+  /** The events that prove the violation, sorted by time. */
   readonly events: readonly HistoryEvent[];
 }
 

@@ -6,8 +6,8 @@ import { inOrder } from "../src/read-history.ts";
 import { vacanciesOf } from "../src/vacancy.ts";
 import { history } from "./event-lines.ts";
 
-/** Which checkers see something in it, each once. */
-function seen(lines: string, options: CheckOptions = {}): readonly string[] {
+/** Returns the sorted names of the checkers that report a violation. */
+function failedCheckers(lines: string, options: CheckOptions = {}): readonly string[] {
   return [...new Set(checkAll(history(lines), options).map(({ checker }) => checker))].sort();
 }
 
@@ -20,13 +20,13 @@ describe("a holder relies on its lock", () => {
     const second = (atMs: number) => `${A_HOLDS}
       2 b acquire invoke ttl=100
       ${atMs} b acquire ok token=2 until=190`;
-    expect(seen(second(90))).toEqual([]);
-    expect(seen(second(89))).toEqual(["exclusion", "linearizability"]);
+    expect(failedCheckers(second(90))).toEqual([]);
+    expect(failedCheckers(second(89))).toEqual(["exclusion", "linearizability"]);
   });
 
   test("until it requests the release, regardless of the outcome", () => {
     expect(
-      seen(`${A_HOLDS}
+      failedCheckers(`${A_HOLDS}
         2 b acquire invoke ttl=100
         10 a release invoke
         11 b acquire ok token=2 until=110
@@ -36,7 +36,7 @@ describe("a holder relies on its lock", () => {
 
   test("until it is notified of the loss", () => {
     expect(
-      seen(`${A_HOLDS}
+      failedCheckers(`${A_HOLDS}
         2 b acquire invoke ttl=100
         10 a renew invoke
         11 a renew fail
@@ -47,7 +47,7 @@ describe("a holder relies on its lock", () => {
 
   test("until its process dies", () => {
     expect(
-      seen(`${A_HOLDS}
+      failedCheckers(`${A_HOLDS}
         2 b acquire invoke ttl=100
         10 a crash ok
         12 b acquire ok token=2 until=110`),
@@ -56,7 +56,7 @@ describe("a holder relies on its lock", () => {
 
   test("until the deadline of its last renewal", () => {
     expect(
-      seen(`${A_HOLDS}
+      failedCheckers(`${A_HOLDS}
         2 b acquire invoke ttl=100
         50 a renew invoke
         51 a renew ok until=140
@@ -72,8 +72,10 @@ describe("a holder relies on its lock", () => {
       20 two:a renew invoke
       21 two:a renew ok until=110
       22 b acquire invoke ttl=100`;
-    expect(seen(`${carried}\n 100 b acquire ok token=2 until=200`)).toContain("exclusion");
-    expect(seen(`${carried}\n 115 b acquire ok token=2 until=200`)).toEqual([]);
+    expect(failedCheckers(`${carried}\n 100 b acquire ok token=2 until=200`)).toContain(
+      "exclusion",
+    );
+    expect(failedCheckers(`${carried}\n 115 b acquire ok token=2 until=200`)).toEqual([]);
   });
 });
 
@@ -87,18 +89,24 @@ describe("tokens", () => {
     9 b acquire ok token=4`;
 
   test("increase from one holder to a later requester", () => {
-    expect(seen(two("4", "5 b acquire invoke"))).toEqual(["fencing-order", "linearizability"]);
-    expect(seen(two("5", "5 b acquire invoke"))).toEqual(["fencing-order", "linearizability"]);
-    expect(seen(two("3", "5 b acquire invoke"))).toEqual([]);
+    expect(failedCheckers(two("4", "5 b acquire invoke"))).toEqual([
+      "fencing-order",
+      "linearizability",
+    ]);
+    expect(failedCheckers(two("5", "5 b acquire invoke"))).toEqual([
+      "fencing-order",
+      "linearizability",
+    ]);
+    expect(failedCheckers(two("3", "5 b acquire invoke"))).toEqual([]);
   });
 
   test("of concurrent requesters give the order of their holds", () => {
-    expect(seen(two("5", "0.5 b acquire invoke"))).toEqual(["linearizability"]);
+    expect(failedCheckers(two("5", "0.5 b acquire invoke"))).toEqual(["linearizability"]);
   });
 
   test("are compared as numbers of any size", () => {
     const next = two("100000000000000000000000", "5 b acquire invoke");
-    expect(seen(next.replace("token=4", "token=99999999999999999999999"))).toContain(
+    expect(failedCheckers(next.replace("token=4", "token=99999999999999999999999"))).toContain(
       "fencing-order",
     );
   });
@@ -110,13 +118,13 @@ describe("a fenced resource", () => {
       1 a write invoke token=5
       2 a write ok
       3 b write invoke token=4`;
-    expect(seen(`${writes}\n 4 b write ok`)).toEqual(["fenced-resource"]);
-    expect(seen(`${writes}\n 4 b write fail`)).toEqual([]);
+    expect(failedCheckers(`${writes}\n 4 b write ok`)).toEqual(["fenced-resource"]);
+    expect(failedCheckers(`${writes}\n 4 b write fail`)).toEqual([]);
   });
 
   test("may accept concurrent writes in either order", () => {
     expect(
-      seen(`
+      failedCheckers(`
         1 a write invoke token=5
         3 b write invoke token=4
         4 b write ok
@@ -129,9 +137,9 @@ describe("a fenced resource", () => {
     [1, []],
     [2, []],
     [3, ["fenced-resource"]],
-  ])("with one addition accepted and one unknown, a read of %i is %j", (value, found) => {
+  ])("with one increment accepted and one unknown, a read of %i is %j", (value, found) => {
     expect(
-      seen(`
+      failedCheckers(`
         1 a write invoke token=5
         2 a write ok
         3 b write invoke token=6
@@ -151,19 +159,23 @@ describe("only the holder", () => {
 
   test("can renew, not a previous holder", () => {
     const renewal = `${SUCCEEDED}\n 100 a renew invoke\n 101 a renew`;
-    expect(seen(`${renewal} ok until=191`)).toEqual(["exclusion", "linearizability", "ownership"]);
-    expect(seen(`${renewal} fail`)).toEqual([]);
+    expect(failedCheckers(`${renewal} ok until=191`)).toEqual([
+      "exclusion",
+      "linearizability",
+      "ownership",
+    ]);
+    expect(failedCheckers(`${renewal} fail`)).toEqual([]);
   });
 
   test("can release, not a previous holder", () => {
     const release = `${SUCCEEDED}\n 100 a release invoke\n 101 a release`;
-    expect(seen(`${release} ok`)).toEqual(["linearizability", "ownership"]);
-    expect(seen(`${release} fail`)).toEqual([]);
+    expect(failedCheckers(`${release} ok`)).toEqual(["linearizability", "ownership"]);
+    expect(failedCheckers(`${release} fail`)).toEqual([]);
   });
 
   test("can renew, and not after a reported loss", () => {
     expect(
-      seen(`${A_HOLDS}
+      failedCheckers(`${A_HOLDS}
         90 a lost ok
         91 a renew invoke
         92 a renew ok until=180`),
@@ -172,7 +184,7 @@ describe("only the holder", () => {
 
   test("releases, once", () => {
     expect(
-      seen(`${A_HOLDS}
+      failedCheckers(`${A_HOLDS}
         2 a release invoke
         3 a release ok
         4 a release invoke
@@ -189,10 +201,10 @@ describe("a free lock", () => {
 
   test("is granted within the bound", () => {
     const slow = `${FREED}\n 61 b acquire ok token=2 until=160`;
-    expect(seen(slow, { wakeUpMs: 50 })).toEqual([]);
-    expect(seen(slow, { wakeUpMs: 49 })).toEqual(["lost-wake-up"]);
-    expect(seen(slow, { handOffMs: 50 })).toEqual([]);
-    expect(seen(slow, { handOffMs: 49 })).toEqual(["hand-off"]);
+    expect(failedCheckers(slow, { wakeUpMs: 50 })).toEqual([]);
+    expect(failedCheckers(slow, { wakeUpMs: 49 })).toEqual(["lost-wake-up"]);
+    expect(failedCheckers(slow, { handOffMs: 50 })).toEqual([]);
+    expect(failedCheckers(slow, { handOffMs: 49 })).toEqual(["hand-off"]);
     expect(handOffsOf(history(slow))).toEqual([
       { name: "lock", after: "release", durationNs: 50e6 },
     ]);
@@ -200,8 +212,8 @@ describe("a free lock", () => {
 
   test("may be delayed during a fault and its recovery", () => {
     const disturbed = `${FREED}\n 20 x fault ok\n 60 x heal ok\n 100 b acquire ok token=2`;
-    expect(seen(disturbed, { wakeUpMs: 39 })).toEqual(["lost-wake-up"]);
-    expect(seen(disturbed, { wakeUpMs: 39, settleMs: 1 })).toEqual([]);
+    expect(failedCheckers(disturbed, { wakeUpMs: 39 })).toEqual(["lost-wake-up"]);
+    expect(failedCheckers(disturbed, { wakeUpMs: 39, settleMs: 1 })).toEqual([]);
   });
 
   test("may be held by an acquire with an unknown outcome", () => {
@@ -210,9 +222,9 @@ describe("a free lock", () => {
       5 b acquire invoke ttl=100
       10 a acquire unknown
       200 b acquire ok token=2`;
-    expect(seen(doubtful, { wakeUpMs: 50 })).toEqual([]);
-    expect(seen(doubtful, { wakeUpMs: 50, deliveryMs: 100 })).toEqual([]);
-    expect(seen(doubtful, { wakeUpMs: 50, deliveryMs: 10 })).toEqual(["lost-wake-up"]);
+    expect(failedCheckers(doubtful, { wakeUpMs: 50 })).toEqual([]);
+    expect(failedCheckers(doubtful, { wakeUpMs: 50, deliveryMs: 100 })).toEqual([]);
+    expect(failedCheckers(doubtful, { wakeUpMs: 50, deliveryMs: 10 })).toEqual(["lost-wake-up"]);
   });
 
   test("of a dead process is granted within the bound after its TTL or session ends", () => {
@@ -220,10 +232,14 @@ describe("a free lock", () => {
       5 b acquire invoke ttl=100
       20 a crash ok
       150 b acquire ok token=2`;
-    expect(seen(crashed, { crashHandOffMs: 50, deliveryMs: 0 })).toEqual([]);
-    expect(seen(crashed, { crashHandOffMs: 40, deliveryMs: 0 })).toEqual(["crash-hand-off"]);
-    expect(seen(crashed, { crashHandOffMs: 129, endsBy: "session" })).toEqual(["crash-hand-off"]);
-    expect(seen(crashed, { crashHandOffMs: 130, endsBy: "session" })).toEqual([]);
+    expect(failedCheckers(crashed, { crashHandOffMs: 50, deliveryMs: 0 })).toEqual([]);
+    expect(failedCheckers(crashed, { crashHandOffMs: 40, deliveryMs: 0 })).toEqual([
+      "crash-hand-off",
+    ]);
+    expect(failedCheckers(crashed, { crashHandOffMs: 129, endsBy: "session" })).toEqual([
+      "crash-hand-off",
+    ]);
+    expect(failedCheckers(crashed, { crashHandOffMs: 130, endsBy: "session" })).toEqual([]);
   });
 
   test("a possible request of a dead process does not count as a grant", () => {
@@ -239,22 +255,22 @@ describe("a free lock", () => {
     });
   });
 
-  test("may be renewed any number of times before that", () => {
+  test("passes the checks after 50,000 renewals", () => {
     const renewals = Array.from({ length: 50_000 }, (_, index) => {
       const atMs = 2 + index / 25_000;
       return `${atMs} a renew invoke\n ${atMs} a renew ok until=${atMs + 90}`;
     });
     const renewed = `${A_HOLDS}\n${renewals.join("\n")}\n 4 a release invoke\n 5 a release ok`;
-    expect(seen(renewed, { wakeUpMs: 1, availableMs: 1, noticeMs: 1 })).toEqual([]);
+    expect(failedCheckers(renewed, { wakeUpMs: 1, availableMs: 1, noticeMs: 1 })).toEqual([]);
   });
 
   test("is never refused", () => {
     const refused = `${FREED.replace("5 b", "40 b")}\n 41 b acquire`;
-    expect(seen(`${refused} fail`, { availableMs: 28 })).toEqual(["availability"]);
-    expect(seen(`${refused} fail`, { availableMs: 30 })).toEqual([]);
-    expect(seen(`${refused} unknown`, { availableMs: 28 })).toEqual(["availability"]);
-    expect(seen(`${refused} fail detail=aborted`, { availableMs: 28 })).toEqual([]);
-    expect(seen(`${refused} ok token=2`, { availableMs: 28 })).toEqual([]);
+    expect(failedCheckers(`${refused} fail`, { availableMs: 28 })).toEqual(["availability"]);
+    expect(failedCheckers(`${refused} fail`, { availableMs: 30 })).toEqual([]);
+    expect(failedCheckers(`${refused} unknown`, { availableMs: 28 })).toEqual(["availability"]);
+    expect(failedCheckers(`${refused} fail detail=aborted`, { availableMs: 28 })).toEqual([]);
+    expect(failedCheckers(`${refused} ok token=2`, { availableMs: 28 })).toEqual([]);
   });
 });
 
@@ -262,27 +278,29 @@ describe("a loss", () => {
   const LAPSED = `${A_HOLDS}\n 300 x read invoke\n 301 x read ok`;
 
   test("is reported within the bound", () => {
-    expect(seen(LAPSED, { noticeMs: 5 })).toEqual(["loss-told"]);
-    expect(seen(`${A_HOLDS}\n 95 a lost ok`, { noticeMs: 5 })).toEqual([]);
-    expect(seen(`${A_HOLDS}\n 96 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
-    expect(seen(`${A_HOLDS}\n 94 x crash ok`, { noticeMs: 5 })).toEqual([]);
+    expect(failedCheckers(LAPSED, { noticeMs: 5 })).toEqual(["loss-told"]);
+    expect(failedCheckers(`${A_HOLDS}\n 95 a lost ok`, { noticeMs: 5 })).toEqual([]);
+    expect(failedCheckers(`${A_HOLDS}\n 96 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
+    expect(failedCheckers(`${A_HOLDS}\n 94 x crash ok`, { noticeMs: 5 })).toEqual([]);
   });
 
   test("is reported within the bound after the longer of two process pauses", () => {
     const paused = `${A_HOLDS}\n 40 a:other pause ok\n 50 a pause ok\n 100 a resume ok`;
-    expect(seen(`${paused}\n 200 a:other resume ok\n 205 a lost ok`, { noticeMs: 5 })).toEqual([]);
+    expect(
+      failedCheckers(`${paused}\n 200 a:other resume ok\n 205 a lost ok`, { noticeMs: 5 }),
+    ).toEqual([]);
   });
 
   test("is reported within the bound after a pause", () => {
     const paused = `${A_HOLDS}\n 50 a pause ok\n 200 a resume ok`;
-    expect(seen(`${paused}\n 205 a lost ok`, { noticeMs: 5 })).toEqual([]);
-    expect(seen(`${paused}\n 206 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
+    expect(failedCheckers(`${paused}\n 205 a lost ok`, { noticeMs: 5 })).toEqual([]);
+    expect(failedCheckers(`${paused}\n 206 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
   });
 
   test("is reported within the bound after a refused renewal", () => {
     const refused = `${A_HOLDS}\n 30 a renew invoke\n 31 a renew fail`;
-    expect(seen(`${refused}\n 36 a lost ok`, { noticeMs: 5 })).toEqual([]);
-    expect(seen(`${refused}\n 37 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
+    expect(failedCheckers(`${refused}\n 36 a lost ok`, { noticeMs: 5 })).toEqual([]);
+    expect(failedCheckers(`${refused}\n 37 a lost ok`, { noticeMs: 5 })).toEqual(["loss-told"]);
   });
 
   test("need not be reported if a late renewal undid it within the bound", () => {
@@ -290,8 +308,8 @@ describe("a loss", () => {
       80 a renew invoke
       ${atMs} a renew ok until=180
       181 a lost ok`;
-    expect(seen(renewed(94), { noticeMs: 5 })).toEqual([]);
-    expect(seen(renewed(96), { noticeMs: 5 })).toEqual(["loss-told"]);
+    expect(failedCheckers(renewed(94), { noticeMs: 5 })).toEqual([]);
+    expect(failedCheckers(renewed(96), { noticeMs: 5 })).toEqual(["loss-told"]);
   });
 });
 
@@ -306,31 +324,31 @@ describe("a FIFO queue", () => {
 
   test("serves the earliest waiter first", () => {
     const served = (inLineMs: number) => `${LINE(inLineMs)}\n 7 a acquire ok token=2`;
-    expect(seen(served(2), { fair: true })).toEqual(["fifo"]);
-    expect(seen(served(2))).toEqual([]);
-    expect(seen(served(3.5), { fair: true })).toEqual([]);
+    expect(failedCheckers(served(2), { fair: true })).toEqual(["fifo"]);
+    expect(failedCheckers(served(2))).toEqual([]);
+    expect(failedCheckers(served(3.5), { fair: true })).toEqual([]);
   });
 
   test("accounts for a waiter that gives up", () => {
-    expect(seen(`${LINE(2)}\n 7 a acquire fail`, { fair: true })).toEqual(["fifo"]);
+    expect(failedCheckers(`${LINE(2)}\n 7 a acquire fail`, { fair: true })).toEqual(["fifo"]);
   });
 
   test("may be lost in a fault", () => {
     const disturbed = `${LINE(2)}\n 6 x fault ok\n 6 x heal ok\n 7 a acquire ok token=2`;
-    expect(seen(disturbed, { fair: true })).toEqual([]);
+    expect(failedCheckers(disturbed, { fair: true })).toEqual([]);
   });
 });
 
 describe("at the end", () => {
   test("every call has completed, unless its process died", () => {
-    expect(seen("0 a renew invoke")).toEqual(["termination"]);
-    expect(seen("0 a renew invoke\n 1 a crash ok")).toEqual([]);
-    expect(seen("0 a renew ok")).toEqual(["termination"]);
+    expect(failedCheckers("0 a renew invoke")).toEqual(["termination"]);
+    expect(failedCheckers("0 a renew invoke\n 1 a crash ok")).toEqual([]);
+    expect(failedCheckers("0 a renew ok")).toEqual(["termination"]);
   });
 
   test("nothing is left", () => {
-    expect(seen("0 a leftover ok detail=key")).toEqual(["leaks"]);
-    expect(seen("0 x crash ok", { leftovers: ["a key"] })).toEqual(["leaks"]);
+    expect(failedCheckers("0 a leftover ok detail=key")).toEqual(["leaks"]);
+    expect(failedCheckers("0 x crash ok", { leftovers: ["a key"] })).toEqual(["leaks"]);
   });
 });
 
@@ -343,31 +361,31 @@ describe("a shared lock", () => {
   const READERS = `${reads("a", 0)}${reads("b", 2)}${reads("c", 4)}`;
 
   test("G-01 allows concurrent readers, but none beside a writer", () => {
-    expect(seen(READERS)).toEqual([]);
+    expect(failedCheckers(READERS)).toEqual([]);
     const writer = (atMs: number) => `${READERS}
       6 d acquire invoke ttl=100
       ${atMs} d acquire ok token=2 until=${atMs + 90}`;
-    expect(seen(writer(94))).toEqual([]);
-    expect(seen(writer(93))).toEqual(["exclusion"]);
-    expect(seen(`${A_HOLDS}${reads("b", 2, 2)}`)).toEqual(["exclusion"]);
+    expect(failedCheckers(writer(94))).toEqual([]);
+    expect(failedCheckers(writer(93))).toEqual(["exclusion"]);
+    expect(failedCheckers(`${A_HOLDS}${reads("b", 2, 2)}`)).toEqual(["exclusion"]);
   });
 
   test("G-04 has increasing tokens from a reader to a writer and back", () => {
     const next = (token: number, share: string) => `${reads("a", 0, 5)}${reads("b", 2, 4)}
       95 c acquire invoke ttl=100 ${share}
       96 c acquire ok token=${token} until=190`;
-    expect(seen(next(6, ""))).toEqual([]);
-    expect(seen(next(5, ""))).toEqual(["fencing-order"]);
-    expect(seen(next(4, "units=1"))).toEqual([]);
+    expect(failedCheckers(next(6, ""))).toEqual([]);
+    expect(failedCheckers(next(5, ""))).toEqual(["fencing-order"]);
+    expect(failedCheckers(next(4, "units=1"))).toEqual([]);
     const released = `${A_HOLDS}\n 2 a release invoke\n 3 a release ok`;
-    expect(seen(`${released}${reads("b", 4, 1)}`)).toEqual(["fencing-order"]);
-    expect(seen(`${released}${reads("b", 4, 2)}`)).toEqual([]);
+    expect(failedCheckers(`${released}${reads("b", 4, 1)}`)).toEqual(["fencing-order"]);
+    expect(failedCheckers(`${released}${reads("b", 4, 2)}`)).toEqual([]);
   });
 
   test("G-13 does not exceed the limit of its holders", () => {
     const two = `${shares("a", 0, "units=1 most=3")}${shares("b", 2, "units=2 most=3")}`;
-    const third = (share: string) => seen(`${two}${shares("c", 4, share)}`);
-    expect(seen(two)).toEqual([]);
+    const third = (share: string) => failedCheckers(`${two}${shares("c", 4, share)}`);
+    expect(failedCheckers(two)).toEqual([]);
     expect(third("units=1 most=3")).toEqual(["exclusion"]);
     expect(third("units=1 most=2")).toEqual(["exclusion"]);
     expect(third("units=2 most=5")).toEqual([]);
@@ -381,17 +399,17 @@ describe("a shared lock", () => {
       51 a renew ok until=140
       52 a release invoke
       53 a release ok`;
-    expect(seen(`${READERS}${later}`)).toEqual([]);
+    expect(failedCheckers(`${READERS}${later}`)).toEqual([]);
     const writer = "\n 10 b acquire invoke ttl=100\n 11 b acquire ok token=2 until=12";
-    expect(seen(`${reads("a", 0)}${writer}${later}`)).toEqual(["exclusion", "ownership"]);
+    expect(failedCheckers(`${reads("a", 0)}${writer}${later}`)).toEqual(["exclusion", "ownership"]);
   });
 
   test("does not reject a current reader's read, but may reject a later read", () => {
     const read = (atMs: number) => `${READERS}
       ${atMs} a read invoke token=1
       ${atMs + 1} a read fail`;
-    expect(seen(read(10))).toEqual(["fenced-resource"]);
-    expect(seen(read(90))).toEqual([]);
+    expect(failedCheckers(read(10))).toEqual(["fenced-resource"]);
+    expect(failedCheckers(read(90))).toEqual([]);
   });
 
   test("G-07 does not let overlapping readers starve a writer", () => {
@@ -412,9 +430,9 @@ describe("a shared lock", () => {
     const late = (share: string) => `${reads("a", 0)}
       10 b acquire invoke ttl=100 ${share}
       50 b acquire ok token=2`;
-    expect(seen(late("units=1"), { wakeUpMs: 39 })).toEqual(["lost-wake-up"]);
-    expect(seen(late("units=1"), { wakeUpMs: 40 })).toEqual([]);
-    expect(seen(late("units=1 most=1"), { wakeUpMs: 39 })).toEqual([]);
+    expect(failedCheckers(late("units=1"), { wakeUpMs: 39 })).toEqual(["lost-wake-up"]);
+    expect(failedCheckers(late("units=1"), { wakeUpMs: 40 })).toEqual([]);
+    expect(failedCheckers(late("units=1 most=1"), { wakeUpMs: 39 })).toEqual([]);
   });
 
   test("serves readers in any order, and a writer in its turn", () => {
@@ -426,8 +444,8 @@ describe("a shared lock", () => {
       5 b release invoke
       6 b release ok
       7 a acquire ok token=2`;
-    expect(seen(line("units=1"), { fair: true })).toEqual([]);
-    expect(seen(line(""), { fair: true })).toEqual(["fifo"]);
+    expect(failedCheckers(line("units=1"), { fair: true })).toEqual([]);
+    expect(failedCheckers(line(""), { fair: true })).toEqual(["fifo"]);
   });
 });
 
@@ -439,7 +457,7 @@ test("a released lock stays held until its minimum hold ends", () => {
     6 a release ok
     7 b acquire invoke ttl=100
     ${atMs} b acquire ok token=2 until=${atMs + 90}`;
-  expect(seen(next(193), { wakeUpMs: 10 })).toEqual(["exclusion"]);
-  expect(seen(next(194), { wakeUpMs: 10 })).toEqual([]);
-  expect(seen(next(315), { wakeUpMs: 10 })).toEqual(["lost-wake-up"]);
+  expect(failedCheckers(next(193), { wakeUpMs: 10 })).toEqual(["exclusion"]);
+  expect(failedCheckers(next(194), { wakeUpMs: 10 })).toEqual([]);
+  expect(failedCheckers(next(315), { wakeUpMs: 10 })).toEqual(["lost-wake-up"]);
 });

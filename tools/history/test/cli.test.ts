@@ -83,15 +83,15 @@ describe("history check", () => {
 
   test.each([
     [[], "missing command"],
-    [[""], 'there is no command "", only check'],
-    [["look", "file"], 'there is no command "look", only check'],
-    [["check"], "check needs the files of a run"],
+    [[""], 'unknown command ""; expected check'],
+    [["look", "file"], 'unknown command "look"; expected check'],
+    [["check"], "missing files"],
     [
       ["check", "file", "--wake-up-ms", "soon"],
-      "--wake-up-ms is a number, 0 or more, and not soon",
+      "--wake-up-ms must be a non-negative number, not soon",
     ],
     [["check", "file", "--colour"], "--colour"],
-  ])("refuses %j with 64", async (args, message) => {
+  ])("rejects %j with exit code 64", async (args, message) => {
     const { code, stdout, stderr } = await run(...args);
     expect(stderr).toContain(message);
     expect(stdout).toBe("");
@@ -120,7 +120,7 @@ describe("history check", () => {
     expect(code).toBe(2);
   });
 
-  test("explains itself", async () => {
+  test("prints its usage for --help", async () => {
     const { code, stdout } = await run("--help");
     expect(stdout).toContain("usage: history check FILE...");
     expect(code).toBe(0);

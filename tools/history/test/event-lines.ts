@@ -4,8 +4,8 @@ const FIELDS =
   /^(?<ms>[\d.]+) (?:(?<process>[\w-]+):)?(?<hold>[\w-]+) (?<operation>\w+) (?<phase>\w+)(?<rest>.*)$/;
 
 /**
- * A history in few words, a line for each event: `12.5 a acquire ok token=3 until=300`. Times are in
- * milliseconds, the lock is called `lock`, and a hold is its own process unless `process:` says another.
+ * Parses a history with one event per line, such as `12.5 a acquire ok token=3 until=300`. Times are in milliseconds,
+ * and the lock is named `lock`. Each hold has its own process, unless it has a `process:` prefix.
  */
 export function history(lines: string): readonly HistoryEvent[] {
   return lines
@@ -16,7 +16,7 @@ export function history(lines: string): readonly HistoryEvent[] {
 
 function eventOf(line: string): HistoryEvent {
   const found = FIELDS.exec(line)?.groups;
-  if (found === undefined) throw new Error(`no event: ${line}`);
+  if (found === undefined) throw new Error(`invalid event: ${line}`);
   const { ms = "", hold = "", process = hold, operation, phase, rest = "" } = found;
   const given = new Map([...rest.matchAll(/(\w+)=(\S+)/g)].map(([, key, value]) => [key, value]));
   const keys = ["token", "until", "ttl", "least", "units", "most", "value", "detail"];

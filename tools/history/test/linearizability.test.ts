@@ -11,7 +11,7 @@ function resultOf(steps: readonly Step[], stepsMax: number = ENOUGH): string {
   return searchLinearization(steps, stepsMax).result;
 }
 
-/** Whether some order of the steps is possible, by trying all of them. */
+/** Decides by brute force whether the steps have a valid order. */
 function hasOrder(steps: readonly Step[], state: State = FREE): boolean {
   if (steps.length === 0) return true;
   const latestNs = Math.min(...steps.map(({ returnNs }) => returnNs));
@@ -53,7 +53,7 @@ function afterStep({ holder, token, nowNs }: State, step: Step): State | undefin
   }
 }
 
-interface Chance {
+interface RandomHold {
   readonly times: readonly number[];
   readonly token: number | undefined;
   readonly validMs: number;
@@ -61,8 +61,8 @@ interface Chance {
   readonly releases: boolean;
 }
 
-/** A few holds whose calls take and lie as they happen to. */
-const arbitraryHolds: fc.Arbitrary<readonly Chance[]> = fc.array(
+/** Up to three holds with random timing, tokens and validity. */
+const arbitraryHolds: fc.Arbitrary<readonly RandomHold[]> = fc.array(
   fc.record({
     times: fc.array(fc.nat(20), { minLength: 6, maxLength: 6 }),
     token: fc.option(fc.nat(5), { nil: undefined }),
@@ -73,15 +73,15 @@ const arbitraryHolds: fc.Arbitrary<readonly Chance[]> = fc.array(
   { minLength: 1, maxLength: 3 },
 );
 
-function linesOf(holds: readonly Chance[]): string {
+function linesOf(holds: readonly RandomHold[]): string {
   const lines = holds.flatMap(({ times, token, validMs, renews, releases }, index) => {
-    const [asked, granted, second, third, fourth, fifth] = times.toSorted(
+    const [requested, granted, second, third, fourth, fifth] = times.toSorted(
       (one, other) => one - other,
     );
     const hold = `hold-${index}`;
     const given = token === undefined ? "" : ` token=${token}`;
     return [
-      `${asked} ${hold} acquire invoke`,
+      `${requested} ${hold} acquire invoke`,
       `${granted} ${hold} acquire ok${given} until=${Number(granted) + validMs}`,
       ...(renews
         ? [

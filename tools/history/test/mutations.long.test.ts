@@ -10,20 +10,20 @@ import type { Scenario } from "./world/scenario.ts";
 
 const RUNS = 40;
 const SCENARIO: Scenario = { members: 1, clients: 3, names: 1, rounds: 8, ttlMs: 300, faults: [] };
-const LONELY: Scenario = { ...SCENARIO, clients: 1 };
+const ONE_CLIENT: Scenario = { ...SCENARIO, clients: 1 };
 
-type Granted = Hold & { readonly asked: HistoryEvent; readonly granted: HistoryEvent };
+type Granted = Hold & { readonly requested: HistoryEvent; readonly granted: HistoryEvent };
 
-/** One change that makes a valid history say something that no correct lock does. */
+/** A change that turns a valid history into an invalid history. */
 interface Mutation {
   readonly noticedBy: CheckerName;
   readonly what: string;
   readonly scenario?: Scenario;
-  /** The changed history; undefined where this one has nothing to change. `chance` chooses. */
+  /** Returns the changed history, or undefined if there is nothing to change. `chance` selects the events. */
   readonly change: (mutable: Mutable, chance: number) => readonly HistoryEvent[] | undefined;
 }
 
-/** A valid history and what can be found in it. */
+/** A valid history, with queries for selecting events. */
 class Mutable {
   readonly history: readonly HistoryEvent[];
   /** Holds that were granted, in the order of their grants. */
@@ -36,7 +36,7 @@ class Mutable {
     this.granted = this.granted.toSorted((one, other) => one.granted.atNs - other.granted.atNs);
   }
 
-  /** Two holds of which the second was granted next after the first. */
+  /** Selects two consecutively granted holds that satisfy `fits`. */
   pair(chance: number, fits: (one: Granted, other: Granted) => boolean): readonly Granted[] {
     const pairs = this.granted
       .slice(1)
@@ -50,7 +50,7 @@ class Mutable {
     return found[chance % Math.max(1, found.length)];
   }
 
-  /** With other events in place of some. */
+  /** Returns the history with the given events replaced. */
   replace(changes: ReadonlyMap<HistoryEvent, readonly HistoryEvent[]>): readonly HistoryEvent[] {
     return inOrder(this.history.flatMap((event) => changes.get(event) ?? [event]));
   }
@@ -59,17 +59,17 @@ class Mutable {
 const mutations: readonly Mutation[] = [
   {
     noticedBy: "exclusion",
-    what: "a grant is told while another holder relies on the lock",
+    what: "a lock is granted while another holder relies on the lock",
     change(mutable, chance) {
       const [one, other] = mutable.pair(chance, ({ believed }) => believed.length > 0);
       const belief = one?.believed[0];
       if (belief === undefined || other === undefined) return undefined;
       const atNs = Math.floor((belief.startNs + belief.endNs) / 2);
-      const asked = { ...other.asked, atNs: Math.min(atNs, other.asked.atNs) };
+      const requested = { ...other.requested, atNs: Math.min(atNs, other.requested.atNs) };
       const granted = { ...other.granted, atNs };
       return mutable.replace(
         new Map([
-          [other.asked, [asked]],
+          [other.requested, [requested]],
           [other.granted, [granted]],
         ]),
       );
@@ -77,7 +77,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "fencing-order",
-    what: "a holder has the token of the one before",
+    what: "a holder has the previous holder's token",
     change(mutable, chance) {
       const [one, other] = mutable.pair(chance, () => true);
       const token = one?.granted.token;
@@ -87,9 +87,12 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "fencing-order",
-    what: "a holder has a smaller token than one who had the lock when it asked",
+    what: "a holder has a lower token than a holder that was granted before its request",
     change(mutable, chance) {
-      const [one, other] = mutable.pair(chance, (it, { asked }) => it.granted.atNs < asked.atNs);
+      const [one, other] = mutable.pair(
+        chance,
+        (it, { requested }) => it.granted.atNs < requested.atNs,
+      );
       if (other === undefined || one?.granted.token === undefined) return undefined;
       const token = `${BigInt(one.granted.token) - 1n}`;
       return mutable.replace(new Map([[other.granted, [{ ...other.granted, token }]]]));
@@ -97,9 +100,12 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "linearizability",
-    what: "two who waited at the same time have each other's token",
+    what: "the tokens of two concurrent waiters are swapped",
     change(mutable, chance) {
-      const [one, other] = mutable.pair(chance, (it, { asked }) => asked.atNs < it.granted.atNs);
+      const [one, other] = mutable.pair(
+        chance,
+        (it, { requested }) => requested.atNs < it.granted.atNs,
+      );
       if (one?.granted.token === undefined || other?.granted.token === undefined) return undefined;
       const [smaller, larger] = [one.granted.token, other.granted.token];
       return mutable.replace(
@@ -112,7 +118,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "fenced-resource",
-    what: "an accepted addition is not counted",
+    what: "an accepted increment is not counted",
     change(mutable, chance) {
       const read = mutable.event(chance, "read ok");
       if (read?.value === undefined) return undefined;
@@ -121,7 +127,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "fenced-resource",
-    what: "an addition is counted twice",
+    what: "an increment is counted twice",
     change(mutable, chance) {
       const read = mutable.event(chance, "read ok");
       if (read?.value === undefined) return undefined;
@@ -144,7 +150,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "ownership",
-    what: "a renewal succeeds after another has had the lock",
+    what: "a renewal succeeds after another holder acquired the lock",
     change(mutable, chance) {
       const [one, other] = mutable.pair(chance, (_, { believed }) => believed.length > 0);
       if (one === undefined || other === undefined) return undefined;
@@ -159,7 +165,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "lost-wake-up",
-    what: "nobody is granted the lock any more after a release",
+    what: "no waiter acquires a released lock",
     change(mutable, chance) {
       const [one, other] = mutable.pair(chance, waitsForRelease);
       const released = one?.events.find(isReleased);
@@ -171,7 +177,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "hand-off",
-    what: "who waited is granted the lock a second late",
+    what: "a waiter acquires the lock one second late",
     change(mutable, chance) {
       const [one, other] = mutable.pair(chance, waitsForRelease);
       const released = one?.events.find(isReleased);
@@ -183,12 +189,12 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "fifo",
-    what: "who asked later is granted the lock before one who stood in line",
+    what: "a later request overtakes a queued waiter",
     change(mutable, chance) {
-      const [one, other] = mutable.pair(chance, (it, { asked }) => {
+      const [one, other] = mutable.pair(chance, (it, { requested }) => {
         const inLine = it.events.find(({ operation }) => operation === "wait");
         if (inLine === undefined || it.believed.length === 0) return false;
-        return inLine.atNs < asked.atNs && asked.atNs < it.granted.atNs;
+        return inLine.atNs < requested.atNs && requested.atNs < it.granted.atNs;
       });
       if (one === undefined || other === undefined) return undefined;
       const granted = { ...other.granted, atNs: one.granted.atNs - 1 };
@@ -197,7 +203,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     noticedBy: "loss-told",
-    what: "a holder is never released and never told of its loss",
+    what: "a holder neither releases its lock nor is notified of the loss",
     change(mutable, chance) {
       const { granted } = mutable;
       const hold = granted[chance % Math.max(1, granted.length)];
@@ -210,20 +216,22 @@ const mutations: readonly Mutation[] = [
   {
     noticedBy: "availability",
     what: "the only client is refused",
-    scenario: LONELY,
+    scenario: ONE_CLIENT,
     change(mutable) {
       const hold = holdsOf(mutable.history).at(-1);
-      if (hold?.asked === undefined || hold.granted === undefined) return undefined;
+      if (hold?.requested === undefined || hold.granted === undefined) return undefined;
       const changes = new Map<HistoryEvent, readonly HistoryEvent[]>();
       for (const event of hold.events) changes.set(event, []);
-      const asked = { ...hold.asked, atNs: hold.asked.atNs + 25e6 };
-      const answered = { ...hold.granted, phase: "fail", atNs: asked.atNs + 1 } as const;
-      return mutable.replace(changes.set(hold.asked, [asked]).set(hold.granted, [answered]));
+      const requested = { ...hold.requested, atNs: hold.requested.atNs + 25e6 };
+      const completed = { ...hold.granted, phase: "fail", atNs: requested.atNs + 1 } as const;
+      return mutable.replace(
+        changes.set(hold.requested, [requested]).set(hold.granted, [completed]),
+      );
     },
   },
   {
     noticedBy: "termination",
-    what: "an answer is missing",
+    what: "a call never completes",
     change(mutable, chance) {
       const answer = mutable.event(chance, "release ok");
       return answer === undefined ? undefined : mutable.replace(new Map([[answer, []]]));
@@ -238,11 +246,13 @@ function isReleased({ operation, phase }: HistoryEvent): boolean {
 function waitsForRelease(one: Granted, other: Granted): boolean {
   const released = one.events.find(isReleased);
   return (
-    released !== undefined && other.asked.atNs < released.atNs && released.atNs < other.granted.atNs
+    released !== undefined &&
+    other.requested.atNs < released.atNs &&
+    released.atNs < other.granted.atNs
   );
 }
 
-test.each(mutations)("$noticedBy notices when $what", async (mutation) => {
+test.each(mutations)("$noticedBy reports a violation if $what", async (mutation) => {
   const { scenario = SCENARIO, noticedBy, change } = mutation;
   let changedCount = 0;
   const property = fc.asyncProperty(fc.nat(), fc.nat(), async (seed, chance) => {

@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true }));
 
-/** A process that records `count` events, says so, and waits to be killed. */
+/** Starts a process that records `count` events, prints a line and waits to be killed. */
 function recordInChild(file: string, count: number, env: Readonly<Record<string, string>>) {
   const program = `
     import { FileRecorder, hostClock } from ${JSON.stringify(BUILT.href)};
@@ -94,18 +94,26 @@ describe("a file", () => {
 
   test.each([
     ["not JSON", good.slice(0, -1), "not JSON"],
-    ["no object", "[]", "not a JSON object"],
-    ["without a time", good.replace('"atNs":1,', ""), "atNs is missing"],
-    ["with half a nanosecond", good.replace(":1,", ":1.5,"), "atNs is 1.5 and should be a whole"],
+    ["not an object", "[]", "not a JSON object"],
+    ["missing its time", good.replace('"atNs":1,', ""), "atNs is missing"],
     [
-      "of no operation",
+      "timed to a fraction of a nanosecond",
+      good.replace(":1,", ":1.5,"),
+      "atNs is 1.5 and should be a whole",
+    ],
+    [
+      "of an unknown operation",
       good.replace("acquire", "steal"),
       'operation is "steal" and should be one of',
     ],
-    ["of no phase", good.replace("invoke", "maybe"), 'phase is "maybe" and should be one of'],
-    ["with a field of its own", good.replace("}", ',"ttl":1}'), 'no event has a field "ttl"'],
-    ["with a token that is a number", good.replace("}", ',"token":7}'), "token is 7 and should be"],
-    ["with a ttl of nothing", good.replace("}", ',"ttlMs":0}'), "ttlMs is 0 and should be"],
+    [
+      "of an unknown phase",
+      good.replace("invoke", "maybe"),
+      'phase is "maybe" and should be one of',
+    ],
+    ["extended by an unknown field", good.replace("}", ',"ttl":1}'), 'unknown field "ttl"'],
+    ["using a numeric token", good.replace("}", ',"token":7}'), "token is 7 and should be"],
+    ["using a TTL of 0", good.replace("}", ',"ttlMs":0}'), "ttlMs is 0 and should be"],
   ])("with a line that is %s is rejected with its location", async (_what, line, message) => {
     const file = path.join(folder, "bad.jsonl");
     await writeFile(file, `${good}\n${line}\n`);

@@ -23,7 +23,6 @@ const OVERLAP = `
   150 b release invoke
   151 b release ok`;
 
-/** A violation that is sure to be there. */
 function firstOf(events: readonly HistoryEvent[]): Violation {
   const [violation] = checkAll(events);
   if (violation === undefined) throw new Error("there is no violation");
@@ -51,7 +50,7 @@ describe("the text of a violation", () => {
     expect(line).toContain("exclusion of \\u001b[2J\\u000alock: ");
   });
 
-  test("of thousands of events shows the first", () => {
+  test("shows only the first 40 events", () => {
     const events = Array.from({ length: 5_000 }, () => history("0 a renew ok")[0] as HistoryEvent);
     const report = textReport([{ checker: "leaks", name: "lock", message: "much", events }]);
     expect(report.split("\n")).toHaveLength(43);
@@ -60,7 +59,7 @@ describe("the text of a violation", () => {
 });
 
 describe("the timeline of a violation", () => {
-  test("is XML, whatever the names are", () => {
+  test("is valid XML for any names", () => {
     const name = `</text><script>"'&\u0000\ud800 ]]>`;
     const events = history(OVERLAP).map((event) => ({
       ...event,
@@ -87,7 +86,7 @@ describe("the timeline of a violation", () => {
     expect(svg.match(/class="fault"/g)).toHaveLength(2);
     expect(svg).toContain('class="token">1</text>');
     expect(svg).toContain("prefers-color-scheme: dark");
-    // Many programs that draw SVG know no variables of CSS, and draw them black.
+    // Many SVG viewers do not support CSS variables, and draw such colors as black.
     expect(svg).not.toContain("var(");
   });
 

@@ -10,9 +10,9 @@ export function crashHandOffsMs(
 ): readonly number[] {
   const { crashNs, faults } = conditionsOf(history, settleMs);
   const holds = holdsOf(history);
-  return holds.flatMap(({ name, process, asked, granted, share, finalNs }) => {
+  return holds.flatMap(({ name, process, requested, granted, share, finalNs }) => {
     const diedNs = crashNs.get(process);
-    if (granted === undefined || asked === undefined || finalNs !== diedNs) return [];
+    if (granted === undefined || requested === undefined || finalNs !== diedNs) return [];
     // Others may get in beside it while it has not ended.
     if (share !== undefined) return [];
     const next = holds

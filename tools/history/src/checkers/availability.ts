@@ -10,8 +10,8 @@ import { possessionsOf } from "../possession.ts";
 import type { Violation } from "../violation.ts";
 
 /**
- * Nobody is refused a lock that nobody else can have had, from `availableMs` before the acquire began
- * until it ended, in a time without faults and pauses. An acquire that its caller aborted is passed over.
+ * Reports an acquire that failed although the lock was certainly free from `availableMs` before it began until it
+ * ended, with no fault or pause in that time. Aborted acquires are ignored.
  */
 export function checkAvailability(
   history: readonly HistoryEvent[],
@@ -23,29 +23,29 @@ export function checkAvailability(
   return [...byName(holdsOf(history)).values()].flatMap((holds) => {
     const taken = takenBy(holds, conditions, options);
     return holds.filter(wasRefused).flatMap((hold) => {
-      const asked = hold.asked as HistoryEvent;
-      const answered = hold.answered as HistoryEvent;
-      const stretch = { startNs: asked.atNs - availableMs * 1e6, endNs: answered.atNs };
-      if (isTaken(taken, stretch, hold)) return [];
-      return [violation(hold, asked, answered)];
+      const requested = hold.requested as HistoryEvent;
+      const completed = hold.completed as HistoryEvent;
+      const interval = { startNs: requested.atNs - availableMs * 1e6, endNs: completed.atNs };
+      if (isTaken(taken, interval, hold)) return [];
+      return [violation(hold, requested, completed)];
     });
   });
 }
 
-function wasRefused({ asked, answered }: Hold): boolean {
-  if (asked === undefined || answered === undefined || answered.phase === "ok") return false;
-  return answered.detail !== "aborted";
+function wasRefused({ requested, completed }: Hold): boolean {
+  if (requested === undefined || completed === undefined || completed.phase === "ok") return false;
+  return completed.detail !== "aborted";
 }
 
-/** A stretch in which somebody may have the lock, or in which nothing can be said. */
+/** An interval in which the lock may be held, or in which a fault makes its state unknown. */
 interface Taken extends Interval {
   readonly hold?: Hold;
 }
 
 interface TakenTimes {
-  /** By start. */
+  /** Sorted by start time. */
   readonly taken: readonly Taken[];
-  /** For each, the latest end so far, and the latest of a hold other than that one. */
+  /** For each prefix of `taken`, the two intervals that end last. */
   readonly latest: readonly (readonly [first: Taken, second: Taken | undefined])[];
 }
 
@@ -68,7 +68,7 @@ function takenBy(
   return { taken, latest };
 }
 
-/** Whether anybody but this hold may have had the lock at any time in the stretch. */
+/** Whether another hold may have had the lock at any time in the interval. */
 function isTaken({ taken, latest }: TakenTimes, { startNs, endNs }: Interval, hold: Hold): boolean {
   const begun = countWhile(taken, (other) => other.startNs <= endNs);
   return (latest[begun - 1] ?? []).some(
@@ -76,12 +76,12 @@ function isTaken({ taken, latest }: TakenTimes, { startNs, endNs }: Interval, ho
   );
 }
 
-function violation(hold: Hold, asked: HistoryEvent, answered: HistoryEvent): Violation {
-  const took = inMilliseconds(answered.atNs - asked.atNs);
+function violation(hold: Hold, requested: HistoryEvent, completed: HistoryEvent): Violation {
+  const took = inMilliseconds(completed.atNs - requested.atNs);
   return {
     checker: "availability",
     name: hold.name,
-    message: `${hold.hold} ended with ${answered.phase} after ${took}, although the lock was free`,
-    events: [asked, answered],
+    message: `${hold.hold} ended with ${completed.phase} after ${took}, although the lock was free`,
+    events: [requested, completed],
   };
 }

@@ -3,19 +3,19 @@ import { type Belief, excludeEachOther, type Hold, holdsOf } from "../hold.ts";
 import { inMilliseconds } from "../in-milliseconds.ts";
 import type { Violation } from "../violation.ts";
 
-/** The least of a `minHoldMs` that a backend counts whose clock runs fast, or is set right by a little. */
+/** The smallest fraction of `minHoldMs` that elapses if the backend's clock runs fast or is adjusted slightly. */
 const KEPT_SHARE = 0.97;
 
 /**
- * At no instant does anybody rely on the same lock as one that is to be alone, nor do those who share it for at most n, or
- * fewer, hold more than n.
+ * Reports a lease that overlaps an exclusive lease, and semaphore holders with a limit of at most n that hold more than
+ * n permits together.
  *
- * A holder relies on it from the moment it is told of the grant until its validity is over, it asks for
- * the release, it is told of the loss or dies; a release may leave the name taken for longer. What lies outside is not
- * counted, so a correct lock is never blamed. One violation for each hold that begins while it may not.
+ * A holder relies on its lock from the grant until the lease expires, the holder requests the release, the loss is
+ * reported or the process crashes. A minimum hold extends this interval past the release. Each hold that starts too
+ * early produces one violation.
  */
 export function checkExclusion(history: readonly HistoryEvent[]): readonly Violation[] {
-  const beliefs = holdsOf(history).flatMap((hold) => [...hold.believed, ...keptBy(hold)]);
+  const beliefs = holdsOf(history).flatMap((hold) => [...hold.believed, ...minimumHoldOf(hold)]);
   beliefs.sort((one, other) => one.startNs - other.startNs);
   const present = new Map<string, readonly Belief[]>();
   return beliefs.flatMap((belief) => {
@@ -24,14 +24,14 @@ export function checkExclusion(history: readonly HistoryEvent[]): readonly Viola
     present.set(name, [...others, belief]);
     const rivals = others.filter(({ hold }) => excludeEachOther(hold, belief.hold));
     const [first, ...more] = rivals;
-    if (first === undefined) return crowded(belief, others);
+    if (first === undefined) return overCapacity(belief, others);
     return [overlap(more.reduce(longer, first), belief)];
   });
 }
 
-/** The time after a release that left the name taken. */
-function keptBy(hold: Hold): readonly Belief[] {
-  const { atNs = 0, minHoldMs = 0 } = hold.asked ?? {};
+/** Returns the part of a minimum hold that remains after the release. */
+function minimumHoldOf(hold: Hold): readonly Belief[] {
+  const { atNs = 0, minHoldMs = 0 } = hold.requested ?? {};
   const endNs = atNs + minHoldMs * KEPT_SHARE * 1e6;
   return hold.calls.flatMap(({ invoke: { operation, atNs: startNs }, end }) => {
     if (operation !== "release" || end?.phase !== "ok" || endNs <= startNs) return [];
@@ -43,8 +43,8 @@ function longer(one: Belief, other: Belief): Belief {
   return other.endNs > one.endNs ? other : one;
 }
 
-/** Whether it is one too many for those who share the lock with so many, or fewer. */
-function crowded(belief: Belief, others: readonly Belief[]): readonly Violation[] {
+/** Reports a hold that exceeds a semaphore's limit, counting the holders with the same or a lower limit. */
+function overCapacity(belief: Belief, others: readonly Belief[]): readonly Violation[] {
   const limitOf = ({ hold }: Belief): number => hold.share?.atMost ?? 1;
   const all = [...others, belief];
   for (const limit of new Set(all.map(limitOf))) {

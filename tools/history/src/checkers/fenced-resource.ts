@@ -11,12 +11,12 @@ interface Write extends Ranked<bigint> {
 }
 
 /**
- * What the lock guards, when it checks tokens:
+ * Checks a counter that the lock protects and that rejects stale tokens:
  *
- * - No write with an older token is accepted after one with a newer token was.
- * - Nobody is refused while relying on the lock: then a holder that it excludes had a larger token already.
- * - A read counts at least the writes accepted before it began, and at most those begun before it
- *   ended and not refused: no acknowledged addition is lost, none is made twice.
+ * - No write with a lower token is accepted after a write with a higher token.
+ * - No holder with a valid lease is rejected, because that means that a conflicting holder had a higher token.
+ * - A read counts at least the writes accepted before it began, and at most the writes that began before it ended and
+ *   were not rejected. Therefore no acknowledged increment is lost or applied twice.
  */
 export function checkFencedResource(history: readonly HistoryEvent[]): readonly Violation[] {
   const accesses = history.filter(({ operation }) => operation === "write" || operation === "read");
@@ -66,7 +66,7 @@ function refusedHolders(
   });
 }
 
-/** The call with a larger token that may have made the resource refuse this one. */
+/** Finds the call with a higher token that may have caused the rejection. */
 function largerBefore(
   calls: readonly Call[],
   { token }: HistoryEvent,
@@ -82,7 +82,7 @@ function largerBefore(
   return larger === undefined ? [] : [larger.invoke];
 }
 
-/** Counts in the order of time beside the reads, whose two bounds are taken at their two ends. */
+/** Reports each read whose value is outside the range that the writes allow. */
 function miscounts(writes: readonly Call[], reads: readonly Call[]): readonly Finding[] {
   const accepted = writes.flatMap(({ end }) => (end?.phase === "ok" ? [end.atNs] : []));
   const begun = writes.flatMap(({ invoke, end }) => (end?.phase === "fail" ? [] : [invoke.atNs]));
@@ -94,6 +94,6 @@ function miscounts(writes: readonly Call[], reads: readonly Call[]): readonly Fi
     const atMost = countWhile(begun, (atNs) => atNs <= end.atNs);
     if (atLeast <= end.value && end.value <= atMost) return [];
     const bounds = `${atLeast} were accepted before it and ${atMost} requested`;
-    return [[`a read counted ${end.value} additions, when ${bounds}`, invoke, end]];
+    return [[`a read counted ${end.value} increments, but ${bounds}`, invoke, end]];
   });
 }

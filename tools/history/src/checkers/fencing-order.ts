@@ -10,8 +10,8 @@ interface Fenced extends Ranked<bigint> {
 }
 
 /**
- * A holder that asked after another had been granted has the larger token, and no two holders of a
- * lock have the same, unless they share it. Holds without a token are passed over; n log n.
+ * Checks that a request made after another holder's grant gets a higher token, and that only shared holders have equal
+ * tokens. Holds without a token are ignored. Runs in O(n log n).
  */
 export function checkFencingOrder(history: readonly HistoryEvent[]): readonly Violation[] {
   return [...byName(holdsOf(history)).values()].flatMap((holds) => {
@@ -27,11 +27,11 @@ export function checkFencingOrder(history: readonly HistoryEvent[]): readonly Vi
 }
 
 function fencedOf(hold: Hold): readonly Fenced[] {
-  const { asked, granted, token } = hold;
-  if (asked === undefined || granted === undefined || token === undefined) return [];
-  const [startNs, endNs] = [asked.atNs, granted.atNs];
+  const { requested, granted, token } = hold;
+  if (requested === undefined || granted === undefined || token === undefined) return [];
+  const [startNs, endNs] = [requested.atNs, granted.atNs];
   const isShared = hold.share !== undefined;
-  return [{ hold, startNs, endNs, rank: token, isShared, events: [asked, granted] }];
+  return [{ hold, startNs, endNs, rank: token, isShared, events: [requested, granted] }];
 }
 
 function repetitions(fenced: readonly Fenced[]): readonly (readonly [Fenced, Fenced])[] {

@@ -6,16 +6,16 @@ import { type Hold, holdsOf } from "../hold.ts";
 import { inversions, type Ranked } from "../precedence.ts";
 import type { Violation } from "../violation.ts";
 
-interface Place extends Ranked<number> {
+interface QueueEntry extends Ranked<number> {
   readonly hold: Hold;
 }
 
 /**
- * Where waiting is fair, who stood in line before another asked is served before it.
+ * With `fair`, checks that a waiter that was queued (the `wait` event) before another request began is granted first.
  *
- * Standing in line is the `wait` event. Somebody that gave up was passed by those served until then. Those who share get in
- * together, and are told in any order. Whose wait touches a fault or a pause may have lost its place and is passed over;
- * n log n.
+ * A waiter that gave up counts as overtaken by every later request that was granted while it waited. Shared holders are
+ * admitted together and can be notified in any order. A wait that overlaps a fault or pause is ignored, because the
+ * waiter may have lost its position. Runs in O(n log n).
  */
 export function checkFifo(
   history: readonly HistoryEvent[],
@@ -24,24 +24,26 @@ export function checkFifo(
   if (!fair) return [];
   const conditions = conditionsOf(history, settleMs);
   return [...byName(holdsOf(history)).values()].flatMap((holds) =>
-    inversions<Place>(holds.flatMap((hold) => placeOf(hold, conditions)))
+    inversions<QueueEntry>(holds.flatMap((hold) => queueEntryOf(hold, conditions)))
       .filter(([, { hold }]) => hold.believed.length > 0)
       .map(([earlier, later]) => violation(earlier.hold, later.hold)),
   );
 }
 
-/** From the question to the place in line, ranked by when it was served or left. */
-function placeOf(hold: Hold, { faults, crashNs, endNs }: Conditions): readonly Place[] {
-  const { asked, answered } = hold;
-  if (asked === undefined || answered?.phase === "unknown") return [];
-  const rank = answered?.atNs ?? crashNs.get(hold.process) ?? endNs;
-  const isDisturbed = faults.some((fault) => fault.startNs <= rank && asked.atNs <= fault.endNs);
+/** The interval from the request until it was queued, ranked by when it was granted or cancelled. */
+function queueEntryOf(hold: Hold, { faults, crashNs, endNs }: Conditions): readonly QueueEntry[] {
+  const { requested, completed } = hold;
+  if (requested === undefined || completed?.phase === "unknown") return [];
+  const rank = completed?.atNs ?? crashNs.get(hold.process) ?? endNs;
+  const isDisturbed = faults.some(
+    (fault) => fault.startNs <= rank && requested.atNs <= fault.endNs,
+  );
   const isDead = hold.granted !== undefined && hold.believed.length === 0;
-  const inLine = hold.events.find(({ operation }) => operation === "wait");
+  const queued = hold.events.find(({ operation }) => operation === "wait");
   const neverNs = Number.POSITIVE_INFINITY;
-  const inLineNs = isDisturbed || isDead ? neverNs : (inLine?.atNs ?? neverNs);
+  const queuedNs = isDisturbed || isDead ? neverNs : (queued?.atNs ?? neverNs);
   const isShared = hold.share !== undefined;
-  return [{ startNs: asked.atNs, endNs: inLineNs, rank, isShared, hold }];
+  return [{ startNs: requested.atNs, endNs: queuedNs, rank, isShared, hold }];
 }
 
 function violation(earlier: Hold, later: Hold): Violation {

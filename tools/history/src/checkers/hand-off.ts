@@ -5,26 +5,25 @@ import type { BackendFacts } from "../possession.ts";
 import { longestWaits, type Vacancy, vacanciesOf } from "../vacancy.ts";
 import type { Violation } from "../violation.ts";
 
-/** How long a lock went to nobody between one holder and the next, who waited already. */
+/** The time for which a lock was free between one holder and the next, which was already waiting. */
 export interface HandOff {
   readonly name: string;
   readonly after: "release" | "crash";
   readonly durationNs: number;
 }
 
-/** Every hand-off of a history, to be counted and measured. */
 export function handOffsOf(
   history: readonly HistoryEvent[],
   facts: BackendFacts = {},
 ): readonly HandOff[] {
   return vacanciesOf(history, facts).flatMap(({ name, startNs, endNs, ending, next }) => {
-    const askedNs = next?.asked?.atNs ?? Number.POSITIVE_INFINITY;
-    if (askedNs >= startNs || ending === undefined || ending === "ttl") return [];
+    const requestedNs = next?.requested?.atNs ?? Number.POSITIVE_INFINITY;
+    if (requestedNs >= startNs || ending === undefined || ending === "ttl") return [];
     return [{ name, after: ending, durationNs: endNs - startNs }];
   });
 }
 
-/** A released lock is granted within `handOffMs` to somebody who waited for it already. */
+/** Checks that an existing waiter acquires a released lock within `handOffMs`. */
 export function checkHandOff(
   history: readonly HistoryEvent[],
   options: CheckOptions,
@@ -38,8 +37,8 @@ export function checkHandOff(
 }
 
 /**
- * The lock of a process that died is granted within `crashHandOffMs` after its ttl (or session) is over
- * to somebody who waited for it already.
+ * Checks that an existing waiter acquires a crashed holder's lock within `crashHandOffMs` after its TTL or session
+ * ends.
  */
 export function checkCrashHandOff(
   history: readonly HistoryEvent[],
@@ -59,10 +58,10 @@ function slow(
   boundMs: number,
 ): readonly Omit<Violation, "checker">[] {
   return longestWaits(history, vacancies, boundMs)
-    .filter(([vacancy, { asked }]) => asked.atNs < vacancy.startNs)
-    .map(([{ name, after }, { asked, startNs, endNs }]) => ({
+    .filter(([vacancy, { requested }]) => requested.atNs < vacancy.startNs)
+    .map(([{ name, after }, { requested, startNs, endNs }]) => ({
       name,
-      message: `${after?.hold} had ended and ${asked.hold} waited ${inMilliseconds(endNs - startNs)} more`,
-      events: [...(after?.events ?? []), asked],
+      message: `${after?.hold} had ended and ${requested.hold} waited ${inMilliseconds(endNs - startNs)} more`,
+      events: [...(after?.events ?? []), requested],
     }));
 }

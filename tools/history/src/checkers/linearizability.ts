@@ -9,11 +9,11 @@ import type { Violation } from "../violation.ts";
 const STEPS_MAX = 200_000;
 
 /**
- * Everything that succeeded for holders that are to be alone can be put in one order in which a fenced lock could have done
- * it: each step at an instant between its two ends, one holder at a time, tokens rising, no lock free by itself before
- * its validity is over. Each name has its own order.
+ * Checks that the successful operations of exclusive holders have a valid sequential order for each lock name. In that
+ * order, each operation takes effect between its invocation and completion, there is one holder at a time, tokens
+ * increase, and no lock expires before its lease does.
  *
- * Where `stepsMax` is spent before an order is found nothing is said; {@link verdictsOf} tells.
+ * A search that reaches `stepsMax` reports no violation; {@link verdictsOf} returns `unknown` for it.
  */
 export function checkLinearizability(
   history: readonly HistoryEvent[],
@@ -24,7 +24,7 @@ export function checkLinearizability(
   );
 }
 
-/** The verdict on each lock of a history. */
+/** Returns the result of the search for each lock name. */
 export function verdictsOf(
   history: readonly HistoryEvent[],
   { stepsMax = STEPS_MAX }: CheckOptions,

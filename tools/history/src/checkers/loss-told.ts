@@ -6,11 +6,10 @@ import { inMilliseconds } from "../in-milliseconds.ts";
 import type { Violation } from "../violation.ts";
 
 /**
- * A holder is told within `noticeMs` that its validity is over, or that the backend said no to its
- * renewal, unless it asked for its release or died before. A pause of the process is not counted:
- * then the bound begins anew when it goes on.
+ * Checks that a holder is notified within `noticeMs` after its lease expires or its renewal is refused, unless it
+ * requested the release or crashed first. The bound restarts when a paused process resumes.
  */
-export function checkLossTold(
+export function checkLossNotice(
   history: readonly HistoryEvent[],
   { noticeMs }: CheckOptions,
 ): readonly Violation[] {
@@ -19,17 +18,17 @@ export function checkLossTold(
   return holdsOf(history).flatMap((hold) => {
     const pauses = conditions.pauses.get(hold.process);
     const late = causesOf(hold).find(({ atNs, untilNs }) => {
-      const toldNs = Math.min(hold.finalNs, untilNs, conditions.endNs);
-      return toldNs > actsBy(atNs, noticeMs * 1e6, pauses);
+      const notifiedNs = Math.min(hold.finalNs, untilNs, conditions.endNs);
+      return notifiedNs > actsBy(atNs, noticeMs * 1e6, pauses);
     });
     return late === undefined ? [] : [violation(hold, late)];
   });
 }
 
-/** A reason to tell the holder that it has lost the lock. */
+/** An event after which the holder must be notified of a loss. */
 interface Cause {
   readonly atNs: number;
-  /** When it could rely on the lock again, although nobody had told it. */
+  /** When a late renewal made the lease valid again, so that no notification was needed. */
   readonly untilNs: number;
   readonly what: string;
   readonly event: HistoryEvent;
@@ -53,13 +52,13 @@ function causesOf(hold: Hold): readonly Cause[] {
 }
 
 function violation(hold: Hold, cause: Cause): Violation {
-  const told = hold.events.find(({ operation }) => operation === "lost");
+  const notice = hold.events.find(({ operation }) => operation === "lost");
   const when =
-    told === undefined
+    notice === undefined
       ? "was not notified"
-      : `was notified ${inMilliseconds(told.atNs - cause.atNs)} later`;
+      : `was notified ${inMilliseconds(notice.atNs - cause.atNs)} later`;
   const granted = hold.granted === undefined ? [] : [hold.granted];
-  const events = new Set([...granted, cause.event, ...(told === undefined ? [] : [told])]);
+  const events = new Set([...granted, cause.event, ...(notice === undefined ? [] : [notice])]);
   return {
     checker: "loss-told",
     name: hold.name,

@@ -6,11 +6,11 @@ import type { Violation } from "../violation.ts";
 import { waitsBesideSharers } from "./waits-beside-sharers.ts";
 
 /**
- * Nobody waits for a lock that surely nobody holds for longer than `wakeUpMs`.
+ * Reports a waiter that waits longer than `wakeUpMs` for a lock that is certainly free, and the findings of {@link
+ * waitsBesideSharers}.
  *
- * The lock is surely free when every grant was released or is past its ttl and no outcome is open; times
- * of faults and pauses do not count. One violation for each such time, with who waited longest. And what
- * {@link waitsBesideSharers} finds.
+ * A lock is certainly free when every grant is released or expired and no outcome is unknown. Faults and pauses do not
+ * count toward the bound. Each free interval produces at most one violation, for its longest waiter.
  */
 export function checkLostWakeUp(
   history: readonly HistoryEvent[],
@@ -18,10 +18,10 @@ export function checkLostWakeUp(
 ): readonly Violation[] {
   if (options.wakeUpMs === undefined) return [];
   const waits = longestWaits(history, vacanciesOf(history, options), options.wakeUpMs);
-  const forgotten = waits.map(([{ name, after }, { asked, startNs, endNs }]) => ({
+  const forgotten = waits.map(([{ name, after }, { requested, startNs, endNs }]) => ({
     name,
-    message: `${asked.hold} waited ${inMilliseconds(endNs - startNs)} for a lock that was free`,
-    events: [...(after?.events ?? []), asked],
+    message: `${requested.hold} waited ${inMilliseconds(endNs - startNs)} for a lock that was free`,
+    events: [...(after?.events ?? []), requested],
   }));
   const found = [...forgotten, ...waitsBesideSharers(history, options)];
   return found.map((violation) => ({ ...violation, checker: "lost-wake-up" }));

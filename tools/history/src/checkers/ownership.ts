@@ -6,20 +6,19 @@ import { type Belief, type Hold, holdsOf } from "../hold.ts";
 import type { Violation } from "../violation.ts";
 
 /**
- * Only the holder renews or releases. An `ok` is wrong
+ * Checks that only the holder can renew or release a lock. A successful call is a violation if:
  *
- * - when the acquire of the hold had failed,
- * - when one that does not share the lock with it has relied on it since this one was granted: then this one had ended, and a
- *   renewal that succeeds re-created the lock or took it over,
- * - when it began after a release that had succeeded,
- * - for a renewal that began after its holder was told of the loss.
+ * - the acquire of its hold failed;
+ * - a conflicting holder has acquired the lock since, so the call recreated the lock or took it over;
+ * - it began after a successful release; or
+ * - it is a renewal that began after the loss was reported.
  */
 export function checkOwnership(history: readonly HistoryEvent[]): readonly Violation[] {
   return [...byName(holdsOf(history)).values()].flatMap((holds) => {
     const starts = holds.flatMap(({ believed }) => believed.slice(0, 1));
     starts.sort((one, other) => one.startNs - other.startNs);
-    const alone = starts.filter(({ hold }) => hold.share === undefined);
-    return holds.flatMap((hold) => offences(hold, hold.share === undefined ? starts : alone));
+    const exclusive = starts.filter(({ hold }) => hold.share === undefined);
+    return holds.flatMap((hold) => offences(hold, hold.share === undefined ? starts : exclusive));
   });
 }
 
@@ -30,18 +29,18 @@ function offences(hold: Hold, starts: readonly Belief[]): readonly Violation[] {
   );
   const ends: Ends = { released: firstOk(hold, "release"), lost: firstOk(hold, "lost") };
   return succeeded.flatMap((call) => {
-    const offence = offenceOf(hold, call, ends) ?? usurpation(hold, call, starts);
+    const offence = offenceOf(hold, call, ends) ?? laterHolder(hold, call, starts);
     return offence === undefined ? [] : [violation(hold, call, offence)];
   });
 }
 
-/** What was wrong, and who proves it. */
+/** Why a call should have failed, and the events that prove it. */
 interface Offence {
   readonly although: string;
   readonly proof: readonly HistoryEvent[];
 }
 
-/** What ends a hold for good. */
+/** The events that end a hold permanently. */
 interface Ends {
   readonly released: HistoryEvent | undefined;
   readonly lost: HistoryEvent | undefined;
@@ -52,7 +51,7 @@ function firstOk({ events }: Hold, what: Operation): HistoryEvent | undefined {
 }
 
 function offenceOf(hold: Hold, { invoke }: Call, { released, lost }: Ends): Offence | undefined {
-  if (hold.answered?.phase === "fail") {
+  if (hold.completed?.phase === "fail") {
     return { although: "its acquire had failed", proof: [] };
   }
   if (released !== undefined && released.atNs < invoke.atNs) {
@@ -64,14 +63,14 @@ function offenceOf(hold: Hold, { invoke }: Call, { released, lost }: Ends): Offe
   return { although: "its loss was reported", proof: [lost] };
 }
 
-/** Another holder that began to rely on the lock after this one was granted and before the call. */
-function usurpation(hold: Hold, { invoke }: Call, starts: readonly Belief[]): Offence | undefined {
+/** Finds a conflicting holder that acquired the lock between this hold's grant and the call. */
+function laterHolder(hold: Hold, { invoke }: Call, starts: readonly Belief[]): Offence | undefined {
   if (hold.granted === undefined) return undefined;
   let index = countWhile(starts, ({ startNs }) => startNs < invoke.atNs) - 1;
   if (starts[index]?.hold === hold) index -= 1;
   const successor = starts[index];
   if (successor === undefined || successor.startNs <= hold.granted.atNs) return undefined;
-  const although = `${successor.hold.hold} had the lock since`;
+  const although = `${successor.hold.hold} had acquired the lock since`;
   return { although, proof: [successor.from] };
 }
 

@@ -4,8 +4,8 @@ import type { HistoryEvent } from "../history-event.ts";
 import type { Violation } from "../violation.ts";
 
 /**
- * Every call was answered, unless its process died, and every answer belongs to a call. What else a
- * checker says of a history in which answers belong to nothing is worth little.
+ * Checks that every call completed, unless its process crashed, and that every completion has an invocation. If the
+ * second check fails, the history is malformed and the other checkers are unreliable.
  */
 export function checkTermination(history: readonly HistoryEvent[]): readonly Violation[] {
   const { crashNs } = conditionsOf(history);

@@ -11,10 +11,10 @@ import type { Violation } from "../violation.ts";
 type Finding = Omit<Violation, "checker">;
 
 /**
- * Who waited for too long for a lock that others share. Times of faults and pauses do not count.
+ * Finds excessive waits for a lock that has shared holders. Faults and pauses do not count toward the bounds.
  *
- * - A reader, for `wakeUpMs` in which all others that had the lock or wanted it were readers too.
- * - Anybody, past whom others were let in to share the lock who had asked later, for `turnMs`: as a writer whom readers keep out.
+ * - A reader waited for `wakeUpMs` while all other holders and waiters were readers.
+ * - Later shared requests overtook a waiter for `turnMs`, as when readers starve a writer.
  */
 export function waitsBesideSharers(
   history: readonly HistoryEvent[],
@@ -32,7 +32,7 @@ export function waitsBesideSharers(
     return holds.flatMap((hold) => {
       const wait = waitOf(hold, conditions);
       const idle = isReader(hold) ? gaps(wait, taken) : [];
-      const passed = gaps(wait, conditions.faults).flatMap((calm) => passing(calm, sharing));
+      const passed = gaps(wait, conditions.faults).flatMap((calm) => overtaking(calm, sharing));
       return [
         ...longer(idle, wakeUpMs).map(found(hold, "for a lock that had only shared holders")),
         ...longer(passed, turnMs).map(found(hold, "while later shared requests overtook it")),
@@ -45,10 +45,10 @@ function isReader({ share }: Hold): boolean {
   return share?.atMost === Number.POSITIVE_INFINITY;
 }
 
-/** From the first to the last grant of those who asked in that time. */
-function passing({ startNs, endNs }: Interval, sharing: readonly Hold[]): readonly Interval[] {
-  const grants = sharing.flatMap(({ asked, granted }) =>
-    asked && granted && asked.atNs > startNs && granted.atNs < endNs ? [granted.atNs] : [],
+/** Returns the interval from the first to the last grant of the shared requests that began during the wait. */
+function overtaking({ startNs, endNs }: Interval, sharing: readonly Hold[]): readonly Interval[] {
+  const grants = sharing.flatMap(({ requested, granted }) =>
+    requested && granted && requested.atNs > startNs && granted.atNs < endNs ? [granted.atNs] : [],
   );
   return grants.length === 0 ? [] : [{ startNs: Math.min(...grants), endNs: Math.max(...grants) }];
 }

@@ -1,22 +1,22 @@
-/** The numbers from 0 to `count` − 1, of which any can leave and, last out first in, come back. */
+/** A linked list of the indexes from 0 to `count` − 1. Removed indexes can be restored in reverse order of removal. */
 export class PendingList {
   readonly #after: number[];
   readonly #before: number[];
   readonly #end: number;
 
   constructor(count: number) {
-    // One more place, at the end, is where the list begins and ends.
+    // An extra node serves as the sentinel of the circular list.
     this.#end = count;
     this.#after = Array.from({ length: count + 1 }, (_, index) => (index + 1) % (count + 1));
     this.#before = Array.from({ length: count + 1 }, (_, index) => (index + count) % (count + 1));
   }
 
-  /** The smallest one; the count when all have left. */
+  /** Returns the smallest index, or `count` if the list is empty. */
   first(): number {
     return this.next(this.#end);
   }
 
-  /** The one that follows; the count when it is the last. */
+  /** Returns the following index, or `count` after the last. */
   next(index: number): number {
     return this.#after[index] as number;
   }
@@ -28,7 +28,7 @@ export class PendingList {
     this.#before[after] = before;
   }
 
-  /** Only for the last one that was removed and has not come back yet. */
+  /** `index` must be the most recently removed index that has not been restored. */
   restore(index: number): void {
     this.#after[this.#before[index] as number] = index;
     this.#before[this.next(index)] = index;

@@ -1,25 +1,25 @@
 import { PendingList } from "./pending-list.ts";
 import type { Step } from "./step.ts";
 
-/** Whether the steps of one lock have an order that a fenced lock could have taken. */
+/** Whether the steps of one lock have a valid sequential order. */
 export type Verdict =
   | { readonly result: "linearizable" }
-  /** The search was given up. */
+  /** The search reached its step limit. */
   | { readonly result: "unknown" }
-  /** After `last` (undefined: at the beginning) none of `next` was possible, and one had to be. */
+  /** One of `next` had to follow `last` (undefined at the start), but none was possible. */
   | {
       readonly result: "impossible";
       readonly last: Step | undefined;
       readonly next: readonly Step[];
     };
 
-/** What the lock is like after some of the steps. */
+/** The state of the lock after some of the steps. */
 interface State {
   /** Index of the step that led here; −1 at the beginning. */
   readonly last: number;
   /** The largest index among the steps taken. */
   readonly furthest: number;
-  /** Index of the acquire or renewal that the present holding rests on; −1 when the lock is free. */
+  /** Index of the latest acquire or renewal of the current holder; −1 when the lock is free. */
   readonly proof: number;
   readonly token: bigint;
   /** The earliest time at which the last step can have taken effect. */
@@ -27,9 +27,9 @@ interface State {
 }
 
 interface Frame extends State {
-  /** Indexes of what may be next by the times alone, the likeliest first. */
+  /** Indexes of the steps whose timing allows them to be next, most likely first. */
   readonly candidates: readonly number[];
-  /** When one of them has to have taken effect. */
+  /** The time by which one of the candidates must have taken effect. */
   readonly latestNs: number;
   tried: number;
 }
@@ -43,14 +43,14 @@ const BEGINNING: State = {
 };
 
 /**
- * Searches for a linearization of a fenced lock: Wing and Gong's search (Testing and verifying
- * concurrent objects, 1993) with Lowe's memory of failed states (Testing for linearizability, 2017).
+ * Searches for a linearization of a fenced lock. It uses the algorithm of Wing and Gong (Testing and verifying
+ * concurrent objects, 1993) with Lowe's cache of failed states (Testing for linearizability, 2017).
  *
- * The lock is free or held by one hold. An acquire needs it free and brings a larger token than any
- * before; renewals and releases need it held by their own hold. The lock becomes free by itself when
- * `freeFromNs` has come. Every step takes effect as early as it can, which excludes no order.
+ * An acquire requires a free lock and a token above all earlier tokens. A renewal or release requires that its own hold
+ * has the lock. The lock expires at `freeFromNs`. Every step takes effect as early as possible, which excludes no valid
+ * order.
  *
- * `steps` are in the order of their invokes. Gives `unknown` after `stepsMax` tries.
+ * `steps` must be sorted by invocation time. The result is `unknown` after `stepsMax` attempts.
  */
 export function searchLinearization(steps: readonly Step[], stepsMax: number): Verdict {
   return new Search(steps).run(stepsMax);
@@ -60,7 +60,7 @@ class Search {
   readonly #steps: readonly Step[];
   readonly #pending: PendingList;
   readonly #path: Frame[] = [];
-  /** The earliest time at which each state was found to lead nowhere. */
+  /** For each state, the earliest time at which it is known to fail. */
   readonly #failed = new Map<string, number>();
   #deepest: Frame | undefined;
   #deepestLength = -1;
@@ -77,7 +77,7 @@ class Search {
       const frame = this.#path.at(-1);
       if (frame === undefined) return this.#impossible();
       const next = this.#nextOf(frame);
-      if (next === undefined) this.#giveUp(frame);
+      if (next === undefined) this.#backtrack(frame);
       else this.#path.push(next);
       count += next === undefined ? 0 : 1;
     }
@@ -104,7 +104,7 @@ class Search {
     return failedNs !== undefined && state.nowNs >= failedNs;
   }
 
-  #giveUp(frame: Frame): void {
+  #backtrack(frame: Frame): void {
     if (this.#path.length > this.#deepestLength) {
       this.#deepest = frame;
       this.#deepestLength = this.#path.length;
@@ -114,7 +114,7 @@ class Search {
     if (frame.last >= 0) this.#pending.restore(frame.last);
   }
 
-  /** The state after one more step; undefined where the lock does not allow it. */
+  /** Returns the state after one more step, or undefined if the lock does not allow that step. */
   #after(frame: Frame, index: number): State | undefined {
     const step = this.#step(index);
     const proof = frame.proof < 0 ? undefined : this.#step(frame.proof);
@@ -132,7 +132,7 @@ class Search {
     return { last: index, furthest, proof: index, token, nowNs };
   }
 
-  /** What may be next: it began before anything else that is pending had to be over. */
+  /** A step is a candidate if it began before every other pending step had completed. */
   #frame(state: State): Frame {
     let latestNs = Number.POSITIVE_INFINITY;
     const began: number[] = [];
@@ -148,8 +148,8 @@ class Search {
   }
 
   /**
-   * The holder's own steps, then acquires. Of those with tokens only the smallest token can be next,
-   * since the others would exclude it for ever.
+   * Orders the holder's own steps before acquires. Of the acquires with tokens, only the lowest token is kept, because
+   * any other would make that acquire impossible later.
    */
   #likeliestFirst(candidates: readonly number[]): readonly number[] {
     if (candidates.length < 2) return candidates;
@@ -168,7 +168,7 @@ class Search {
     ];
   }
 
-  /** Which steps are taken and what the lock rests on; the largest token follows from these. */
+  /** Identifies a state by the steps taken and the current holder's step, which also determine the highest token. */
   #key({ furthest, proof }: State): string {
     const skipped: number[] = [];
     const pending = this.#pending;

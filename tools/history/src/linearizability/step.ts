@@ -1,30 +1,30 @@
 import type { HistoryEvent } from "../history-event.ts";
 import type { Hold } from "../hold.ts";
 
-/** Something that surely took effect, at one instant between its two ends. */
+/** An operation that certainly took effect, at one instant between its invocation and completion. */
 export interface Step {
   readonly kind: "acquire" | "renew" | "release";
   readonly hold: Hold;
   readonly invokeNs: number;
   readonly returnNs: number;
-  /** Of an acquire with a known token. */
+  /** Set for an acquire with a known token. */
   readonly token: bigint | undefined;
-  /** From when the lock may be free without a release, as long as nothing prolongs it. */
+  /** The earliest time at which the lock can become free without a release, unless it is renewed. */
   readonly freeFromNs: number;
   readonly events: readonly HistoryEvent[];
 }
 
 /**
- * The steps of one lock that a linearization has to put in order, by their invokes.
+ * Returns the steps of one lock, sorted by invocation time.
  *
- * They are what holds did whose acquire was granted. An acquire with an unknown outcome may never have
- * taken effect, which allows everything that its effect would: also when its release found something to
- * release, on some of the members of a quorum. Refusals are no steps.
+ * Only the successful operations of granted holds are steps. An acquire with an unknown outcome is omitted: it may have
+ * had no effect, and omitting it allows every order that including it would. This also applies if its release found the
+ * lock on some members of a quorum.
  */
 export function stepsOf(holds: readonly Hold[]): readonly Step[] {
   const steps = holds.flatMap((hold) => {
-    const { asked, granted, token, calls } = hold;
-    if (asked === undefined || granted === undefined) return [];
+    const { requested, granted, token, calls } = hold;
+    if (requested === undefined || granted === undefined) return [];
     const endsNs = endsFromNs(hold);
     const step = (kind: Step["kind"], invoke: HistoryEvent, end: HistoryEvent): Step => ({
       kind,
@@ -40,12 +40,12 @@ export function stepsOf(holds: readonly Hold[]): readonly Step[] {
       if (end?.phase !== "ok" || (operation !== "renew" && operation !== "release")) return [];
       return [step(operation, invoke, end)];
     });
-    return [step("acquire", asked, granted), ...later];
+    return [step("acquire", requested, granted), ...later];
   });
   return steps.sort((one, other) => one.invokeNs - other.invokeNs);
 }
 
-/** From when on the hold may be over whatever its validity: a release on its way, a loss, a death. */
+/** The earliest time at which the hold can end before its deadline: at an unconfirmed release, a loss or a crash. */
 function endsFromNs(hold: Hold): number {
   const doubtful = hold.calls.filter(
     ({ invoke, end }) =>
@@ -56,7 +56,7 @@ function endsFromNs(hold: Hold): number {
     ({ operation, phase }) => operation === "release" && phase === "invoke",
   );
   const lost = hold.events.find(({ operation }) => operation === "lost");
-  // Where there was no release, the hold became final by its loss or by the end of its process.
+  // Without a release, `finalNs` is the time of the loss or the crash.
   const finalNs = isReleased ? (lost?.atNs ?? Number.POSITIVE_INFINITY) : hold.finalNs;
   return Math.min(finalNs, ...doubtful.map(({ invoke }) => invoke.atNs));
 }

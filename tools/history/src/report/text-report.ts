@@ -2,18 +2,18 @@ import type { HistoryEvent } from "../history-event.ts";
 import { inMilliseconds } from "../in-milliseconds.ts";
 import type { Violation } from "../violation.ts";
 
-/** More of one violation nobody reads. */
+/** The most events that are printed for one violation. */
 const EVENTS_MAX = 40;
 
-/** A violation of a rule that may be no checker's. */
-type Told = Omit<Violation, "checker"> & { readonly checker: string };
+/** A violation that can also come from outside this package's checkers. */
+type Reportable = Omit<Violation, "checker"> & { readonly checker: string };
 
-/** Each violation with the events that prove it, their times counted from the first of them. */
-export function textReport(violations: readonly Told[]): string {
+/** Formats each violation with its events. Times are relative to the first event. */
+export function textReport(violations: readonly Reportable[]): string {
   return violations.map(violationText).join("\n");
 }
 
-function violationText({ checker, name, message, events }: Told): string {
+function violationText({ checker, name, message, events }: Reportable): string {
   const shown = events.slice(0, EVENTS_MAX);
   const startNs = shown[0]?.atNs ?? 0;
   const rows = shown.map((event) => rowOf(event, startNs));
@@ -44,8 +44,8 @@ function detailsOf(event: HistoryEvent): string {
   return [
     token === undefined ? [] : `token ${token}`,
     ttlMs === undefined ? [] : `ttl ${ttlMs} ms`,
-    minHoldMs === undefined ? [] : `for ${minHoldMs} ms at least`,
-    units === undefined ? [] : `shares ${units} of ${atMost ?? "any number"}`,
+    minHoldMs === undefined ? [] : `minimum hold ${minHoldMs} ms`,
+    units === undefined ? [] : `permits ${units} of ${atMost ?? "unlimited"}`,
     validUntilNs === undefined ? [] : `valid for ${inMilliseconds(validUntilNs - atNs)}`,
     value === undefined ? [] : `counted ${value}`,
     detail ?? [],
@@ -54,7 +54,7 @@ function detailsOf(event: HistoryEvent): string {
     .join(", ");
 }
 
-/** Names are anybody's text: what would move the cursor is shown as its code. */
+/** Escapes control characters, because lock names are user input and the report goes to a terminal. */
 function printable(text: string): string {
   return text.replaceAll(/\p{Cc}/gu, (character) => {
     const code = character.codePointAt(0) ?? 0;

@@ -1,5 +1,5 @@
 interface Palette {
-  readonly ground: string;
+  readonly background: string;
   readonly ink: string;
   readonly faint: string;
   readonly line: string;
@@ -11,7 +11,7 @@ interface Palette {
 }
 
 const LIGHT: Palette = {
-  ground: "#ffffff",
+  background: "#ffffff",
   ink: "#1c1e21",
   faint: "#6b7280",
   line: "#d8dce2",
@@ -23,7 +23,7 @@ const LIGHT: Palette = {
 };
 
 const DARK: Palette = {
-  ground: "#15181d",
+  background: "#15181d",
   ink: "#e8eaed",
   faint: "#9aa2ae",
   line: "#343a44",
@@ -35,8 +35,8 @@ const DARK: Palette = {
 };
 
 /**
- * The style sheet of a drawing. Colours are literal: programs that are no browsers know no variables, and
- * pass over what is for dark screens.
+ * The style sheet of a timeline. Colors are literal, because many SVG viewers support neither CSS variables nor the
+ * dark mode query.
  */
 export const timelineStyle: string = `
 text { font: 12px ui-sans-serif, system-ui, sans-serif; }
@@ -50,8 +50,8 @@ ${coloursOf(DARK)}
 `;
 
 function coloursOf(palette: Palette): string {
-  const { ground, ink, faint, line, possible, believed, onBar, fault, wrong } = palette;
-  return `text { fill: ${ink}; } .ground { fill: ${ground}; } .faint { fill: ${faint}; }
+  const { background, ink, faint, line, possible, believed, onBar, fault, wrong } = palette;
+  return `text { fill: ${ink}; } .background { fill: ${background}; } .faint { fill: ${faint}; }
 .line { stroke: ${line}; } .possible { fill: ${possible}; } .believed { fill: ${believed}; }
 .token { fill: ${onBar}; } .fault { fill: ${fault}; } .mark { stroke: ${ink}; }
 .wrong { stroke: ${wrong}; } .wrong-text { fill: ${wrong}; } .wrong-line { stroke: ${wrong}; }`;

@@ -16,9 +16,9 @@ const TICKS_MAX = 8;
 const LABEL_LENGTH_MAX = 32;
 
 /**
- * Draws a violation as SVG: time to the right, one lane for each hold, light where it may have had the lock
- * and solid where it relied on it, faults as bands, and the events that prove the violation in red. Its
- * colours follow the reader's choice of light or dark.
+ * Draws a violation as SVG, with one lane per hold. A bar is light where the hold may have had the lock, and solid
+ * where it relied on the lock. Faults are bands, and the events of the violation are red. Light and dark mode are
+ * supported.
  */
 export function timelineSvg(timeline: Timeline): string {
   const { violation, lanes, faults } = timeline;
@@ -29,9 +29,9 @@ export function timelineSvg(timeline: Timeline): string {
   const drawing = [
     element("title", {}, text(`${violation.checker}${where}: ${violation.message}`)),
     element("style", {}, text(timelineStyle)),
-    element("rect", { class: "ground", width: WIDTH, height }),
-    words(`${violation.checker}${where}`, { x: 16, y: 24, class: "title" }),
-    words(violation.message, { x: 16, y: 46, class: "wrong-text" }),
+    element("rect", { class: "background", width: WIDTH, height }),
+    caption(`${violation.checker}${where}`, { x: 16, y: 24, class: "title" }),
+    caption(violation.message, { x: 16, y: 46, class: "wrong-text" }),
     ...faults.map((fault) => faultBand(fault, scale, bottom)),
     ...ticks(scale, bottom),
     ...lanes.map((lane, index) => laneGroup(lane, index, scale)),
@@ -49,7 +49,7 @@ export function timelineSvg(timeline: Timeline): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n${element("svg", root, ...drawing)}\n`;
 }
 
-/** Where a time is on the page. */
+/** Converts times to horizontal positions. */
 class Scale {
   readonly startNs: number;
   readonly endNs: number;
@@ -75,14 +75,14 @@ class Scale {
   }
 }
 
-interface Place {
+interface Position {
   readonly x: number;
   readonly y: number;
   readonly class?: string;
 }
 
-function words(said: string, place: Place): string {
-  return element("text", { ...place }, text(said));
+function caption(content: string, position: Position): string {
+  return element("text", { ...position }, text(content));
 }
 
 function faultBand(fault: Interval, scale: Scale, bottom: number): string {
@@ -112,12 +112,12 @@ function laneGroup(lane: Lane, index: number, scale: Scale): string {
     "g",
     {},
     element("title", {}, text(`${hold.hold}, process ${hold.process}`)),
-    words(labelOf(lane), label),
+    caption(labelOf(lane), label),
     ...shown.map((interval) => bar("possible", "may have the lock", interval)),
     ...believed.map((interval) => bar("believed", "relies on the lock", interval)),
     ...believed.map((interval) => tokenLabel(hold.token, scale.bar(interval), baseline)),
     ...lane.accesses.map((access) => accessMark(access, scale, barTop)),
-    diedNs === undefined ? "" : words("✕ died", { x: scale.x(diedNs) + 3, y: baseline }),
+    diedNs === undefined ? "" : caption("✕ crashed", { x: scale.x(diedNs) + 3, y: baseline }),
   );
 }
 
@@ -126,7 +126,7 @@ function accessMark({ operation, phase, atNs }: HistoryEvent, scale: Scale, top:
   return element("line", line, element("title", {}, text(`${operation} ${phase}`)));
 }
 
-/** Only where there is room for it. */
+/** Returns an empty string if the bar is too narrow for the token. */
 function tokenLabel(
   token: bigint | undefined,
   bar: { readonly x: number; readonly width: number },
@@ -135,7 +135,7 @@ function tokenLabel(
   const digits = `${token ?? ""}`;
   const shown = digits.length > 8 ? `…${digits.slice(-7)}` : digits;
   if (bar.width < 7 * shown.length + 8) return "";
-  return words(shown, { x: bar.x + 5, y, class: "token" });
+  return caption(shown, { x: bar.x + 5, y, class: "token" });
 }
 
 function labelOf({ hold }: Lane): string {
@@ -172,7 +172,7 @@ function ticks(scale: Scale, bottom: number): readonly string[] {
     const atNs = (first + index) * stepNs;
     const x = scale.x(atNs);
     const line = element("line", { class: "line", ...vertical(x, HEAD_HEIGHT - 6, bottom) });
-    const label = words(inMilliseconds(atNs), { x, y: bottom + 16, class: "faint tick" });
+    const label = caption(inMilliseconds(atNs), { x, y: bottom + 16, class: "faint tick" });
     return element("g", {}, line, label);
   });
 }
@@ -187,11 +187,11 @@ function legend(y: number): string {
     ["believed", "relies on the lock (its token)"],
     ["fault", "fault or pause"],
   ] as const;
-  const drawn = entries.flatMap(([kind, said], index) => {
+  const drawn = entries.flatMap(([kind, content], index) => {
     const x = LABEL_WIDTH + index * 230;
     return [
       element("rect", { class: kind, x, y: y - 11, width: 22, height: 12 }),
-      words(said, { x: x + 30, y, class: "faint" }),
+      caption(content, { x: x + 30, y, class: "faint" }),
     ];
   });
   return element("g", {}, ...drawn);

@@ -5,7 +5,7 @@ import type { Interval } from "../interval.ts";
 import { type BackendFacts, possessionsOf } from "../possession.ts";
 import type { Violation } from "../violation.ts";
 
-/** What there is to see of a violation: a stretch of time, and a lane for each hold in it. */
+/** The time range around a violation, with a lane for each hold in that range. */
 export interface Timeline extends Interval {
   readonly violation: Violation;
   readonly lanes: readonly Lane[];
@@ -14,24 +14,24 @@ export interface Timeline extends Interval {
 
 export interface Lane {
   readonly hold: Hold;
-  /** Whether the violation names it. */
+  /** Whether the violation has an event of this hold. */
   readonly isInvolved: boolean;
-  /** When it surely relied on the lock. */
+  /** The intervals in which the hold relied on the lock. */
   readonly believed: readonly Interval[];
-  /** When it may have had the lock on the backend. */
+  /** The interval in which the hold may have had the lock on the backend. */
   readonly possible: Interval | undefined;
-  /** When its process died, if that was while it may have had the lock. */
+  /** When the hold's process crashed, if that was within `possible`. */
   readonly diedNs: number | undefined;
-  /** Its calls to what the lock guards. */
+  /** The hold's reads and writes of the protected resource. */
   readonly accesses: readonly HistoryEvent[];
 }
 
 const LANES_MAX = 40;
-/** How much of the stretch is shown before and after it. */
+/** The margin on each side, as a fraction of the time range. */
 const PAD_SHARE = 0.15;
 const PAD_NS_MIN = 1e6;
 
-/** At most 40 lanes: those that the violation names, and then the ones nearest to its end. */
+/** Selects at most `LANES_MAX` holds: first the involved holds, then the holds nearest to the end of the range. */
 export function timelineOf(
   history: readonly HistoryEvent[],
   violation: Violation,
@@ -40,7 +40,7 @@ export function timelineOf(
   const conditions = conditionsOf(history);
   const involved = new Set(violation.events.map(({ hold }) => hold));
   const holds = holdsOf(history).filter(({ name }) => name === violation.name);
-  const stretch = stretchOf(violation, holds, involved);
+  const range = rangeOf(violation, holds, involved);
   const lanes = holds
     .map((hold): Lane => {
       const [possible] = possessionsOf(hold, conditions, facts);
@@ -49,38 +49,38 @@ export function timelineOf(
       const isInvolved = involved.has(hold.hold);
       return { hold, isInvolved, believed: hold.believed, possible, diedNs, accesses: [] };
     })
-    .filter(({ isInvolved, possible }) => isInvolved || overlaps(stretch)(possible));
-  const shown = nearest(lanes, stretch);
+    .filter(({ isInvolved, possible }) => isInvolved || overlaps(range)(possible));
+  const shown = nearest(lanes, range);
   const accesses = history.filter(
     ({ operation, name, atNs }) =>
       (operation === "write" || operation === "read") &&
       name === violation.name &&
-      isWithin(stretch, atNs),
+      isWithin(range, atNs),
   );
   return {
-    ...stretch,
+    ...range,
     violation,
     lanes: shown.map((lane) => ({
       ...lane,
       accesses: accesses.filter(({ hold }) => hold === lane.hold.hold),
     })),
-    faults: conditions.faults.filter(overlaps(stretch)),
+    faults: conditions.faults.filter(overlaps(range)),
   };
 }
 
-/** From the first event to the last, and as long as those involved relied on the lock or waited. */
-function stretchOf(
+/** The time range that covers the violation's events, and the waits and leases of the involved holds. */
+function rangeOf(
   { events }: Violation,
   holds: readonly Hold[],
   involved: ReadonlySet<string>,
 ): Interval {
   const times = events.map(({ atNs }) => atNs);
-  for (const { hold, believed, answered } of holds) {
+  for (const { hold, believed, completed } of holds) {
     if (!involved.has(hold)) continue;
     times.push(...believed.map(({ endNs }) => endNs).filter(Number.isFinite));
-    if (answered !== undefined) times.push(answered.atNs);
+    if (completed !== undefined) times.push(completed.atNs);
   }
-  // Not by spreading: a violation can have any number of events.
+  // `Math.min(...times)` would overflow the stack for a violation with many events.
   let [startNs, endNs] = [times[0] ?? 0, times[0] ?? 0];
   for (const atNs of times) {
     startNs = Math.min(startNs, atNs);
@@ -90,9 +90,9 @@ function stretchOf(
   return { startNs: startNs - padNs, endNs: endNs + padNs };
 }
 
-function overlaps(stretch: Interval): (interval: Interval | undefined) => boolean {
+function overlaps(range: Interval): (interval: Interval | undefined) => boolean {
   return (interval) =>
-    interval !== undefined && interval.startNs < stretch.endNs && stretch.startNs < interval.endNs;
+    interval !== undefined && interval.startNs < range.endNs && range.startNs < interval.endNs;
 }
 
 function isWithin({ startNs, endNs }: Interval, atNs = Number.NaN): boolean {

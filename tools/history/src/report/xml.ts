@@ -1,7 +1,7 @@
-/** Attributes in their order; undefined ones are left out. */
+/** Attributes are written in order, and undefined values are omitted. */
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** An element with its children, which are elements already. */
+/** Builds an element. The children must already be valid XML. */
 export function element(name: string, attributes: Attributes, ...children: string[]): string {
   const written = Object.entries(attributes).flatMap(([key, value]) =>
     value === undefined
@@ -20,7 +20,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": "&apos;",
 };
 
-/** Anybody's text as XML. What XML cannot hold, control characters and half pairs, becomes U+FFFD. */
+/** Escapes text for XML. Control characters and lone surrogates, which XML cannot represent, become U+FFFD. */
 export function text(value: string): string {
   return value
     .replaceAll(/[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu, "\u{FFFD}")

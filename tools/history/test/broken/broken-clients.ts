@@ -1,6 +1,12 @@
 import { type Lease, LockClient } from "../world/lock-client.ts";
 import type { LockRequest, LockServer } from "../world/lock-server.ts";
-import { alone, type BrokenProvider, LONG_TTL_MS, oneServer, times } from "./broken-provider.ts";
+import {
+  type BrokenProvider,
+  LONG_TTL_MS,
+  oneClient,
+  oneServer,
+  times,
+} from "./broken-provider.ts";
 
 class ChecksThenDeletes extends LockClient {
   override async release(lease: Lease): Promise<void> {
@@ -8,13 +14,13 @@ class ChecksThenDeletes extends LockClient {
     this.journal.note(lease, "release invoke");
     const [member] = this.members as readonly [LockServer];
     const request = this.request(lease.name, lease.hold, lease.holder);
-    const holder = await this.askOne(member, () => member.locks.get(lease.name)?.holder ?? "");
+    const holder = await this.sendTo(member, () => member.locks.get(lease.name)?.holder ?? "");
     if (holder !== lease.holder) {
       this.journal.note(lease, holder === undefined ? "release unknown" : "release fail");
       return;
     }
-    // Whoever has it by now: the check was some time ago.
-    const wasThere = await this.askOne(member, () => {
+    // Deletes the current holder's lock, which may have changed since the check.
+    const wasThere = await this.sendTo(member, () => {
       const present = member.locks.get(lease.name)?.holder ?? request.holder;
       return member.release({ ...request, holder: present });
     });
@@ -40,17 +46,17 @@ class AllowsNoDrift extends LockClient {
   }
 }
 
-class TellsTooLate extends LockClient {
+class NotifiesTooLate extends LockClient {
   protected override watch(lease: Lease): void {
-    // Once more a ttl in which the renewal may still succeed.
+    // Waits an extra TTL for a renewal to succeed.
     this.process.after(lease.deadlineMs + this.ttlMs - this.nowMs(), () => this.look(lease));
   }
 }
 
-/** Counts no time of its own: it has the lock until a renewal is refused. */
-export class BelievesTheServer extends LockClient {
+/** Has no deadline, and keeps its lease until a renewal is refused. */
+export class HasNoDeadline extends LockClient {
   protected override watch(): void {
-    // There is no deadline.
+    // The defect: no deadline timer is started.
   }
 
   protected override async renewal(lease: Lease): Promise<void> {
@@ -66,7 +72,7 @@ class DropsSilently extends LockClient {
   }
 }
 
-class RenewsForEver extends LockClient {
+class RenewsAfterLoss extends LockClient {
   protected override async renewal(lease: Lease): Promise<void> {
     if (lease.state === "released") return;
     await this.renew(lease);
@@ -74,15 +80,15 @@ class RenewsForEver extends LockClient {
   }
 }
 
-class TakesItAnew extends BelievesTheServer {
+class ReacquiresOnRenewal extends HasNoDeadline {
   protected override renewAt(member: LockServer, request: LockRequest, token: bigint): boolean {
     return member.renew(request, token) || member.acquire({ ...request, joins: false }).granted;
   }
 }
 
 class LeavesWhatTimedOut extends LockClient {
-  protected override giveBack(): void {
-    // The caller was told no, and that is all it wanted to know.
+  protected override releaseVotes(): void {
+    // The defect: an attempt with an unknown outcome is not released.
   }
 }
 
@@ -92,7 +98,7 @@ class IncrementsBefore extends LockClient {
   protected override async attempt(request: LockRequest): Promise<Lease | undefined> {
     const [member] = this.members as readonly [LockServer];
     if (!this.#tokens.has(request.waiter)) {
-      const token = await this.askOne(member, () => member.increment(request.name));
+      const token = await this.sendTo(member, () => member.increment(request.name));
       if (token === undefined) return undefined;
       this.#tokens.set(request.waiter, token);
     }
@@ -107,22 +113,22 @@ class IncrementsBefore extends LockClient {
 class IncrementsAfterwards extends LockClient {
   protected override async attempt(request: LockRequest): Promise<Lease | undefined> {
     const [member] = this.members as readonly [LockServer];
-    const vote = await this.askOne(member, () => member.acquire({ ...request, proposal: 0n }));
+    const vote = await this.sendTo(member, () => member.acquire({ ...request, proposal: 0n }));
     if (vote?.granted !== true) {
-      this.noteInLine(request, [vote]);
-      if (vote === undefined) this.makeGood(request, this.members);
+      this.noteQueued(request, [vote]);
+      if (vote === undefined) this.releaseUntilConfirmed(request, this.members);
       return undefined;
     }
     const sentMs = this.nowMs();
-    const token = await this.askOne(member, () => member.increment(request.name));
+    const token = await this.sendTo(member, () => member.increment(request.name));
     if (token !== undefined) return this.lease(request, token, this.deadlineOf(sentMs));
-    this.makeGood(request, this.members);
+    this.releaseUntilConfirmed(request, this.members);
     return undefined;
   }
 }
 
-/** Looks again only when it is told to. */
-export class WaitsToBeTold extends LockClient {
+/** Retries only after a notification, and never polls. */
+export class NeverPolls extends LockClient {
   protected override turn(request: LockRequest, leftMs: number): Promise<void> {
     return this.hint(request, leftMs);
   }
@@ -130,9 +136,9 @@ export class WaitsToBeTold extends LockClient {
 
 class JoinsAfterwards extends LockClient {
   protected override async turn(request: LockRequest, leftMs: number): Promise<void> {
-    // The place in line is taken by a command of its own, after the answer that there is a holder.
+    // Joins the queue with a second command, after the refusal.
     const [member] = this.members as readonly [LockServer];
-    await this.askOne(member, () => member.join(request));
+    await this.sendTo(member, () => member.join(request));
     await this.hint(request, leftMs);
   }
 
@@ -141,7 +147,7 @@ class JoinsAfterwards extends LockClient {
   }
 }
 
-class LooksSeldom extends LockClient {
+class PollsRarely extends LockClient {
   override request(name: string, waiter: string, holder: string): LockRequest {
     return { ...super.request(name, waiter, holder), joins: false };
   }
@@ -152,7 +158,7 @@ class LooksSeldom extends LockClient {
 }
 
 class WaitsForEveryAnswer extends LockClient {
-  protected override askOne<Reply>(
+  protected override sendTo<Reply>(
     member: LockServer,
     question: () => Reply,
   ): Promise<Reply | undefined> {
@@ -160,18 +166,18 @@ class WaitsForEveryAnswer extends LockClient {
   }
 }
 
-class IgnoresTheWin extends LockClient {
+class IgnoresLateGrant extends LockClient {
   protected override async attempt(request: LockRequest): Promise<Lease | undefined> {
     const isOver = this.process.sleep(4).then(() => undefined);
     return await Promise.race([super.attempt(request), isOver]);
   }
 }
 
-/** Faults of the client's side: clocks, renewal, waiting and what is in doubt. */
+/** Client defects in clocks, renewal, waiting and the cleanup of unknown outcomes. */
 export const brokenClients: readonly BrokenProvider[] = [
   {
     id: "owner-check-apart",
-    fault: "a release asks who has the lock, and then deletes it with a second command",
+    fault: "a release reads the holder, and deletes the lock with a second command",
     caughtBy: "exclusion",
     scenario: oneServer(times(16, "hold-some")),
     implementation: { Client: ChecksThenDeletes },
@@ -192,57 +198,57 @@ export const brokenClients: readonly BrokenProvider[] = [
   },
   {
     id: "no-drift",
-    fault: "the validity is the whole ttl, as if all clocks ran alike",
+    fault: "the validity is the whole TTL, with no allowance for clock drift",
     caughtBy: "exclusion",
     scenario: oneServer(times(12, "pause"), LONG_TTL_MS),
     implementation: { Client: AllowsNoDrift },
   },
   {
     id: "told-late",
-    fault:
-      "the holder is told of the loss when the last attempt to renew has failed, a ttl too late",
+    fault: "the holder is notified of the loss one TTL after its deadline",
     caughtBy: "loss-told",
     scenario: oneServer(times(4, "lose-replies")),
-    implementation: { Client: TellsTooLate },
+    implementation: { Client: NotifiesTooLate },
   },
   {
     id: "never-told",
-    fault: "a lost lock is dropped without telling its holder",
+    fault: "a lost lock is dropped without notifying its holder",
     caughtBy: "loss-told",
     scenario: oneServer(times(4, "hold-requests")),
     implementation: { Client: DropsSilently },
   },
   {
     id: "renewed-after-loss",
-    fault: "the renewal goes on after the holder was told of the loss",
+    fault: "renewal continues after the loss was reported",
     caughtBy: "ownership",
     scenario: oneServer(times(16, "lose-replies")),
-    implementation: { Client: RenewsForEver },
+    implementation: { Client: RenewsAfterLoss },
   },
   {
     id: "taken-anew",
-    fault: "a renewal that finds the lock gone takes it again, as if it had never been lost",
+    fault: "a renewal that finds the lock gone acquires it again and reports success",
     caughtBy: "ownership",
     scenario: oneServer(times(12, "pause")),
-    implementation: { Client: TakesItAnew },
+    implementation: { Client: ReacquiresOnRenewal },
   },
   {
     id: "residue-of-a-timeout",
     fault: "an attempt that timed out after it took effect is never released",
     caughtBy: "availability",
-    scenario: alone(oneServer(times(3, "lose-replies"), LONG_TTL_MS)),
+    scenario: oneClient(oneServer(times(3, "lose-replies"), LONG_TTL_MS)),
     implementation: { Client: LeavesWhatTimedOut },
   },
   {
     id: "token-before",
-    fault: "the token is taken by a command before, in the order of asking and not of holding",
+    fault: "a separate command issues the token before the grant, so tokens follow request order",
     caughtBy: "linearizability",
     scenario: oneServer(times(4, "pause")),
     implementation: { Client: IncrementsBefore },
   },
   {
     id: "token-afterwards",
-    fault: "the token is taken by a command afterwards, and a stale holder gets the larger one",
+    fault:
+      "a separate command issues the token after the grant, so a stale holder can get a higher token",
     caughtBy: "fenced-resource",
     scenario: oneServer(times(16, "pause")),
     implementation: { Client: IncrementsAfterwards },
@@ -250,30 +256,30 @@ export const brokenClients: readonly BrokenProvider[] = [
   {
     id: "hint-missed",
     fault:
-      "the answer that somebody has the lock and the place in line are two commands; what is released between them wakes nobody",
+      "the attempt and joining the queue are two commands, so a release between them wakes no waiter",
     caughtBy: "lost-wake-up",
     scenario: oneServer([]),
     implementation: { Client: JoinsAfterwards },
   },
   {
     id: "seldom-polled",
-    fault: "waiters are not told of a release, and look for it seldom",
+    fault: "waiters are not notified of a release, and poll rarely",
     caughtBy: "hand-off",
     scenario: oneServer([]),
-    implementation: { Client: LooksSeldom },
+    implementation: { Client: PollsRarely },
   },
   {
     id: "hung-with-its-member",
-    fault: "an attempt has no time limit of its own",
+    fault: "an attempt has no timeout",
     caughtBy: "termination",
     scenario: oneServer(times(3, "lose-replies")),
     implementation: { Client: WaitsForEveryAnswer },
   },
   {
     id: "win-ignored",
-    fault: "the wait ends while the grant is on its way, and nobody has the lock",
+    fault: "the wait ends while the grant is in flight, and the lock is never released",
     caughtBy: "availability",
-    scenario: alone(oneServer([], LONG_TTL_MS)),
-    implementation: { Client: IgnoresTheWin },
+    scenario: oneClient(oneServer([], LONG_TTL_MS)),
+    implementation: { Client: IgnoresLateGrant },
   },
 ];

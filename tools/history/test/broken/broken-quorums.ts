@@ -1,6 +1,6 @@
 import { LockClient } from "../world/lock-client.ts";
 import type { LockRequest, LockServer } from "../world/lock-server.ts";
-import { BelievesTheServer } from "./broken-clients.ts";
+import { HasNoDeadline } from "./broken-clients.ts";
 import { type BrokenProvider, LONG_TTL_MS, threeServers, times } from "./broken-provider.ts";
 
 class TakesOneVote extends LockClient {
@@ -10,8 +10,8 @@ class TakesOneVote extends LockClient {
 }
 
 class KeepsItsVotes extends LockClient {
-  protected override giveBack(): void {
-    // What was granted without a quorum stays until its ttl.
+  protected override releaseVotes(): void {
+    // The defect: the votes of a failed attempt remain until they expire.
   }
 }
 
@@ -21,7 +21,7 @@ class RenewsWithOne extends LockClient {
   }
 }
 
-class CountsReCreatedKeys extends BelievesTheServer {
+class CountsReCreatedKeys extends HasNoDeadline {
   protected override renewAt(member: LockServer, request: LockRequest, token: bigint): boolean {
     return member.renew(request, token) || member.acquire(request).granted;
   }
@@ -33,7 +33,7 @@ class WritesNothingBack extends LockClient {
   }
 }
 
-/** Faults of a lock over several servers. */
+/** Defects of the quorum algorithm. */
 export const brokenQuorums: readonly BrokenProvider[] = [
   {
     id: "one-of-three",
@@ -70,14 +70,14 @@ export const brokenQuorums: readonly BrokenProvider[] = [
   },
   {
     id: "renewed-by-a-minority",
-    fault: "a renewal that one member answers prolongs the validity",
+    fault: "a renewal that one member confirms extends the lease",
     caughtBy: "exclusion",
     scenario: threeServers([...times(4, "restart"), ...times(6, "cut-off")]),
     implementation: { Client: RenewsWithOne },
   },
   {
     id: "re-created-keys-counted",
-    fault: "a renewal counts members on which it had to take the lock anew",
+    fault: "a renewal counts members on which it had to recreate the lock",
     caughtBy: "ownership",
     scenario: threeServers(times(12, "pause")),
     implementation: { Client: CountsReCreatedKeys },

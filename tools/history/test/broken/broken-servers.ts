@@ -1,15 +1,15 @@
 import { type Answer, type Lock, type LockRequest, LockServer } from "../world/lock-server.ts";
-import { BelievesTheServer, WaitsToBeTold } from "./broken-clients.ts";
+import { HasNoDeadline, NeverPolls } from "./broken-clients.ts";
 import {
-  alone,
   type BrokenProvider,
   LONG_TTL_MS,
+  oneClient,
   oneServer,
   threeServers,
   times,
 } from "./broken-provider.ts";
 
-class ReleasesForAnybody extends LockServer {
+class ReleasesAnyHolder extends LockServer {
   override release({ name }: LockRequest): boolean {
     if (!this.locks.has(name)) return false;
     this.free(name);
@@ -17,7 +17,7 @@ class ReleasesForAnybody extends LockServer {
   }
 }
 
-class RenewsForAnybody extends LockServer {
+class RenewsAnyHolder extends LockServer {
   override renew({ name, ttlMs }: LockRequest): boolean {
     const lock = this.locks.get(name);
     if (lock !== undefined) this.expire(name, lock, ttlMs);
@@ -56,7 +56,7 @@ class TakesTokensFromClocks extends LockServer {
   }
 }
 
-class ForgetsWhoLeft extends LockServer {
+class KeepsNoTombstones extends LockServer {
   override release(request: LockRequest): boolean {
     const wasMine = super.release(request);
     this.tombstones.clear();
@@ -70,7 +70,7 @@ class LetsNewcomersPass extends LockServer {
   }
 }
 
-class HandsOnTwice extends LockServer {
+class HandsOffTwice extends LockServer {
   readonly #called = new Set<string>();
 
   override acquire(request: LockRequest): Answer {
@@ -79,16 +79,16 @@ class HandsOnTwice extends LockServer {
     return { granted: true, token: this.grant(request) };
   }
 
-  protected override callFirst(name: string): void {
+  protected override notifyFirst(name: string): void {
     const first = this.lines.get(name)?.[0];
     if (first !== undefined && !this.locks.has(name)) this.#called.add(first.waiter);
-    super.callFirst(name);
+    super.notifyFirst(name);
   }
 }
 
 class WaitsForTheDead extends LockServer {
   override leave(name: string, waiter: string): void {
-    // Only who takes the lock leaves the line: nobody is dropped for not coming.
+    // The defect: a waiter leaves the queue only by acquiring, so a crashed waiter stays.
     if (this.locks.has(name)) super.leave(name, waiter);
   }
 }
@@ -114,32 +114,32 @@ class VotesAtOnce extends LockServer {
   }
 }
 
-/** Faults of the server's side: scripts, keys, lines and counters. */
+/** Server defects in scripts, expiry, queues and counters. */
 export const brokenServers: readonly BrokenProvider[] = [
   {
     id: "release-for-anybody",
-    fault: "a release deletes the lock, whoever has it by now",
+    fault: "a release deletes the lock without checking the holder",
     caughtBy: "ownership",
     scenario: oneServer(times(3, "pause")),
-    implementation: { Server: ReleasesForAnybody },
+    implementation: { Server: ReleasesAnyHolder },
   },
   {
     id: "renew-for-anybody",
-    fault: "a renewal prolongs the lock, whoever has it by now, and its holder asks nothing else",
+    fault: "a renewal extends the lock without checking the holder, and the client has no deadline",
     caughtBy: "ownership",
     scenario: oneServer(times(4, "pause")),
-    implementation: { Server: RenewsForAnybody, Client: BelievesTheServer },
+    implementation: { Server: RenewsAnyHolder, Client: HasNoDeadline },
   },
   {
     id: "renewal-re-creates",
-    fault: "a renewal that arrives after the release makes the lock again",
+    fault: "a renewal that arrives after the release recreates the lock",
     caughtBy: "lost-wake-up",
-    scenario: alone(oneServer(times(2, "hold-some"), LONG_TTL_MS)),
+    scenario: oneClient(oneServer(times(2, "hold-some"), LONG_TTL_MS)),
     implementation: { Server: RenewsWhatIsGone },
   },
   {
     id: "tokens-in-memory",
-    fault: "the tokens begin anew when the server restarts",
+    fault: "the token counter is reset when the server restarts",
     caughtBy: "fencing-order",
     scenario: oneServer(times(2, "restart")),
     implementation: { Server: CountsTokensInMemory },
@@ -153,49 +153,49 @@ export const brokenServers: readonly BrokenProvider[] = [
   },
   {
     id: "no-tombstone",
-    fault: "an acquire that arrives after its release takes the lock, and nobody has it",
+    fault: "an acquire that arrives after its release takes the lock, which is never released",
     caughtBy: "availability",
-    scenario: alone(oneServer(times(2, "hold-some"), LONG_TTL_MS)),
-    implementation: { Server: ForgetsWhoLeft },
+    scenario: oneClient(oneServer(times(2, "hold-some"), LONG_TTL_MS)),
+    implementation: { Server: KeepsNoTombstones },
   },
   {
     id: "fair-in-name",
-    fault: "a newcomer that comes at the right moment passes those in line",
+    fault: "a new request can overtake the queue",
     caughtBy: "fifo",
     scenario: oneServer([]),
     implementation: { Server: LetsNewcomersPass },
   },
   {
     id: "handed-on-twice",
-    fault: "the lock is handed on again when the first in line is slow, who comes all the same",
+    fault: "a slow first waiter still gets the lock after it was offered to the next waiter",
     caughtBy: "exclusion",
     scenario: oneServer(times(4, "pause")),
-    implementation: { Server: HandsOnTwice },
+    implementation: { Server: HandsOffTwice },
   },
   {
     id: "dead-first-in-line",
-    fault: "a waiter that died keeps its place in line",
+    fault: "a crashed waiter stays in the queue",
     caughtBy: "lost-wake-up",
     scenario: oneServer(times(2, "crash")),
     implementation: { Server: WaitsForTheDead },
   },
   {
     id: "expired-unnoticed",
-    fault: "an expired lock is dropped when somebody asks, and waiters ask when they are told",
+    fault: "an expired lock is removed only by a request, and waiters never poll",
     caughtBy: "crash-hand-off",
     scenario: oneServer(times(3, "crash")),
-    implementation: { Server: ExpiresWhenAsked, Client: WaitsToBeTold },
+    implementation: { Server: ExpiresWhenAsked, Client: NeverPolls },
   },
   {
     id: "ttl-set-later",
-    fault: "the ttl is set by a second command, which a dead holder never sends",
+    fault: "the TTL is set by a second command, which a crashed holder never sends",
     caughtBy: "leaks",
     scenario: oneServer(times(2, "crash")),
     implementation: { Server: SetsTtlWithTheRenewal },
   },
   {
     id: "restarted-member-votes",
-    fault: "a member that restarted without memory votes at once",
+    fault: "a member that lost its data in a restart votes immediately",
     caughtBy: "exclusion",
     scenario: threeServers([...times(3, "restart"), ...times(3, "cut-off")]),
     implementation: { Server: VotesAtOnce },

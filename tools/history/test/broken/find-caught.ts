@@ -6,8 +6,8 @@ import type { BrokenProvider } from "./broken-provider.ts";
 const SEEDS_MAX = 40;
 
 /**
- * Plays the scenario with one seed after the other until the checker that has to notice the broken provider
- * does, and tells that seed; undefined when none does. Throws when a checker blames the correct one on the way.
+ * Returns the first seed for which the expected checker detects the broken provider, or undefined if there is none.
+ * Throws if a checker reports the correct provider for any of those seeds.
  */
 export async function findCaught(broken: BrokenProvider): Promise<number | undefined> {
   const { scenario, implementation, caughtBy } = broken;
@@ -22,5 +22,5 @@ export async function findCaught(broken: BrokenProvider): Promise<number | undef
 }
 
 function describe({ checker, message }: Violation): string {
-  return `${checker} blames a correct lock: ${message}`;
+  return `${checker} reported a correct lock: ${message}`;
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { faults, type Scenario } from "./scenario.ts";
 
-/** Any scenario that a test has the time for. */
+/** Random scenarios that are small enough to run quickly. */
 export const arbitraryScenario: fc.Arbitrary<Scenario> = fc.record({
   members: fc.constantFrom(1, 3, 5),
   clients: fc.integer({ min: 1, max: 6 }),

@@ -6,8 +6,8 @@ import type { Fault, Scenario } from "./scenario.ts";
 import type { User } from "./user.ts";
 import type { World } from "./world.ts";
 
-/** What there is to break. */
-export interface Stage {
+/** The parts of a run that faults can affect. */
+export interface FaultTargets {
   readonly world: World;
   readonly journal: Journal;
   readonly network: Network;
@@ -18,19 +18,19 @@ export interface Stage {
 const HOUR_MS = 3_600_000;
 const START_TTLS_MAX = 7;
 
-/** Breaks things at times chosen by chance, and mends them. */
+/** Injects the scenario's faults at random times, and ends them. */
 export class FaultPlan {
-  readonly #stage: Stage;
+  readonly #targets: FaultTargets;
   readonly #scenario: Scenario;
 
-  constructor(stage: Stage, scenario: Scenario) {
-    this.#stage = stage;
+  constructor(targets: FaultTargets, scenario: Scenario) {
+    this.#targets = targets;
     this.#scenario = scenario;
   }
 
   async run(): Promise<void> {
-    const { world } = this.#stage;
-    // The first restarts of members are one after the other: a quorum bears one at a time.
+    const { world } = this.#targets;
+    // Restarts are spaced out, because a quorum tolerates only one at a time.
     let restartMs = 0;
     const all = this.#scenario.faults.map(async (fault, index) => {
       let startMs = world.between(0, START_TTLS_MAX * this.#scenario.ttlMs);
@@ -39,13 +39,13 @@ export class FaultPlan {
         restartMs = startMs + 4 * this.#scenario.ttlMs;
       }
       await this.#until(startMs);
-      await this.#break(fault, `fault-${index}`);
+      await this.#inject(fault, `fault-${index}`);
     });
     await Promise.all(all);
   }
 
-  async #break(fault: Fault, id: string): Promise<void> {
-    const { world, journal, users, members } = this.#stage;
+  async #inject(fault: Fault, id: string): Promise<void> {
+    const { world, journal, users, members } = this.#targets;
     const { ttlMs } = this.#scenario;
     const user = world.pick(users);
     const member = world.pick(members);
@@ -77,7 +77,7 @@ export class FaultPlan {
   }
 
   #links(fault: Fault, client: Process, member: LockServer): readonly LinkFault[] {
-    const { world, members } = this.#stage;
+    const { world, members } = this.#targets;
     const untilMs = world.nowMs + world.between(0.3, 1.5) * this.#scenario.ttlMs;
     const all = members.map(({ process }) => process);
     switch (fault) {
@@ -98,7 +98,7 @@ export class FaultPlan {
   }
 
   async #disturb(links: readonly LinkFault[], id: string): Promise<void> {
-    const { journal, network } = this.#stage;
+    const { journal, network } = this.#targets;
     const [first] = links;
     if (first === undefined) return;
     journal.fact("fault", first.from.name, id);
@@ -109,6 +109,6 @@ export class FaultPlan {
   }
 
   #until(atMs: number): Promise<void> {
-    return new Promise((resolve) => this.#stage.world.at(atMs, resolve));
+    return new Promise((resolve) => this.#targets.world.at(atMs, resolve));
   }
 }

@@ -3,12 +3,12 @@ import { MemoryRecorder } from "../../src/recorder.ts";
 import type { Process } from "./process.ts";
 import type { World } from "./world.ts";
 
-/** What an entry says besides who, what and when. */
+/** The optional fields of an event. */
 export type Details = Partial<
   Pick<HistoryEvent, "token" | "ttlMs" | "validUntilNs" | "value" | "detail">
 >;
 
-/** Writes the history of a run from outside of the locks, so that a broken one cannot embellish it. */
+/** Records the history of a run. */
 export class Journal {
   readonly #recorder: MemoryRecorder;
 
@@ -20,7 +20,7 @@ export class Journal {
     return this.#recorder.events;
   }
 
-  /** A call of a holder, or what it is told. */
+  /** Records a holder's call or notification. */
   note(
     {
       process,
@@ -35,7 +35,7 @@ export class Journal {
     this.#recorder.record({ process: client, client, hold, name, operation, phase, ...details });
   }
 
-  /** Something that happens to a process, or to what is between processes. */
+  /** Records a crash, pause or fault. */
   fact(operation: Operation, process: string, hold = ""): void {
     this.#recorder.record({ process, client: "", hold, name: "", operation, phase: "ok" });
   }

@@ -3,7 +3,6 @@ import type { Answer, LockRequest, LockServer } from "./lock-server.ts";
 import type { Network } from "./network.ts";
 import type { Process } from "./process.ts";
 
-/** What a client is made of. */
 export interface ClientParts {
   readonly process: Process;
   readonly members: readonly LockServer[];
@@ -12,19 +11,19 @@ export interface ClientParts {
   readonly ttlMs: number;
 }
 
-/** A grant as its holder sees it. */
+/** The client's view of a grant. */
 export interface Lease {
   readonly hold: string;
   readonly holder: string;
   readonly name: string;
   readonly process: Process;
   readonly token: bigint;
-  /** By the process's monotonic clock. */
+  /** On the process's monotonic clock. */
   deadlineMs: number;
   state: "held" | "lost" | "released";
 }
 
-/** A member's answer; undefined when there was none in time. */
+/** The response of each member, or undefined after a timeout. */
 type Votes<Reply> = readonly (Reply | undefined)[];
 
 const ATTEMPT_MS = 60;
@@ -34,9 +33,9 @@ const MARGIN_MS = 5;
 const DRIFT_MS = 2;
 
 /**
- * A correct client of one server, or of several as a quorum: attempts with a new holder each, which are
- * made good when their outcome is unknown; validity by the monotonic clock from the first send, less
- * drift and margin; renewal; a loss that is told by the deadline without the network.
+ * A correct client for one server or a quorum. Each attempt has a new holder ID, and is released if its outcome is
+ * unknown. Validity starts when the request is sent, on the monotonic clock, and allows for drift. A loss is reported
+ * by the deadline, even without a network.
  */
 export class LockClient {
   readonly process: Process;
@@ -44,11 +43,11 @@ export class LockClient {
   readonly journal: Journal;
   readonly ttlMs: number;
   readonly #network: Network;
-  /** For each hold, the attempts that may still have to be made good. */
+  /** For each hold, the cleanups of its attempts with unknown outcomes. */
   readonly #doubts = new Map<string, Promise<boolean>[]>();
-  /** Ends the pause of a waiter. */
+  /** For each waiter, the function that ends its delay. */
   readonly #hints = new Map<string, () => void>();
-  /** Waiters that got a hint since their last attempt began. */
+  /** Waiters that were notified since their last attempt began. */
   readonly #hinted = new Set<string>();
 
   constructor({ process, members, network, journal, ttlMs }: ClientParts) {
@@ -63,27 +62,27 @@ export class LockClient {
     return Math.floor(this.members.length / 2) + 1;
   }
 
-  /** How many members have to renew. */
+  /** The number of members that must confirm a renewal. */
   protected get renewQuorum(): number {
     return this.quorum;
   }
 
-  /** What its deadlines are counted on. */
+  /** The clock for deadlines. */
   protected nowMs(): number {
     return this.process.monotonicMs();
   }
 
-  /** Until when the lease says that it is valid. */
+  /** Converts the lease's deadline to the history's clock. */
   protected validUntilNs({ deadlineMs }: Lease): number {
     return this.process.trueNs(this.process.monotonicMs() + deadlineMs - this.nowMs());
   }
 
-  /** Whether a quorum has become impossible. */
-  protected isNo(count: number): boolean {
+  /** Whether this number of refusals makes a quorum impossible. */
+  protected preventsQuorum(count: number): boolean {
     return count > this.members.length - this.quorum;
   }
 
-  /** Waits for the lock; undefined when `waitMs` passed first. */
+  /** Waits for the lock. Returns undefined after `waitMs`. */
   async acquire(name: string, hold: string, waitMs: number): Promise<Lease | undefined> {
     const { process } = this;
     const caller = { process, hold, name };
@@ -116,11 +115,11 @@ export class LockClient {
     return { name, holder, ttlMs, proposal, waiter, joins: this.members.length === 1, from, hint };
   }
 
-  /** One try at all members; a quorum that does not come about is given back. */
+  /** Makes one attempt on all members, and releases the votes if there is no quorum. */
   protected async attempt(request: LockRequest): Promise<Lease | undefined> {
     const sentMs = this.nowMs();
     this.#hinted.delete(request.waiter);
-    const votes = await this.ask(
+    const votes = await this.sendToAll(
       (member) => member.acquire(request),
       ({ granted }) => granted,
     );
@@ -129,12 +128,12 @@ export class LockClient {
     const isTaken = tokens.length >= this.quorum && (await this.agreed(request, votes, token));
     const deadlineMs = this.deadlineOf(sentMs);
     if (isTaken && this.nowMs() < deadlineMs) return this.lease(request, token, deadlineMs);
-    this.noteInLine(request, votes);
-    this.giveBack(request, votes);
+    this.noteQueued(request, votes);
+    this.releaseVotes(request, votes);
     return undefined;
   }
 
-  /** Where the members said different tokens, the largest is written to a quorum before it counts. */
+  /** If the members returned different tokens, writes the highest token to a quorum before the lease begins. */
   protected async agreed(
     request: LockRequest,
     votes: Votes<Answer>,
@@ -142,7 +141,7 @@ export class LockClient {
   ): Promise<boolean> {
     const tokens = votes.flatMap((vote) => (vote?.granted === true ? [vote.token] : []));
     if (tokens.every((other) => other === token)) return true;
-    const raised = await this.ask(
+    const raised = await this.sendToAll(
       (member) => member.renew(request, token),
       (isMine) => isMine,
     );
@@ -154,24 +153,24 @@ export class LockClient {
     return { hold: waiter, holder, name, process, token, deadlineMs, state: "held" };
   }
 
-  /** By the monotonic clock, from before the request left, less what the clocks may differ by. */
+  /** The deadline counts from before the request was sent, and allows for clock drift. */
   protected deadlineOf(sentMs: number): number {
     return sentMs + this.ttlMs * 0.99 - DRIFT_MS - MARGIN_MS;
   }
 
-  /** Everybody who may have granted is told that nobody wants it; a refusal leaves nothing. */
-  protected giveBack(request: LockRequest, votes: Votes<Answer>): void {
+  /** Releases the attempt on every member that did not refuse it. */
+  protected releaseVotes(request: LockRequest, votes: Votes<Answer>): void {
     const doubtful = this.members.filter((_, index) => votes[index]?.granted !== false);
-    if (doubtful.length > 0) this.makeGood(request, doubtful);
+    if (doubtful.length > 0) this.releaseUntilConfirmed(request, doubtful);
   }
 
-  /** Repeats the release until every one of these members has answered. */
-  protected makeGood(request: LockRequest, members: readonly LockServer[]): void {
+  /** Retries the release until each of these members has responded. */
+  protected releaseUntilConfirmed(request: LockRequest, members: readonly LockServer[]): void {
     const doubts = this.#doubts.get(request.waiter) ?? [];
     this.#doubts.set(request.waiter, doubts);
     const all = members.map(async (member): Promise<boolean> => {
       for (;;) {
-        const answer = await this.askOne(member, () => member.release(request));
+        const answer = await this.sendTo(member, () => member.release(request));
         if (answer !== undefined) return answer;
         await this.process.sleep(RETRY_MS);
       }
@@ -181,13 +180,13 @@ export class LockClient {
     doubts.push(Promise.all(all).then(isQuorum));
   }
 
-  /** Until it may be its turn, or until it is time to look again. */
+  /** Waits for a notification or until the next poll. */
   protected turn(request: LockRequest, leftMs: number): Promise<void> {
     const pauseMs = request.joins ? POLL_MS : this.process.world.between(10, 80);
     return this.hint(request, Math.min(pauseMs, leftMs));
   }
 
-  /** Until a hint came since the last attempt began, at most so long. */
+  /** Waits at most `waitMsMax` for a notification, including any that arrived during the last attempt. */
   protected async hint({ waiter }: LockRequest, waitMsMax: number): Promise<void> {
     if (this.#hinted.has(waiter)) return;
     await new Promise<void>((resolve) => {
@@ -197,7 +196,7 @@ export class LockClient {
     this.#hints.delete(waiter);
   }
 
-  /** The wait is over: what is in doubt is made good, and until then the outcome is unknown. */
+  /** Ends a wait. The outcome is unknown until every cleanup has finished. */
   protected async giveUp(caller: {
     readonly process: Process;
     readonly hold: string;
@@ -206,7 +205,7 @@ export class LockClient {
     const { hold, name } = caller;
     const [lead] = this.members;
     if (this.members.length === 1 && lead !== undefined) {
-      await this.askOne(lead, () => lead.leave(name, hold) ?? true);
+      await this.sendTo(lead, () => lead.leave(name, hold) ?? true);
     }
     const doubts = this.#doubts.get(hold) ?? [];
     const settled = Promise.all(doubts);
@@ -218,7 +217,7 @@ export class LockClient {
     this.journal.note(caller, wasOurs ? "release ok" : "release fail");
   }
 
-  /** Renews in time and tells the loss in time, until the lease is over. */
+  /** Starts the renewal and deadline timers of a lease. */
   protected keep(lease: Lease): void {
     this.watch(lease);
     this.process.after(this.ttlMs / 3, () => void this.renewal(lease));
@@ -251,7 +250,7 @@ export class LockClient {
     const sentMs = this.nowMs();
     const request = this.request(lease.name, lease.hold, lease.holder);
     journal.note(lease, "renew invoke");
-    const votes = await this.ask(
+    const votes = await this.sendToAll(
       (member) => this.renewAt(member, request, lease.token),
       (isMine) => isMine,
     );
@@ -260,7 +259,7 @@ export class LockClient {
       journal.note(lease, "renew ok", { validUntilNs: this.validUntilNs(lease) });
       return "renewed";
     }
-    const isRefused = this.isNo(votes.filter((isMine) => isMine === false).length);
+    const isRefused = this.preventsQuorum(votes.filter((isMine) => isMine === false).length);
     journal.note(lease, isRefused ? "renew fail" : "renew unknown");
     return isRefused ? "refused" : "unknown";
   }
@@ -279,57 +278,61 @@ export class LockClient {
     const request = this.request(lease.name, lease.hold, lease.holder);
     lease.state = lease.state === "held" ? "released" : lease.state;
     this.journal.note(lease, "release invoke");
-    const votes = await this.ask(
+    const votes = await this.sendToAll(
       (member) => this.releaseAt(member, request),
       (wasMine) => wasMine,
     );
     const count = (reply: boolean): number => votes.filter((vote) => vote === reply).length;
     if (count(true) >= this.quorum) this.journal.note(lease, "release ok");
-    else this.journal.note(lease, this.isNo(count(false)) ? "release fail" : "release unknown");
+    else
+      this.journal.note(
+        lease,
+        this.preventsQuorum(count(false)) ? "release fail" : "release unknown",
+      );
     const silent = this.members.filter((_, index) => votes[index] === undefined);
-    if (silent.length > 0) this.makeGood(request, silent);
+    if (silent.length > 0) this.releaseUntilConfirmed(request, silent);
   }
 
   protected releaseAt(member: LockServer, request: LockRequest): boolean {
     return member.release(request);
   }
 
-  /** Resolves with what all said, or as soon as a quorum said yes or cannot do so any more. */
-  protected ask<Reply>(
-    question: (member: LockServer) => Reply,
+  /** Sends a request to all members. Resolves as soon as a quorum has accepted it or a quorum is impossible. */
+  protected sendToAll<Reply>(
+    operation: (member: LockServer) => Reply,
     isYes: (reply: Reply) => boolean,
   ): Promise<Votes<Reply>> {
     const votes: (Reply | undefined)[] = this.members.map(() => undefined);
     return new Promise((resolve) => {
       let [yes, no] = [0, 0];
       for (const [index, member] of this.members.entries()) {
-        void this.askOne(member, () => question(member)).then((reply) => {
+        void this.sendTo(member, () => operation(member)).then((reply) => {
           votes[index] = reply;
           if (reply !== undefined && isYes(reply)) yes += 1;
           else no += 1;
-          if (yes >= this.quorum || this.isNo(no)) resolve([...votes]);
+          if (yes >= this.quorum || this.preventsQuorum(no)) resolve([...votes]);
         });
       }
     });
   }
 
-  /** Undefined when there was no answer within the time of an attempt. */
-  protected askOne<Reply>(member: LockServer, question: () => Reply): Promise<Reply | undefined> {
+  /** Sends a request to one member. Resolves with undefined after a timeout. */
+  protected sendTo<Reply>(member: LockServer, operation: () => Reply): Promise<Reply | undefined> {
     const limit = this.process.sleep(ATTEMPT_MS).then(() => undefined);
-    return Promise.race([this.exchange(member, question), limit]);
+    return Promise.race([this.exchange(member, operation), limit]);
   }
 
-  protected exchange<Reply>(member: LockServer, question: () => Reply): Promise<Reply> {
+  protected exchange<Reply>(member: LockServer, operation: () => Reply): Promise<Reply> {
     const [here, there] = [this.process, member.process];
     return new Promise((resolve) => {
       this.#network.send(here, there, () => {
-        const reply = question();
+        const reply = operation();
         this.#network.send(there, here, () => resolve(reply));
       });
     });
   }
 
-  protected noteInLine({ waiter, name }: LockRequest, votes: Votes<Answer>): void {
+  protected noteQueued({ waiter, name }: LockRequest, votes: Votes<Answer>): void {
     const [vote] = votes;
     if (this.members.length > 1 || vote?.granted !== false || vote.why !== "held") return;
     this.journal.note({ process: this.process, hold: waiter, name }, "wait ok");

@@ -1,16 +1,15 @@
 import type { Network } from "./network.ts";
 import type { Process } from "./process.ts";
 
-/** What a client asks for. */
 export interface LockRequest {
   readonly name: string;
   readonly holder: string;
   readonly ttlMs: number;
-  /** The token that the client proposes, in microseconds of its own clock. */
+  /** The token that the client proposes: its wall clock in microseconds. */
   readonly proposal: bigint;
-  /** Who asks, through all its attempts. */
+  /** Identifies the waiter across all of its attempts. */
   readonly waiter: string;
-  /** Whether it wants to stand in line, and how it hears that it may be its turn. */
+  /** Whether a refused request joins the queue. The server calls `hint` when the waiter's turn comes. */
   readonly joins: boolean;
   readonly from: Process;
   readonly hint: () => void;
@@ -23,29 +22,29 @@ export type Answer =
 export interface Lock {
   holder: string;
   token: bigint;
-  /** By the server's clock. */
+  /** On the server's clock. */
   expiresMs: number;
 }
 
-interface Place {
+interface QueueEntry {
   readonly waiter: string;
   readonly from: Process;
   readonly hint: () => void;
 }
 
-/** How long the first in line may take to come when the lock is free. */
+/** The time that the first waiter has to claim a free lock. */
 const CLAIM_MS = 100;
-/** How far a proposal may be from the server's own clock. */
+/** The largest difference between a proposed token and the server's clock. */
 const SLACK_US = 50_000n;
 
-/** A correct lock server: one member of a quorum, or all there is. It keeps its locks in memory. */
+/** A correct in-memory lock server, used alone or as a member of a quorum. */
 export class LockServer {
   readonly process: Process;
-  /** From a restart on, so that what was forgotten is over before it grants anything. */
+  /** The time after a restart for which the server grants nothing, so that forgotten leases expire first. */
   readonly guardMs: number;
   readonly locks: Map<string, Lock> = new Map();
   readonly fences: Map<string, bigint> = new Map();
-  readonly lines: Map<string, Place[]> = new Map();
+  readonly lines: Map<string, QueueEntry[]> = new Map();
   readonly tombstones: Set<string> = new Set();
   abstainsUntilMs = 0;
   readonly #network: Network;
@@ -65,7 +64,7 @@ export class LockServer {
     if (this.nowMs() < this.abstainsUntilMs) return { granted: false, why: "abstaining" };
     if (this.tombstones.has(holder)) return { granted: false, why: "dead" };
     const lock = this.locks.get(name);
-    // A copy of a request that was granted.
+    // A duplicate of a granted request succeeds again.
     if (lock?.holder === holder) return { granted: true, token: lock.token };
     if (lock !== undefined || !this.isFirst(request)) {
       if (request.joins) this.join(request);
@@ -76,7 +75,7 @@ export class LockServer {
     return { granted: true, token };
   }
 
-  /** Prolongs the lock and raises its token and the fence; false when it is not the holder's. */
+  /** Extends the lock and raises its token and the counter. Returns false if the caller is not the holder. */
   renew({ name, holder, ttlMs }: LockRequest, token: bigint): boolean {
     const lock = this.locks.get(name);
     if (lock?.holder !== holder) return false;
@@ -86,7 +85,7 @@ export class LockServer {
     return true;
   }
 
-  /** True when it was the holder's. The holder is refused for ever after. */
+  /** Returns true if the caller was the holder. A tombstone refuses all later requests with this holder ID. */
   release({ name, holder }: LockRequest): boolean {
     this.tombstones.add(holder);
     if (this.locks.get(name)?.holder !== holder) return false;
@@ -102,13 +101,13 @@ export class LockServer {
 
   leave(name: string, waiter: string): void {
     const line = this.lines.get(name);
-    const index = line?.findIndex((place) => place.waiter === waiter) ?? -1;
+    const index = line?.findIndex((entry) => entry.waiter === waiter) ?? -1;
     if (index < 0) return;
     line?.splice(index, 1);
-    if (index === 0) this.callFirst(name);
+    if (index === 0) this.notifyFirst(name);
   }
 
-  /** Comes back without memory. */
+  /** Restarts the server without its data. */
   restart(): void {
     this.locks.clear();
     this.fences.clear();
@@ -125,7 +124,7 @@ export class LockServer {
   join({ name, waiter, from, hint }: LockRequest): void {
     const line = this.lines.get(name) ?? [];
     this.lines.set(name, line);
-    if (!line.some((place) => place.waiter === waiter)) line.push({ waiter, from, hint });
+    if (!line.some((entry) => entry.waiter === waiter)) line.push({ waiter, from, hint });
   }
 
   protected grant({ name, holder, ttlMs, proposal }: LockRequest): bigint {
@@ -160,11 +159,11 @@ export class LockServer {
 
   protected free(name: string): void {
     this.locks.delete(name);
-    this.callFirst(name);
+    this.notifyFirst(name);
   }
 
-  /** Tells the first in line, and the next one when it does not come. */
-  protected callFirst(name: string): void {
+  /** Notifies the first waiter, and moves on to the next if the first does not claim the lock in time. */
+  protected notifyFirst(name: string): void {
     const first = this.lines.get(name)?.[0];
     if (first === undefined || this.locks.has(name)) return;
     this.#network.send(this.process, first.from, first.hint);

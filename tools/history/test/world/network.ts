@@ -1,11 +1,11 @@
 import type { Process } from "./process.ts";
 import type { World } from "./world.ts";
 
-/** A link that does what it should not. `from` and `to` are processes. */
+/** A fault on the link between two processes. */
 export interface LinkFault {
   readonly from: Process;
   readonly to: Process;
-  /** `lose`: nothing arrives. `hold`: it arrives when the fault is over; of `hold-some` half does. */
+  /** `lose` drops all messages, `hold` delays them until the fault ends, and `hold-some` delays half of them. */
   readonly kind: "lose" | "hold" | "hold-some";
   readonly untilMs: number;
 }
@@ -13,7 +13,7 @@ export interface LinkFault {
 const DELAY_MS_MIN = 0.5;
 const DELAY_MS_MAX = 4;
 
-/** Carries messages between processes, each late by chance, in no order. */
+/** Delivers messages with random delays, so they can be reordered. */
 export class Network {
   readonly #world: World;
   readonly #faults = new Set<LinkFault>();

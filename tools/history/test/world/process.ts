@@ -1,6 +1,6 @@
 import type { World } from "./world.ts";
 
-/** No timer is shorter, so that what is due a rounding error too early is not due for ever. */
+/** The shortest delay. Without it, a timer that fires early by a rounding error could be rescheduled forever. */
 const TIMER_MS_MIN = 0.001;
 
 const WALL_ERROR_MS = 40;
@@ -9,7 +9,7 @@ const WALL_ERROR_MS = 40;
 export class Process {
   readonly world: World;
   readonly name: string;
-  /** How much its clocks count while a millisecond passes. */
+  /** The speed of this process's clocks, relative to real time. */
   readonly #rate: number;
   #wallOffsetMs: number;
   #isAlive = true;
@@ -31,12 +31,12 @@ export class Process {
     return 1e9 + this.monotonicMs() + this.#wallOffsetMs;
   }
 
-  /** When its monotonic clock will say so, in true nanoseconds. */
+  /** Converts a time on this process's monotonic clock to real nanoseconds. */
   trueNs(monotonicMs: number): number {
     return Math.round((monotonicMs / this.#rate) * 1e6);
   }
 
-  /** Calls back when its own clock has counted so much, or when it goes on after a pause. */
+  /** Runs the callback after a delay on this process's clock. A pause postpones the callback. */
   after(delayMs: number, callback: () => void): void {
     const { world } = this;
     world.at(world.nowMs + Math.max(TIMER_MS_MIN, delayMs) / this.#rate, () => this.run(callback));
@@ -46,7 +46,7 @@ export class Process {
     return new Promise((resolve) => this.after(delayMs, resolve));
   }
 
-  /** Everything that a process does begins here. */
+  /** Runs a callback, unless the process is paused or has crashed. */
   run(callback: () => void): void {
     if (!this.#isAlive) return;
     if (this.#isPaused) this.#backlog.push(callback);
@@ -61,7 +61,7 @@ export class Process {
     this.#isPaused = false;
     const backlog = this.#backlog;
     this.#backlog = [];
-    // One after the other, each with all that follows from it, as an event loop would.
+    // Each callback is a separate task, so its microtasks finish before the next starts, as in an event loop.
     for (const callback of backlog) this.world.at(this.world.nowMs, () => this.run(callback));
   }
 

@@ -11,21 +11,21 @@ import type { Scenario } from "./scenario.ts";
 import { User } from "./user.ts";
 import { World } from "./world.ts";
 
-/** The two sides of a lock; what is not given is correct. */
+/** The server and client under test. An omitted member defaults to the correct implementation. */
 export interface Implementation {
   readonly Server?: typeof LockServer;
   readonly Client?: typeof LockClient;
-  /** What the client of that number takes for the members. */
+  /** Returns the members that the client with this index is configured with. */
   readonly listed?: (members: readonly LockServer[], client: number) => readonly LockServer[];
 }
 
 const RATE_ERROR = 0.004;
 const REST_TTLS = 4;
-/** Users that have not finished by then never will. */
-const PATIENCE_MS = 120_000;
+/** Users that have not finished by this time are considered stuck. */
+const USERS_TIMEOUT_MS = 120_000;
 const LIMIT_MS = 1_000_000;
 
-/** What a correct lock keeps in every scenario; bounds with room for what is slow by chance. */
+/** The bounds that a correct lock meets in every scenario, with a margin for random delays. */
 export function boundsOf({ members, ttlMs }: Scenario): CheckOptions {
   const isQuorum = members > 1;
   return {
@@ -39,7 +39,7 @@ export function boundsOf({ members, ttlMs }: Scenario): CheckOptions {
   };
 }
 
-/** Plays a scenario to its end and gives the history, the same for the same seed. */
+/** Runs a scenario and returns its history. The same seed gives the same history. */
 export async function runScenario(
   seed: number,
   scenario: Scenario,
@@ -72,7 +72,7 @@ export async function runScenario(
 
   const auditor = process("auditor");
   const work = Promise.all([plan.run(), ...users.map((user) => user.run())]);
-  await world.runUntil(Promise.race([work, auditor.sleep(PATIENCE_MS)]), LIMIT_MS);
+  await world.runUntil(Promise.race([work, auditor.sleep(USERS_TIMEOUT_MS)]), LIMIT_MS);
   await world.runUntil(auditor.sleep(REST_TTLS * scenario.ttlMs), LIMIT_MS);
   const reads = [...resources.values()].map((resource) => resource.read(auditor));
   await world.runUntil(Promise.all(reads), LIMIT_MS);
@@ -85,6 +85,6 @@ function noteLeftovers(journal: Journal, { process, locks, lines }: LockServer):
     journal.leftover(name, `the lock of ${holder} at ${process.name}`);
   }
   for (const [name, line] of lines) {
-    for (const { waiter } of line) journal.leftover(name, `${waiter} in line at ${process.name}`);
+    for (const { waiter } of line) journal.leftover(name, `${waiter} queued at ${process.name}`);
   }
 }

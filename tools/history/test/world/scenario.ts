@@ -1,14 +1,14 @@
 /**
- * What happens on the way.
+ * The faults that a scenario can inject.
  *
- * - `pause`: a client stands still for longer than a ttl.
- * - `crash`: a client ends without a word.
- * - `lose-replies`: what the members answer to a client is lost for a while.
- * - `hold-requests`: what a client asks arrives a while later.
- * - `hold-some`: half of what a client asks arrives a while later, after what it asks then.
- * - `cut-off`: one member is cut off from one client for a while.
- * - `restart`: a member comes back without memory.
- * - `clock-jump`: the wall clock of a client goes back by an hour.
+ * - `pause`: a client is paused for longer than the TTL.
+ * - `crash`: a client is killed.
+ * - `lose-replies`: responses to a client are dropped temporarily.
+ * - `hold-requests`: a client's requests are delayed.
+ * - `hold-some`: half of a client's requests are delayed, so later requests overtake them.
+ * - `cut-off`: one member is partitioned from one client temporarily.
+ * - `restart`: a member restarts without its data.
+ * - `clock-jump`: a client's wall clock is set back by an hour.
  */
 export type Fault = (typeof faults)[number];
 
@@ -27,9 +27,9 @@ export interface Scenario {
   readonly members: number;
   readonly clients: number;
   readonly names: number;
-  /** Locks that each client takes. */
+  /** The number of locks that each client acquires. */
   readonly rounds: number;
   readonly ttlMs: number;
-  /** Each as often as it is named. */
+  /** Each entry injects one fault, so a kind can appear several times. */
   readonly faults: readonly Fault[];
 }

@@ -7,7 +7,7 @@ const WAIT_MS_MIN = 20;
 const WAIT_MS_MAX = 2_500;
 const WRITES_MAX = 4;
 
-/** Takes locks, adds to what they guard, and gives them back. */
+/** Repeatedly acquires a lock, increments its counter and releases it. */
 export class User {
   readonly client: LockClient;
   readonly #resources: ReadonlyMap<string, Resource>;
@@ -24,7 +24,7 @@ export class User {
     });
   }
 
-  /** Resolves when all rounds are done, or when the process is dead. */
+  /** Resolves when all rounds are done or the process has crashed. */
   async run(): Promise<void> {
     await Promise.race([this.#rounds(), this.#crashed]);
   }
@@ -52,10 +52,10 @@ export class User {
     const { process } = this.client;
     const { world } = process;
     const isLong = world.between(0, 4) < 1;
-    // Some do not look whether they still have the lock. The resource does.
-    const isDeaf = world.between(0, 4) < 1;
+    // Some callers ignore a loss, so only the resource's token check stops them.
+    const ignoresLoss = world.between(0, 4) < 1;
     const count = Math.floor(world.between(0, WRITES_MAX + 1));
-    for (let index = 0; index < count && (isDeaf || lease.state === "held"); index += 1) {
+    for (let index = 0; index < count && (ignoresLoss || lease.state === "held"); index += 1) {
       await this.#resources.get(lease.name)?.write(lease);
       await process.sleep(world.between(1, isLong ? this.#scenario.ttlMs : 20));
     }

@@ -6,11 +6,11 @@ interface Due {
   readonly callback: () => void;
 }
 
-/** Virtual time and all chance of a run: the same seed does the same things. */
+/** The virtual clock and random source of a run. The same seed gives the same run. */
 export class World {
   nowMs = 0;
   readonly #generator: ReturnType<typeof xoroshiro128plus>;
-  /** In the order of time; the same time in the order of being set. */
+  /** Sorted by time, then by insertion order. */
   readonly #due: Due[] = [];
 
   constructor(seed: number) {
@@ -21,7 +21,7 @@ export class World {
     return Math.round(this.nowMs * 1e6);
   }
 
-  /** From `least` up to, not including, `most`. */
+  /** Returns a random number from `least` (inclusive) to `most` (exclusive). */
   between(least: number, most: number): number {
     return least + uniformFloat64(this.#generator) * (most - least);
   }
@@ -36,7 +36,7 @@ export class World {
     this.#due.splice(index, 0, { atMs, callback });
   }
 
-  /** Runs what is due until `work` has settled; throws when that does not happen by `limitMs`. */
+  /** Runs timers until `work` settles. Throws if it has not settled by `limitMs`. */
   async runUntil(work: Promise<unknown>, limitMs: number): Promise<void> {
     let isSettled = false;
     const settle = (): void => {
@@ -55,7 +55,7 @@ export class World {
   }
 }
 
-/** Lets everything run that waits for no time. */
+/** Lets all pending microtasks run. */
 function turn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

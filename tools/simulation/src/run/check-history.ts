@@ -11,17 +11,17 @@ import {
 import { nsOf } from "../world/nanoseconds.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** Steps of the search for a linearization: most histories need a fraction. */
+/** The step limit of the linearizability search. Most histories need far fewer steps. */
 const OPTIONS: CheckOptions = { stepsMax: 5_000 };
-/** Of a token: how often its lock was handed on inside a process. */
+/** A token modulo this value is the number of local hand-offs since the backend's grant. */
 const LOCAL_INDEXES = 64n;
-/** A lock is valid for its ttl from its sending, less what is allowed for clocks: 3 % of it and 7 ms at most. */
+/** A lease is valid for its TTL from the send, minus at most 3% and 7 ms for clock drift. */
 const SENT_SHARE = 0.97;
 const SENT_MS = 7;
 
 /**
- * What the checkers of histories find. Where locks may be lost unseen, tokens still have to keep what
- * they guard in order, as long as they rise: that is what they are for.
+ * Runs the history checkers that apply to the scenario. If the backend can lose locks but tokens still increase, the
+ * fenced resource must stay consistent.
  */
 export function checkHistory(
   history: readonly HistoryEvent[],
@@ -41,7 +41,7 @@ export function checkHistory(
   return found;
 }
 
-/** What a history may be expected to show. */
+/** The guarantees that apply to a history. */
 type HistoryFacts = Pick<Scenario, "isExclusive" | "isFenced" | "isSearched">;
 
 function check(history: readonly HistoryEvent[], names: readonly CheckerName[]): Violation[] {
@@ -49,28 +49,28 @@ function check(history: readonly HistoryEvent[], names: readonly CheckerName[]):
 }
 
 /**
- * A process that does not know yet that its lock is gone may hand it on among its own, with tokens from
- * before: only what the backend granted is in order.
+ * Removes local hand-offs. A process that has not yet detected a loss can hand the lock off with older tokens, so only
+ * the backend's grants are ordered.
  */
 function grantedByBackend(history: readonly HistoryEvent[]): readonly HistoryEvent[] {
-  const handedOn = new Set(
+  const handedOff = new Set(
     holdsOf(history)
-      .filter(isHandedOn)
+      .filter(isHandedOff)
       .map(({ hold }) => hold),
   );
-  return history.filter(({ hold }) => !handedOn.has(hold));
+  return history.filter(({ hold }) => !handedOff.has(hold));
 }
 
-/** Its token says so; one that was granted to a waiter who has left, and asked for before it, is its first. */
-function isHandedOn({ asked, granted, token = 0n }: Hold): boolean {
+/** Detects a hand-off by its local index, or by a grant whose request was sent for an earlier waiter that left. */
+function isHandedOff({ requested, granted, token = 0n }: Hold): boolean {
   if (token % LOCAL_INDEXES > 0n) return true;
-  const { atNs, ttlMs = 0 } = asked ?? { atNs: 0 };
+  const { atNs, ttlMs = 0 } = requested ?? { atNs: 0 };
   const sentNsMax =
     (granted?.validUntilNs ?? Number.POSITIVE_INFINITY) - nsOf(ttlMs * SENT_SHARE - SENT_MS);
   return sentNsMax < atNs;
 }
 
-/** A holder that has lost its lock unseen may be refused while it still relies on it. */
+/** The resource may legitimately reject a holder that has not yet detected its loss. */
 function withoutRefusal(event: HistoryEvent): HistoryEvent {
   const isRefusal = /^(read|write)$/.test(event.operation) && event.phase === "fail";
   return isRefusal ? { ...event, phase: "unknown" } : event;
