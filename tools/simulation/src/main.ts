@@ -3,12 +3,11 @@ import { runProgram } from "@holdfast/command-line";
 import { parseCommandLine } from "./cli/command-line.ts";
 import { helpText } from "./cli/help-text.ts";
 
-/** The simulation's command line. */
 async function main(args: readonly string[]): Promise<number> {
-  const words = args[0] === "--" ? args.slice(1) : args;
-  if (words[0] === "models") {
+  const ownArgs = args[0] === "--" ? args.slice(1) : args;
+  if (ownArgs[0] === "models") {
     const { modelsCommand } = await import("./models/models-command.ts");
-    return modelsCommand(words.slice(1));
+    return modelsCommand(ownArgs.slice(1));
   }
   const commandLine = parseCommandLine(args);
   if (commandLine.command === "help") {

@@ -26,7 +26,7 @@ function request(name: string, holderId: string): AcquireRequest {
   return { name, holderId, ttlMs: TTL_MS, mode: "exclusive", renewable: true };
 }
 
-/** The answer to what takes several messages, but no time. */
+/** Awaits a call that needs several round trips, without advancing the clock. */
 async function soon<Answer>(answer: Promise<Answer> | Answer): Promise<Answer> {
   let isSettled = false;
   const settled = Promise.resolve(answer).finally(() => {

@@ -22,7 +22,7 @@ const RUNS = 1_000;
 const BATCHES_MIN = 500;
 const TTL_MS = 60_000;
 const TIMEOUT_MS = 100;
-/** In which the last are told: waiting for the connection, behind others, and for a reply. */
+/** Enough time for the last call to wait for the connection, for earlier calls and for its reply. */
 const END_MS = 5 * TIMEOUT_MS;
 const HOLDER = /^(h\d+):$/;
 
@@ -51,14 +51,14 @@ const steps: Arbitrary<readonly Step[]> = array(
   { minLength: 10, maxLength: 120, size: "max" },
 );
 
-interface Asked {
+interface Call {
   readonly name: string;
   readonly holderId: string;
-  told?: Grant | Refusal | LockError;
+  result?: Grant | Refusal | LockError;
   released?: string;
 }
 
-/** Keeps whose commands were executed. */
+/** Records the holder IDs whose commands were executed. */
 class WatchedWire extends DirectWire {
   readonly executed = new Set<string>();
   batchCount = 0;
@@ -73,10 +73,10 @@ class WatchedWire extends DirectWire {
   }
 }
 
-/** One provider over a simulated server, and what it told whom. */
+/** One provider on a simulated server, with the results of its calls. */
 class Stage {
   readonly clock: ManualClock = manualClock();
-  readonly asked: Asked[] = [];
+  readonly calls: Call[] = [];
   readonly wire: WatchedWire;
   readonly #server: SimulatedRedis;
   readonly #client: SimulatedClient;
@@ -110,7 +110,7 @@ class Stage {
     }
   }
 
-  isHeldBy({ name, holderId }: Asked): boolean {
+  isHeldBy({ name, holderId }: Call): boolean {
     const value = String(this.#server.execute(["GET", `holdfast:{${name}}`]) ?? "");
     return value.startsWith(`${holderId}:`);
   }
@@ -121,21 +121,23 @@ class Stage {
   }
 
   #acquire(name: string, abortsAfter: number | undefined): void {
-    const one: Asked = { name, holderId: `h${this.asked.length}` };
-    this.asked.push(one);
+    const one: Call = { name, holderId: `h${this.calls.length}` };
+    this.calls.push(one);
     const controller = new AbortController();
     const { signal } = controller;
     const kind = { mode: "exclusive", renewable: true } as const;
-    const asking = this.#provider.tryAcquire({ ...one, ...kind, ttlMs: TTL_MS, signal });
-    void settle(one, asking);
+    const pending = this.#provider.tryAcquire({ ...one, ...kind, ttlMs: TTL_MS, signal });
+    void settle(one, pending);
     if (abortsAfter !== undefined) void abortAfter(controller, abortsAfter);
   }
 
   #release(which: number): void {
-    const held = this.asked.filter(({ told, released }) => isGrant(told) && released === undefined);
+    const held = this.calls.filter(
+      ({ result, released }) => isGrant(result) && released === undefined,
+    );
     const one = held[which % held.length];
     if (one === undefined) return;
-    one.released = "never told";
+    one.released = "pending";
     const { name, holderId } = one;
     const claim = { name, holderId, ttlMs: TTL_MS, inDoubt: false };
     void this.#provider.release(claim).then((outcome) => {
@@ -144,12 +146,12 @@ class Stage {
   }
 }
 
-async function settle(one: Asked, asking: PromiseLike<Grant | Refusal> | Grant | Refusal) {
+async function settle(one: Call, pending: PromiseLike<Grant | Refusal> | Grant | Refusal) {
   try {
-    one.told = await asking;
+    one.result = await pending;
   } catch (error) {
     if (!LockError.is(error)) throw error;
-    one.told = error;
+    one.result = error;
   }
 }
 
@@ -158,23 +160,27 @@ async function abortAfter(controller: AbortController, microtasks: number): Prom
   controller.abort();
 }
 
-function isGrant(told: Asked["told"]): told is Grant {
-  return told !== undefined && "granted" in told && told.granted;
+function isGrant(result: Call["result"]): result is Grant {
+  return result !== undefined && "granted" in result && result.granted;
 }
 
-/** What is wrong with what it was told, in words. */
-function problemOf(one: Asked, stage: Stage): string | undefined {
-  const { told, released, holderId } = one;
-  if (told === undefined || released === "never told") return `${holderId} was never told`;
+/** Describes how a call's result contradicts the server's state, if it does. */
+function problemOf(one: Call, stage: Stage): string | undefined {
+  const { result, released, holderId } = one;
+  if (result === undefined || released === "pending") return `${holderId} got no result`;
   const isHeld = stage.isHeldBy(one);
-  if (isGrant(told)) {
-    return released === "released" && isHeld ? `${holderId} holds what it released` : undefined;
+  if (isGrant(result)) {
+    return released === "released" && isHeld
+      ? `${holderId} still holds the lock that it released`
+      : undefined;
   }
-  if ("granted" in told) return isHeld ? `${holderId} holds, and was refused` : undefined;
-  if (told.outcome !== "not-applied") return undefined;
-  if (isHeld) return `${holderId} holds, and was told that nothing was done`;
+  if ("granted" in result) return isHeld ? `${holderId} holds the lock but was refused` : undefined;
+  if (result.outcome !== "not-applied") return undefined;
+  if (isHeld) return `${holderId} holds the lock but got not-applied`;
   const wasSent = stage.wire.executed.has(holderId);
-  return told.code === "ABORTED" && wasSent ? `${holderId} was aborted, and sent` : undefined;
+  return result.code === "ABORTED" && wasSent
+    ? `${holderId} was sent although it was aborted as not-applied`
+    : undefined;
 }
 
 test("G-06 each batched call gets its own outcome despite aborts, disconnects and lost replies", async () => {
@@ -185,8 +191,8 @@ test("G-06 each batched call gets its own outcome despite aborts, disconnects an
     for (const step of sequence) await stage.do(step);
     stage.wire.heal();
     await stage.clock.advance(END_MS);
-    expect(stage.asked.map((one) => problemOf(one, stage)).filter(Boolean)).toEqual([]);
-    const tokens = stage.asked.map(({ told }) => told).filter(isGrant);
+    expect(stage.calls.map((one) => problemOf(one, stage)).filter(Boolean)).toEqual([]);
+    const tokens = stage.calls.map(({ result }) => result).filter(isGrant);
     expect(new Set(tokens.map(({ fencingToken }) => fencingToken)).size).toBe(tokens.length);
     batchCount += stage.wire.batchCount;
     await stage.end();

@@ -4,7 +4,7 @@ import { type BrokenVariant, SEEDS_MAX } from "./broken/broken-provider.ts";
 import { brokenProviders } from "./broken/broken-providers.ts";
 import { brokenQuorums } from "./broken/broken-quorums.ts";
 
-describe(`within ${SEEDS_MAX} worlds the simulation notices`, () => {
+describe(`within ${SEEDS_MAX} seeds, the simulation detects`, () => {
   test.each([...brokenProviders, ...brokenQuorums])(
     "$id",
     { timeout: 300_000 },
@@ -14,7 +14,7 @@ describe(`within ${SEEDS_MAX} worlds the simulation notices`, () => {
   );
 });
 
-/** The first seed that goes wrong, and does not when nothing is broken. */
+/** Returns the first seed that fails with the defect and passes without it. */
 async function seedNoticing({ topology, sabotage }: BrokenVariant): Promise<number | undefined> {
   for (let seed = 1; seed <= SEEDS_MAX; seed += 1) {
     const broken = await runSeed(seed, { topology, sabotage });

@@ -75,8 +75,8 @@ describe("the simulated server", () => {
 });
 
 /**
- * Looks at a key as often as the connection allows until it has ended. Returns the PTTLs that were compared:
- * the ones for which the millisecond is known.
+ * Polls a key's PTTL until the key expires, and compares it with the simulated server. Returns the compared values; a
+ * sample is skipped if its exact millisecond is unknown.
  */
 async function compareExpiry(client: RealClient): Promise<readonly unknown[]> {
   const set = ["SET", "key", "value", "PX", String(EXPIRY_MS)];
@@ -97,12 +97,12 @@ async function compareExpiry(client: RealClient): Promise<readonly unknown[]> {
   return compared;
 }
 
-/** Sends all at once, so that nothing of others comes between them for long. */
+/** Pipelines the commands, so that they run close together in time. */
 function pipelined(client: RealClient, commands: readonly string[][]): Promise<readonly unknown[]> {
   return Promise.all(commands.map((command) => client.command(...command)));
 }
 
-/** One command and the millisecond of the server's clock in which it ran; undefined when it may be two. */
+/** Returns a command's reply and the server's millisecond in which it ran, or undefined if it may have spanned two. */
 async function timed(
   client: RealClient,
   command: string[],

@@ -16,7 +16,7 @@ import { QUIET } from "../src/models/scope.ts";
 import { stateBuffer } from "../src/models/state-set.ts";
 import { SimulatedRedis } from "../src/redis/simulated-redis.ts";
 
-/** Proposals are clamped to the time plus and minus this, so here they are taken as they are. */
+/** The slack is so large that proposals are never clamped. */
 const SLACK_US = 1_000_000_000_000_000;
 const TTL_MS = "60000";
 const SEQUENCES = 2_000;
@@ -70,7 +70,7 @@ class ModelMember {
     return this.#tokenIf(isYes);
   }
 
-  /** Holder, token and fence. */
+  /** Describes the holder, its token and the fence counter. */
   memory(): string {
     const [holder, lockToken, fence] = [
       at(this.#state, this.#layout.holder(0)),
@@ -85,7 +85,7 @@ class ModelMember {
   }
 }
 
-/** The scripts, as the server runs them. */
+/** One member that runs the real scripts. */
 class ScriptMember {
   readonly #server = new SimulatedRedis({ nowUs: () => SLACK_US, runId: "1" });
   readonly #marker: string;
@@ -116,7 +116,7 @@ class ScriptMember {
       const ballot = [wanted, slackUs, TTL_MS, this.#marker];
       const command = evalInFull(ACQUIRE_AS_MEMBER, ...keys, holder, TTL_MS, SINCE, ...ballot);
       const reply = server.execute(command);
-      // The time alone: the token is the one that was wanted.
+      // A numeric reply means that the proposed token was accepted.
       return typeof reply === "number" ? `+${wanted}` : tokenOf(reply);
     }
     const command = evalInFull(RENEW_AND_RAISE, "2", LOCK, FENCE, holder, TTL_MS, wanted, TTL_MS);

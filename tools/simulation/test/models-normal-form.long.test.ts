@@ -11,7 +11,7 @@ const WALKS = 3_000;
 const STEPS_MAX = 60;
 const TIMEOUT_MS = 120_000;
 
-/** Takes a state's normal form and says whether it was among the forms explored. */
+/** The set of all normalized states that an exploration visits. */
 class Forms {
   readonly #model: Model;
   readonly #forms: StateSet;
@@ -50,9 +50,10 @@ describe("normal forms", () => {
     const plain: Model = {
       ...model,
       normalize: () => {
-        // Every state is its own form.
+        // Normalization is disabled, to explore the unreduced model.
       },
-      violation: (state) => (forms.isNew(state) ? "a state that no form stands for" : undefined),
+      violation: (state) =>
+        forms.isNew(state) ? "a state without an explored normal form" : undefined,
     };
     const { stateCount, counterexample } = explore(plain, STATES_MAX);
     expect(counterexample).toBeUndefined();

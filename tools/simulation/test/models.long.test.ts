@@ -12,10 +12,10 @@ const BROKEN_ONES = [...BROKEN_CASES, ...BROKEN_QUEUE_CASES];
 const ALL_INVARIANTS = [...Object.values(INVARIANTS), ...Object.values(QUEUE_INVARIANTS)];
 
 const MAIN = fileURLToPath(new URL("../dist/main.js", import.meta.url));
-/** Half a minute on an idle core. */
+/** The run takes about 30 s on an idle core. */
 const TIMEOUT_MS = 300_000;
 
-/** The command as users run it, built: the test runner's own modules are several times slower. */
+/** Runs the built command, because the models are several times slower inside the test runner. */
 function models(...words: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
   return new Promise((resolve) => {
     const done = (error: ExecFileException | null, stdout: string, stderr: string): void =>
@@ -24,7 +24,7 @@ function models(...words: string[]): Promise<{ code: number; stdout: string; std
   });
 }
 
-/** The rows of a Markdown table without its head, in cells. */
+/** Splits the body of a Markdown table into rows of cells. */
 function rowsOf(table: string): string[][] {
   const [, , ...rows] = table.split("\n");
   return rows.map((row) =>

@@ -9,10 +9,10 @@ const SOUND_ONES = [...SOUND_CASES, ...SOUND_QUEUE_CASES];
 const BROKEN_ONES = [...BROKEN_CASES, ...BROKEN_QUEUE_CASES];
 
 const MAIN = fileURLToPath(new URL("../dist/main.js", import.meta.url));
-/** Half a minute on an idle core. */
+/** Allows for a busy machine. */
 const TIMEOUT_MS = 300_000;
 
-/** The command as users run it, built: the test runner's own modules are several times slower. */
+/** Runs the built command, because the models are several times slower inside the test runner. */
 function models(...words: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
   return new Promise((resolve) => {
     const done = (error: ExecFileException | null, stdout: string, stderr: string): void =>
@@ -21,7 +21,7 @@ function models(...words: string[]): Promise<{ code: number; stdout: string; std
   });
 }
 
-describe("one case", () => {
+describe("a model case", () => {
   test.each(["no-write-back", "guard-below-clocks"])(
     "is printed step by step: %s",
     async (id) => {

@@ -14,7 +14,7 @@ const FRESH_COUNT = 50;
 const FRESH_SEED_MAX = 1_000_000_000;
 const freshSeed = randomInt(FRESH_SEED_MAX);
 
-describe("a seed determines its world", () => {
+describe("a seed gives the same trace", () => {
   test.each(topologies)("twice in one process, with %s", async (topology) => {
     const first = await runSeed(7, { topology });
     await runSeed(8, { topology });
@@ -23,8 +23,8 @@ describe("a seed determines its world", () => {
     expect(second.eventCount).toBe(first.eventCount);
   });
 
-  test.each(topologies)("in a process of its own, with %s", async (topology) => {
-    // Not in this worker: once any test file has used reentrancy, `using` takes a path with more microtasks.
+  test.each(topologies)("in separate processes, with %s", async (topology) => {
+    // This uses a new process, because `using` takes more microtasks once any test in the worker has used reentrancy.
     const program = `
       import { runSeed } from "${new URL("../dist/run/run-seed.js", import.meta.url)}";
       await runSeed(8, { topology: "${topology}" });
@@ -36,14 +36,14 @@ describe("a seed determines its world", () => {
     expect(stdout).toContain(afterAnother.stdout);
   });
 
-  test("and another seed makes another world", async () => {
+  test("and a different seed gives a different trace", async () => {
     const [one, other] = [await runSeed(7), await runSeed(8)];
     expect(other.traceHash).not.toBe(one.traceHash);
   });
 });
 
 describe("no invariant is violated", () => {
-  test(`in ${FRESH_COUNT} worlds never seen before, from seed ${freshSeed} on`, async () => {
+  test(`in ${FRESH_COUNT} random seeds, starting at ${freshSeed}`, async () => {
     for (let seed = freshSeed; seed < freshSeed + FRESH_COUNT; seed += 1) {
       const { violations, eventCount } = await runSeed(seed);
       expect(violations, `npm run sim -- --seed ${seed} --trace`).toEqual([]);
@@ -62,7 +62,7 @@ describe("no invariant is violated", () => {
 interface RegressionSeed {
   readonly seed: number;
   readonly topology?: string;
-  /** What was wrong then. */
+  /** The defect that the seed exposed. */
   readonly found: string;
 }
 

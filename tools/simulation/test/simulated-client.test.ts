@@ -10,7 +10,7 @@ const EVENTS = ["connecting", "connect", "ready", "close", "reconnecting", "end"
 const IOREDIS_DEFAULTS = { resend: true, offlineQueue: true };
 const CAREFUL = { resend: false, offlineQueue: false };
 
-/** The same expectations of a real client with a real server, and of the simulated ones. */
+/** The same tests run on real ioredis with a real server, and on the simulated client and server. */
 describe.each([
   ["ioredis", realStage],
   ["the simulated client", simulatedStage],
@@ -23,39 +23,39 @@ describe.each([
     await stage.close();
   });
 
-  /** A client, and the events that it has emitted since. */
+  /** Returns a live list of the events that the client emits. */
   function listen(client: IoredisClient): string[] {
-    const heard: string[] = [];
-    for (const event of EVENTS) client.on(event, () => heard.push(event));
+    const events: string[] = [];
+    for (const event of EVENTS) client.on(event, () => events.push(event));
     client.on("error", () => {});
-    return heard;
+    return events;
   }
 
   async function ready(
-    habits: typeof CAREFUL,
-  ): Promise<{ client: IoredisClient; heard: string[] }> {
-    const client = stage.open(habits);
-    const heard = listen(client);
-    await stage.until("the client is ready", () => heard.includes("ready"));
-    heard.length = 0;
-    return { client, heard };
+    options: typeof CAREFUL,
+  ): Promise<{ client: IoredisClient; events: string[] }> {
+    const client = stage.open(options);
+    const events = listen(client);
+    await stage.until("the client is ready", () => events.includes("ready"));
+    events.length = 0;
+    return { client, events };
   }
 
   test("connects automatically and is ready once the server responds", async () => {
     const client = stage.open(CAREFUL);
-    const heard = listen(client);
+    const events = listen(client);
     expect(client.status).toBe("connecting");
     await stage.until("the client is ready", () => client.status === "ready");
-    await stage.until("it says so", () => heard.includes("ready"));
-    expect(heard).toEqual(["connecting", "connect", "ready"]);
+    await stage.until("the ready event is emitted", () => events.includes("ready"));
+    expect(events).toEqual(["connecting", "connect", "ready"]);
     expect(await client.call("PING")).toBe("PONG");
   });
 
   test("reconnects automatically after a reset", async () => {
-    const { client, heard } = await ready(CAREFUL);
+    const { client, events } = await ready(CAREFUL);
     stage.cut();
-    await stage.until("it is back", () => heard.includes("ready"));
-    expect(heard).toEqual(["close", "reconnecting", "connecting", "connect", "ready"]);
+    await stage.until("the client has reconnected", () => events.includes("ready"));
+    expect(events).toEqual(["close", "reconnecting", "connecting", "connect", "ready"]);
     expect(await client.call("PING")).toBe("PONG");
   });
 
@@ -73,12 +73,12 @@ describe.each([
     ]);
   });
 
-  /** A command that was executed and whose reply is lost. */
+  /** Sends a command that is executed but whose reply is lost. */
   async function loseReply(client: IoredisClient): Promise<Sent> {
     await stage.ask("SET", "key", "value");
     stage.loseReplies();
     const sent = send(client, "DEL", "key");
-    await stage.until("it is lost", () => stage.hasLost());
+    await stage.until("the reply is lost", () => stage.hasLost());
     return sent;
   }
 
@@ -87,21 +87,21 @@ describe.each([
     const sent = await loseReply(client);
     await stage.heal();
     await stage.until("a copy is answered", () => sent.isSettled);
-    // The first copy has deleted it.
+    // The original command already deleted the key.
     expect(await sent.reply).toBe(0);
   });
 
   test("otherwise rejects unanswered commands after the close event", async () => {
-    const { client, heard } = await ready(CAREFUL);
+    const { client, events } = await ready(CAREFUL);
     const sent = await loseReply(client);
-    let heardBefore: readonly string[] = [];
+    let eventsBefore: readonly string[] = [];
     sent.reply.catch(() => {
-      heardBefore = [...heard];
+      eventsBefore = [...events];
     });
     await stage.heal();
     await expect(sent.reply).rejects.toThrow("Reached the max retries per request limit");
-    expect(heardBefore).toContain("close");
-    await stage.until("it is back", () => heard.includes("ready"));
+    expect(eventsBefore).toContain("close");
+    await stage.until("the client has reconnected", () => events.includes("ready"));
     expect(client.status).toBe("ready");
   });
 
@@ -117,11 +117,11 @@ describe.each([
   });
 
   test("resends unanswered commands before the offline queue", async () => {
-    const { client, heard } = await ready(IOREDIS_DEFAULTS);
+    const { client, events } = await ready(IOREDIS_DEFAULTS);
     const first = await loseReply(client);
     stage.refuse();
     stage.cut();
-    await stage.until("it is offline", () => heard.includes("reconnecting"));
+    await stage.until("the client is offline", () => events.includes("reconnecting"));
     const second = send(client, "SET", "key", "offline");
     await stage.heal();
     await stage.until("both are answered", () => first.isSettled && second.isSettled);
@@ -130,29 +130,29 @@ describe.each([
   });
 
   test("rejects commands after repeated failures, and keeps reconnecting", async () => {
-    const { client, heard } = await ready(IOREDIS_DEFAULTS);
+    const { client, events } = await ready(IOREDIS_DEFAULTS);
     stage.refuse();
     stage.cut();
-    await stage.until("it is offline", () => heard.includes("reconnecting"));
+    await stage.until("the client is offline", () => events.includes("reconnecting"));
     const sent = send(client, "PING");
-    await stage.until("it is given up", () => sent.isSettled);
+    await stage.until("the command is rejected", () => sent.isSettled);
     await expect(sent.reply).rejects.toThrow("Reached the max retries per request limit");
-    expect(heard.filter((event) => event === "reconnecting")).toHaveLength(21);
+    expect(events.filter((event) => event === "reconnecting")).toHaveLength(21);
     await stage.heal();
-    await stage.until("it is back", () => heard.includes("ready"));
+    await stage.until("the client has reconnected", () => events.includes("ready"));
   });
 
   test("rejects all commands after disconnect, and does not reconnect", async () => {
-    const { client, heard } = await ready(IOREDIS_DEFAULTS);
+    const { client, events } = await ready(IOREDIS_DEFAULTS);
     const sent = await loseReply(client);
     client.disconnect();
-    await stage.until("it has ended", () => heard.includes("end"));
+    await stage.until("the client has ended", () => events.includes("end"));
     await expect(sent.reply).rejects.toThrow("Connection is closed.");
     await expect(client.call("PING")).rejects.toThrow("Connection is closed.");
-    expect(heard).toEqual(["close", "end"]);
+    expect(events).toEqual(["close", "end"]);
     await stage.heal();
     await client.connect();
-    await stage.until("it is back on request", () => client.status === "ready");
+    await stage.until("the client has reconnected", () => client.status === "ready");
   });
 });
 
@@ -170,7 +170,7 @@ test("a hung connection attempt times out and is retried", async () => {
   await clock.advance(40);
   expect(client.status).toBe("ready");
   expect(clock.pendingTimers).toBe(0);
-  // The delays begin anew.
+  // The backoff restarts after a successful connection.
   wire.cut();
   await clock.advance(40);
   expect(client.status).toBe("ready");
@@ -181,7 +181,7 @@ interface Sent {
   readonly isSettled: boolean;
 }
 
-/** Sends a command whose end, good or bad, can be waited for. */
+/** Sends a command, and exposes whether it has settled. */
 function send(client: IoredisClient, command: string, ...operands: string[]): Sent {
   const sent = { reply: client.call(command, ...operands), isSettled: false };
   const settle = (): void => {

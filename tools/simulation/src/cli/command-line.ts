@@ -2,11 +2,11 @@ import { availableParallelism } from "node:os";
 import { readFlags, readNumber, readOutputFile, UsageError } from "@holdfast/command-line";
 import { type Topology, topologies } from "../run/topology.ts";
 
-/** Which worlds to run. */
+/** The seeds to run, and how to run them. */
 export interface Selection {
-  /** Undefined: drawn. */
+  /** Undefined selects a random first seed. */
   readonly firstSeed: number | undefined;
-  /** Undefined: as many as the time allows. */
+  /** Undefined runs as many seeds as `minutes` allows. */
   readonly seedCount: number | undefined;
   readonly minutes: number | undefined;
   readonly topology: Topology | undefined;
@@ -15,19 +15,18 @@ export interface Selection {
   readonly jsonFile: string | undefined;
 }
 
-/** What the user wants. */
 export type CommandLine =
   | { readonly command: "help" }
   | { readonly command: "run"; readonly selection: Selection };
 
-/** Seeds stay whole numbers that a double holds, with room for many after each. */
+/** Keeps every seed of a run below `Number.MAX_SAFE_INTEGER`. */
 const SEED_MAX: number = 2 ** 48;
 const SEEDS_MAX = 100_000_000;
 const SEEDS_DEFAULT = 1_000;
 const MINUTES_MIN = 0.01;
 const MINUTES_MAX = 10_000;
 const JOBS_MAX = 256;
-/** What follows a flag; undefined for one that stands alone. */
+/** The placeholder for each flag's value; undefined for a boolean flag. */
 const FLAGS = {
   seeds: "<n>",
   seed: "<s>",
@@ -39,7 +38,7 @@ const FLAGS = {
   help: undefined,
 } as const;
 
-/** Reads the arguments after the program's name. Throws a {@link UsageError} that names the remedy. */
+/** Parses the arguments. Throws a {@link UsageError} for invalid input. */
 export function parseCommandLine(args: readonly string[]): CommandLine {
   const flags = readFlags(args, FLAGS);
   if (flags.help === true) return { command: "help" };
@@ -59,23 +58,23 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
     isTraced,
     jsonFile: readOutputFile("json", flags.json),
   };
-  checkTogether(selection);
+  checkConflicts(selection);
   return { command: "run", selection };
 }
 
-/** Flags that each make sense, and not together. */
-function checkTogether(selection: Selection): void {
+/** Rejects flags that conflict with each other. */
+function checkConflicts(selection: Selection): void {
   const { firstSeed, seedCount, minutes, isTraced } = selection;
   if (seedCount !== undefined && minutes !== undefined) {
-    throw new UsageError("--seeds and --minutes each say when to stop: leave one out");
+    throw new UsageError("--seeds and --minutes cannot be combined");
   }
   if (isTraced && firstSeed === undefined) throw new UsageError("--trace needs --seed");
   if (isTraced && seedCount !== 1) throw new UsageError("--trace shows one seed");
 }
 
-function readTopology(wish: unknown): Topology | undefined {
-  if (wish === undefined) return undefined;
-  const found = topologies.find((topology) => topology === wish);
+function readTopology(value: unknown): Topology | undefined {
+  if (value === undefined) return undefined;
+  const found = topologies.find((topology) => topology === value);
   if (found !== undefined) return found;
-  throw new UsageError(`--topology takes one of ${topologies.join(", ")}, not "${String(wish)}"`);
+  throw new UsageError(`--topology takes one of ${topologies.join(", ")}, not "${String(value)}"`);
 }

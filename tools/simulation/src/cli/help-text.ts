@@ -1,21 +1,20 @@
 import { topologies } from "../run/topology.ts";
 
-/** What `--help` prints. */
-export const helpText: string = `Runs Holdfast in simulated worlds, where everything goes wrong that may, and looks whether it keeps its promises.
+export const helpText: string = `Runs Holdfast in virtual time with injected faults, and checks its guarantees.
 
 Usage: npm run sim -- [flags]
-       npm run sim -- models [--deep] [case ...]   the exhaustive models
+       npm run sim -- models [--deep] [case ...]   check the protocol models exhaustively
 
-  --seeds n        how many worlds (default: 1,000; with --seed alone: 1)
-  --seed s         the first world; the others follow it (default: drawn, and printed)
-  --minutes m      go on for so long instead
-  --topology t     only worlds with this backend: ${topologies.join(", ")}
-  --jobs n         threads to run on (default: one a core)
-  --trace          print everything that happens in one world
-  --json FILE      write the result there too
-  --help           show this
+  --seeds n        number of seeds to run (default: 1,000; with --seed alone: 1)
+  --seed s         first seed; the others are consecutive (default: random)
+  --minutes m      run for this long instead of a number of seeds
+  --topology t     use only this backend: ${topologies.join(", ")}
+  --jobs n         number of threads (default: one per core)
+  --trace          print every event of one seed
+  --json FILE      also write the result to this file
+  --help           show this help
 
-A world follows from its seed alone, on every machine and every version of Node. One that goes wrong is
-printed with what was wrong and the command that shows it again; the exit code is then 1. Ctrl-C ends the
-run early and prints what was run so far.
+A seed gives the same run on every machine and Node.js version. A failing seed is printed with its
+violations and the command that reproduces it, and the exit code is 1. Ctrl-C ends the
+run early and prints the totals so far.
 `;

@@ -8,15 +8,15 @@ import type { Chunk, FailedSeed } from "./seed-message.ts";
 import { runPool } from "./seed-pool.ts";
 import { Tally } from "./tally.ts";
 
-/** Few enough that Ctrl-C is soon obeyed, enough that asking costs nothing. */
+/** Small enough for Ctrl-C to take effect quickly, and large enough to make the messaging overhead negligible. */
 const SEEDS_PER_CHUNK = 20;
-/** A drawn seed is short enough to be read out. */
+/** Keeps random seeds short enough to type. */
 const SEED_DRAWN_MAX = 1_000_000_000;
 const MS_PER_MINUTE = 60_000;
-/** More of them say nothing new. */
+/** The most failing seeds that are printed. */
 const FAILED_SHOWN_MAX = 20;
 
-/** Runs the worlds asked for, prints what went wrong and the sum, and gives the exit code. */
+/** Runs the selected seeds, prints the failures and totals, and returns the exit code. */
 export async function runCommand(selection: Selection): Promise<number> {
   const firstSeed = selection.firstSeed ?? randomInt(SEED_DRAWN_MAX);
   const tally = new Tally();
@@ -38,13 +38,13 @@ async function runTraced({ firstSeed, topology }: Selection, tally: Tally): Prom
   for (const one of failed) print(report(one, topology !== undefined));
 }
 
-interface Going {
+interface RunState {
   readonly tally: Tally;
   readonly firstSeed: number;
   readonly signal: AbortSignal;
 }
 
-async function runAll(selection: Selection, { tally, firstSeed, signal }: Going): Promise<void> {
+async function runAll(selection: Selection, { tally, firstSeed, signal }: RunState): Promise<void> {
   const { seedCount = Number.POSITIVE_INFINITY, minutes, topology, jobs } = selection;
   const startedMs = performance.now();
   const durationMs = minutes === undefined ? Number.POSITIVE_INFINITY : minutes * MS_PER_MINUTE;
@@ -83,14 +83,14 @@ function show(progress: Progress, tally: Tally, text: string): void {
   if (tally.failed.length < FAILED_SHOWN_MAX) progress.say(text);
 }
 
-/** What went wrong in one world, and how to see it again. */
+/** Formats the violations of one seed, with the command that reproduces them. */
 function report({ seed, topology, violations }: FailedSeed, isChosen: boolean): string {
   const found = violations.map(
     ({ rule, message, atMs }) => `  ${rule} at ${atMs.toFixed(3)} ms: ${message}`,
   );
   const flags = isChosen ? ` --topology ${topology}` : "";
   const command = `npm run sim -- --seed ${seed}${flags} --trace`;
-  return [`seed ${seed} (${topology}) went wrong:`, ...found, `  see it with: ${command}`].join(
+  return [`seed ${seed} (${topology}) failed:`, ...found, `  reproduce with: ${command}`].join(
     "\n",
   );
 }

@@ -1,25 +1,21 @@
 import { Worker } from "node:worker_threads";
 import type { Chunk, ChunkResult } from "./seed-message.ts";
 
-/** What a pool is to run, and when it is to stop. */
 export interface PoolOptions {
   readonly jobs: number;
-  /** The next seeds, or undefined when there are none. */
+  /** Returns the next chunk, or undefined to stop. */
   next(): Chunk | undefined;
   onResult(result: ChunkResult): void;
 }
 
-/**
- * Runs chunks of seeds on threads until none is left; a thread that fails ends all of them. Threads
- * and no processes, since a world needs nothing of its own but a core.
- */
+/** Runs chunks on worker threads until none is left. Rejects if a thread fails. */
 export async function runPool({ jobs, next, onResult }: PoolOptions): Promise<void> {
   await Promise.all(
     Array.from({ length: jobs }, async () => {
       const thread = new Worker(new URL("./seed-thread.js", import.meta.url));
       try {
         for (let chunk = next(); chunk !== undefined; chunk = next()) {
-          onResult(await ask(thread, chunk));
+          onResult(await runOn(thread, chunk));
         }
       } finally {
         await thread.terminate();
@@ -28,7 +24,7 @@ export async function runPool({ jobs, next, onResult }: PoolOptions): Promise<vo
   );
 }
 
-function ask(thread: Worker, chunk: Chunk): Promise<ChunkResult> {
+function runOn(thread: Worker, chunk: Chunk): Promise<ChunkResult> {
   return new Promise((resolve, reject) => {
     const settle = (): void => {
       thread.off("message", onMessage);

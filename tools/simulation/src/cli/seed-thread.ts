@@ -2,10 +2,9 @@ import { parentPort } from "node:worker_threads";
 import { runSeed } from "../run/run-seed.ts";
 import type { Chunk, ChunkResult, FailedSeed } from "./seed-message.ts";
 
-/** A stack for each of a world's many errors would cost more than the world. */
+/** A run creates so many errors that capturing their stack traces would dominate its time. */
 Error.stackTraceLimit = 0;
 
-/** Runs the chunks that it is sent, and answers each with its result. */
 parentPort?.on("message", (chunk: Chunk) => void runChunk(chunk));
 
 async function runChunk(chunk: Chunk): Promise<void> {

@@ -1,6 +1,6 @@
 import type { ChunkResult, FailedSeed } from "./seed-message.ts";
 
-/** What was run so far. */
+/** The totals of all seeds that have finished. */
 export class Tally {
   readonly failed: FailedSeed[] = [];
   seedCount = 0;
@@ -16,7 +16,7 @@ export class Tally {
     this.failed.push(...result.failed);
   }
 
-  /** The last line of every run. */
+  /** The last line of the command's output. */
   summary(): string {
     return `${this.seedCount} seeds, ${this.eventCount} events, ${this.violationCount} violations`;
   }

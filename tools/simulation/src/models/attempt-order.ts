@@ -1,11 +1,10 @@
 import type { Names, State } from "./explore.ts";
-import { ATTEMPT_FIELDS, at, type Layout, MEMBERS, UNBORN } from "./layout.ts";
+import { ATTEMPT_FIELDS, at, type Layout, MEMBERS, UNSTARTED } from "./layout.ts";
 
 /**
- * Attempts are alike too, so their order means nothing. They are put in the order of what they are doing,
- * those that did not begin last, and among equals of a hash of all that a state says of each, which is the
- * same in any order of the members. Two that have one hash stay as they are: then a state may be counted twice,
- * and none is missed.
+ * Reduces symmetric states by sorting the attempts, which are interchangeable. Attempts are sorted by phase, with
+ * unstarted attempts last, and then by a hash that does not depend on the order of the members. After a hash collision,
+ * a state may be counted twice, but no state is missed.
  */
 export class AttemptOrder {
   readonly #layout: Layout;
@@ -24,12 +23,12 @@ export class AttemptOrder {
     }
   }
 
-  /** Whether an attempt may stay before the next. */
+  /** Whether attempt `a` and the next attempt are in order. */
   #isOrdered(state: State, a: number): boolean {
     const phase = at(state, this.#layout.phase(a));
     const nextPhase = at(state, this.#layout.phase(a + 1));
     if (phase !== nextPhase) return phase > nextPhase;
-    return phase === UNBORN || this.#hash(state, a) <= this.#hash(state, a + 1);
+    return phase === UNSTARTED || this.#hash(state, a) <= this.#hash(state, a + 1);
   }
 
   #hash(state: State, a: number): number {
@@ -46,7 +45,7 @@ export class AttemptOrder {
     return sum ^ (sum >>> 13);
   }
 
-  /** Exchanges an attempt and the next in all that a state says of them. */
+  /** Swaps all fields of attempt `a` and the next attempt. */
   #swap(state: State, a: number): void {
     const layout = this.#layout;
     exchange(state, layout.phase(a), ATTEMPT_FIELDS);
@@ -60,7 +59,7 @@ export class AttemptOrder {
   }
 }
 
-/** Exchanges `count` fields with as many that follow them. */
+/** Swaps `count` fields with the `count` fields that follow them. */
 export function exchange(state: State, from: number, count: number): void {
   for (let field = from; field < from + count; field += 1) {
     const kept = at(state, field);

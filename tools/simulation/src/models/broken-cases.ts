@@ -4,52 +4,53 @@ import { quorumModel } from "./quorum-model.ts";
 import { RULES, type Rules } from "./rules.ts";
 import { QUIET, type Scope } from "./scope.ts";
 
-/** A member remembers a token of an attempt that came to nothing, so tokens differ from the start. */
+/** One member has a token from an earlier failed attempt, so the members' counters differ from the start. */
 const UNEQUAL: Partial<Scope> = { fences: [1, 0, 0] };
 const RESTART: Partial<Scope> = { restarts: 1 };
 const DELETION: Partial<Scope> = { renewals: 1, deletions: 1 };
 
-/** The protocol with one rule broken each, within bounds in which that shows. */
+/** Variants that each break one rule, with a scope that is large enough to expose the defect. */
 export const BROKEN_CASES: readonly ModelCase[] = [
   broken("no-write-back", "the largest token is not written back", [
     { writesBack: false },
     UNEQUAL,
   ]),
-  broken("unowned-raise", "a raise does not ask whose lock it is", [
+  broken("unowned-raise", "a raise does not check the holder", [
     { raisesOwnLockOnly: false },
     UNEQUAL,
   ]),
-  broken("clamped-raise", "raises are clamped like proposals, and a yes is believed", [
+  broken("clamped-raise", "raises are clamped like proposals, and the result is not checked", [
     { raisesUnclamped: false },
     UNEQUAL,
   ]),
-  broken("late-grant", "a grant that comes in round two counts unraised", [
+  broken("late-grant", "a grant that arrives in round two counts without a raise", [
     { raisesLateGrants: false },
     UNEQUAL,
   ]),
-  broken("successor-votes", "a lock put back after a later holder is a vote", [
+  broken("successor-votes", "a lock that is restored after a later holder counts as a vote", [
     { refusesSuccessors: false },
     DELETION,
   ]),
-  broken("repair-votes", "a renewal puts back what it does not find, and counts it", [
+  broken("repair-votes", "a renewal restores a missing lock and counts it as a vote", [
     { repairsAreNoVotes: false, restoresUnlessOvertaken: false },
     DELETION,
   ]),
   broken("minority", "one grant of three is enough", [{ quorum: 1 }, {}]),
-  broken("validity-late", "validity counts from the answer", [{ countsFromSend: false }, {}]),
-  broken("no-abstention", "a member that restarted empty votes at once", [
+  broken("validity-late", "validity counts from the response", [{ countsFromSend: false }, {}]),
+  broken("no-abstention", "a member that restarted empty votes immediately", [
     { abstains: false },
     RESTART,
   ]),
-  broken("guard-below-ttl", "the restart guard is shorter than a ttl", [
+  broken("guard-below-ttl", "the restart guard is shorter than the TTL", [
     { guardOutlastsLeases: false },
     RESTART,
   ]),
-  broken("guard-below-clocks", "the restart guard is shorter than clocks and proposals differ", [
-    { guardOutlastsClocks: false },
-    RESTART,
-  ]),
-  broken("unverified-vote", "an acquire of before a restart is executed after it", [
+  broken(
+    "guard-below-clocks",
+    "the restart guard is shorter than the clock skew and the proposal slack",
+    [{ guardOutlastsClocks: false }, RESTART],
+  ),
+  broken("unverified-vote", "an acquire that was sent before a restart is executed after it", [
     { votesAreVerified: false },
     RESTART,
   ]),
@@ -57,19 +58,19 @@ export const BROKEN_CASES: readonly ModelCase[] = [
     { leavesTombstones: false },
     {},
   ]),
-  broken("doubt-forgotten", "a renewal ends the doubt about an unanswered acquire", [
+  broken("doubt-forgotten", "a renewal resolves an acquire that has an unknown outcome", [
     { doubtStands: false },
     { renewals: 1, copies: 1 },
   ]),
-  broken("silent-kept", "members that did not answer are not released", [
+  broken("silent-kept", "members that did not respond are not released", [
     { releasesSilent: false },
     {},
   ]),
-  broken("residue", "failed attempts are not given back and never expire", [
-    { givesBack: false },
+  broken("residue", "failed attempts are not released and never expire", [
+    { releasesFailed: false },
     {},
   ]),
-  broken("unowned-release", "a release deletes whosever lock it finds", [
+  broken("unowned-release", "a release does not check the holder", [
     { releasesOwnLockOnly: false },
     { attempts: 3, proposesAhead: false },
   ]),

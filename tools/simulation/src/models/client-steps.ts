@@ -1,7 +1,7 @@
 import type { State } from "./explore.ts";
 import {
+  ACQUIRING,
   ASK_OPEN,
-  ASKING,
   at,
   CONFIRMED,
   COPY,
@@ -20,20 +20,20 @@ import {
   PLAIN,
   RAISING,
   REPAIR_OPEN,
+  REPLY_IN_FLIGHT,
   REVIVED,
   SENT,
   TOKEN_HELD,
   TOKEN_NOT_LARGER,
   UNCOUNTED,
   VIOLATION,
-  YES_COMING,
 } from "./layout.ts";
 import type { Pair } from "./member-steps.ts";
 import type { Rules } from "./rules.ts";
 
 /**
- * What a client does with the answers it gets: `AcquireRound` and `RenewalRound` of `packages/core/src/quorum`. Each
- * attempt has a holderId of its own, so a client's next attempt is as good as another client's.
+ * Models how a client handles responses: `AcquireRound` and `RenewalRound` in `packages/core/src/quorum`. Each attempt
+ * has its own holder ID, so a client's retry is equivalent to an attempt by another client.
  */
 export class ClientSteps {
   readonly #layout: Layout;
@@ -46,65 +46,65 @@ export class ClientSteps {
 
   isActive(state: State, a: number): boolean {
     const phase = at(state, this.#layout.phase(a));
-    return phase >= ASKING && phase <= HOLDING;
+    return phase >= ACQUIRING && phase <= HOLDING;
   }
 
-  /** `AcquireRound.run`: all members are asked at once, but those that abstain. */
+  /** `AcquireRound.run`: sends the request to every member that does not abstain. */
   ask(state: State, a: number, proposal: number): void {
     const layout = this.#layout;
-    state[layout.phase(a)] = ASKING;
+    state[layout.phase(a)] = ACQUIRING;
     state[layout.proposal(a)] = proposal;
     for (const m of MEMBERS) {
       if (state[layout.guard(m)] === 0) this.askMember(state, [m, a]);
     }
   }
 
-  /** `askSeat`. */
+  /** Sends the request to one member. */
   askMember(state: State, [m, a]: Pair): void {
     state[this.#layout.ask(m, a)] = SENT;
     state[this.#layout.open(m, a)] = ASK_OPEN;
   }
 
-  /** `AcquireRound#answered` with a grant, and what follows from it. */
+  /** Handles a grant, which can end round one or complete the acquire. */
   granted(state: State, [m, a]: Pair): void {
     const layout = this.#layout;
     const phase = state[layout.phase(a)];
     state[layout.seat(m, a)] = GRANTED;
     this.#close(state, layout.open(m, a), ASK_OPEN);
     if (phase === RAISING) this.#countLate(state, m, a);
-    if (phase === ASKING && this.#count(state, a, GRANTED) >= this.#rules.quorum) {
+    if (phase === ACQUIRING && this.#count(state, a, GRANTED) >= this.#rules.quorum) {
       this.#endRoundOne(state, a);
     }
     this.#winIfConfirmed(state, a);
   }
 
-  /** `AcquireRound#answered` with a refusal: nothing to give back there. */
+  /** Handles a refusal, which leaves nothing to release on that member. */
   refused(state: State, [m, a]: Pair): void {
     state[this.#layout.seat(m, a)] = NOTHING;
     this.#close(state, this.#layout.open(m, a), ASK_OPEN);
   }
 
-  /** `Ballot.raised` with the token of round two. */
+  /** Handles a member's confirmation of the token in round two. */
   raised(state: State, [m, a]: Pair): void {
     state[this.#layout.seat(m, a)] = CONFIRMED;
     this.#winIfConfirmed(state, a);
   }
 
-  /** `RenewalRound`: every member is asked, whether it ever granted or not. */
+  /** `RenewalRound`: sends the renewal to every member, including members that never granted the lock. */
   renew(state: State, a: number): void {
     const layout = this.#layout;
     const sent = at(state, layout.sent(a)) + 1;
     state[layout.sent(a)] = sent;
     for (const m of MEMBERS) {
       state[layout.renewal(m, a, sent)] = SENT;
-      // Answers to the round before are not awaited any more.
+      // The client ignores responses to the previous round.
       if (sent > 1 && state[layout.renewal(m, a, sent - 1)] !== SENT) {
         state[layout.renewal(m, a, sent - 1)] = NONE;
       }
     }
   }
 
-  /** `Tally.add` with a vote. What is open at the seat stays so. */
+  /** Counts a renewal vote. Requests with unknown outcomes on that member stay unknown. */
   renewed(state: State, [m, a]: Pair): void {
     const layout = this.#layout;
     state[layout.seat(m, a)] = GRANTED;
@@ -113,7 +113,7 @@ export class ClientSteps {
     this.#extendIfRenewed(state, a);
   }
 
-  /** `repair`: the same holder asks again, for the lease's own token. */
+  /** `repair`: requests the lock again with the same holder ID and token. */
   repair(state: State, [m, a]: Pair): void {
     const layout = this.#layout;
     state[layout.renewal(m, a, at(state, layout.sent(a)))] = NONE;
@@ -122,7 +122,7 @@ export class ClientSteps {
     state[layout.open(m, a)] = at(state, layout.open(m, a)) | REPAIR_OPEN;
   }
 
-  /** The repair's answer. It is no vote: the next renewal asks this member too, and raises. */
+  /** Handles the response to a repair. It is not a vote; the next renewal includes this member and raises its token. */
   repaired(state: State, [m, a]: Pair, isGranted: boolean): void {
     const layout = this.#layout;
     state[layout.seat(m, a)] = isGranted ? GRANTED : NOTHING;
@@ -133,14 +133,14 @@ export class ClientSteps {
   }
 
   /**
-   * Gives up, releases or learns of the loss: `QuorumMember.leave`. In doubt where a request is open, plain
-   * where it was granted, nothing where it was refused. Waiting for an open request first, as it may, leads to
-   * the same as a release that is late.
+   * `QuorumMember.leave`: ends an attempt after a timeout, release or loss. A member with an open request gets an
+   * in-doubt release, a member that granted gets a plain release, and the others get nothing. Waiting for an open
+   * request first, which the real code may do, is equivalent to a delayed release.
    */
   end(state: State, a: number): void {
     const layout = this.#layout;
-    const { givesBack, releasesSilent } = this.#rules;
-    const isFailed = state[layout.phase(a)] !== HOLDING && !givesBack;
+    const { releasesFailed, releasesSilent } = this.#rules;
+    const isFailed = state[layout.phase(a)] !== HOLDING && !releasesFailed;
     state[layout.phase(a)] = isFailed ? FAILED : ENDED;
     for (const m of MEMBERS) {
       if (isFailed) continue;
@@ -152,13 +152,13 @@ export class ClientSteps {
     this.#forget(state, a);
   }
 
-  /** The process is gone: nothing is sent any more, but what was sent may still arrive. */
+  /** The client sends nothing more, but its requests in flight can still arrive. */
   crash(state: State, a: number): void {
     state[this.#layout.phase(a)] = CRASHED;
     this.#forget(state, a);
   }
 
-  /** Answers and beliefs of an attempt that is over. Its requests stay under way. */
+  /** Clears the client's state for an ended attempt. Its requests stay in flight. */
   #forget(state: State, a: number): void {
     const layout = this.#layout;
     for (const field of [layout.outdated(a), layout.sent(a), layout.valid(a), layout.passed(a)]) {
@@ -171,12 +171,12 @@ export class ClientSteps {
       keepRequest(state, layout.ask(m, a));
       keepRequest(state, layout.raise(m, a));
       if (layout.renewalCount > 0) keepRequest(state, layout.repair(m, a));
-      // A renewal of an ended attempt can only keep its lock for longer, which it may be anyway.
+      // A renewal of an ended attempt can only delay the expiry, which the model allows anyway.
       for (let g = 1; g <= layout.renewalCount; g += 1) state[layout.renewal(m, a, g)] = NONE;
     }
   }
 
-  /** One token from the whole quorum is the lease's; otherwise round two begins. */
+  /** If the quorum returned one token, the lease has that token. Otherwise, round two begins. */
   #endRoundOne(state: State, a: number): void {
     const layout = this.#layout;
     let largest = 0;
@@ -196,13 +196,13 @@ export class ClientSteps {
     }
   }
 
-  /** A grant that comes in round two. */
+  /** Handles a grant that arrives in round two. */
   #countLate(state: State, m: number, a: number): void {
     if (this.#rules.raisesLateGrants) this.#startRaise(state, m, a);
     else state[this.#layout.seat(m, a)] = CONFIRMED;
   }
 
-  /** `AcquireRound#raise`. One with a larger token has no vote: a later holder may have been there. */
+  /** Raises a member's token. A member with a higher token does not vote, because it may have had a later holder. */
   #startRaise(state: State, m: number, a: number): void {
     const layout = this.#layout;
     const granted = at(state, layout.voteToken(m, a));
@@ -231,10 +231,10 @@ export class ClientSteps {
     }
   }
 
-  /** From now on it only counts whether it was granted. Late answers are heard at once. */
+  /** Once the lease exists, only the fact of a grant matters, so late responses are processed immediately. */
   #settleSeat(state: State, m: number, a: number): void {
     const layout = this.#layout;
-    const isComing = state[layout.ask(m, a)] === YES_COMING;
+    const isComing = state[layout.ask(m, a)] === REPLY_IN_FLIGHT;
     if (isComing) this.#close(state, layout.open(m, a), ASK_OPEN);
     if (isComing || state[layout.seat(m, a)] !== NOTHING) state[layout.seat(m, a)] = GRANTED;
     state[layout.voteToken(m, a)] = 0;
@@ -242,7 +242,7 @@ export class ClientSteps {
     keepRequest(state, layout.raise(m, a));
   }
 
-  /** Renewed by a quorum: the deadline counts from the send of this round. */
+  /** If a quorum has confirmed the renewal, the deadline counts from when this round was sent. */
   #extendIfRenewed(state: State, a: number): void {
     const layout = this.#layout;
     const sent = at(state, layout.sent(a));

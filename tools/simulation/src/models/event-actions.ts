@@ -8,12 +8,12 @@ import {
   type Layout,
   MEMBERS,
   RESTART_COUNT,
-  UNBORN,
+  UNSTARTED,
 } from "./layout.ts";
 import { largestToken } from "./member-steps.ts";
 import type { Parts } from "./message-actions.ts";
 
-/** What clients decide, what time does, and what goes wrong with members. */
+/** The actions other than message delivery: client decisions, expiry and member faults. */
 export function eventActions(parts: Parts): Action[] {
   return [
     ...parts.layout.attempts.flatMap((a) => [
@@ -33,25 +33,25 @@ export function eventActions(parts: Parts): Action[] {
   ];
 }
 
-/** What happens when nothing but time passes. */
+/** The actions that only need time to pass. */
 export function timeActions(parts: Parts): Action[] {
   return MEMBERS.flatMap((m) => [lockExpires(parts, m), guardEnds(parts, m)]);
 }
 
 /**
- * Clocks differ, so the proposal (`Proposals.next`, clamped to the members' time) may be behind all tokens
- * or ahead of them. Attempts begin in the order of their names: they are alike.
+ * Starts an attempt. Clocks differ, so its proposal can be below or above all tokens. Attempts are interchangeable, so
+ * they start in index order.
  */
 function begins({ layout, client }: Parts, a: number, isAhead: boolean): Action {
   return {
     apply(state) {
-      if (state[layout.phase(a)] !== UNBORN) return false;
-      if (a > 0 && state[layout.phase(a - 1)] === UNBORN) return false;
+      if (state[layout.phase(a)] !== UNSTARTED) return false;
+      if (a > 0 && state[layout.phase(a - 1)] === UNSTARTED) return false;
       client.ask(state, a, isAhead ? largestProposal(state, layout) + 1 : 0);
       return true;
     },
     describe: ({ after, names }) =>
-      `${names.clients[a]} asks all members, ` +
+      `${names.clients[a]} sends an acquire to all members, ` +
       (isAhead ? `proposing ${at(after, layout.proposal(a))}` : "with a clock that is behind"),
   };
 }
@@ -61,7 +61,7 @@ function largestProposal(state: State, layout: Layout): number {
   return Math.max(largestToken(state, layout), ...proposals);
 }
 
-/** Timed out, aborted, or no quorum possible. */
+/** The attempt times out, is aborted or cannot reach a quorum. */
 function givesUp({ layout, client }: Parts, a: number): Action {
   return {
     apply(state) {
@@ -69,7 +69,7 @@ function givesUp({ layout, client }: Parts, a: number): Action {
       client.end(state, a);
       return true;
     },
-    describe: ({ names }) => `${names.clients[a]} gives up and gives back`,
+    describe: ({ names }) => `${names.clients[a]} gives up and releases its votes`,
   };
 }
 
@@ -84,7 +84,7 @@ function releases({ layout, client }: Parts, a: number): Action {
   };
 }
 
-/** A deadline of the attempt, or of its next renewal, passes. A lease ends with its own. */
+/** The deadline of the acquire, or of the next renewal, passes. The lease ends if that was its current deadline. */
 function deadlinePasses({ layout, client }: Parts, a: number): Action {
   return {
     apply(state) {
@@ -96,8 +96,8 @@ function deadlinePasses({ layout, client }: Parts, a: number): Action {
     },
     describe: ({ before, after, names }) => {
       const which = at(before, layout.passed(a));
-      const words = `the deadline of ${names.clients[a]}'s ${which === 0 ? "acquire" : `renewal ${which}`} passes`;
-      return client.isActive(after, a) ? words : `${words}, and it gives back`;
+      const text = `the deadline of ${names.clients[a]}'s ${which === 0 ? "acquire" : `renewal ${which}`} passes`;
+      return client.isActive(after, a) ? text : `${text}, and it releases its votes`;
     },
   };
 }
@@ -129,8 +129,8 @@ function crashes({ client, scope }: Parts, a: number): Action {
 }
 
 /**
- * A member keeps a lock for a ttl from the receipt, so it outlives every deadline that counts from an
- * earlier send. Of an attempt that is over it may end at any time: nobody relies on it.
+ * A member keeps a lock for one TTL from receipt, so the lock outlives every deadline that counts from an earlier send.
+ * The lock of an ended attempt can expire at any time.
  */
 function lockExpires({ layout, rules, client, member }: Parts, m: number): Action {
   return {
@@ -147,7 +147,7 @@ function lockExpires({ layout, rules, client, member }: Parts, m: number): Actio
   };
 }
 
-/** The member's data is gone. It abstains until every deadline of before has passed. */
+/** The member loses its data, and abstains until all earlier deadlines have passed. */
 function restarts({ layout, rules, client, member, scope }: Parts, m: number): Action {
   return {
     apply(state) {
@@ -167,7 +167,7 @@ function restarts({ layout, rules, client, member, scope }: Parts, m: number): A
   };
 }
 
-/** `restartGuardMs` is at least the longest ttl with its drift. */
+/** `restartGuardMs` is at least the longest TTL plus its drift. */
 function guardEnds({ layout, client }: Parts, m: number): Action {
   return {
     apply(state) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type Action, explore, type Model } from "./explore.ts";
 
-/** Jugs of 5 and 3 litres at a tap. */
+/** The water jug puzzle, with jugs of 5 and 3 litres. */
 const SIZES = [5, 3] as const;
 
 function pour(from: 0 | 1, to: 0 | 1): Action {
@@ -36,11 +36,11 @@ function jugs(unwanted: number): Model {
       ...([0, 1] as const).flatMap((jug) => [set(jug, 0), set(jug, SIZES[jug])]),
     ],
     start: () => {
-      // Both are empty.
+      // Both jugs start empty.
     },
     names: () => ({ clients: [], members: ["five", "three"] }),
     normalize: () => {
-      // Every state is its own form.
+      // This model has no symmetry to reduce.
     },
     violation: (state) => (state[0] === unwanted ? `${unwanted} litres` : undefined),
   };
@@ -48,7 +48,7 @@ function jugs(unwanted: number): Model {
 
 describe("exploring", () => {
   test("visits exactly the reachable states", () => {
-    // All with one jug empty or full.
+    // A state is reachable if at least one jug is empty or full.
     expect(explore(jugs(9), 100)).toMatchObject({ stateCount: 16, counterexample: undefined });
   });
 
@@ -78,7 +78,7 @@ describe("exploring", () => {
       ...jugs(9),
       actions: [rise(0), rise(1)],
       names: () => ({ clients: [], members: ["one", "other"] }),
-      /** The smaller first. */
+      /** Sorts the two fields in ascending order. */
       normalize: (state, names) => {
         const [first = 0, second = 0] = state;
         if (first <= second) return;

@@ -1,61 +1,61 @@
 import { type StateBuffer, StateSet, stateBuffer } from "./state-set.ts";
 
-/** All that may change, in fields from 0 to 15. */
+/** The model's variables, each from 0 to 15. */
 export type State = Uint8Array;
 
-/** One thing that may happen next. */
+/** A possible transition. */
 export interface Action {
-  /** Does it. False, and nothing is changed, when it cannot happen in this state. */
+  /** Applies the transition. Returns false, leaving the state unchanged, if it is not enabled. */
   apply(state: State): boolean;
-  /** Says what happened, from the states around it. */
+  /** Describes the transition for a counterexample. */
   describe(step: Step): string;
 }
 
 export interface Step {
   readonly before: State;
-  /** Not yet in its normal form. */
+  /** The state before normalization. */
   readonly after: State;
   readonly names: Names;
 }
 
-/** How things that a state only numbers are called: normal forms number them anew. */
+/** Display names by index. Normalization permutes them together with the state. */
 export interface Names {
   readonly clients: string[];
   readonly members: string[];
 }
 
-/** A finite machine that is explored in all its states. */
+/** A finite state machine to explore exhaustively. */
 export interface Model {
   readonly fieldCount: number;
   readonly actions: readonly Action[];
-  /** Changes a fresh state, all fields 0, into the first one. */
+  /** Turns a zeroed state into the initial state. */
   start(state: State): void;
-  /** Names by the numbers of the first state. */
+  /** Returns the names for the initial state. */
   names(): Names;
-  /** Brings states that differ in nothing that matters to one form, and renumbers the names alike. */
+  /** Maps equivalent states to one canonical state, and permutes `names` to match. */
   normalize(state: State, names?: Names): void;
-  /** The invariant that this state violates. */
+  /** Returns the invariant that the state violates, if any. */
   violation(state: State): string | undefined;
 }
 
-/** A shortest way to a state that must not be. */
+/** A shortest path to a state that violates an invariant. */
 export interface Counterexample {
   readonly invariant: string;
   readonly steps: readonly string[];
 }
 
 export interface Exploration {
-  /** Distinct states seen, all of them when there is no counterexample. */
+  /** The number of distinct states visited. Without a counterexample, these are all reachable states. */
   readonly stateCount: number;
   readonly transitionCount: number;
-  /** Steps from the first state to the furthest. */
+  /** The number of steps from the initial state to the furthest state. */
   readonly depth: number;
   readonly counterexample: Counterexample | undefined;
 }
 
 /**
- * Visits every state that the model can reach, breadth first, so the first violation is one of the
- * shortest. Deterministic. Throws a RangeError when there are more than `statesMax` states.
+ * Visits every reachable state breadth first, so the first counterexample is a shortest one. The result is
+ * deterministic. Throws a `RangeError` if there are more than `statesMax` states.
  */
 export function explore(model: Model, statesMax: number): Exploration {
   return new Explorer(model, statesMax).run();
@@ -128,7 +128,7 @@ class Explorer {
     return { invariant, steps: this.#replay(path.toReversed()) };
   }
 
-  /** Walks the way again, with the same normal forms, and says in names what happens. */
+  /** Replays the path with the same normalization, and describes each step with stable names. */
   #replay(path: readonly number[]): readonly string[] {
     const { actions, fieldCount } = this.#model;
     const names = this.#model.names();
@@ -148,10 +148,10 @@ class Explorer {
       if (action === undefined) throw new Error("a step of the counterexample cannot be repeated");
       after.words.set(before.words);
       action.apply(after.fields);
-      const said = action.describe({ before: before.fields, after: after.fields, names });
+      const description = action.describe({ before: before.fields, after: after.fields, names });
       this.#model.normalize(after.fields, names);
       before.words.set(after.words);
-      return said;
+      return description;
     });
   }
 }

@@ -3,7 +3,6 @@ import type { Action, State } from "./explore.ts";
 import {
   ATTEMPT_FIELDS,
   at,
-  BURIED,
   COPY,
   CRASHED,
   DELETION_COUNT,
@@ -17,34 +16,35 @@ import {
   REVIVED,
   SENT,
   TOKEN_NOT_LARGER,
+  TOMBSTONED,
   VIOLATION,
 } from "./layout.ts";
 import { messageActions, type Parts } from "./message-actions.ts";
 import { stateBuffer } from "./state-set.ts";
 
 export const INVARIANTS = {
-  exclusion: "no two clients believe that they hold",
-  tokens: "every lease's token is larger than that of every lease before",
+  exclusion: "at most one client has a valid lease",
+  tokens: "every lease's token is higher than all earlier tokens",
   ghosts: "nothing is locked for an attempt after its release was processed",
   revival: "no renewal that was sent after a later lease was granted succeeds",
-  leftovers: "with every attempt over and every message delivered, nothing is locked",
-  progress: "when everybody is gone and time has passed, a new client is granted the lock",
+  leftovers: "no lock remains after all attempts have ended and all messages are delivered",
+  progress: "a new client acquires the lock after all others have crashed and time has passed",
 } as const;
 
-/** The attempt whose place the newcomer takes. */
+/** The attempt index that the progress check reuses for a new client. */
 const NEWCOMER = 0;
-/** Asked, heard, raised, heard. */
+/** An acquire and a raise, each with its response. */
 const NEWCOMER_ROUNDS = 2;
-/** Holds what was left of that attempt. */
+/** A holder value for the locks that remain from the reused attempt index. */
 const NOBODY = 15;
 
-/** What must hold in every state. */
+/** Checks the invariants in a state. */
 export class Invariants {
   readonly #parts: Parts;
   readonly #layout: Layout;
-  /** Expiries and ends of guards. */
+  /** The actions that expire locks and end restart guards. */
   readonly #time: readonly Action[];
-  /** Arrivals of a newcomer's messages. */
+  /** The actions that deliver the new client's messages. */
   readonly #messages: readonly Action[];
   readonly #later: State;
 
@@ -57,7 +57,7 @@ export class Invariants {
   }
 
   violated(state: State): string | undefined {
-    // Who deletes locks by hand takes exclusion away, for as long as the lease was valid.
+    // Deleting a lock manually breaks exclusion for the rest of the lease.
     if (state[DELETION_COUNT] === 0 && this.#holders(state) > 1) return INVARIANTS.exclusion;
     if (state[VIOLATION] === TOKEN_NOT_LARGER) return INVARIANTS.tokens;
     if (state[VIOLATION] === REVIVED) return INVARIANTS.revival;
@@ -83,24 +83,24 @@ export class Invariants {
       const holder = at(state, layout.holder(m));
       if (holder === 0) continue;
       const release = state[layout.release(m, holder - 1)];
-      if (release === BURIED || release === RELEASED) return true;
+      if (release === TOMBSTONED || release === RELEASED) return true;
     }
     return false;
   }
 
-  /** Every attempt that began has ended in good order, and nothing is under way. */
+  /** Whether every started attempt has ended normally and no message is in flight. */
   #isQuiet(state: State): boolean {
     const layout = this.#layout;
     for (const a of layout.attempts) {
       const phase = state[layout.phase(a)];
       if (this.#parts.client.isActive(state, a) || phase === CRASHED || phase === FAILED)
         return false;
-      for (const m of MEMBERS) if (this.#isUnderWay(state, m, a)) return false;
+      for (const m of MEMBERS) if (this.#isInFlight(state, m, a)) return false;
     }
     return true;
   }
 
-  #isUnderWay(state: State, m: number, a: number): boolean {
+  #isInFlight(state: State, m: number, a: number): boolean {
     const layout = this.#layout;
     const ask = state[layout.ask(m, a)];
     const release = state[layout.release(m, a)];
@@ -114,7 +114,7 @@ export class Invariants {
     );
   }
 
-  /** Everybody crashes and time passes; then a new client asks, and every message arrives at once. */
+  /** Checks progress: if all clients crash and time passes, a new client with a reliable network acquires the lock. */
   #isFreeLater(state: State): boolean {
     const later = this.#later;
     const { client, layout } = this.#parts;
@@ -129,7 +129,7 @@ export class Invariants {
     return later[layout.phase(NEWCOMER)] === HOLDING;
   }
 
-  /** What is left of it on the members stays. */
+  /** Resets an attempt for reuse. Its locks stay on the members. */
   #clearAttempt(state: State, a: number): void {
     const layout = this.#layout;
     state.fill(0, layout.phase(a), layout.phase(a) + ATTEMPT_FIELDS);

@@ -1,67 +1,67 @@
 import type { State } from "./explore.ts";
 import type { Scope } from "./scope.ts";
 
-/** Members of the quorum. They are alike, so a state is the same in any order of its members. */
+/** Members are interchangeable, so states that differ only in their order are equivalent. */
 const MEMBER_COUNT = 3;
 export const MEMBERS: readonly number[] = [0, 1, 2];
 
-/** What an attempt is doing. */
-export const UNBORN = 0;
-/** Round one: asked all members. */
-export const ASKING = 1;
-/** Round two: raising those that granted to the largest token. */
+/** The phases of an attempt, starting with "not started". */
+export const UNSTARTED = 0;
+/** Round one: the acquire was sent to all members. */
+export const ACQUIRING = 1;
+/** Round two: the members that granted are raised to the highest token. */
 export const RAISING = 2;
-/** Its client believes that it holds the lock. */
+/** The client has a valid lease. */
 export const HOLDING = 3;
-/** The client does nothing more for it. */
+/** The client sends nothing more for this attempt. */
 export const ENDED = 4;
-/** Ended without a lease. Differs from ENDED only where failed attempts are never given back. */
+/** Ended without a lease and without a release. Only a broken variant has this phase. */
 export const FAILED = 5;
-/** Its client vanished. */
+/** The client crashed. */
 export const CRASHED = 6;
 
-/** Where a message is. A lost one never arrives, so it needs no name. */
+/** The states of a message. A lost message needs no state, because it stays `SENT` and is never delivered. */
 export const NONE = 0;
 export const SENT = 1;
-/** The member did it, and the answer is under way. */
-export const YES_COMING = 2;
-/** An acquire took effect; a copy is under way after a reconnect, and its answer does not count. */
+/** The member applied the request, and its response is in flight. */
+export const REPLY_IN_FLIGHT = 2;
+/** An acquire was applied, and a duplicate is in flight after a reconnect. The duplicate's response is ignored. */
 export const COPY = 3;
-/** A renewal that the client knows to be a vote. */
+/** The client has counted the renewal as a vote. */
 export const OK = 4;
-/** A renewal that found no lock, as the client knows. */
+/** The client has learned that the renewal found no lock. */
 export const LOST = 5;
 
-/** What a client knows of its part at a member: `Seat` and `Ballot`. Nothing was granted, as far as it knows. */
+/** The client's view of one member (`Seat` and `Ballot`), starting with "no known grant". */
 export const NOTHING = 0;
-/** Granted; in an acquire round, not yet confirmed. */
+/** Granted, but not yet confirmed if the acquire is still running. */
 export const GRANTED = 1;
-/** Granted, and has the lease's token. */
+/** Granted with the lease's token. */
 export const CONFIRMED = 2;
-/** Granted, but no vote. */
+/** Granted, but not counted as a vote. */
 export const UNCOUNTED = 3;
 
-/** Requests of a seat that no answer has told the outcome of, as bits. */
+/** Bit flags for the requests to one member whose outcomes are unknown. */
 export const ASK_OPEN = 1;
 export const REPAIR_OPEN = 2;
-/** One whose answer will never come. */
+/** A request that will never get a response. */
 export const EVER_OPEN = 4;
 
-/** Releases. */
+/** The states of a release. */
 export const PLAIN = 1;
 export const IN_DOUBT = 2;
-/** Processed by the member, which has a tombstone. */
-export const BURIED = 3;
-/** Processed by the member, which has none or lost it. */
+/** Processed by the member, which keeps a tombstone. */
+export const TOMBSTONED = 3;
+/** Processed by the member, which has no tombstone or has lost it. */
 export const RELEASED = 4;
 
-/** Violations that are seen in a step, not in a state. */
+/** Violations that are detected during a transition instead of in a state. */
 export const TOKEN_NOT_LARGER = 1;
 export const REVIVED = 2;
 
-/** Fields of the whole. */
+/** The indexes of the global fields. */
 export const VIOLATION = 0;
-/** The largest token of any lease so far. */
+/** The highest token of any lease so far. */
 export const TOKEN_HELD = 1;
 export const RESTART_COUNT = 2;
 export const CRASH_COUNT = 3;
@@ -73,21 +73,21 @@ export const ATTEMPT_FIELDS = 7;
 const MEMBER_FIELDS = 6;
 const PAIR_FIELDS = 6;
 
-/** The value of a field. Fields exist by construction. */
+/** Reads a field. The layout guarantees that it exists. */
 export function at(state: State, field: number): number {
   return state[field] as number;
 }
 
-/** Where each field of a state is. Attempts are `a`, members `m`, renewals `g` from 1. */
+/** Computes the index of each field. `a` is an attempt, `m` a member and `g` a renewal, counted from 1. */
 export class Layout {
   readonly attemptCount: number;
   readonly renewalCount: number;
-  /** Of one member with all that is between it and the attempts. */
+  /** The number of fields per member, including its fields for each attempt. */
   readonly columnFields: number;
   readonly columnsAt: number;
   readonly fieldCount: number;
   readonly attempts: readonly number[];
-  /** Between one member and one attempt, from `ask` on. */
+  /** The number of fields per pair of member and attempt, starting at `ask`. */
   readonly pairFields: number;
 
   constructor({ attempts, renewals }: Scope) {
@@ -113,22 +113,22 @@ export class Layout {
     return this.phase(a) + 2;
   }
 
-  /** Renewals sent. */
+  /** The number of renewals sent. */
   sent(a: number): number {
     return this.phase(a) + 3;
   }
 
-  /** The renewal whose deadline is the lease's; 0 is the acquire's. */
+  /** The renewal that set the lease's deadline, or 0 for the acquire. */
   valid(a: number): number {
     return this.phase(a) + 4;
   }
 
-  /** How many of the deadlines, of the acquire and of each renewal, have passed. */
+  /** The number of deadlines, of the acquire and its renewals, that have passed. */
   passed(a: number): number {
     return this.phase(a) + 5;
   }
 
-  /** Renewals sent when a later lease was granted, plus one; 0 for none. */
+  /** The number of renewals sent when a later lease was granted, plus one; 0 if there is no later lease. */
   outdated(a: number): number {
     return this.phase(a) + 6;
   }
@@ -137,7 +137,7 @@ export class Layout {
     return this.columnsAt + m * this.columnFields;
   }
 
-  /** Whose lock it is: an attempt plus one, 0 for free. */
+  /** The holder's attempt index plus one, or 0 if the lock is free. */
   holder(m: number): number {
     return this.column(m);
   }
@@ -146,7 +146,7 @@ export class Layout {
     return this.column(m) + 1;
   }
 
-  /** Renewals that its holder had sent when the lock's ttl was last set: it outlives their deadlines. */
+  /** The number of renewals that the holder had sent when the TTL was last set. The lock outlives their deadlines. */
   lockSent(m: number): number {
     return this.column(m) + 2;
   }
@@ -160,27 +160,27 @@ export class Layout {
     return this.column(m) + 4;
   }
 
-  /** Tokens of before a restart, which the member forgot and its clock has passed. */
+  /** The highest token from before a restart. The member has forgotten it, but its clock is past it. */
   floor(m: number): number {
     return this.column(m) + 5;
   }
 
-  /** Deadlines of the attempt that must pass before the member votes again. */
+  /** The number of the attempt's deadlines that must pass before the member votes again. */
   guarded(m: number, a: number): number {
     return this.column(m) + MEMBER_FIELDS + a;
   }
 
-  /** The acquire. */
+  /** The state of the acquire message. */
   ask(m: number, a: number): number {
     return this.column(m) + MEMBER_FIELDS + this.attemptCount + a * this.pairFields;
   }
 
-  /** The token of the grant, during the round. */
+  /** The token that the member granted, while the acquire is running. */
   voteToken(m: number, a: number): number {
     return this.ask(m, a) + 1;
   }
 
-  /** What the client believes. */
+  /** The client's view of the member. */
   seat(m: number, a: number): number {
     return this.ask(m, a) + 2;
   }
@@ -193,7 +193,7 @@ export class Layout {
     return this.ask(m, a) + 4;
   }
 
-  /** What is open at the seat. */
+  /** The flags for requests with unknown outcomes. */
   open(m: number, a: number): number {
     return this.ask(m, a) + 5;
   }

@@ -1,7 +1,6 @@
 import type { State } from "./explore.ts";
 import {
   at,
-  BURIED,
   COPY,
   EVER_OPEN,
   type Layout,
@@ -10,12 +9,13 @@ import {
   RELEASED,
   SENT,
   TOKEN_HELD,
+  TOMBSTONED,
 } from "./layout.ts";
 import type { Rules } from "./rules.ts";
 
 /**
- * What a member does, as the scripts of `packages/redis/src/protocol/scripts.ts` do it, each in one step. Time is
- * not counted: a lock may end as soon as the deadlines passed that it outlives, see {@link Layout.lockSent}.
+ * Models the scripts in `packages/redis/src/protocol/scripts.ts`, each as one atomic step. The model has no clock: a
+ * lock can expire as soon as the deadlines that it outlives have passed (see {@link Layout.lockSent}).
  */
 export class MemberSteps {
   readonly #layout: Layout;
@@ -27,37 +27,36 @@ export class MemberSteps {
   }
 
   /**
-   * ACQUIRE_AS_MEMBER. The marker is not here: requests that name an old one are dropped by the restart.
-   * True for a grant; the lock then has its token.
+   * ACQUIRE_AS_MEMBER. Returns true for a grant. The marker check is modeled in `restart`, which drops older requests.
    */
   acquire(state: State, pair: Pair, proposal: number): boolean {
     const [m] = pair;
-    const taken = this.#answerIfTaken(state, pair);
+    const taken = this.#replyIfHeld(state, pair);
     if (taken !== undefined) return taken;
-    // token = max(last + 1, proposal), and the proposal is clamped to what the clock has passed.
+    // The token is `max(last + 1, proposal)`, where `last` includes the clock's lower bound.
     const last = Math.max(at(state, this.#layout.fence(m)), at(state, this.#layout.floor(m)));
     this.#take(state, pair, Math.max(last + 1, proposal));
     return true;
   }
 
-  /** ACQUIRE_AS_MEMBER with a slackUs of '': a repair, with the lease's own token. */
+  /** ACQUIRE_AS_MEMBER with an empty `slackUs`: a repair with the lease's own token. */
   restore(state: State, pair: Pair): boolean {
     const [m, a] = pair;
-    const taken = this.#answerIfTaken(state, pair);
+    const taken = this.#replyIfHeld(state, pair);
     if (taken !== undefined) return taken;
     const token = at(state, this.#layout.token(a));
-    // `if last and last > token then return '--1'`: a later holder may have been there.
+    // `if last and last > token then return '--1'`: the member may have had a later holder.
     if (at(state, this.#layout.fence(m)) > token && this.#rules.restoresUnlessOvertaken)
       return false;
     this.#take(state, pair, token);
     return true;
   }
 
-  /** True for the same holder, whose ttl starts anew, false for others; undefined when it is free. */
-  #answerIfTaken(state: State, [m, a]: Pair): boolean | undefined {
+  /** Returns true for the same holder, whose TTL restarts; false for a refusal; and undefined if the lock is free. */
+  #replyIfHeld(state: State, [m, a]: Pair): boolean | undefined {
     const layout = this.#layout;
-    // `if have[3] then return '!'`: this holder gave up.
-    if (this.#rules.leavesTombstones && state[layout.release(m, a)] === BURIED) return false;
+    // `if have[3] then return '!'`: the holder ID has a tombstone.
+    if (this.#rules.leavesTombstones && state[layout.release(m, a)] === TOMBSTONED) return false;
     if (state[layout.holder(m)] === 0) return undefined;
     if (state[layout.holder(m)] !== a + 1) return false;
     state[layout.lockSent(m)] = at(state, layout.sent(a));
@@ -73,11 +72,11 @@ export class MemberSteps {
     state[layout.lockSent(m)] = at(state, layout.sent(a));
   }
 
-  /** RENEW_AND_RAISE. True where the lock is this holder's; never creates one. */
+  /** RENEW_AND_RAISE. Returns true if this holder has the lock, and never creates a lock. */
   raise(state: State, [m, a]: Pair): boolean {
     const layout = this.#layout;
     const holder = layout.holder(m);
-    // `mine(key, holder)`. A clamped raise would change nothing where the clock is behind, and say yes.
+    // `mine(key, holder)`. In the variant with clamped raises, a member whose clock is behind succeeds without raising.
     if (state[holder] !== a + 1) {
       if (this.#rules.raisesOwnLockOnly) return false;
       state[holder] = a + 1;
@@ -92,17 +91,17 @@ export class MemberSteps {
     return true;
   }
 
-  /** RELEASE, or RELEASE_IN_DOUBT, whose tombstone lasts for longer than anything is explored. */
+  /** RELEASE or RELEASE_IN_DOUBT. Tombstones never expire in the model. */
   release(state: State, [m, a]: Pair, isInDoubt: boolean): void {
     const layout = this.#layout;
     if (state[layout.holder(m)] === a + 1 || !this.#rules.releasesOwnLockOnly) {
       this.freeLock(state, m);
     }
-    const isBuried = isInDoubt || state[layout.release(m, a)] === BURIED;
-    state[layout.release(m, a)] = isBuried ? BURIED : RELEASED;
+    const isBuried = isInDoubt || state[layout.release(m, a)] === TOMBSTONED;
+    state[layout.release(m, a)] = isBuried ? TOMBSTONED : RELEASED;
   }
 
-  /** DEL of the lock, or its ttl. The fence stays. */
+  /** Deletes or expires the lock. The fence counter remains. */
   freeLock(state: State, m: number): void {
     state[this.#layout.holder(m)] = 0;
     state[this.#layout.lockToken(m)] = 0;
@@ -110,8 +109,8 @@ export class MemberSteps {
   }
 
   /**
-   * Comes back without its data. Proposals are clamped to the server's TIME, and the guard is long enough
-   * that this is past every token minted before, by the time it votes again.
+   * Restarts the member without its data. Proposals are clamped to the server's TIME, and the restart guard is long
+   * enough for TIME to pass every earlier token before the member votes again.
    */
   restart(state: State, m: number): void {
     const layout = this.#layout;
@@ -125,9 +124,9 @@ export class MemberSteps {
 
   #forget(state: State, [m, a]: Pair): void {
     const layout = this.#layout;
-    if (state[layout.release(m, a)] === BURIED) state[layout.release(m, a)] = RELEASED;
+    if (state[layout.release(m, a)] === TOMBSTONED) state[layout.release(m, a)] = RELEASED;
     if (!this.#rules.votesAreVerified) return;
-    // `if have[4] ~= ARGV[7]`: what is under way names the old marker, or died with its connection.
+    // `if have[4] ~= ARGV[7]`: a request in flight has the old marker, or was lost with its connection.
     this.#drop(state, layout.ask(m, a), layout.open(m, a));
     if (layout.renewalCount > 0) this.#drop(state, layout.repair(m, a), layout.open(m, a));
   }
@@ -142,7 +141,7 @@ export class MemberSteps {
 /** A member and an attempt. */
 export type Pair = readonly [member: number, attempt: number];
 
-/** The largest token that anybody minted. */
+/** The highest token that any member has issued. */
 export function largestToken(state: State, layout: Layout): number {
   let largest = at(state, TOKEN_HELD);
   for (const m of MEMBERS) {

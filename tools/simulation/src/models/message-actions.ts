@@ -1,9 +1,8 @@
 import type { ClientSteps } from "./client-steps.ts";
 import type { Action } from "./explore.ts";
 import {
-  ASKING,
+  ACQUIRING,
   at,
-  BURIED,
   COPY,
   COPY_COUNT,
   HOLDING,
@@ -15,15 +14,16 @@ import {
   NOTHING,
   PLAIN,
   RAISING,
+  REPLY_IN_FLIGHT,
   SENT,
-  YES_COMING,
+  TOMBSTONED,
 } from "./layout.ts";
 import type { MemberSteps, Pair } from "./member-steps.ts";
 import type { Rules } from "./rules.ts";
 import type { Scope } from "./scope.ts";
-import { conclusion, lockAt } from "./words.ts";
+import { conclusion, lockAt } from "./step-descriptions.ts";
 
-/** What the actions are made of. */
+/** The parts of the quorum model that actions use. */
 export interface Parts {
   readonly scope: Scope;
   readonly rules: Rules;
@@ -33,27 +33,27 @@ export interface Parts {
 }
 
 /**
- * Every request of the attempt, and every answer that its client acts on, arrives at any later time, in any
- * order, or never. Answers that only narrow what the client may do are heard at once, since hearing
- * of them later allows it nothing more: a refusal, a lock that was not found, a grant after the lease was made.
+ * The deliveries of an attempt's requests and responses, which can be delayed, reordered or lost. Some responses only
+ * restrict the client: a refusal, a missing lock, or a grant after the lease began. These are delivered immediately,
+ * because delaying them enables no new behavior.
  */
 export function messageActions(parts: Parts, a: number): Action[] {
   return MEMBERS.flatMap((m) => {
     const pair = [m, a] as const;
     return [
-      askArrives(parts, pair),
-      ...(parts.scope.copies > 0 ? [askIsCopied(parts, pair)] : []),
-      grantIsHeard(parts, pair),
-      refusedIsAskedAgain(parts, pair),
+      acquireArrives(parts, pair),
+      ...(parts.scope.copies > 0 ? [acquireIsResent(parts, pair)] : []),
+      grantIsReceived(parts, pair),
+      refusalIsRetried(parts, pair),
       raiseArrives(parts, pair),
-      raiseIsHeard(parts, pair),
+      raiseIsConfirmed(parts, pair),
       releaseArrives(parts, pair),
       ...(parts.scope.renewals > 0 ? renewalActions(parts, pair) : []),
     ];
   });
 }
 
-function askArrives({ layout, client, member }: Parts, pair: Pair): Action {
+function acquireArrives({ layout, client, member }: Parts, pair: Pair): Action {
   const [m, a] = pair;
   const ask = layout.ask(m, a);
   return {
@@ -66,7 +66,7 @@ function askArrives({ layout, client, member }: Parts, pair: Pair): Action {
       if (!isGranted) client.refused(state, pair);
       else if (state[layout.phase(a)] === HOLDING) client.granted(state, pair);
       else {
-        state[ask] = YES_COMING;
+        state[ask] = REPLY_IN_FLIGHT;
         state[layout.voteToken(m, a)] = at(state, layout.lockToken(m));
       }
       return true;
@@ -78,8 +78,8 @@ function askArrives({ layout, client, member }: Parts, pair: Pair): Action {
   };
 }
 
-/** The connection breaks after the acquire took effect, and the driver sends it again. */
-function askIsCopied({ layout, member, scope }: Parts, pair: Pair): Action {
+/** The connection breaks after the acquire was applied, and the driver resends it. */
+function acquireIsResent({ layout, member, scope }: Parts, pair: Pair): Action {
   const [m, a] = pair;
   const ask = layout.ask(m, a);
   return {
@@ -96,37 +96,37 @@ function askIsCopied({ layout, member, scope }: Parts, pair: Pair): Action {
   };
 }
 
-function grantIsHeard({ layout, client }: Parts, pair: Pair): Action {
+function grantIsReceived({ layout, client }: Parts, pair: Pair): Action {
   const [m, a] = pair;
   const ask = layout.ask(m, a);
   return {
     apply(state) {
-      if (state[ask] !== YES_COMING) return false;
+      if (state[ask] !== REPLY_IN_FLIGHT) return false;
       state[ask] = NONE;
       client.granted(state, pair);
       return true;
     },
     describe: (step) =>
-      `${step.names.clients[a]} hears that ${step.names.members[m]} granted` +
+      `${step.names.clients[a]} learns that ${step.names.members[m]} granted` +
       conclusion(layout, pair, step),
   };
 }
 
 /**
- * `AcquireRound#askAgain`, and members that are asked later because the lead is asked alone. The request is the
- * same: one holderId, one proposal.
+ * Models a retry after a refusal, and members that are contacted after the lead member. The request keeps its holder ID
+ * and proposal.
  */
-function refusedIsAskedAgain({ layout, client }: Parts, pair: Pair): Action {
+function refusalIsRetried({ layout, client }: Parts, pair: Pair): Action {
   const [m, a] = pair;
   return {
     apply(state) {
       const isRefused = state[layout.seat(m, a)] === NOTHING && state[layout.open(m, a)] === 0;
-      if (state[layout.phase(a)] !== ASKING || !isRefused) return false;
+      if (state[layout.phase(a)] !== ACQUIRING || !isRefused) return false;
       if (state[layout.guard(m)] === 1) return false;
       client.askMember(state, pair);
       return true;
     },
-    describe: ({ names }) => `${names.clients[a]} asks ${names.members[m]} again`,
+    describe: ({ names }) => `${names.clients[a]} retries on ${names.members[m]}`,
   };
 }
 
@@ -138,9 +138,9 @@ function raiseArrives({ layout, member, rules }: Parts, pair: Pair): Action {
       if (state[raise] !== SENT) return false;
       const isFound = member.raise(state, pair);
       const isRaised = isFound && state[layout.lockToken(m)] === state[layout.token(a)];
-      // A client with the clamped raises of a variant takes a yes for a yes.
+      // In the variant with clamped raises, the client accepts a success without checking the token.
       const isVote = isRaised || (isFound && !rules.raisesUnclamped);
-      state[raise] = isVote && state[layout.phase(a)] === RAISING ? YES_COMING : NONE;
+      state[raise] = isVote && state[layout.phase(a)] === RAISING ? REPLY_IN_FLIGHT : NONE;
       return true;
     },
     describe: (step) =>
@@ -149,18 +149,18 @@ function raiseArrives({ layout, member, rules }: Parts, pair: Pair): Action {
   };
 }
 
-function raiseIsHeard({ layout, client }: Parts, pair: Pair): Action {
+function raiseIsConfirmed({ layout, client }: Parts, pair: Pair): Action {
   const [m, a] = pair;
   const raise = layout.raise(m, a);
   return {
     apply(state) {
-      if (state[raise] !== YES_COMING) return false;
+      if (state[raise] !== REPLY_IN_FLIGHT) return false;
       state[raise] = NONE;
       client.raised(state, pair);
       return true;
     },
     describe: (step) =>
-      `${step.names.clients[a]} hears that ${step.names.members[m]} raised` +
+      `${step.names.clients[a]} learns that ${step.names.members[m]} raised` +
       conclusion(layout, pair, step),
   };
 }
@@ -175,7 +175,7 @@ function releaseArrives({ layout, member }: Parts, pair: Pair): Action {
       return true;
     },
     describe: ({ after, names }) => {
-      const what = after[release] === BURIED ? "release in doubt" : "release";
+      const what = after[release] === TOMBSTONED ? "release in doubt" : "release";
       return `${names.clients[a]}'s ${what} reaches ${names.members[m]}`;
     },
   };
@@ -185,7 +185,7 @@ function renewalActions(parts: Parts, pair: Pair): Action[] {
   const rounds = Array.from({ length: parts.scope.renewals }, (_, index) => index + 1);
   return [
     ...rounds.map((g) => renewalArrives(parts, pair, g)),
-    ...rounds.map((g) => renewalIsHeard(parts, pair, g)),
+    ...rounds.map((g) => renewalIsConfirmed(parts, pair, g)),
     repairIsSent(parts, pair),
     repairArrives(parts, pair),
   ];
@@ -197,13 +197,13 @@ function renewalArrives({ layout, rules, member }: Parts, pair: Pair, g: number)
   return {
     apply(state) {
       if (state[renewal] !== SENT) return false;
-      // `Tally.request` raises too, to the lease's token, so no vote is worth less than another.
+      // A renewal also raises the member to the lease's token, so all votes are equivalent.
       const isFound = member.raise(state, pair);
-      // `Tally#wasSucceeded`.
+      // A token above the lease's shows that the member has had a later holder.
       const wasSucceeded = at(state, layout.lockToken(m)) > at(state, layout.token(a)) + 1;
       if (state[layout.sent(a)] !== g) state[renewal] = NONE;
       else if (!isFound) state[renewal] = LOST;
-      else state[renewal] = wasSucceeded && rules.refusesSuccessors ? NONE : YES_COMING;
+      else state[renewal] = wasSucceeded && rules.refusesSuccessors ? NONE : REPLY_IN_FLIGHT;
       return true;
     },
     describe: (step) =>
@@ -212,22 +212,22 @@ function renewalArrives({ layout, rules, member }: Parts, pair: Pair, g: number)
   };
 }
 
-function renewalIsHeard({ layout, client }: Parts, pair: Pair, g: number): Action {
+function renewalIsConfirmed({ layout, client }: Parts, pair: Pair, g: number): Action {
   const [m, a] = pair;
   const renewal = layout.renewal(m, a, g);
   return {
     apply(state) {
-      if (state[renewal] !== YES_COMING) return false;
+      if (state[renewal] !== REPLY_IN_FLIGHT) return false;
       client.renewed(state, pair);
       return true;
     },
     describe: (step) =>
-      `${step.names.clients[a]} hears that ${step.names.members[m]} renewed` +
+      `${step.names.clients[a]} learns that ${step.names.members[m]} renewed` +
       conclusion(layout, pair, step),
   };
 }
 
-/** Only after a majority renewed, and not while another repair is under way. */
+/** A repair requires that a majority has renewed, and that no other repair is in flight. */
 function repairIsSent({ layout, rules, client }: Parts, pair: Pair): Action {
   const [m, a] = pair;
   return {

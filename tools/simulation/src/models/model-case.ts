@@ -1,16 +1,16 @@
 import { type Exploration, explore, type Model } from "./explore.ts";
 
-/** One exploration with its name. */
+/** A named model to explore. */
 export interface ModelCase {
   readonly id: string;
-  /** In a table: what may happen, or which rule is broken. */
+  /** The scope, or the broken rule, as shown in the result table. */
   readonly title: string;
-  /** Whether a rule is broken, so that something must be violated. */
+  /** True if a rule is broken on purpose, so the exploration must find a violation. */
   readonly isBroken: boolean;
   readonly model: () => Model;
 }
 
-/** Past this a model is not as small as it was meant: about 2 GB. */
+/** Limits an exploration to about 2 GB of memory. */
 const STATES_MAX = 30_000_000;
 
 export function exploreCase({ model }: ModelCase): Exploration {

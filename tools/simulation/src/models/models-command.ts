@@ -14,24 +14,25 @@ const TABLES: readonly ModelCase[] = [
 ];
 const DEEP: readonly ModelCase[] = [...DEEP_CASES, ...DEEP_QUEUE_CASES];
 const CASES: readonly ModelCase[] = [...TABLES, ...DEEP];
-const HELP = `Explores the small models of the quorum and of the queue exhaustively and prints what came of it.
+const HELP = `Explores small models of the quorum and the queue exhaustively, and prints the results.
 
 Usage: npm run sim -- models [--deep] [case ...]
 
-  --deep   wider bounds, a minute or two each, instead of the usual ones
-  case     only these, each with its counterexample step by step:
+  --deep   run the cases with wider bounds, which take a minute or two each
+  case     run only these cases, and print the steps of each counterexample:
            ${CASES.map(({ id }) => id).join("\n           ")}
 `;
 
 /**
- * The command `models`, after its name. Prints tables, or the cases named; gives the exit code, 1 when one did
- * not come out as it must. Throws a {@link UsageError} for a case or flag that it does not know.
+ * Runs `sim models`. Returns the exit code, which is 1 if a correct model has a violation or a broken model has none.
+ * Throws a {@link UsageError} for an unknown case or flag.
  */
 export function modelsCommand(args: readonly string[]): number {
   const { positionals: ids, values } = parseArgs({
     args: [...args],
     options: { deep: { type: "boolean" }, help: { type: "boolean", short: "h" } },
-    ...{ strict: false, allowPositionals: true },
+    strict: false,
+    allowPositionals: true,
   });
   const { deep: isDeep, help, ...unknown } = values;
   if (help === true) {
@@ -40,7 +41,7 @@ export function modelsCommand(args: readonly string[]): number {
   }
   const stray = ids.find((id) => CASES.every((modelCase) => modelCase.id !== id));
   const [unknownFlag] = Object.keys(unknown);
-  if (stray !== undefined) throw new UsageError(`no model "${stray}"; models --help names them`);
+  if (stray !== undefined) throw new UsageError(`unknown model "${stray}"; see models --help`);
   if (unknownFlag !== undefined) throw new UsageError(`models has no flag --${unknownFlag}`);
   if (ids.length > 0) return show(CASES.filter(({ id }) => ids.includes(id)));
   return tabulate(isDeep === true ? DEEP : TABLES);
@@ -51,10 +52,10 @@ function show(modelCases: readonly ModelCase[]): number {
   for (const modelCase of modelCases) {
     const exploration = exploreCase(modelCase);
     const { stateCount, counterexample } = exploration;
-    const words =
+    const result =
       counterexample === undefined ? "No violation." : counterexampleText(counterexample);
     const states = `${stateCount.toLocaleString("en-US")} states`;
-    process.stdout.write(`${modelCase.id}: ${modelCase.title}\n${states}\n${words}\n\n`);
+    process.stdout.write(`${modelCase.id}: ${modelCase.title}\n${states}\n${result}\n\n`);
     explored.push({ modelCase, exploration });
   }
   return exitCodeOf(explored);
@@ -72,8 +73,8 @@ function tabulate(modelCases: readonly ModelCase[]): number {
 }
 
 function exitCodeOf(all: readonly Explored[]): number {
-  const isAsMeant = all.every(({ modelCase, exploration }) => {
+  const isAsExpected = all.every(({ modelCase, exploration }) => {
     return modelCase.isBroken === (exploration.counterexample !== undefined);
   });
-  return isAsMeant ? 0 : 1;
+  return isAsExpected ? 0 : 1;
 }

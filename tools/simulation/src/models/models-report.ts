@@ -2,16 +2,15 @@ import { markdownTable } from "@holdfast/command-line";
 import type { Counterexample, Exploration } from "./explore.ts";
 import type { ModelCase } from "./model-case.ts";
 
-/** An exploration and what came of it. */
 export interface Explored {
   readonly modelCase: ModelCase;
   readonly exploration: Exploration;
 }
 
-/** Rows of a Markdown table: every state that can be reached, and that none violates anything. */
+/** A Markdown table of the correct models, with their sizes and verdicts. */
 export function soundTable(explored: readonly Explored[]): string {
   return markdownTable(
-    ["exploration", "what may happen", "states", "steps between them", "deepest", "verdict"],
+    ["exploration", "scope", "states", "transitions", "depth", "verdict"],
     explored.map(({ modelCase: { id, title }, exploration }) => [
       `\`${id}\``,
       title,
@@ -23,10 +22,10 @@ export function soundTable(explored: readonly Explored[]): string {
   );
 }
 
-/** Rows of a Markdown table: the rule that is broken, and the length of the shortest way to harm. */
+/** A Markdown table of the broken variants, with the length of each counterexample. */
 export function brokenTable(explored: readonly Explored[]): string {
   return markdownTable(
-    ["variant", "what is wrong", "states until found", "violated", "steps"],
+    ["variant", "defect", "states until found", "violated", "steps"],
     explored.map(({ modelCase: { id, title }, exploration }) => [
       `\`${id}\``,
       title,
@@ -37,7 +36,7 @@ export function brokenTable(explored: readonly Explored[]): string {
   );
 }
 
-/** The steps, numbered, and what they lead to. */
+/** Lists the numbered steps and the violated invariant. */
 export function counterexampleText({ steps, invariant }: Counterexample): string {
   const width = String(steps.length).length;
   const lines = steps.map((step, index) => `${String(index + 1).padStart(width)}  ${step}`);

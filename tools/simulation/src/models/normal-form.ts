@@ -1,25 +1,25 @@
 import { AttemptOrder, exchange, exchangeNames } from "./attempt-order.ts";
 import type { ClientSteps } from "./client-steps.ts";
 import type { Names, State } from "./explore.ts";
-import { at, COPY, ENDED, HOLDING, type Layout, MEMBERS, NONE, SENT, UNBORN } from "./layout.ts";
+import { at, COPY, ENDED, HOLDING, type Layout, MEMBERS, NONE, SENT, UNSTARTED } from "./layout.ts";
 import type { Pair } from "./member-steps.ts";
 import type { Parts } from "./message-actions.ts";
 
-/** What there may be of an attempt at a member, as bits. */
+/** Bit flags for what an attempt can still have on a member. */
 const ACQUIRE = 1;
 const REPAIR = 2;
 const RAISE = 4;
 const LOCK = 8;
 
 /**
- * One form for states that differ in nothing that matters any more: what an attempt that is over remembers,
- * messages that could change nothing, and the order of attempts and members.
+ * Maps equivalent states to one canonical state. It clears the fields of ended attempts and messages that can have no
+ * effect, and sorts the attempts and members.
  */
 export class NormalForm {
   readonly #layout: Layout;
   readonly #client: ClientSteps;
   readonly #attempts: AttemptOrder;
-  /** A raise or release of an attempt whose lock is gone does nothing. Not so in some variants. */
+  /** True if a raise or release has no effect once the attempt's lock is gone. Some broken variants violate this. */
   readonly #dropsIdle: boolean;
   readonly #hasRenewals: boolean;
 
@@ -31,10 +31,10 @@ export class NormalForm {
     this.#hasRenewals = layout.renewalCount > 0;
   }
 
-  /** Renumbers the names as it renumbers the state. */
+  /** Normalizes the state, and permutes `names` to match. */
   apply(state: State, names?: Names): void {
     for (const a of this.#layout.attempts) {
-      if (state[this.#layout.phase(a)] !== UNBORN) this.#attempt(state, a);
+      if (state[this.#layout.phase(a)] !== UNSTARTED) this.#attempt(state, a);
     }
     for (const m of MEMBERS) this.#settleFloor(state, m);
     this.#attempts.sort(state, names);
@@ -43,7 +43,7 @@ export class NormalForm {
     this.#order(state, 0, names);
   }
 
-  /** Only a repair tells what the member remembers from what its clock has passed. */
+  /** Only a repair can distinguish the fence counter from the clock's lower bound, so they are merged otherwise. */
   #settleFloor(state: State, m: number): void {
     const fence = this.#layout.fence(m);
     const floor = this.#layout.floor(m);
@@ -80,7 +80,7 @@ export class NormalForm {
     );
   }
 
-  /** Of an attempt that is over. Without a lock, or a request that could make one, nothing happens. */
+  /** Drops the messages of an ended attempt that has neither a lock nor a request that could create one. */
   #dropIdle(state: State, [m, a]: Pair, traces: number): number {
     const layout = this.#layout;
     if ((traces & LOCK) !== 0) state[layout.lockSent(m)] = 0;
@@ -90,14 +90,14 @@ export class NormalForm {
     return 0;
   }
 
-  /** A deadline that passed, or that nobody relies on, need not be waited for. */
+  /** The restart guard need not wait for a deadline that has passed or belongs to an ended attempt. */
   #openGuard(state: State, [m, a]: Pair, isActive: boolean): void {
     const guarded = this.#layout.guarded(m, a);
     const isPassed = at(state, guarded) <= at(state, this.#layout.passed(a));
     if (!isActive || isPassed) state[guarded] = 0;
   }
 
-  /** Exchanges a member and the next when they are not in order. */
+  /** Swaps member `m` and the next member if they are out of order. */
   #order(state: State, m: number, names: Names | undefined): void {
     const { columnFields } = this.#layout;
     const from = this.#layout.column(m);

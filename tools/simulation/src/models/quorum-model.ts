@@ -10,14 +10,14 @@ import type { Rules } from "./rules.ts";
 import type { Scope } from "./scope.ts";
 
 /**
- * Three members, one name, and everything that may happen within the scope.
+ * Models one lock on a quorum of three members.
  *
- * Time has no clock: deadlines pass at any moment, in the order of their sends, and a lock that a living attempt relies
- * on ends only after all deadlines that count from sends before the member set its ttl. That is what counting validity
- * from the send, and the allowance for drift, are for.
+ * The model has no clock. Deadlines can pass at any moment, in the order in which their requests were sent. The lock of
+ * an active attempt expires only after all deadlines that count from requests sent before the member set its TTL. The
+ * real protocol ensures this by counting validity from the send and allowing for drift.
  *
- * Not modelled, and left to the simulation: five members or an even number, several names, partial loss of memory,
- * tombstones and fences that expire, hand-offs inside a process, adoption.
+ * Only the simulation covers five members, several names, partial data loss, the expiry of tombstones and counters,
+ * local hand-offs and tickets. The model does not cover an even number of members.
  */
 export function quorumModel(scope: Scope, rules: Rules): Model {
   const layout = new Layout(scope);

@@ -1,44 +1,44 @@
-/** The rules of the protocol that can be broken, one by one, to see what each is good for. */
+/** The rules of the quorum protocol. A broken variant disables a rule to show that it is needed. */
 export interface Rules {
-  /** Grants that make a lease. */
+  /** The number of grants that a lease needs. */
   readonly quorum: 1 | 2;
-  /** Round two: the largest token is written back before the lease counts. */
+  /** Round two writes the highest token back before the lease begins. */
   readonly writesBack: boolean;
-  /** A raise changes the lock of its holder only. */
+  /** A raise changes only its own holder's lock. */
   readonly raisesOwnLockOnly: boolean;
-  /** A raise is not clamped to the member's clock, as a proposal is. */
+  /** Unlike a proposal, a raise is not clamped to the member's clock. */
   readonly raisesUnclamped: boolean;
-  /** A grant that comes in round two is raised before it counts. */
+  /** A grant that arrives in round two is raised before it counts. */
   readonly raisesLateGrants: boolean;
-  /** A lock that was put back by a repair is no vote in the renewal that missed it. */
+  /** A repaired lock does not count as a vote in the renewal that found it missing. */
   readonly repairsAreNoVotes: boolean;
-  /** A lock with a token past the lease's is no vote: a later holder may have been there. */
+  /** A lock with a token above the lease's does not count as a vote, because it may have had a later holder. */
   readonly refusesSuccessors: boolean;
-  /** A repair is refused where a larger token was given out. */
+  /** A member refuses a repair if it has issued a higher token. */
   readonly restoresUnlessOvertaken: boolean;
-  /** A member that restarted empty abstains while a lease may exist that it forgot. */
+  /** A member that restarted empty abstains while a lease that it forgot can still be valid. */
   readonly abstains: boolean;
-  /** It does so for longer than any lease that it granted can be valid. */
+  /** The restart guard is longer than any lease. */
   readonly guardOutlastsLeases: boolean;
-  /** It does so for longer than tokens can be ahead of, and clocks behind, the time. */
+  /** The restart guard is longer than the amount by which tokens can be ahead of a member's clock. */
   readonly guardOutlastsClocks: boolean;
-  /** An acquire of before the restart gets no vote after it. */
+  /** An acquire that was sent before a restart gets no vote after it. */
   readonly votesAreVerified: boolean;
   /** A release in doubt leaves a tombstone. */
   readonly leavesTombstones: boolean;
-  /** Members that never answered are released too. */
+  /** The client also releases on members that never responded. */
   readonly releasesSilent: boolean;
-  /** A request without an answer stays in doubt, whatever a renewal says of the lock. */
+  /** A request without a response stays in doubt, regardless of later renewals. */
   readonly doubtStands: boolean;
-  /** A failed attempt is given back, and what is left of it ends with its ttl. */
-  readonly givesBack: boolean;
-  /** A release deletes the lock of its holder only. */
+  /** A failed attempt is released, and its remaining locks expire. */
+  readonly releasesFailed: boolean;
+  /** A release deletes only its own holder's lock. */
   readonly releasesOwnLockOnly: boolean;
-  /** Validity counts from the send, so that it ends before any member's key. */
+  /** Validity counts from the send, so the lease ends before the key expires on any member. */
   readonly countsFromSend: boolean;
 }
 
-/** The protocol as it is. */
+/** The real protocol. */
 export const RULES: Rules = {
   quorum: 2,
   writesBack: true,
@@ -55,7 +55,7 @@ export const RULES: Rules = {
   leavesTombstones: true,
   releasesSilent: true,
   doubtStands: true,
-  givesBack: true,
+  releasesFailed: true,
   releasesOwnLockOnly: true,
   countsFromSend: true,
 };

@@ -1,27 +1,27 @@
-/** How much may happen in one exploration. Everything within these bounds is explored. */
+/** The bounds of one exhaustive exploration. */
 export interface Scope {
-  /** Acquisitions, 1 to 3, all of them at once or one after the other: clients, or their next attempts. */
+  /** The number of attempts (1 to 3), which can overlap. Each represents a client or a retry. */
   readonly attempts: number;
   /**
-   * Whether a proposal may be larger than every token so far, as with good clocks it is. Smaller ones there
-   * are in any case.
+   * Whether a proposal can exceed all earlier tokens, as it does with accurate clocks. Lower proposals are always
+   * explored.
    */
   readonly proposesAhead: boolean;
-  /** Tokens that the three members remember of attempts that came to nothing before. */
+  /** The initial fence counters of the three members, left by earlier failed attempts. */
   readonly fences: readonly [number, number, number];
-  /** Renewals of one lease. */
+  /** The number of renewals per lease. */
   readonly renewals: number;
-  /** Restarts with empty memory, of all members together. */
+  /** The total number of member restarts with data loss. */
   readonly restarts: number;
-  /** Clients that vanish. */
+  /** The number of client crashes. */
   readonly crashes: number;
-  /** Acquires that a driver sends a second time after it reconnected. */
+  /** The number of acquires that a driver resends after reconnecting. */
   readonly copies: number;
-  /** Locks that an operator or an eviction deletes. */
+  /** The number of locks that an operator or an eviction deletes. */
   readonly deletions: number;
 }
 
-/** Nothing goes wrong but messages: lost, late, in any order. */
+/** The base scope, in which the only faults are lost, delayed and reordered messages. */
 export const QUIET: Scope = {
   attempts: 2,
   proposesAhead: true,

@@ -3,7 +3,7 @@ import { quorumModel } from "./quorum-model.ts";
 import { RULES } from "./rules.ts";
 import { QUIET, type Scope } from "./scope.ts";
 
-/** The protocol as it is, within bounds that a test run can afford. */
+/** The correct protocol, with scopes that are small enough for the tests. */
 export const SOUND_CASES: readonly ModelCase[] = [
   sound("renewals", "2 clients, clocks behind, 2 renewals each with repairs, 1 restart", {
     proposesAhead: false,
@@ -12,19 +12,19 @@ export const SOUND_CASES: readonly ModelCase[] = [
   }),
   sound("restarts", "2 clients, any clocks, 2 restarts, 1 crash", { restarts: 2, crashes: 1 }),
   sound("three-clients", "3 clients, clocks behind", { attempts: 3, proposesAhead: false }),
-  sound("copies", "2 clients, clocks behind, 1 renewal each, 1 restart, 1 copy by a driver", {
+  sound("copies", "2 clients, clocks behind, 1 renewal each, 1 restart, 1 resent acquire", {
     proposesAhead: false,
     renewals: 1,
     restarts: 1,
     copies: 1,
   }),
-  sound("deletions", "2 clients, any clocks, 1 renewal each, 1 lock deleted by hand", {
+  sound("deletions", "2 clients, any clocks, 1 renewal each, 1 lock deleted manually", {
     renewals: 1,
     deletions: 1,
   }),
 ];
 
-/** The same within wider bounds: minutes each, on demand. */
+/** Wider scopes for `--deep`, which take minutes each. */
 export const DEEP_CASES: readonly ModelCase[] = [
   sound("deep-three-clients", "3 clients, any clocks", { attempts: 3 }),
   sound("deep-restart", "3 clients, clocks behind, 1 restart", {
@@ -32,7 +32,7 @@ export const DEEP_CASES: readonly ModelCase[] = [
     proposesAhead: false,
     restarts: 1,
   }),
-  sound("deep-fences", "3 clients, clocks behind, members that remember 2, 1 and no token", {
+  sound("deep-fences", "3 clients, clocks behind, initial fence counters 2, 1 and 0", {
     attempts: 3,
     proposesAhead: false,
     fences: [2, 1, 0],
@@ -41,20 +41,24 @@ export const DEEP_CASES: readonly ModelCase[] = [
     renewals: 2,
     restarts: 2,
   }),
-  sound("deep-faults", "2 clients, any clocks, 1 renewal each, 1 restart, 1 crash, 1 copy", {
-    renewals: 1,
-    restarts: 1,
-    crashes: 1,
-    copies: 1,
-  }),
-  sound("deep-deletions", "2 clients, clocks behind, 2 renewals each, 1 lock deleted by hand", {
+  sound(
+    "deep-faults",
+    "2 clients, any clocks, 1 renewal each, 1 restart, 1 crash, 1 resent acquire",
+    {
+      renewals: 1,
+      restarts: 1,
+      crashes: 1,
+      copies: 1,
+    },
+  ),
+  sound("deep-deletions", "2 clients, clocks behind, 2 renewals each, 1 lock deleted manually", {
     proposesAhead: false,
     renewals: 2,
     deletions: 1,
   }),
   {
     id: "deep-overtaken",
-    title: "a repair is granted whatever token was given out",
+    title: "a repair succeeds although a higher token was issued",
     isBroken: true,
     model: () =>
       quorumModel(

@@ -12,7 +12,7 @@ function stateOf(number: number) {
   return state;
 }
 
-test("numbers each state once, over many chunks and growths of the table", () => {
+test("numbers each state once, across many chunks and table resizes", () => {
   const states = new StateSet(FIELDS, 1_000_000);
   for (let number = 0; number < 100_000; number += 1) {
     if (states.add(stateOf(number * 7)) !== number) throw new Error(`${number} was not new`);

@@ -1,14 +1,14 @@
-/** States of one chunk: memory grows by chunks, so nothing large is ever copied. */
+/** States are stored in fixed-size chunks, so growing the set never copies them. */
 const CHUNK_BITS = 16;
 const CHUNK_STATES = 1 << CHUNK_BITS;
 const SLOTS_FIRST = 1 << 16;
-/** Part of the hash table that may be taken before it doubles. */
+/** The load factor at which the hash table doubles. */
 const LOAD_MAX = 0.5;
-/** A field is a byte below 16; eight of them are stored in one word. */
+/** A field has four bits, so one 32-bit word stores eight fields. */
 const FIELDS_PER_WORD = 8;
 const FIELD_BITS = 0x0f_0f_0f_0f;
 
-/** A state as bytes and as words over the same memory. */
+/** Byte and word views of the same state. */
 export interface StateBuffer {
   readonly fields: Uint8Array;
   readonly words: Uint32Array;
@@ -20,16 +20,15 @@ export function stateBuffer(fieldCount: number): StateBuffer {
 }
 
 /**
- * A set of states, exact and numbered in the order they came. A state is an array of fields from 0 to
- * 15; two states are one when all fields are equal. `add` throws a RangeError past `statesMax` states or for a
- * larger field, so that a model which outgrows its bounds ends instead of taking the machine's memory.
+ * An exact set of states, numbered in insertion order. `add` throws a `RangeError` beyond `statesMax` states or for a
+ * field above 15, so that a model that outgrows its bounds fails instead of exhausting memory.
  */
 export class StateSet {
   readonly #statesMax: number;
-  /** The state that is looked for, packed. */
+  /** Scratch space for the packed form of the state being added. */
   readonly #packed: Uint32Array;
   readonly #chunks: Uint32Array[] = [];
-  /** Open addressing: number of a state plus one, 0 for an empty slot. */
+  /** An open-addressing table of state numbers plus one; 0 marks an empty slot. */
   #slots = new Uint32Array(SLOTS_FIRST);
   #size = 0;
 
@@ -42,15 +41,13 @@ export class StateSet {
     return this.#size;
   }
 
-  /** The state's number when it is new, -1 when it was there. */
+  /** Returns the number of a new state, or -1 if the set already has it. */
   add(state: StateBuffer): number {
     this.#pack(state.words);
     let slot = this.#findSlot(this.#packed, 0);
     if (this.#slots[slot] !== 0) return -1;
     if (this.#size >= this.#statesMax) {
-      throw new RangeError(
-        `more than ${this.#statesMax} states: the model is not bounded as meant`,
-      );
+      throw new RangeError(`more than ${this.#statesMax} states: reduce the model's scope`);
     }
     if (this.#size >= this.#slots.length * LOAD_MAX) {
       this.#grow();
@@ -63,7 +60,7 @@ export class StateSet {
     return number;
   }
 
-  /** Writes the state of this number into `state`. */
+  /** Copies the state with this number into the buffer. */
   read(number: number, { words }: StateBuffer): void {
     const chunk = this.#chunkOf(number);
     const offset = this.#offsetOf(number);
@@ -86,7 +83,7 @@ export class StateSet {
     if ((seen & ~FIELD_BITS) !== 0) throw new RangeError("a field is larger than 15");
   }
 
-  /** The slot of an equal state, or the empty one where it belongs. */
+  /** Returns the slot that has an equal state, or the empty slot for it. */
   #findSlot(words: Uint32Array, offset: number): number {
     const slots = this.#slots;
     const mask = slots.length - 1;
@@ -131,7 +128,7 @@ export class StateSet {
   }
 }
 
-/** Four bytes below 16 as four times four bits. */
+/** Packs four bytes, each below 16, into 16 bits. */
 function packedHalf(bytes: number): number {
   const pairs = (bytes | (bytes >>> 4)) & 0x00_ff_00_ff;
   return (pairs | (pairs >>> 8)) & 0xff_ff;

@@ -2,14 +2,14 @@ import type { Step } from "./explore.ts";
 import { at, HOLDING, type Layout, RAISING, SENT } from "./layout.ts";
 import type { Pair } from "./member-steps.ts";
 
-/** For whom a member is locked after the step. */
+/** Describes a member's lock after the step. */
 export function lockAt(layout: Layout, m: number, { after, names }: Step): string {
   const holder = at(after, layout.holder(m));
   if (holder === 0) return "not locked";
   return `locked for ${names.clients[holder - 1]} with token ${at(after, layout.lockToken(m))}`;
 }
 
-/** What the client concluded from an answer; empty when nothing followed. */
+/** Describes the effect of a response on the client, or returns an empty string if it had none. */
 export function conclusion(layout: Layout, [m, a]: Pair, { before, after }: Step): string {
   const token = at(after, layout.token(a));
   const phase = after[layout.phase(a)];

@@ -1,30 +1,30 @@
 import { WRONG_TYPE } from "./reply-error.ts";
 import { UndoLog } from "./undo-log.ts";
 
-/** A value that is a hash, or a sorted set without its order. */
+/** A hash. A sorted set is stored likewise, and sorted when it is read. */
 type Fields = ReadonlyMap<string, string>;
 type Scores = ReadonlyMap<string, number>;
 type Collection =
   | { readonly type: "hash"; readonly items: Fields }
   | { readonly type: "zset"; readonly items: Scores };
 
-/** A key's value and expiry. Never changed: a write makes a new one, so that the old can be kept. */
+/** A key's value and expiry. It is immutable, so that the undo log can keep the old entry. */
 interface Entry {
-  /** Undefined for a value that is of another kind than these: there are no others that we read. */
+  /** Undefined for a type that the adapter never reads, such as a set. */
   readonly value: string | Collection | undefined;
-  /** On the server's clock; infinite for none. */
+  /** On the server's clock; infinite if the key has no TTL. */
   readonly expiresAtMs: number;
 }
 
 const NO_FIELDS: Fields = new Map();
 const NO_SCORES: Scores = new Map();
 const NEVER = Number.POSITIVE_INFINITY;
-/** What an append-only file that is flushed every second may not hold yet. */
+/** The window of writes that a crash can lose with `appendfsync everysec`. */
 const UNFLUSHED_US = 1_000_000;
 
 /**
- * The keys of a simulated server, with expiry by its wall clock as in Redis: a key still exists in the
- * millisecond in which it expires, is gone in the next, and a clock that is set takes expiries along.
+ * The keys of a simulated server. As in Redis, expiry uses the wall clock, so a clock jump shifts it, and a key still
+ * exists during the millisecond in which it expires.
  */
 export class Keyspace {
   readonly #entries = new Map<string, Entry>();
@@ -33,29 +33,29 @@ export class Keyspace {
   #nowUs = 0;
   #nowMs = 0;
 
-  /** `publish` is told what scripts publish, in their order. */
+  /** `publish` delivers a message and returns the number of subscribers. */
   constructor(publish: (channel: string, message: string) => number) {
     this.#publish = publish;
   }
 
-  /** The server's clock as it was when the present command began: a script sees one instant. */
+  /** The server's clock at the start of the current command. It does not advance during a script. */
   get nowUs(): number {
     return this.#nowUs;
   }
 
-  /** Microseconds since the epoch, of either direction. */
+  /** Sets the time in microseconds since the epoch. It can move backwards. */
   setClock(nowUs: number): void {
     this.#nowUs = nowUs;
     this.#nowMs = Math.floor(nowUs / 1_000);
   }
 
-  /** As MGET: undefined when absent or not a string. */
+  /** Like MGET: undefined if the key is missing or not a string. */
   peek(key: string): string | undefined {
     const value = this.#live(key)?.value;
     return typeof value === "string" ? value : undefined;
   }
 
-  /** As GET: undefined when absent. Throws WRONGTYPE when it is not a string. */
+  /** Like GET: undefined if the key is missing. Throws WRONGTYPE if it is not a string. */
   get(key: string): string | undefined {
     const entry = this.#live(key);
     if (entry === undefined) return undefined;
@@ -63,7 +63,7 @@ export class Keyspace {
     return entry.value;
   }
 
-  /** As HGETALL: empty when absent. Throws WRONGTYPE when it is not a hash. */
+  /** Like HGETALL: empty if the key is missing. Throws WRONGTYPE if it is not a hash. */
   fields(key: string): Fields {
     const value = this.#collection(key);
     if (value === undefined) return NO_FIELDS;
@@ -71,7 +71,7 @@ export class Keyspace {
     return value.items;
   }
 
-  /** As ZRANGE of all with its scores, without their order: empty when absent. Throws WRONGTYPE. */
+  /** Returns a sorted set's scores, unsorted; empty if the key is missing. Throws WRONGTYPE for another type. */
   scores(key: string): Scores {
     const value = this.#collection(key);
     if (value === undefined) return NO_SCORES;
@@ -79,12 +79,12 @@ export class Keyspace {
     return value.items;
   }
 
-  /** As HSET or HDEL: the expiry stays, and a hash without fields is gone. */
+  /** Replaces a hash and keeps its expiry. An empty hash is deleted. */
   setFields(key: string, items: Fields): void {
     this.#setCollection(key, { type: "hash", items });
   }
 
-  /** As ZADD or ZREM: the expiry stays, and a set without members is gone. */
+  /** Replaces a sorted set and keeps its expiry. An empty set is deleted. */
   setScores(key: string, items: Scores): void {
     this.#setCollection(key, { type: "zset", items });
   }
@@ -93,18 +93,18 @@ export class Keyspace {
     return this.#live(key) !== undefined;
   }
 
-  /** Something of a kind that nothing of ours is. */
+  /** Whether the key has a type that the adapter never uses. */
   isForeign(key: string): boolean {
     const entry = this.#live(key);
     return entry !== undefined && entry.value === undefined;
   }
 
-  /** As SET, with PX when a ttl is given; without one an earlier expiry is gone. */
+  /** Like SET, with PX if a TTL is given. Any earlier expiry is replaced. */
   set(key: string, value: string | undefined, ttlMs: number = NEVER): void {
     this.#write(key, { value, expiresAtMs: this.#nowMs + ttlMs });
   }
 
-  /** As PEXPIRE with a positive ttl: false when absent. */
+  /** Like PEXPIRE with a positive TTL: false if the key is missing. */
   expire(key: string, ttlMs: number): boolean {
     const entry = this.#live(key);
     if (entry === undefined) return false;
@@ -112,14 +112,14 @@ export class Keyspace {
     return true;
   }
 
-  /** As PTTL: -2 when absent, -1 without expiry. */
+  /** Like PTTL: -2 if the key is missing, and -1 if it has no expiry. */
   remainingMs(key: string): number {
     const entry = this.#live(key);
     if (entry === undefined) return -2;
     return entry.expiresAtMs === NEVER ? -1 : entry.expiresAtMs - this.#nowMs;
   }
 
-  /** As DEL: false when absent. */
+  /** Like DEL: false if the key is missing. */
   delete(key: string): boolean {
     const entry = this.#live(key);
     if (entry === undefined) return false;
@@ -128,12 +128,11 @@ export class Keyspace {
     return true;
   }
 
-  /** As PUBLISH. */
   publish(channel: string, message: string): number {
     return this.#publish(channel, message);
   }
 
-  /** The keys that exist, in the order of their making. */
+  /** Returns the live keys in creation order. */
   keys(): readonly string[] {
     return [...this.#entries.keys()].filter((key) => this.has(key));
   }
@@ -142,13 +141,13 @@ export class Keyspace {
     for (const key of this.keys()) this.delete(key);
   }
 
-  /** All keys are gone, for good. */
+  /** Simulates a crash without persistence. */
   loseEverything(): void {
     this.#entries.clear();
     this.#unflushed.clear();
   }
 
-  /** The writes of the last second never happened. */
+  /** Simulates a crash that loses the last second of writes. */
   loseLastSecond(): void {
     this.#unflushed.undo(this.#nowUs, (key, before) => {
       if (before === undefined) this.#entries.delete(key);
@@ -156,7 +155,7 @@ export class Keyspace {
     });
   }
 
-  /** Everything written is on disk. */
+  /** Simulates a crash after all writes were flushed to disk. */
   loseNothing(): void {
     this.#unflushed.clear();
   }

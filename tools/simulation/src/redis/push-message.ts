@@ -1,4 +1,4 @@
-/** What a server says to a subscriber, unasked. */
+/** A Pub/Sub message. */
 export class PushMessage {
   readonly channel: string;
   readonly text: string;

@@ -1,9 +1,9 @@
-/** An error reply of the server. Its message begins with the code, as `NOSCRIPT`. */
+/** An error reply. Its message begins with the error code, such as `NOSCRIPT`. */
 export class ReplyError extends Error {
   override readonly name: string = "ReplyError";
 }
 
-/** Made once: a simulation meets them often, and nobody reads where they were made. */
+/** These errors are frequent and their stack traces are never read, so each is created once. */
 export const NO_SCRIPT: ReplyError = new ReplyError(
   "NOSCRIPT No matching script. Please use EVAL.",
 );

@@ -6,18 +6,18 @@ import type { Wire, WireConnection } from "./wire.ts";
 
 interface SimulatedClientOptions {
   readonly wire: Wire;
-  /** Of the client's process. */
+  /** The clock of the client's process. */
   readonly clock: Clock;
   /**
-   * True: unanswered commands are sent again after a reconnect, ioredis' default; false: they are
-   * rejected when the connection is lost, as with `maxRetriesPerRequest: 0`.
+   * If true (the ioredis default), unanswered commands are resent after a reconnect. If false, they are rejected when
+   * the connection is lost, as with `maxRetriesPerRequest: 0`.
    */
   readonly resend: boolean;
-  /** True: commands given while not connected wait for the connection, ioredis' default. */
+  /** If true (the ioredis default), commands wait for the connection while the client is offline. */
   readonly offlineQueue: boolean;
 }
 
-/** The states of ioredis. Each one entered is also an event. */
+/** The statuses of ioredis. Entering a status emits an event with that name. */
 type ClientStatus = "connecting" | "connect" | "ready" | "close" | "reconnecting" | "end";
 
 interface PendingCommand {
@@ -29,28 +29,27 @@ interface PendingCommand {
 const CONNECT_TIMEOUT_MS = 1_000;
 const RECONNECT_MS_MIN = 20;
 const RECONNECT_MS_MAX = 1_000;
-/** Lost connections in a row after which even a client that resends rejects everything; ioredis' default. */
+/** The ioredis default for the number of consecutive failures after which all pending commands are rejected. */
 const RETRIES_MAX = 20;
 
 const READY_CHECK: readonly string[] = ["INFO"];
 
 /**
- * A client that behaves as one of ioredis over a simulated connection: it connects when made, is ready
- * after the server has answered once, and comes back with growing delays. It draws no random number and
- * reads no clock but the one it is given.
+ * Models an ioredis client over a simulated connection. It connects when created, is ready after the server's first
+ * response, and reconnects with backoff. It uses no randomness, and only the given clock.
  */
 export class SimulatedClient extends EventEmitter implements IoredisClient {
   readonly #options: SimulatedClientOptions;
   #status: ClientStatus = "connecting";
   #connection: WireConnection | undefined;
   #timer: Timer | undefined;
-  /** Lost connections, or failures to make one, in a row. */
+  /** The number of consecutive lost connections and failed connection attempts. */
   #failures = 0;
-  /** Sent on the present connection and not answered. */
+  /** Commands that await a response on the current connection. */
   readonly #sent: PendingCommand[] = [];
-  /** Sent on a connection that was lost, to be sent again. */
+  /** Commands from a lost connection, to be resent. */
   readonly #unanswered: PendingCommand[] = [];
-  /** Given while not ready. */
+  /** Commands that were issued while the client was not ready. */
   readonly #offline: PendingCommand[] = [];
 
   constructor(options: SimulatedClientOptions) {
@@ -63,27 +62,27 @@ export class SimulatedClient extends EventEmitter implements IoredisClient {
     return this.#status;
   }
 
-  /** Another client like this one, as for a subscription. Its own options are not told apart. */
+  /** Creates a client with the same options. Overrides are ignored. */
   duplicate(): SimulatedClient {
     return new SimulatedClient(this.#options);
   }
 
-  /** What is published on the channel comes as `message` events, for as long as this connection lasts. */
+  /** Emits the channel's messages as `message` events until this connection ends. */
   subscribe(channel: string): Promise<unknown> {
     return this.call("SUBSCRIBE", channel);
   }
 
   call(...command: string[]): Promise<unknown> {
-    return new Promise((resolve, reject) => this.#give({ command, resolve, reject }));
+    return new Promise((resolve, reject) => this.#submit({ command, resolve, reject }));
   }
 
-  /** Connects again after `disconnect`. */
+  /** Reconnects after `disconnect`. */
   async connect(): Promise<void> {
     if (this.#status !== "end") throw new Error("Redis is already connecting/connected");
     this.#open();
   }
 
-  /** Ends the connection for good and rejects what was not answered. */
+  /** Closes the connection without reconnecting, and rejects all pending commands. */
   disconnect(): void {
     if (this.#status === "end") return;
     this.#timer?.cancel();
@@ -94,13 +93,13 @@ export class SimulatedClient extends EventEmitter implements IoredisClient {
     this.#rejectAll(new Error("Connection is closed."));
   }
 
-  #give(pending: PendingCommand): void {
+  #submit(pending: PendingCommand): void {
     if (this.#status === "ready") this.#send(pending);
     else if (this.#status === "end") pending.reject(new Error("Connection is closed."));
     else if (this.#options.offlineQueue) this.#offline.push(pending);
     else {
-      const words = "Stream isn't writeable and enableOfflineQueue options is false";
-      pending.reject(new Error(words));
+      const message = "Stream isn't writeable and enableOfflineQueue options is false";
+      pending.reject(new Error(message));
     }
   }
 
@@ -136,7 +135,7 @@ export class SimulatedClient extends EventEmitter implements IoredisClient {
 
   #settle(reply: unknown): void {
     const pending = this.#sent.shift();
-    if (pending === undefined) throw new Error("a reply came without a command");
+    if (pending === undefined) throw new Error("received a reply without a pending command");
     if (reply instanceof Error) pending.reject(reply);
     else pending.resolve(reply);
   }
@@ -172,7 +171,7 @@ export class SimulatedClient extends EventEmitter implements IoredisClient {
     for (const { reject } of pending) reject(error);
   }
 
-  /** The status changes at once; its event comes after what runs now, and before what is settled now. */
+  /** Changes the status immediately. The event is emitted in a microtask, before any command that settles now. */
   #enter(status: ClientStatus): void {
     this.#status = status;
     queueMicrotask(() => this.emit(status));

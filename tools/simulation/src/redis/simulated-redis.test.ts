@@ -67,7 +67,7 @@ describe("data loss in a crash", () => {
     expect(server.execute(evalInFull(RELEASE, ...operands))).toBe("0");
     expect(server.execute(evalsha(RELEASE, ...operands))).toBe("0");
     pass(3_200_000);
-    // From 7.9 to 11.1 are 4 of the clock's seconds.
+    // Redis truncates both times to seconds, so 7.9 s to 11.1 s is an uptime of 4.
     expect(server.execute(["INFO", "server"])).toMatch(/run_id:first\r\nuptime_in_seconds:4\r\n/);
     server.crash("nothing");
     expect(() => server.execute(["PING"])).toThrow("crashed");
@@ -77,7 +77,7 @@ describe("data loss in a crash", () => {
   });
 });
 
-describe("a clock that is set", () => {
+describe("a clock jump", () => {
   const acquire = (holder: string) => {
     const keys = ["5", "lock", "fence", `t:${holder}`, "q", "w"];
     return evalInFull(ACQUIRE, ...keys, `${holder}:`, "1000", ":0:", "");

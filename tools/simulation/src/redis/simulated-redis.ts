@@ -5,31 +5,30 @@ import { operand } from "./operand.ts";
 import { PushMessage } from "./push-message.ts";
 import { NO_SCRIPT, ReplyError } from "./reply-error.ts";
 
-/** What a crash takes: all of memory, what was written in the last second, or nothing. */
+/** The data that a crash loses. */
 export type CrashLoss = "nothing" | "last-second" | "everything";
 
 interface SimulatedRedisOptions {
-  /** The server's wall clock in whole microseconds since the epoch. It may be set either way. */
+  /** The server's wall clock in whole microseconds since the epoch. It can jump in either direction. */
   readonly nowUs: () => number;
   readonly runId: string;
-  /** Told what is published, whoever listens. Default: nobody. */
+  /** Observes every published message, even without subscribers. */
   readonly onPublish?: (channel: string, text: string) => void;
 }
 
-/** How a connection is told what it did not ask for. */
+/** Delivers a Pub/Sub message to a connection. */
 type Push = (message: PushMessage) => void;
 
 /**
- * One Redis server, single-threaded and in memory, for exactly the commands that `@holdfast/redis` sends
- * and the few with which an operator or a test disturbs it. Expiry, TIME and uptime all follow the wall
- * clock, as in Redis. Connections, delays and down time are the network's part.
+ * An in-memory Redis server that supports the commands that the adapter, the faults and the tests send. Expiry, TIME
+ * and uptime follow the wall clock, as in Redis. The simulated network handles connections and delays.
  */
 export class SimulatedRedis {
   readonly #nowUs: () => number;
   readonly #keyspace: Keyspace;
   /** The script cache: source text by SHA-1 hash. */
   readonly #loaded = new Map<string, string>();
-  /** Of each channel. Connections that have ended stay: what they are told goes nowhere. */
+  /** Subscribers by channel. Closed connections are not removed; they discard their messages. */
   readonly #subscribers = new Map<string, Push[]>();
   #runId = "";
   #startedUs = 0;
@@ -46,17 +45,17 @@ export class SimulatedRedis {
     this.start(runId);
   }
 
-  /** A random id of the running process: another one after every start. */
+  /** The `run_id`, which changes at every start. */
   get runId(): string {
     return this.#runId;
   }
 
   /**
-   * Executes one command at once. An Error instance is an error reply; throws while crashed. What a
-   * connection subscribes to comes by `push`.
+   * Executes one command, and returns an `Error` for an error reply. Throws if the server is down. Messages for a
+   * SUBSCRIBE are passed to `push`.
    */
   execute(command: readonly string[], push?: Push): unknown {
-    if (!this.#isRunning) throw new Error("a crashed server was given a command");
+    if (!this.#isRunning) throw new Error("a crashed server received a command");
     this.#keyspace.setClock(this.#nowUs());
     try {
       return command[0] === "SUBSCRIBE"
@@ -68,7 +67,7 @@ export class SimulatedRedis {
     }
   }
 
-  /** Ends the process: the script cache is gone, of the data what `loss` says. */
+  /** Stops the server, which loses its script cache and the data that `loss` selects. */
   crash(loss: CrashLoss): void {
     this.#isRunning = false;
     this.#subscribers.clear();
@@ -79,14 +78,14 @@ export class SimulatedRedis {
     else this.#keyspace.loseNothing();
   }
 
-  /** Starts the process after a crash: uptime begins at 0, under a new `runId`. */
+  /** Starts the server with a new `runId` and an uptime of 0. */
   start(runId: string): void {
     this.#runId = runId;
     this.#startedUs = this.#nowUs();
     this.#isRunning = true;
   }
 
-  /** The keys that exist, also while crashed. */
+  /** Returns the live keys, even while the server is down. */
   keys(): readonly string[] {
     this.#keyspace.setClock(this.#nowUs());
     return this.#keyspace.keys();
@@ -147,7 +146,7 @@ export class SimulatedRedis {
     return "OK";
   }
 
-  /** Both times are cut to seconds before they are subtracted, as Redis does it. */
+  /** Like Redis, this truncates both times to seconds before subtracting them. */
   #info(): string {
     const uptimeS = secondsOf(this.#keyspace.nowUs) - secondsOf(this.#startedUs);
     return `# Server\r\nrun_id:${this.#runId}\r\nuptime_in_seconds:${uptimeS}\r\n`;

@@ -1,16 +1,16 @@
-/** What a key held before one write. */
+/** A key's value before one write. */
 interface Undone<Value> {
   readonly key: string;
   readonly before: Value | undefined;
   readonly atUs: number;
 }
 
-/** Entries let go before the list is compacted, if they are also half of it. */
+/** The list is compacted when at least this many entries, and half of all entries, are obsolete. */
 const DROPPED_MIN = 256;
 
 /**
- * The writes of the last while, each with what it replaced, so that they can be taken back. Writes older
- * than `windowUs` by the clock that is given with each are let go; a clock set back keeps them longer.
+ * Records the writes of the last `windowUs` with their previous values, so that a crash can revert them. If the clock
+ * jumps back, writes are kept for longer.
  */
 export class UndoLog<Value> {
   readonly #windowUs: number;
@@ -26,7 +26,7 @@ export class UndoLog<Value> {
     this.#dropBefore(atUs - this.#windowUs);
   }
 
-  /** Takes back the writes of the last window before `nowUs`, newest first, and forgets all. */
+  /** Reverts the writes of the window before `nowUs`, newest first, and clears the log. */
   undo(nowUs: number, restore: (key: string, before: Value | undefined) => void): void {
     this.#dropBefore(nowUs - this.#windowUs);
     for (let at = this.#writes.length - 1; at >= this.#oldest; at -= 1) {

@@ -1,27 +1,25 @@
 /**
- * The seam between a simulated client and the simulated network: a stand-in for TCP. On one connection
- * commands arrive in the order sent, and replies in the order of their commands; either may be late, or
- * never come. Nothing here is called back from within the call that caused it.
+ * The transport between a simulated client and the simulated network, with the semantics of TCP. On each connection,
+ * commands and replies stay in order, but can be delayed or lost. Handlers are never called synchronously.
  */
 export interface Wire {
-  /** Starts to connect. The connection ends by `down`, once, or by its own `close`. */
+  /** Opens a connection, which ends with one call of `down` or with `close`. */
   connect(handlers: WireHandlers): WireConnection;
 }
 
-/** What a connection tells its client. */
+/** The events of a connection. */
 export interface WireHandlers {
-  /** The connection is made. Called at most once, before any reply. */
+  /** Called at most once, when the connection is established and before any reply. */
   up(): void;
-  /** The next reply, or a PushMessage in between. An Error instance is an error reply of the server. */
+  /** Receives the next reply or a `PushMessage`. An `Error` is an error reply. */
   reply(reply: unknown): void;
-  /** The connection could not be made or is lost: no other call follows. */
+  /** The connection failed or was lost. No other call follows. */
   down(error: Error): void;
 }
 
-/** One connection, being made or made. */
 export interface WireConnection {
-  /** To be called only after `up`; after `down` or `close` it does nothing. */
+  /** Must not be called before `up`. Does nothing after `down` or `close`. */
   send(command: readonly string[]): void;
-  /** Ends the connection from this side: no handler is called any more. What was sent may arrive. */
+  /** Closes the connection, after which no handler is called. Commands that were sent can still arrive. */
   close(): void;
 }

@@ -13,40 +13,40 @@ import type { World } from "../world/world.ts";
 import { delegate } from "./delegate.ts";
 import type { Observer } from "./observer.ts";
 
-/** What an auditor can see of the server itself. */
+/** The auditor's view of a server. */
 export interface Audited {
   readonly host: { readonly name: string; readonly clock: { wallMs(): number } };
   holds(name: string, holderId: string): boolean;
 }
 
-/** A tombstone lives for at least as long; nothing is promised of requests that arrive later. */
+/** The shortest lifetime of a tombstone. No guarantee covers a request that is delayed for longer. */
 const TOMBSTONE_MS_MIN = 60_000;
 
-/** How one holder's attempt at one server stands. */
+/** The state of one holder ID on one server. */
 interface Attempt {
   readonly sinceNs: number;
-  /** Renewals that were sent for it and not answered. */
+  /** The number of renewals in flight. */
   renewingCount: number;
-  /** Acquires that were sent for it and not answered: the first, a copy, a repair. */
+  /** The number of acquires without a response, including duplicates and repairs. */
   openCount: number;
-  /** Its process was told that it has taken no effect, and that none is to come. */
+  /** The provider reported that the attempt was not applied. */
   isOver: boolean;
-  /** Its process has asked for it to be undone, whether it has taken effect or not. */
+  /** The client has requested an in-doubt release. */
   isDisowned: boolean;
-  /** When the server last executed a release of it, in true time and by its own wall clock. */
+  /** When the server last executed a release for this holder ID, in real time and on its wall clock. */
   released: { readonly ns: number; readonly wallMs: number } | undefined;
 }
 
 /**
- * Compares what a provider says with what its one server does, for each attempt by its holderId: no
- * lock is taken for an attempt that is over, none is left by a release that was answered.
+ * Compares a provider's results with the state of its server. It reports a grant to an attempt that has ended, and a
+ * lock that remains after a confirmed release.
  */
 export class Auditor {
   readonly #world: World;
   readonly #observer: Observer;
   readonly #server: Audited;
   readonly #attempts = new Map<string, Attempt>();
-  #forgotNs: number = Number.NEGATIVE_INFINITY;
+  #dataLostNs: number = Number.NEGATIVE_INFINITY;
 
   constructor(server: Audited, world: World, observer: Observer) {
     this.#server = server;
@@ -54,19 +54,19 @@ export class Auditor {
     this.#observer = observer;
   }
 
-  /** The same provider, listened to. */
+  /** Wraps a provider to audit its calls. */
   watch(provider: LockProvider): LockProvider {
     const { enqueue } = provider;
     return delegate(provider, {
       tryAcquire: (request) => {
-        this.#asked(request.holderId);
+        this.#requested(request.holderId);
         const reply = provider.tryAcquire(request);
-        return reply instanceof Promise ? this.#answered(request, reply) : reply;
+        return reply instanceof Promise ? this.#auditAcquire(request, reply) : reply;
       },
       ...(enqueue && {
         enqueue: (request) => {
-          this.#asked(request.holderId);
-          return this.#answered(request, enqueue.call(provider, request));
+          this.#requested(request.holderId);
+          return this.#auditAcquire(request, enqueue.call(provider, request));
         },
       }),
       renew: (requests) => {
@@ -77,54 +77,55 @@ export class Auditor {
       release: (request) => {
         if (request.inDoubt) this.#attempt(request.holderId).isDisowned = true;
         const reply = provider.release(request);
-        return reply instanceof Promise ? this.#returned(request, reply) : reply;
+        return reply instanceof Promise ? this.#auditRelease(request, reply) : reply;
       },
     });
   }
 
-  /** This holder's first acquire may yet arrive: it was not asked for so far, or nobody heard the answer. */
+  /** Whether an acquire of this holder ID can still arrive, because it has not been sent or has no response. */
   mayGrant(holderId: string): boolean {
     const attempt = this.#attempts.get(holderId);
     return attempt === undefined || attempt.openCount > 0;
   }
 
-  /** Whether a renewal of this holder is on its way, whatever the server says to it. */
+  /** Whether a renewal for this holder ID is in flight. */
   isRenewing(holderId: string): boolean {
     return (this.#attempts.get(holderId)?.renewingCount ?? 0) > 0;
   }
 
-  /** The server has given a lock to this holder, or has repeated that it has it. */
+  /** Records that the server granted the lock to this holder ID, or confirmed an earlier grant. */
   granted(holderId: string): void {
     const attempt = this.#attempts.get(holderId);
     if (attempt === undefined) return;
     const { isOver, isDisowned, released } = attempt;
-    if (isOver) this.#ghost(holderId, "was told that it had taken no effect");
+    if (isOver) this.#ghost(holderId, "was notified that the request was not applied");
     if (!isDisowned || released === undefined) return;
-    // A clock that was set forward ends tombstones as it ends locks.
+    // A forward clock jump expires tombstones early, as it does locks.
     const countedMs = this.#server.host.clock.wallMs() - released.wallMs;
-    const isShutOut = this.#world.nowNs - released.ns < nsOf(TOMBSTONE_MS_MIN);
-    if (isShutOut && countedMs < TOMBSTONE_MS_MIN) this.#ghost(holderId, "had undone it there");
+    const hasTombstone = this.#world.nowNs - released.ns < nsOf(TOMBSTONE_MS_MIN);
+    if (hasTombstone && countedMs < TOMBSTONE_MS_MIN)
+      this.#ghost(holderId, "had already released it");
   }
 
-  /** The server has executed a release of this holder. */
+  /** Records that the server executed a release for this holder ID. */
   released(holderId: string): void {
     const wallMs = this.#server.host.clock.wallMs();
     this.#attempt(holderId).released = { ns: this.#world.nowNs, wallMs };
   }
 
   /**
-   * The server has lost data, and tombstones with it. What it forgot may also be that an attempt was over: a place
-   * in its queue that was flushed away is back when the flush is forgotten.
+   * Records that the server lost data, including tombstones. Ended attempts can also return: a crash that loses a
+   * FLUSHALL restores the queue entries that it removed.
    */
-  forgot(): void {
-    this.#forgotNs = this.#world.nowNs;
+  dataLost(): void {
+    this.#dataLostNs = this.#world.nowNs;
     for (const attempt of this.#attempts.values()) {
       attempt.released = undefined;
       attempt.isOver = false;
     }
   }
 
-  #asked(holderId: string): void {
+  #requested(holderId: string): void {
     const attempt = this.#attempt(holderId);
     attempt.isOver = false;
     attempt.openCount += 1;
@@ -153,7 +154,7 @@ export class Auditor {
     reply.then(count(-1), count(-1));
   }
 
-  async #answered(
+  async #auditAcquire(
     { name, holderId }: AcquireRequest,
     reply: Promise<Grant | Refusal>,
   ): Promise<Grant | Refusal> {
@@ -164,41 +165,44 @@ export class Auditor {
       return answer;
     } catch (error) {
       const hasNoEffect = LockError.is(error) && error.outcome === "not-applied";
-      // One of which nobody knows stays open.
+      // A request with an unknown outcome stays open.
       if (hasNoEffect) this.#attempt(holderId).openCount -= 1;
       if (hasNoEffect) this.#over(name, holderId);
       throw error;
     }
   }
 
-  /** An acquire had no effect. Another that is still open may yet have one. */
+  /** Handles an acquire that was not applied. The attempt ends only if no other acquire is open. */
   #over(name: string, holderId: string): void {
     const attempt = this.#attempt(holderId);
     if (attempt.openCount > 0) return;
-    // A server that has forgotten something since then may be back where this one waited, or had the lock.
-    if (this.#forgotNs >= attempt.sinceNs) return;
+    // After a data loss, the server may have reverted to a state in which this attempt was queued or held the lock.
+    if (this.#dataLostNs >= attempt.sinceNs) return;
     attempt.isOver = true;
     if (!this.#server.holds(name, holderId)) return;
-    this.#observer.violate("not-applied", `${holderId} holds ${name}, and was told otherwise`);
+    this.#observer.violate(
+      "not-applied",
+      `${holderId} holds ${name}, but the provider reported no grant`,
+    );
   }
 
-  async #returned(
+  async #auditRelease(
     { name, holderId }: ReleaseRequest,
     reply: Promise<ReleaseOutcome>,
   ): Promise<ReleaseOutcome> {
     const { sinceNs } = this.#attempt(holderId);
     const outcome = await reply;
-    // A server that forgot may have remembered the lock, or the place in line that it was granted from.
-    if (outcome === "unknown" || this.#forgotNs >= sinceNs) return outcome;
+    // A data loss may have restored the lock, or a queue entry that was then granted.
+    if (outcome === "unknown" || this.#dataLostNs >= sinceNs) return outcome;
     if (this.#server.holds(name, holderId)) {
-      const words = `the release of ${holderId} was answered ${outcome}, and it holds ${name}`;
-      this.#observer.violate("released", words);
+      const message = `the release of ${holderId} returned ${outcome}, but it still holds ${name}`;
+      this.#observer.violate("released", message);
     }
     return outcome;
   }
 
   #ghost(holderId: string, why: string): void {
-    const words = `${this.#server.host.name} gave a lock to ${holderId}, whose process ${why}`;
-    this.#observer.violate("ghost", words);
+    const message = `${this.#server.host.name} granted a lock to ${holderId}, whose process ${why}`;
+    this.#observer.violate("ghost", message);
   }
 }

@@ -7,7 +7,7 @@ import type { Observer } from "./observer.ts";
 import type { Sabotage } from "./run.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** What backends are made of. */
+/** The parts of a run that a backend needs. */
 export interface BackendParts {
   readonly world: World;
   readonly scenario: Scenario;
@@ -15,46 +15,44 @@ export interface BackendParts {
   readonly sabotage: Sabotage;
 }
 
-/** One client process's way to the backend. */
+/** One client's connection to the backend. */
 export interface Access {
   readonly provider: LockProvider;
-  /** Ends what the user brought, after the locks were closed. */
+  /** Disconnects the driver, after the `Locks` has closed. */
   disconnect(): void;
 }
 
-/** One server of a backend, as those see it who disturb and inspect it. */
+/** The interface through which faults and checks access a server. */
 export interface Server {
   readonly host: Host;
   readonly auditor: Auditor;
-  /** When it last lost data. */
+  /** When the server last lost data. */
   readonly lostNs: number;
-  /** Its process runs; it may still be paused or out of reach. */
+  /** Whether the server's process exists. It can still be paused or unreachable. */
   readonly isUp: boolean;
-  /** What crashes can do to it. */
+  /** The kinds of data loss that a crash of this server can cause. */
   readonly losses: readonly CrashLoss[];
   crash(loss: CrashLoss): void;
   start(): void;
-  /** Breaks every connection to it. */
   resetConnections(): void;
-  /** Executes an operator's command, if it takes any. */
+  /** Executes an operator's command, if the server supports commands. */
   operate(command: readonly string[]): void;
-  /** The key of a lock, where there are keys. */
+  /** Returns the key of a lock, if the server has keys. */
   lockKey(name: string): string;
-  /** Whether it keeps the lock for that holder now, as far as that can be seen. */
+  /** Whether the server has the lock for this holder ID. False if the server does not expose its state. */
   holds(name: string, holderId: string): boolean;
   /**
-   * Until when, in true time, it keeps the lock for that holder, as it is set now; 0 when it does not,
-   * infinite where that cannot be seen.
+   * The real time at which this holder's lock currently expires: 0 if it is not held, and infinite if the server does
+   * not expose its state.
    */
   heldUntilNs(name: string, holderId: string): number;
-  /** What holders and waiters have left on it. */
+  /** The keys that holders and waiters have left on the server. */
   leftovers(): readonly string[];
 }
 
-/** What the locks of a run are kept on. */
 export interface Backend {
   readonly servers: readonly Server[];
-  /** Every client lives in one process, on this machine. */
+  /** Set if all clients run in one process, on this host. */
   readonly sharedHost: Host | undefined;
   access(host: Host): Access;
 }

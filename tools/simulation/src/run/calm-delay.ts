@@ -3,7 +3,7 @@ import type { Scenario } from "./scenario.ts";
 
 const DELAY_MS_MIN = 0.05;
 
-/** The network of a run while nothing is wrong with it. */
+/** The network delays while no fault is active. */
 export function calm({ delayMsMax }: Scenario): DelayTraits {
   return { msMin: DELAY_MS_MIN, msMax: delayMsMax, spikeChance: 0, spikeMsMax: 0 };
 }

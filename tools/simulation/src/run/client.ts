@@ -4,7 +4,7 @@ import type { Host } from "../world/host.ts";
 import type { Access } from "./backend.ts";
 import type { Run } from "./run.ts";
 
-/** How long a holder's `close` may take before it gives up on what is in doubt. */
+/** The time that `close` has to clean up unknown outcomes. */
 const CLOSE_MS = 5_000;
 
 /** One `Locks` and the process that uses it. */
@@ -13,13 +13,13 @@ export class Client {
   readonly host: Host;
   readonly locks: Locks;
   readonly random: RandomStream;
-  /** Boot time less monotonic time when its locks were made. */
+  /** Boot time minus monotonic time when the `Locks` was created. */
   readonly originMs: number;
   readonly run: Run;
-  /** Tickets of leases that others detached for this one. */
+  /** Tickets that were sent to this client for adoption. */
   readonly tickets: Ticket[] = [];
   readonly #access: Access;
-  /** Calls that have not settled, with what they are. */
+  /** Descriptions of the calls that have not settled. */
   readonly #pending = new Map<number, string>();
   #callCount = 0;
   #isClosed = false;
@@ -47,7 +47,7 @@ export class Client {
     });
   }
 
-  /** It runs, or will when its pause is over. */
+  /** True unless the process has crashed. A paused process is alive. */
   get isAlive(): boolean {
     return !this.host.isDead;
   }
@@ -60,7 +60,7 @@ export class Client {
     return [...this.#pending.values()];
   }
 
-  /** The result of a call, which is known to be under way until it settles. */
+  /** Awaits a call, and lists it in `pending` until it settles. */
   async settled<Result>(what: string, call: Promise<Result>): Promise<Result> {
     this.#callCount += 1;
     const id = this.#callCount;
@@ -78,7 +78,7 @@ export class Client {
     });
   }
 
-  /** Runs `task` in the process at that time, or when it runs again. */
+  /** Runs `task` in the process at that time, or as soon as the process resumes. */
   post(atNs: number, task: () => void): void {
     this.run.world.scheduler.at(atNs, () => this.host.receive("message", task));
   }

@@ -2,31 +2,31 @@ import type { RandomStream } from "@holdfast/command-line/random-stream";
 import type { ClockTraits } from "../world/host-clock.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** How far the clocks of a run may be from true time. */
+/** The limits of a clock's error. */
 export interface ClockLimits {
-  /** Share by which they run too fast or too slow. */
+  /** The largest relative error of the clock's rate. */
   readonly drift: number;
-  /** How far a wall clock is off at the beginning, either way. */
+  /** The largest initial offset of the wall clock, in either direction. */
   readonly wallMs: number;
 }
 
 const WALL_MS = 1_800_000_000_000;
 const HOUR_MS = 3_600_000;
-/** A little less than the 1 % by which `driftMs` lets the clocks of a client and a server run apart. */
+/** Slightly below the 1% drift between client and server that `driftMs` allows. */
 const APART_MAX = 0.009;
-/** Servers are synchronised: tokens go on from their clocks. */
+/** Server clocks are synchronized, because tokens continue from them after a data loss. */
 const SERVER_WALL_MS = 100;
-/** Of the time that a member abstains after a start: members are kept closer than votes need. */
+/** The largest offset of a member's clock, as a fraction of the restart guard. It is well within what voting needs. */
 const GUARD_SHARE = 0.05;
-/** A run is shorter. */
+/** An upper bound on the duration of a run. */
 const RUN_MS_MAX = 1_000_000;
 
-/** A client's wall clock may be set to anything. */
+/** A client's wall clock can be arbitrarily wrong. */
 export function clientClock({ memberCount }: Scenario): ClockLimits {
   return { drift: memberCount > 1 ? APART_MAX : APART_MAX / 2, wallMs: HOUR_MS };
 }
 
-/** A server's is about right; those of one quorum have to agree, for as long as a run lasts. */
+/** A server's clock is nearly correct, and the clocks of a quorum must agree for the whole run. */
 export function serverClock({ memberCount, restartGuardMs }: Scenario): ClockLimits {
   if (memberCount === 1) return { drift: APART_MAX / 2, wallMs: SERVER_WALL_MS };
   const wallMs = Math.min(SERVER_WALL_MS, restartGuardMs * GUARD_SHARE);

@@ -1,6 +1,6 @@
 import type { LockProvider } from "@holdfast/core";
 
-/** The same provider with some of its members replaced. */
+/** Wraps a provider, replacing some of its members. */
 export function delegate(provider: LockProvider, replaced: Partial<LockProvider>): LockProvider {
   const { clock, enqueue, watch, onLoss, turns, asMember, inspect, breakLock, ping, doctor } =
     provider;

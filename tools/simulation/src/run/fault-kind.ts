@@ -1,18 +1,18 @@
 import type { Topology } from "./topology.ts";
 
 /**
- * What may go wrong in a run.
+ * The faults that a run can inject.
  *
- * Of what `docs/concepts/guarantees.md` promises nothing under, some is simulated and less is expected then, see
- * {@link takesLocks} and {@link keepsTokens}. The rest is left out:
+ * Some are exceptions in `docs/concepts/guarantees.md`, and fewer checks apply under them; see {@link takesLocks} and
+ * {@link keepsTokens}. The following are not simulated:
  *
- * - clocks that run apart by more than 1 %, and a sleep of less than 50 ms;
- * - a ticket that is delivered twice, a request that is delayed for longer than its tombstone lives (the
- *   auditor looks away then), a lock that an operator breaks;
- * - members of one quorum whose clocks differ by more than a tenth of the restart guard for longer than a
- *   fault lasts: their votes do not count together, which is safe and ends all progress;
- * - a memory provider that is lost with its process: its restart is only a while out of reach;
- * - eviction, failover, replicas and errors such as READONLY: the adapter's tests have real ones.
+ * - clock drift above 1%, and a suspend shorter than 50 ms;
+ * - a ticket that is delivered twice, and `breakLock`;
+ * - a request that is delayed beyond its tombstone's lifetime (the auditor ignores it);
+ * - quorum members whose clocks differ permanently by more than a tenth of the restart guard, which is safe but stops
+ *   all progress;
+ * - data loss on a memory provider, whose restart only makes it unreachable;
+ * - eviction, failover, replicas and errors such as READONLY, which the adapter's tests cover on real servers.
  */
 export type FaultKind =
   | "client-pause"
@@ -39,8 +39,8 @@ export type FaultKind =
 const ENDS_LOCKS: readonly FaultKind[] = ["flush-all", "delete-lock", "server-clock-forward"];
 
 /**
- * The faults that end a lock under its holder: exclusion is not promised over them. A member of a
- * quorum that was restarted without its data votes again only when what it forgot has ended.
+ * Returns the faults that can remove a valid lock, under which exclusion is not guaranteed. A restart does not affect a
+ * quorum, because the member abstains until its forgotten locks have expired.
  */
 export function takesLocks(topology: Topology): ReadonlySet<FaultKind> {
   const isQuorum = topology.startsWith("quorum");
@@ -50,18 +50,18 @@ export function takesLocks(topology: Topology): ReadonlySet<FaultKind> {
 const LOSES_TOKENS: readonly FaultKind[] = ["flush-all", "lose-second", "lose-all"];
 
 /**
- * Whether tokens rise all the same. Without its counter a server goes on from its clock, which must not
- * have been set then. A quorum whose members were flushed does not know that they forgot its tokens.
+ * Whether tokens must still increase under these faults. A server that lost its counter continues from its clock, so
+ * the clock must not have jumped. A quorum cannot detect that FLUSHALL removed its counters.
  */
 export function keepsTokens(topology: Topology, faults: readonly FaultKind[]): boolean {
   const isQuorum = topology.startsWith("quorum");
   if (isQuorum && faults.includes("flush-all")) return false;
-  const isSet =
+  const hasClockJump =
     faults.includes("server-clock-back") || (isQuorum && faults.includes("server-clock-forward"));
-  return !(isSet && faults.some((fault) => LOSES_TOKENS.includes(fault)));
+  return !(hasClockJump && faults.some((fault) => LOSES_TOKENS.includes(fault)));
 }
 
-const OF_CLIENTS: readonly FaultKind[] = [
+const CLIENT_FAULTS: readonly FaultKind[] = [
   "client-pause",
   "client-sleep",
   "client-wall-jump",
@@ -69,7 +69,7 @@ const OF_CLIENTS: readonly FaultKind[] = [
   "client-stall",
 ];
 
-const OF_NETWORKS: readonly FaultKind[] = [
+const NETWORK_FAULTS: readonly FaultKind[] = [
   "client-death",
   "slow-network",
   "block-to-server",
@@ -80,7 +80,7 @@ const OF_NETWORKS: readonly FaultKind[] = [
   "server-restart",
 ];
 
-const OF_REDIS: readonly FaultKind[] = [
+const REDIS_FAULTS: readonly FaultKind[] = [
   "server-clock-back",
   "forget-scripts",
   "flush-all",
@@ -90,13 +90,13 @@ const OF_REDIS: readonly FaultKind[] = [
   "server-clock-forward",
 ];
 
-/** What can go wrong where. */
+/** The faults that apply to each topology. */
 export const FAULTS_BY_TOPOLOGY: Readonly<Record<Topology, readonly FaultKind[]>> = {
-  memory: OF_CLIENTS,
-  remote: [...OF_CLIENTS, ...OF_NETWORKS],
-  redis: [...OF_CLIENTS, ...OF_NETWORKS, ...OF_REDIS],
-  "quorum-remote-3": [...OF_CLIENTS, ...OF_NETWORKS],
-  "quorum-remote-5": [...OF_CLIENTS, ...OF_NETWORKS],
-  "quorum-redis-3": [...OF_CLIENTS, ...OF_NETWORKS, ...OF_REDIS],
-  "quorum-redis-5": [...OF_CLIENTS, ...OF_NETWORKS, ...OF_REDIS],
+  memory: CLIENT_FAULTS,
+  remote: [...CLIENT_FAULTS, ...NETWORK_FAULTS],
+  redis: [...CLIENT_FAULTS, ...NETWORK_FAULTS, ...REDIS_FAULTS],
+  "quorum-remote-3": [...CLIENT_FAULTS, ...NETWORK_FAULTS],
+  "quorum-remote-5": [...CLIENT_FAULTS, ...NETWORK_FAULTS],
+  "quorum-redis-3": [...CLIENT_FAULTS, ...NETWORK_FAULTS, ...REDIS_FAULTS],
+  "quorum-redis-5": [...CLIENT_FAULTS, ...NETWORK_FAULTS, ...REDIS_FAULTS],
 };

@@ -7,26 +7,27 @@ import { calm } from "./calm-delay.ts";
 import type { FaultKind } from "./fault-kind.ts";
 import type { Run } from "./run.ts";
 
-/** Ends what a fault did; twice does nothing. */
+/** Ends a fault. A second call does nothing. */
 type Heal = () => void;
 
 const NOTHING: Heal = () => undefined;
-/** A sleep shorter than this is not told apart from rounding. */
+/** Core cannot distinguish a shorter suspend from clock rounding. */
 const SLEEP_MS_MIN = 100;
 /**
- * A wall clock is set by a whole number of these. One that is set back by just as long as its machine slept
- * hides the sleep from whoever compares the two, which core states; so it would be no finding.
+ * Wall clocks jump by multiples of this. A backward jump that equals the length of a suspend would hide that suspend,
+ * which is a documented limit of core.
  */
 const WALL_JUMP_MS = 600_000;
 const WALL_JUMPS_MAX = 6;
-/** In all: a lock lives longer by so much. */
+/** The total by which a server's clock can jump back. Locks can last longer by this amount. */
 export const SERVER_BACK_MS_MAX = 3_000;
-/** Of the time that a member of a quorum abstains: more, and its vote may not count any more. */
+/**
+ * The largest backward jump of a member's clock, as a fraction of the restart guard. More could invalidate its votes.
+ */
 const GUARD_SHARE = 0.05;
 
 /**
- * Makes things go wrong, each kind again and again at random times, until everything is healed. What a
- * fault does follows from its own stream of numbers.
+ * Injects each kind of fault repeatedly at random times, until `heal` is called. Faults use their own random stream.
  */
 export class Faults {
   readonly #run: Run;
@@ -36,7 +37,7 @@ export class Faults {
   #setBackMs = 0;
   #isOver = false;
 
-  /** `replace` starts a process in place of one that died. */
+  /** `replace` starts a new client after one has crashed or closed. */
   constructor(run: Run, replace: (dead: string) => void) {
     this.#run = run;
     this.#random = run.world.random("faults");
@@ -47,7 +48,7 @@ export class Faults {
     for (const kind of this.#run.scenario.faults) this.#later(kind);
   }
 
-  /** Ends every fault, and there are no more. */
+  /** Ends all faults and stops injecting new ones. */
   heal(): void {
     this.#isOver = true;
     for (const heal of [...this.#heals]) heal();
@@ -80,16 +81,16 @@ export class Faults {
   }
 
   #begin(kind: FaultKind): Heal {
-    if (kind.startsWith("client")) return this.#beginOfClient(kind);
+    if (kind.startsWith("client")) return this.#injectClientFault(kind);
     const [server] = this.#run.backend.servers;
     if (server === undefined) return NOTHING;
     const one = this.#random.pick(this.#run.backend.servers);
     return kind.startsWith("block") || kind === "slow-network" || kind === "reset"
-      ? this.#beginOfNetwork(kind, one)
-      : this.#beginOfServer(kind, one);
+      ? this.#injectNetworkFault(kind, one)
+      : this.#injectServerFault(kind, one);
   }
 
-  #beginOfClient(kind: FaultKind): Heal {
+  #injectClientFault(kind: FaultKind): Heal {
     const client = this.#random.pick(this.#run.clients);
     const { host } = client;
     switch (kind) {
@@ -109,12 +110,12 @@ export class Faults {
         this.#replace(client.name);
         return NOTHING;
       default:
-        // Stalls are the work of holders themselves.
+        // Holders inject stalls themselves.
         return NOTHING;
     }
   }
 
-  /** Long enough to be noticed, even when everything is healed before. */
+  /** Suspends the host for at least `SLEEP_MS_MIN`, even if the fault is healed earlier. */
   #sleep(host: Host): Heal {
     const { scheduler } = this.#run.world;
     const leastNs = scheduler.nowNs + nsOf(SLEEP_MS_MIN);
@@ -125,7 +126,7 @@ export class Faults {
     };
   }
 
-  #beginOfNetwork(kind: FaultKind, server: Server): Heal {
+  #injectNetworkFault(kind: FaultKind, server: Server): Heal {
     if (kind === "reset") {
       server.resetConnections();
       return NOTHING;
@@ -153,7 +154,7 @@ export class Faults {
     };
   }
 
-  /** Of one server to everyone, of one client to all servers, or between two. */
+  /** Selects the links of one server, the links of one client, or a single link. */
   #someLinks(server: Server): readonly Link[] {
     const { world, clients } = this.#run;
     const client = this.#random.pick(clients).host;
@@ -161,7 +162,7 @@ export class Faults {
     return world.linksOf(this.#random.pick(between));
   }
 
-  #beginOfServer(kind: FaultKind, server: Server): Heal {
+  #injectServerFault(kind: FaultKind, server: Server): Heal {
     switch (kind) {
       case "server-hang":
         return server.host.isRunning ? pause(server.host) : NOTHING;
@@ -183,7 +184,7 @@ export class Faults {
     }
   }
 
-  /** Of a quorum's member it is set right again, or its vote would never count with the others'. */
+  /** A quorum member's clock is corrected afterwards; otherwise its votes would never match the others'. */
   #setForward(server: Server): Heal {
     const { ttlMsMax, memberCount } = this.#run.scenario;
     const byMs = this.#random.between(1, 2 * ttlMsMax);
@@ -218,7 +219,7 @@ export class Faults {
     if (!server.isUp) return NOTHING;
     server.crash(loss);
     if (loss === "everything") this.#locksAreGone();
-    // What was deleted in that second is there again.
+    // The crash restores locks that were deleted in the last second.
     if (loss === "last-second") this.#locksAreBack();
     return () => server.start();
   }
@@ -230,9 +231,10 @@ export class Faults {
   }
 
   /**
-   * No renewal that leaves from now on may prolong a lease that too few servers have now, or get yet: an
-   * acquire on its way still counts, since a holder in between would have left it a larger token. So does a renewal: of
-   * a quorum it may win with a vote that is gone by then, and a repair after it puts the lock back.
+   * Marks the leases that a majority of servers neither has nor can still grant, so that no later renewal may extend
+   * them. An acquire in flight counts as a possible grant, because an intervening holder would have left a higher
+   * token. On a quorum, a lease with a renewal in flight is skipped: that renewal can succeed with a vote that was
+   * since deleted, and a repair then restores the lock.
    */
   #locksAreGone(name?: string): void {
     const { world, observer, backend, scenario } = this.#run;

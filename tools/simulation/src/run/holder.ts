@@ -11,10 +11,10 @@ type Step = "sleep" | "assert" | "write" | "renew" | "stall";
 const STEPS: readonly Step[] = ["sleep", "sleep", "assert", "write", "write", "renew", "stall"];
 const STEPS_MAX = 5;
 const SIGNAL_CHANCE = 0.85;
-/** Clocks count in doubles. */
+/** Allows for floating-point rounding in the clocks. */
 const ROUNDING_NS = 1_000;
 
-/** What a program does with a lease: works, looks whether it is still its own, and gives it back. */
+/** Simulates a program that holds a lease: it works, checks the lease and releases it. */
 export class Holder {
   readonly #client: Client;
   readonly #run: Run;
@@ -26,19 +26,19 @@ export class Holder {
     this.#random = client.random;
   }
 
-  /** Listens to the signal, as most holders do. */
+  /** Adds an abort listener to most leases. */
   listen(tracked: TrackedLease): TrackedLease {
     if (!this.#random.chance(SIGNAL_CHANCE)) return tracked;
     const { signal } = tracked.lease;
-    const told = (): void =>
+    const onAbort = (): void =>
       this.#run.observer.lost(tracked, String((signal.reason as LockError).why));
-    if (signal.aborted) told();
-    else signal.addEventListener("abort", told, { once: true });
+    if (signal.aborted) onAbort();
+    else signal.addEventListener("abort", onAbort, { once: true });
     tracked.hasSignal = true;
     return tracked;
   }
 
-  /** The holder was told, or gave it up. */
+  /** Whether the holder has released the lease or was notified of its loss. */
   isOver(tracked: TrackedLease): boolean {
     return tracked.endNs <= this.#client.host.clock.nowNs;
   }
@@ -50,7 +50,7 @@ export class Holder {
     }
   }
 
-  /** Gives the lease up in one of the ways there are. */
+  /** Detaches, forgets or releases the lease, at random. */
   async finish(tracked: TrackedLease): Promise<void> {
     const random = this.#random;
     if (random.chance(0.1)) return this.#detach(tracked);
@@ -64,8 +64,8 @@ export class Holder {
     const { ttlMs } = ticket;
     const share = ticket.share && { atMost: Number.POSITIVE_INFINITY, ...ticket.share };
     const hold = { ...observer.hold(ticket.name, name, host), share };
-    const asked = { ttlMs, ...sharedAs(share), detail: "adopt" };
-    observer.record(hold, { operation: "acquire", phase: "invoke", ...asked });
+    const request = { ttlMs, ...sharedAs(share), detail: "adopt" };
+    observer.record(hold, { operation: "acquire", phase: "invoke", ...request });
     try {
       const lease = await this.#client.settled(`adoption by ${hold.id}`, locks.adopt(ticket));
       const tracked = this.listen(observer.granted(hold, lease, originMs));
@@ -77,13 +77,13 @@ export class Holder {
     }
   }
 
-  /** The release leaves now. */
+  /** Records the start of a release. */
   releasing(tracked: TrackedLease): void {
     if (tracked.endNs === Number.POSITIVE_INFINITY) tracked.endNs = this.#client.host.clock.nowNs;
     this.#run.observer.record(tracked.hold, { operation: "release", phase: "invoke" });
   }
 
-  /** The release was answered; `using` does not tell how. */
+  /** Records the end of a release. The outcome is undefined with `using`, which does not expose it. */
   released(tracked: TrackedLease, outcome: ReleaseOutcome | undefined): void {
     const phases = { released: "ok", absent: "fail", unknown: "unknown" } as const;
     const phase = outcome === undefined ? "unknown" : phases[outcome];
@@ -111,14 +111,14 @@ export class Holder {
     return this.#random.between(0, lease.ttlMs * (this.#run.isHealing ? 0.05 : share));
   }
 
-  /** A loop that stands still, and the first line after it. */
+  /** Blocks the event loop, and checks the lease immediately afterwards. */
   #stall(tracked: TrackedLease): void {
     if (this.#run.isHealing) return;
     this.#client.host.stall(nsOf(this.#random.between(0, 2) * tracked.lease.ttlMs));
     this.#assert(tracked);
   }
 
-  /** True when the lease says that it is valid, which at this instant it then has to be. */
+  /** Returns whether `assertValid` passes, and reports a violation if it passes after the deadline. */
   #assert(tracked: TrackedLease): boolean {
     const { observer } = this.#run;
     const { lease, hold } = tracked;
@@ -137,7 +137,10 @@ export class Holder {
     return true;
   }
 
-  /** Adds one to the resource, by reading and writing: another holder in between would be lost. Who shares only reads. */
+  /**
+   * Increments the resource with a read and a write, so that a second holder would cause a lost update. A shared holder
+   * only reads.
+   */
   async #write(tracked: TrackedLease): Promise<void> {
     const { resource, observer } = this.#run;
     const { hold, lease } = tracked;
@@ -186,11 +189,11 @@ export class Holder {
       this.#run.observer.violate("release", `${hold.id} was released twice, with two promises`);
     }
     const outcome = await this.#client.settled(`release of ${hold.id}`, released);
-    // A lease that was lost was released then, long before it was asked for.
+    // A lost lease was released when the loss occurred, so this call's outcome is not meaningful.
     this.released(tracked, wasLost ? undefined : outcome);
   }
 
-  /** A program that never gives back: its lease has to end by itself. */
+  /** Delays the release until the lease ends by itself, or for two TTLs. */
   async #forget(tracked: TrackedLease): Promise<void> {
     const { ttlMs } = tracked.lease;
     for (let round = 0; round < 4 && !this.isOver(tracked); round += 1) {
@@ -200,7 +203,7 @@ export class Holder {
     await this.#release(tracked);
   }
 
-  /** Passes the lease on to another client, or to this one again. */
+  /** Transfers the lease by ticket to a random client, which can be this one. */
   async #detach(tracked: TrackedLease): Promise<void> {
     const { clients, observer } = this.#run;
     const { lease, hold } = tracked;
@@ -213,9 +216,9 @@ export class Holder {
     }
     this.releasing(tracked);
     observer.record(hold, { operation: "release", phase: "unknown", detail: "detached" });
-    const heir = this.#random.pick(clients);
+    const recipient = this.#random.pick(clients);
     const arrivesNs =
       this.#client.host.clock.nowNs + nsOf(this.#random.between(0, lease.ttlMs / 4));
-    heir.post(arrivesNs, () => void heir.tickets.push(ticket));
+    recipient.post(arrivesNs, () => void recipient.tickets.push(ticket));
   }
 }

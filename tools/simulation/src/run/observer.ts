@@ -7,38 +7,40 @@ import type { Server } from "./backend.ts";
 import type { Scenario } from "./scenario.ts";
 import { TrackedLease } from "./tracked-lease.ts";
 
-/** Something that must not happen, and did. */
+/** A violation that a run found. */
 export interface SeedViolation {
   /**
-   * Which rule it breaks: the name of a checker of histories, or one of these.
+   * The name of a history checker, or one of these rules:
    *
-   * - `exclusion`: at every instant of true time one lease of a name is valid, or as many as all of them share it with.
-   * - `held`: no lease relies on a lock for longer than a majority of the servers keep it.
-   * - `loss-told`, `assert-valid`: the signal aborts by the deadline; `assertValid()` is right on the first line after
-   *   a stall.
-   * - `ghost`, `not-applied`, `released`: what a provider said of an attempt is what its servers did, and do later.
-   * - `re-created`: no renewal brings back a lock that is gone.
-   * - `using`, `release`, `error`, `unhandled`, `stuck`: calls end, once, in a way that they may.
-   * - `progress`, `leftover`, `storm`, `events`: when everything was mended every lock is to be had; then nothing is
-   *   left; nothing goes on for ever; enough happened.
+   * - `exclusion`: at any instant, a name has one valid exclusive lease or shared leases within their limit.
+   * - `held`: no lease is valid for longer than a majority of the servers keep its lock.
+   * - `granted-late`: no lease has already expired when it is granted.
+   * - `loss-told`, `assert-valid`: the signal aborts by the deadline, and `assertValid()` is correct right after a
+   *   stall.
+   * - `ghost`, `not-applied`, `released`: a provider's results match the state of its servers, then and later.
+   * - `re-created`: no renewal restores a lock that is gone.
+   * - `using`, `release`, `error`, `unhandled`, `stuck`: every call settles once, with an allowed result.
+   * - `progress`: every lock can be acquired after all faults have ended.
+   * - `leftover`: no timer or key remains after all clients have closed.
+   * - `storm`, `events`: the run has neither too many nor too few events.
    */
   readonly rule: string;
   readonly message: string;
   readonly atMs: number;
 }
 
-/** One acquisition as its history knows it. */
+/** Identifies one acquisition in the history. */
 export interface Hold {
   readonly id: string;
   readonly name: string;
   readonly client: string;
   readonly host: Host;
-  /** Undefined for one that is alone. */
+  /** Undefined for an exclusive lock. */
   readonly share?: Share | undefined;
 }
 
-/** The facts of one moment of a hold. */
-interface Moment {
+/** The fields of a history event that its hold does not determine. */
+interface EventFields {
   readonly operation: Operation;
   readonly phase: Phase;
   readonly token?: bigint | undefined;
@@ -48,21 +50,20 @@ interface Moment {
   readonly validUntilNs?: number;
   readonly value?: number;
   readonly detail?: string;
-  /** Default: what its process has come to. */
+  /** Default: the current time of the hold's process. */
   readonly atNs?: number;
 }
 
-/** What is expected of locks under the faults of a run. */
+/** The guarantees that apply under the run's faults. */
 type Expectations = Pick<Scenario, "isExclusive" | "majority">;
 
-/** On an idle loop a loss is told at most so late. */
-const TOLD_LATE_NS_MAX = 5 * NS_PER_MS;
-/** More of one rule only repeats the first. */
+/** The longest delay of a loss notification on an idle event loop. */
+const NOTICE_DELAY_NS_MAX = 5 * NS_PER_MS;
+/** Further violations of one rule usually repeat the first. */
 const VIOLATIONS_PER_RULE_MAX = 5;
 
 /**
- * Sees everything that happens in a run: writes its history, and after each event checks what only
- * somebody who knows true time and all machines can check.
+ * Records the history of a run. After each event, it checks the invariants that need real time and all hosts' state.
  */
 export class Observer {
   readonly history: HistoryEvent[] = [];
@@ -78,22 +79,22 @@ export class Observer {
     this.#expectations = expectations;
   }
 
-  /** Whose locks the leases of this run are. */
+  /** Sets the servers against which leases are checked. */
   watchServers(servers: readonly Server[]): void {
     this.#servers = servers;
   }
 
-  /** A new acquisition. */
+  /** Creates the identity of a new acquisition. */
   hold(name: string, client: string, host: Host): Hold {
     this.#holdCount += 1;
     return { id: `h${this.#holdCount}`, name, client, host };
   }
 
-  record(hold: Hold, moment: Moment): void {
-    const { token, ...rest } = moment;
+  record(hold: Hold, fields: EventFields): void {
+    const { token, ...rest } = fields;
     const { id, name, client, host } = hold;
     const event: HistoryEvent = {
-      atNs: moment.atNs ?? host.clock.nowNs,
+      atNs: fields.atNs ?? host.clock.nowNs,
       process: host.name,
       client,
       hold: id,
@@ -102,21 +103,21 @@ export class Observer {
       ...(token === undefined ? {} : { token: token.toString() }),
     };
     this.history.push(event);
-    const { operation, phase, detail } = moment;
-    const words = [operation, phase, token, moment.validUntilNs, moment.value, detail];
-    const said = words.filter((word) => word !== undefined).join(" ");
-    this.#world.trace.add(client, `${id} ${name} ${said}`);
+    const { operation, phase, detail } = fields;
+    const parts = [operation, phase, token, fields.validUntilNs, fields.value, detail];
+    const text = parts.filter((word) => word !== undefined).join(" ");
+    this.#world.trace.add(client, `${id} ${name} ${text}`);
   }
 
   violate(rule: string, message: string): void {
     const atMs = this.#world.nowNs / NS_PER_MS;
-    // Of an error the first line: the others name files and differ from machine to machine.
+    // Only the first line is traced, because a stack trace would make the trace hash depend on the machine.
     this.#world.trace.add("VIOLATION", `${rule}: ${message.split("\n")[0]}`);
     const before = this.violations.filter((violation) => violation.rule === rule).length;
     if (before < VIOLATIONS_PER_RULE_MAX) this.violations.push({ rule, message, atMs });
   }
 
-  /** A lease was granted to its holder just now. */
+  /** Records a grant and starts tracking its lease. */
   granted(hold: Hold, lease: Lease, originMs: number): TrackedLease {
     const tracked = new TrackedLease({ hold, lease, originMs });
     this.record(hold, {
@@ -125,10 +126,10 @@ export class Observer {
       token: lease.fencingToken,
       validUntilNs: tracked.validUntilNs,
     });
-    // A stall of the same loop may lie between a grant and the line that awaits it.
+    // The event loop can stall between the grant and the code that awaits it.
     const isAtOnce = tracked.startNs === this.#world.nowNs;
     if (isAtOnce && tracked.validUntilNs <= tracked.startNs) {
-      this.violate("granted-late", `${hold.id} was granted a lease that was over already`);
+      this.violate("granted-late", `${hold.id} was granted a lease that had already expired`);
     }
     this.#checkHeld(tracked);
     const open = this.#open.get(hold.name);
@@ -137,17 +138,17 @@ export class Observer {
     return tracked;
   }
 
-  /** Leases that their holders have not given up, of one name or of all. */
+  /** Returns the leases that their holders still use, for one name or for all. */
   open(name?: string): readonly TrackedLease[] {
     if (name !== undefined) return this.#open.get(name) ?? [];
     return [...this.#open.values()].flat();
   }
 
-  /** After each event. */
+  /** Checks all open leases. It runs after each event. */
   settled(): void {
     for (const [name, leases] of this.#open) {
       if (leases.length === 0) continue;
-      for (const tracked of leases) this.#look(tracked);
+      for (const tracked of leases) this.#checkLease(tracked);
       if (leases.length > 1) this.#checkExclusion(name, leases);
       const { nowNs } = this.#world;
       const left = leases.filter((tracked) => tracked.endNs > nowNs && !tracked.hold.host.isDead);
@@ -155,7 +156,9 @@ export class Observer {
     }
   }
 
-  /** The holder was shown at this instant of its own that its lease is valid. */
+  /**
+   * Checks exclusion at the instant at which `assertValid` passed, which can be ahead of the scheduler after a stall.
+   */
   asserted(tracked: TrackedLease): void {
     const { nowNs } = tracked.hold.host.clock;
     const check = (): void => {
@@ -163,38 +166,38 @@ export class Observer {
         (other) => other !== tracked && other.startNs < nowNs && other.isValidAt(nowNs),
       );
       if (this.#expectations.isExclusive && areTooMany([tracked, ...others])) {
-        const words = others.map(({ hold }) => hold.id).join(", ");
-        this.violate("exclusion", `assertValid() passed for ${tracked.hold.id} beside ${words}`);
+        const parts = others.map(({ hold }) => hold.id).join(", ");
+        this.violate("exclusion", `assertValid() passed for ${tracked.hold.id} beside ${parts}`);
       }
     };
     if (nowNs > this.#world.nowNs) this.#world.scheduler.at(nowNs, check);
     else check();
   }
 
-  /** The holder knows that it does not hold any more: from now on, or since `atNs`. */
+  /** Records that the holder was notified of a loss, now or at `atNs`. */
   lost(tracked: TrackedLease, detail: string, atNs?: number): void {
     if (tracked.endNs !== Number.POSITIVE_INFINITY) return;
     tracked.endNs = atNs ?? tracked.hold.host.clock.nowNs;
     this.record(tracked.hold, { operation: "lost", phase: "ok", detail, atNs: tracked.endNs });
   }
 
-  #look(tracked: TrackedLease): void {
-    if (tracked.isEnded) this.lost(tracked, "known to whoever asks", this.#world.nowNs);
-    const validUntilNs = tracked.prolonged();
+  #checkLease(tracked: TrackedLease): void {
+    if (tracked.isEnded) this.lost(tracked, "lease state is ended", this.#world.nowNs);
+    const validUntilNs = tracked.extendedUntil();
     const atNs = Math.max(this.#world.nowNs, tracked.startNs);
-    // Answers that a stalled loop read too late prolong nothing.
+    // A response that a stalled event loop read too late does not extend the lease.
     if (validUntilNs !== undefined && atNs < Math.min(tracked.endNs, validUntilNs)) {
       this.record(tracked.hold, { operation: "renew", phase: "invoke", atNs });
       this.record(tracked.hold, { operation: "renew", phase: "ok", validUntilNs, atNs });
-      this.#checkProlonged(tracked, validUntilNs);
+      this.#checkExtension(tracked, validUntilNs);
       this.#checkHeld(tracked);
     }
-    this.#checkTold(tracked);
+    this.#checkNotified(tracked);
   }
 
   /**
-   * Nobody relies on a lock for longer than a majority of the servers keep it. A server that lost its
-   * data since the request may have left is not counted against them: it says nothing, and then waits.
+   * Checks that a majority of the servers keep the lock until the lease's deadline. A server that lost data within the
+   * last TTL is counted as keeping it, because it abstains for that time.
    */
   #checkHeld({ hold, holderId, validUntilNs, lease }: TrackedLease): void {
     if (!this.#expectations.isExclusive || this.#servers.length === 0) return;
@@ -204,31 +207,31 @@ export class Observer {
         server.lostNs >= sinceNs || server.heldUntilNs(hold.name, holderId) >= validUntilNs,
     );
     if (keeping.length >= this.#expectations.majority) return;
-    const words = `${hold.id} relies on ${hold.name} until ${validUntilNs} ns`;
-    this.violate("held", `${words}, which only ${keeping.length} servers keep for so long`);
+    const parts = `${hold.id} relies on ${hold.name} until ${validUntilNs} ns`;
+    this.violate("held", `${parts}, but only ${keeping.length} servers keep it that long`);
   }
 
-  /** The deadline of a lock that the backend has lost moves to what was sent before, and no further. */
-  #checkProlonged(tracked: TrackedLease, validUntilNs: number): void {
+  /** After the backend has lost a lock, only renewals that were sent before the loss may extend its deadline. */
+  #checkExtension(tracked: TrackedLease, validUntilNs: number): void {
     if (validUntilNs <= tracked.goneLimitNs) return;
     this.violate("re-created", `${tracked.hold.id} was renewed after its lock was gone`);
   }
 
   /**
-   * Its process runs, its deadline has passed for longer than a timer may be late, and nobody said so.
-   * A machine that has slept learns that at its next look, which may be later.
+   * Reports a running process whose signal has not aborted although the deadline passed more than a timer's delay ago.
+   * A host that was suspended is exempt, because it detects the suspend only at its next clock check.
    */
-  #checkTold(tracked: TrackedLease): void {
+  #checkNotified(tracked: TrackedLease): void {
     const { hold, hasSignal, endNs } = tracked;
     const { nowNs } = this.#world;
     if (!hasSignal || endNs <= nowNs || hold.host.sleepCount > 0) return;
     const overdueNs = nowNs - tracked.validUntilNs;
-    if (overdueNs <= TOLD_LATE_NS_MAX || hold.host.runningForNs <= TOLD_LATE_NS_MAX) return;
+    if (overdueNs <= NOTICE_DELAY_NS_MAX || hold.host.runningForNs <= NOTICE_DELAY_NS_MAX) return;
     tracked.hasSignal = false;
     const overdueMs = (overdueNs / NS_PER_MS).toFixed(3);
     this.violate(
       "loss-told",
-      `${hold.id} was not told of its loss ${overdueMs} ms after its deadline`,
+      `${hold.id} was not notified of its loss ${overdueMs} ms after its deadline`,
     );
   }
 
@@ -243,7 +246,7 @@ export class Observer {
   }
 }
 
-/** Whether one of them is alone, or there are more than those who say so may be. */
+/** Whether the leases conflict: one of several is exclusive, or they exceed a semaphore's limit. */
 function areTooMany(leases: readonly TrackedLease[]): boolean {
   if (leases.length < 2) return false;
   const shares = leases.flatMap(({ hold: { share } }) => share ?? []);
@@ -254,7 +257,7 @@ function areTooMany(leases: readonly TrackedLease[]): boolean {
   });
 }
 
-/** How a history says it. */
+/** Converts a share to the fields of a history event. */
 export function sharedAs(share: Share | undefined): Pick<HistoryEvent, "units" | "atMost"> {
   if (share === undefined) return {};
   const { units, atMost } = share;

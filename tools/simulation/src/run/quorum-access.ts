@@ -3,13 +3,13 @@ import type { Host } from "../world/host.ts";
 import type { BackendParts, Server } from "./backend.ts";
 import { delegate } from "./delegate.ts";
 
-/** The members of one client's quorum, in the order of their servers. */
+/** The providers of one client's quorum, in the same order as their servers. */
 export interface QuorumParts extends BackendParts {
   readonly servers: readonly Server[];
   readonly providers: readonly LockProvider[];
 }
 
-/** One client's quorum over its providers, each of which is audited as a member. */
+/** Creates one client's quorum, with every member audited. */
 export function accessToQuorum(host: Host, parts: QuorumParts): LockProvider {
   const { world, scenario, sabotage, servers, providers } = parts;
   const members = providers.map((provider, index) => {
@@ -23,13 +23,13 @@ export function accessToQuorum(host: Host, parts: QuorumParts): LockProvider {
   return quorum(members, { ...options, ...sabotage.quorum });
 }
 
-interface Place extends Pick<BackendParts, "sabotage"> {
+interface MemberParts extends Pick<BackendParts, "sabotage"> {
   readonly server: Server;
   readonly index: number;
 }
 
-/** Acquires and renewals go to what a member has joined as, releases to the provider itself. */
-function audited(provider: LockProvider, { server, index, sabotage }: Place): LockProvider {
+/** Audits both the provider, which gets releases, and its `asMember` provider, which gets acquires and renewals. */
+function audited(provider: LockProvider, { server, index, sabotage }: MemberParts): LockProvider {
   const watch = (part: LockProvider): LockProvider =>
     server.auditor.watch(sabotage.provider?.(part, index) ?? part);
   return delegate(watch(provider), {

@@ -7,7 +7,7 @@ import { calm } from "./calm-delay.ts";
 import { accessToQuorum } from "./quorum-access.ts";
 import { RedisServer } from "./redis-server.ts";
 
-/** One Redis server, or a quorum of several, used through the adapter that is published. */
+/** One Redis server or a quorum of several, accessed through the real adapter. */
 export class RedisBackend implements Backend {
   readonly servers: readonly RedisServer[];
   readonly sharedHost: undefined;

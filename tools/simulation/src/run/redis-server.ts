@@ -23,7 +23,10 @@ import { Auditor } from "./auditor.ts";
 import type { BackendParts, Server } from "./backend.ts";
 import { drawClock, serverClock } from "./clock-traits.ts";
 
-/** What may stay on a server when nobody holds or waits: fence counters, tombstones, expiring holder details, the member marker. */
+/**
+ * The keys that may remain on an idle server: fence counters, tombstones, expiring holder details and the member
+ * marker.
+ */
 const MAY_STAY = /(?:^holdfast:(?:fence|member)|\}:f|\}:[st]:[\w-]+)$/;
 const ACQUIRES: ReadonlySet<Script> = new Set([
   ACQUIRE,
@@ -37,11 +40,11 @@ const AUDITED: ReadonlyMap<string, Script> = new Map(
   [...ACQUIRES, ...RELEASES, BATCH, BATCH_AS_MEMBER].map((script) => [script.text, script]),
 );
 const RUN_ID_LENGTH = 22;
-/** Copies of a message that arrive, by its fate; any other is told once. */
+/** The number of copies delivered for each random draw. Other draws deliver one copy. */
 const COPIES: Readonly<Record<number, number>> = { 0: 0, 1: 2 };
 const MESSAGE_FATES = 19;
 
-/** One simulated Redis on a machine of its own, with the network to it. */
+/** A simulated Redis server on its own host, with its network port. */
 export class RedisServer implements Server {
   readonly host: Host;
   readonly auditor: Auditor;
@@ -71,7 +74,7 @@ export class RedisServer implements Server {
     const random = world.random(`messages of ${name}`);
     this.#port = new ServerPort(this.host, (command, answer) => {
       const reply = this.#redis.execute(command, (message) => {
-        // Nothing is promised of messages: a few come not at all, or twice.
+        // Pub/Sub has no delivery guarantee, so some messages are dropped or duplicated.
         const fate = random.integer(0, MESSAGE_FATES);
         for (let copy = 0; copy < (COPIES[fate] ?? 1); copy += 1) answer(message);
       });
@@ -81,7 +84,7 @@ export class RedisServer implements Server {
     });
   }
 
-  /** A way for drivers on `client` to connect here. */
+  /** Returns the transport for a driver on `client`. */
   wire(client: Host, delay: DelayTraits): Wire {
     const world = this.#world;
     const link = world.link(client, this.host, delay);
@@ -108,7 +111,7 @@ export class RedisServer implements Server {
     this.#port.close();
     if (loss === "nothing") return;
     this.lostNs = this.#world.nowNs;
-    this.auditor.forgot();
+    this.auditor.dataLost();
   }
 
   start(): void {
@@ -125,7 +128,7 @@ export class RedisServer implements Server {
   operate(command: readonly string[]): void {
     if (!this.#port.isListening) return;
     const reply = this.#redis.execute(command);
-    if (command[0] === "FLUSHALL") this.auditor.forgot();
+    if (command[0] === "FLUSHALL") this.auditor.dataLost();
     this.#world.trace.add(this.host.name, `operator: ${shown(command)} -> ${shownReply(reply)}`);
   }
 
@@ -198,7 +201,7 @@ function auditedScript(source: string): Script | undefined {
   return AUDITED.get(source) ?? AUDITED.get(source.replace(/\n-- .*$/, ""));
 }
 
-/** A command for a reader: the hash of a script shortened, its text left out. */
+/** Formats a command for the trace, with its script abbreviated. */
 function shown([verb = "", ...operands]: readonly string[]): string {
   const isScript = verb === "eval" || verb === "evalsha";
   const words = isScript

@@ -5,7 +5,7 @@ import { accessToQuorum } from "./quorum-access.ts";
 import { RemoteProvider } from "./remote-provider.ts";
 import { RemoteServer } from "./remote-server.ts";
 
-/** The memory provider on a machine of its own, or a quorum of several. */
+/** A memory provider on its own host, or a quorum of several. */
 export class RemoteBackend implements Backend {
   readonly servers: readonly RemoteServer[];
   readonly sharedHost: undefined;

@@ -36,8 +36,8 @@ interface Pending {
 const RECONNECT_MS = 30;
 
 /**
- * A provider in the manner of an adapter, for a memory provider on another machine: one connection,
- * never anything sent while it is down, a timeout on every call, and an outcome with every fault.
+ * An adapter for a memory provider on another host. Like a real adapter, it has one connection, sends nothing while
+ * disconnected, times out every call and reports the outcome of every failure.
  */
 export class RemoteProvider implements LockProvider {
   readonly name = "remote";
@@ -70,7 +70,7 @@ export class RemoteProvider implements LockProvider {
     this.#connect();
   }
 
-  /** `validMs` runs from our own send, as everywhere: the server counts from its arrival. */
+  /** `sentAtMs` is this client's send time, because the server counts the TTL from the request's arrival. */
   async tryAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
     const { signal, ...sent } = request;
     if (signal?.aborted) throw fault("ABORTED", "not-applied");
@@ -99,7 +99,7 @@ export class RemoteProvider implements LockProvider {
     }
   }
 
-  /** Over the network a member is who it is alone. */
+  /** A remote member needs no separate provider, so only its identity is requested. */
   async asMember(membership: Membership): Promise<Member> {
     const { value } = await this.#call({ method: "asMember", membership });
     return { identity: String(value), provider: this };
@@ -169,5 +169,5 @@ function fault(
   code: "ABORTED" | "BACKEND_UNAVAILABLE" | "PROVIDER_CLOSED",
   outcome: Outcome,
 ): LockError {
-  return new LockError(code, "the memory on the other machine gave no answer", { outcome });
+  return new LockError(code, "the remote memory provider did not respond", { outcome });
 }

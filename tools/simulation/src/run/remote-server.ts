@@ -17,7 +17,7 @@ import { Auditor } from "./auditor.ts";
 import type { BackendParts, Server } from "./backend.ts";
 import { drawClock, serverClock } from "./clock-traits.ts";
 
-/** What is sent to a memory provider on another machine. */
+/** A request to a memory provider on another host. */
 export interface RemoteRequest {
   readonly id: number;
   readonly call: RemoteCall;
@@ -27,7 +27,7 @@ export type RemoteCall =
   | { readonly method: "tryAcquire"; readonly request: AcquireRequest }
   | { readonly method: "renew"; readonly requests: readonly RenewRequest[] }
   | { readonly method: "release"; readonly request: ReleaseRequest }
-  /** Answered with the member's identity. */
+  /** The response is the member's identity. */
   | { readonly method: "asMember"; readonly membership: Membership };
 
 export type RemoteReply =
@@ -36,12 +36,12 @@ export type RemoteReply =
 
 export type RemoteConnection = Connection<RemoteRequest, RemoteReply>;
 
-/** A memory provider that is served over the network, with the clock of its own machine. */
+/** Serves a memory provider over the network, using its own host's clock. */
 export class RemoteServer implements Server {
   readonly host: Host;
   readonly auditor: Auditor;
   readonly lostNs: number = Number.NEGATIVE_INFINITY;
-  /** It is lost with its process, which is not simulated: a restart is only a while without it. */
+  /** Data loss is not simulated, so a restart only makes the server unreachable for a time. */
   readonly losses: readonly CrashLoss[] = ["nothing"];
   readonly #world: World;
   readonly #provider: LockProvider;
@@ -78,12 +78,12 @@ export class RemoteServer implements Server {
   }
 
   crash(): void {
-    this.#world.trace.add(this.host.name, "is cut off from everybody");
+    this.#world.trace.add(this.host.name, "is unreachable");
     this.#port.close();
   }
 
   start(): void {
-    this.#world.trace.add(this.host.name, "can be reached again");
+    this.#world.trace.add(this.host.name, "is reachable again");
     this.#port.open();
   }
 
@@ -97,7 +97,7 @@ export class RemoteServer implements Server {
     return name;
   }
 
-  /** A memory provider tells nobody who holds. */
+  /** A memory provider does not expose holder IDs. */
   holds(): boolean {
     return false;
   }
@@ -141,7 +141,8 @@ export class RemoteServer implements Server {
         return await this.#provider.release(call.request);
       case "asMember":
         await this.#provider.asMember?.(call.membership);
-        // The provider's own identity counts the providers of this process, of other worlds too.
+        // The provider's own identity comes from a process-wide counter, which would make the trace depend on earlier
+        // runs.
         return this.host.name;
     }
   }

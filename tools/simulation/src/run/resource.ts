@@ -3,7 +3,7 @@ import type { Host } from "../world/host.ts";
 import { nsOf } from "../world/nanoseconds.ts";
 import type { World } from "../world/world.ts";
 
-/** The resource's answer: what it holds now, or that a later holder was here. */
+/** The current value, and whether the request's token was accepted. */
 export interface ResourceReply {
   readonly isAccepted: boolean;
   readonly value: number;
@@ -12,7 +12,7 @@ export interface ResourceReply {
 interface ResourceRequest {
   readonly name: string;
   readonly token: bigint;
-  /** To write; otherwise it reads. */
+  /** The value to write. Undefined for a read. */
   readonly value?: number | undefined;
   readonly isShared?: boolean | undefined;
 }
@@ -25,8 +25,8 @@ interface Content {
 const DELAY_MS_MAX = 3;
 
 /**
- * What the locks guard: a number for each name, somewhere on the network. It keeps the largest token
- * of a holder that was alone, and refuses smaller ones, for reads and writes alike.
+ * The resource that the locks protect: one number per lock name, accessed over the network. It stores the highest token
+ * of an exclusive holder, and rejects reads and writes with lower tokens.
  */
 export class Resource {
   readonly #world: World;
@@ -42,13 +42,13 @@ export class Resource {
     return this.#contents.get(name)?.value ?? 0;
   }
 
-  /** Reads, or writes `value` if given; answers in a turn of the host that asked. */
+  /** Reads, or writes `value` if given. The response is delivered as a task of `host`. */
   request(host: Host, { name, token, value, isShared }: ResourceRequest): Promise<ResourceReply> {
     return new Promise((resolve) => {
       this.#world.scheduler.at(host.clock.nowNs + this.#delayNs(), () => {
         const reply = this.#apply({ name, token, value, isShared });
-        const said = `${name} ${token} ${value ?? "read"} -> ${reply.isAccepted} ${reply.value}`;
-        this.#world.trace.add("resource", said);
+        const text = `${name} ${token} ${value ?? "read"} -> ${reply.isAccepted} ${reply.value}`;
+        this.#world.trace.add("resource", text);
         this.#world.scheduler.after(this.#delayNs(), () =>
           host.receive("message", () => resolve(reply)),
         );

@@ -18,14 +18,13 @@ import type { TrackedLease } from "./tracked-lease.ts";
 import { Worker } from "./worker.ts";
 
 export interface SeedOptions {
-  /** Default: drawn from the seed. */
+  /** Default: chosen by the seed. */
   readonly topology?: Topology | undefined;
   readonly sabotage?: (() => Sabotage) | undefined;
-  /** Given every line of the trace at once. */
+  /** Receives each line of the trace as it is produced. */
   readonly print?: ((line: string) => void) | undefined;
 }
 
-/** What one seed led to. */
 export interface SeedResult {
   readonly seed: number;
   readonly scenario: Scenario;
@@ -34,29 +33,29 @@ export interface SeedResult {
   readonly violations: readonly SeedViolation[];
 }
 
-/** Virtual time after which a run that makes no events is healed all the same. */
+/** The virtual time after which the fault phase ends, even if it produced too few events. */
 const SAFETY_MS_MAX = 600_000;
-/** Servers have been up for longer than members have to wait after a start. */
+/** Added to the restart guard, so that all members vote when the clients start. */
 const WARM_UP_MS = 2_000;
-/** Everyone ends what is under way; far more than the longest wait of a workload. */
+/** The time allowed for running calls to finish. It far exceeds the longest wait of a workload. */
 const FINISH_MS_MAX = 300_000;
 const PROGRESS_SLACK_MS = 5_000;
-/** The slowest message takes so many of the longest ttls. */
+/** The longest message delay, as a multiple of the longest TTL. */
 const SLOW_SHARE = 2;
-/** Longer than any driver waits before it connects again, and for that. */
+/** Longer than any driver needs to reconnect. */
 const RECONNECT_MS = 3_000;
-/** For answers that are still on their way when everybody has closed. */
+/** The time allowed for responses that are still in flight after all clients have closed. */
 const REST_MS = 100_000;
-/** Beyond this something goes on for ever. */
+/** A run with more events is considered an endless loop. */
 const EVENTS_MAX = 100_000;
 
-/** Runs one seed from its beginning to rest. The same seed gives the same trace hash, on any machine. */
+/** Runs one seed to completion. The same seed gives the same trace hash on any machine. */
 export async function runSeed(seed: number, options: SeedOptions = {}): Promise<SeedResult> {
   return await new SeedRun(seed, options).run();
 }
 
-/** Members may have to wait after a start, for longer than an acquire is patient. */
-const PASSING: ReadonlySet<LockErrorCode> = new Set<LockErrorCode>([
+/** Errors that are retried, because a member's restart guard can outlast an acquire's tolerance for outages. */
+const TRANSIENT_CODES: ReadonlySet<LockErrorCode> = new Set<LockErrorCode>([
   "BACKEND_UNAVAILABLE",
   "NO_QUORUM",
 ]);
@@ -92,7 +91,8 @@ class SeedRun {
   async run(): Promise<SeedResult> {
     const run = this.#run;
     const { world, scenario, observer } = run;
-    const onRejection = (reason: unknown): void => observer.violate("unhandled", wordsOf(reason));
+    const onRejection = (reason: unknown): void =>
+      observer.violate("unhandled", describeError(reason));
     process.on("unhandledRejection", onRejection);
     try {
       await this.#until(scenario.restartGuardMs + WARM_UP_MS, () => false);
@@ -102,7 +102,7 @@ class SeedRun {
       await this.#until(SAFETY_MS_MAX, () => world.scheduler.eventCount >= scenario.eventCountMin);
       faults.heal();
       await this.#heal();
-      await this.#comeToRest();
+      await this.#closeAll();
     } finally {
       process.off("unhandledRejection", onRejection);
     }
@@ -130,13 +130,13 @@ class SeedRun {
     });
   }
 
-  /** What a program does has to end, unless the program died. */
+  /** Tracks work that must finish unless its process crashes. */
   #track(client: Client, work: Promise<void>): void {
     const ended = work.then(
       () => void this.#workers.delete(ended),
       (error: unknown) => {
         this.#workers.delete(ended);
-        this.#run.observer.violate("error", `${client.name} failed: ${wordsOf(error)}`);
+        this.#run.observer.violate("error", `${client.name} failed: ${describeError(error)}`);
       },
     );
     this.#workers.add(ended);
@@ -150,30 +150,30 @@ class SeedRun {
     return true;
   }
 
-  /** Nothing goes wrong any more: everyone ends, and then can have every lock. */
+  /** After the faults have ended, checks that all work finishes and that every client can acquire every lock. */
   async #heal(): Promise<void> {
     const run = this.#run;
     run.isHealing = true;
-    run.world.trace.add("run", "everything is healed");
+    run.world.trace.add("run", "all faults have ended");
     await this.#until(FINISH_MS_MAX, () => this.#isWorkOver());
-    if (!this.#isWorkOver()) this.#reportPending("after everything was healed");
+    if (!this.#isWorkOver()) this.#reportPending("after all faults ended");
     await this.#until(this.#calmMs, () => false);
     await this.#takeAll();
-    if (run.scenario.memberCount > 1) await this.#doWithout();
+    if (run.scenario.memberCount > 1) await this.#takeAllWithoutMinority();
   }
 
-  /** Everybody takes every lock, one after another, all at once; or the first so many of them. */
+  /** Runs the first `clientCount` clients concurrently, each acquiring every lock in turn. */
   async #takeAll(clientCount: number = Number.POSITIVE_INFINITY): Promise<void> {
     const able = this.#run.clients.filter((client) => client.isAlive && !client.isClosed);
     for (const client of able.slice(0, clientCount)) {
       client.host.receive("message", () => this.#track(client, this.#takeEach(client)));
     }
     await this.#until(FINISH_MS_MAX, () => this.#isWorkOver());
-    if (!this.#isWorkOver()) this.#reportPending("while every lock was to be had");
+    if (!this.#isWorkOver()) this.#reportPending("while acquiring every lock");
   }
 
-  /** A minority of a quorum's members is down, hangs or is cut off, and every lock is to be had. */
-  async #doWithout(): Promise<void> {
+  /** Checks that every lock can be acquired while a minority of the members is down, paused or partitioned. */
+  async #takeAllWithoutMinority(): Promise<void> {
     const { backend, scenario, world } = this.#run;
     const random = world.random("minority");
     const missing = backend.servers.slice(0, scenario.memberCount - scenario.majority);
@@ -183,12 +183,14 @@ class SeedRun {
     await this.#until(this.#calmMs, () => false);
   }
 
-  /** What was sent while the network was slow has arrived by then, and drivers are connected. */
+  /** The time after which delayed messages have arrived and drivers have reconnected. */
   get #calmMs(): number {
     return SLOW_SHARE * this.#run.scenario.ttlMsMax + RECONNECT_MS;
   }
 
-  /** Within this every lock is to be had: what was in the way ends by its ttl, and clocks went back. */
+  /**
+   * The time within which every lock must be available, allowing for expiry, restart guards and backward clock jumps.
+   */
   get #progressMs(): number {
     const { ttlMsMax, restartGuardMs } = this.#run.scenario;
     return 2 * ttlMsMax + restartGuardMs + SERVER_BACK_MS_MAX + PROGRESS_SLACK_MS;
@@ -199,7 +201,7 @@ class SeedRun {
     for (const name of names) await this.#take(client, name, this.#progressMs);
   }
 
-  /** Gets the lock within that time, and gives it back. A quorum may say meanwhile that it has none. */
+  /** Acquires and releases the lock within `waitMs`, retrying transient errors. */
   async #take(client: Client, name: string, waitMs: number): Promise<void> {
     const { observer, scenario } = this.#run;
     const { clock } = client.host;
@@ -212,33 +214,36 @@ class SeedRun {
       try {
         const call = client.locks.acquire(name, { waitMs: leftMs });
         const lease = await client.settled(`progress of ${hold.id}`, call);
-        return await this.#giveBack(client, observer.granted(hold, lease, client.originMs));
+        return await this.#release(client, observer.granted(hold, lease, client.originMs));
       } catch (error) {
-        const isPassing = LockError.is(error) && PASSING.has(error.code);
+        const isTransient = LockError.is(error) && TRANSIENT_CODES.has(error.code);
         const detail = LockError.is(error) ? error.code : String(error);
         observer.record(hold, { operation: "acquire", phase: "unknown", detail });
-        if (isPassing && clock.monotonicMs() < endMs) continue;
-        const words = `${client.name} did not get ${name} within ${waitMs} ms: ${wordsOf(error)}`;
-        return observer.violate("progress", words);
+        if (isTransient && clock.monotonicMs() < endMs) continue;
+        const message = `${client.name} did not acquire ${name} within ${waitMs} ms: ${describeError(error)}`;
+        return observer.violate("progress", message);
       }
     }
   }
 
-  async #giveBack(client: Client, tracked: TrackedLease): Promise<void> {
+  async #release(client: Client, tracked: TrackedLease): Promise<void> {
     const { observer } = this.#run;
     const { hold, lease } = tracked;
     tracked.endNs = client.host.clock.nowNs;
     observer.record(hold, { operation: "release", phase: "invoke" });
     const outcome = await client.settled(`release of ${hold.id}`, lease.release());
-    // A short ttl may end on the way.
+    // A lease with a short TTL can expire before its release arrives.
     const isOver = client.host.clock.nowNs >= tracked.validUntilNs;
     if (outcome !== "released" && !isOver) {
-      observer.violate("progress", `${hold.id} was ${outcome} although all is well`);
+      observer.violate(
+        "progress",
+        `the release of ${hold.id} returned ${outcome} without any fault`,
+      );
     }
     observer.record(hold, { operation: "release", phase: "ok" });
   }
 
-  async #comeToRest(): Promise<void> {
+  async #closeAll(): Promise<void> {
     const { observer, backend, clients, scenario } = this.#run;
     const closing = clients.filter((client) => client.isAlive);
     for (const client of closing) {
@@ -260,7 +265,7 @@ class SeedRun {
       if (left.length > 0) observer.violate("leftover", `${server.host.name}: ${left.join(" ")}`);
     }
     for (const client of clients) {
-      if (client.isAlive && client.pending.length > 0) this.#reportPending("at rest");
+      if (client.isAlive && client.pending.length > 0) this.#reportPending("after closing");
     }
   }
 
@@ -269,10 +274,10 @@ class SeedRun {
     const pending = clients
       .filter((client) => client.isAlive && client.pending.length > 0)
       .map((client) => `${client.name}: ${client.pending.join(", ")}`);
-    observer.violate("stuck", `${when}: ${pending.join("; ") || "somebody works on"}`);
+    observer.violate("stuck", `${when}: ${pending.join("; ") || "a worker has not finished"}`);
   }
 
-  /** Lets the world go on until `isOver`, or for so long. */
+  /** Runs the simulation until `isOver` returns true or `durationMs` has elapsed. */
   async #until(durationMs: number, isOver: () => boolean): Promise<void> {
     const { world, observer } = this.#run;
     const endNs = world.nowNs + nsOf(durationMs);
@@ -283,7 +288,7 @@ class SeedRun {
     await world.run({
       isOver: () => isPast || isOver() || world.scheduler.eventCount > EVENTS_MAX,
       settled: () => observer.settled(),
-      threw: (error) => observer.violate("error", wordsOf(error)),
+      threw: (error) => observer.violate("error", describeError(error)),
     });
     end.isCancelled = true;
     if (world.scheduler.eventCount > EVENTS_MAX) {
@@ -301,7 +306,7 @@ class SeedRun {
 
 const FAILURES = ["down", "hanging", "cut off"] as const;
 
-/** Begins it, and gives what ends it. */
+/** Injects a failure, and returns the function that ends it. */
 function failure(server: Server, world: World, how: (typeof FAILURES)[number]): () => void {
   world.trace.add(server.host.name, `is ${how}`);
   switch (how) {
@@ -327,6 +332,6 @@ function backendOf(parts: BackendParts): Backend {
   return topology.includes("redis") ? new RedisBackend(parts) : new RemoteBackend(parts);
 }
 
-function wordsOf(error: unknown): string {
+function describeError(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

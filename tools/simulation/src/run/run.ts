@@ -6,25 +6,25 @@ import type { Observer } from "./observer.ts";
 import type { Resource } from "./resource.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** Changes for the worse what a run is made of, to see whether that is noticed. */
+/** Deliberate defects, for testing that the simulation detects them. */
 export interface Sabotage {
-  /** Of what each client uses of a server, or of one member of a quorum, by its place from 0 on. */
+  /** Wraps each client's provider for a server. `index` is the server's position in the quorum. */
   provider?(provider: LockProvider, index: number): LockProvider;
-  /** Of every client's timers: so much later than a timer may be. */
+  /** Delays every client timer by this much more than is allowed. */
   readonly timersLateMs?: number;
-  /** Of the quorum itself. */
+  /** Overrides options of the quorum. */
   readonly quorum?: Pick<QuorumOptions, "restartGuardMs">;
 }
 
-/** What the parts of one run share. */
+/** The state that all parts of a run share. */
 export interface Run {
   readonly world: World;
   readonly scenario: Scenario;
   readonly backend: Backend;
   readonly observer: Observer;
   readonly resource: Resource;
-  /** Everyone that was started and has not died. */
+  /** The clients that have started and not crashed. */
   clients: Client[];
-  /** From here on nothing new goes wrong, and everyone finishes. */
+  /** Once true, no new fault starts and the workers finish. */
   isHealing: boolean;
 }

@@ -3,23 +3,23 @@ import type { Share } from "@holdfast/core";
 import { FAULTS_BY_TOPOLOGY, type FaultKind, keepsTokens, takesLocks } from "./fault-kind.ts";
 import { type Topology, topologies } from "./topology.ts";
 
-/** Everything about a run that is settled before it begins; all of it follows from the seed. */
+/** The parameters of a run, all derived from the seed. */
 export interface Scenario {
   readonly topology: Topology;
   readonly memberCount: number;
-  /** Servers that have to agree. */
+  /** The number of servers that must agree. */
   readonly majority: number;
-  /** How long a member of a quorum abstains after it was started. */
+  /** The time for which a quorum member abstains after it starts. */
   readonly restartGuardMs: number;
   readonly clientCount: number;
   readonly fibersPerClient: number;
   readonly names: readonly string[];
-  /** With whom locks are held, one of these each time; undefined is alone, and so is everybody without any. */
+  /** The modes from which each call picks one; undefined is an exclusive lock. If empty, all locks are exclusive. */
   readonly shares: readonly (Share | undefined)[];
   readonly ttlsMs: readonly number[];
   readonly ttlMsMax: number;
   readonly commandTimeoutMs: number;
-  /** Of the driver: what it does with unanswered commands after a reconnect, and while it has none. */
+  /** Driver options: whether unanswered commands are resent, and whether commands are queued while offline. */
   readonly resend: boolean;
   readonly offlineQueue: boolean;
   readonly localHandoffMax: number;
@@ -27,18 +27,18 @@ export interface Scenario {
   readonly backoffMsMax: number;
   readonly releaseTimeoutMs: number;
   readonly unavailableMs: number | undefined;
-  /** Of the network, where nothing is wrong with it. */
+  /** The longest network delay while no fault is active. */
   readonly delayMsMax: number;
   readonly faults: readonly FaultKind[];
   /** Mean time between two faults of one kind. */
   readonly faultEveryMs: number;
-  /** False where one of the faults may take a lock away from its holder unseen. */
+  /** False if a fault can remove a valid lock from the backend. */
   readonly isExclusive: boolean;
-  /** False where a server may have lost its counter and its clock as well. */
+  /** False if a server can both lose its counter and have a clock jump. */
   readonly isFenced: boolean;
-  /** Looks for an order of all steps as well, which takes long. */
+  /** Whether the slow linearizability search also runs. */
   readonly isSearched: boolean;
-  /** Events before healing begins. */
+  /** The number of events before the faults end. */
   readonly eventCountMin: number;
 }
 
@@ -46,19 +46,19 @@ const SHARING_CHANCE = 0.6;
 const READER: Share = { atMost: Number.POSITIVE_INFINITY, units: 1 };
 const COUNTED = [undefined, undefined, READER, { atMost: 3, units: 1 }, { atMost: 3, units: 2 }];
 const READERS = [undefined, READER, READER];
-/** What a run may share on each. */
+/** The modes that each topology supports. */
 const SHARES: Readonly<Partial<Record<Topology, Scenario["shares"]>>> = {
   memory: COUNTED,
   redis: COUNTED,
   "quorum-redis-3": READERS,
   "quorum-redis-5": READERS,
 };
-/** The faults of most runs keep every promise; in the others locks are lost, and less is expected. */
+/** The fraction of runs that may include faults under which exclusion is not guaranteed. */
 const TAKING_CHANCE = 0.2;
 const TTL_CLASSES_MS = [100, 200, 500, 1_000, 3_000, 10_000];
-/** A world with fewer events tells little. */
+/** A run with fewer events tests too little. */
 export const EVENTS_MIN = 300;
-/** Two round trips for a script that the server does not know, with room. */
+/** Allows for two round trips after NOSCRIPT, plus a margin. */
 const DELAYS_PER_COMMAND = 5;
 const EVENTS_MAX = 600;
 
@@ -102,7 +102,9 @@ function drawTtls(random: RandomStream): readonly number[] {
   return random.chance(0.5) ? [first] : [first, random.pick(TTL_CLASSES_MS)];
 }
 
-/** Each kind is in with a likelihood that itself is drawn, so that some runs have few and some many. */
+/**
+ * Includes each kind with a probability that is itself random, so that some runs have few faults and some have many.
+ */
 function drawFaults(topology: Topology, random: RandomStream): readonly FaultKind[] {
   const likelihood = random.fraction();
   const taking = takesLocks(topology);

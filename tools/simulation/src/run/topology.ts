@@ -1,4 +1,4 @@
-/** What the locks of a run are kept on. */
+/** The backends that a run can use. */
 export const topologies = [
   "memory",
   "remote",

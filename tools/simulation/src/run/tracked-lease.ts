@@ -2,7 +2,7 @@ import type { Lease } from "@holdfast/core";
 import { NS_PER_MS } from "../world/nanoseconds.ts";
 import type { Hold } from "./observer.ts";
 
-/** What is looked at inside of a lease: reading it through the interface would change what it knows. */
+/** The lease's internal state. The public getters would check the deadline, and so change the behavior under test. */
 interface Inside {
   readonly holding: {
     readonly deadlineMs: number;
@@ -14,20 +14,20 @@ interface Inside {
 interface TrackedParts {
   readonly hold: Hold;
   readonly lease: Lease;
-  /** Boot time less monotonic time of its process when its `Locks` was made. */
+  /** Boot time minus monotonic time when the process's `Locks` was created. */
   readonly originMs: number;
 }
 
-/** A lease that somebody believes in, seen from outside and in true time. */
+/** Observes a lease from outside, in real time. */
 export class TrackedLease {
   readonly hold: Hold;
   readonly lease: Lease;
   readonly startNs: number;
-  /** From when on its holder relies on it no longer: it released it or was told of the loss. */
+  /** When the holder released the lease or was notified of its loss. */
   endNs: number = Number.POSITIVE_INFINITY;
-  /** The holder listens to the lease's signal. */
+  /** Whether the holder has an abort listener. */
   hasSignal = false;
-  /** Beyond this no renewal may take it, for the backend has no such lock any more. */
+  /** The latest deadline that a renewal may set, once the backend has lost the lock. */
   goneLimitNs: number = Number.POSITIVE_INFINITY;
   readonly #originMs: number;
   readonly #inside: Inside["holding"];
@@ -40,7 +40,7 @@ export class TrackedLease {
     this.startNs = hold.host.clock.nowNs;
     const { holding } = lease as unknown as Partial<Inside>;
     if (typeof holding?.deadlineMs !== "number") {
-      throw new TypeError("a lease has no deadline where the simulation looks for it");
+      throw new TypeError("lease.holding.deadlineMs is missing; update TrackedLease to match core");
     }
     this.#inside = holding;
     this.#deadlineMs = holding.deadlineMs;
@@ -50,12 +50,12 @@ export class TrackedLease {
     return this.#inside.holderId;
   }
 
-  /** Whoever asks the lease is told that it is over. */
+  /** Whether the lease reports that it has ended. */
   get isEnded(): boolean {
     return this.#inside.ended;
   }
 
-  /** The instant of true time at which the holder's clock, suspend included, reaches the deadline. */
+  /** The real time at which the holder's clock, including suspends, reaches the deadline. */
   get validUntilNs(): number {
     const { clock } = this.hold.host;
     const leftMs = this.#inside.deadlineMs - (clock.bootMs() - this.#originMs);
@@ -67,8 +67,8 @@ export class TrackedLease {
     return isBelieved && nowNs < this.validUntilNs;
   }
 
-  /** The new end of the validity, if it has moved since the last look. */
-  prolonged(): number | undefined {
+  /** Returns the new deadline if it has changed since the last call. */
+  extendedUntil(): number | undefined {
     const { deadlineMs } = this.#inside;
     if (deadlineMs === this.#deadlineMs) return undefined;
     this.#deadlineMs = deadlineMs;

@@ -7,11 +7,11 @@ import { type Hold, sharedAs } from "./observer.ts";
 import type { Run } from "./run.ts";
 import type { TrackedLease } from "./tracked-lease.ts";
 
-type Way = "try" | "acquire" | "using";
+type Method = "try" | "acquire" | "using";
 
-const WAYS: readonly Way[] = ["try", "acquire", "acquire", "acquire", "using"];
+const METHODS: readonly Method[] = ["try", "acquire", "acquire", "acquire", "using"];
 
-/** What asking for a lock may end with, besides a lease. */
+/** The errors with which an acquire may fail. */
 const CODES_EXPECTED: ReadonlySet<LockErrorCode> = new Set<LockErrorCode>([
   "WAIT_TIMEOUT",
   "ABORTED",
@@ -20,7 +20,7 @@ const CODES_EXPECTED: ReadonlySet<LockErrorCode> = new Set<LockErrorCode>([
   "PROVIDER_CLOSED",
 ]);
 
-/** One thread of a client's program: takes locks by turns, holds them a while and does what holders do. */
+/** One concurrent task of a client, which repeatedly acquires, uses and releases locks. */
 export class Worker {
   readonly #client: Client;
   readonly #run: Run;
@@ -34,7 +34,7 @@ export class Worker {
     this.#holder = new Holder(client);
   }
 
-  /** Until the run heals or the client's locks are closed. */
+  /** Runs until the faults end or the client closes. */
   async work(): Promise<void> {
     while (!this.#run.isHealing && !this.#client.isClosed) {
       await this.#client.sleep(this.#random.between(0, this.#restMs()));
@@ -53,38 +53,38 @@ export class Worker {
     const { shares } = this.#run.scenario;
     const share = shares.length === 0 ? undefined : this.#random.pick(shares);
     const hold = { ...this.#run.observer.hold(name, this.#client.name, this.#client.host), share };
-    const way = this.#random.pick(WAYS);
-    const options = { ...this.#options(way), ...share };
-    const asked = `${way} ${JSON.stringify({ ...options, signal: options.signal !== undefined })}`;
+    const method = this.#random.pick(METHODS);
+    const options = { ...this.#options(method), ...share };
+    const request = `${method} ${JSON.stringify({ ...options, signal: options.signal !== undefined })}`;
     const { ttlMs } = options;
     this.#run.observer.record(hold, {
       operation: "acquire",
       phase: "invoke",
       ttlMs,
       ...sharedAs(share),
-      detail: asked,
+      detail: request,
     });
-    if (way === "using") return this.#use(hold, options);
-    const tracked = await this.#acquire(hold, way, options);
+    if (method === "using") return this.#use(hold, options);
+    const tracked = await this.#acquire(hold, method, options);
     if (tracked === undefined) return;
     await this.#holder.hold(tracked);
     await this.#holder.finish(tracked);
   }
 
-  #options(way: Way): AcquireOptions & { readonly ttlMs: number } {
+  #options(method: Method): AcquireOptions & { readonly ttlMs: number } {
     const random = this.#random;
     const { ttlsMs, ttlMsMax } = this.#run.scenario;
     const waitMs = random.pick([undefined, 0, ttlMsMax * 0.2, ttlMsMax * 3]);
     return {
       ttlMs: random.pick(ttlsMs),
-      ...(way === "try" || waitMs === undefined ? {} : { waitMs }),
+      ...(method === "try" || waitMs === undefined ? {} : { waitMs }),
       ...(random.chance(0.2) ? { renew: random.chance(0.5) } : {}),
       ...(random.chance(0.15) ? { maxHoldMs: ttlMsMax * random.between(0.1, 3) } : {}),
       ...(random.chance(0.25) ? { signal: this.#abortingSignal() } : {}),
     };
   }
 
-  /** Aborts after a while, or so many microtasks from now, or has aborted already, or never does. */
+  /** Returns a signal that is already aborted, aborts after some microtasks or after a delay, or never aborts. */
   #abortingSignal(): AbortSignal {
     const random = this.#random;
     const controller = new AbortController();
@@ -106,13 +106,17 @@ export class Worker {
     return this.#client.host.clock.nowNs + nsOf(delayMs);
   }
 
-  async #acquire(hold: Hold, way: Way, options: AcquireOptions): Promise<TrackedLease | undefined> {
+  async #acquire(
+    hold: Hold,
+    method: Method,
+    options: AcquireOptions,
+  ): Promise<TrackedLease | undefined> {
     const { locks, originMs } = this.#client;
     const { observer } = this.#run;
-    const call = way === "try" ? this.#try(hold, options) : locks.acquire(hold.name, options);
+    const call = method === "try" ? this.#try(hold, options) : locks.acquire(hold.name, options);
     let lease: Lease | undefined;
     try {
-      lease = await this.#client.settled(`${way} of ${hold.id}`, call);
+      lease = await this.#client.settled(`${method} of ${hold.id}`, call);
     } catch (error) {
       this.#refused(hold, error);
       return undefined;
@@ -159,12 +163,12 @@ export class Worker {
     }
   }
 
-  /** Asking ended without a lease: in a way that it may? */
+  /** Records a failed acquire, and reports an unexpected error as a violation. */
   #refused(hold: Hold, error: unknown): void {
     const { observer } = this.#run;
     if (!LockError.is(error) || !isExpected(error)) {
-      const words = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      observer.violate("error", `${hold.id} was refused with ${words}`);
+      const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
+      observer.violate("error", `${hold.id} was refused with ${message}`);
       return;
     }
     const phase = error.outcome === "not-applied" ? "fail" : "unknown";
@@ -173,7 +177,7 @@ export class Worker {
   }
 }
 
-/** A lease of `using` may be lost before its work begins. */
+/** `using` can lose its lease before the callback starts. */
 function isExpected({ code }: LockError): boolean {
   return CODES_EXPECTED.has(code) || code === "LEASE_LOST";
 }

@@ -1,7 +1,6 @@
 import type { Direction, Link } from "./link.ts";
 import type { Scheduled, Scheduler } from "./scheduler.ts";
 
-/** What one direction of a connection needs. */
 export interface ChannelParts<Message> {
   readonly scheduler: Scheduler;
   readonly link: Link;
@@ -14,7 +13,7 @@ interface InFlight<Message> {
   readonly scheduled: Scheduled;
 }
 
-/** One direction of one connection: messages arrive in the order sent, after the link's delay. */
+/** One direction of a connection. Messages arrive in order, after the link's delay. */
 export class Channel<Message> {
   readonly #parts: ChannelParts<Message>;
   readonly #inFlight: InFlight<Message>[] = [];
@@ -26,12 +25,12 @@ export class Channel<Message> {
     this.#parts = parts;
   }
 
-  /** Messages that have not arrived. */
+  /** The number of messages that have not arrived. */
   get pendingCount(): number {
     return this.#inFlight.length + this.#held.length;
   }
 
-  /** `atNs` is when the sender's code got there: the world's time, or later. */
+  /** `atNs` is the sender's time, which is ahead of the scheduler during a stall. */
   send(message: Message, atNs: number): void {
     if (this.#isCut) return;
     const { link, direction } = this.#parts;
@@ -39,12 +38,12 @@ export class Channel<Message> {
     else this.#launch(message, atNs);
   }
 
-  /** Nothing more is sent; what is on its way arrives. */
+  /** Stops accepting messages. Messages in flight still arrive. */
   close(): void {
     this.#isCut = true;
   }
 
-  /** The connection is reset: only the first `count` of what is on its way arrives, nothing later. */
+  /** Resets the connection. Only the first `count` pending messages arrive. */
   cut(count: number): void {
     this.#isCut = true;
     for (const { scheduled } of this.#inFlight.splice(count)) scheduled.isCancelled = true;

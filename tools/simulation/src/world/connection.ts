@@ -4,20 +4,19 @@ import type { Host } from "./host.ts";
 import type { Link } from "./link.ts";
 import type { Scheduler } from "./scheduler.ts";
 
-/** What a server does with one request, when its process runs. `answer` is called once or never. */
+/** Handles one request on a running server, and calls `answer` with each reply. */
 export type Service<Request, Reply> = (request: Request, answer: (reply: Reply) => void) => void;
 
-/** What a connection tells its client, in the client's own turn. */
+/** The events of a connection, each delivered as a task of the client's host. */
 export interface ConnectionHandlers<Reply> {
   up(): void;
   reply(reply: Reply): void;
   down(error: Error): void;
 }
 
-/** Between whom, and over what. */
 export interface ConnectionParts<Request, Reply> {
   readonly scheduler: Scheduler;
-  /** The network's own stream. */
+  /** The network's random stream. */
   readonly random: RandomStream;
   readonly client: Host;
   readonly server: ServerPort<Request, Reply>;
@@ -25,13 +24,13 @@ export interface ConnectionParts<Request, Reply> {
   readonly handlers: ConnectionHandlers<Reply>;
 }
 
-/** Where a server listens. Every connection to it is known, so that a crash ends them. */
+/** A server's listening port. It tracks its connections so that a crash can reset them. */
 export class ServerPort<Request, Reply> {
   readonly host: Host;
   readonly service: Service<Request, Reply>;
   readonly connections: Set<Connection<Request, Reply>> = new Set();
   isListening = true;
-  /** Counts the server's processes: what was sent to one is not read by the next. */
+  /** Increases at each crash, so that a restarted server does not read requests sent to the previous process. */
   incarnation = 0;
 
   constructor(host: Host, service: Service<Request, Reply>) {
@@ -39,26 +38,26 @@ export class ServerPort<Request, Reply> {
     this.service = service;
   }
 
-  /** The server's process ended: what it had not read is lost, and whoever is connected will hear. */
+  /** Simulates the exit of the server's process: unread requests are lost, and all connections are reset. */
   close(): void {
     this.isListening = false;
     this.incarnation += 1;
     for (const connection of [...this.connections]) connection.reset("server");
   }
 
-  /** The server's process is there again. */
+  /** Accepts connections again after a restart. */
   open(): void {
     this.isListening = true;
   }
 }
 
-/** One connection, as TCP makes it: in order each way, and what is not lost arrives some time. */
+/** A connection with the semantics of TCP: each direction is ordered, and data is delayed but lost only in a reset. */
 export class Connection<Request, Reply> {
   readonly #parts: ConnectionParts<Request, Reply>;
   readonly #requests: Channel<Request>;
   readonly #replies: Channel<() => void>;
   #isClosed = false;
-  /** Of the server that accepted. */
+  /** The incarnation of the server that accepted the connection. */
   #incarnation: number | undefined;
 
   constructor(parts: ConnectionParts<Request, Reply>) {
@@ -74,7 +73,7 @@ export class Connection<Request, Reply> {
       scheduler,
       link,
       direction: "toClient",
-      deliver: (tell) => this.#tell(tell),
+      deliver: (callback) => this.#deliver(callback),
     });
     this.#connect(parts.client.clock.nowNs);
   }
@@ -87,15 +86,15 @@ export class Connection<Request, Reply> {
     if (!this.#isClosed) this.#requests.send(request, this.#parts.client.clock.nowNs);
   }
 
-  /** The client ends it: it hears nothing any more, and what it sent may still arrive. */
+  /** Closes the connection from the client's side. Requests that were sent can still arrive. */
   close(): void {
     this.#isClosed = true;
     this.#parts.server.connections.delete(this);
   }
 
   /**
-   * The connection breaks. Somewhere `between` the two, some of what is on its way still arrives; when
-   * the `server` ended, nothing more is read, and its end is told over the network.
+   * Breaks the connection. If it breaks `between` the hosts, some messages in flight still arrive. If the `server`
+   * crashed, it reads nothing more, and the reset reaches the client after the network delay.
    */
   reset(where: "between" | "server"): void {
     const { random, scheduler, server, handlers } = this.#parts;
@@ -111,18 +110,18 @@ export class Connection<Request, Reply> {
       this.#replies.close();
     } else {
       this.#replies.cut(random.integer(0, this.#replies.pendingCount));
-      this.#tell(down);
+      this.#deliver(down);
     }
   }
 
-  /** The first packet is sent until it gets through. */
+  /** The SYN is retransmitted until the link is open. */
   #connect(atNs: number): void {
     const { link, scheduler } = this.#parts;
     if (link.isBlocked("toServer")) link.onceOpen(() => this.#connect(atNs));
     else scheduler.at(Math.max(atNs, scheduler.nowNs) + link.delayNs(), () => this.#accept());
   }
 
-  /** The server's system accepts, even while its process stands still. */
+  /** The kernel accepts connections even while the server's process is paused. */
   #accept(): void {
     if (this.#isClosed) return;
     const { server, handlers } = this.#parts;
@@ -152,9 +151,9 @@ export class Connection<Request, Reply> {
     this.#replies.send(() => handlers.reply(reply), server.host.clock.nowNs);
   }
 
-  #tell(tell: () => void): void {
+  #deliver(callback: () => void): void {
     this.#parts.client.receive("message", () => {
-      if (!this.#isClosed) tell();
+      if (!this.#isClosed) callback();
     });
   }
 }

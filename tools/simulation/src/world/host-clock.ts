@@ -3,42 +3,41 @@ import type { Clock, Timer } from "@holdfast/core";
 import { NS_PER_MS, nsOf } from "./nanoseconds.ts";
 import type { Scheduled, Scheduler } from "./scheduler.ts";
 
-/** How one machine's clocks differ from true time. */
+/** The deviations of one host's clocks from real time. */
 export interface ClockTraits {
-  /** Milliseconds that its clocks count in a true millisecond. */
+  /** The number of milliseconds that the clocks count per real millisecond. */
   readonly rate: number;
   readonly monotonicOriginMs: number;
   readonly bootOriginMs: number;
   readonly wallOriginMs: number;
 }
 
-/** What a clock needs from the machine it belongs to. */
 export interface ClockHost {
-  /** Runs a task when the machine does. */
+  /** Runs a task as soon as the host is running. */
   receive(kind: "timer", task: () => void): void;
 }
 
-/** A timer never fires earlier than this before its time: Node compares whole milliseconds. */
+/** A timer can fire this much early, because Node.js compares whole milliseconds. */
 const EARLY_MS_MAX = 1;
 const LATE_MS_MAX = 1;
-/** Now and then even an idle loop is late. */
+/** Timers are occasionally late even on an idle event loop. */
 const VERY_LATE_CHANCE = 0.02;
 const VERY_LATE_MS_MAX = 3.9;
 
 interface Pending {
-  /** By the monotonic clock. */
+  /** On the monotonic clock. */
   readonly targetMs: number;
   readonly callback: () => void;
   scheduled: Scheduled;
 }
 
 /**
- * The clocks and timers of one simulated machine. All run at one rate that is not quite true; the
- * monotonic clock stands still in suspend, the boot clock does not, and the wall clock can be set.
+ * The clocks and timers of one simulated host. All clocks share one slightly wrong rate. The monotonic clock stops
+ * during a suspend, the boot clock does not, and the wall clock can jump.
  */
 export class HostClock implements Clock {
   readonly traits: ClockTraits;
-  /** By how much more than usual its timers are late. */
+  /** An additional delay for every timer. */
   lateMs = 0;
   readonly #scheduler: Scheduler;
   readonly #host: ClockHost;
@@ -47,7 +46,7 @@ export class HostClock implements Clock {
   #suspendedNs = 0;
   #suspendedSinceNs: number | undefined;
   #wallJumpMs = 0;
-  /** How far code that does not let go of the loop has got beyond the world. */
+  /** How far synchronous code has run ahead of the scheduler. */
   #aheadNs = 0;
 
   constructor(
@@ -64,12 +63,12 @@ export class HostClock implements Clock {
     this.#random = parts.random;
   }
 
-  /** True time as this machine's running code has reached it. */
+  /** Real time, as seen by the code that is running on this host. */
   get nowNs(): number {
     return this.#scheduler.nowNs + this.#aheadNs;
   }
 
-  /** Timers that are set and have not fired. */
+  /** The number of timers that have neither fired nor been cancelled. */
   get pendingTimers(): number {
     return this.#pending.size;
   }
@@ -85,7 +84,7 @@ export class HostClock implements Clock {
     return wallOriginMs + this.#wallJumpMs + (this.nowNs * rate) / NS_PER_MS;
   }
 
-  /** Exact, although the system cuts it to hundredths of a second: a sleep is told to the same. */
+  /** Exact, unlike the real uptime, which has a resolution of 10 ms. */
   bootMs(): number {
     return this.traits.bootOriginMs + (this.nowNs * this.traits.rate) / NS_PER_MS;
   }
@@ -104,19 +103,19 @@ export class HostClock implements Clock {
     };
   }
 
-  /** The world goes on, and code that runs now has gone on by itself for so long. */
+  /** Advances this host's time without advancing the scheduler, as synchronous work does. */
   runAhead(durationNs: number): void {
     this.#aheadNs += durationNs;
   }
 
-  /** Ends the running task; gives how long the world has yet to catch up. */
+  /** Ends the running task, and returns how far it ran ahead of the scheduler. */
   catchUp(): number {
     const aheadNs = this.#aheadNs;
     this.#aheadNs = 0;
     return aheadNs;
   }
 
-  /** Timers stand still with the monotonic clock. */
+  /** Stops the monotonic clock and the timers. */
   suspend(): void {
     if (this.#suspendedSinceNs !== undefined) return;
     this.#suspendedSinceNs = this.#scheduler.nowNs;
@@ -134,7 +133,7 @@ export class HostClock implements Clock {
     this.#wallJumpMs += byMs;
   }
 
-  /** Every timer is gone, as with its process. */
+  /** Cancels all timers, as a crash does. */
   clear(): void {
     for (const pending of this.#pending) pending.scheduled.isCancelled = true;
     this.#pending.clear();

@@ -4,7 +4,7 @@ import { NS_PER_MS } from "./nanoseconds.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { Trace } from "./trace.ts";
 
-/** What woke a machine's loop. */
+/** The source of an event loop task. */
 export type TaskKind = "timer" | "message";
 
 interface Task {
@@ -12,20 +12,19 @@ interface Task {
   readonly run: () => void;
 }
 
-/** What every machine needs of its world. */
 export interface HostParts {
   readonly scheduler: Scheduler;
   readonly trace: Trace;
-  /** The machines' own stream: lateness of timers, order after a pause. */
+  /** The hosts' random stream, for timer jitter and the order of tasks after a pause. */
   readonly random: RandomStream;
 }
 
-/** Time between two tasks that waited for the loop. */
+/** The longest delay between two queued tasks. */
 const TASK_NS_MAX = 20_000;
 
 /**
- * One machine with one process on it: a client or a server. It runs one task at a time, in the order in
- * which they came; while it is paused, stalled or asleep they wait. When it is dead nothing reaches it.
+ * A machine with one client or server process. It runs tasks one at a time in order, queues them while it is paused,
+ * stalled or suspended, and drops them after a crash.
  */
 export class Host {
   readonly name: string;
@@ -35,9 +34,9 @@ export class Host {
   #isPaused = false;
   #isAsleep = false;
   #isDead = false;
-  /** A blocked loop, or the work through what had to wait, goes on until then. */
+  /** The time until which the event loop is blocked. */
   #busyUntilNs = 0;
-  /** Since when it has run without a break. */
+  /** The time since which the host has run without interruption. */
   #runningSinceNs = 0;
   #sleepCount = 0;
 
@@ -51,18 +50,18 @@ export class Host {
     return this.#isDead;
   }
 
-  /** False while it is paused, asleep, stalled or dead. */
+  /** False while the host is paused, suspended, stalled or crashed. */
   get isRunning(): boolean {
     if (this.#isDead || this.#isPaused || this.#isAsleep) return false;
     return this.#waiting.length === 0 && this.#parts.scheduler.nowNs >= this.#busyUntilNs;
   }
 
-  /** For how long it has been running and doing what comes at once; 0 while it does not. */
+  /** The time for which the host has run without interruption, or 0 if it is not running. */
   get runningForNs(): number {
     return this.isRunning ? this.#parts.scheduler.nowNs - this.#runningSinceNs : 0;
   }
 
-  /** How often it has slept so far. */
+  /** The number of suspends so far. */
   get sleepCount(): number {
     return this.#sleepCount;
   }
@@ -73,27 +72,27 @@ export class Host {
     else this.#waiting.push({ kind, run });
   }
 
-  /** The running task goes on by itself for so long, as a busy loop does: to be called by it alone. */
+  /** Blocks the event loop for this long. Only the running task may call it. */
   stall(durationNs: number): void {
-    this.#say(`stalls for ${durationNs / NS_PER_MS} ms`);
+    this.#trace(`stalls for ${durationNs / NS_PER_MS} ms`);
     this.clock.runAhead(durationNs);
     this.#parts.scheduler.onceSettled(() => this.#catchUp());
   }
 
   pause(): void {
-    this.#say("is paused");
+    this.#trace("is paused");
     this.#isPaused = true;
   }
 
   resume(): void {
     if (!this.#isPaused) return;
-    this.#say("goes on");
+    this.#trace("resumes");
     this.#isPaused = false;
     this.#wake();
   }
 
   sleep(): void {
-    this.#say("falls asleep");
+    this.#trace("is suspended");
     this.#isAsleep = true;
     this.#sleepCount += 1;
     this.clock.suspend();
@@ -101,24 +100,24 @@ export class Host {
 
   wakeUp(): void {
     if (!this.#isAsleep) return;
-    this.#say("wakes up");
+    this.#trace("wakes up");
     this.#isAsleep = false;
     this.clock.resume();
     this.#wake();
   }
 
   die(): void {
-    this.#say("dies");
+    this.#trace("crashes");
     this.#isDead = true;
     this.#waiting = [];
     this.clock.clear();
   }
 
-  #say(what: string): void {
+  #trace(what: string): void {
     this.#parts.trace.add(this.name, what);
   }
 
-  /** The world catches up with code that ran ahead of it: until then nothing reaches this machine. */
+  /** Holds back all tasks until the scheduler reaches the time to which a stalled task ran ahead. */
   #catchUp(): void {
     const aheadNs = this.clock.catchUp();
     if (aheadNs === 0) return;
@@ -128,7 +127,7 @@ export class Host {
     scheduler.at(this.#busyUntilNs, () => this.#work());
   }
 
-  /** Node serves timers first where it stood in the loop before them, else what came on sockets. */
+  /** After a pause, Node.js runs either timers or I/O first, depending on the phase in which it stopped. */
   #wake(): void {
     const { scheduler, random } = this.#parts;
     this.#runningSinceNs = scheduler.nowNs;
@@ -140,7 +139,7 @@ export class Host {
     this.#work();
   }
 
-  /** One task that waited, and the next a moment later. */
+  /** Runs one queued task, and schedules the next. */
   #work(): void {
     if (this.#isDead || this.#isPaused || this.#isAsleep) return;
     const { scheduler, random } = this.#parts;

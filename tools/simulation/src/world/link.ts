@@ -3,18 +3,18 @@ import { nsOf } from "./nanoseconds.ts";
 
 export type Direction = "toServer" | "toClient";
 
-/** How long messages take on the way, in milliseconds. */
+/** The range of message delays, in milliseconds. */
 export interface DelayTraits {
   readonly msMin: number;
   readonly msMax: number;
-  /** How likely one takes far longer, up to `spikeMsMax`. */
+  /** The probability that a message is delayed by up to `spikeMsMax` instead. */
   readonly spikeChance: number;
   readonly spikeMsMax: number;
 }
 
 /**
- * The network between one client and one server. A blocked direction keeps what is sent and delivers it
- * when it opens again, as retransmission does; who waits cannot tell that from silence.
+ * The network between one client and one server. A blocked direction buffers messages and delivers them when it opens,
+ * as TCP retransmission does.
  */
 export class Link {
   readonly #random: RandomStream;
@@ -37,7 +37,7 @@ export class Link {
     return nsOf(this.#random.between(msMin, isSpike ? spikeMsMax : msMax));
   }
 
-  /** Blocks one direction until the function returned is called. */
+  /** Blocks one direction until the returned function is called. */
   block(direction: Direction): () => void {
     this.#blocks[direction] += 1;
     let isOpen = false;
@@ -50,7 +50,7 @@ export class Link {
     };
   }
 
-  /** Calls back once, when a direction opens. */
+  /** Calls back once, when either direction opens. */
   onceOpen(callback: () => void): void {
     this.#onOpen.push(callback);
   }

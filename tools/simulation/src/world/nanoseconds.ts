@@ -1,4 +1,4 @@
-/** Nanoseconds in a millisecond: true time is counted in whole nanoseconds. */
+/** The scheduler counts real time in whole nanoseconds. */
 export const NS_PER_MS = 1_000_000;
 
 export function nsOf(milliseconds: number): number {

@@ -1,36 +1,35 @@
 import type { RandomStream } from "@holdfast/command-line/random-stream";
 
-/** Something that will happen. */
+/** A future event. */
 export interface Scheduled {
-  /** True time, in whole nanoseconds since the world began. */
+  /** Real time, in whole nanoseconds since the start of the run. */
   readonly atNs: number;
-  /** Decides between events of the same instant. */
+  /** A random value that orders simultaneous events. */
   readonly rank: number;
   readonly sequence: number;
   readonly run: () => void;
   isCancelled: boolean;
 }
 
-/** What a run of the scheduler is told to do around its events. */
+/** The hooks of {@link Scheduler.run}. */
 export interface RunOptions {
-  /** True when the run is to end before the next event. */
+  /** Returns true to stop before the next event. */
   isOver(): boolean;
-  /** After each event, when every promise it settled has been followed up. */
+  /** Called after each event, once its microtasks have finished. */
   settled(): void;
-  /** An event threw. */
+  /** Called if an event throws. */
   threw(error: unknown): void;
 }
 
-/** A pass of Node's event loop costs about as much as a small event, so many share one. */
+/** An iteration of the Node.js event loop costs about as much as a small event, so several events share one. */
 const TURNS_PER_PASS = 32;
 
 /**
- * The world's time: a heap of events, each run at its own instant, and nothing happens in between.
+ * Virtual time, as a heap of events.
  *
- * Every event is an immediate of its own (`setImmediate`), so all microtasks of one are done before
- * the next begins, and a rejection that nobody handles in its turn is reported by Node as it would be
- * outside. Nothing else may run in the loop meanwhile. Events of one instant come in an order drawn
- * from the seed.
+ * Each event runs in its own `setImmediate` callback, so its microtasks finish before the next event, and Node.js
+ * reports unhandled rejections as usual. Nothing else may use the event loop during a run. The seed determines the
+ * order of simultaneous events.
  */
 export class Scheduler {
   readonly #random: RandomStream;
@@ -48,12 +47,12 @@ export class Scheduler {
     return this.#nowNs;
   }
 
-  /** Events that have run. */
+  /** The number of events that have run. */
   get eventCount(): number {
     return this.#eventCount;
   }
 
-  /** Events that are still to come. */
+  /** The number of scheduled events that are not cancelled. */
   get pendingCount(): number {
     return this.#heap.reduce((count, { isCancelled }) => count + (isCancelled ? 0 : 1), 0);
   }
@@ -76,12 +75,12 @@ export class Scheduler {
     return this.at(this.#nowNs + delayNs, run);
   }
 
-  /** Calls back once the running event is over, with all that its promises led to. */
+  /** Calls back after the running event and its microtasks have finished. */
   onceSettled(callback: () => void): void {
     this.#onceSettled.push(callback);
   }
 
-  /** Runs events until `isOver` or until none is left. */
+  /** Runs events until `isOver` returns true or no event is left. */
   run(options: RunOptions): Promise<void> {
     return new Promise((resolve) => {
       let isFirst = true;
@@ -103,14 +102,14 @@ export class Scheduler {
     });
   }
 
-  /** The event that ran last is over, with all that its promises led to. */
+  /** Runs the hooks that follow an event and its microtasks. */
   #settle(options: RunOptions): void {
     options.settled();
     if (this.#onceSettled.length === 0) return;
     for (const callback of this.#onceSettled.splice(0)) callback();
   }
 
-  /** False when the run is over, or no event is left. */
+  /** Returns false if the run is over or no event is left. */
   #runNext(options: RunOptions): boolean {
     const next = options.isOver() ? undefined : this.#pop();
     if (next === undefined) return false;

@@ -1,21 +1,18 @@
 import { createHash } from "node:crypto";
 import { NS_PER_MS } from "./nanoseconds.ts";
 
-/** Lines that are hashed at once. */
+/** Lines are hashed in batches, for speed. */
 const LINES_PER_UPDATE = 256;
 const HASH_DIGITS = 16;
 
-/**
- * What happened, a line each, and a running hash of it: two runs of one seed are the same exactly when
- * their hashes are.
- */
+/** A log of a run's events with a running hash. Equal hashes mean identical runs. */
 export class Trace {
   readonly #hash = createHash("sha256");
   readonly #print: ((line: string) => void) | undefined;
   readonly #nowNs: () => number;
   #lines: string[] = [];
 
-  /** `print` is given every line at once, for a reader. */
+  /** `print` receives each formatted line as it is added. */
   constructor(nowNs: () => number, print?: (line: string) => void) {
     this.#nowNs = nowNs;
     this.#print = print;
@@ -28,7 +25,7 @@ export class Trace {
     if (this.#lines.length >= LINES_PER_UPDATE) this.#update();
   }
 
-  /** Ends the trace. To be called once. */
+  /** Returns the hash. It can be called only once. */
   digest(): string {
     this.#update();
     return this.#hash.digest("hex").slice(0, HASH_DIGITS);

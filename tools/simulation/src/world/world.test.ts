@@ -12,7 +12,7 @@ const TRAITS: ClockTraits = {
   wallOriginMs: 0,
 };
 const DELAY = { msMin: 1, msMax: 1, spikeChance: 0, spikeMsMax: 0 };
-/** Timers of the simulated machines are so much early or late at most. */
+/** The largest error of a simulated timer. */
 const TIMER_MS_MAX = 4;
 
 async function run(world: World, untilMs = 10_000): Promise<void> {

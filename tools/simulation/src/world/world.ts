@@ -5,7 +5,7 @@ import { type DelayTraits, Link } from "./link.ts";
 import { type RunOptions, Scheduler } from "./scheduler.ts";
 import { Trace } from "./trace.ts";
 
-/** Machines, the network between them and true time, all drawn from one seed. */
+/** The hosts, network and virtual time of a run, all determined by one seed. */
 export class World {
   readonly scheduler: Scheduler;
   readonly trace: Trace;
@@ -27,7 +27,7 @@ export class World {
     return this.scheduler.nowNs;
   }
 
-  /** A stream of numbers of its own for one part of the world. */
+  /** Returns an independent random stream for a subsystem. */
   random(subsystem: string): RandomStream {
     return new RandomStream(this.#seed, subsystem);
   }
@@ -39,7 +39,7 @@ export class World {
     return host;
   }
 
-  /** The way between a client and a server, made with `delay` when it is first asked for. */
+  /** Returns the link between a client and a server, creating it with `delay` on first use. */
   link(client: Host, server: Host, delay: DelayTraits): Link {
     let links = this.#links.get(client);
     if (links === undefined) {
@@ -54,7 +54,7 @@ export class World {
     return link;
   }
 
-  /** Every link that ends at one of the two, or both. */
+  /** Returns the links that match the given client, server or both. */
   linksOf({ client, server }: { readonly client?: Host; readonly server?: Host }): readonly Link[] {
     const found: Link[] = [];
     for (const [from, links] of this.#links) {

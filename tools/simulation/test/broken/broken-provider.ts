@@ -1,13 +1,13 @@
 import type { Sabotage } from "../../src/run/run.ts";
 import type { Topology } from "../../src/run/topology.ts";
 
-/** One realistic fault of a provider, of a member or of a quorum. */
+/** A realistic defect of a provider, a member or a quorum. */
 export interface BrokenVariant {
   readonly id: string;
   readonly topology: Topology;
-  /** Made anew for every run. */
+  /** Called for every run, because a defect can have state. */
   sabotage(): Sabotage;
 }
 
-/** Within so many seeds every variant has to be noticed. */
+/** The simulation must detect every variant within this many seeds. */
 export const SEEDS_MAX = 2_000;

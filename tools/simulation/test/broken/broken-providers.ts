@@ -10,14 +10,14 @@ const onRedis = (id: string, make: () => Break): BrokenVariant => ({
   sabotage: () => ({ provider: make() }),
 });
 
-/** What one of the classic mistakes does to a single server's provider. */
+/** Common implementation mistakes in a provider for one server. */
 export const brokenProviders: readonly BrokenVariant[] = [
   {
-    id: "a loss is told ten milliseconds late",
+    id: "a loss is reported 10 ms late",
     topology: "redis",
     sabotage: () => ({ timersLateMs: 10 }),
   },
-  onRedis("release without a look at the owner", () => {
+  onRedis("a release does not check the holder", () => {
     const holders = new Map<string, string>();
     return (provider) =>
       delegate(provider, {
@@ -107,7 +107,7 @@ export const brokenProviders: readonly BrokenVariant[] = [
       }),
   ),
   onRedis(
-    "what may have taken effect is called not applied",
+    "an unknown outcome is reported as not applied",
     () => (provider) =>
       delegate(provider, {
         tryAcquire: async (request) => {
@@ -130,7 +130,7 @@ export const brokenProviders: readonly BrokenVariant[] = [
         },
       }),
   ),
-  onRedis("a token for each process", () => (provider) => {
+  onRedis("each process has its own token counter", () => (provider) => {
     let token = 0n;
     return delegate(provider, {
       tryAcquire: async (request) => {
@@ -151,7 +151,7 @@ export const brokenProviders: readonly BrokenVariant[] = [
         },
       }),
   ),
-  onRedis("an attempt that is held goes through now and then", () => {
+  onRedis("an attempt on a held lock sometimes succeeds", () => {
     let count = 0;
     return (provider) =>
       delegate(provider, {
@@ -163,7 +163,7 @@ export const brokenProviders: readonly BrokenVariant[] = [
         },
       });
   }),
-  onRedis("a reply that never comes", () => {
+  onRedis("a request has no timeout", () => {
     let count = 0;
     return (provider) =>
       delegate(provider, {
@@ -174,7 +174,7 @@ export const brokenProviders: readonly BrokenVariant[] = [
       });
   }),
   onRedis(
-    "a timer that is left behind",
+    "a timer is never cancelled",
     () => (provider) =>
       delegate(provider, {
         tryAcquire: (request) => {

@@ -10,7 +10,7 @@ const ofMembers = (id: string, make: () => Break): BrokenVariant => ({
   sabotage: () => ({ provider: make() }),
 });
 
-/** What one of the classic mistakes does to a quorum of three. */
+/** Common implementation mistakes in a quorum of three members. */
 export const brokenQuorums: readonly BrokenVariant[] = [
   ofMembers(
     "one vote of three is enough",
@@ -40,7 +40,7 @@ export const brokenQuorums: readonly BrokenVariant[] = [
         : provider,
   ),
   ofMembers(
-    "a renewal creates what a member lost",
+    "a renewal recreates a lock that a member lost",
     () => (provider) =>
       delegate(provider, {
         renew: async (requests) => {
@@ -59,7 +59,7 @@ export const brokenQuorums: readonly BrokenVariant[] = [
         },
       }),
   ),
-  ofMembers("residue is kept", () => {
+  ofMembers("some releases are skipped", () => {
     let count = 0;
     return (provider) =>
       delegate(provider, {
@@ -78,7 +78,7 @@ export const brokenQuorums: readonly BrokenVariant[] = [
   ),
 ];
 
-/** Says that it raised the token. */
+/** Reports that the token was raised, without raising it. */
 async function unraised(
   provider: LockProvider,
   requests: Parameters<LockProvider["renew"]>[0],

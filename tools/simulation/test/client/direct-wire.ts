@@ -1,13 +1,13 @@
 import type { SimulatedRedis } from "../../src/redis/simulated-redis.ts";
 import type { Wire, WireConnection, WireHandlers } from "../../src/redis/wire.ts";
 
-/** A network without delay in front of one simulated server, with the faults of a test. */
+/** A network without delays in front of one simulated server, with switches for faults. */
 export class DirectWire implements Wire {
-  /** Commands are executed and never answered. */
+  /** If true, commands are executed but their replies are dropped. */
   isLosingReplies = false;
   lostCount = 0;
   isRefusing = false;
-  /** Connections are neither made nor refused. */
+  /** If true, connection attempts hang. */
   isSilent = false;
   readonly #server: SimulatedRedis;
   readonly #open = new Set<DirectConnection>();
@@ -22,7 +22,7 @@ export class DirectWire implements Wire {
     queueMicrotask(() => {
       if (this.isSilent) return;
       if (this.isRefusing) this.#end(connection, new Error("connect ECONNREFUSED"));
-      else connection.told(() => handlers.up());
+      else connection.notify(() => handlers.up());
     });
     return connection;
   }
@@ -32,7 +32,7 @@ export class DirectWire implements Wire {
     for (const connection of this.#open) this.#end(connection, new Error("read ECONNRESET"));
   }
 
-  /** Ends the faults, and the connections where replies were lost. */
+  /** Ends all faults, and resets the connections if replies were being dropped. */
   heal(): void {
     if (this.isLosingReplies) this.cut();
     this.isLosingReplies = false;
@@ -48,7 +48,7 @@ export class DirectWire implements Wire {
 
   #end(connection: DirectConnection, error: Error): void {
     this.#open.delete(connection);
-    connection.told((handlers) => handlers.down(error));
+    connection.notify((handlers) => handlers.down(error));
     connection.close();
   }
 }
@@ -65,12 +65,12 @@ class DirectConnection implements WireConnection {
 
   send(command: readonly string[]): void {
     queueMicrotask(() => {
-      this.#wire.execute(command, (reply) => this.told((handlers) => handlers.reply(reply)));
+      this.#wire.execute(command, (reply) => this.notify((handlers) => handlers.reply(reply)));
     });
   }
 
-  told(tell: (handlers: WireHandlers) => void): void {
-    if (!this.#isClosed) tell(this.#handlers);
+  notify(callback: (handlers: WireHandlers) => void): void {
+    if (!this.#isClosed) callback(this.#handlers);
   }
 
   close(): void {

@@ -6,25 +6,25 @@ import { SimulatedClient } from "../../src/redis/simulated-client.ts";
 import { SimulatedRedis } from "../../src/redis/simulated-redis.ts";
 import { DirectWire } from "./direct-wire.ts";
 
-interface ClientHabits {
+interface ClientOptions {
   readonly resend: boolean;
   readonly offlineQueue: boolean;
 }
 
-/** A server, a network with faults and clients of one kind, real or simulated. */
+/** A server, a faulty network and clients, either all real or all simulated. */
 export interface Stage {
-  open(habits: ClientHabits): IoredisClient;
-  /** What the server says to somebody who is connected directly. */
+  open(options: ClientOptions): IoredisClient;
+  /** Sends a command directly to the server, bypassing the faults. */
   ask(...command: string[]): Promise<unknown>;
-  /** Commands are executed and never answered. */
+  /** Drops replies, while commands are still executed. */
   loseReplies(): void;
   /** Whether a reply was lost. */
   hasLost(): boolean;
   /** Resets the connections. */
   cut(): void;
-  /** No new connections. */
+  /** Refuses new connections. */
   refuse(): void;
-  /** Ends both faults, and the connections that lost something. */
+  /** Ends all faults, and resets the connections that lost data. */
   heal(): Promise<void>;
   until(what: string, condition: () => boolean): Promise<void>;
   close(): Promise<void>;
@@ -39,8 +39,8 @@ export async function simulatedStage(): Promise<Stage> {
   const wire = new DirectWire(server);
   const opened: SimulatedClient[] = [];
   return {
-    open: (habits) => {
-      const client = new SimulatedClient({ wire, clock, ...habits });
+    open: (options) => {
+      const client = new SimulatedClient({ wire, clock, ...options });
       opened.push(client);
       return client;
     },

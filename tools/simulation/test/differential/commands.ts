@@ -23,7 +23,7 @@ import {
 } from "@holdfast/redis/scripts";
 import type { Claim, Counter, Life, Step, Waiting } from "./steps.ts";
 
-/** What the steps before have brought to light. */
+/** The time, and the values that earlier steps returned. */
 export interface Memory {
   readonly nowUs: number;
   readonly firstMarker: string;
@@ -31,14 +31,14 @@ export interface Memory {
   readonly incarnation: string;
 }
 
-/** A command, and its script where it runs one. */
-export interface Asked {
+/** A command, with its script if it runs one. */
+export interface Request {
   readonly command: readonly string[];
   readonly script?: Script;
 }
 
-/** The command with which a step is done; undefined for the ones that only the clock makes. */
-export function commandOf(step: Step, memory: Memory): Asked | undefined {
+/** Returns the command for a step, or undefined for a clock tick. */
+export function commandOf(step: Step, memory: Memory): Request | undefined {
   switch (step.kind) {
     case "tick":
       return undefined;
@@ -76,7 +76,7 @@ type ScriptStep = Exclude<
   }
 >;
 
-function scriptCall(step: ScriptStep, memory: Memory): Asked {
+function scriptCall(step: ScriptStep, memory: Memory): Request {
   switch (step.kind) {
     case "acquire":
       return called(ACQUIRE, acquireKeys(step), [
@@ -142,11 +142,11 @@ function scriptCall(step: ScriptStep, memory: Memory): Asked {
       const [, ttl = "", tail = ""] = takeArgs(claim);
       const args = [claim.holder, ttl, tail, ...ballotArgs(step, memory), "1"];
       if (raiseTo !== undefined) args.push(counterText(raiseTo, memory));
-      // The other name's lock is the turn.
+      // The other name's lock serves as the turn key.
       const turn = claim.name === "a" ? "{b}" : "{a}";
       return called(
         SHARE_AS_MEMBER,
-        [...memberKeys(step), crowdOf(step), turn, detailsOf(step)],
+        [...memberKeys(step), holdersKeyOf(step), turn, detailsOf(step)],
         args,
       );
     }
@@ -160,7 +160,7 @@ function scriptCall(step: ScriptStep, memory: Memory): Asked {
       const args = step.claims.flatMap(({ holder, ttlMs }) => [holder, String(ttlMs), units]);
       const keys = step.claims.flatMap((claim) => [
         ...queueKeys({ claim }),
-        crowdOf({ claim }),
+        holdersKeyOf({ claim }),
         detailsOf({ claim }),
       ]);
       return called(SHARE_BEAT, keys, [...lifeArgs(step.life), ...args]);
@@ -172,12 +172,12 @@ function scriptCall(step: ScriptStep, memory: Memory): Asked {
   }
 }
 
-function called(script: Script, keys: readonly string[], args: readonly string[]): Asked {
+function called(script: Script, keys: readonly string[], args: readonly string[]): Request {
   return { command: evalsha(script, String(keys.length), ...keys, ...args), script };
 }
 
 /** Combines the commands into a batch. The first command supplies the common operands. */
-function batched(batch: BatchScript, parts: readonly Asked[]): Asked {
+function batched(batch: BatchScript, parts: readonly Request[]): Request {
   const operands = parts.map(({ command }) => {
     const keysEnd = 3 + Number(command[2]);
     return { keys: command.slice(3, keysEnd), args: command.slice(keysEnd) };
@@ -195,7 +195,7 @@ function batched(batch: BatchScript, parts: readonly Asked[]): Asked {
   ]);
 }
 
-function raising({ raises }: Extract<Step, { kind: "renewAndRaise" }>, memory: Memory): Asked {
+function raising({ raises }: Extract<Step, { kind: "renewAndRaise" }>, memory: Memory): Request {
   const keys = raises.flatMap((raise) => [lockOf(raise), `${lockOf(raise)}:f`]);
   const args = raises.flatMap(({ claim, raiseTo, fenceTtlMs }) => [
     `${claim.holder}:`,
@@ -228,14 +228,14 @@ function memberKeys(step: { readonly claim: Claim }): string[] {
 }
 
 function shareKeys(step: { readonly claim: Claim }): string[] {
-  return [...acquireKeys(step), crowdOf(step), detailsOf(step)];
+  return [...acquireKeys(step), holdersKeyOf(step), detailsOf(step)];
 }
 
 function detailsOf(step: { readonly claim: Claim }): string {
-  return `${crowdOf(step)}:${step.claim.holder}`;
+  return `${holdersKeyOf(step)}:${step.claim.holder}`;
 }
 
-function crowdOf(step: { readonly claim: Claim }): string {
+function holdersKeyOf(step: { readonly claim: Claim }): string {
   return `${lockOf(step)}:s`;
 }
 

@@ -1,7 +1,7 @@
-/** The clocks of the two sides go apart by the ticks of a run and by the time that it takes. */
+/** The two servers' clocks diverge by the simulated ticks and the real duration of a run. */
 const EXPIRY_TOLERANCE_MS = 60_000;
 
-/** True when two replies to one command say the same. Expiries may differ by the tolerance. */
+/** Whether two replies are equivalent. Expiries may differ by the tolerance. */
 export function isSameReply(simulated: unknown, real: unknown): boolean {
   if (Array.isArray(simulated) && Array.isArray(real)) {
     return (
@@ -17,7 +17,7 @@ export function isSameReply(simulated: unknown, real: unknown): boolean {
   return simulated === real;
 }
 
-/** As {@link isSameReply}, of INSPECT: its third item is an expiry, -1 for none. */
+/** Like {@link isSameReply} for INSPECT, whose third item is an expiry or -1. */
 export function isSameInspection(simulated: unknown, real: unknown): boolean {
   if (!Array.isArray(simulated) || !Array.isArray(real)) return isSameReply(simulated, real);
   const [waiters, incarnation, remainingMs, ...rest] = simulated;
@@ -28,21 +28,21 @@ export function isSameInspection(simulated: unknown, real: unknown): boolean {
   );
 }
 
-/** True when both keys have no expiry, are absent, or expire at about the same time. */
+/** Whether both keys are missing, have no expiry, or expire at about the same time. */
 export function isSameExpiry(simulatedMs: number, realMs: number): boolean {
   if (simulatedMs < 0 || realMs < 0) return simulatedMs === realMs;
   return Math.abs(simulatedMs - realMs) <= EXPIRY_TOLERANCE_MS;
 }
 
-/** A place in a queue: stamp, PTTL, rank. */
-const PLACE = /^=(\d+) (-?\d+) (\d+)$/;
+/** The reply for a queued waiter: the fence counter, the PTTL and the rank. */
+const QUEUED = /^=(\d+) (-?\d+) (\d+)$/;
 
-/** `-` or `=` and a PTTL, or the message of one item's error after `!`. */
+/** Tolerates differences in a PTTL after `-` or `=`, and in the text of a batch item's error after `!`. */
 function isSameText(simulated: string, real: string): boolean {
   if (/^[-=]\d+$/.test(simulated) && /^[-=]\d+$/.test(real) && simulated[0] === real[0]) {
     return isSameExpiry(Number(simulated.slice(1)), Number(real.slice(1)));
   }
-  const [place, realPlace] = [PLACE.exec(simulated), PLACE.exec(real)];
+  const [place, realPlace] = [QUEUED.exec(simulated), QUEUED.exec(real)];
   if (place !== null && realPlace !== null) {
     return (
       place[1] === realPlace[1] &&
@@ -58,7 +58,7 @@ function isSameText(simulated: string, real: string): boolean {
 
 const CODES: readonly string[] = ["NOSCRIPT", "WRONGTYPE", "FENCEMAX"];
 
-/** Everything else is an error of Lua itself, whose words are its own. */
+/** Any other error comes from Lua, whose messages differ between versions. */
 function codeOf(message: string): string {
   const code = message.split(" ", 1)[0] ?? "";
   return CODES.includes(code) ? code : "ERR";

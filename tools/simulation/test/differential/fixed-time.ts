@@ -1,17 +1,16 @@
 import { createHash } from "node:crypto";
 import type { Script } from "@holdfast/redis/scripts";
 
-/** Where a real server keeps what was published to it: it has no subscribers. */
+/** The list in which the real server records published messages. */
 export const PUBLISHED = "published";
 
 /**
- * Put before a real script, it answers the script's TIME with the last two arguments. All else goes to
- * the server, so the script's own text runs, and what it computes from the time can be compared exactly. What it publishes is
- * kept in a list.
+ * A prefix for scripts on the real server. It makes TIME return the last two arguments, so that values derived from the
+ * time can be compared exactly, and it appends published messages to a list.
  */
-const TOLD_TIME = `
-local toldUs = table.remove(ARGV)
-local toldS = table.remove(ARGV)
+const FIXED_TIME = `
+local fixedUs = table.remove(ARGV)
+local fixedS = table.remove(ARGV)
 local server = redis
 local redis = setmetatable({
   pcall = function(command, ...)
@@ -19,19 +18,19 @@ local redis = setmetatable({
     return server.pcall('RPUSH', '${PUBLISHED}', table.concat({...}, ' '))
   end,
   call = function(command, ...)
-    if command == 'TIME' then return {toldS, toldUs} end
+    if command == 'TIME' then return {fixedS, fixedUs} end
     return server.call(command, ...)
   end
 }, {__index = server})
 `;
 
-/** The script as the real server gets it. */
-export function withToldTime(text: string): Script {
-  const told = TOLD_TIME + text;
-  return { text: told, sha: createHash("sha1").update(told).digest("hex") };
+/** Returns the script for the real server. */
+export function withFixedTime(text: string): Script {
+  const prefixed = FIXED_TIME + text;
+  return { text: prefixed, sha: createHash("sha1").update(prefixed).digest("hex") };
 }
 
-/** The last two arguments for that script: seconds, and microseconds of the second. */
-export function toldTimeArgs(nowUs: number): [string, string] {
+/** Returns the last two arguments for that script: seconds and microseconds. */
+export function fixedTimeArgs(nowUs: number): [string, string] {
   return [String(Math.floor(nowUs / 1_000_000)), String(nowUs % 1_000_000)];
 }

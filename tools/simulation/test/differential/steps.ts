@@ -10,7 +10,7 @@ import {
   record,
 } from "fast-check";
 
-/** One thing that somebody does to a server. What is relative is made absolute when it is done. */
+/** One operation on a server. Relative values are resolved when the step runs. */
 export type Step =
   | OwnClaim
   | { readonly kind: "joinQueue"; readonly claim: Claim; readonly waiting: Waiting }
@@ -75,7 +75,7 @@ interface Share {
   readonly units: number;
 }
 
-/** Of one who joins a queue. */
+/** The arguments for joining a queue. */
 export interface Waiting {
   readonly claimMs: number;
   readonly inbox: string;
@@ -88,9 +88,9 @@ export interface Life {
 }
 
 interface Ballot {
-  /** From the server's clock; undefined for none. */
+  /** Relative to the server's clock; undefined for no proposal. */
   readonly proposalUs?: number | undefined;
-  /** Undefined restores. */
+  /** Undefined makes the request a repair. */
   readonly slackUs: number | undefined;
   readonly fenceTtlMs: number;
   readonly marker: "last" | "other";
@@ -112,14 +112,14 @@ interface Raise {
 
 type Incarnation = "any" | "last" | "nobody";
 
-/** A token: of its own, or so far from the server's clock. */
+/** A token, given literally or relative to the server's clock. */
 export type Counter = { readonly text: string } | { readonly fromNowUs: number };
 
 const NAMES: readonly string[] = ["a", "b"];
-/** One begins as another does, and one holds what patterns could take for their own. */
+/** One ID is a prefix of another, and one contains Lua pattern characters. */
 const HOLDERS: readonly string[] = ["h1", "h1x", "h-2_%d"];
 
-/** Far apart, so that no ttl is taken for another within the tolerance of expiry. */
+/** The TTLs differ by more than the expiry tolerance, so they cannot be confused. */
 const ttlMs = constantFrom(200_000, 2_000_000, 20_000_000);
 const name = constantFrom(...NAMES);
 const description = constantFrom("", "worker 7", "a:b:1234567890123:c", "zweite\nZeile ü");
@@ -177,7 +177,7 @@ const ballot = record({
 const votingClaim = record({ kind: constant("acquireAsMember"), claim, ballot });
 const claiming: Arbitrary<Step> = oneof(ownClaiming, votingClaim);
 const releasing = record({ kind: constant("release"), claim });
-/** An item that fails leaves its operands behind, so others come after it. */
+/** Batches have several items, to check that a failing item does not shift the operands of later items. */
 const together: Arbitrary<Step> = record({
   kind: constant("batch"),
   parts: array(oneof({ weight: 3, arbitrary: ownClaiming }, { weight: 2, arbitrary: releasing }), {
@@ -185,7 +185,7 @@ const together: Arbitrary<Step> = record({
     maxLength: 6,
   }),
 });
-/** Also a life that has ended before the next step: that of a waiter who died. */
+/** A lifetime of 0 represents a crashed waiter. */
 const life = record({ liveMs: constantFrom(0, 500_000), keepMs: ttlMs });
 const waiting: Arbitrary<Step> = oneof(
   {
@@ -267,7 +267,7 @@ const keeping: Arbitrary<Step> = oneof(
 const ending: Arbitrary<Step> = oneof(
   releasing,
   record({ kind: constant("releaseInDoubt"), claim }),
-  // As when its ttl ends.
+  // Simulates the expiry of the lock.
   record({ kind: constant("delete"), key: name.map((each) => `{${each}}`) }),
   record({ kind: constant("break"), name, incarnation: constantFrom("any", "last", "nobody") }),
 );
@@ -304,7 +304,7 @@ const disturbing: Arbitrary<Step> = oneof(
   record({ kind: constant("tick"), byUs: integer({ min: -300_000, max: 600_000 }) }),
 );
 
-/** What some clients, an operator and the clock do to one server. */
+/** Random sequences of client calls, operator commands and clock ticks. */
 export const steps: Arbitrary<readonly Step[]> = array(
   oneof(
     { weight: 5, arbitrary: claiming },

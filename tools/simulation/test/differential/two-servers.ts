@@ -1,15 +1,15 @@
 import { INSPECT } from "@holdfast/redis/scripts";
 import type { RedisServer } from "@holdfast/test-servers";
 import { SimulatedRedis } from "../../src/redis/simulated-redis.ts";
-import { type Asked, commandOf, type Memory } from "./commands.ts";
+import { commandOf, type Memory, type Request } from "./commands.ts";
 import { isSameExpiry, isSameInspection, isSameReply } from "./comparison.ts";
+import { fixedTimeArgs, PUBLISHED, withFixedTime } from "./fixed-time.ts";
 import type { Step } from "./steps.ts";
-import { PUBLISHED, toldTimeArgs, withToldTime } from "./told-time.ts";
 
 type RealClient = Awaited<ReturnType<RedisServer["connect"]>>;
 
 interface Exchange {
-  readonly asked: Asked;
+  readonly request: Request;
   readonly nowUs: number;
   readonly reply: unknown;
 }
@@ -17,8 +17,8 @@ interface Exchange {
 const STARTED_US = 1_700_000_000_000_000;
 
 /**
- * Does the same steps to a simulated and a real server. Returns the first difference of their replies,
- * or of the keys that are left, in words; undefined when there is none.
+ * Runs the same steps on a simulated and a real server. Describes the first difference in their replies, messages or
+ * remaining keys, or returns undefined if there is none.
  */
 export async function difference(
   client: RealClient,
@@ -32,10 +32,10 @@ export async function difference(
     ),
   );
   await Promise.all(cleared);
-  for (const [at, { asked, reply }] of exchanges.entries()) {
-    const isSame = asked.script === INSPECT ? isSameInspection : isSameReply;
+  for (const [at, { request, reply }] of exchanges.entries()) {
+    const isSame = request.script === INSPECT ? isSameInspection : isSameReply;
     if (!isSame(reply, replies[at])) {
-      return `${shortened(asked)}: simulated ${show(reply)}, real ${show(replies[at])}`;
+      return `${shortened(request)}: simulated ${show(reply)}, real ${show(replies[at])}`;
     }
   }
   const realPublished = await client.command("LRANGE", PUBLISHED, "0", "-1");
@@ -49,11 +49,11 @@ export async function difference(
 interface Simulated {
   readonly exchanges: readonly Exchange[];
   readonly server: SimulatedRedis;
-  /** What was published since everything was flushed. */
+  /** The messages published since the last FLUSHALL. */
   readonly published: readonly string[];
 }
 
-/** Does the steps to a simulated server; a hash that it does not know is followed by the text. */
+/** Runs the steps on a simulated server, sending a script's source after NOSCRIPT. */
 function simulate(steps: readonly Step[]): Simulated {
   let memory: Memory = { nowUs: STARTED_US, firstMarker: "", lastMarker: "", incarnation: "" };
   let published: string[] = [];
@@ -62,18 +62,18 @@ function simulate(steps: readonly Step[]): Simulated {
   };
   const server = new SimulatedRedis({ nowUs: () => memory.nowUs, runId: "run", onPublish });
   const exchanges: Exchange[] = [];
-  const ask = (asked: Asked): unknown => {
-    const reply = server.execute(asked.command);
-    exchanges.push({ asked, nowUs: memory.nowUs, reply });
+  const send = (request: Request): unknown => {
+    const reply = server.execute(request.command);
+    exchanges.push({ request, nowUs: memory.nowUs, reply });
     return reply;
   };
   for (const step of steps) {
     if (step.kind === "tick") memory = { ...memory, nowUs: memory.nowUs + step.byUs };
     if (step.kind === "flushAll") published = [];
-    const asked = commandOf(step, memory);
-    if (asked === undefined) continue;
-    const reply = ask(asked);
-    memory = remembering(memory, step, isNoScript(reply) ? ask(inFull(asked)) : reply);
+    const request = commandOf(step, memory);
+    if (request === undefined) continue;
+    const reply = send(request);
+    memory = remembering(memory, step, isNoScript(reply) ? send(inFull(request)) : reply);
   }
   return { exchanges, server, published };
 }
@@ -82,7 +82,7 @@ function isNoScript(reply: unknown): boolean {
   return reply instanceof Error && reply.message.startsWith("NOSCRIPT");
 }
 
-function inFull({ command, script }: Asked): Asked {
+function inFull({ command, script }: Request): Request {
   if (script === undefined) throw new Error("only a script can be unknown");
   return { command: ["eval", script.text, ...command.slice(2)], script };
 }
@@ -96,14 +96,14 @@ function remembering(memory: Memory, step: Step, reply: unknown): Memory {
   return { ...memory, lastMarker: marker, firstMarker: memory.firstMarker || marker };
 }
 
-/** The command with the text that the real server runs, and the time that its script is told. */
-function toRealServer({ asked, nowUs }: Exchange): readonly string[] {
-  const { command, script } = asked;
+/** Rewrites a script command to use the prefixed script and the simulated time. */
+function toRealServer({ request, nowUs }: Exchange): readonly string[] {
+  const { command, script } = request;
   if (script === undefined) return command;
-  const told = withToldTime(script.text);
+  const prefixed = withFixedTime(script.text);
   const [verb = "", , ...operands] = command;
-  const known = verb === "evalsha" ? told.sha : told.text;
-  return [verb, known, ...operands, ...toldTimeArgs(nowUs)];
+  const known = verb === "evalsha" ? prefixed.sha : prefixed.text;
+  return [verb, known, ...operands, ...fixedTimeArgs(nowUs)];
 }
 
 async function keyDifference(
@@ -131,7 +131,7 @@ async function keyDifference(
   return found.find((problem) => problem !== undefined);
 }
 
-/** The command that reads what is usually there. */
+/** Returns the command that reads the type that this key normally has. */
 function readingOf(key: string): readonly string[] {
   if (/:[qs]$/.test(key)) return ["ZRANGE", key, "0", "-1", "WITHSCORES"];
   return key.endsWith(":w") ? ["HGETALL", key] : ["GET", key];
@@ -141,8 +141,8 @@ async function valueAt(client: RealClient, command: readonly string[]): Promise<
   return await client.command(...command).catch((error: unknown) => error);
 }
 
-/** Of a script the first line. */
-function shortened({ command, script }: Asked): string {
+/** Formats a command, with only the first line of its script. */
+function shortened({ command, script }: Request): string {
   const words =
     script === undefined ? command : [script.text.split("\n", 1)[0], ...command.slice(2)];
   return JSON.stringify(words);

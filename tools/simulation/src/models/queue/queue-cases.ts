@@ -4,33 +4,37 @@ import { QUEUE_RULES, type QueueRules, type QueueScope } from "./queue-rules.ts"
 
 const SCOPE: QueueScope = { ticks: 4, copies: 1, doubles: false };
 
-/** The queue as it is, within bounds that a test run can afford. */
+/** The correct queue, with a scope that is small enough for the tests. */
 export const SOUND_QUEUE_CASES: readonly ModelCase[] = [
   {
     id: "queue",
-    title: "1 who holds and 2 who wait, 4 ticks, joins that a driver sends twice",
+    title: "1 holder and 2 waiters, 4 ticks, duplicated joins",
     isBroken: false,
     model: () => queueModel(SCOPE, QUEUE_RULES),
   },
 ];
 
-/** The same with messages that come twice, and longer: on demand. */
+/** The correct queue with duplicated notifications and more ticks, for `--deep`. */
 export const DEEP_QUEUE_CASES: readonly ModelCase[] = [
   {
     id: "deep-queue",
-    title: "1 who holds and 2 who wait, 5 ticks, joins and messages that come twice",
+    title: "1 holder and 2 waiters, 5 ticks, duplicated joins and notifications",
     isBroken: false,
     model: () => queueModel({ ticks: 5, copies: 1, doubles: true }, QUEUE_RULES),
   },
 ];
 
-/** The queue with one rule broken each. */
+/** Variants that each break one rule. */
 export const BROKEN_QUEUE_CASES: readonly ModelCase[] = [
-  broken("message-believed", "a message counts whatever its token", "tokenAboveBasis"),
-  broken("counts-from-message", "a grant by message counts from its receipt", "countsFromBasis"),
-  broken("late-join", "a join that comes late sees no tombstone", "seesTombstones"),
-  broken("place-kept", "a release in doubt leaves the place in the queue", "leavesQueue"),
-  broken("no-pump", "a heartbeat does not hand on a lock that nobody holds", "beatsPump"),
+  broken("message-believed", "a notification is accepted with any token", "tokenAboveBasis"),
+  broken(
+    "counts-from-message",
+    "a grant by notification counts from its receipt",
+    "countsFromBasis",
+  ),
+  broken("late-join", "a delayed join ignores the tombstone", "seesTombstones"),
+  broken("place-kept", "a release in doubt keeps the queue entry", "leavesQueue"),
+  broken("no-pump", "a heartbeat does not grant a free lock", "beatsPump"),
 ];
 
 function broken(id: string, title: string, rule: keyof QueueRules): ModelCase {

@@ -14,10 +14,10 @@ import {
   WAITERS,
 } from "./queue-layout.ts";
 
-/** Times that have passed: any is as good as another, and no tick is before the first. */
+/** The canonical value for all times in the past. It is not 0, which means "not set". */
 const LONG_AGO = 1;
 
-/** Brings states that differ only in what can change nothing any more to one form. */
+/** Maps equivalent states to one canonical state, by clearing fields that can no longer have an effect. */
 export function normalize(state: State): void {
   const now = shared(state, NOW);
   if (shared(state, LOCK_UNTIL) <= now) {
@@ -27,7 +27,7 @@ export function normalize(state: State): void {
   }
   for (const waiter of WAITERS) {
     const phase = get(state, waiter, Field.phase);
-    // Nobody hears what is told, or answered, to one that is over.
+    // A waiter that has ended ignores responses and notifications.
     if (phase === Phase.over)
       clear(state, waiter, [Field.reply, Field.replyValue, Field.requestAt]);
     if (phase === Phase.over || phase === Phase.holding) {

@@ -1,49 +1,49 @@
 import type { State } from "../explore.ts";
 
-/** Who takes part: two who wait, each with one holderId, and one who holds at first. */
+/** The participants are two waiters, each with one holder ID, and an initial holder. */
 export const WAITERS = [0, 1] as const;
 export const FIRST_HOLDER = 2;
 
-/** Fields of one who waits. */
+/** The fields of a waiter. */
 export const Field = {
   phase: 0,
-  /** Of the last proof of the place: when it was sent, plus one, and its stamp. */
+  /** The last confirmation of the queue entry: its send time plus one, and the fence counter that it returned. */
   basisAt: 1,
   basisStamp: 2,
-  /** Until when it relies on the lock. */
+  /** The lease's deadline. */
   validUntil: 3,
   request: 4,
   requestAt: 5,
   reply: 6,
   replyValue: 7,
-  /** A second copy of the join is on its way. */
+  /** Set while a duplicate of the join is in flight. */
   copy: 8,
-  /** Tokens of messages on their way, 0 for none; of which the first may come twice. */
+  /** The tokens of the notifications in flight, or 0. The first can be delivered twice. */
   message: 9,
   laterMessage: 10,
   isDoubled: 11,
   release: 12,
-  /** Place in the queue from 1, 0 for none, and until when it is taken for alive. */
+  /** The position in the queue (from 1; 0 if not queued), and the time at which the entry expires. */
   place: 13,
   liveUntil: 14,
   tombstone: 15,
 } as const;
 const FIELDS_PER_WAITER = 16;
 
-/** Fields of the server and the world. */
+/** The offset of the server's and global fields. */
 const SHARED = WAITERS.length * FIELDS_PER_WAITER;
 export const NOW: number = SHARED;
-/** 0 for nobody, else who plus one. */
+/** The holder's index plus one, or 0 if the lock is free. */
 export const LOCK: number = SHARED + 1;
 export const LOCK_UNTIL: number = SHARED + 2;
 export const FENCE: number = SHARED + 3;
 export const LOCK_TOKEN: number = SHARED + 4;
-/** The largest token that anybody relied on. */
+/** The highest token of any lease so far. */
 export const RELIED_ON: number = SHARED + 5;
-/** Of the one who holds at first: until when, 0 once it is over; and whether its release is on its way. */
+/** The initial holder's deadline (0 after its release), and whether its release is in flight. */
 export const FIRST_UNTIL: number = SHARED + 6;
 export const FIRST_RELEASE: number = SHARED + 7;
-/** What went wrong in the last step: 0 for nothing. */
+/** The violation that the last transition caused, or 0. */
 export const WRONG: number = SHARED + 8;
 export const FIELD_COUNT: number = SHARED + 9;
 
@@ -53,7 +53,7 @@ export const Reply = { none: 0, waiting: 1, granted: 2, absent: 3 } as const;
 export const Release = { none: 0, plain: 1, inDoubt: 2 } as const;
 export const Wrong = { none: 0, ghost: 1, token: 2 } as const;
 
-/** Ticks. A claim is shorter than a ttl, and a life as long as a claim. */
+/** Durations in ticks. A claim is shorter than the TTL, and a queue entry lives as long as a claim. */
 export const CLAIM = 2;
 export const TTL = 3;
 export const LIFE = 2;
@@ -68,7 +68,7 @@ export function set(state: State, index: number, value: number): void {
   state[index] = value;
 }
 
-/** Where a field of one who waits is. */
+/** Returns the index of a waiter's field. */
 export function of(waiter: number, field: FieldNumber): number {
   return waiter * FIELDS_PER_WAITER + field;
 }

@@ -31,15 +31,14 @@ import { QueueServer } from "./queue-server.ts";
 
 const NAMES: readonly string[] = ["A", "B"];
 
-/** What must hold in every state. */
 export const QUEUE_INVARIANTS = {
-  exclusion: "no two clients believe that they hold",
-  fencing: "every lease's token is larger than that of every lease before",
+  exclusion: "at most one client has a valid lease",
+  fencing: "every lease's token is higher than all earlier tokens",
   ghost: "nothing is granted to an attempt after its release was processed",
-  progress: "who waits for a free lock is granted it by a heartbeat",
+  progress: "a heartbeat grants a free lock to a waiter",
 } as const;
 
-/** One server, one name, one who holds at first and two who wait, and everything that may happen. */
+/** Models one lock on one server, with an initial holder and two waiters. */
 export function queueModel(scope: QueueScope, rules: QueueRules): Model {
   const steps = new QueueSteps(scope, rules);
   return {
@@ -78,7 +77,7 @@ class QueueSteps {
     this.#server = new QueueServer(rules);
   }
 
-  /** Time, and the one who holds at first. */
+  /** The actions of the clock and the initial holder. */
   worldActions(): readonly Action[] {
     return [
       action("a tick passes", (state) => {
@@ -102,7 +101,7 @@ class QueueSteps {
     ];
   }
 
-  /** What a client does by itself. One that dies is one whose release never arrives. */
+  /** The actions that a waiter initiates. A crash is modeled as a release that is never delivered. */
   clientActions(waiter: number): readonly Action[] {
     const name = NAMES[waiter];
     return [
@@ -132,7 +131,7 @@ class QueueSteps {
     ];
   }
 
-  /** What arrives, at any time after it was sent, or never. */
+  /** The deliveries of a waiter's messages, which can be delayed or lost. */
   messageActions(waiter: number): readonly Action[] {
     const name = NAMES[waiter];
     return [
@@ -150,13 +149,13 @@ class QueueSteps {
         this.#server.release(state, waiter, release === Release.inDoubt);
         return true;
       }),
-      action(`${name} is answered`, (state) => this.#answer(state, waiter)),
-      action(`the answer to ${name} is lost`, (state) => {
+      action(`${name} receives a response`, (state) => this.#receiveReply(state, waiter)),
+      action(`the response to ${name} is lost`, (state) => {
         if (get(state, waiter, Field.reply) === Reply.none) return false;
         clearRequest(state, waiter);
         return true;
       }),
-      action(`${name} hears that it was granted`, (state) => {
+      action(`${name} is notified of a grant`, (state) => {
         const token = get(state, waiter, Field.message);
         if (token === 0) return false;
         const isDoubled = this.#scope.doubles && get(state, waiter, Field.isDoubled) === 0;
@@ -165,7 +164,7 @@ class QueueSteps {
           set(state, of(waiter, Field.message), get(state, waiter, Field.laterMessage));
           set(state, of(waiter, Field.laterMessage), 0);
         }
-        this.#hear(state, waiter, token);
+        this.#receiveNotification(state, waiter, token);
         return true;
       }),
     ];
@@ -180,7 +179,7 @@ class QueueSteps {
     return this.#isStuck(state) ? QUEUE_INVARIANTS.progress : undefined;
   }
 
-  /** Everybody who waits for a free lock sends a heartbeat, and nobody is granted it. */
+  /** Whether the lock would stay free even if every waiter sent a heartbeat. */
   #isStuck(state: State): boolean {
     const waiting = WAITERS.filter((waiter) => get(state, waiter, Field.phase) === Phase.waiting);
     if (waiting.length === 0 || !this.#server.isFree(state)) return false;
@@ -194,7 +193,7 @@ class QueueSteps {
     return isHolding && shared(state, NOW) < get(state, waiter, Field.validUntil);
   }
 
-  /** One request at a time. */
+  /** A waiter has at most one request in flight. */
   #send(state: State, waiter: number, request: number): boolean {
     const isBusy =
       get(state, waiter, Field.request) !== Request.none ||
@@ -221,7 +220,7 @@ class QueueSteps {
     return this.#server.renew(state, waiter);
   }
 
-  #answer(state: State, waiter: number): boolean {
+  #receiveReply(state: State, waiter: number): boolean {
     const reply = get(state, waiter, Field.reply);
     if (reply === Reply.none) return false;
     const [sentAt, value] = [
@@ -242,7 +241,7 @@ class QueueSteps {
     return true;
   }
 
-  #hear(state: State, waiter: number, token: number): void {
+  #receiveNotification(state: State, waiter: number, token: number): void {
     if (get(state, waiter, Field.phase) !== Phase.waiting) return;
     const isOld = token <= get(state, waiter, Field.basisStamp);
     if (this.#rules.tokenAboveBasis && isOld) return;
@@ -258,7 +257,7 @@ class QueueSteps {
   ): void {
     if (get(state, waiter, Field.phase) !== Phase.holding) {
       if (shared(state, NOW) >= until) {
-        // Too late: it is given back.
+        // The grant has already expired, so the waiter releases it.
         end(state, waiter, Release.inDoubt);
         return;
       }
@@ -269,7 +268,7 @@ class QueueSteps {
       set(state, of(waiter, Field.basisStamp), 0);
     }
     const known = get(state, waiter, Field.validUntil);
-    // A holder that ran out is over: nothing revives it.
+    // An expired lease is never revived.
     if (known > 0 && shared(state, NOW) >= known) return;
     set(state, of(waiter, Field.validUntil), Math.max(known, until));
   }

@@ -1,14 +1,14 @@
-/** What keeps the queue safe, each of which can be left out to see what for. */
+/** The rules of the queue protocol. A broken variant disables one rule to show that it is needed. */
 export interface QueueRules {
-  /** A message counts only with a token above the stamp of the last proof. */
+  /** A notification counts only if its token is above the fence counter in the last confirmation. */
   readonly tokenAboveBasis: boolean;
-  /** A grant by message counts from the sending of the last proof, not from its receipt. */
+  /** A grant by notification is valid from when the last confirmed request was sent, not from its receipt. */
   readonly countsFromBasis: boolean;
-  /** A tombstone shuts out a join that comes late. */
+  /** A tombstone blocks a delayed join. */
   readonly seesTombstones: boolean;
-  /** A heartbeat hands on a lock that nobody holds. */
+  /** A heartbeat grants a free lock to the first waiter. */
   readonly beatsPump: boolean;
-  /** Leaving in doubt takes the place from the queue. */
+  /** An in-doubt release removes the queue entry. */
   readonly leavesQueue: boolean;
 }
 
@@ -20,12 +20,12 @@ export const QUEUE_RULES: QueueRules = {
   leavesQueue: true,
 };
 
-/** How much may happen. */
+/** The bounds of an exploration. */
 export interface QueueScope {
-  /** Ticks that pass. */
+  /** The number of clock ticks. */
   readonly ticks: number;
-  /** Joins that a driver sends twice, 0 or 1 for each. */
+  /** The number of times that the driver can resend each join. */
   readonly copies: 0 | 1;
-  /** Messages that come twice. */
+  /** Whether a notification can be delivered twice. */
   readonly doubles: boolean;
 }

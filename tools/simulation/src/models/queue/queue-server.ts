@@ -20,7 +20,7 @@ import {
 } from "./queue-layout.ts";
 import type { QueueRules } from "./queue-rules.ts";
 
-/** The scripts of the queue, each one step. They answer with a reply and its token or stamp. */
+/** Models the queue scripts, each as one atomic step that returns a reply and a token or fence counter. */
 export class QueueServer {
   readonly #rules: QueueRules;
 
@@ -34,10 +34,10 @@ export class QueueServer {
 
   /** JOIN_QUEUE. */
   join(state: State, waiter: number): readonly [number, number] {
-    const isShutOut = get(state, waiter, Field.tombstone) === 1;
-    if (this.#rules.seesTombstones && isShutOut) return [Reply.absent, 0];
+    const hasTombstone = get(state, waiter, Field.tombstone) === 1;
+    if (this.#rules.seesTombstones && hasTombstone) return [Reply.absent, 0];
     if (this.isFree(state) && this.#first(state) !== undefined) this.#pump(state);
-    if (this.#isHeldBy(state, waiter)) return this.#prolong(state);
+    if (this.#isHeldBy(state, waiter)) return this.#extend(state);
     if (this.isFree(state) && this.#first(state) === undefined) {
       this.#lock(state, waiter, TTL);
       return [Reply.granted, shared(state, LOCK_TOKEN)];
@@ -50,43 +50,43 @@ export class QueueServer {
     return [Reply.waiting, shared(state, FENCE)];
   }
 
-  /** HEARTBEAT of one. */
+  /** HEARTBEAT for one waiter. */
   beat(state: State, waiter: number): readonly [number, number] {
-    if (this.#isHeldBy(state, waiter)) return this.#prolong(state);
+    if (this.#isHeldBy(state, waiter)) return this.#extend(state);
     if (get(state, waiter, Field.place) === 0) return [Reply.absent, 0];
     set(state, of(waiter, Field.liveUntil), shared(state, NOW) + LIFE);
     if (this.#rules.beatsPump && this.isFree(state)) {
       this.#pump(state);
-      if (this.#isHeldBy(state, waiter)) return this.#prolong(state);
+      if (this.#isHeldBy(state, waiter)) return this.#extend(state);
     }
     return [Reply.waiting, shared(state, FENCE)];
   }
 
-  /** RENEW of one. */
+  /** RENEW for one holder. */
   renew(state: State, waiter: number): readonly [number, number] {
-    return this.#isHeldBy(state, waiter) ? this.#prolong(state) : [Reply.absent, 0];
+    return this.#isHeldBy(state, waiter) ? this.#extend(state) : [Reply.absent, 0];
   }
 
-  /** RELEASE and RELEASE_IN_DOUBT, of anybody. */
-  release(state: State, who: number, isInDoubt: boolean): void {
-    if (this.#isHeldBy(state, who)) this.#free(state);
+  /** RELEASE and RELEASE_IN_DOUBT. */
+  release(state: State, client: number, isInDoubt: boolean): void {
+    if (this.#isHeldBy(state, client)) this.#free(state);
     if (isInDoubt) {
-      set(state, of(who, Field.tombstone), 1);
-      if (this.#rules.leavesQueue) this.#leave(state, who);
+      set(state, of(client, Field.tombstone), 1);
+      if (this.#rules.leavesQueue) this.#leave(state, client);
     }
     if (this.isFree(state)) this.#pump(state);
   }
 
-  #isHeldBy(state: State, who: number): boolean {
-    return !this.isFree(state) && shared(state, LOCK) === who + 1;
+  #isHeldBy(state: State, client: number): boolean {
+    return !this.isFree(state) && shared(state, LOCK) === client + 1;
   }
 
-  #prolong(state: State): readonly [number, number] {
+  #extend(state: State): readonly [number, number] {
     state[LOCK_UNTIL] = shared(state, NOW) + TTL;
     return [Reply.granted, shared(state, LOCK_TOKEN)];
   }
 
-  /** Dead entries go; the first that lives is granted, and told. */
+  /** Removes expired entries, then grants the lock to the first live waiter and notifies it. */
   #pump(state: State): void {
     for (;;) {
       const first = this.#first(state);
