@@ -71,7 +71,7 @@ class ProviderLocks implements LockManager {
       }),
     );
     this.#lossWatch = settings.provider.onLoss?.(({ name, holderId, why }) => {
-      const holding = this.#queues.find(name)?.held.find((each) => each.holderId === holderId);
+      const holding = this.#queues.find(name)?.held.withHolderId(holderId);
       if (holding !== undefined) this.#queues.renewer.lose(holding, why);
     });
   }

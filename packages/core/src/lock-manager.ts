@@ -106,7 +106,7 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
 
   /**
    * Waits to become the leader, then runs `work`. If the lease is lost, its signal aborts, and once `work` has settled
-   * this process rejoins the election, retrying through outages. If `work` returns while still the leader, `lead`
+   * this process rejoins the election, retrying through outages and overload. If `work` returns while still the leader, `lead`
    * releases the lock and resolves with its value.
    *
    * `lead` ignores the default `waitMs`. `options.signal` ends the wait and also aborts the leader's signal.

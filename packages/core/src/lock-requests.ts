@@ -57,7 +57,9 @@ export class LockRequests {
     if (outer !== undefined) return Promise.resolve(this.reenter(outer, options));
     const settings = resolveAcquireOptions(this.#settings, options);
     const kind = isTry ? "try" : waitKindOf(settings);
-    return this.#traced(name, settings, { kind, isReentrant, isForSet: false });
+    const call = { kind, isReentrant, isForSet: false } as const;
+    if (settings.minHoldMs === undefined) return this.#traced(name, settings, call);
+    return this.#traced(name, { ...settings, defersMinHold: true }, call).then(holdOnReceipt);
   }
 
   /**
@@ -178,6 +180,12 @@ export class LockRequests {
       throw abortedError(queue.name, signal, "unknown");
     });
   }
+}
+
+/** Starts the minimum hold in the microtask just before the caller resumes, so that `close()` cannot come between them. */
+function holdOnReceipt(lease: ManagedLease | undefined): ManagedLease | undefined {
+  if (lease !== undefined) void Promise.resolve().then(() => (lease as HeldLease).startMinHold());
+  return lease;
 }
 
 function waitKindOf({ waitMs }: AcquireSettings): WaiterKind {

@@ -120,14 +120,15 @@ describe("a lock request", () => {
     ]);
   });
 
-  test("backs off after a fault, even if the backend has a queue", async () => {
+  test("backs off after a fault and makes a single attempt, even if the backend has a queue", async () => {
     const { provider, asked, locks } = scene();
     provider.faults.acquire = () => Promise.reject(unknownFault());
     const waiting = settled(locks().acquire("a"));
     await provider.clock.advance(199);
     expect(ways(asked)).toEqual([[0, "attempt"]]);
+    delete provider.faults.acquire;
     await provider.clock.advance(1);
-    expect(ways(asked).slice(1)).toEqual([[200, "queue"]]);
+    expect(ways(asked).slice(1)).toEqual([[200, "attempt"]]);
     expect((await waiting).value).toBeDefined();
   });
 

@@ -136,9 +136,12 @@ test("G-12 a single waiter cannot exceed inDoubtMax", async () => {
   provider.faults.release = () => "unknown";
   provider.faults.acquire = () =>
     Promise.reject(new LockError("BACKEND_UNAVAILABLE", "no answer", { outcome: "unknown" }));
-  const waiting = expect(locks.acquire("a")).rejects.toThrow(/limits.inDoubtMax/);
+  const waiting = locks.acquire("a", { unavailableMs: 4_000 }).catch((error) => error);
   await provider.clock.advance(5_000);
-  await waiting;
+  expect(await waiting).toMatchObject({
+    code: "BACKEND_UNAVAILABLE",
+    message: expect.stringContaining("limits.inDoubtMax"),
+  });
   expect(provider.acquires).toHaveLength(2);
 });
 

@@ -130,3 +130,22 @@ describe("a lock with minHoldMs", () => {
     expect([await short, await daily]).toEqual([1, { ran: true, value: 1 }]);
   });
 });
+
+test.each([
+  ["no other options", {}],
+  ["a signal", { signal: new AbortController().signal }],
+  ["reentrant", { reentrant: true }],
+])("with %s, a hold applies after close() only if the callback has started", async (_, options) => {
+  const outcomes = new Set<boolean>();
+  for (let microtaskCount = 0; microtaskCount < 12; microtaskCount += 1) {
+    const { locks, other } = two(60_000);
+    const work = vi.fn();
+    const call = locks.using("a", work, options).catch(() => undefined);
+    for (let count = 0; count < microtaskCount; count += 1) await undefined;
+    await Promise.all([locks.close(), call]);
+    const hasRun = work.mock.calls.length > 0;
+    expect((await other.inspect("a")).held).toBe(hasRun);
+    outcomes.add(hasRun);
+  }
+  expect(outcomes.size).toBe(2);
+});

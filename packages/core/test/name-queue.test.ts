@@ -8,9 +8,16 @@ function setUp(options: Partial<LocksOptions> = {}) {
   return { provider, locks, clock: provider.clock };
 }
 
+/** Leases are renewable, but their renewals get no response, so that their validity falls. */
+function setUpWithoutRenewals(options: Partial<LocksOptions> = {}) {
+  const scene = setUp({ renew: true, ...options });
+  if (options.renew === undefined) scene.provider.faults.renew = () => new Promise(() => undefined);
+  return scene;
+}
+
 /** Returns whether a lease held for `holdMs` is handed to the next local waiter. */
 async function isHandedOn(holdMs: number, options: Partial<LocksOptions>): Promise<boolean> {
-  const { provider, locks, clock } = setUp(options);
+  const { provider, locks, clock } = setUpWithoutRenewals(options);
   const first = await locks.acquire("a");
   const second = locks.acquire("a");
   await clock.advance(holdMs);
@@ -28,6 +35,12 @@ describe("a local hand-off", () => {
     expect(await isHandedOn(479, {})).toBe(false);
   });
 
+  test("without renewal costs at most 10 ms and 1% of the TTL", async () => {
+    expect(await isHandedOn(10, { renew: false, ttlMs: 60_000 })).toBe(true);
+    expect(await isHandedOn(11, { renew: false, ttlMs: 60_000 })).toBe(false);
+    expect(await isHandedOn(6, { renew: false, ttlMs: 500 })).toBe(false);
+  });
+
   test("has a time limit that defaults to the TTL", async () => {
     const renewed = { renew: true, ttlMs: 3_000 };
     expect(await isHandedOn(2_999, renewed)).toBe(true);
@@ -38,7 +51,7 @@ describe("a local hand-off", () => {
   });
 
   test("measures its time limit from the grant, regardless of earlier hand-offs", async () => {
-    const { provider, locks, clock } = setUp({ localHandoffMaxMs: 100 });
+    const { provider, locks, clock } = setUpWithoutRenewals({ localHandoffMaxMs: 100 });
     const waits = [1, 2, 3].map(() => locks.acquire("a"));
     const [first, second] = waits;
     await clock.advance(60);
@@ -51,7 +64,7 @@ describe("a local hand-off", () => {
   });
 
   test("needs half of the claim to remain if the claim is shorter than the TTL", async () => {
-    const { provider, locks, clock } = setUp();
+    const { provider, locks, clock } = setUpWithoutRenewals();
     provider.faults.acquire = (_, real) => ({ ...real(), validMs: 400 });
     const first = await locks.acquire("a");
     const second = locks.acquire("a");
@@ -103,7 +116,8 @@ describe("a name", () => {
     const lease = await tried;
     expect(lease?.fencingToken).toBe(128n);
     await lease?.release();
-    expect((await next).fencingToken).toBe(129n);
+    await clock.advance(100);
+    expect((await next).fencingToken).toBe(192n);
   });
 
   test("is requested after an abandoned request ends", async () => {

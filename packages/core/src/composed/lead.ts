@@ -14,6 +14,8 @@ import { lossOf, runLocked } from "./run-locked.ts";
 const RETRY_MS_MIN = 50;
 /** Also bounds how late an abort or `close()` is noticed during an outage. */
 const RETRY_MS_MAX = 250;
+/** Outages and overload. */
+const RETRIED_CODES: readonly string[] = ["BACKEND_UNAVAILABLE", "NO_QUORUM", "LIMIT_EXCEEDED"];
 
 /**
  * `locks.lead` as a function, for a wrapper or mock that implements only `Locks`.
@@ -65,7 +67,7 @@ async function retryThroughOutages<Value>(
       return await acquire();
     } catch (error) {
       const code = LockError.is(error) ? error.code : undefined;
-      if (code !== "BACKEND_UNAVAILABLE" && code !== "NO_QUORUM") throw error;
+      if (code === undefined || !RETRIED_CODES.includes(code)) throw error;
     }
     const {
       clock = systemClock,

@@ -19,6 +19,8 @@ import { createTicket } from "./ticket.ts";
 
 /** A shared lock is handed off for at most this long after its grant, so that writers in other processes get a turn. */
 const SHARED_HANDOFF_MS_MAX = 100;
+/** A lease that is not renewed needs its full TTL, so a hand-off may cost it no more than a round trip would. */
+const UNRENEWED_HANDOFF_MS_MAX = 10;
 
 /** The services that the held locks of one `Locks` share. */
 export interface LeaseServices {
@@ -54,6 +56,8 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
   readonly #services: LeaseServices;
   /** The head of a linked list. Most names have one holding, for which a `Set` would be expensive. */
   #first: Holding | undefined;
+  /** Built at the first lookup, and dropped with the last holding. */
+  #byHolderId: Map<string, Holding> | undefined;
   #units = 0;
   #releasingUnits = 0;
   #leaseCount = 0;
@@ -93,10 +97,23 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     return this.#leaseCount > 0;
   }
 
-  find(predicate: (holding: Holding) => boolean): Holding | undefined {
+  /** The newest holding that matches, among the newest `countMax`. */
+  find(
+    predicate: (holding: Holding) => boolean,
+    countMax: number = Number.POSITIVE_INFINITY,
+  ): Holding | undefined {
     let holding = this.#first;
-    while (holding !== undefined && !predicate(holding)) holding = holding.next;
-    return holding;
+    for (let count = 0; holding !== undefined && count < countMax; count += 1) {
+      if (predicate(holding)) return holding;
+      holding = holding.next;
+    }
+    return undefined;
+  }
+
+  withHolderId(holderId: string): Holding | undefined {
+    if (this.#first === undefined) return undefined;
+    this.#byHolderId ??= new Map(this.#holdings().map((holding) => [holding.holderId, holding]));
+    return this.#byHolderId.get(holderId);
   }
 
   /** Starts renewing a grant and opens its first lease. */
@@ -105,6 +122,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     holding.next = this.#first;
     if (this.#first !== undefined) this.#first.previous = holding;
     this.#first = holding;
+    this.#byHolderId?.set(holding.holderId, holding);
     this.#units += unitsOf(holding.share);
     this.#services.renewer.add(holding);
     return this.#openLease(holding, localIndex, caller);
@@ -113,12 +131,13 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
   /** Takes over a detached lock. The backend has just confirmed it, so conflicting local locks must be stale. */
   adopt(holding: Holding, localIndex: number, minHoldMs: number | undefined): HeldLease {
     const { name: lockName, holderId, share } = holding;
-    if (this.find((other) => other.holderId === holderId)) {
+    if (this.withHolderId(holderId) !== undefined) {
       const message = `the ticket for lock ${JSON.stringify(lockName)} has already been adopted`;
       throw new LockError("LEASE_LOST", message, { lockName, why: "adopted already" });
     }
     holding.isAdopted = true;
-    const stale = this.#holdings().filter((other) => !share || !other.share);
+    const hasConflict = share === undefined || this.#first?.share === undefined;
+    const stale = hasConflict ? this.#holdings() : [];
     const settings = {
       ...this.settings.defaults,
       minHoldMs,
@@ -141,6 +160,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     const nowMs = elapsed.nowWatchfulMs();
     if (minHoldUntilMs !== undefined && nowMs < minHoldUntilMs) return false;
     const ageMs = nowMs - holding.acceptedAtMs;
+    if (!holding.renewable && ageMs > Math.min(UNRENEWED_HANDOFF_MS_MAX, ttlMs / 100)) return false;
     if (ageMs >= localHandoffMaxMs || (share && ageMs >= SHARED_HANDOFF_MS_MAX)) return false;
     return holding.deadlineMs - nowMs >= Math.min(ttlMs, validMs) / 2;
   }
@@ -315,6 +335,8 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     if (next !== undefined) next.previous = previous;
     holding.previous = undefined;
     holding.next = undefined;
+    if (this.#first === undefined) this.#byHolderId = undefined;
+    else this.#byHolderId?.delete(holding.holderId);
     this.#units -= unitsOf(holding.share);
     this.#closeLease(holding);
   }

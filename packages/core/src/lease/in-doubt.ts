@@ -1,6 +1,6 @@
 import type { CallTrace } from "../call-trace.ts";
 import { events } from "../events.ts";
-import { LockError } from "../lock-error.ts";
+import { LockError, type LockErrorCode } from "../lock-error.ts";
 import type { LockProvider, ReleaseOutcome, ReleaseRequest } from "../provider/provider.ts";
 import type { Settings } from "../settings.ts";
 import { Backoff } from "../time/backoff.ts";
@@ -172,9 +172,13 @@ export class InDoubt {
 }
 
 /** The error for an acquire that would exceed `limits.inDoubtMax`. */
-export function inDoubtLimit(settings: Settings, name: string): LockError {
+export function inDoubtLimit(
+  settings: Settings,
+  name: string,
+  code: LockErrorCode = "LIMIT_EXCEEDED",
+): LockError {
   return new LockError(
-    "LIMIT_EXCEEDED",
+    code,
     `lock ${JSON.stringify(name)} was not acquired: ${settings.limits.inDoubtMax} earlier requests still have an unknown outcome; ` +
       "check the backend or raise limits.inDoubtMax",
     { lockName: name },

@@ -29,6 +29,7 @@ export class Renewer {
   #timer: Timer | undefined;
   /** When the timer fires. Infinite if no timer is set. */
   #timerAtMs: number = Number.POSITIVE_INFINITY;
+  #keepsProcessAlive = false;
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -88,6 +89,14 @@ export class Renewer {
     this.lose(holding, why);
   }
 
+  /** Set while a caller waits for a lock of this process. It has no request then, and depends on the expiry timer. */
+  keepProcessAlive(isKept: boolean): void {
+    if (isKept === this.#keepsProcessAlive) return;
+    this.#keepsProcessAlive = isKept;
+    if (this.#timerAtMs === Number.POSITIVE_INFINITY || this.#timer?.keepAlive?.(isKept)) return;
+    this.#arm(this.#timerAtMs);
+  }
+
   /** Cancels the timer. All holdings must have been removed. */
   stop(): void {
     this.#timer?.cancel();
@@ -104,8 +113,7 @@ export class Renewer {
   }
 
   /**
-   * The timer stays set when the heap empties. It does not keep the process alive, and an empty tick is cheaper than
-   * setting and cancelling a timer for every lease.
+   * The timer stays set when the heap empties. An empty tick is cheaper than setting and cancelling a timer for every lease.
    */
   #arm(atMs: number): void {
     const { clock, elapsed } = this.#settings;
@@ -113,7 +121,7 @@ export class Renewer {
     this.#timerAtMs = atMs;
     const delayMs = Math.max(0, Math.ceil(atMs - elapsed.nowMs()));
     this.#timer = withoutAsyncContext(() =>
-      clock.setTimer(delayMs, () => this.#tick(), { ref: false }),
+      clock.setTimer(delayMs, () => this.#tick(), { ref: this.#keepsProcessAlive }),
     );
   }
 

@@ -19,6 +19,10 @@ export interface AcquireLoopOwner {
   isContended: boolean;
   /** The waiter whose options the loop's next request uses, or undefined if the loop is no longer needed. */
   waiterFor(loop: AcquireLoop): Waiter | undefined;
+  /** False if the next request must be a single attempt. */
+  mayJoinQueue(isRetry: boolean): boolean;
+  /** Returns an error if another lease would exceed `limits.leasesMax`. */
+  leaseLimitError(): LockError | undefined;
   /** Returns false if no waiter can use the grant. */
   onGrant(holding: Holding): boolean;
   onRefusal(refusal: Refusal, share: Share | undefined): void;
@@ -51,6 +55,11 @@ export class AcquireLoop {
 
   get isInFlight(): boolean {
     return this.#state === "attempting" || this.#state === "queued";
+  }
+
+  /** True in the backend's queue, until the request is cancelled. */
+  get isQueued(): boolean {
+    return this.#state === "queued" && this.#controller?.signal.aborted === false;
   }
 
   /** True in the backend's queue and between retries. */
@@ -133,17 +142,23 @@ export class AcquireLoop {
         this.cancel();
         break;
       }
-      result = await new Promise<Result>((resolve) => this.#send(waiter, resolve));
+      const error = owner.leaseLimitError();
+      if (error !== undefined) {
+        this.share = waiter.settings.share;
+        owner.onFault(error, this.share);
+      }
+      result = error ? "fault" : await new Promise((resolve) => this.#send(waiter, resolve));
     }
     // End the loop without awaiting anything first, because the new holder may release in the next microtask.
     this.#end();
   }
 
-  /** Waits until a retry is worthwhile. The first refusal needs no delay if the backend has a queue. */
+  /** Waits until a retry is worthwhile. If the backend has a queue, the first refusal needs no delay, nor does the first after an outage. */
   async #prepareRetry(result: Exclude<Result, Holding>): Promise<void> {
     if (result === "cancelled") return;
     const owner = this.#owner;
     const refusal = result === "fault" ? undefined : result;
+    const isRecovery = refusal?.why === "held" && !owner.mayJoinQueue(true);
     if (refusal !== undefined) owner.onRefusal(refusal, this.share);
     owner.dispatch();
     const waiter = owner.waiterFor(this);
@@ -156,7 +171,7 @@ export class AcquireLoop {
     const isFirst = this.#backoff === undefined;
     this.#backoff ??= new Backoff(settings.backoffMsMin, settings.backoffMsMax, settings.random);
     if (isFirst) this.#watch();
-    if (isFirst && refusal !== undefined && acquirer.canEnqueue) return;
+    if (refusal !== undefined && acquirer.canEnqueue && (isFirst || isRecovery)) return;
     await this.#sleep(this.#backoff.nextMs(refusal?.retryAfterMs));
   }
 
@@ -172,7 +187,7 @@ export class AcquireLoop {
     if (!isSameShare(settings.share, this.share)) this.cancel();
     this.share = settings.share;
     const isRetry = this.#backoff !== undefined;
-    const join = (isRetry || owner.isContended) && kind === "wait" && acquirer.canEnqueue;
+    const join = kind === "wait" && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
     const signal = join || isCancellable ? this.#signal() : undefined;
     this.#state = join ? "queued" : "attempting";
     const settle = (result: Result): void => {
@@ -187,7 +202,7 @@ export class AcquireLoop {
       if (!isCancelled) owner.onFault(error, settings.share);
       settle(isCancelled ? "cancelled" : "fault");
     };
-    acquirer.send(name, settings, { join, signal, settle, fail });
+    acquirer.send(name, settings, { join, isWait: kind === "wait", signal, settle, fail });
   }
 
   /** All requests of a wait share one signal, so that the provider can keep state between them. */
@@ -223,7 +238,8 @@ export class AcquireLoop {
   #sleep(delayMs: number): Promise<void> {
     this.#state = "sleeping";
     return new Promise((resolve) => {
-      const timer = this.#owner.settings.clock.setTimer(delayMs, () => this.#wakeUp?.());
+      const { clock } = this.#owner.settings;
+      const timer = withoutAsyncContext(() => clock.setTimer(delayMs, () => this.#wakeUp?.()));
       this.#wakeUp = () => {
         this.#state = "idle";
         this.#wakeUp = undefined;

@@ -25,6 +25,8 @@ type AttemptResult = Holding | Refusal;
 /** How to send one request, and the callbacks for its result. */
 interface Attempt {
   readonly join: boolean;
+  /** True if the caller waits through outages. */
+  readonly isWait: boolean;
   readonly signal: AbortSignal | undefined;
   readonly settle: (answer: AttemptResult) => void;
   readonly fail: (error: LockError) => void;
@@ -84,7 +86,8 @@ export class Acquirer {
    * Sends one attempt with a new holder ID, or joins the backend's queue. It uses callbacks because every additional
    * promise measurably slows an uncontended acquire.
    */
-  send(name: string, settings: AcquireSettings, { join, signal, settle, fail }: Attempt): void {
+  send(name: string, settings: AcquireSettings, attempt: Attempt): void {
+    const { join, signal, settle, fail } = attempt;
     const { provider, elapsed } = this.#settings;
     const sent = this.#prepare(name, settings, signal);
     const { request } = sent;
@@ -99,7 +102,9 @@ export class Acquirer {
       settle(answer);
     };
     if (this.#isFull) {
-      Promise.reject(inDoubtLimit(this.#settings, name)).catch(fail);
+      // Cleanups accumulate only while the backend does not respond, so a wait treats the limit as an outage.
+      const code = attempt.isWait ? "BACKEND_UNAVAILABLE" : "LIMIT_EXCEEDED";
+      Promise.reject(inDoubtLimit(this.#settings, name, code)).catch(fail);
       return;
     }
     const reply = this.#call(

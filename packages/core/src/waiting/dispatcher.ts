@@ -8,6 +8,7 @@ import { fitsBeside, isReadLock, isSameShare, unitsOf } from "../share-options.t
 import { eventLoopTurn } from "../time/event-loop.ts";
 import { AcquireLoop, type AcquireLoopOwner } from "./acquire-loop.ts";
 import type { Acquirer } from "./acquirer.ts";
+import { Overtaking } from "./overtaking.ts";
 import { isFulfilled } from "./speculation.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
 import type { Waiter } from "./waiter.ts";
@@ -36,14 +37,16 @@ export interface DispatcherOwner {
   /** Units that other dispatchers of the name have requested and that take precedence. */
   unitsAheadOf(dispatcher: Dispatcher): number;
   onDispatcherIdle(dispatcher: Dispatcher): void;
+  onDispatcherStalled(dispatcher: Dispatcher): void;
 }
 
 /**
  * Keeps one backend request running for each waiter that could be granted now, and applies the responses to the queue.
  *
  * Eligible waiters are consecutive waiters at the head of the queue that request the same kind of lock and are
- * compatible with the locks that this process holds. Any grant goes to the first waiter. This preserves FIFO order, and
- * the other waiters keep their position in the backend's queue if a waiter times out.
+ * compatible with the locks that this process holds. A grant goes to the first waiter. This preserves FIFO order, and
+ * the other waiters keep their position in the backend's queue if a waiter times out. {@link Overtaking} handles the
+ * grants that the first waiter cannot use.
  */
 export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   readonly line: WaitLine = new WaitLine(this);
@@ -55,7 +58,10 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   #lastResult: "held" | "fault" | undefined;
   #errorContext: LockErrorOptions = NO_CONTEXT;
   #responseCount = 0;
+  /** True from a transient fault until the backend's next response. */
   #hadFaults = false;
+  /** Defined from when a waiter times out or aborts until the first waiter is served or the queue is empty. */
+  #overtaking: Overtaking | undefined;
   #isDispatching = false;
   #isPaused = false;
   #onStopped: (() => void) | undefined;
@@ -80,6 +86,11 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     return this.line.size > 0 || this.#loops.length > 0;
   }
 
+  /** True if there are waiters but no request, because this process holds the lock or is releasing it. */
+  get isStalled(): boolean {
+    return this.line.size > 0 && this.#loops.length === 0 && !this.#isPaused;
+  }
+
   /** True if the first waiter is known to be waiting for a holder, in this process or another. */
   get isBlocked(): boolean {
     const { head } = this.line;
@@ -89,6 +100,12 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
 
   get isWaitingOnBackend(): boolean {
     return this.#loops[0]?.isWaiting === true;
+  }
+
+  /** True if a request in the backend's queue would have no waiter left after the first one is served locally. */
+  get hasRequestForEachWaiter(): boolean {
+    const position = this.#loops.findLastIndex((loop) => loop.isQueued);
+    return position >= 0 && this.#sameAsHeadAt(position + 1) === undefined;
   }
 
   /** Starts and cancels requests to match the queue. Call it after any change to the waiters or the held locks. */
@@ -107,7 +124,9 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       loop.start(next, afterRelease && !isReadLock(next.settings.share));
     }
     this.#isDispatching = false;
+    if (this.#overtaking !== undefined) this.#updateOvertaking(this.#overtaking);
     if (!this.isBusy) this.#owner.onDispatcherIdle(this);
+    else if (this.isStalled) this.#owner.onDispatcherStalled(this);
   }
 
   /** Whether the attempt in flight grants the lock to the only waiter. Undefined if that waiter is in any other state. */
@@ -136,7 +155,27 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
 
   onWaiterLeft(): void {
     if (this.line.size === 0) for (const loop of this.#loops) loop.cancel();
+    else this.#overtaking ??= new Overtaking(this.line, this.settings.clock, () => this.dispatch());
     this.dispatch();
+  }
+
+  /** Restores strict FIFO order, after the first waiter was served. */
+  resetOvertaking(): void {
+    this.#overtaking?.stop();
+    this.#overtaking = undefined;
+  }
+
+  /**
+   * After a fault, a single attempt comes first. The backend's queue sends no response until the grant, so the end of
+   * the outage would go unnoticed.
+   */
+  mayJoinQueue(isRetry: boolean): boolean {
+    if (this.#hadFaults) return false;
+    return isRetry || this.isContended || this.#overtaking?.prefersNewest === true;
+  }
+
+  leaseLimitError(): LockError | undefined {
+    return this.#owner.services.leaseLimitError(this.name);
   }
 
   responseMark(share: Share | undefined): number {
@@ -159,16 +198,18 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   }
 
   onGrant(holding: Holding): boolean {
+    const error = this.leaseLimitError();
+    if (error !== undefined) this.#onLimit(error, holding.share);
     this.#recordResponse(undefined, NO_CONTEXT);
     const head = this.line.first();
-    if (head === undefined || !head.accepts(holding)) return false;
+    if (head === undefined || error !== undefined) return false;
     // The backend may have dropped a lock whose holder in this process has not been notified yet.
     if (this.#isHeldLocally(holding.share)) return false;
-    const { held, services } = this.#owner;
-    const error = services.leaseLimitError(this.name);
-    if (error === undefined) this.line.serve(head, held.add(holding, 0, head));
-    else this.line.reject(head, error);
-    return error === undefined;
+    const waiter = head.accepts(holding) ? head : this.#overtaking?.recipientOf(holding, head);
+    if (waiter === undefined) return false;
+    if (waiter === head) this.resetOvertaking();
+    this.line.serve(waiter, this.#owner.held.add(holding, 0, waiter));
+    return true;
   }
 
   onRefusal({ why, votes, outcome }: Refusal, share: Share | undefined): void {
@@ -180,8 +221,11 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       return;
     }
     const head = this.line.first();
-    // Ignore the refusal if its waiter has left and the first waiter now requests a different mode.
-    if (head !== undefined && !isSameShare(head.settings.share, share)) return;
+    if (head !== undefined && !isSameShare(head.settings.share, share)) {
+      // The refusal shows only that the backend is reachable, because the first waiter requests a different mode.
+      this.#endOutage();
+      return;
+    }
     this.#recordResponse("held", { ...(votes && { votes }), ...(outcome && { outcome }) });
     if (head !== undefined) this.line.deny(head);
   }
@@ -191,6 +235,10 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     const { line } = this;
     this.#lastResult = "fault";
     this.#errorContext = { cause: error, votes: error.votes, outcome: error.outcome };
+    if (error.code === "LIMIT_EXCEEDED") {
+      this.#onLimit(error, share);
+      return;
+    }
     if (error.code !== "BACKEND_UNAVAILABLE" && error.code !== "NO_QUORUM") {
       line.rejectEach(({ settings }) =>
         isSameShare(settings.share, share) ? copyOf(error) : undefined,
@@ -199,6 +247,8 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     }
     const head = line.first();
     if (head !== undefined && head.kind !== "wait") line.reject(head, error);
+    // The oldest request is still in the backend's queue. If this is an outage, that request fails too.
+    if (this.#loops[0]?.isQueued) return;
     const nowMs = this.settings.elapsed.nowMs();
     this.#hadFaults = true;
     line.rejectEach((waiter) => {
@@ -218,6 +268,22 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       this.#onStopped?.();
     }
     this.dispatch();
+  }
+
+  #updateOvertaking(overtaking: Overtaking): void {
+    const [{ head }, [loop]] = [this.line, this.#loops];
+    if (head === undefined) this.resetOvertaking();
+    else if (loop !== undefined && overtaking.prefersNewest)
+      overtaking.limitBlocking(head, loop.share);
+  }
+
+  /** A limit rejects the calls that have not had to wait, as it does when they start. The other waiters retry. */
+  #onLimit(error: LockError, share: Share | undefined): void {
+    this.line.rejectEach((waiter) => {
+      const hasWaited = this.isKnownHeld(waiter) || waiter.unavailableSinceMs !== undefined;
+      if (waiter.kind === "wait" && hasWaited) return undefined;
+      return isSameShare(waiter.settings.share, share) ? copyOf(error) : undefined;
+    });
   }
 
   /**
@@ -257,9 +323,19 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     // A request that overtook a pending release would be refused because of this process's own lock.
     const taken = held.units + held.releasingUnits + this.#owner.unitsAheadOf(this);
     if (!fitsBeside(share, taken + position * unitsOf(share))) return undefined;
-    let waiter: Waiter | undefined = head;
-    for (let index = 0; index < position; index += 1) {
-      waiter = waiter.next;
+    if (!this.#overtaking?.prefersNewest) return this.#sameAsHeadAt(position);
+    if (position > 0) return undefined;
+    const { tail = head } = this.line;
+    const isEligible = tail.kind === "wait" && fitsBeside(tail.settings.share, taken);
+    return isEligible ? tail : head;
+  }
+
+  /** The waiter at this position, if it and all waiters before it request the same lock. */
+  #sameAsHeadAt(position: number): Waiter | undefined {
+    const { head } = this.line;
+    let waiter = head;
+    for (let index = 0; index < position && head !== undefined; index += 1) {
+      waiter = waiter?.next;
       if (waiter === undefined || !waiter.accepts(head.settings)) return undefined;
     }
     return waiter;
@@ -281,18 +357,24 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     while (neededCount > 0 && this.#eligibleAt(neededCount - 1) === undefined) neededCount -= 1;
     const share = this.line.head?.settings.share;
     for (const [position, loop] of loops.entries()) {
-      const isNeeded = position < neededCount && isSameShare(loop.share, share);
-      if (isNeeded || !loop.isWaiting) continue;
+      if (!loop.isWaiting) continue;
+      const isUsable = isSameShare(loop.share, share) || this.#overtaking?.prefersNewest;
+      if (position < neededCount && isUsable) continue;
+      if (position === 0 && neededCount > 0 && loop.isQueued) this.#overtaking?.onTurnLost();
       loop.cancel();
       if (position === 0) this.#lastResult = undefined;
     }
   }
 
-  /** The backend has responded, so `unavailableMs` starts again for every waiter. */
   #recordResponse(result: "held" | undefined, errorContext: LockErrorOptions): void {
     this.#responseCount += 1;
     this.#lastResult = result;
     this.#errorContext = errorContext;
+    this.#endOutage();
+  }
+
+  /** The backend has responded, so `unavailableMs` starts again for every waiter. */
+  #endOutage(): void {
     if (!this.#hadFaults) return;
     this.#hadFaults = false;
     for (let waiter = this.line.head; waiter !== undefined; waiter = waiter.next) {

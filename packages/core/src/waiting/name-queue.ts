@@ -29,6 +29,8 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
    * {@link wouldWait} admits them only if they take no capacity from a queued waiter.
    */
   #attempts: Set<Dispatcher> | undefined;
+  /** The attempts that cannot send their request before a release has been confirmed, oldest first. */
+  #stalledAttempts: Set<Dispatcher> | undefined;
   #waiterCount = 0;
   #waitingUnits = 0;
 
@@ -48,9 +50,10 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
     return this.held.isBusy || this.#waiting.isBusy || this.#attempts !== undefined;
   }
 
-  /** True if a queued waiter cannot be served before the given units are released. */
-  hasWaiterBlockedBy(units: number): boolean {
-    return this.#waiting.line.some(({ settings }) => !fitsBeside(settings.share, units));
+  /** True if one of the first `countMax` waiters cannot be served before the given units are released. */
+  hasWaiterBlockedBy(units: number, countMax: number): boolean {
+    const { line } = this.#waiting;
+    return line.find(({ settings }) => !fitsBeside(settings.share, units), countMax) !== undefined;
   }
 
   /** True if holders or waiters in this process rule out an immediate grant. */
@@ -100,6 +103,7 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
 
   onDispatcherIdle(dispatcher: Dispatcher): void {
     if (this.#attempts?.delete(dispatcher)) {
+      this.#stalledAttempts?.delete(dispatcher);
       if (this.#attempts.size === 0) this.#attempts = undefined;
       this.#waiting.dispatch();
     } else if (!this.isBusy) {
@@ -107,11 +111,18 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
     }
   }
 
+  onDispatcherStalled(dispatcher: Dispatcher): void {
+    if (dispatcher === this.#waiting) {
+      this.services.renewer.keepProcessAlive(true);
+    } else {
+      this.#stalledAttempts ??= new Set();
+      this.#stalledAttempts.add(dispatcher);
+    }
+  }
+
   onCapacityChange(afterRelease: boolean): void {
     if (afterRelease) this.services.acquirer.foreignTurns?.onRelease(this.name);
-    if (this.#attempts !== undefined) {
-      for (const attempt of this.#attempts) attempt.dispatch();
-    }
+    if (this.#stalledAttempts !== undefined) this.#resumeAttempts(this.#stalledAttempts);
     this.#waiting.dispatch(afterRelease);
   }
 
@@ -121,9 +132,21 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
     if (next === undefined || next.kind !== "wait" || !next.accepts(holding)) return false;
     // A reader that is waiting on the backend must be behind a writer. A hand-off would overtake that writer.
     if (isReadLock(holding.share) && waiting.isWaitingOnBackend) return false;
+    // The request would have to be cancelled, which leaves an unknown outcome to clean up.
+    if (waiting.hasRequestForEachWaiter) return false;
     if (!this.held.mayHandOff(holding, localIndex)) return false;
+    waiting.resetOvertaking();
     waiting.line.serve(next, this.held.handOver(holding, localIndex, next));
     if (holding.share !== undefined) waiting.dispatch();
     return true;
+  }
+
+  /** Stops at the first attempt that stays stalled, because the release that it waits for calls this again. */
+  #resumeAttempts(stalled: Set<Dispatcher>): void {
+    for (const attempt of stalled) {
+      attempt.dispatch();
+      if (attempt.isStalled) return;
+      stalled.delete(attempt);
+    }
   }
 }

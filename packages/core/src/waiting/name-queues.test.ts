@@ -70,3 +70,16 @@ test("waiters are counted across all names", async () => {
   expect([queue?.isBusy, queue?.waiterCount, queues.all()]).toEqual([false, 0, []]);
   queues.renewer.stop();
 });
+
+test("the queues of a burst are evicted when they become idle", async () => {
+  const { queues, settings } = made();
+  const names = Array.from({ length: 10_000 }, (_, index) => `${index}`);
+  const leases = await Promise.all(
+    names.map((name) => queues.open(name).join("wait", settings.defaults)),
+  );
+  for (const lease of leases.slice(10)) await lease?.release();
+  expect(knownCount(queues, 10_000)).toBeLessThanOrEqual(1_024);
+  expect(queues.all()).toHaveLength(10);
+  for (const { held } of queues.all()) held.releaseAll();
+  queues.renewer.stop();
+});

@@ -23,6 +23,9 @@ export class NameQueues implements QueueServices {
   /** With a provider that gives no mutual exclusion, every call has its own queue. */
   readonly #perCall: Set<NameQueue> | undefined;
   #sweepAt = NAMES_KEPT_MIN;
+  /** How often a queue has become idle since the last sweep. */
+  #idleCount = 0;
+  #isSweepDue = false;
   #waiterCount = 0;
 
   constructor(settings: Settings) {
@@ -73,16 +76,25 @@ export class NameQueues implements QueueServices {
 
   countWaiter(change: 1 | -1): void {
     this.#waiterCount += change;
+    if (this.#waiterCount === 0) this.renewer.keepProcessAlive(false);
     if (change === 1) this.settings.activity.begin();
     else this.settings.activity.end();
   }
 
   onIdle(queue: NameQueue): void {
     this.#perCall?.delete(queue);
+    if (this.#byName.size <= NAMES_KEPT_MIN || this.#isSweepDue) return;
+    this.#idleCount += 1;
+    if (this.#idleCount < this.#byName.size / 2) return;
+    this.#isSweepDue = true;
+    // A call on the stack may have found an idle queue that it is about to join.
+    void Promise.resolve().then(() => this.#sweep());
   }
 
-  /** Removes idle queues. The next sweep happens when the map has doubled, so the cost is amortized. */
+  /** Removes idle queues. The next sweep happens when the map has doubled or half of it may be idle, so the cost is amortized. */
   #sweep(): void {
+    this.#idleCount = 0;
+    this.#isSweepDue = false;
     for (const [name, queue] of this.#byName) if (!queue.isBusy) this.#byName.delete(name);
     this.#sweepAt = Math.max(NAMES_KEPT_MIN, 2 * this.#byName.size);
   }

@@ -1,5 +1,6 @@
 import { framesOf } from "../lease/context.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
+import type { Holding } from "../lease/holding.ts";
 import { NestedLease } from "../lease/nested-lease.ts";
 import { LockError } from "../lock-error.ts";
 import type { Share } from "../provider/provider.ts";
@@ -8,6 +9,8 @@ import { fitsBeside, unitsOf } from "../share-options.ts";
 import type { NameQueue } from "./name-queue.ts";
 
 const WARNING_COUNT_MAX = 1_000;
+/** The search for a possible deadlock covers this many holders and waiters, so that its cost per call is constant. */
+const CHECKED_COUNT_MAX = 64;
 const warnedNames = new Set<string>();
 
 /** The latest `once` that ran under each outer lease. */
@@ -58,10 +61,14 @@ export function warnOfSelfWait(
   const lock = `lock ${JSON.stringify(name)}`;
   if (waitsForOwnContext(queue, share)) {
     warn(name, `${lock} was requested inside the callback that holds it`);
-  } else if (isReentrant && held.find((each) => each.leaseRef?.lease?.hasPlainCallback === true)) {
+  } else if (isReentrant && held.find(hasPlainCallback, CHECKED_COUNT_MAX)) {
     // The holder's context may be untracked, so it is unknown whether this call is inside its callback.
     warn(name, `a reentrant call is waiting for ${lock}, which a non-reentrant callback holds`);
   }
+}
+
+function hasPlainCallback({ leaseRef }: Holding): boolean {
+  return leaseRef?.lease?.hasPlainCallback === true;
 }
 
 function waitsForOwnContext(queue: NameQueue, share: Share | undefined): boolean {
@@ -70,7 +77,9 @@ function waitsForOwnContext(queue: NameQueue, share: Share | undefined): boolean
     .map(({ lease }) => lease);
   let units = 0;
   for (const { holding } of new Set(leases)) units += unitsOf(holding.share);
-  return units > 0 && (!fitsBeside(share, units) || queue.hasWaiterBlockedBy(units));
+  return (
+    units > 0 && (!fitsBeside(share, units) || queue.hasWaiterBlockedBy(units, CHECKED_COUNT_MAX))
+  );
 }
 
 function warn(name: string, message: string): void {

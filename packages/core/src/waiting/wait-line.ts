@@ -52,11 +52,18 @@ export class WaitLine {
     return this.#head;
   }
 
-  some(predicate: (waiter: Waiter) => boolean): boolean {
-    for (let waiter = this.#head; waiter !== undefined; waiter = waiter.next) {
-      if (predicate(waiter)) return true;
+  get tail(): Waiter | undefined {
+    return this.#tail;
+  }
+
+  /** The first waiter that matches, among the first `countMax`. */
+  find(predicate: (waiter: Waiter) => boolean, countMax: number = this.#size): Waiter | undefined {
+    let waiter = this.#head;
+    for (let count = 0; waiter !== undefined && count < countMax; count += 1) {
+      if (predicate(waiter)) return waiter;
+      waiter = waiter.next;
     }
-    return false;
+    return undefined;
   }
 
   add(kind: WaiterKind, settings: AcquireSettings, callSite: CallSite | undefined): Waiter {

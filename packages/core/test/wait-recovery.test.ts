@@ -1,0 +1,125 @@
+import { describe, expect, test } from "vitest";
+import {
+  createLocks,
+  type EnqueueRequest,
+  LockError,
+  type LocksOptions,
+  lead,
+} from "../src/index.ts";
+import { faultyProvider, refusedConnection, settled, unknownFault } from "./faulty-provider.ts";
+
+/** A provider with a queue. An outage fails the queued requests and all new ones. */
+function setUp(options: Partial<LocksOptions> = {}) {
+  const faulty = faultyProvider();
+  const { clock, faults, inner } = faulty;
+  const queued: (() => void)[] = [];
+  const enqueue = (request: EnqueueRequest) =>
+    new Promise<never>((resolve, reject) => {
+      if (faults.acquire !== undefined) return reject(refusedConnection());
+      queued.push(() => reject(unknownFault()));
+      inner.enqueue?.(request).then((answer) => resolve(answer as never), reject);
+    });
+  const provider = { ...faulty, capabilities: inner.capabilities, enqueue };
+  const outage = async (lengthMs: number) => {
+    faults.acquire = () => Promise.reject(refusedConnection());
+    for (const fail of queued.splice(0)) fail();
+    await clock.advance(lengthMs);
+    delete faults.acquire;
+  };
+  const [locks, other] = [createLocks({ provider, ...options }), createLocks({ provider: inner })];
+  return { clock, faults, queued, outage, locks, other };
+}
+
+describe("a waiter in the backend's queue", () => {
+  test("outlasts two outages that are each shorter than unavailableMs", async () => {
+    const { clock, outage, locks, other } = setUp({ unavailableMs: 1_000 });
+    const held = await other.acquire("a");
+    const waiting = settled(locks.acquire("a"));
+    await clock.advance(10);
+    await outage(800);
+    await clock.advance(2_000);
+    const impatient = settled(locks.acquire("a", { waitMs: 100 }));
+    await clock.advance(100);
+    await outage(800);
+    await held.release();
+    await clock.advance(200);
+    expect((await impatient).error?.code).toBe("WAIT_TIMEOUT");
+    expect((await waiting).error).toBeUndefined();
+  });
+
+  test("fails after one outage that lasts for unavailableMs", async () => {
+    const { clock, outage, locks, other } = setUp({ unavailableMs: 1_000 });
+    await other.acquire("a");
+    const waiting = settled(locks.acquire("a"));
+    await clock.advance(10);
+    await outage(1_200);
+    expect((await waiting).error?.code).toBe("BACKEND_UNAVAILABLE");
+  });
+
+  test("does not count the failure of another reader's request as the start of an outage", async () => {
+    const { clock, queued, outage, locks, other } = setUp({ unavailableMs: 1_000 });
+    const held = await other.acquire("a");
+    const readers = [1, 2].map(() => settled(locks.acquire("a", { shared: true })));
+    await clock.advance(10);
+    queued.pop()?.();
+    await clock.advance(2_000);
+    await outage(500);
+    await held.release();
+    await clock.advance(200);
+    expect((await Promise.all(readers)).map(({ error }) => error)).toEqual([undefined, undefined]);
+  });
+});
+
+describe("G-12 a limit", () => {
+  test("on cleanups does not end a wait", async () => {
+    const { clock, faults, outage, locks, other } = setUp({ limits: { inDoubtMax: 1 } });
+    const held = await other.acquire("a");
+    const waiting = settled(locks.acquire("a"));
+    await clock.advance(10);
+    faults.release = () => "unknown";
+    await outage(2_000);
+    delete faults.release;
+    await held.release();
+    await clock.advance(1_500);
+    expect((await waiting).error).toBeUndefined();
+  });
+
+  test("on leases delays a waiter until a lease is released", async () => {
+    const { clock, locks, other } = setUp({ limits: { leasesMax: 1 } });
+    const held = await other.acquire("a");
+    const waiting = settled(locks.acquire("a"));
+    await clock.advance(10);
+    const last = await locks.acquire("b");
+    await held.release();
+    await clock.advance(30_000);
+    expect((await other.inspect("a")).held).toBe(false);
+    await last.release();
+    await clock.advance(200);
+    expect((await waiting).error).toBeUndefined();
+  });
+
+  test("of the backend rejects a new call, but not a call that is waiting", async () => {
+    const provider = faultyProvider();
+    const locks = createLocks({ provider });
+    const held = await createLocks({ provider: provider.inner }).acquire("a");
+    const waiting = settled(locks.acquire("a"));
+    await provider.clock.advance(10);
+    provider.faults.acquire = () => Promise.reject(new LockError("LIMIT_EXCEEDED", "full"));
+    expect((await settled(locks.acquire("b"))).error?.code).toBe("LIMIT_EXCEEDED");
+    await provider.clock.advance(500);
+    delete provider.faults.acquire;
+    await held.release();
+    await provider.clock.advance(200);
+    expect((await waiting).error).toBeUndefined();
+  });
+
+  test("does not end lead", async () => {
+    const { clock, locks } = setUp({ limits: { leasesMax: 1 } });
+    const last = await locks.acquire("b");
+    const leading = settled(lead(locks, "a", () => "led"));
+    await clock.advance(1_000);
+    await last.release();
+    await clock.advance(300);
+    expect(await leading).toEqual({ value: "led" });
+  });
+});
