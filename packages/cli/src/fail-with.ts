@@ -4,7 +4,6 @@ import type { CommandLine } from "./command-line/parse-command-line.ts";
 import { asUsageError } from "./command-line/restate-error.ts";
 import { EXIT } from "./exit-code.ts";
 import { printNotice } from "./notice.ts";
-import { serversOf } from "./open-locks.ts";
 import { textLines } from "./print.ts";
 import { UsageError } from "./usage-error.ts";
 
@@ -14,6 +13,14 @@ interface Report {
   /** A `holdfast` command that helps to diagnose the error. */
   readonly suggest?: readonly [command: string, purpose: string];
   readonly hint?: string | undefined;
+}
+
+interface Invocation {
+  /** Undefined if the arguments could not be parsed. */
+  readonly commandLine: CommandLine | undefined;
+  /** The addresses of the backend, if it was opened. */
+  readonly servers: readonly string[];
+  readonly isDebugging: boolean;
 }
 
 const BY_CODE: Readonly<Record<LockErrorCode, Report>> = {
@@ -35,10 +42,7 @@ const BY_CODE: Readonly<Record<LockErrorCode, Report>> = {
 /** Prints an error as one line and a hint, plus the stack with `--debug`. Returns the exit code. */
 export function failWith(
   thrown: unknown,
-  {
-    commandLine,
-    isDebugging,
-  }: { readonly commandLine: CommandLine | undefined; readonly isDebugging: boolean },
+  { commandLine, servers, isDebugging }: Invocation,
 ): number {
   const original = isUnanswered(thrown) ? thrown.cause : thrown;
   const error = (commandLine && asUsageError(original, commandLine)) ?? original;
@@ -48,9 +52,9 @@ export function failWith(
   else {
     const [command, purpose] = suggest;
     const isCurrent = commandLine.spec.name === command;
-    const servers = exitCode === EXIT.unavailable ? serverList(error, commandLine) : "";
+    const involved = exitCode === EXIT.unavailable ? serverList(error, servers) : "";
     printNotice(
-      `${message}${servers}`,
+      `${message}${involved}`,
       isCurrent ? undefined : `${commandText(command, commandLine)} ${purpose}`,
     );
   }
@@ -74,10 +78,10 @@ function reportOf(error: unknown): Report {
 }
 
 /** Lists the servers involved in a failure, without repeating addresses that the message shows. */
-function serverList(error: unknown, { flags }: CommandLine): string {
+function serverList(error: unknown, configured: readonly string[]): string {
   const { message, votes } = error as LockError;
   const failed = votes === undefined ? failedAddress(error) : undefined;
-  const servers = failed === undefined ? serversOf(flags) : [failed];
+  const servers = failed === undefined ? configured : [failed];
   const involved = servers.length > 0 ? servers : (votes ?? []).map(({ member }) => member);
   const unlisted = involved.filter((server) => !message.includes(server));
   return unlisted.length === 0 ? "" : ` (${unlisted.join(", ")})`;

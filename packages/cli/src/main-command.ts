@@ -3,9 +3,10 @@ import { type CommandLine, parseCommandLine } from "./command-line/parse-command
 import { EXIT } from "./exit-code.ts";
 import { failWith } from "./fail-with.ts";
 import { print } from "./print.ts";
+import { SelectedBackend } from "./selected-backend.ts";
 
 /** Runs a parsed command and resolves with its exit code. */
-type Command = (commandLine: CommandLine) => Promise<number>;
+type Command = (commandLine: CommandLine, backend: SelectedBackend) => Promise<number>;
 
 /** Commands are imported on demand to keep startup fast. */
 const LOADERS: Readonly<Record<string, () => Promise<Command>>> = {
@@ -39,6 +40,7 @@ export async function main(args: readonly string[]): Promise<number> {
   process.stdout.on("error", ignoreMissingReader);
   process.stderr.on("error", ignoreMissingReader);
   let commandLine: CommandLine | undefined;
+  let backend: SelectedBackend | undefined;
   try {
     if (VERSION.includes(args[0] ?? "")) return printVersion();
     commandLine = parseCommandLine(args);
@@ -50,9 +52,14 @@ export async function main(args: readonly string[]): Promise<number> {
     if (load === undefined)
       throw new Error(`command ${commandLine.spec.name} has no implementation`);
     const command = await load();
-    return await command(commandLine);
+    backend = new SelectedBackend(commandLine.flags);
+    return await command(commandLine, backend);
   } catch (error) {
-    return failWith(error, { commandLine, isDebugging: args.includes("--debug") });
+    return failWith(error, {
+      commandLine,
+      servers: backend?.servers ?? [],
+      isDebugging: args.includes("--debug"),
+    });
   }
 }
 

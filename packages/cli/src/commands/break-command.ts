@@ -1,12 +1,15 @@
 import { commandText } from "../command-line/command-text.ts";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
-import { openLocks } from "../open-locks.ts";
 import { jsonLine, print, textLines } from "../print.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** `holdfast break`: forcibly releases the lock of the current holder. */
-export async function breakCommand(commandLine: CommandLine): Promise<number> {
+export async function breakCommand(
+  commandLine: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
   const { words, flags } = commandLine;
   const [name = ""] = words;
   if (!flags.has("yes")) {
@@ -15,7 +18,7 @@ export async function breakCommand(commandLine: CommandLine): Promise<number> {
       `${commandText("inspect", commandLine)} shows the current holder`,
     );
   }
-  const locks = await openLocks(flags);
+  const { locks } = await backend.openLocks();
   try {
     const { held, incarnation } = await locks.inspect(name);
     const which = incarnation === undefined ? ({ any: true } as const) : { incarnation };

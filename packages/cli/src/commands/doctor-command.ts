@@ -1,12 +1,15 @@
 import { type Finding, LockError, type LockProvider } from "@holdfast/core";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
-import { openProvider } from "../open-locks.ts";
 import { jsonLine, print, textLines } from "../print.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 
 /** `holdfast doctor`: reports unsafe backend settings and how to fix them. */
-export async function doctorCommand({ flags }: CommandLine): Promise<number> {
-  const { provider } = await openProvider(flags);
+export async function doctorCommand(
+  { flags }: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
+  const { provider } = await backend.openProvider();
   try {
     const findings = await findingsOf(provider);
     const isDangerous = findings.some(({ severity }) => severity === "error");

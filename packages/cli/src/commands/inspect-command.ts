@@ -1,20 +1,23 @@
 import type { LockState } from "@holdfast/core";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
-import { openLocks } from "../open-locks.ts";
 import { jsonLine, print, textLines } from "../print.ts";
 import { SignalRelay } from "../run/signal-relay.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 import { holdersText } from "./lock-table.ts";
 import { identityOf, pause } from "./watch.ts";
 
 const WATCH_INTERVAL_MS = 500;
 
 /** `holdfast inspect`: prints the state of a lock without acquiring it. */
-export async function inspectCommand({ words, flags }: CommandLine): Promise<number> {
+export async function inspectCommand(
+  { words, flags }: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
   const [name = ""] = words;
   const show = flags.has("json") ? (state: LockState) => jsonLine(state) : stateText;
   using signals = new SignalRelay();
-  const locks = await openLocks(flags);
+  const { locks } = await backend.openLocks();
   try {
     let shown: string | undefined;
     do {

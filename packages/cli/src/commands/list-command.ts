@@ -2,9 +2,9 @@ import { type ListedLock, type Locks, listLocks, systemClock } from "@holdfast/c
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
 import { printNotice } from "../notice.ts";
-import { openLocks } from "../open-locks.ts";
 import { jsonLine, print, textLines } from "../print.ts";
 import { SignalRelay } from "../run/signal-relay.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 import { lockTable } from "./lock-table.ts";
 import { identityOf, pause } from "./watch.ts";
 
@@ -14,9 +14,12 @@ type Listing = ReadonlyMap<string, ListedLock>;
 type Printer = (current: Listing, previous?: Listing) => void;
 
 /** `holdfast list`: prints the held locks. */
-export async function listCommand({ words, flags }: CommandLine): Promise<number> {
+export async function listCommand(
+  { words, flags }: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
   const [prefix = ""] = words;
-  await using locks = await openLocks(flags);
+  await using locks = (await backend.openLocks()).locks;
   const list = listing(locks, prefix);
   if (flags.has("watch")) await watch(list, flags.has("json") ? printChanges : printChangedTable);
   else if (flags.has("json")) for await (const lock of list()) print(jsonLine(lock));

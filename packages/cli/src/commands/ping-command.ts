@@ -1,12 +1,15 @@
 import { systemClock } from "@holdfast/core";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
-import { openProvider } from "../open-locks.ts";
 import { jsonLine, print } from "../print.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 
 /** `holdfast ping`: checks that the backend responds and prints the elapsed time. */
-export async function pingCommand({ flags }: CommandLine): Promise<number> {
-  const { provider } = await openProvider(flags);
+export async function pingCommand(
+  { flags }: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
+  const { provider } = await backend.openProvider();
   try {
     const startedAtMs = systemClock.monotonicMs();
     await provider.ping?.();

@@ -2,12 +2,15 @@ import { LockError } from "@holdfast/core";
 import type { LeaseTableProvider } from "@holdfast/core/lease-table";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
-import { openProvider } from "../open-locks.ts";
 import { print } from "../print.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 
 /** `holdfast schema`: prints the statements that create the lock table, without connecting. */
-export async function schemaCommand({ flags }: CommandLine): Promise<number> {
-  const { provider } = await openProvider(flags);
+export async function schemaCommand(
+  _commandLine: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
+  const { provider } = await backend.openProvider();
   try {
     const schema = (provider as Partial<LeaseTableProvider>).schema?.();
     if (schema === undefined) {

@@ -1,13 +1,16 @@
 import type { BridgeProvider } from "@holdfast/core";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
-import { openProvider } from "../open-locks.ts";
 import { jsonLine, print, textLines } from "../print.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** `holdfast switch-tokens`: sets the token switch of a bridge, and prints the `fenceBase` for the new backend. */
-export async function switchTokensCommand({ flags }: CommandLine): Promise<number> {
-  const { provider, options } = await openProvider(flags);
+export async function switchTokensCommand(
+  { flags }: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
+  const { provider, options } = await backend.openProvider();
   try {
     if (!("switchTokens" in provider)) {
       throw new UsageError(

@@ -8,7 +8,7 @@ import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT, exitCodeOfSignal } from "../exit-code.ts";
 import { isUnanswered } from "../fail-with.ts";
 import { printNotice } from "../notice.ts";
-import { openLocks } from "../open-locks.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 import { UsageError } from "../usage-error.ts";
 import { guard } from "./guard.ts";
 import { inheritedDescriptors } from "./inherited-descriptors.ts";
@@ -19,7 +19,10 @@ const GRACE_MS_DEFAULT = 10_000;
 const GRACE_MS_MAX = 86_400_000;
 
 /** `holdfast run`: acquires the lock, runs the command and releases the lock. */
-export async function runCommand(commandLine: CommandLine): Promise<number> {
+export async function runCommand(
+  commandLine: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
   if (process.platform === "win32") {
     throw new UsageError(
       "run is not supported on Windows: it needs /bin/sh and POSIX signals to stop the command if the lock is lost",
@@ -37,7 +40,7 @@ export async function runCommand(commandLine: CommandLine): Promise<number> {
   };
   using signals = new SignalRelay({ ignoresHangup: flags.has("nohup") });
   // If this process is killed, the lock must last until the watchdog has stopped the command.
-  const locks = await openLocks(flags, {
+  const { locks } = await backend.openLocks({
     freeOnExit: false,
     ...(ttlMs !== undefined && { ttlMs }),
   });

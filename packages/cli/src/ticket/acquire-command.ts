@@ -9,9 +9,9 @@ import { acquireWithNotice } from "../acquire-with-notice.ts";
 import { readLockFlags } from "../command-line/lock-flags.ts";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT, exitCodeOfSignal } from "../exit-code.ts";
-import { locationOf, openLocks } from "../open-locks.ts";
 import { jsonLine, print } from "../print.ts";
 import { SignalRelay } from "../run/signal-relay.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 import { recordOrigin } from "./ticket-origin.ts";
 import { discard, reserve, type TicketStore, ticketStore, writeTicket } from "./ticket-store.ts";
 import { assertSupportsTickets } from "./use-ticket.ts";
@@ -22,20 +22,23 @@ const STDOUT = 1;
  * `holdfast acquire`: acquires a lock that outlives this process, writes its ticket and prints the
  * fencing token.
  */
-export async function acquireCommand(commandLine: CommandLine): Promise<number> {
+export async function acquireCommand(
+  commandLine: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
   const { words, flags } = commandLine;
   const [name = ""] = words;
   const { ttlMs, options } = readLockFlags(flags);
   const store = ticketStore(commandLine);
   using signals = new SignalRelay();
-  const locks = await openLocks(flags, ttlMs === undefined ? {} : { ttlMs });
+  const { locks, locationId } = await backend.openLocks(ttlMs === undefined ? {} : { ttlMs });
   try {
     const { lease, ticket } = await acquireInto(store, locks, {
       name,
       ...options,
       signal: signals.aborted,
     });
-    if ("file" in store) recordOrigin(store.file, ticket, locationOf(flags));
+    if ("file" in store) recordOrigin(store.file, ticket, locationId);
     if (!("fd" in store && store.fd === STDOUT)) print(formatGrant(lease, flags.has("json")));
     return EXIT.done;
   } catch (error) {

@@ -2,12 +2,16 @@ import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
 import { printNotice } from "../notice.ts";
 import { jsonLine, print } from "../print.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 import { discard } from "./ticket-store.ts";
 import { useTicket } from "./use-ticket.ts";
 
 /** `holdfast release`: releases the lock of a ticket. */
-export function releaseCommand(commandLine: CommandLine): Promise<number> {
-  return useTicket(commandLine, async (lease, store) => {
+export function releaseCommand(
+  commandLine: CommandLine,
+  backend: SelectedBackend,
+): Promise<number> {
+  return useTicket(commandLine, backend, async (lease, store) => {
     const outcome = await lease.release();
     if (outcome === "unknown") {
       printNotice(

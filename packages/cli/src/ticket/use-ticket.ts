@@ -1,6 +1,6 @@
 import { type Lease, LockError, type Locks, type Ticket } from "@holdfast/core";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
-import { locationOf, openLocks } from "../open-locks.ts";
+import type { SelectedBackend } from "../selected-backend.ts";
 import { UsageError } from "../usage-error.ts";
 import { mayBeHeldElsewhere } from "./ticket-origin.ts";
 import { discard, readTicket, type TicketStore, ticketStore } from "./ticket-store.ts";
@@ -11,16 +11,17 @@ const LAST_TICKET_INDEX = 62;
 /** Adopts the lease of a ticket and passes it to `use`. Rejects with LEASE_LOST if the lock is not held. */
 export async function useTicket(
   commandLine: CommandLine,
+  backend: SelectedBackend,
   use: (lease: Lease, store: TicketStore) => Promise<number>,
 ): Promise<number> {
   const store = ticketStore(commandLine);
   const ticket = readTicket(store);
-  const locks = await openLocks(commandLine.flags);
+  const { locks, locationId } = await backend.openLocks();
   try {
     assertSupportsTickets(locks);
     const lease = await locks.adopt(detachable(ticket)).catch((error: unknown) => {
       if (LockError.is(error) && error.code === "LEASE_LOST" && "file" in store) {
-        const action = discardIfLost(store.file, ticket, locationOf(commandLine.flags));
+        const action = discardIfLost(store.file, ticket, locationId);
         throw new LockError("LEASE_LOST", `${error.message}; ${action}`, error);
       }
       // Replace core's message, which could quote part of the secret ticket.
