@@ -235,7 +235,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
         this.table.end(lock, had ? "released" : "absent");
         this.#waiters.vacated(lock);
         // The lock was lost without notice, so the other locks on this session cannot be trusted.
-        if (!had) host.session.destroy("a lock was gone when it was given back");
+        if (!had) host.session.destroy("a lock was no longer held when it was released");
       },
       (error: StatementFault) => this.table.end(lock, error.fault.isEnd ? "absent" : "unknown"),
     );

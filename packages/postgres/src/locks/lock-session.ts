@@ -316,7 +316,7 @@ export class LockSession implements LockHost {
       return;
     }
     this.#send(undo, notify, () => {
-      this.session.destroy("locks of a failed statement could not be given back");
+      this.session.destroy("the locks of a failed statement could not be released");
       notify();
     });
   }
@@ -336,7 +336,7 @@ export class LockSession implements LockHost {
         if (error.fault.isAnswer && tryCount < UNLOCK_TRY_COUNT_MAX) {
           return this.#sendUnlocks(batch, tryCount + 1);
         }
-        this.session.destroy("a lock could not be given back");
+        this.session.destroy("a lock could not be released");
         for (const call of batch) call.reject(error);
       },
     );
@@ -380,7 +380,7 @@ export class LockSession implements LockHost {
     const { clock } = this.#settings;
     const nowMs = clock.monotonicMs();
     if (session.isBusy && nowMs - session.provenAtMs >= this.#validMs) {
-      if (isSuspect) session.destroy("the server did not answer for as long as its leases last");
+      if (isSuspect) session.destroy("the server did not respond within the TTL");
       // After a blocked event loop the response may be unread in the socket, because timers run before I/O.
       else this.#timer = clock.setTimer(0, () => this.#tick(true), { ref: false });
       return;

@@ -80,5 +80,5 @@ function unlockGates(host: LockSession, keys: readonly string[]): undefined {
   host
     .query(statement)
     .catch(() => host.query(statement))
-    .catch(() => host.session.destroy("a lock could not be given back"));
+    .catch(() => host.session.destroy("a lock could not be released"));
 }

@@ -285,7 +285,7 @@ export class WaiterPool {
       () => {
         this.#checkTimer = undefined;
         for (const { session, isUnresponsive } of this.#busy.keys()) {
-          if (isUnresponsive) session.destroy("the server did not answer");
+          if (isUnresponsive) session.destroy("the server did not respond");
         }
         void this.#yieldToIndexBuilds();
         const nowMs = clock.monotonicMs();

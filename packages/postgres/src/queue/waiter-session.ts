@@ -148,7 +148,7 @@ export class WaiterSession implements LockHost {
     const unlock = permits === undefined ? unlocks([{ key, way }]) : leaveAll(key);
     const unlocking = this.#retryIfCancelled(() => this.session.run(unlock));
     const { result } = await unlocking.catch((error: unknown) => {
-      this.session.destroy("a lock could not be given back");
+      this.session.destroy("a lock could not be released");
       throw error;
     });
     this.idleSinceMs = this.#host.clock.monotonicMs();
@@ -215,7 +215,7 @@ export class WaiterSession implements LockHost {
     while (session.isBusy && session.sentAtMs === sentAtMs) {
       if (!(await this.#sendCancel())) {
         // The cancellation could still arrive later, so the session cannot be reused.
-        session.destroy("a cancel was not answered");
+        session.destroy("the server did not respond to a cancel request");
         return;
       }
       if (!session.isBusy || session.sentAtMs !== sentAtMs) return;
