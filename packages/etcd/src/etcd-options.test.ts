@@ -68,3 +68,7 @@ test("a namespaced client is rejected, because its prefix would be ignored", () 
   );
   root.close();
 });
+
+test("hosts can be a list of endpoints as etcdctl takes it", () => {
+  expect(hostUrls({ hosts: "https://a:1/, https://b:1" })).toEqual(["https://a:1", "https://b:1"]);
+});

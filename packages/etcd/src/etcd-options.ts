@@ -133,7 +133,7 @@ export function etcdSettings(options: EtcdOptions): EtcdSettings {
 
 /** Converts `hosts` to URLs. Throws TypeError for an invalid host and RangeError for an invalid count. */
 export function hostUrls({ hosts, tls }: EtcdHostsOptions): readonly string[] {
-  const list = typeof hosts === "string" ? [hosts] : hosts;
+  const list = typeof hosts === "string" ? hosts.split(",").map((host) => host.trim()) : hosts;
   if (!Array.isArray(list)) throw new TypeError("hosts must be a string or an array of strings");
   if (list.length < 1 || list.length > HOST_COUNT_MAX) {
     throw new RangeError(`hosts must have 1 to ${HOST_COUNT_MAX} entries, not ${list.length}`);
@@ -155,12 +155,12 @@ export function hostUrls({ hosts, tls }: EtcdHostsOptions): readonly string[] {
 function hostUrl(host: unknown, isSecure: boolean): string {
   const scheme = isSecure ? "https://" : "http://";
   const text = typeof host === "string" && !host.includes("://") ? `${scheme}${host}` : host;
-  if (typeof text !== "string" || !/^https?:\/\/(\[[\da-f:.]+\]|[\w.-]+):\d{1,5}$/i.test(text)) {
+  if (typeof text !== "string" || !/^https?:\/\/(\[[\da-f:.]+\]|[\w.-]+):\d{1,5}\/?$/i.test(text)) {
     throw new TypeError(
       "a host must be https://name:port, http://name:port or name:port, without a path or credentials",
     );
   }
-  return text;
+  return text.replace(/\/$/, "");
 }
 
 function checkPrefix(prefix: unknown): void {

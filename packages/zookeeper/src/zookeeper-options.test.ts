@@ -14,7 +14,8 @@ test("parses hosts and joins the chroot with the prefix", () => {
 
 test.each([
   [{ hosts: [] }, "hosts must list"],
-  [{ hosts: "a,b/app" }, "entry 2 of hosts"],
+  [{ hosts: ["a", "b/app"] }, "entry 2 of hosts"],
+  [{ hosts: "a,b/app", chroot: "/other" }, "differs from chroot"],
   [{ hosts: "user:secret@a" }, "entry 1 of hosts"],
   [{ hosts: "a:70000" }, "entry 1 of hosts"],
   [{ chroot: "app" }, "chroot must"],
@@ -39,4 +40,11 @@ test.each([
 ])("stores the name %s as %s", (name, segment) => {
   expect(lockPath("/locks", name)).toBe(`/locks/${segment}`);
   expect(lockNameOf(segment)).toBe(name);
+});
+
+test("hosts can be a connection string that ends with the chroot", () => {
+  expect(settingsOf({ hosts: "a:2181,b:2181/apps/shop" })).toMatchObject({
+    servers: [{ host: "a" }, { host: "b" }],
+    root: "/apps/shop/holdfast",
+  });
 });

@@ -4,7 +4,10 @@ import { isPath } from "./protocol/paths.ts";
 
 /** Options of {@link zookeeper}. */
 export interface ZookeeperOptions {
-  /** The servers of one ensemble as `host` or `host:port`, in an array or separated by commas. Default port: 2181. */
+  /**
+   * The servers of one ensemble as `host` or `host:port`, in an array or separated by commas. A string can end with the
+   * chroot, as in `a,b/apps/shop`. Default port: 2181.
+   */
   readonly hosts: string | readonly string[];
   /** An existing node under which everything is stored, such as `/apps/shop`. Default: `/`. */
   readonly chroot?: string;
@@ -56,7 +59,8 @@ const HOST = /^(?:([\w.-]+)|\[([\da-f:.]+)\])(?::(\d{1,5}))?$/i;
 /** Throws TypeError or RangeError if an option is invalid. */
 export function settingsOf(options: ZookeeperOptions): Settings {
   checkKeys(options, "zookeeper(options)", KEYS);
-  const { chroot = "/", prefix = "holdfast", auth, acl = auth ? "creator" : "open" } = options;
+  const { hosts, chroot } = withChroot(options);
+  const { prefix = "holdfast", auth, acl = auth ? "creator" : "open" } = options;
   if (typeof chroot !== "string" || (chroot !== "/" && !isPath(chroot))) {
     throw new TypeError("chroot must be an absolute ZooKeeper path, such as /apps/shop");
   }
@@ -70,9 +74,20 @@ export function settingsOf(options: ZookeeperOptions): Settings {
     commandTimeoutMs: 2_000,
     connectTimeoutMs: 10_000,
   });
-  const servers = serversOf(options.hosts);
+  const servers = serversOf(hosts);
   const root = `${chroot === "/" ? "" : chroot}/${prefix}`;
   return { ...settings, servers, chroot, root, auth, acl };
+}
+
+/** Splits the chroot from a connection string such as `zk1:2181,zk2:2181/apps/shop`. */
+function withChroot({ hosts, chroot }: ZookeeperOptions): { hosts: unknown; chroot: string } {
+  const [, servers, path] =
+    (typeof hosts === "string" && /^([^/@]+)(\/(?!\/).*)$/.exec(hosts)) || [];
+  if (path === undefined) return { hosts, chroot: chroot === undefined ? "/" : chroot };
+  if (chroot !== undefined && chroot !== path) {
+    throw new TypeError("hosts ends with a path that differs from chroot; set it once");
+  }
+  return { hosts: servers, chroot: path };
 }
 
 function checkAuth(auth: ZookeeperAuth): void {

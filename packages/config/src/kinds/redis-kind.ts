@@ -45,7 +45,7 @@ export const REDIS_SERVER: Omit<BackendKind, "schemes" | "addressesOf"> = {
 export const redisKind: BackendKind = {
   ...REDIS_SERVER,
   schemes: ["redis", "rediss"],
-  urlParameters: ["family"],
+  urlParameters: ["family", "db", "username", "password", "ssl", "ssl_cert_reqs", "protocol"],
   addressesOf: (url, configPath) =>
     oneAddress(url.replace(/(:\/\/(?:[^/]*@)?)(?=\/|$)/, "$1localhost"), REDIS_PORT, configPath),
 };

@@ -10,6 +10,7 @@ import type { BackendPlan, GivenOption } from "./backend-plan.ts";
 import { planMembers, planParts } from "./plan-members.ts";
 import { readOptions } from "./read-options.ts";
 import { type SplitUrl, splitUrl } from "./split-url.ts";
+import { standardUrl } from "./standard-url.ts";
 
 /** The context for validating one backend. */
 export interface PlanContext {
@@ -57,7 +58,7 @@ function planned(
     ? expandUrl(template, env, urlPath)
     : { text: template, configPath: urlPath };
   const { configPath } = whole;
-  const split = splitUrl(whole.text, configPath);
+  const split = splitUrl(standardUrl(whole.text, foreignSchemes, configPath), configPath);
   const kind = kindOf(split.scheme);
   if (kind === undefined && !foreignSchemes.includes(split.scheme)) {
     if (/^[\w.-]+:\d{1,5}(?:\/|$)/.test(whole.text)) {

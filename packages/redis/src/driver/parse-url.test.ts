@@ -46,7 +46,7 @@ describe("parseUrl", () => {
     ["redis://h/notanumber", RangeError, /^url: the database/],
     ["redis://h/-1", RangeError, /^url: the database/],
     ["redis://h/99999", RangeError, /^url: the database must be .* from 0 to 65535/],
-    ["redis://h?db=1", TypeError, /^url: unsupported query.*%3F/],
+    ["redis://h?database=1", TypeError, /^url: unsupported query.*%3F/],
     ["redis://u:12#canary@h", TypeError, /^url: .*fragment is not allowed.*%23/],
     ["redis://h#", TypeError, /^url: .*fragment is not allowed/],
     ["redis://u:12\tcanary@h", TypeError, /^url: control characters/],
@@ -69,4 +69,23 @@ describe("parseUrl", () => {
       expect(() => parseUrl(url)).not.toThrow(/canary/);
     },
   );
+});
+
+test.each([
+  ["valkeys://default:pw@h:1", { isTls: true, username: "default", password: "pw" }],
+  ["valkey://h?protocol=3", { isTls: false }],
+  ["redis://:a+b=@h:6380/0?ssl=True", { isTls: true, password: "a+b=" }],
+  ["rediss://h?ssl_cert_reqs=CERT_REQUIRED", { isTls: true }],
+  ["redis://h?db=2&username=u&password=a%2Bb=", { database: 2, username: "u", password: "a+b=" }],
+])("the URL %s of another tool is accepted", (url, target) => {
+  expect(parseUrl(url)).toMatchObject(target);
+});
+
+test.each([
+  "rediss://h?ssl=false",
+  "rediss://h?ssl_cert_reqs=none",
+  "redis://h/1?db=2",
+  "redis://user:12?password=x@h",
+])("%s is rejected, because it weakens TLS or is ambiguous", (url) => {
+  expect(() => parseUrl(url)).toThrow(TypeError);
 });

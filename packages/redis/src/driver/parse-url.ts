@@ -20,6 +20,8 @@ const WANTED = "url must begin with redis://, rediss:// or redis+unix:///path";
 const SCHEME = /^([a-z][a-z0-9+.-]*:)\/\//i;
 /** A host name, an IPv4 address or a bracketed IPv6 address. Empty means `localhost`. */
 const HOST = /^([\w.-]*|\[[\da-f:.]+\])$/i;
+/** The parameters of ioredis, redis-py and go-redis. `protocol` is ignored, because locks work with either version. */
+const SERVER_KEYS = ["family", "db", "username", "password", "ssl", "ssl_cert_reqs", "protocol"];
 
 /**
  * Parses a single-server URL. Throws a TypeError or RangeError that does not quote it. Rejects anything that the
@@ -29,7 +31,7 @@ export function parseUrl(text: unknown): RedisTarget {
   if (typeof text !== "string") throw new TypeError(`${WANTED}, not ${typeof text}`);
   const scheme = SCHEME.exec(text)?.[1]?.toLowerCase();
   if (scheme === undefined) throw new TypeError(WANTED);
-  if (!["redis:", "rediss:", "redis+unix:"].includes(scheme)) {
+  if (!["redis:", "rediss:", "valkey:", "valkeys:", "redis+unix:"].includes(scheme)) {
     throw new TypeError(`${WANTED}, not ${scheme}`);
   }
   refuseIgnored(text);
@@ -50,12 +52,16 @@ export function refuseIgnored(text: string): void {
 }
 
 function serverTarget(url: URL): RedisTarget {
-  const [, family] = /^\?family=([046])$/.exec(url.search) ?? [];
-  if (url.search !== "" && family === undefined) {
-    throw new TypeError(
-      "url: unsupported query parameter (expected family=0, 4 or 6); encode ? in a password as %3F",
-    );
-  }
+  const wanted = `unsupported query parameter (expected family=0, 4 or 6, ${SERVER_KEYS.slice(1).join(", ")}); encode ? in a password as %3F`;
+  const query = queryOf(url.search.slice(1), SERVER_KEYS, wanted);
+  const family = query.get("family");
+  if (url.search.includes("@") || !/^[046]$/.test(family ?? "0"))
+    throw new TypeError(`url: ${wanted}`);
+  const once = (key: string, inUrl: string): string => {
+    const inQuery = query.get(key) ?? inUrl;
+    if (inUrl === "" || inUrl === inQuery) return inQuery;
+    throw new TypeError(`url: the parameter ${key} contradicts the rest of the URL; set it once`);
+  };
   if (!HOST.test(url.hostname)) {
     throw new TypeError("url: the host must be one host name or IP address");
   }
@@ -63,12 +69,28 @@ function serverTarget(url: URL): RedisTarget {
     host: url.hostname.replace(/^\[|\]$/g, "") || "localhost",
     port: portOf(url.port),
     path: undefined,
-    isTls: url.protocol === "rediss:",
-    username: decoded(url.username, "user name"),
-    password: decoded(url.password, "password"),
-    database: databaseOf(url.pathname.slice(1)),
+    isTls: usesTls(url.protocol, query),
+    username: decoded(once("username", url.username), "user name"),
+    password: decoded(once("password", url.password), "password"),
+    database: databaseOf(once("db", url.pathname.slice(1))),
     family: family === undefined ? undefined : Number(family),
   };
+}
+
+/** A parameter can enable TLS, but never disable it or its verification. */
+function usesTls(scheme: string, query: ReadonlyMap<string, string>): boolean {
+  const verification = query.get("ssl_cert_reqs");
+  if (verification !== undefined && !/^(cert_)?required$/i.test(verification)) {
+    throw new TypeError(
+      "url: ssl_cert_reqs must be required; to trust a private authority, set tls.ca",
+    );
+  }
+  const isImplied = scheme === "rediss:" || scheme === "valkeys:" || verification !== undefined;
+  const ssl = query.get("ssl")?.toLowerCase() ?? String(isImplied);
+  if (ssl === "true" || (ssl === "false" && !isImplied)) return ssl === "true";
+  throw new TypeError(
+    "url: ssl must be true, or false in a URL that does not otherwise enable TLS",
+  );
 }
 
 function socketTarget(url: URL): RedisTarget {
