@@ -1,4 +1,4 @@
-import { copyFileSync, readFileSync } from "node:fs";
+import { copyFileSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { writeJson, writeText } from "../../scripts/workspace.mjs";
@@ -31,10 +31,19 @@ const PROBES: Record<string, readonly (readonly [string | RegExp, string])[]> = 
   "main.ts": [["await app.listen", "await app.use(probe.countRequest).listen"]],
 };
 
+/** Does what the manual asks of an ES module project. */
+function convertToEsModules(cwd: string) {
+  writeJson(path.join(cwd, "package.json"), { private: true, type: "module" });
+  for (const name of readdirSync(path.join(cwd, "src"))) {
+    const file = path.join(cwd, "src", name);
+    writeText(file, readFileSync(file, "utf8").replaceAll(/(from "\.\/[^"]+)"/g, '$1.js"'));
+  }
+}
+
 describe.each([
-  { major: 11, others: ["@nestjs/schedule@6", "bullmq@5"] },
-  { major: 12, others: ["@nestjs/schedule@12", "bullmq@6"] },
-])("NestJS $major", { timeout: STEP_MS_MAX }, ({ major, others }) => {
+  { major: 11, type: "commonjs", others: ["@nestjs/schedule@6", "bullmq@5"] },
+  { major: 12, type: "module", others: ["@nestjs/schedule@12", "bullmq@6"] },
+])("NestJS $major ($type)", { timeout: STEP_MS_MAX }, ({ major, type, others }) => {
   const nest = ["common", "core", "platform-express", "platform-fastify", "bullmq"];
   const { cwd, run } = useApplication(
     ["docs/guides/nestjs.md"],
@@ -59,6 +68,7 @@ describe.each([
       }
       writeText(file, `import * as probe from "./probe";\n${text}`);
     }
+    if (type === "module") convertToEsModules(cwd);
     const project = { compilerOptions, include: ["src"], exclude: ["src/*.spec.ts"] };
     writeJson(path.join(cwd, "tsconfig.json"), project);
     return run(["node_modules/typescript/bin/tsc"]);

@@ -18,5 +18,5 @@ export async function tick() {
 
 /** Counts a request when the server has read it, before it waits for its lock. */
 export function countRequest(_request: unknown, _response: unknown, next: () => void) {
-  void redis.hincrby("counts", "accepted", 1).then(next);
+  void redis.hincrby("counts", "accepted", 1).then(() => next());
 }

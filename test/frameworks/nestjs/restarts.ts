@@ -9,6 +9,7 @@ const RESTART_COUNT = 10;
 const CLIENT_COUNT = 8;
 const ORDER_COUNT = 12;
 const BACKLOG_MIN = 200;
+const LOG_LENGTH_MAX = 4_000;
 
 const ports = process.argv.slice(2);
 const redis = new Redis(process.env.REDIS_URL ?? "");
@@ -31,7 +32,9 @@ async function start(index: number) {
   process.once("exit", kill);
   child.once("exit", () => process.off("exit", kill));
   child.stderr.on("data", (chunk) => {
-    errorLog += chunk;
+    // A busy machine makes the cron package warn about late ticks.
+    const text = String(chunk).replaceAll(/^\[Cron\] Missed.*\n/gm, "");
+    errorLog = (errorLog + text).slice(0, LOG_LENGTH_MAX);
   });
   const target = served[index] + 20;
   while (served[index] < target) {
