@@ -17,6 +17,8 @@ export interface Subject {
   readonly isOnTargetClock?: boolean;
   /** Has no way to be closed: a process that is through with it exits, whatever of it still goes on. */
   readonly endsByExit?: boolean;
+  /** Whether the limits of G-14 and G-15 in the backend's fixture apply to this library. */
+  readonly hasOutageLimits?: boolean;
   /** Connects one client of a process. Heavy imports belong in here. */
   open(target: Target): Promise<SubjectClient>;
 }

@@ -45,6 +45,7 @@ test(
     expect(result.isComplete).toBe(true);
     expect(result.faults.length).toBeGreaterThanOrEqual(3);
     expect(result.counts.cycles).toBeGreaterThan(30);
+    expect(result.footprint.connections).toBeGreaterThanOrEqual(8);
     expect(result.counts.shared).toBeGreaterThan(10);
     const written = result.writes.map(({ accepted }: { accepted: number }) => accepted);
     expect(Math.min(...written)).toBeGreaterThan(0);

@@ -50,8 +50,15 @@ export function figuresOf(result: RunResult): readonly (readonly [what: string, 
     ],
     ["hand-offs in calm periods", quantiles(handOffMs)],
     ["crash recoveries in calm periods", quantiles(crashHandOffMs)],
+    ["peak footprint on one server", footprintText(result)],
     ["checked", `${counted(counts.events, "event")} in ${checkSeconds.toFixed(1)} s`],
   ];
+}
+
+function footprintText({ footprint }: RunResult): string {
+  if (footprint === undefined) return "not measured";
+  const { connections, requests, sampleCount } = footprint;
+  return `${counted(connections, "connection")} and ${counted(requests, "request")}, in ${counted(sampleCount, "sample")}`;
 }
 
 function quantiles(times: Quantiles | undefined): string {

@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { OutageProfile } from "@holdfast/backends";
 import type { ChaosDeployment } from "@holdfast/backends/chaos/fault";
 import { UsageError } from "@holdfast/command-line";
 import { RandomStream } from "@holdfast/command-line/random-stream";
@@ -18,6 +19,7 @@ import { type Bounds, boundsOf } from "./bounds.ts";
 import { Calm } from "./calm.ts";
 import { checkRun } from "./check-run.ts";
 import { type Choice, chooseFaults } from "./choose-faults.ts";
+import { type FootprintPeak, FootprintWatch } from "./footprint-watch.ts";
 import type { Blame, Problem } from "./problem.ts";
 import { ProcessFleet } from "./process-fleet.ts";
 import { readRun } from "./read-run.ts";
@@ -31,6 +33,8 @@ const CLIENT_COUNT = 2;
 const THREAD_COUNT = 2;
 /** Faults come in storms. */
 const STORM_MS = 30_000;
+/** A network fault can hide the end of a process from the servers, so its connections are allowed for this long. */
+const ENDED_PROCESS_MS = 10_000;
 const UPDATE_EVERY_MS = 250;
 const LEFTOVERS_EVERY_MS = 200;
 /** Beside the time in which it waits for names. */
@@ -62,6 +66,8 @@ export class Conductor {
   readonly #fleet: ProcessFleet;
   readonly #storm: Storm;
   readonly #choice: Choice;
+  /** Undefined if G-14 and G-15 do not apply to the subject. */
+  readonly #outages: OutageProfile | undefined;
   readonly #startedMs: number = performance.now();
   /** How long there were turns. */
   #turnsNs = 0;
@@ -71,6 +77,7 @@ export class Conductor {
     const { request, subject, deployment, recorder, signal, clock } = parts;
     this.#parts = parts;
     this.#bounds = boundsOf(deployment.profile);
+    this.#outages = subject.hasOutageLimits ? request.fixture.outages : undefined;
     this.#choice = chooseFaults(deployment, subject, {
       known: faultsOf(request.fixture),
       asked: request.faults,
@@ -131,6 +138,7 @@ export class Conductor {
   async #conduct(): Promise<Finished> {
     const { request, signal, listener, clock } = this.#parts;
     const ticker = setInterval(() => this.#tell(), UPDATE_EVERY_MS);
+    using footprint = this.#watchFootprint();
     signal.addEventListener("abort", () => this.#recordEnd(), { once: true });
     try {
       await this.#fleet.ready();
@@ -150,7 +158,21 @@ export class Conductor {
       clearInterval(ticker);
     }
     listener.say("checking the history");
-    return await this.#finish();
+    return await this.#finish(footprint?.peak);
+  }
+
+  #watchFootprint(): FootprintWatch | undefined {
+    const outages = this.#outages;
+    if (outages === undefined) return undefined;
+    // Besides its own clients, a worker opens one for each recovery check. The final probe is one more process.
+    const providerCount = (): number =>
+      (this.#fleet.recentCount(ENDED_PROCESS_MS) + 1) * CLIENT_COUNT + this.#fleet.size;
+    return new FootprintWatch({
+      limits: outages.limits.footprint,
+      measure: () => outages.footprint(this.#parts.deployment),
+      providerCount,
+      blame: this.#blame,
+    });
   }
 
   /** From now on nothing has to come in time: servers and processes end in any order. */
@@ -172,8 +194,13 @@ export class Conductor {
       const calmMs = Math.min(calm.nextMs, leftMs - stormMs);
       await this.#storm.rage(stormMs);
       await deployment.ready();
-      await calm.pass(calmMs);
+      await Promise.all([calm.pass(calmMs), this.#checkRecovery()]);
     }
+  }
+
+  async #checkRecovery(): Promise<void> {
+    if (this.#outages === undefined || this.#parts.signal.aborted) return;
+    await this.#fleet.checkRecovery(this.#outages.limits.recoveryMs);
   }
 
   /** A process that comes now is given every name, while all others go on. */
@@ -212,7 +239,7 @@ export class Conductor {
     for (const detail of left) recorder.record({ ...who, operation: "leftover", detail });
   }
 
-  async #finish(): Promise<Finished> {
+  async #finish(footprint: FootprintPeak | undefined): Promise<Finished> {
     const { request, subject, deployment, folder, resource, signal } = this.#parts;
     const startedMs = performance.now();
     const history = await readRun(folder);
@@ -239,6 +266,7 @@ export class Conductor {
       leftOut: this.#choice.leftOut,
       writes: resource.resource.tallies(),
       ...verdict,
+      footprint,
       problems,
       checkSeconds: (performance.now() - startedMs) / 1_000,
       historyFolder: isKept ? folder : undefined,

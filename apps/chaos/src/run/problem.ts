@@ -24,5 +24,8 @@ export const runRules: Readonly<Record<string, string>> = {
   "spurious-loss": "a renewed lock was lost although no fault was active",
   sleep: "a lease was still valid after a suspend that outlasted it",
   untold: "a lease was invalid, but its signal had not aborted",
+  footprint:
+    "a server had more connections or outstanding requests than the documented limits allow",
+  recovery: "a running client could not acquire a lock in time, although a new client could",
   progress: "a new client could not acquire a free lock after all faults had healed",
 };

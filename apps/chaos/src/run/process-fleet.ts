@@ -48,6 +48,7 @@ const GOOD_ENDS: ReadonlySet<number | string | null> = new Set([
 export class ProcessFleet implements Fleet {
   readonly #options: FleetOptions;
   readonly #slots: WorkerSlot[] = [];
+  readonly #endTimesMs: number[] = [];
   #startCount = 0;
   #ticketCount = 0;
   #isClosing = false;
@@ -69,6 +70,17 @@ export class ProcessFleet implements Fleet {
   /** How many processes there have been. */
   get startCount(): number {
     return this.#startCount;
+  }
+
+  /** The number of processes that are running or have ended within the last `withinMs`. */
+  recentCount(withinMs: number): number {
+    const sinceMs = performance.now() - withinMs;
+    return this.size + this.#endTimesMs.filter((endMs) => endMs > sinceMs).length;
+  }
+
+  /** Resolves when every running process has checked G-15. Failures are reported as problems. */
+  async checkRecovery(recoveryMs: number): Promise<void> {
+    await Promise.all(this.#slots.map(({ process }) => process.checkRecovery(recoveryMs)));
   }
 
   /** Resolves when everybody is connected, or the run ends early. Rejects when somebody takes for ever. */
@@ -196,6 +208,7 @@ export class ProcessFleet implements Fleet {
 
   async #replaceWhenEnded(index: number, slot: WorkerSlot): Promise<void> {
     const end = await slot.process.ended;
+    this.#endTimesMs.push(performance.now());
     await this.#judge(slot, end);
     if (!this.#isClosing) this.#start(index);
   }

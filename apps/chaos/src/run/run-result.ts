@@ -1,6 +1,7 @@
 import type { HistoryEvent } from "@holdfast/history";
 import type { WriteTally } from "../resource/fenced-resource.ts";
 import type { LeftOut } from "./choose-faults.ts";
+import type { FootprintPeak } from "./footprint-watch.ts";
 import type { Problem } from "./problem.ts";
 import type { Inflicted } from "./storm.ts";
 
@@ -33,6 +34,8 @@ export interface RunResult {
   readonly handOffMs: Quantiles | undefined;
   /** From the kill of a holder to the next grant of its lock, in calm, in milliseconds. */
   readonly crashHandOffMs: Quantiles | undefined;
+  /** The largest footprint of all clients on one server. Undefined if G-14 was not checked. */
+  readonly footprint: FootprintPeak | undefined;
   readonly problems: readonly Problem[];
   /** Names of which no order of events was found, nor that there is none. */
   readonly undecided: readonly string[];

@@ -30,6 +30,7 @@ export class WorkerProcess {
   readonly #child: ChildProcess;
   #stderr = "";
   #hasEnded = false;
+  #onRecoveryChecked: (() => void) | undefined;
 
   constructor(plan: WorkerPlan, { env, onReport }: ProcessOptions) {
     this.plan = plan;
@@ -50,6 +51,7 @@ export class WorkerProcess {
       void this.ended.then(() => resolve());
       this.#child.on("message", (report: WorkerReport) => {
         if (report.kind === "ready") resolve();
+        else if (report.kind === "recovery-checked") this.#onRecoveryChecked?.();
         else onReport(report);
       });
     });
@@ -65,6 +67,16 @@ export class WorkerProcess {
     if (!this.#child.connected) return;
     // It may end at this moment, which whoever waits for its end will see.
     this.#child.send(order, () => {});
+  }
+
+  /** Resolves when the process has checked G-15 for its clients, or has ended. */
+  async checkRecovery(recoveryMs: number): Promise<void> {
+    await this.ready;
+    const checked = new Promise<void>((resolve) => {
+      this.#onRecoveryChecked = resolve;
+    });
+    this.send({ kind: "check-recovery", recoveryMs });
+    await Promise.race([checked, this.ended]);
   }
 
   signal(signal: "SIGKILL" | "SIGSTOP" | "SIGCONT" | "SIGTERM"): void {

@@ -9,6 +9,7 @@ export const holdfast: Subject = {
   isFenced: true,
   isRenewed: true,
   isOnTargetClock: true,
+  hasOutageLimits: true,
   open: async (target) => {
     const { openHoldfast } = await import("./holdfast-client.ts");
     return await openHoldfast(target);

@@ -13,6 +13,8 @@ export type WorkerOrder =
   | { readonly kind: "idle"; readonly isIdle: boolean }
   /** Kills itself as soon as it has a lock. */
   | { readonly kind: "die" }
+  /** Checks G-15, and then reports `recovery-checked`. */
+  | { readonly kind: "check-recovery"; readonly recoveryMs: number }
   | { readonly kind: "gather"; readonly crowd: Crowd }
   | { readonly kind: "shift-wall-clock"; readonly ms: number }
   | { readonly kind: "suspend"; readonly ms: number }
@@ -24,6 +26,7 @@ export type WorkerReport =
   | { readonly kind: "ready" }
   /** Something that must not happen, and did. */
   | { readonly kind: "problem"; readonly rule: string; readonly message: string }
+  | { readonly kind: "recovery-checked" }
   /** A lock for another process to take over. */
   | { readonly kind: "ticket"; readonly ticket: Ticket };
 

@@ -5,6 +5,7 @@ import { FileRecorder } from "@holdfast/history";
 import { ResourceClient } from "../resource/resource-client.ts";
 import type { ShiftedClock, Subject, SubjectClient } from "../subject.ts";
 import { findSubject } from "./find-subject.ts";
+import { checkRecovery } from "./recovery-check.ts";
 import { StandstillWatch } from "./standstill-watch.ts";
 import { TurnTaker } from "./turn-taker.ts";
 import { WorkerHost } from "./worker-host.ts";
@@ -20,6 +21,8 @@ interface WorkerParts {
   readonly takers: readonly TurnTaker[];
   readonly clock: Changing<ShiftedClock>;
   readonly subject: Subject;
+  readonly openClient: (clientIndex: number) => Promise<SubjectClient>;
+  readonly report: Report;
 }
 
 type Changing<Type> = { -readonly [Key in keyof Type]: Type[Key] };
@@ -37,6 +40,7 @@ export class Worker {
   readonly #watch: StandstillWatch;
   /** Of crowds, those that have not gone yet. */
   readonly #visits = new Set<Promise<void>>();
+  readonly #closing = new AbortController();
 
   private constructor(parts: WorkerParts) {
     this.#parts = parts;
@@ -62,13 +66,13 @@ export class Worker {
     const onHang = (call: string): void => report({ kind: "problem", rule: "hang", message: call });
     const { backend, url, clientCount, ttlsMs } = plan;
     const ttlMsMax = Math.max(...ttlsMs);
+    const openClient = (clientIndex: number): Promise<SubjectClient> =>
+      subject.open({ backend, url, clientIndex, ttlMsMax, clock, onHang });
     const clients = await Promise.all(
-      Array.from({ length: clientCount }, (_, clientIndex) =>
-        subject.open({ backend, url, clientIndex, ttlMsMax, clock, onHang }),
-      ),
+      Array.from({ length: clientCount }, (_, index) => openClient(index)),
     );
     const takers = takersOf({ host, clients, subject }, clientCount * plan.threadCount);
-    return new Worker({ host, recorder, clients, takers, clock, subject });
+    return new Worker({ host, recorder, clients, takers, clock, subject, openClient, report });
   }
 
   /** What it uses cannot be closed. */
@@ -88,6 +92,7 @@ export class Worker {
     else if (order.kind === "calm") host.isCalm = order.isCalm;
     else if (order.kind === "idle") host.isIdle = order.isIdle;
     else if (order.kind === "die") host.isDoomed = true;
+    else if (order.kind === "check-recovery") void this.#checkRecovery(order.recoveryMs);
     else if (order.kind === "gather") this.#gather(order.crowd);
     else if (order.kind === "shift-wall-clock") clock.wallShiftMs += order.ms;
     else if (order.kind === "suspend") this.#suspend(order.ms);
@@ -98,6 +103,7 @@ export class Worker {
   async close(): Promise<void> {
     const { host, recorder, clients } = this.#parts;
     host.beginToClose();
+    this.#closing.abort();
     const given = [...host.open].filter((tracked) => tracked.releasing());
     await Promise.all(clients.map((client) => client.close()));
     for (const tracked of given) tracked.released("unknown", "closed");
@@ -106,6 +112,20 @@ export class Worker {
     this.#watch[Symbol.dispose]();
     host.resource[Symbol.dispose]();
     recorder[Symbol.dispose]();
+  }
+
+  async #checkRecovery(recoveryMs: number): Promise<void> {
+    const { host, clients, openClient, report } = this.#parts;
+    const failures = await checkRecovery({
+      clients,
+      openClient: () => openClient(0),
+      prefix: `recovery/${host.plan.process}`,
+      ttlMs: Math.max(...host.plan.ttlsMs),
+      recoveryMs,
+      signal: this.#closing.signal,
+    });
+    for (const failure of failures) host.blame("recovery", failure);
+    report({ kind: "recovery-checked" });
   }
 
   /** Each of them is a caller of its own. */
