@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { AcquireOptions, Locks } from "../src/index.ts";
+import { type AcquireOptions, createLocks, type Locks, manualClock, memory } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
 import { after, twoClients } from "./two-clients.ts";
 
@@ -15,13 +15,16 @@ function setUp() {
 }
 
 describe("G-07 an overloaded process keeps its turns", () => {
-  /** Callers arrive every 40 ms, hold the lock for 100 ms and time out after 1 s. A rival holds it for 200 ms at a time. */
+  /** Callers arrive every 40 ms, hold the lock for 100 ms and time out after 1 s. Two other processes compete. */
   async function turnsWith(optionsOf: (index: number) => AcquireOptions): Promise<number> {
-    const { clock, locks, other } = twoClients({ localHandoffMax: 0 });
+    const clock = manualClock();
+    const provider = memory({ clock });
+    const locks = createLocks({ provider, localHandoffMax: 0 });
     const compete = async (rival: Locks) => {
-      while (clock.monotonicMs() < 6_000) await rival.using("a", () => after(clock, 200));
+      while (clock.monotonicMs() < 6_000) await rival.using("a", () => after(clock, 100));
     };
-    void compete(other);
+    void compete(createLocks({ provider }));
+    void compete(createLocks({ provider }));
     let turnCount = 0;
     const work = () => {
       if (clock.monotonicMs() > 2_000) turnCount += 1;

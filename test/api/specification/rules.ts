@@ -67,8 +67,14 @@ function* exclusion(state: State, call: Call, name: string): Generator<string> {
   yield `${rule}: ${ids(holders)} hold ${name} together`;
 }
 
-/** A call does not overtake an earlier call of its client, unless both can be granted together. */
+/**
+ * A call does not overtake an earlier call of its client, unless both can be granted together. After another call of the
+ * client has stopped waiting, it may overtake calls in other modes, which cannot use that call's grant (G-07).
+ */
 function* fifo(state: State, call: Call, name: string): Generator<string> {
+  const mayOvertake = state.calls.some(
+    (other) => other !== call && other.client === call.client && mayHaveLeft(other, name),
+  );
   const overtaken = waitersOf(state, name).filter(
     (other) =>
       other.client === call.client &&
@@ -77,7 +83,8 @@ function* fifo(state: State, call: Call, name: string): Generator<string> {
       other.names.length === 1 &&
       other.hold === undefined &&
       !mustStopWaiting(other) &&
-      !fitsBeside(call, [other]),
+      !fitsBeside(call, [other]) &&
+      !(mayOvertake && !isSameMode(call, other)),
   );
   if (overtaken.length > 0) yield `fifo: #${call.id} overtook ${ids(overtaken)}`;
 }
@@ -305,6 +312,18 @@ function covers(held: ShareOptions, wanted: ShareOptions): boolean {
 
 function mustStopWaiting(call: Call): boolean {
   return call.outer !== undefined || [...allowedOutcomes(call)].length > 0;
+}
+
+/** Whether the call may have left the queue of `name` without a grant. A set does so when it cancels a request. */
+function mayHaveLeft(call: Call, name: string): boolean {
+  if (!call.names.includes(name)) return false;
+  if (call.names.length > 1) return true;
+  const canLeave = call.controller.signal.aborted || hasTimeout(call);
+  return canLeave && (call.hold === undefined || call.request.method === "lead");
+}
+
+function isSameMode({ request: a }: Call, { request: b }: Call): boolean {
+  return limitOf(a.mode) === limitOf(b.mode) && unitsOf(a.mode) === unitsOf(b.mode);
 }
 
 /** `lead` does not inherit the client's default timeout. */

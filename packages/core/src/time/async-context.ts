@@ -11,6 +11,9 @@ for (const key of Object.getOwnPropertySymbols(root)) {
   if (STORE_KEYS.includes(key.description ?? "")) Reflect.set(root, key, undefined);
 }
 
+/** Before Node.js 24, `enterWith` modifies the current resource, so calls that shared the root would share its stores. */
+const needsOwnScope = Number.parseInt(process.versions.node, 10) < 24;
+
 function newScope(): typeof root {
   return new AsyncResource("holdfast");
 }
@@ -29,6 +32,6 @@ function newScope(): typeof root {
  * ```
  */
 export function withoutAsyncContext<Result>(work: () => Result): Result {
-  // Each call has its own scope, because before Node.js 24, `enterWith` would change the root for all later calls.
-  return root.runInAsyncScope(newScope).runInAsyncScope(work);
+  const scope = needsOwnScope ? root.runInAsyncScope(newScope) : root;
+  return scope.runInAsyncScope(work);
 }
