@@ -1,18 +1,19 @@
 import { type Clock, LockError } from "@holdfast/core";
-import type {
-  AcquireRequest,
-  BreakTarget,
-  EnqueueRequest,
-  FencedProvider,
-  Finding,
-  Grant,
-  LockState,
-  Loss,
-  Refusal,
-  ReleaseOutcome,
-  ReleaseRequest,
-  RenewOutcome,
-  RenewRequest,
+import {
+  type AcquireRequest,
+  type BreakTarget,
+  type EnqueueRequest,
+  type FencedProvider,
+  type Finding,
+  type Grant,
+  type LockState,
+  type Loss,
+  type Refusal,
+  type ReleaseOutcome,
+  type ReleaseRequest,
+  type RenewOutcome,
+  type RenewRequest,
+  withoutAsyncContext,
 } from "@holdfast/core/provider";
 import { examine } from "./diagnostics/doctor.ts";
 import { breakHolder, inspectLock, listHeld } from "./diagnostics/inspection.ts";
@@ -74,9 +75,7 @@ export function etcd(options: EtcdOptions): EtcdProvider {
 function endpointsOf(options: EtcdOptions, settings: EtcdSettings): Endpoints {
   if (options.client !== undefined) return new SuppliedClient(options.client);
   const urls = hostUrls(options);
-  const { clock, connectTimeoutMs } = settings;
-  const deadlineMs = (): number => clock.wallMs() + connectTimeoutMs;
-  return new OpenedClients(urls.length, () => openClients(urls, options, deadlineMs));
+  return new OpenedClients(urls.length, () => openClients(urls, options, settings));
 }
 
 class EtcdCluster implements EtcdProvider {
@@ -161,7 +160,8 @@ class EtcdCluster implements EtcdProvider {
 
   doctor(): Promise<readonly Finding[]> {
     const [caller, keyspace, suppliedClient] = [this.#caller, this.#keyspace, this.#suppliedClient];
-    return examine({ caller, keyspace, suppliedClient });
+    // Applications call this directly, and the connection that it opens serves later callers.
+    return withoutAsyncContext(() => examine({ caller, keyspace, suppliedClient }));
   }
 
   [Symbol.asyncDispose](): Promise<void> {

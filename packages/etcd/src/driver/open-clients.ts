@@ -1,7 +1,8 @@
 import { LockError } from "@holdfast/core";
 import { driverError, driverExport } from "@holdfast/core/provider";
-import type { EtcdHostsOptions } from "../etcd-options.ts";
+import type { EtcdHostsOptions, EtcdSettings } from "../etcd-options.ts";
 import type { EtcdClient } from "../protocol/etcd-client.ts";
+import { manageConnection } from "./host-connection.ts";
 
 /** A policy without retries. The driver's default policy can repeat a transaction that was already applied. */
 const ONCE = { execute: async (work: () => unknown): Promise<unknown> => work() };
@@ -10,11 +11,20 @@ const ONCE = { execute: async (work: () => unknown): Promise<unknown> => work() 
 export async function openClients(
   hosts: readonly string[],
   options: EtcdHostsOptions,
-  callDeadlineMs: () => number,
+  settings: EtcdSettings,
 ): Promise<readonly EtcdClient[]> {
   const Etcd3 = await loadDriver();
+  const loginDeadlineMs = (): number => settings.clock.wallMs() + settings.connectTimeoutMs;
+  return hosts.map((host) => {
+    const client = createClient(Etcd3, driverOptions(host, options, loginDeadlineMs));
+    manageConnection(client, settings);
+    return client;
+  });
+}
+
+function createClient(Etcd3: Etcd3Constructor, options: object): EtcdClient {
   try {
-    return hosts.map((host) => new Etcd3(driverOptions(host, options, callDeadlineMs)));
+    return new Etcd3(options);
   } catch (cause) {
     const message =
       "etcd: tls.cert and tls.key must be a matching PEM-encoded certificate and private key";

@@ -1,0 +1,202 @@
+import type { Socket } from "node:net";
+import { type Clock, systemRandom, type Timer } from "@holdfast/core";
+import { startPatientTimer } from "@holdfast/core/provider";
+import type { EtcdSettings } from "../etcd-options.ts";
+import { classifyError } from "../protocol/classify-error.ts";
+import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
+import { cancelLater } from "./cancel-later.ts";
+
+/** Values of gRPC's `connectivityState`. */
+const CONNECTING = 1;
+const READY = 2;
+
+interface Service {
+  getChannel(): { getConnectivityState(tryToConnect: boolean): number };
+}
+
+interface AuthService {
+  authenticate(
+    request: { name: string; password: string },
+    options: CallOptions,
+    done: (error: unknown, response: { token: string }) => void,
+  ): void;
+}
+
+interface Connector {
+  waitForReady(): Promise<void>;
+  connect(socket: Socket): Promise<unknown>;
+}
+
+/** The private method through which grpc-js 1.13 and later pass each new socket. */
+interface Credentials {
+  _createSecureConnector(...values: unknown[]): Connector;
+}
+
+/** The private members of etcd3 1.x that manage the channels to one host. */
+interface Host {
+  channelCredentials: Credentials;
+  channelOptions: object;
+  readonly cachedServices: Readonly<Record<string, Service>>;
+  getServiceClient(name: "Auth"): AuthService;
+  resetAllServices(): void;
+  close(): void;
+}
+
+type LogIn = (
+  ...values: [address: string, name: string, password: string, options: CallOptions]
+) => Promise<string>;
+
+interface WithPool {
+  readonly pool: {
+    readonly hosts: readonly [Host];
+    readonly authenticator: { getCredentialsFromHost: LogIn };
+  };
+}
+
+type Timing = Pick<EtcdSettings, "clock" | "commandTimeoutMs" | "connectTimeoutMs">;
+
+/** Takes over the reconnection and the login of a provider-owned client with one host. */
+export function manageConnection(client: EtcdClient, timing: Timing): void {
+  const { hosts, authenticator } = (client as unknown as WithPool).pool;
+  const [host] = hosts;
+  const connection = new HostConnection(host, timing);
+  const getServiceClient = host.getServiceClient.bind(host);
+  const close = host.close.bind(host);
+  host.getServiceClient = (name) => {
+    const service = getServiceClient(name);
+    connection.onUse();
+    return service;
+  };
+  host.resetAllServices = () => connection.onFailure();
+  host.close = () => {
+    connection.close();
+    close();
+  };
+  authenticator.getCredentialsFromHost = (...[, name, password, options]) =>
+    new Promise((resolve, reject) => {
+      host.getServiceClient("Auth").authenticate({ name, password }, options, (error, response) => {
+        if (!error) return resolve(response.token);
+        if (classifyError(error).kind !== "permanent") connection.onFailure();
+        reject(error);
+      });
+    });
+}
+
+/** One gRPC connection and its sockets. There are several sockets only while the addresses of a name compete. */
+class Connection {
+  readonly #sockets = new Set<Socket>();
+  #isDestroyed = false;
+
+  get isDestroyed(): boolean {
+    return this.#isDestroyed;
+  }
+
+  add(socket: Socket): void {
+    this.#sockets.add(socket.once("close", () => this.#sockets.delete(socket)));
+    if (this.#isDestroyed) this.destroy();
+  }
+
+  destroy(): void {
+    this.#isDestroyed = true;
+    for (const socket of this.#sockets) cancelLater(() => socket.destroy());
+  }
+}
+
+/**
+ * Decides when a provider-owned client replaces the connection to its host. At most two connections exist: the current
+ * one, and its predecessor while calls on it finish.
+ *
+ * After a failed call, the driver closes its channels and leaves the connection to grpc-js, which is not enough:
+ *
+ * - grpc-js has no timeout for opening a connection, and never closes a socket whose handshake is unanswered.
+ * - Channels to one address share a connection, so the next channel can inherit the broken one.
+ * - Each login opens a channel that is never closed, and that keeps the broken connection in use.
+ */
+class HostConnection {
+  readonly #host: Host;
+  readonly #credentials: Credentials;
+  readonly #closeChannels: () => void;
+  readonly #clock: Clock;
+  readonly #connectTimeoutMs: number;
+  /** Runs from the first use of the current connection, and again from each of its reconnections. */
+  #timer: Timer | undefined;
+  #isRecent = true;
+  #current: Connection;
+  #previous: Connection | undefined;
+
+  constructor(host: Host, timing: Timing) {
+    this.#host = host;
+    this.#credentials = host.channelCredentials;
+    this.#closeChannels = host.resetAllServices.bind(host);
+    this.#clock = timing.clock;
+    this.#connectTimeoutMs = Math.max(timing.connectTimeoutMs, timing.commandTimeoutMs);
+    this.#current = this.#prepare();
+  }
+
+  onUse(): void {
+    if (this.#timer === undefined) this.#startTimer();
+  }
+
+  /** Keeps a recent connection: it may still be opening, and the calls that failed may have been waiting for it. */
+  onFailure(): void {
+    if (!this.#isRecent || !(this.#isIn(CONNECTING) || this.#isIn(READY))) this.#replace();
+  }
+
+  close(): void {
+    this.#replace();
+    this.#previous?.destroy();
+  }
+
+  #startTimer(): void {
+    const onEnd = (): void => {
+      this.#isRecent = false;
+      if (this.#isIn(CONNECTING)) this.#replace();
+    };
+    this.#timer?.cancel();
+    this.#isRecent = true;
+    this.#timer = startPatientTimer(this.#clock, this.#connectTimeoutMs, onEnd, { ref: false });
+  }
+
+  #replace(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    if (this.#isIn(READY)) {
+      this.#previous?.destroy();
+      this.#previous = this.#current;
+    } else {
+      this.#current.destroy();
+    }
+    this.#closeChannels();
+    this.#current = this.#prepare();
+  }
+
+  #isIn(state: number): boolean {
+    const services = Object.values(this.#host.cachedServices);
+    return services.some((service) => service.getChannel().getConnectivityState(false) === state);
+  }
+
+  /** Makes the host's next channels share a new connection, which opens on the first call. */
+  #prepare(): Connection {
+    const connection = new Connection();
+    const credentials = this.#credentials;
+    const observed: Credentials = Object.create(credentials);
+    observed._createSecureConnector = (...values) => {
+      const connector = credentials._createSecureConnector(...values);
+      const connect = connector.connect.bind(connector);
+      const waitForReady = connector.waitForReady.bind(connector);
+      // The driver closes a connecting channel only after a second, during which it would open another socket.
+      connector.waitForReady = () =>
+        connection.isDestroyed ? Promise.reject(new Error("replaced")) : waitForReady();
+      connector.connect = (socket) => {
+        if (connection === this.#current) this.#startTimer();
+        connection.add(socket);
+        return connect(socket);
+      };
+      return connector;
+    };
+    this.#host.channelCredentials = observed;
+    // grpc-js shares a connection only between channels with equal options.
+    this.#host.channelOptions = { "holdfast.connection_id": systemRandom.holderId() };
+    return connection;
+  }
+}

@@ -1,0 +1,103 @@
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { createLocks } from "@holdfast/core";
+import { type ServerAddress, startEtcd, until } from "@holdfast/test-servers";
+import { Etcd3 } from "etcd3";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { type EtcdOptions, etcd } from "../src/index.ts";
+
+const auth = { username: "root", password: "p4ssw0rd" };
+const [plain, secured, encrypted] = await Promise.all([
+  startEtcd(),
+  startEtcd({ args: ["--bcrypt-cost", "4"] }),
+  startEtcd({ tls: true }),
+]);
+afterAll(() => Promise.all([plain, secured, encrypted].map((server) => server.stop())));
+const admin = new Etcd3({ hosts: secured.url });
+await (await admin.user(auth.username).create(auth.password)).addRole("root");
+await admin.auth.authEnable();
+admin.close();
+
+const POLL = { timeout: 15_000, interval: 50 };
+
+/** Unlike `FaultProxy`, it leaves a stalled connection open and silent after the outage, as a lost NAT entry does. */
+async function startGateway(target: ServerAddress) {
+  const open = new Set<Socket>();
+  const state = { isStalled: false, openDelayMs: 0, acceptedCount: 0, peakCount: 0 };
+  const listener = createServer((socket) => {
+    open.add(socket.on("error", () => undefined).on("close", () => open.delete(socket)));
+    state.acceptedCount += 1;
+    state.peakCount = Math.max(state.peakCount, open.size);
+    if (state.isStalled) return void socket.resume();
+    const upstream = connect(target.port, target.host).on("error", () => undefined);
+    socket.on("close", () => upstream.destroy()).pipe(upstream);
+    setTimeout(() => upstream.pipe(socket), state.openDelayMs);
+  });
+  onTestFinished(() => void listener.close());
+  await once(listener.listen(0, "127.0.0.1"), "listening");
+  const stall = (): void => {
+    state.isStalled = true;
+    for (const socket of open) socket.unpipe().resume();
+  };
+  return { open, state, stall, port: (listener.address() as AddressInfo).port };
+}
+
+function open(options: EtcdOptions) {
+  const locks = createLocks({ provider: etcd(options) });
+  onTestFinished(async () => void (await locks.close({ timeoutMs: 100 })));
+  let count = 0;
+  const isGranted = (): Promise<boolean> => {
+    count += 1;
+    return locks.using(`job ${count}`, () => true, { waitMs: 0 }).catch(() => false);
+  };
+  return { locks, isGranted };
+}
+
+describe.each([
+  ["without credentials", plain, {}],
+  ["with a password", secured, { auth }],
+  ["with TLS", encrypted, { tls: encrypted.trust ?? {} }],
+])("%s", (title, server, credentials) => {
+  test("G-14 G-15 connections that never respond are closed and replaced", async () => {
+    const gateway = await startGateway(server);
+    const { locks, isGranted } = open({
+      hosts: `${server.trust ? "https" : "http"}://127.0.0.1:${gateway.port}`,
+      prefix: title,
+      commandTimeoutMs: 1_000,
+      connectTimeoutMs: 1_000,
+      ...credentials,
+    });
+    await expect.poll(isGranted, POLL).toBe(true);
+    const { acceptedCount } = gateway.state;
+    gateway.stall();
+    await until("two more connections have stalled", async () => {
+      await isGranted();
+      return gateway.state.acceptedCount >= acceptedCount + 2;
+    });
+    gateway.state.isStalled = false;
+    await expect.poll(isGranted, POLL).toBe(true);
+    // The gateway can accept a connection before it reads the end of the one that was replaced.
+    expect(gateway.state.peakCount).toBeLessThanOrEqual(2 + 1);
+    await locks.close({ timeoutMs: 100 });
+    await expect.poll(() => gateway.open.size, POLL).toBe(0);
+  });
+});
+
+test("G-15 a connection that opens slowly outlasts the calls that time out on it", async () => {
+  const gateway = await startGateway(plain);
+  const { locks, isGranted } = open({ hosts: `127.0.0.1:${gateway.port}`, commandTimeoutMs: 700 });
+  await expect.poll(isGranted, POLL).toBe(true);
+  gateway.state.openDelayMs = 2_500;
+  for (const socket of gateway.open) socket.destroy();
+  await until("a call has timed out", () =>
+    locks.ping().then(
+      () => false,
+      (error: Error) => error.message.includes("TIMEOUT"),
+    ),
+  );
+  await until("the server's handshake has arrived", () =>
+    [...gateway.open].some((socket) => socket.bytesWritten > 0),
+  );
+  await expect.poll(isGranted, POLL).toBe(true);
+  expect(gateway.state.acceptedCount).toBe(2);
+});
