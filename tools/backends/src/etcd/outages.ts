@@ -15,8 +15,9 @@ const ROOT = { name: "root", password: "root-password" };
 
 export const etcdOutages: OutageProfile<EtcdDeployment> = {
   limits: {
-    footprint: { connections: 4, requests: 64 },
-    replacementsPerMinute: 24,
+    // A provider has two connections. The count also includes the probe's own.
+    footprint: { connections: 3, requests: 256 },
+    replacementsPerMinute: 6,
     recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),

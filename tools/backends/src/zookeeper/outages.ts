@@ -11,8 +11,9 @@ const NOT_APPLICABLE = {
 
 export const zookeeperOutages: OutageProfile<ZookeeperDeployment> = {
   limits: {
-    footprint: { connections: 4, requests: 64 },
-    replacementsPerMinute: 24,
+    // The callers of the test share one session. The server can still list the connection that was just replaced.
+    footprint: { connections: 2, requests: 256 },
+    replacementsPerMinute: 6,
     recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),
