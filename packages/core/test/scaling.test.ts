@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { createLocks, type Grant, type Loss, type Refusal } from "../src/index.ts";
 import { faultyProvider, settled } from "./faulty-provider.ts";
@@ -62,3 +63,20 @@ test.each(Object.entries(CASES))(
     expect(manyOthers).toBeLessThan(4 * few + 10_000);
   },
 );
+
+test("the memory for a burst of 50,000 names is freed when they are released", () => {
+  const program = `
+    const { createLocks, memory } = await import(process.argv[1]);
+    const locks = createLocks({ provider: memory(), ttlMs: 600_000 });
+    const heapBytes = () => (gc(), process.memoryUsage().heapUsed);
+    const before = heapBytes();
+    const leases = [];
+    for (let index = 0; index < 50_000; index += 1) leases.push(await locks.acquire(String(index)));
+    while (leases.length > 0) await leases.pop().release();
+    console.log(String(heapBytes() - before));
+    await locks.close();`;
+  const entry = new URL("../dist/index.js", import.meta.url).href;
+  const args = ["--expose-gc", "--input-type=module", "-e", program, entry];
+  const output = execFileSync(process.execPath, args, { encoding: "utf8" });
+  expect(Number.parseInt(output, 10)).toBeLessThan(6_000_000);
+});

@@ -67,6 +67,8 @@ class MemoryProvider implements FencedProvider {
   /** The highest token of any swept name. */
   #sweptToken = 0n;
   #sweepAt = NAMES_KEPT_MIN;
+  /** Releases since the last sweep. Without it, the names of a burst would stay until the next burst. */
+  #releaseCount = 0;
   #membership: Membership | undefined;
   readonly #tombstones = new Tombstones();
   #isClosed = false;
@@ -94,6 +96,9 @@ class MemoryProvider implements FencedProvider {
       if (!present.sharers?.size) present.expiresAtMs = Number.NEGATIVE_INFINITY;
     }
     this.#serveWaiters(name);
+    if (this.#held.size > NAMES_KEPT_MIN && ++this.#releaseCount >= this.#held.size / 2) {
+      this.#sweep(this.clock.monotonicMs());
+    }
     return isHolder ? "released" : "absent";
   }
 
@@ -345,6 +350,7 @@ class MemoryProvider implements FencedProvider {
 
   /** Removes ended locks. The next sweep happens when the map has doubled, so the cost is amortized. */
   #sweep(nowMs: number): void {
+    this.#releaseCount = 0;
     for (const [name, held] of this.#held) {
       if (held.expiresAtMs > nowMs) continue;
       this.#sweptToken = largest(this.#sweptToken, held.token);
