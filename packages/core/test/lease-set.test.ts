@@ -92,6 +92,17 @@ test("a nested call examines only its own name, however large the set around it 
   expect(await readsUnder(500)).toBe(await readsUnder(10));
 });
 
+test("a set reads the system uptime as often as a single name does", async () => {
+  const { locks, clock } = twoClients();
+  const readsFor = async (count: number) => {
+    using readUptime = vi.spyOn(clock, "bootMs");
+    await locks.usingAll(seats(count), (set) => set.assertValid());
+    return readUptime.mock.calls.length;
+  };
+  await readsFor(1);
+  expect(await readsFor(20)).toBe(await readsFor(1));
+});
+
 const ROUTES: Record<string, (locks: LockManager) => Pick<Locks, "acquire">> = {
   directly: (locks) => locks,
   "through a wrapper": (locks) => ({ acquire: (name, options) => locks.acquire(name, options) }),

@@ -4,7 +4,7 @@ import type { Locks } from "../locks.ts";
 import type { AcquireOptions, UsingOptions } from "../locks-options.ts";
 import { checkBoolean, checkFunction, checkName } from "../validation.ts";
 import { SetSignal } from "./combined-signal.ts";
-import { runLocked } from "./run-locked.ts";
+import { leasesToCheck, runLocked } from "./run-locked.ts";
 import { SetAcquisition } from "./set-acquisition.ts";
 
 /** Leases on several names that are held and released together. */
@@ -72,7 +72,7 @@ async function acquireSet<Token extends bigint | undefined>(
   checkNames(names);
   const held = await acquisition.run(names);
   const assertValid = (): void => {
-    for (const lease of held.values()) lease.assertValid();
+    for (const lease of leasesToCheck(held.values())) lease.assertValid();
   };
   let combined: SetSignal | undefined;
   let isReleased = false;

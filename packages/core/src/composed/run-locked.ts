@@ -1,8 +1,10 @@
 import { type Frame, runInContext } from "../lease/context.ts";
+import { HeldLease } from "../lease/held-lease.ts";
 import { NestedLease } from "../lease/nested-lease.ts";
 import { type CoreLease, unwrap } from "../lease/unwrap.ts";
 import type { Lease } from "../lease.ts";
 import { LockError } from "../lock-error.ts";
+import type { Settings } from "../settings.ts";
 
 /**
  * Runs a callback under leases that the caller releases afterwards. `close()` keeps the locks while the callback runs.
@@ -53,9 +55,24 @@ function beginFrame(lease: CoreLease, isReentrant: boolean): Frame {
 }
 
 function throwIfLost(leases: readonly Lease[], result?: unknown): void {
-  for (const lease of leases) {
+  for (const lease of leasesToCheck(leases)) {
     const loss = lossOf(lease);
     if (loss !== undefined) throw lostDuringCallback(loss, lease, result);
+  }
+}
+
+/**
+ * Yields the leases on which the caller must call `assertValid()`. That call reads the system uptime, and one reading
+ * serves all leases of a `Locks`, so their later leases are skipped while they are valid.
+ */
+export function* leasesToCheck(leases: Iterable<Lease>): Generator<Lease> {
+  let checked: Settings | undefined;
+  for (const lease of leases) {
+    if (lease instanceof HeldLease) {
+      if (lease.settings === checked && lease.validForMs > 0) continue;
+      checked = lease.settings;
+    }
+    yield lease;
   }
 }
 

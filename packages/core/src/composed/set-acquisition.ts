@@ -6,6 +6,7 @@ import type { Locks } from "../locks.ts";
 import type { AcquireOptions } from "../locks-options.ts";
 import { systemClock } from "../time/clock.ts";
 import type { NameRequest } from "../waiting/speculation.ts";
+import { leasesToCheck } from "./run-locked.ts";
 import { requestNames } from "./set-requests.ts";
 
 /** Maximum number of concurrent requests, so that a large set does not cause timeouts on a backend without batching. */
@@ -48,7 +49,7 @@ export class SetAcquisition {
         const size = this.#hadConflict ? 1 : BATCH_SIZE_MAX;
         await this.#acquireBatch(sorted.slice(held.size, held.size + size));
       }
-      for (const lease of held.values()) lease.assertValid();
+      for (const lease of leasesToCheck(held.values())) lease.assertValid();
       return held;
     } catch (error) {
       await Promise.all([...held.values()].map((lease) => lease.release()));

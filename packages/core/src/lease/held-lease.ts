@@ -109,7 +109,7 @@ export class HeldLease implements ManagedLease {
   }
 
   assertValid(): void {
-    reportToUnwrap(this);
+    if (reportToUnwrap(this)) return;
     this.#lossAt(this.settings.elapsed.nowSampledMs());
     if (this.#state !== "held") throw this.#notHeldError();
   }

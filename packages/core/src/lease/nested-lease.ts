@@ -45,7 +45,7 @@ export class NestedLease implements ManagedLease {
   }
 
   assertValid(): void {
-    reportToUnwrap(this);
+    if (reportToUnwrap(this)) return;
     this.outer.assertValid();
   }
 

@@ -20,14 +20,16 @@ export function unwrap(lease: Lease): CoreLease | undefined {
   try {
     lease.assertValid();
   } catch {
-    // The error is irrelevant: an invalid lease calls `reportToUnwrap` before it throws.
+    // The error is irrelevant: only a wrapper or an independent implementation can throw here.
   }
   found = outer;
   return leases[0];
 }
 
-export function reportToUnwrap(lease: CoreLease): void {
+/** Returns true during {@link unwrap}. `assertValid` then skips its check, which would read the system uptime. */
+export function reportToUnwrap(lease: CoreLease): boolean {
   found?.push(lease);
+  return found !== undefined;
 }
 
 /**
