@@ -1,9 +1,2 @@
 /** Cases that are known to fail, as `backend scenario`. They run only with `PENDING=1`; select a backend with `-t "mariadb:"`. */
-export const PENDING: readonly string[] = [
-  "postgres-table blocked",
-  "postgres-table revoked",
-  "mariadb blocked",
-  "mariadb revoked",
-  "mysql blocked",
-  "mysql revoked",
-];
+export const PENDING: readonly string[] = [];

@@ -3,6 +3,7 @@ export {
   checkIdentifier,
   LEASE_TABLE_KEYS,
   type LeaseTableOptions,
+  serverTimeoutMs,
   withUrlOptions,
 } from "./lease-table/options.ts";
 export { appendedBody, ROW_FORMAT } from "./lease-table/row-format.ts";

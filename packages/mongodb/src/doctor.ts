@@ -1,7 +1,5 @@
 import type { Finding } from "@holdfast/core/provider";
-import type { Document } from "./mongodb-client.ts";
-
-const UNAUTHORIZED = 13;
+import { type Document, isUnauthorized } from "./mongodb-client.ts";
 
 /** Each check's `when` receives the server's `hello` response and the collection's options. */
 const CHECKS: readonly (Finding & { when(facts: Document): boolean })[] = [
@@ -30,12 +28,6 @@ const CHECKS: readonly (Finding & { when(facts: Document): boolean })[] = [
     remedy: "stop all holders and recreate the collection with the output of holdfast schema",
   },
   {
-    when: ({ capped }) => capped === true,
-    severity: "error",
-    what: "the lock collection is capped, so the server can delete held locks",
-    remedy: "stop all holders and recreate the collection with the output of holdfast schema",
-  },
-  {
     when: ({ isUnauthorized }) => isUnauthorized === true,
     severity: "warning",
     what: "the user cannot list collections, so the lock collection was not checked",
@@ -50,12 +42,23 @@ export async function findings(collection: string, run: RunCommand): Promise<rea
   return CHECKS.filter(({ when }) => when(facts)).map(({ when, ...finding }) => finding);
 }
 
+/** Describes a collection that cannot keep one document per lock. A missing collection is created by the first write. */
+export async function shapeDefect(
+  collection: string,
+  run: RunCommand,
+): Promise<string | undefined> {
+  const { capped, timeseries, viewOn } = (await collectionOptions(collection, run)) ?? {};
+  if (capped) return "the lock collection is capped, so the server can delete held locks";
+  if (timeseries) return "the lock collection is a time series, which has no unique key";
+  return viewOn ? "the lock collection is a view" : undefined;
+}
+
 async function collectionOptions(name: string, run: RunCommand): Promise<Document | undefined> {
   try {
     const { cursor } = await run({ listCollections: 1, filter: { name } });
     return Object(cursor).firstBatch[0]?.options;
   } catch (error) {
-    if (Object(error).code === UNAUTHORIZED) return { isUnauthorized: true };
+    if (isUnauthorized(error)) return { isUnauthorized: true };
     throw error;
   }
 }

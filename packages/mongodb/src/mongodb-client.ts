@@ -26,6 +26,13 @@ export interface Client {
   close(): Promise<void>;
 }
 
+/** The codes with which MongoDB and Atlas reject a user that lacks a privilege. */
+const UNAUTHORIZED = [13, 8000];
+
+export function isUnauthorized(error: unknown): boolean {
+  return UNAUTHORIZED.includes(Object(error).code);
+}
+
 /** Rejects with `CONFIG_INVALID` if the driver cannot be loaded. */
 export async function loadDriver(): Promise<new (url: string, options: object) => Client> {
   try {

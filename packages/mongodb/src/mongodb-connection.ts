@@ -1,7 +1,7 @@
 import type { Row, RowKey, RowWrite, StoreConnection } from "@holdfast/core/lease-table";
 import type { Finding } from "@holdfast/core/provider";
-import { findings } from "./doctor.ts";
-import type { Collection, Database, Document } from "./mongodb-client.ts";
+import { findings, shapeDefect } from "./doctor.ts";
+import { type Collection, type Database, type Document, isUnauthorized } from "./mongodb-client.ts";
 import { NOW, writePipeline } from "./pipeline.ts";
 
 /**
@@ -14,20 +14,31 @@ const CONSISTENCY = {
   readConcern: { level: "local" },
 };
 
+interface ConnectionOptions {
+  /** Ends a command on the server, including its wait for a majority. Some drivers ignore `timeoutMS`. */
+  readonly maxTimeMS: number;
+  /** Called when the connection is destroyed after the server has rejected its user. */
+  onUnauthorized(): void;
+}
+
+/** One command at a time on a client's pool. The `MongoClient` owns the sockets, and finds a new primary by itself. */
 export class MongodbConnection implements StoreConnection {
   readonly isOpen = true;
   readonly #database: Database;
   readonly #name: string;
   readonly #collection: Collection;
-  readonly #limit: { readonly timeoutMS: number };
+  readonly #controller = new AbortController();
+  readonly #limit: Document;
+  readonly #onUnauthorized: () => void;
+  #isUnauthorized = false;
 
-  constructor(database: Database, name: string, commandTimeoutMs: number) {
+  constructor(database: Database, name: string, { maxTimeMS, onUnauthorized }: ConnectionOptions) {
     this.#database = database;
     this.#name = name;
     this.#collection = database.collection(name, CONSISTENCY);
-    // The driver's timeout only frees abandoned operations. The provider's timeout is shorter and tolerates a blocked
-    // event loop.
-    this.#limit = { timeoutMS: commandTimeoutMs + 3_000 };
+    // `timeoutMS` overrides the client's value, and frees the socket in drivers that have no `signal`.
+    this.#limit = { maxTimeMS, timeoutMS: maxTimeMS + 3_000, signal: this.#controller.signal };
+    this.#onUnauthorized = onUnauthorized;
   }
 
   async write(writes: readonly RowWrite[]): Promise<readonly Row[]> {
@@ -38,14 +49,22 @@ export class MongodbConnection implements StoreConnection {
     }));
     const single = updates.length === 1 ? updates[0] : undefined;
     if (single === undefined) {
-      await this.#collection.bulkWrite(
-        updates.map((updateOne) => ({ updateOne })),
-        { ...this.#limit, ordered: false },
-      );
+      await this.#collection
+        .bulkWrite(
+          updates.map((updateOne) => ({ updateOne })),
+          { ...this.#limit, ordered: false },
+        )
+        .catch(this.#onError);
       return [];
     }
     const options = { ...this.#limit, upsert: true, returnDocument: "after" };
-    return [rowOf(await this.#collection.findOneAndUpdate(single.filter, single.update, options))];
+    return [
+      rowOf(
+        await this.#collection
+          .findOneAndUpdate(single.filter, single.update, options)
+          .catch(this.#onError),
+      ),
+    ];
   }
 
   async read(names: readonly string[]): Promise<readonly Row[]> {
@@ -69,23 +88,38 @@ export class MongodbConnection implements StoreConnection {
     await this.#collection.deleteMany({ _id: { $in: names }, $expr }, this.#limit);
   }
 
+  checkTable(): Promise<string | undefined> {
+    return shapeDefect(this.#name, this.#command);
+  }
+
   doctor(): Promise<readonly Finding[]> {
-    return findings(this.#name, (command) => this.#database.command(command, this.#limit));
+    return findings(this.#name, this.#command);
   }
 
   close(): void {
-    // There is nothing to close, because the `MongoClient` owns the sockets.
+    // An idle connection has no socket.
   }
 
+  /** Aborting a command closes its socket, or removes it from the pool's queue. */
   destroy(): void {
-    // The driver replaces failed sockets and finds a new primary by itself.
+    this.#controller.abort();
+    if (this.#isUnauthorized) this.#onUnauthorized();
   }
+
+  readonly #command = (command: object): Promise<Document> =>
+    this.#database.command({ ...command, maxTimeMS: this.#limit["maxTimeMS"] }, this.#limit);
+
+  readonly #onError = (error: unknown): never => {
+    this.#isUnauthorized = isUnauthorized(error);
+    throw error;
+  };
 
   /** The batch has room for all results, which avoids a second round trip. */
   #aggregate(pipeline: readonly object[], countMax: number): Promise<readonly Document[]> {
     return this.#collection
       .aggregate(pipeline, { ...this.#limit, batchSize: countMax + 1 })
-      .toArray();
+      .toArray()
+      .catch(this.#onError);
   }
 }
 

@@ -1,6 +1,12 @@
-import { type LeaseStore, type LeaseTableProvider, leaseTable } from "@holdfast/core/lease-table";
+import {
+  type LeaseStore,
+  type LeaseTableProvider,
+  leaseTable,
+  serverTimeoutMs,
+} from "@holdfast/core/lease-table";
 import { classifyError } from "./classify-error.ts";
-import { type Client, createClient } from "./mongodb-client.ts";
+import { ownClient, sharedClient } from "./client-source.ts";
+import type { Client } from "./mongodb-client.ts";
 import { MongodbConnection } from "./mongodb-connection.ts";
 import { checkedOptions, type MongodbOptions } from "./mongodb-options.ts";
 
@@ -16,31 +22,25 @@ import { checkedOptions, type MongodbOptions } from "./mongodb-options.ts";
 export function mongodb(options: MongodbOptions): LeaseTableProvider {
   const checked = checkedOptions(options);
   const { url, tls, database, collection } = checked;
-  let ownClient: Promise<Client> | undefined;
+  const source = url === undefined ? sharedClient(checked.client as Client) : ownClient(url, tls);
   const store: LeaseStore = {
     name: "mongodb",
     schema: `db.createCollection(${JSON.stringify(collection)});`,
     isPooled: false,
+    // The driver does not report how many sockets are in use. The overdue command has one.
+    unusedConnectionCount: () => source.poolSize - 1,
     classify: classifyError,
-    async connect(signal, { commandTimeoutMs, connectTimeoutMs }) {
-      if (url !== undefined) {
-        ownClient ??= createClient(url, {
-          // The driver must give up first, because its error explains why no server was found.
-          serverSelectionTimeoutMS: Math.ceil(connectTimeoutMs * 0.9),
-          connectTimeoutMS: connectTimeoutMs,
-          // Detects a new primary well within a lease's TTL. The driver's default is 10 seconds.
-          heartbeatFrequencyMS: 2_000,
-          ...(tls && { tls: true, ...tls }),
-        });
-      }
-      const client = (await ownClient) ?? (checked.client as Client);
+    async connect(signal, timeouts) {
+      const client = await source.get(timeouts.connectTimeoutMs);
       signal.throwIfAborted();
       await client.connect();
-      return new MongodbConnection(client.db(database), collection, commandTimeoutMs);
+      return new MongodbConnection(client.db(database), collection, {
+        maxTimeMS: serverTimeoutMs(timeouts),
+        // The sockets of a dropped user stay unauthorized, even after the user is created again.
+        onUnauthorized: () => void source.discard(),
+      });
     },
-    async close() {
-      await ownClient?.then((client) => client.close()).catch(() => undefined);
-    },
+    close: () => source.discard(),
   };
   return leaseTable(store, checked);
 }

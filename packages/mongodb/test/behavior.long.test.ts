@@ -1,6 +1,7 @@
 import { expectExclusion, findingsOf, locksOn, testBehavior } from "@holdfast/table-tests";
+import { startFaultProxy, until } from "@holdfast/test-servers";
 import { MongoClient } from "mongodb";
-import { afterAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { mongodb } from "../src/index.ts";
 import { startSubject } from "./subject.ts";
 
@@ -47,6 +48,78 @@ test("doctor reports a collation that merges names", async () => {
   onTestFinished(() => client.close());
   await client.db().createCollection("folded", { collation: { locale: "en", strength: 1 } });
   expect(await findingsOf(mongodb({ url: `${url}&collection=folded` }))).toContain("collation");
+});
+
+test("a capped collection is refused", async () => {
+  const client = new MongoClient(url);
+  onTestFinished(() => client.close());
+  await client.db().createCollection("capped", { capped: true, size: 4_096 });
+  const open = () => mongodb({ url, collection: "capped" });
+  await expect(locksOn(open()).acquire("job")).rejects.toThrow("capped");
+  expect(await findingsOf(open())).toContain("error: the lock collection is capped");
+});
+
+test("a client that its owner has closed is not connected again", async () => {
+  const client = await MongoClient.connect(url);
+  onTestFinished(() => client.close());
+  const locks = locksOn(mongodb({ client }));
+  await locks.ping();
+  await client.close();
+  const onOpening = vi.fn();
+  client.on("topologyOpening", onOpening);
+  await expect(locks.ping()).rejects.toThrow();
+  await expect(locks.ping()).rejects.toMatchObject({ code: "PROVIDER_CLOSED" });
+  expect(onOpening).not.toHaveBeenCalled();
+  await client.connect();
+  await locks.ping();
+});
+
+test("G-14 commands without a response do not keep the sockets of a shared client", async () => {
+  const proxy = await startFaultProxy({ target: subject.address });
+  onTestFinished(() => proxy.close());
+  const client = new MongoClient(subject.urlOf(proxy), { maxPoolSize: 2 });
+  onTestFinished(() => client.close());
+  const locks = locksOn(mongodb({ client, commandTimeoutMs: 100, connectTimeoutMs: 300 }));
+  let usedCount = 0;
+  const counts: number[] = [];
+  client.on("connectionCheckedOut", () => counts.push(++usedCount));
+  client.on("connectionCheckedIn", () => (usedCount -= 1));
+  proxy.drop("to-server", "unanswered");
+  await expect.poll(() => locks.ping()).toBeUndefined();
+  const names = [["unanswered"], ["unanswered/1", "unanswered/2"]];
+  for (const batch of names) {
+    await Promise.allSettled(batch.map((name) => locks.tryAcquire(name)));
+    const count = counts.length;
+    await until("the socket is replaced twice", () => counts.length >= count + 2, 10_000);
+  }
+  expect(Math.max(...counts)).toBe(1);
+  await proxy.heal();
+});
+
+test("G-15 the provider replaces its own client after the server rejects the user", async () => {
+  const locks = locksOn(mongodb({ url: `${url}&appName=rejected` }));
+  await locks.ping();
+  const admin = new MongoClient(url);
+  onTestFinished(() => admin.close());
+  const connectionIds = async (): Promise<number[]> => {
+    const filter = { currentOp: 1, $all: true, appName: "rejected" };
+    const { inprog } = await admin.db("admin").command(filter);
+    return inprog.map(({ connectionId }: { connectionId: number }) => connectionId);
+  };
+  const before = await connectionIds();
+  await admin.db("admin").command({
+    configureFailPoint: "failCommand",
+    mode: { times: 1 },
+    data: { failCommands: ["aggregate"], errorCode: 13, appName: "rejected" },
+  });
+  await expect(locks.ping()).rejects.toMatchObject({ code: "BACKEND_REJECTED" });
+  await locks.ping();
+  expect(before).not.toEqual([]);
+  await expect
+    .poll(async () => (await connectionIds()).filter((id) => before.includes(id)), {
+      timeout: 10_000,
+    })
+    .toEqual([]);
 });
 
 test("a wrong password is a permanent error", async () => {

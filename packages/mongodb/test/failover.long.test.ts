@@ -1,6 +1,7 @@
 import { expectExclusion, findingsOf, locksOn } from "@holdfast/table-tests";
 import { startMongodb } from "@holdfast/test-servers";
-import { afterAll, expect, test } from "vitest";
+import { MongoClient } from "mongodb";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { mongodb } from "../src/index.ts";
 
 const set = await startMongodb({ memberCount: 3 });
@@ -25,6 +26,32 @@ test("a primary grants nothing until a majority has the write", async () => {
     await expect(connect().tryAcquire("minority")).rejects.toMatchObject({
       code: "BACKEND_UNAVAILABLE",
     });
+  } finally {
+    await Promise.all(members.map((member) => member.command({ fsyncUnlock: 1 })));
+  }
+});
+
+test("G-14 writes that wait for a majority end on the server and leave a shared pool usable", async () => {
+  const client = new MongoClient(set.url, { maxPoolSize: 3, waitQueueTimeoutMS: 1_000 });
+  onTestFinished(() => client.close());
+  const locks = locksOn(mongodb({ client, commandTimeoutMs: 200, connectTimeoutMs: 1_000 }));
+  await locks.using("stuck", () => undefined);
+  const members = await secondaries();
+  await Promise.all(members.map((member) => member.command({ fsync: 1, lock: true })));
+  try {
+    for (let count = 0; count < 20; count += 1) {
+      // Alternates between a single write and a batch.
+      const names = [`stuck/${count}`, `stuck/${count}/too`].slice(count % 2);
+      await Promise.allSettled(names.map((name) => locks.tryAcquire(name)));
+      const filter = {
+        currentOp: 1,
+        active: true,
+        "command.writeConcern.w": "majority",
+        ns: /^app\./,
+      };
+      const { inprog } = await client.db("admin").command(filter);
+      expect(inprog.length).toBeLessThanOrEqual(2);
+    }
   } finally {
     await Promise.all(members.map((member) => member.command({ fsyncUnlock: 1 })));
   }

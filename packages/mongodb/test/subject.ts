@@ -12,7 +12,7 @@ export async function startSubject(): Promise<TableSubject> {
   const client = new MongoClient(url);
   const rows = client
     .db()
-    .collection<{ _id: string; body: string; format: number }>("holdfast_locks");
+    .collection<{ _id: string; body: string; format: number; stamp: number }>("holdfast_locks");
   return {
     name: "mongodb",
     server,
@@ -27,6 +27,15 @@ export async function startSubject(): Promise<TableSubject> {
         .map(({ body }) => body)
         .toArray(),
     setFormat: (_id, format) => rows.updateOne({ _id }, { $set: { format } }),
+    advanceStamp: (_id, us) => rows.updateOne({ _id }, { $inc: { stamp: us } }),
+    async blockWrites() {
+      await server.command({ fsync: 1, lock: true });
+      return () => server.command({ fsyncUnlock: 1 });
+    },
+    async blockedCount() {
+      const filter = { currentOp: 1, active: true, ns: /^app\./ };
+      return (await client.db("admin").command(filter))["inprog"].length;
+    },
     remove: (_id) => rows.deleteMany(_id === undefined ? {} : { _id }),
     async statementCount() {
       const { metrics } = await client.db().command({ serverStatus: 1 });

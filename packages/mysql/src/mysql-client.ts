@@ -7,6 +7,7 @@ type Callback<Result> = (error: unknown, result: Result) => void;
 /** The members of a mysql2 connection that this package uses. Only a pooled connection has `release`. */
 export interface MysqlClient extends EventEmitter {
   readonly stream: { destroy(): unknown; unref?(): unknown };
+  readonly threadId: number;
   query(options: object, callback: Callback<unknown>): void;
   execute(options: object, values: readonly unknown[], callback: Callback<unknown>): void;
   escape(value: unknown): string;
@@ -35,7 +36,11 @@ export function promised<Result>(call: (callback: Callback<Result>) => void): Pr
   );
 }
 
-export async function openClient(config: object, signal: AbortSignal): Promise<MysqlClient> {
+export async function openClient(
+  config: object,
+  signal: AbortSignal,
+  lockTimeoutMs: number,
+): Promise<MysqlClient> {
   const createConnection = await loadDriver();
   signal.throwIfAborted();
   const client = createConnection(config);
@@ -44,11 +49,38 @@ export async function openClient(config: object, signal: AbortSignal): Promise<M
   client.on("error", destroy);
   try {
     await promised((done) => client.query({ sql: "SET autocommit = 1" }, done));
+    await limitLockWaits(client, Math.max(1, Math.floor(lockTimeoutMs / 1_000)));
     return client;
   } catch (error) {
     destroy();
     throw error;
   }
+}
+
+/** By default, a statement waits 50 seconds for a row and up to a year for a table, even after its client has gone. */
+async function limitLockWaits(client: MysqlClient, seconds: number): Promise<void> {
+  const sql = `SET lock_wait_timeout = ${seconds}, innodb_lock_wait_timeout = ${seconds}`;
+  await promised((done) => client.query({ sql }, done)).catch(ignoreRejection);
+}
+
+/** For optional statements, which a proxy or a compatible server may reject. Rethrows a connection failure. */
+export function ignoreRejection(error: unknown): undefined {
+  if (!isRejection(error)) throw error;
+  return undefined;
+}
+
+/** True if the server responded with an error, so the statement has ended. */
+export function isRejection(error: unknown): boolean {
+  const { sqlState, fatal } = Object(error);
+  return sqlState !== undefined && !fatal;
+}
+
+/** The number of connections that the pool could provide without waiting for a release. */
+export function unusedCount(pool: CallbackPool): number {
+  const { config, _allConnections: all, _freeConnections: free } = Object(pool);
+  return (
+    (config.connectionLimit || Number.POSITIVE_INFINITY) - (all?.length ?? 0) + (free?.length ?? 0)
+  );
 }
 
 export function borrowClient(pool: CallbackPool): Promise<MysqlClient> {

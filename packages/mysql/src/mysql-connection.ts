@@ -1,9 +1,10 @@
 import type { Row, RowKey, RowWrite, StoreConnection } from "@holdfast/core/lease-table";
 import type { Finding } from "@holdfast/core/provider";
 import { findings, type TextRow } from "./doctor.ts";
-import { type MysqlClient, promised } from "./mysql-client.ts";
+import { ignoreRejection, isRejection, type MysqlClient, promised } from "./mysql-client.ts";
 import { type Sql, sql } from "./sql.ts";
 import { type OkPacket, type Statements, writtenRows } from "./statements.ts";
+import { shapeDefect } from "./table-shape.ts";
 
 const STATUS_IN_TRANSACTION = 1;
 const STATUS_AUTOCOMMIT = 2;
@@ -22,9 +23,14 @@ export class MysqlConnection implements StoreConnection {
   isOpen = true;
   readonly #client: MysqlClient;
   readonly #statements: Statements;
+  readonly #abandoned: Set<number>;
   #isAutocommitConfirmed: boolean;
+  /** True from sending a statement until the server's response. */
+  #isRunning = false;
 
-  constructor(client: MysqlClient, statements: Statements) {
+  /** `abandoned` holds the threads of the provider's earlier connections that may still run a statement. */
+  constructor(client: MysqlClient, statements: Statements, abandoned: Set<number>) {
+    this.#abandoned = abandoned;
     this.#client = client;
     this.#statements = statements;
     this.#isAutocommitConfirmed = client.release === undefined;
@@ -65,6 +71,20 @@ export class MysqlConnection implements StoreConnection {
     await this.#query(this.#statements.create());
   }
 
+  async checkTable(): Promise<string | undefined> {
+    const columns = await this.#query(this.#statements.columns());
+    return shapeDefect(columns, await this.#query(this.#statements.keyParts()));
+  }
+
+  async hasAbandonedStatement(): Promise<boolean> {
+    const threadIds = [...this.#abandoned];
+    if (threadIds.length === 0) return false;
+    const rows = await this.#send(this.#statements.running(threadIds)).catch(ignoreRejection);
+    if (Array.isArray(rows) && rows.length > 0) return true;
+    for (const id of threadIds) this.#abandoned.delete(id);
+    return false;
+  }
+
   doctor(): Promise<readonly Finding[]> {
     return findings(this.#statements, (statement) => this.#query(statement));
   }
@@ -82,6 +102,7 @@ export class MysqlConnection implements StoreConnection {
   }
 
   destroy(): void {
+    if (this.#isRunning) this.#abandoned.add(this.#client.threadId);
     this.#client.destroy();
     this.#client.stream.destroy();
   }
@@ -115,7 +136,7 @@ export class MysqlConnection implements StoreConnection {
    */
   #send(statement: Sql): Promise<unknown> {
     const text = statement.render((parameter) => this.#client.escape(parameter));
-    return promised((done) => this.#client.query({ ...QUERY_OPTIONS, sql: text }, done));
+    return this.#call((done) => this.#client.query({ ...QUERY_OPTIONS, sql: text }, done));
   }
 
   #execute(statement: Sql): Promise<unknown> {
@@ -124,7 +145,19 @@ export class MysqlConnection implements StoreConnection {
       values.push(parameter);
       return "?";
     });
-    return promised((done) => this.#client.execute({ ...QUERY_OPTIONS, sql: text }, values, done));
+    return this.#call((done) =>
+      this.#client.execute({ ...QUERY_OPTIONS, sql: text }, values, done),
+    );
+  }
+
+  #call(send: (done: (error: unknown, result: unknown) => void) => void): Promise<unknown> {
+    this.#isRunning = true;
+    return promised((done) =>
+      send((error, result) => {
+        this.#isRunning = Boolean(error) && !isRejection(error);
+        done(error, result);
+      }),
+    );
   }
 
   readonly #onEnd = (): void => {

@@ -90,6 +90,21 @@ export class Statements {
     ];
   }
 
+  columns(): Sql {
+    return sql`SHOW COLUMNS FROM ${this.#table}`;
+  }
+
+  keyParts(): Sql {
+    return sql`SHOW INDEX FROM ${this.#table}`;
+  }
+
+  /** Selects the given threads if they are executing a statement on this table, unless it waits for its dead client. */
+  running(threadIds: readonly number[]): Sql {
+    return sql`SELECT id FROM information_schema.processlist
+      WHERE id IN (${list(threadIds)}) AND id <> CONNECTION_ID() AND LOCATE(${this.#table.render(String)}, info)
+      AND COALESCE(state, '') NOT IN ('Sending to client', 'Writing to net')`;
+  }
+
   describe(): Sql {
     return sql`SELECT (SELECT engine FROM information_schema.tables WHERE ${this.#isInCatalog}) AS engine,
       (SELECT data_type FROM information_schema.columns WHERE ${this.#isInCatalog} AND column_name = 'name') AS name_type,

@@ -25,7 +25,11 @@ export function testServer(subject: MysqlSubject): void {
 
   testPool(subject, (connectionLimit) => {
     const pool = poolWith({ connectionLimit });
-    return { open: (options) => mysql({ pool, ...options }), borrow: () => pool.getConnection() };
+    return {
+      open: (options) => mysql({ pool, ...options }),
+      borrow: () => pool.getConnection(),
+      waitingCount: () => Object(pool.pool)._connectionQueue.length,
+    };
   });
 
   test.each(["READ UNCOMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"])(
@@ -66,6 +70,42 @@ export function testServer(subject: MysqlSubject): void {
     await server.query(provider.schema());
     expect(await locks.tryAcquire("job")).toBeDefined();
     expect(JSON.stringify(await provider.doctor())).toContain("lacks a privilege");
+  });
+
+  test("G-15 a running provider locks once its privileges are granted", async () => {
+    await server.query("CREATE USER repaired; GRANT SELECT ON app.* TO repaired");
+    const locks = locksOn(mysql({ url: url.replace("app@", "repaired@") }));
+    await expect(locks.tryAcquire("repaired")).rejects.toMatchObject({ code: "BACKEND_REJECTED" });
+    await server.query("GRANT ALL ON app.* TO repaired");
+    expect(await locks.tryAcquire("repaired")).toBeDefined();
+  });
+
+  test("G-14 the server ends the blocked statement of a provider that has closed", async () => {
+    const locks = locksOn(mysql({ url, commandTimeoutMs: 500, connectTimeoutMs: 2_000 }));
+    await locks.using("orphaned", () => undefined);
+    const unblock = await subject.blockWrites();
+    onTestFinished(async () => void (await unblock()));
+    await expect(locks.tryAcquire("orphaned")).rejects.toThrow("TIMEOUT");
+    await locks.close({ timeoutMs: 1 });
+    await expect.poll(() => subject.blockedCount(), { timeout: 10_000 }).toBe(0);
+  });
+
+  test.each([
+    ["DROP PRIMARY KEY", "primary key is not name"],
+    ["DROP PRIMARY KEY, ADD PRIMARY KEY (name, stamp)", "primary key is not name"],
+    ["ADD id BIGINT AUTO_INCREMENT UNIQUE", "AUTO_INCREMENT"],
+    ["ADD UNIQUE (stamp)", "unique key without name"],
+    ["MODIFY free_at INT NOT NULL", "free_at is not a BIGINT"],
+    ["DROP body", "no column body"],
+  ])("G-01 a table is refused after %s until it is repaired", async (change, defect) => {
+    const provider = mysql({ url, table: "altered" });
+    const locks = locksOn(provider);
+    const recreate = `DROP TABLE IF EXISTS altered; ${provider.schema()}`;
+    await server.query(`${recreate} ALTER TABLE altered ${change}`);
+    await expect(locks.acquire("job")).rejects.toThrow(defect);
+    expect(JSON.stringify(await provider.doctor())).toContain(defect);
+    await server.query(`${recreate} ALTER TABLE altered ADD note TEXT, ADD INDEX (free_at)`);
+    expect(await locks.tryAcquire("job")).toBeDefined();
   });
 
   test("a wrong password is a permanent error", async () => {

@@ -5,10 +5,12 @@ import {
   type ServerKind,
   startMysql,
 } from "@holdfast/test-servers";
+import { createConnection } from "mysql2/promise";
 import { mysql } from "../src/index.ts";
 
 const COUNT =
   "SHOW GLOBAL STATUS WHERE Variable_name REGEXP '^Com_(insert|update|delete|select|do|set_option)$'";
+const BLOCKED = "SELECT id FROM information_schema.processlist WHERE info LIKE 'INSERT%'";
 
 export interface MysqlSubject extends TableSubject {
   readonly server: MysqlServer;
@@ -34,6 +36,15 @@ export async function startSubject(kind: ServerKind): Promise<MysqlSubject> {
     },
     setFormat: (name, format) =>
       server.query("UPDATE holdfast_locks SET format = ? WHERE name = ?", [format, name]),
+    advanceStamp: (name, us) =>
+      server.query("UPDATE holdfast_locks SET stamp = stamp + ? WHERE name = ?", [us, name]),
+    async blockWrites() {
+      const connection = await createConnection(server.url);
+      await connection.query("BEGIN");
+      await connection.query("SELECT name FROM holdfast_locks FOR UPDATE");
+      return () => connection.end();
+    },
+    blockedCount: async () => (await server.query(BLOCKED)).length,
     remove: (name) =>
       server.query("DELETE FROM holdfast_locks WHERE name = COALESCE(?, name)", [name]),
     statementCount: async () =>

@@ -2,12 +2,15 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { LeaseTableProvider } from "@holdfast/core/lease-table";
 import { expect, test } from "vitest";
 import { locksOn } from "./clients.ts";
+import { whileBlocked } from "./outages.ts";
 import type { SubjectOptions, TableSubject } from "./subject.ts";
 
 /** An application's SQL connection pool. It ends with the test that created it. */
 export interface UserPool {
   open(options?: SubjectOptions): LeaseTableProvider;
   borrow(): Promise<{ query(text: string): Promise<unknown>; release(): void }>;
+  /** The number of requests that wait for a connection. */
+  waitingCount(): number;
 }
 
 /** Registers the tests for a store that borrows connections from the application's pool. */
@@ -43,6 +46,17 @@ export function testPool(subject: TableSubject, createPool: (size: number) => Us
     expect(await connect().inspect("detached")).toMatchObject({ held: true });
   });
 
+  test("G-14 blocked statements leave the pool's last connection to the application", async () => {
+    const pool = createPool(2);
+    const locks = locksOn(pool.open({ commandTimeoutMs: 200, connectTimeoutMs: 5_000 }));
+    await whileBlocked(subject, locks, async () => {
+      const borrowed = pool.borrow();
+      expect(await subject.blockedCount()).toBeLessThanOrEqual(1);
+      expect(pool.waitingCount()).toBe(0);
+      (await borrowed).release();
+    });
+  });
+
   testExhaustion(createPool);
 }
 
@@ -66,6 +80,18 @@ function testExhaustion(createPool: (size: number) => UserPool): void {
     await expect(locksOn(provider).ping()).rejects.toThrow("the pool provided no connection");
     for (const client of borrowed) client.release();
     for (const client of [await pool.borrow(), await pool.borrow()]) client.release();
+  });
+
+  test("G-14 failed calls leave one request in the queue of an exhausted pool", async () => {
+    const pool = createPool(2);
+    const borrowed = [await pool.borrow(), await pool.borrow()];
+    const locks = locksOn(pool.open({ connectTimeoutMs: 20 }));
+    for (let count = 0; count < 5; count += 1)
+      await expect(locks.ping()).rejects.toThrow("TIMEOUT");
+    const waitingCount = pool.waitingCount();
+    for (const client of borrowed) client.release();
+    expect(waitingCount).toBe(1);
+    await expect.poll(() => locks.ping()).toBeUndefined();
   });
 
   test("a call succeeds when the pool recovers after an earlier call timed out", async () => {

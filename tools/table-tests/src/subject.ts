@@ -16,6 +16,12 @@ export interface TableSubject {
   /** Returns the body of each row whose name starts with `prefix`. */
   bodies(prefix: string): Promise<readonly string[]>;
   setFormat(name: string, format: number): Promise<unknown>;
+  /** Adds `us` microseconds to a row's stamp, as a write does while the server's clock is ahead. */
+  advanceStamp(name: string, us: number): Promise<unknown>;
+  /** Blocks every write, as a backup or a migration does, and returns the function that ends the block. */
+  blockWrites(): Promise<() => Promise<unknown>>;
+  /** The number of statements on the table that the server is running. */
+  blockedCount(): Promise<number>;
   /** Deletes one row, or all rows. */
   remove(name?: string): Promise<unknown>;
   /** The number of statements that the server has executed. */

@@ -4,10 +4,11 @@ import type { AcquireRequest, Claim, Grant, Refusal } from "../provider/provider
 import { Tombstones } from "../provider/tombstones.ts";
 import type { Clock } from "../time/clock.ts";
 import { untilAborted } from "../time/waits.ts";
-import { type Batcher, type Receipt, staleReadError } from "./batcher.ts";
+import type { Batcher, Receipt } from "./batcher.ts";
+import { restated, staleReadError } from "./errors.ts";
 import { PollTimer } from "./poll-timer.ts";
 import { type Acquire, EXCLUSIVE, UNLIMITED } from "./rules.ts";
-import { restated } from "./session.ts";
+import { dueWaiter, isClockBehind, removeDueWaiters, stallDetector } from "./stalled-queue.ts";
 import type { Reading } from "./views.ts";
 
 /** Waiters repeat their request at multiples of this interval, so that all of them share a statement. */
@@ -72,7 +73,10 @@ export class Attempts {
 
   async #attempt(request: AcquireRequest, wait: boolean): Promise<Grant | Refusal> {
     const operation = acquireOperation(request, wait);
-    const receipt = await this.#write(request, operation);
+    let receipt = await this.#write(request, operation);
+    if (!wait && !receipt.ledger.holders.has(operation.id) && dueWaiter(receipt.ledger)) {
+      receipt = await this.#passStalledQueue(request, operation, receipt);
+    }
     if (!wait || !receipt.ledger.waiters.has(operation.id)) {
       const result = this.#resultOf(request, operation, receipt);
       return wait && result.granted ? { ...result, isAtOnce: true } : result;
@@ -88,13 +92,32 @@ export class Attempts {
     }
   }
 
+  /** A single attempt cannot wait to see whether the waiters are alive. */
+  async #passStalledQueue(
+    request: AcquireRequest,
+    operation: Acquire,
+    refusal: Receipt,
+  ): Promise<Receipt> {
+    const { name } = request;
+    const hasServerTime = refusal.clockLagUs > 0 || refusal.nowUs > refusal.view.stamp;
+    const reading = hasServerTime ? refusal : await this.#batcher.read(name);
+    if (!isClockBehind(reading)) return refusal;
+    await removeDueWaiters(this.#batcher, name, reading);
+    return this.#isOver(request) ? refusal : await this.#write(request, operation);
+  }
+
+  #isOver({ holderId, signal }: AcquireRequest): boolean {
+    return signal?.aborted === true || this.#abandoned.has(holderId);
+  }
+
   async #wait(
     request: AcquireRequest,
     operation: Acquire,
     joined: Receipt,
   ): Promise<Grant | Refusal> {
-    const { name, holderId, signal } = request;
-    const isOver = (): boolean => signal?.aborted === true || this.#abandoned.has(holderId);
+    const { name } = request;
+    const isOver = (): boolean => this.#isOver(request);
+    const isStalled = stallDetector(this.#clock);
     let receipt = joined;
     let reading: Reading = joined;
     while (receipt.ledger.waiters.has(operation.id)) {
@@ -102,6 +125,9 @@ export class Attempts {
       await this.polls.next(name, operation.id, reading);
       if (isOver()) return HELD;
       reading = await this.#batcher.read(name);
+      if (isStalled(reading)) {
+        await removeDueWaiters(this.#batcher, name, { ...reading, untilId: operation.id });
+      }
       const refreshAtMs = (Math.floor(receipt.sentAtMs / REFRESH_MS) + 1) * REFRESH_MS;
       const isDue = reading.ledger.admits(operation) || this.#clock.monotonicMs() >= refreshAtMs;
       if (isDue && !isOver()) {

@@ -1,9 +1,10 @@
 import { closedError } from "../provider/common-errors.ts";
-import { faultError } from "../provider/fault.ts";
+import { restated, staleReadError } from "./errors.ts";
 import type { TableSettings } from "./options.ts";
 import { EMPTY_VIEW, rowWrite, type View } from "./row-format.ts";
 import { Ledger, type Operation } from "./rules.ts";
-import { restated, Session, type Statement } from "./session.ts";
+import type { Session, Statement } from "./session.ts";
+import { Sessions } from "./sessions.ts";
 import type { LeaseStore, Row, RowWrite } from "./store.ts";
 import { type Reading, readingOf, Views } from "./views.ts";
 
@@ -38,6 +39,18 @@ interface Call<Result> {
 
 type WriteCall = Call<Receipt> & { readonly operation: Operation };
 
+/** A request as the queue sees it. Only writes have an operation. */
+interface Request {
+  readonly operation?: Operation;
+  reject(error: unknown): void;
+}
+
+/** Requests that have left the queue, and the statements that serve them. */
+interface Job {
+  readonly requests: readonly Request[];
+  send(session: Session): Promise<void>;
+}
+
 interface BatchEntry {
   readonly write: RowWrite;
   readonly seen: View;
@@ -50,19 +63,22 @@ interface BatcherEvents {
   onIdle(): void;
 }
 
-/** Sends one statement at a time. Requests that arrive meanwhile are combined into the next statement. */
+/**
+ * Sends one statement at a time, and combines the requests that arrive meanwhile into the next statement. After a
+ * timeout, it continues without waiting for the overdue statement.
+ */
 export class Batcher {
   readonly #backend: string;
   readonly #settings: TableSettings;
   readonly #events: BatcherEvents;
-  readonly #session: Session;
+  readonly #sessions: Sessions;
   readonly #views = new Views();
   readonly #writes = new Map<string, WriteCall[]>();
   /** Names with a pending renewal. They are written first, so that a burst of acquires cannot expire a lease. */
   readonly #urgent = new Set<string>();
   readonly #reads = new Map<string, Call<Reading>[]>();
-  readonly #tasks: { run(): Promise<void>; reject(error: unknown): void }[] = [];
-  #inFlight: readonly Pick<Call<never>, "reject">[] = [];
+  readonly #tasks: Job[] = [];
+  readonly #inFlight = new Set<Job>();
   #isRunning = false;
   #isClosed = false;
 
@@ -70,7 +86,7 @@ export class Batcher {
     this.#backend = store.name;
     this.#settings = settings;
     this.#events = events;
-    this.#session = new Session(store, settings, (error) => this.#rejectQueued(error));
+    this.#sessions = new Sessions(store, settings, (error) => this.#rejectQueued(error));
   }
 
   async write(name: string, operation: Operation): Promise<Receipt> {
@@ -89,21 +105,22 @@ export class Batcher {
   /** Runs a statement on its own. Returns `withoutTable` if the table does not exist. */
   run<Result>(statement: Statement<Result>, withoutTable: Result): Promise<Result> {
     return this.#submit(({ resolve, reject }) => {
-      const run = () => this.#session.run(statement, withoutTable).then(resolve);
-      this.#tasks.push({ run, reject });
+      const send = (session: Session) => session.run(statement, withoutTable).then(resolve);
+      this.#tasks.push({ requests: [{ reject }], send });
     });
   }
 
   disconnectIfIdle(): void {
-    if (!this.#isRunning) this.#session.disconnect();
+    if (!this.#isRunning) this.#sessions.disconnect();
   }
 
   close(): void {
     this.#isClosed = true;
     const error = closedError(this.#backend);
     this.#rejectQueued(error);
-    for (const call of this.#inFlight) call.reject(restated(error, { outcome: "unknown" }));
-    this.#session.close();
+    for (const job of this.#inFlight)
+      rejectAll(job.requests, restated(error, { outcome: "unknown" }));
+    this.#sessions.close();
   }
 
   #append(name: string, operation: Operation, isUrgent: boolean): Promise<Receipt> {
@@ -125,52 +142,68 @@ export class Batcher {
     this.#isRunning = true;
     await afterMicrotasks();
     while (this.#writes.size + this.#reads.size + this.#tasks.length > 0) {
-      if (this.#writes.size > 0) await this.#writeBatch();
-      if (this.#reads.size > 0) await this.#readBatch();
-      const task = this.#tasks.shift();
-      if (task !== undefined) await this.#serve([task], task.run);
+      if (this.#writes.size > 0) await this.#serve(() => this.#takeWriteJob());
+      if (this.#reads.size > 0) await this.#serve(() => this.#takeReadJob());
+      if (this.#tasks.length > 0) await this.#serve(() => this.#tasks.shift());
       await afterMicrotasks();
     }
     this.#isRunning = false;
     if (!this.#isClosed) this.#events.onIdle();
   }
 
-  async #serve(
-    calls: readonly Pick<Call<never>, "reject">[],
-    send: () => Promise<void>,
-  ): Promise<void> {
-    this.#inFlight = calls;
-    try {
-      await send();
-    } catch (error) {
-      for (const call of calls) call.reject(error);
-    }
-    this.#inFlight = [];
+  /** Resolves when the job has ended or is overdue. The job is taken only once a session is free. */
+  async #serve(take: () => Job | undefined): Promise<void> {
+    const session =
+      this.#sessions.free() ??
+      (await this.#sessions.nextFree((error) => this.#timeOutQueued(error)));
+    const job = session && take();
+    if (session === undefined || job === undefined) return;
+    await new Promise<void>((resolve) => {
+      session.reserve((error) => {
+        rejectAll(job.requests.filter(timesOut), error);
+        this.#timeOutQueued(error);
+        resolve();
+      });
+      void this.#send(job, session).then(resolve);
+    });
   }
 
-  #writeBatch(): Promise<void> {
+  async #send(job: Job, session: Session): Promise<void> {
+    this.#inFlight.add(job);
+    try {
+      await job.send(session);
+    } catch (error) {
+      rejectAll(job.requests, error);
+    }
+    this.#inFlight.delete(job);
+    this.#sessions.release(session);
+    if (!this.#isRunning && !this.#isClosed) this.#events.onIdle();
+  }
+
+  #takeWriteJob(): Job | undefined {
+    if (this.#writes.size === 0) return undefined;
     const { clock, random } = this.#settings;
     const noteId = random.holderId().slice(-NOTE_ID_LENGTH);
     const batch = this.#takeWrites(noteId);
     const writes = batch.map(({ write }) => write);
-    const calls = batch.flatMap((entry) => entry.calls);
-    return this.#serve(calls, async () => {
+    const send = async (session: Session): Promise<void> => {
       let sentAtMs = 0;
-      const returned = await this.#session.run((connection) => {
+      const returned = await session.write((connection) => {
         sentAtMs = clock.monotonicMs();
         return connection.write(writes);
       });
-      const rows = await this.#readBack(writes, returned);
+      const rows = await readBack(session, writes, returned);
       for (const entry of batch) {
         try {
           this.#settle(entry, rows.get(entry.write.name), { noteId, sentAtMs });
         } catch (error) {
-          for (const call of entry.calls) call.reject(error);
+          rejectAll(entry.calls, error);
         }
       }
       const newRowCount = batch.filter(({ seen }) => seen === EMPTY_VIEW).length;
       this.#events.onWritten(writes[0]?.name ?? "", newRowCount);
-    });
+    };
+    return { requests: batch.flatMap(({ calls }) => calls), send };
   }
 
   /** Sorted by name, so that concurrent batches lock rows in the same order and cannot deadlock. */
@@ -185,31 +218,13 @@ export class Batcher {
       if (batch.length === WRITE_ROWS_MAX || chars > WRITE_CHARS_MAX) break;
       const queued = listIn(this.#writes, name);
       const calls = queued.splice(0, NOTE_OPERATIONS_MAX);
-      if (queued.length === 0) {
-        this.#writes.delete(name);
-        this.#urgent.delete(name);
-      }
+      if (queued.length === 0) this.#forgetWrites(name);
       const seen = this.#views.get(name);
       const write = rowWrite(name, seen, { id, operations: calls.map((call) => call.operation) });
       chars += write.snapshot.length + write.note.length;
       batch.push({ write, seen, calls });
     }
     return batch.sort((one, other) => (one.write.name < other.write.name ? -1 : 1));
-  }
-
-  async #readBack(
-    writes: readonly RowWrite[],
-    returned: readonly Row[],
-  ): Promise<Map<string, Row>> {
-    const rows = byName(returned);
-    const missing = writes.map(({ name }) => name).filter((name) => !rows.has(name));
-    if (missing.length === 0) return rows;
-    try {
-      const read = await this.#session.run((connection) => connection.read(missing, true), []);
-      return byName([...returned, ...read]);
-    } catch (error) {
-      throw restated(error, { outcome: "unknown" });
-    }
   }
 
   #settle(
@@ -231,17 +246,16 @@ export class Batcher {
     }
   }
 
-  #readBatch(): Promise<void> {
+  #takeReadJob(): Job | undefined {
+    if (this.#reads.size === 0) return undefined;
     const batch = first(this.#reads, READ_ROWS_MAX);
     const names = batch.map(([name]) => name);
     for (const name of names) this.#reads.delete(name);
-    const allCalls = batch.flatMap(([, calls]) => calls);
-    return this.#serve(allCalls, async () => {
-      const rows = byName(
-        await this.#session.run((connection) => connection.read(names, false), []),
-      );
+    const send = async (session: Session): Promise<void> => {
+      const rows = byName(await session.run((connection) => connection.read(names, false), []));
       for (const [name, calls] of batch) this.#settleRead(name, rows.get(name), calls);
-    });
+    };
+    return { requests: batch.flatMap(([, calls]) => calls), send };
   }
 
   #settleRead(name: string, row: Row | undefined, calls: readonly Call<Reading>[]): void {
@@ -250,25 +264,57 @@ export class Batcher {
       this.#views.set(name, reading.view);
       for (const call of calls) call.resolve(reading);
     } catch (error) {
-      for (const call of calls) call.reject(error);
+      rejectAll(calls, error);
     }
   }
 
-  /** Queued requests fail together with the connection, instead of waiting for one timeout per batch. */
-  #rejectQueued(cause: unknown): void {
+  #timeOutQueued(cause: unknown): void {
+    this.#rejectQueued(cause, timesOut);
+  }
+
+  /** Queued requests fail together, instead of waiting for one timeout per batch. */
+  #rejectQueued(cause: unknown, isAffected = (_: WriteCall): boolean => true): void {
     const error = restated(cause, { outcome: "not-applied" });
-    const calls = [...this.#writes.values(), ...this.#reads.values(), this.#tasks.splice(0)].flat();
-    this.#writes.clear();
-    this.#urgent.clear();
+    for (const [name, calls] of this.#writes) {
+      rejectAll(calls.filter(isAffected), error);
+      const kept = calls.filter((call) => !isAffected(call));
+      if (kept.length > 0) this.#writes.set(name, kept);
+      else this.#forgetWrites(name);
+    }
+    for (const calls of this.#reads.values()) rejectAll(calls, error);
     this.#reads.clear();
-    for (const call of calls) call.reject(error);
+    for (const { requests } of this.#tasks.splice(0)) rejectAll(requests, error);
+  }
+
+  #forgetWrites(name: string): void {
+    this.#writes.delete(name);
+    this.#urgent.delete(name);
   }
 }
 
-export function staleReadError(backend: string): Error {
-  const text =
-    "a read did not reflect the preceding write; send all statements to the primary and run holdfast doctor";
-  return faultError(backend, { kind: "unknown", reason: "STALE_READ", text });
+/** A renewal outlasts `commandTimeoutMs`, because a late response still extends its lease. Core times it out. */
+function timesOut({ operation }: Request): boolean {
+  return operation?.op !== "renew" || operation.final;
+}
+
+function rejectAll(requests: readonly Request[], error: unknown): void {
+  for (const request of requests) request.reject(error);
+}
+
+async function readBack(
+  session: Session,
+  writes: readonly RowWrite[],
+  returned: readonly Row[],
+): Promise<Map<string, Row>> {
+  const rows = byName(returned);
+  const missing = writes.map(({ name }) => name).filter((name) => !rows.has(name));
+  if (missing.length === 0) return rows;
+  try {
+    const read = await session.run((connection) => connection.read(missing, true), []);
+    return byName([...returned, ...read]);
+  } catch (error) {
+    throw restated(error, { outcome: "unknown" });
+  }
 }
 
 /** Lets the callers of the last batch submit their next requests, so that those share a statement. */

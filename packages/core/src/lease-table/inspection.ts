@@ -1,8 +1,9 @@
-import type { LockHolder, LockState } from "../provider/provider.ts";
+import type { Finding, LockHolder, LockState } from "../provider/provider.ts";
 import { sharedState } from "../provider/shared-state.ts";
 import type { Batcher } from "./batcher.ts";
+import { INVALID_TABLE_REMEDY } from "./errors.ts";
 import { EXCLUSIVE, type Holder } from "./rules.ts";
-import type { RowKey } from "./store.ts";
+import type { RowKey, StoreConnection } from "./store.ts";
 import type { Reading } from "./views.ts";
 
 export const PAGE_ROWS = 1_000;
@@ -54,4 +55,12 @@ export async function* heldLocks(batcher: Batcher, prefix: string): AsyncGenerat
     yield* states.filter(({ held }) => held);
     next = nextPage(keys);
   }
+}
+
+export async function findings(connection: StoreConnection): Promise<readonly Finding[]> {
+  const found = await connection.doctor();
+  // The check fails if the table is missing or inaccessible, which the store's own findings cover.
+  const what = await connection.checkTable?.().catch(() => undefined);
+  if (what === undefined) return found;
+  return [{ severity: "error", what, remedy: INVALID_TABLE_REMEDY }, ...found];
 }

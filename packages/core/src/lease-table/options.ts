@@ -9,7 +9,10 @@ export interface LeaseTableOptions {
   readonly prefix?: string;
   /** Timeout for each statement, in milliseconds (10 to 60,000). It does not limit waiting for a lock. Default: 2,000. */
   readonly commandTimeoutMs?: number;
-  /** Timeout for connecting and for creating the table, in milliseconds (10 to 60,000). Default: 10,000. */
+  /**
+   * Timeout for connecting and for creating the table, in milliseconds (10 to 60,000). A statement that has timed out
+   * also keeps its connection for this long. Default: 10,000.
+   */
   readonly connectTimeoutMs?: number;
   /**
    * How long an unused row is kept, in milliseconds (at least 1,000). Fencing tokens keep increasing unless the server's
@@ -46,6 +49,16 @@ export function tableSettings(options: LeaseTableOptions): TableSettings {
   });
   checkInteger(retentionMs, "retentionMs", { min: 1_000, max: YEAR_MS });
   return { ...settings, prefix, retentionMs };
+}
+
+/**
+ * The timeout that a store sets on the server, in milliseconds. It ends a statement after its callers have timed out and
+ * before its connection is replaced.
+ */
+export function serverTimeoutMs(
+  timeouts: Pick<TableSettings, "commandTimeoutMs" | "connectTimeoutMs">,
+): number {
+  return timeouts.commandTimeoutMs + Math.floor(timeouts.connectTimeoutMs / 2);
 }
 
 /** Throws a `TypeError` or `RangeError` unless `value` can name a table. The store must still quote it. */

@@ -68,10 +68,20 @@ export interface StoreConnection {
   remove(names: readonly string[], idleUs: number): Promise<void>;
   /** Creates the table. Must succeed if another process creates it at the same time. */
   createTable?(): Promise<void>;
+  /**
+   * Describes a defect that makes the table unsafe, such as a missing key. Rejects like any statement if the table does
+   * not exist. A provider writes only after this has resolved with `undefined` once.
+   */
+  checkTable?(): Promise<string | undefined>;
   /** Reports unsafe settings without changing anything. */
   doctor(): Promise<readonly Finding[]>;
   /** Closes an idle connection, or returns it to its pool. */
   close(): void;
+  /**
+   * Whether the server still runs a statement of a destroyed connection. That statement was sent at least `ageMs`
+   * milliseconds ago. The provider sends nothing else until this resolves with false.
+   */
+  hasAbandonedStatement?(ageMs: number): Promise<boolean>;
   /** Closes the connection immediately, even during a call. It must not be reused. */
   destroy(): void;
 }
@@ -90,7 +100,16 @@ export interface LeaseStore {
   readonly schema: string;
   /** True if connections come from the user's pool. They are then returned whenever no lock is held or awaited. */
   readonly isPooled: boolean;
-  /** Opens or borrows a connection. `signal` aborts if the attempt is abandoned. The caller enforces the timeouts. */
+  /**
+   * How many connections a shared pool could provide without waiting. The provider leaves the last one to the
+   * application instead of using it while a statement is overdue. Default: unlimited.
+   */
+  unusedConnectionCount?(): number;
+  /**
+   * Opens or borrows a connection. `signal` aborts if the attempt is abandoned. The caller enforces the timeouts: a call
+   * on the connection is overdue after `commandTimeoutMs`, and is abandoned after another `connectTimeoutMs`. The store
+   * should set `serverTimeoutMs(timeouts)` on the server, or implement `hasAbandonedStatement`.
+   */
   connect(
     signal: AbortSignal,
     timeouts: { readonly commandTimeoutMs: number; readonly connectTimeoutMs: number },

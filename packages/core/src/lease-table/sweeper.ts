@@ -1,6 +1,7 @@
 import type { Batcher } from "./batcher.ts";
 import { nextPage, PAGE_ROWS } from "./inspection.ts";
 import type { TableSettings } from "./options.ts";
+import type { LeaseStore } from "./store.ts";
 
 /** The number of inserted rows that triggers a sweep of one page. Rows are swept four times as fast as they are added. */
 const NEW_ROWS_PER_STEP = PAGE_ROWS / 4;
@@ -8,13 +9,15 @@ const INTERVAL_MS_MAX = 60_000;
 
 /** Deletes unused rows, one page at a time. Only writes trigger it, so an idle provider lets the database suspend. */
 export class Sweeper {
+  readonly #store: LeaseStore;
   readonly #batcher: Batcher;
   readonly #settings: TableSettings;
   #newRowCount: number;
   #sweptAtMs: number;
   #from: string | undefined;
 
-  constructor(batcher: Batcher, settings: TableSettings) {
+  constructor(store: LeaseStore, batcher: Batcher, settings: TableSettings) {
+    this.#store = store;
     this.#batcher = batcher;
     this.#settings = settings;
     this.#sweptAtMs = settings.clock.monotonicMs();
@@ -42,7 +45,11 @@ export class Sweeper {
       const keys = await connection.scan(this.#from ?? "", PAGE_ROWS);
       this.#from = nextPage(keys) ?? "";
       const names = keys.filter(({ idleUs }) => idleUs > retentionUs).map(({ name }) => name);
-      if (names.length > 0) await connection.remove(names, retentionUs);
+      if (names.length === 0) return names;
+      await connection.remove(names, retentionUs).catch((error: unknown) => {
+        // A missing DELETE privilege must not cost the connection that renewals use.
+        if (this.#store.classify(error).kind !== "permanent") throw error;
+      });
       return names;
     }, []);
   }

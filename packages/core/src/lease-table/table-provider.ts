@@ -18,10 +18,12 @@ import { tombstoneMs } from "../provider/tombstones.ts";
 import { withPrefix } from "../provider/with-prefix.ts";
 import type { Clock } from "../time/clock.ts";
 import { Attempts, entryId } from "./attempts.ts";
-import { Batcher, staleReadError } from "./batcher.ts";
-import { heldLocks, lockState } from "./inspection.ts";
+import { Batcher } from "./batcher.ts";
+import { staleReadError } from "./errors.ts";
+import { findings, heldLocks, lockState } from "./inspection.ts";
 import { type LeaseTableOptions, type TableSettings, tableSettings, YEAR_MS } from "./options.ts";
 import { Reservation } from "./reservation.ts";
+import { isClockBehind, removeDueWaiters } from "./stalled-queue.ts";
 import type { LeaseStore } from "./store.ts";
 import { Sweeper } from "./sweeper.ts";
 
@@ -82,7 +84,7 @@ class TableProvider implements FencedProvider {
       onWritten: (name, newRowCount) => sweeper.onWritten(name, newRowCount),
       onIdle: () => this.#reservation?.check(),
     });
-    const sweeper = new Sweeper(this.#batcher, settings);
+    const sweeper = new Sweeper(store, this.#batcher, settings);
     this.#attempts = new Attempts(store.name, this.#batcher, this.clock);
     if (store.isPooled) {
       this.#reservation = new Reservation(this.clock, {
@@ -135,8 +137,13 @@ class TableProvider implements FencedProvider {
   }
 
   async breakLock(name: string, { incarnation }: BreakTarget): Promise<boolean> {
-    if (!(await this.inspect(name)).held) return false;
-    return (await this.#batcher.write(name, { op: "break", token: incarnation })).hasEndedLease;
+    const reading = await this.#batcher.read(name);
+    const receipt =
+      reading.ledger.holders.size > 0
+        ? await this.#batcher.write(name, { op: "break", token: incarnation })
+        : undefined;
+    if (isClockBehind(reading)) await removeDueWaiters(this.#batcher, name, receipt ?? reading);
+    return receipt?.hasEndedLease === true;
   }
 
   async ping(): Promise<void> {
@@ -144,7 +151,7 @@ class TableProvider implements FencedProvider {
   }
 
   doctor(): Promise<readonly Finding[]> {
-    return this.#batcher.run((connection) => connection.doctor(), []);
+    return this.#batcher.run(findings, []);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

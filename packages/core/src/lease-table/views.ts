@@ -10,6 +10,8 @@ export interface Reading {
   readonly view: View;
   readonly ledger: Ledger;
   readonly nowUs: number;
+  /** How far the server's clock is behind the row's stamp. */
+  readonly clockLagUs: number;
   /** The results of the requested note, unless another client has already compacted it. */
   readonly results: readonly boolean[] | undefined;
 }
@@ -37,7 +39,8 @@ export function readingOf(backend: string, row: Row | undefined, noteId?: string
   const { view, results } =
     row === undefined ? { view: EMPTY_VIEW, results: undefined } : decode(backend, row, noteId);
   const nowUs = Math.max(row?.nowUs ?? 0, view.stamp);
-  return { view, results, nowUs, ledger: new Ledger(view.state, nowUs) };
+  const clockLagUs = nowUs - (row?.nowUs ?? 0);
+  return { view, results, nowUs, clockLagUs, ledger: new Ledger(view.state, nowUs) };
 }
 
 function decode(backend: string, row: Row, noteId?: string): ReturnType<typeof replay> {

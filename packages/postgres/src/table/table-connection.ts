@@ -2,7 +2,8 @@ import type { EventEmitter } from "node:events";
 import type { Row, RowKey, RowWrite, StoreConnection } from "@holdfast/core/lease-table";
 import type { Finding } from "@holdfast/core/provider";
 import { doctorSql, tableFindings } from "./table-doctor.ts";
-import { type TableSql, WRITE_PARAMETERS } from "./table-sql.ts";
+import { IS_PUBLISHED, SHAPE_SQL, shapeDefect } from "./table-shape.ts";
+import { RUNNING_SQL, type TableSql, WRITE_PARAMETERS } from "./table-sql.ts";
 
 type TextRow = Readonly<Record<string, string>>;
 
@@ -21,6 +22,8 @@ export interface TableClient extends EventEmitter {
 const AS_TEXT = { getTypeParser: () => String };
 /** `IF NOT EXISTS` fails with one of these if another session creates the table at the same time. */
 const ALREADY_CREATED = ["23505", "42P07", "42710"];
+/** A younger statement probably belongs to another process, and is not blocked. */
+const AGE_MS_MIN = 250;
 
 export class TableConnection implements StoreConnection {
   isOpen = true;
@@ -61,10 +64,33 @@ export class TableConnection implements StoreConnection {
   }
 
   async createTable(): Promise<void> {
+    // PostgreSQL does not replicate DDL, so the first write to a new published table would stop every subscription.
+    const check = `SELECT WHERE ${IS_PUBLISHED} AND to_regclass($1::text) IS NULL`;
+    if ((await this.#query(check, [this.#sql.table])).length > 0) throw codedError("PUBLISHED");
     try {
       await this.#query(this.#sql.create, []);
     } catch (error) {
       if (!ALREADY_CREATED.includes(Object(error).code)) throw error;
+    }
+  }
+
+  async checkTable(): Promise<string | undefined> {
+    return shapeDefect(await this.#query(SHAPE_SQL, [this.#sql.table]));
+  }
+
+  /**
+   * A pooler hides the process ID, so this finds statements by their text and age. A cancel request is not an
+   * alternative: one that times out can crash PgBouncer 1.18.
+   */
+  async hasAbandonedStatement(ageMs: number): Promise<boolean> {
+    const { writeOne, writeMany, read, scan, remove, create } = this.#sql;
+    const values = [[writeOne, writeMany, read, scan, remove, create], Math.max(ageMs, AGE_MS_MIN)];
+    try {
+      return (await this.#query(RUNNING_SQL, values)).length > 0;
+    } catch (error) {
+      // The role may be denied access to the view.
+      if (Object(error).severity === "ERROR") return false;
+      throw error;
     }
   }
 

@@ -1,4 +1,5 @@
 import type { Finding } from "@holdfast/core/provider";
+import { IS_PUBLISHED } from "./table-shape.ts";
 
 /** Each condition is SQL, in which `c` is the table's row in `pg_class` (null if the table does not exist). */
 const CHECKS: readonly (Finding & { readonly when: string })[] = [
@@ -64,6 +65,12 @@ const CHECKS: readonly (Finding & { readonly when: string })[] = [
     severity: "error",
     what: "the lock table does not exist, and the role cannot create it",
     remedy: "run the output of holdfast schema as an administrator",
+  },
+  {
+    when: `c.oid IS NULL AND ${IS_PUBLISHED}`,
+    severity: "error",
+    what: "the lock table does not exist, and creating it would stop logical replication",
+    remedy: "run the output of holdfast schema on every subscriber and then on this server",
   },
 ];
 

@@ -25,6 +25,10 @@ const FAULTS: Readonly<Record<string, Omit<StoreFault, "reason">>> = {
   "42P05": PREPARED,
   NOT_REPLICATED: { kind: "unknown", text: "the wait for synchronous replication was cancelled" },
   "42P01": { kind: "passing", text: "the lock table does not exist", recovery: "create-table" },
+  PUBLISHED: {
+    kind: "permanent",
+    text: "the lock table does not exist, and creating it would stop the logical replication of a publication that includes new tables; run the output of holdfast schema on every subscriber and then on this server",
+  },
   "3F000": {
     kind: "permanent",
     text: "the schema does not exist; create it or set the schema option",

@@ -5,11 +5,8 @@ import { createClient } from "../driver/postgres-client.ts";
 import { invalidConnection } from "../protocol/classify-error.ts";
 import { type TableClient, TableConnection } from "./table-connection.ts";
 import { classifyTableError } from "./table-faults.ts";
-import {
-  checkedTableOptions,
-  type PostgresPool,
-  type PostgresTableOptions,
-} from "./table-options.ts";
+import { checkedTableOptions, type PostgresTableOptions } from "./table-options.ts";
+import { borrowClient, unusedCount } from "./table-pool.ts";
 import { tableSql } from "./table-sql.ts";
 
 /**
@@ -33,29 +30,16 @@ export function postgresTable(options: PostgresTableOptions): LeaseTableProvider
     name: "postgres-table",
     schema: sql.create,
     isPooled: pool !== undefined,
+    ...(pool && { unusedConnectionCount: () => unusedCount(pool) }),
     classify: classifyTableError,
     async connect(signal) {
-      const client = await (pool === undefined ? openClient(checked, signal) : borrowClient(pool));
+      const client = await (pool === undefined
+        ? openClient(checked, signal)
+        : borrowClient(pool, signal));
       return new TableConnection(client, sql, preparedName);
     },
   };
   return leaseTable(store, checked);
-}
-
-async function borrowClient(pool: PostgresPool): Promise<TableClient> {
-  if (Object(pool).ending) {
-    throw new LockError(
-      "PROVIDER_CLOSED",
-      "postgres-table: the pool has ended; close the locks before the pool",
-    );
-  }
-  const client = (await pool.connect()) as TableClient;
-  if (client.connection !== undefined) return client;
-  client.release?.();
-  throw new LockError(
-    "CONFIG_INVALID",
-    "postgres-table: pg-native pools are not supported; pass url instead",
-  );
 }
 
 async function openClient(

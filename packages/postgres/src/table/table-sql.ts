@@ -16,6 +16,15 @@ export const WRITE_PARAMETERS: readonly (readonly [field: keyof RowWrite, type: 
   ["lifeUs", "bigint"],
 ];
 
+/**
+ * Selects the running statements that begin like one of `$1` and are older than `$2` milliseconds. The server truncates
+ * their text. A statement that waits for its dead client does not show that the table is blocked.
+ */
+export const RUNNING_SQL = `SELECT FROM pg_stat_activity a, unnest($1::text[]) AS text
+  WHERE a.datname = current_database() AND a.state = 'active' AND a.wait_event_type IS DISTINCT FROM 'Client'
+  AND starts_with(a.query, left(text, 300))
+  AND a.query_start < statement_timestamp() - $2::float8 * interval '1 millisecond'`;
+
 const NOW = "(date_part('epoch', statement_timestamp()) * 1000000)::bigint";
 /** Makes this commit wait for the disk and for synchronous standbys, whatever the session's setting is. */
 const DURABLE = "set_config('synchronous_commit', 'on', true)";

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import {
   expectExclusion,
   findingsOf,
@@ -5,6 +6,7 @@ import {
   testBehavior,
   testPool,
 } from "@holdfast/table-tests";
+import { startFaultProxy } from "@holdfast/test-servers";
 import pg from "pg";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { type PostgresTableOptions, postgres, postgresTable } from "../../src/index.ts";
@@ -18,7 +20,11 @@ afterAll(() => subject.stop());
 testPool(subject, (max) => {
   const pool = new pg.Pool({ connectionString: subject.urlOf(subject.address), max });
   onTestFinished(() => pool.end());
-  return { open: (options) => postgresTable({ pool, ...options }), borrow: () => pool.connect() };
+  return {
+    open: (options) => postgresTable({ pool, ...options }),
+    borrow: () => pool.connect(),
+    waitingCount: () => pool.waitingCount,
+  };
 });
 
 test.each(["repeatable\\ read", "serializable"])(
@@ -52,6 +58,79 @@ test("a role without CREATE can lock once an administrator has run schema()", as
   await server.query("GRANT SELECT, INSERT, UPDATE, DELETE ON app.holdfast_locks TO limited");
   expect(await errors()).toEqual([]);
   expect(await locks.tryAcquire("job")).toBeDefined();
+});
+
+test("G-15 a running provider locks again after its role is dropped and recreated", async () => {
+  await locksOn(postgresTable({ url })).using("recreated", () => undefined);
+  const create = "CREATE USER recreated; GRANT ALL ON holdfast_locks TO recreated";
+  await server.query(create);
+  const locks = locksOn(postgresTable({ url: `${url}?user=recreated` }));
+  await locks.ping();
+  await server.query(`DROP OWNED BY recreated; DROP USER recreated; ${create}`);
+  await expect(locks.tryAcquire("recreated")).rejects.toMatchObject({ code: "BACKEND_REJECTED" });
+  expect(await locks.tryAcquire("recreated")).toBeDefined();
+});
+
+test("G-14 a handshake that never ends does not stay in the pool", async () => {
+  const proxy = await startFaultProxy({ target: server.address });
+  onTestFinished(() => proxy.close());
+  proxy.blackHole();
+  const pool = new pg.Pool({ connectionString: subject.urlOf(proxy) });
+  const locks = locksOn(postgresTable({ pool, connectTimeoutMs: 50 }));
+  await expect(locks.ping()).rejects.toThrow("TIMEOUT");
+  await expect.poll(() => pool.totalCount).toBe(0);
+});
+
+test.each(["ALL TABLES", "TABLES IN SCHEMA public"])(
+  "the table is not created under a publication FOR %s",
+  async (scope) => {
+    await server.query(`CREATE PUBLICATION everything FOR ${scope}`);
+    onTestFinished(async () => void (await server.query("DROP PUBLICATION everything")));
+    const provider = postgresTable({ url, table: scope });
+    const locks = locksOn(provider);
+    await expect(locks.acquire("job")).rejects.toThrow("holdfast schema on every subscriber");
+    expect(JSON.stringify(await provider.doctor())).toContain("would stop logical replication");
+    expect(await server.query("SELECT FROM pg_tables WHERE tablename = $1", [scope])).toEqual([]);
+    await server.query(provider.schema());
+    expect(await locks.tryAcquire("job")).toBeDefined();
+  },
+);
+
+test.each([
+  [" PRIMARY KEY", "", "no unique key on name"],
+  ["PRIMARY KEY", "PRIMARY KEY DEFERRABLE", "no unique key on name"],
+  ["stamp bigint", "stamp real", "stamp is not a bigint"],
+  ["free_at", "freed_at", "no column free_at"],
+])("a table with %j replaced by %j is refused until it is repaired", async (from, to, defect) => {
+  const provider = postgresTable({ url, table: "altered" });
+  const locks = locksOn(provider);
+  await server.query(`DROP TABLE IF EXISTS altered; ${provider.schema().replace(from, to)}`);
+  await expect(locks.acquire("job")).rejects.toThrow(defect);
+  expect(JSON.stringify(await provider.doctor())).toContain(defect);
+  await server.query(`DROP TABLE altered; ${provider.schema()}`);
+  expect(await locks.tryAcquire("job")).toBeDefined();
+});
+
+test("statements run outside the caller's async context", async () => {
+  const request = new AsyncLocalStorage<string>();
+  onTestFinished(() => request.disable());
+  const seen = new Set<string | undefined>();
+  const pool = new pg.Pool({ connectionString: url });
+  onTestFinished(() => pool.end());
+  pool.on("connect", (client) => {
+    const query = client.query.bind(client) as (config: object) => unknown;
+    Object.assign(client, {
+      query: (config: object) => seen.add(request.getStore()) && query(config),
+    });
+  });
+  const [holder, waiter] = [locksOn(postgresTable({ pool })), locksOn(postgresTable({ pool }))];
+  await request.run("first request", async () => {
+    const lease = await holder.acquire("traced");
+    await expect(waiter.acquire("traced", { waitMs: 200 })).rejects.toThrow();
+    await lease.renew();
+    await lease.release();
+  });
+  expect([...seen]).toEqual([undefined]);
 });
 
 test("doctor reports an unlogged table and a linguistic collation", async () => {

@@ -30,6 +30,14 @@ export async function startSubject(): Promise<TableSubject & { readonly server: 
     },
     setFormat: (name, format) =>
       server.query("UPDATE holdfast_locks SET format = $2 WHERE name = $1", [name, format]),
+    advanceStamp: (name, us) =>
+      server.query("UPDATE holdfast_locks SET stamp = stamp + $2 WHERE name = $1", [name, us]),
+    async blockWrites() {
+      const client = await server.connect();
+      await client.query("BEGIN; LOCK TABLE holdfast_locks");
+      return () => client.end();
+    },
+    blockedCount: async () => (await server.query("SELECT FROM pg_locks WHERE NOT granted")).length,
     remove: (name) =>
       server.query("DELETE FROM holdfast_locks WHERE name = coalesce($1, name)", [name]),
     statementCount: async () => Number((await server.query(COUNT))[0]?.["calls"]),

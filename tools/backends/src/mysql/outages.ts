@@ -18,7 +18,7 @@ const FOOTPRINT = `SELECT COUNT(*) AS connections, COALESCE(SUM(command <> 'Slee
 export const mysqlOutages: OutageProfile<Deployment<MysqlServer>> = {
   limits: {
     footprint: { connections: 4, requests: 4 },
-    replacementsPerMinute: 24,
+    replacementsPerMinute: 12,
     recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),

@@ -9,7 +9,7 @@ const { user } = ACCOUNT;
 export const postgresTableOutages: OutageProfile<Deployment<PostgresServer>> = {
   limits: {
     footprint: { connections: 4, requests: 4 },
-    replacementsPerMinute: 24,
+    replacementsPerMinute: 12,
     recoveryMs: 15_000,
   },
   footprint: postgresFootprint,
