@@ -3,7 +3,10 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
+import { ConfigPath } from "../src/config-path.ts";
 import { connectLocks, connectProvider } from "../src/index.ts";
+import { planBackend } from "../src/plan/plan-backend.ts";
+import { Secrets } from "../src/secrets.ts";
 
 const root = mkdtempSync(path.join(tmpdir(), "holdfast-pasted-"));
 const JSON_TEXT = JSON.stringify({ backends: { main: "memory:" } }, undefined, 2);
@@ -71,6 +74,42 @@ describe("a pasted URL", () => {
     );
     await provider[Symbol.asyncDispose]();
     expect(provider.name).toBe("postgres");
+  });
+
+  test.each([
+    "postgres+table://u:p@127.0.0.1:1/db?max_idle_connection_lifetime=60&target_session_attrs=read-write",
+    "postgres://127.0.0.1:1/db?user=admin@server&password=p@ss",
+    "mysql://u:p@127.0.0.1:1/db?ssl-mode=PREFERRED&supportBigNumbers=true&waitForConnections=true",
+    "mysql://u:p@127.0.0.1:1/db?ssl_mode=verify_identity",
+    "mongodb://u:p==@127.0.0.1:1/?ssl=true&retrywrites=false&maxIdleTimeMS=120000&appName=@shop@",
+    "mongodb://127.0.0.1:1/db?authsource=admin&MAXPOOLSIZE=5&connectTimeoutMs=500",
+  ])("%s is accepted", async (url) => {
+    const { provider } = await connectProvider(url);
+    await provider[Symbol.asyncDispose]();
+    expect(url).toContain(provider.name.replace("-", "+"));
+  });
+
+  test.each([
+    ["postgres://h/db?connect_timeout=0", 60_000],
+    ["postgres+table://h/db?connect_timeout=300", 60_000],
+    ["mysql://h/db?connect_timeout=5", 5_000],
+    ["mysql://h/db?connectTimeout=1", 10],
+    ["mongodb://h/db?connecttimeoutms=300000", 60_000],
+    ["mongodb://h/db?connectTimeoutMS=0&connectTimeoutMs=500", 500],
+  ])("%s has a connect timeout of %i ms", (url, connectTimeoutMs) => {
+    const context = {
+      configPath: new ConfigPath("url", new Secrets()),
+      env: {},
+      foreignSchemes: [],
+      depth: 0,
+    };
+    expect(planBackend(url, context).options).toEqual({ connectTimeoutMs });
+  });
+
+  test("with a ? in its password is rejected without showing the password", async () => {
+    const failure = connectProvider("postgres://u:12?secret=x@127.0.0.1:1/db");
+    await expect(failure).rejects.toThrow("write ? as %3F");
+    await expect(failure).rejects.not.toThrow("secret");
   });
 
   test("resolves to a local folder", async () => {

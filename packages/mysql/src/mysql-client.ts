@@ -1,6 +1,7 @@
 import type { EventEmitter } from "node:events";
 import { LockError } from "@holdfast/core";
 import { driverError, driverExport } from "@holdfast/core/provider";
+import { type ConnectionConfig, isTlsOptional } from "./mysql-url.ts";
 
 type Callback<Result> = (error: unknown, result: Result) => void;
 
@@ -37,13 +38,16 @@ export function promised<Result>(call: (callback: Callback<Result>) => void): Pr
 }
 
 export async function openClient(
-  config: object,
+  config: ConnectionConfig,
   signal: AbortSignal,
   lockTimeoutMs: number,
 ): Promise<MysqlClient> {
   const createConnection = await loadDriver();
   signal.throwIfAborted();
   const client = createConnection(config);
+  // mysql2 gives Node.js no name for an IP address, so Node.js would verify the certificate against this field's
+  // default, "localhost".
+  Object(client.stream)._host ??= config.host;
   const destroy = (): unknown => client.stream.destroy();
   signal.addEventListener("abort", destroy);
   client.on("error", destroy);
@@ -53,7 +57,8 @@ export async function openClient(
     return client;
   } catch (error) {
     destroy();
-    throw error;
+    if (!isTlsOptional(config) || Object(error).code !== "HANDSHAKE_NO_SSL_SUPPORT") throw error;
+    return await openClient({ ...config, ssl: false }, signal, lockTimeoutMs);
   }
 }
 

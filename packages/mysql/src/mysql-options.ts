@@ -6,7 +6,7 @@ import {
 } from "@holdfast/core/lease-table";
 import { checkKeys } from "@holdfast/core/provider";
 import type { CallbackPool } from "./mysql-client.ts";
-import { connectionConfig } from "./mysql-url.ts";
+import { type ConnectionConfig, connectionConfig } from "./mysql-url.ts";
 
 /** A pool from `mysql2` or `mysql2/promise`. */
 export interface MysqlPool {
@@ -32,7 +32,7 @@ interface MysqlSettings extends LeaseTableOptions {
   readonly table: string;
   /** The database name, set only for a user-supplied pool, where `USE` can change a connection's default database. */
   readonly database?: string;
-  readonly source: { readonly pool: CallbackPool } | { readonly config: object };
+  readonly source: { readonly pool: CallbackPool } | { readonly config: ConnectionConfig };
 }
 
 const KEYS = ["url", "pool", "table", "tls", ...LEASE_TABLE_KEYS];

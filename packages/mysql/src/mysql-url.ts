@@ -2,14 +2,26 @@ import { readFileSync } from "node:fs";
 import { unescape as decode } from "node:querystring";
 
 const ENCRYPTED = { rejectUnauthorized: false };
+const PREFERRED = { rejectUnauthorized: false };
 const VERIFIED = { rejectUnauthorized: true, verifyIdentity: true };
 
 /** The TLS parameters of the MySQL client, Prisma, JDBC and mysql2. */
-const MODE_PARAMETERS = ["ssl-mode", "sslmode", "sslMode", "sslaccept", "ssl", "useSSL"];
+const MODE_PARAMETERS = [
+  "ssl-mode",
+  "ssl_mode",
+  "sslmode",
+  "sslMode",
+  "sslaccept",
+  "ssl",
+  "useSSL",
+  "requireSSL",
+];
 const MODES = new Map<string, object | false>([
   ["disabled", false],
   ["disable", false],
   ["false", false],
+  ["preferred", PREFERRED],
+  ["prefer", PREFERRED],
   ["required", ENCRYPTED],
   ["require", ENCRYPTED],
   ["accept_invalid_certs", ENCRYPTED],
@@ -19,10 +31,22 @@ const MODES = new Map<string, object | false>([
   ["strict", VERIFIED],
   ["true", VERIFIED],
 ]);
-const CA_PARAMETERS = ["ssl-ca", "sslcert"];
+const CA_PARAMETERS = ["ssl-ca", "ssl_ca", "sslcert"];
+
+/** The mysql2 options of a connection. */
+export interface ConnectionConfig {
+  readonly host: string;
+  readonly ssl: object | false;
+  readonly [option: string]: unknown;
+}
+
+/** True for `ssl-mode=PREFERRED`, which connects without TLS to a server that has none. */
+export function isTlsOptional({ ssl }: ConnectionConfig): boolean {
+  return ssl === PREFERRED;
+}
 
 /** Converts a URL to mysql2 options. The driver would ignore most TLS parameters and connect in plain text. */
-export function connectionConfig(text: string, tls: object | undefined): object {
+export function connectionConfig(text: string, tls: object | undefined): ConnectionConfig {
   const url = /^(mysql|mariadb):\/\//.test(text) && URL.canParse(text) ? new URL(text) : undefined;
   if (url === undefined || url.hostname === "" || url.pathname.length < 2) {
     throw new TypeError(
@@ -52,6 +76,8 @@ function sslOf(query: URLSearchParams, tls: object | undefined): object | false 
       `url has an unsupported TLS parameter; use the tls option or ${known.join(", ")}`,
     );
   }
+  // JDBC's `requireSSL=false` does not disable TLS.
+  query.delete("requireSSL", "false");
   const modes = MODE_PARAMETERS.flatMap((key) => query.getAll(key)).map(modeOf);
   const [caPath] = CA_PARAMETERS.flatMap((key) => query.getAll(key));
   const certificates = caPath === undefined ? tls : { ca: readCa(caPath), ...tls };
@@ -59,9 +85,11 @@ function sslOf(query: URLSearchParams, tls: object | undefined): object | false 
   if (enabled.length === 0 && certificates === undefined) return false;
   if (modes.includes(false))
     throw new TypeError("url disables TLS, but another setting enables it");
+  if (certificates === undefined && enabled.every((each) => each === PREFERRED)) return PREFERRED;
   // If the TLS parameters conflict, verify the certificate. As in the MySQL client, setting a CA also enables
   // verification.
-  const mode = enabled.find((each) => each !== ENCRYPTED) ?? enabled[0] ?? VERIFIED;
+  const mode =
+    enabled.find((each) => each !== ENCRYPTED && each !== PREFERRED) ?? enabled[0] ?? VERIFIED;
   return { ...mode, ...(Object(certificates).ca && { rejectUnauthorized: true }), ...certificates };
 }
 
@@ -69,7 +97,7 @@ function modeOf(value: string): object | false {
   const mode = MODES.get(value.toLowerCase().replace("-", "_")) ?? jsonMode(value);
   if (mode !== undefined) return mode;
   throw new TypeError(
-    "url has an unsupported TLS mode; set ssl-mode to DISABLED, REQUIRED, VERIFY_CA or VERIFY_IDENTITY",
+    "url has an unsupported TLS mode; set ssl-mode to DISABLED, PREFERRED, REQUIRED, VERIFY_CA or VERIFY_IDENTITY",
   );
 }
 

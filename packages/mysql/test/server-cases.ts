@@ -121,6 +121,8 @@ export function testServer(subject: MysqlSubject): void {
     await expect(ping("sslaccept=strict")).rejects.toThrow("certificate");
     await expect(ping('ssl={"rejectUnauthorized":true}')).rejects.toThrow("certificate");
     await ping("ssl-mode=REQUIRED");
+    await ping("ssl-mode=PREFERRED");
+    await ping("useSSL=true&requireSSL=false", { tls: { ca } });
     await ping("ssl-mode=VERIFY_CA", { tls: { ca } });
   });
 

@@ -1,3 +1,5 @@
+import { isIP } from "node:net";
+
 export interface Certificate {
   readonly certificatePem: string;
   readonly keyPem: string;
@@ -6,8 +8,10 @@ export interface Certificate {
 /** Validity begins in the past, so that a container whose clock is behind accepts the certificate. */
 const BACKDATED_MS = 60 * 60 * 1_000;
 
-/** Creates a self-signed certificate for `localhost` and 127.0.0.1 that is its own authority. */
-export async function createCertificate(): Promise<Certificate> {
+/** Creates a self-signed certificate for the host names and IP addresses that is its own authority. */
+export async function createCertificate(
+  hosts: readonly string[] = ["localhost", "127.0.0.1"],
+): Promise<Certificate> {
   const { generate } = await import("selfsigned");
   const pems = await generate([{ name: "commonName", value: "localhost" }], {
     keyType: "ec",
@@ -17,10 +21,9 @@ export async function createCertificate(): Promise<Certificate> {
       { name: "basicConstraints", cA: true },
       {
         name: "subjectAltName",
-        altNames: [
-          { type: 2, value: "localhost" },
-          { type: 7, ip: "127.0.0.1" },
-        ],
+        altNames: hosts.map((host) =>
+          isIP(host) ? { type: 7, ip: host } : { type: 2, value: host },
+        ),
       },
     ],
   });

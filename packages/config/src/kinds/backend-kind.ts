@@ -41,11 +41,13 @@ export interface BackendKind {
   readonly urlParameters?: readonly string[];
   /**
    * Query parameters of other tools. Each maps to the equivalent option and a unit conversion factor,
-   * or to undefined if it does not affect locks.
+   * or to undefined if it does not affect locks. A number is clamped to the option's range, and 0 means no limit.
    */
   readonly foreignParameters?: Readonly<
     Record<string, { readonly option: string; readonly factor?: number } | undefined>
   >;
+  /** True if the names in `urlParameters` and `foreignParameters` match in any case. */
+  readonly ignoresParameterCase?: boolean;
   /** The option that lists the members of a composite backend. */
   readonly membersField?: string;
   /** Options that each hold one backend. `create` receives them as `members`, in this order. */

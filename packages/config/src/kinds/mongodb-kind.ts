@@ -25,7 +25,7 @@ const PORT = 27_017;
 
 /** Locks set their own write concern, read preference and timeouts, and send one command at a time. */
 const IGNORED_PARAMETERS = [
-  ...["w", "journal", "wtimeoutMS", "wTimeoutMS", "readConcernLevel"],
+  ...["w", "journal", "wtimeoutMS", "readConcernLevel"],
   ...["readPreference", "readPreferenceTags", "maxStalenessSeconds", "localThresholdMS"],
   ...["maxPoolSize", "minPoolSize", "maxConnecting", "waitQueueTimeoutMS", "uuidRepresentation"],
   ...["timeoutMS", "socketTimeoutMS", "serverSelectionTimeoutMS", "heartbeatFrequencyMS"],
@@ -42,13 +42,14 @@ export const mongodbKind: BackendKind = {
   locatingFields: ["database", "collection"],
   urlParameters: [
     ...["replicaSet", "directConnection", "loadBalanced", "srvServiceName", "srvMaxHosts"],
-    ...["authSource", "authMechanism", "authMechanismProperties", "appName", "appname"],
+    ...["authSource", "authMechanism", "authMechanismProperties", "appName"],
     ...["tls", "ssl", "tlsCAFile", "tlsCertificateKeyFile", "tlsCertificateKeyFilePassword"],
-    ...["tlsInsecure", "tlsAllowInvalidCertificates", "tlsAllowInvalidHostnames"],
-    ...["retryWrites", "retrywrites", "retryReads", "maxIdleTimeMS", "serverMonitoringMode"],
+    ...["tlsInsecure", "tlsCRLFile", "tlsAllowInvalidCertificates", "tlsAllowInvalidHostnames"],
+    ...["retryWrites", "retryReads", "maxIdleTimeMS", "serverMonitoringMode"],
     ...["compressors", "zlibCompressionLevel"],
     ...["proxyHost", "proxyPort", "proxyUsername", "proxyPassword"],
   ],
+  ignoresParameterCase: true,
   foreignParameters: {
     connectTimeoutMS: { option: "connectTimeoutMs" },
     ...Object.fromEntries(IGNORED_PARAMETERS.map((name) => [name, undefined])),

@@ -55,7 +55,19 @@ const SOCKET = /^postgres(?:ql)?:\/\/(?:[^/@]*@)?(?:%2f[^/:]*(?::\d+)?)?(?=\/)/i
 /** Ignored parameters of libpq, JDBC, Prisma and poolers. Lock sessions set their own timeouts. */
 const IGNORED_PARAMETERS = [
   ...["schema", "currentSchema", "search_path", "channel_binding", "client_encoding"],
-  ...["pgbouncer", "connection_limit", "pool_timeout", "socket_timeout", "statement_cache_size"],
+  ...[
+    "pgbouncer",
+    "connection_limit",
+    "pool_timeout",
+    "socket_timeout",
+    "statement_cache_size",
+    "max_connection_lifetime",
+    "max_idle_connection_lifetime",
+    "target_session_attrs",
+    "load_balance_hosts",
+    "prepareThreshold",
+    "reWriteBatchedInserts",
+  ],
   ...["statement_timeout", "lock_timeout", "query_timeout", "idle_in_transaction_session_timeout"],
   ...[
     "keepalives",

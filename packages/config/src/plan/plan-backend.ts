@@ -7,6 +7,7 @@ import { nearestWord } from "../nearest-word.ts";
 import { recordEntries } from "../schema/read-value.ts";
 import { type Environment, expandUrl } from "../variables.ts";
 import type { BackendPlan, GivenOption } from "./backend-plan.ts";
+import { urlOf } from "./foreign-parameters.ts";
 import { planMembers, planParts } from "./plan-members.ts";
 import { readOptions } from "./read-options.ts";
 import { type SplitUrl, splitUrl } from "./split-url.ts";
@@ -26,7 +27,6 @@ export interface PlanContext {
   readonly isPart?: boolean;
 }
 
-const URL_PARAMETER = { type: "string", writeOnly: true } as const;
 const ACCEPTED = "a URL, or an object with a url";
 
 /** Validates a backend given as a URL or an options object, without importing or connecting. */
@@ -130,43 +130,6 @@ function withQuery(
     options.set(key, { texts, configPath: where });
   }
   return options;
-}
-
-/** Moves driver parameters back into the URL, and returns it with the remaining options. */
-function urlOf(
-  base: string,
-  options: ReadonlyMap<string, GivenOption>,
-  { kind, env }: { readonly kind: BackendKind | undefined; readonly env: Environment },
-): { readonly url: string; readonly given: ReadonlyMap<string, GivenOption> } {
-  const given = translated(options, kind);
-  const parts: string[] = [];
-  for (const key of kind?.urlParameters ?? []) {
-    const option = given.get(key);
-    if (option === undefined || !("texts" in option)) continue;
-    given.delete(key);
-    const fields = { [key]: URL_PARAMETER };
-    const value = readOptions(fields, new Map([[key, option]]), env)[key];
-    parts.push(`${key}=${encodeURIComponent(`${value}`)}`);
-  }
-  return { url: parts.length === 0 ? base : `${base}?${parts.join("&")}`, given };
-}
-
-/** Translates the query parameters of other tools to Holdfast options. */
-function translated(
-  options: ReadonlyMap<string, GivenOption>,
-  kind: BackendKind | undefined,
-): Map<string, GivenOption> {
-  const given = new Map(options);
-  for (const [key, meaning] of Object.entries(kind?.foreignParameters ?? {})) {
-    const found = given.get(key);
-    if (found === undefined || !("texts" in found)) continue;
-    given.delete(key);
-    if (meaning === undefined || given.has(meaning.option)) continue;
-    const { option, factor } = meaning;
-    const texts = found.texts.map((text) => (factor ? String(Number(text) * factor) : text));
-    given.set(option, { ...found, texts });
-  }
-  return given;
 }
 
 function checkKeys(kind: BackendKind, given: ReadonlyMap<string, GivenOption>): void {

@@ -16,6 +16,8 @@ const SCHEME = /^([a-z][a-z0-9+.-]{0,31}):/i;
 const ACCEPTED = "a URL such as redis://host:6379 or memory:";
 /** Matches a URL without an address, such as `quorum:`, whose query can contain other URLs. */
 const QUERY_ALONE = /^[a-z][a-z0-9+.-]*:(?:\/\/)?$/i;
+/** Parameters in which hosted services print an unencoded @. Elsewhere, it suggests a ? in a password. */
+const FREE_TEXT = /(?:^|&)(?:app(?:lication)?_?name|user|password)=[^&]*/gi;
 
 /** Splits a URL. Rejects syntax that a URL parser would ignore or misinterpret. */
 export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
@@ -37,7 +39,7 @@ export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
   const base = end === -1 ? text : text.slice(0, end);
   const query = end === -1 ? "" : text.slice(end + 1);
   decoded(base, configPath);
-  if (query.includes("@") && !QUERY_ALONE.test(base)) {
+  if (query.replace(FREE_TEXT, "").includes("@") && !QUERY_ALONE.test(base)) {
     throw configPath.error("has an @ in its query; in a password, write ? as %3F and @ as %40");
   }
   return { scheme, base, query: queryOf(query, configPath) };

@@ -66,7 +66,18 @@ interface PostgresModule {
 /** Creates an unconnected client. Rejects with `CONFIG_INVALID` if `pg` cannot be loaded. */
 export async function createClient(options: object): Promise<PostgresClient> {
   const { Client } = await loadDriver();
-  return new Client(options);
+  const { connectionString } = Object(options);
+  if (typeof connectionString !== "string") return new Client(options);
+  return new Client({ ...options, connectionString: withSystemRoots(connectionString) });
+}
+
+/** As in libpq, `sslrootcert=system` means the default authorities and `verify-full`. The driver would read a file. */
+function withSystemRoots(url: string): string {
+  const [, base, query = ""] = /^([^?]*)\?(.*)$/.exec(url) ?? [];
+  const parts = query.split("&");
+  if (!parts.includes("sslrootcert=system")) return url;
+  const others = parts.filter((part) => !/^(sslrootcert|sslmode)=/.test(part));
+  return `${base}?${[...others, "sslmode=verify-full"].join("&")}`;
 }
 
 /** Rejects with `CONFIG_INVALID` if pg cannot be loaded. */

@@ -141,6 +141,11 @@ test("doctor reports an unlogged table and a linguistic collation", async () => 
   expect(await findingsOf(provider)).toMatch(/unlogged.*not compared by bytes/s);
 });
 
+test.each([postgres, postgresTable])("sslrootcert=system requires TLS (%#)", async (create) => {
+  await using provider = create({ url: `${url}?sslrootcert=system` });
+  await expect(provider.ping?.()).rejects.toThrow("does not support TLS");
+});
+
 test("the pooler error of advisory locks points to the table", async () => {
   const provider = postgres({ url: subject.urlOf(subject.address) });
   await expect(provider.ping?.()).rejects.toThrow("postgres+table://");

@@ -1,0 +1,70 @@
+import type { BackendKind } from "../kinds/backend-kind.ts";
+import type { Environment } from "../variables.ts";
+import type { GivenOption } from "./backend-plan.ts";
+import { readOptions } from "./read-options.ts";
+
+type Options = ReadonlyMap<string, GivenOption>;
+type QueryOption = Extract<GivenOption, { readonly texts: unknown }>;
+
+const URL_PARAMETER = { type: "string", writeOnly: true } as const;
+
+/** Moves driver parameters back into the URL, and returns it with the remaining options. */
+export function urlOf(
+  base: string,
+  options: Options,
+  { kind, env }: { readonly kind: BackendKind | undefined; readonly env: Environment },
+): { readonly url: string; readonly given: Options } {
+  if (kind === undefined) return { url: base, given: options };
+  const given = translated(options, kind);
+  const parts: string[] = [];
+  for (const name of kind.urlParameters ?? []) {
+    for (const [key, option] of takeParameters(given, name, kind)) {
+      const value = readOptions({ [key]: URL_PARAMETER }, new Map([[key, option]]), env)[key];
+      parts.push(`${key}=${encodeURIComponent(`${value}`)}`);
+    }
+  }
+  return { url: parts.length === 0 ? base : `${base}?${parts.join("&")}`, given };
+}
+
+/** Translates the query parameters of other tools to Holdfast options. */
+function translated(options: Options, kind: BackendKind): Map<string, GivenOption> {
+  const given = new Map(options);
+  for (const [name, meaning] of Object.entries(kind.foreignParameters ?? {})) {
+    for (const [, found] of takeParameters(given, name, kind)) {
+      if (meaning === undefined || given.has(meaning.option)) continue;
+      const { option, factor = 1 } = meaning;
+      const texts = found.texts.map((text) => converted(text, factor, Object(kind.fields[option])));
+      given.set(option, { ...found, texts });
+    }
+  }
+  return given;
+}
+
+/** Removes and returns the query parameters with this name. Holdfast's own options are never among them. */
+function takeParameters(
+  given: Map<string, GivenOption>,
+  name: string,
+  { fields, ignoresParameterCase }: BackendKind,
+): readonly (readonly [string, QueryOption])[] {
+  const isOtherCase = (key: string): boolean =>
+    key.toLowerCase() === name.toLowerCase() && !Object.hasOwn(fields, key);
+  const taken: (readonly [string, QueryOption])[] = [];
+  for (const [key, option] of given) {
+    const matches = key === name || (ignoresParameterCase && isOtherCase(key));
+    if (!matches || !("texts" in option)) continue;
+    given.delete(key);
+    taken.push([key, option]);
+  }
+  return taken;
+}
+
+/** Other text is left for the option's own check. */
+function converted(
+  text: string,
+  factor: number,
+  { minimum, maximum }: { readonly minimum?: number; readonly maximum?: number },
+): string {
+  const value = Number(text) * factor;
+  if (minimum === undefined || maximum === undefined || Number.isNaN(value)) return text;
+  return String(value <= 0 ? maximum : Math.min(Math.max(value, minimum), maximum));
+}
