@@ -14,7 +14,7 @@ import { type Outage, type Sample, SCENARIOS, type Scenario, type Setting } from
 
 /** Two providers, so that each also waits for the other's locks. The server reports their sum. */
 const APPLICATION_COUNT = 2;
-const SAMPLE_EVERY_MS = 1_000;
+const SAMPLE_EVERY_MS = 2_000;
 /** Requests that were under way when an outage began may still succeed. */
 const ONSET_MS = 1_500;
 /** Bounds the steps that no guarantee covers, such as the recovery of the servers themselves. */

@@ -3,5 +3,5 @@ import { defineOutageTests } from "./outage-tests.ts";
 
 defineOutageTests(
   fixtures.filter(({ suite }) => suite === "test").map((fixture) => ({ fixture })),
-  10_000,
+  8_000,
 );

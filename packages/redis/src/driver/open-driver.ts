@@ -12,7 +12,10 @@ interface IoredisModule {
   readonly Redis: new (options: object) => IoredisClient;
 }
 interface NodeRedisModule {
-  createClient(options: object): OwnedNodeRedis;
+  createClient(options: object): NodeRedisTemplate;
+}
+interface NodeRedisTemplate {
+  duplicate(options: object): OwnedNodeRedis;
 }
 
 /** How to connect to one server. */
@@ -35,6 +38,12 @@ const RECONNECT_MS_MIN = 20;
 const RECONNECT_MS_MAX = 1_000;
 /** Caps the exponent of the reconnect backoff. */
 const RECONNECT_DOUBLINGS_MAX = 6;
+
+/**
+ * A client that never connects. `createClient` of node-redis 5 and later builds a class with every command whenever its
+ * options change, which blocks the event loop on each reconnect of an outage. `duplicate` reuses the class.
+ */
+let nodeRedisTemplate: NodeRedisTemplate | undefined;
 
 /**
  * Opens a client with the requested or installed driver. Offline queueing and resending are disabled, because a
@@ -91,7 +100,8 @@ function openIoredis({ Redis }: IoredisModule, options: OpenOptions): OwnClient 
 
 function openNodeRedis({ createClient }: NodeRedisModule, options: OpenOptions): OwnClient {
   const { target, connectTimeoutMs, random, reconnects = true } = options;
-  const client = createClient({
+  nodeRedisTemplate ??= createClient({});
+  const client = nodeRedisTemplate.duplicate({
     socket: {
       ...(target.path === undefined
         ? { host: target.host, port: target.port }
