@@ -1,40 +1,27 @@
-import { getContainerRuntimeClient, Network, type StartedNetwork } from "testcontainers";
-import { guardExit } from "./exit-guard.ts";
-import { removeAtExit } from "./remove-at-exit.ts";
+import { randomBytes } from "node:crypto";
+import type { ContainerRuntimeClient } from "testcontainers";
 
-let memberCount = 0;
-let unguard: () => void = () => undefined;
-let network: Promise<StartedNetwork> | undefined;
+const LABEL = "holdfast.test-servers";
+
+let network: Promise<string> | undefined;
 
 /**
- * Gives a container the network that all containers of this process share, where they reach each
- * other by name: their addresses change when they restart. Every join is paired with one leave, and
- * the last one removes the network.
+ * Returns the name of the network on which containers reach each other by alias. All processes share it, and it is
+ * kept between runs, because creating and removing a network takes about as long as starting a container.
  */
-export async function joinNetwork(): Promise<StartedNetwork> {
-  memberCount += 1;
-  network ??= createNetwork();
-  try {
-    return await network;
-  } catch (cause) {
+export function sharedNetwork(client: ContainerRuntimeClient): Promise<string> {
+  network ??= findOrCreate(client).catch((error: unknown) => {
     network = undefined;
-    memberCount -= 1;
-    throw cause;
-  }
+    throw error;
+  });
+  return network;
 }
 
-export async function leaveNetwork(): Promise<void> {
-  memberCount -= 1;
-  if (memberCount > 0) return;
-  const left = network;
-  network = undefined;
-  unguard();
-  await (await left)?.stop();
-}
-
-async function createNetwork(): Promise<StartedNetwork> {
-  const client = await getContainerRuntimeClient();
-  const created = await new Network().start();
-  unguard = guardExit(() => removeAtExit(client, `/networks/${created.getId()}`));
-  return created;
+async function findOrCreate({ container: { dockerode } }: ContainerRuntimeClient): Promise<string> {
+  const [existing] = await dockerode.listNetworks({ filters: { label: [LABEL] } });
+  if (existing !== undefined) return existing.Name;
+  // Some engines let concurrent processes create networks with one name, and then reject that name as ambiguous.
+  const name = `holdfast-test-servers-${randomBytes(4).toString("hex")}`;
+  await dockerode.createNetwork({ Name: name, Labels: { [LABEL]: "" } });
+  return name;
 }

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { type ContainerRuntimeClient, getContainerRuntimeClient, Wait } from "testcontainers";
-import { joinNetwork, leaveNetwork } from "./container-network.ts";
+import { sharedNetwork } from "./container-network.ts";
 import { guardExit } from "./exit-guard.ts";
 import { freePort } from "./free-port.ts";
 import type { LaunchPlan, ServerAddress, ServerPlace } from "./launch-plan.ts";
@@ -9,14 +9,17 @@ import { LoopbackContainer } from "./loopback-container.ts";
 import { removeAtExit } from "./remove-at-exit.ts";
 import { until } from "./until.ts";
 
-const PLACE: ServerPlace = {
+const PLACE: Omit<ServerPlace, "port"> = {
   host: "0.0.0.0",
-  port: 6000,
-  dataDir: "/data",
-  filesDir: "/holdfast",
+  dataDir: "/holdfast/data",
+  filesDir: "/holdfast/files",
+  cacheDir: "/holdfast/cache",
 };
-/** Readable by the server's own user, which differs between images. */
+/** The Docker volume that all containers mount as their `cacheDir`. */
+const CACHE_VOLUME = "holdfast-test-servers";
+/** Accessible to the image's user, which differs between images. */
 const FILE_MODE = 0o644;
+const DATA_MODE = 0o777;
 const READY_TIMEOUT_MS = 60_000;
 const PORT_TRY_COUNT_MAX = 5;
 const LOG_LINE_COUNT_MAX = 20;
@@ -54,7 +57,6 @@ class ContainerServer implements LaunchedServer {
   #unguard: () => void = () => undefined;
   #container: Container | undefined;
   #pid: number | undefined;
-  #hasJoined = false;
 
   constructor(plan: LaunchPlan, client: ContainerRuntimeClient, port: number) {
     this.#plan = plan;
@@ -62,7 +64,8 @@ class ContainerServer implements LaunchedServer {
     const { host } = client.info.containerRuntime;
     this.address = { host: host === "localhost" ? LOOPBACK : host, port };
     const alias = `${plan.kind.name}-${randomBytes(6).toString("hex")}`;
-    this.peerAddress = { host: alias, port: PLACE.port };
+    // With a port of its own, a container cannot be mistaken for a stopped one whose IP address it took over.
+    this.peerAddress = { host: alias, port };
   }
 
   /** The process as the engine's host counts it. */
@@ -71,16 +74,13 @@ class ContainerServer implements LaunchedServer {
   }
 
   async create(): Promise<void> {
-    const network = await joinNetwork();
-    this.#hasJoined = true;
-    // After the network's own guard, as an engine removes a network only when its containers are
-    // gone.
+    const network = await sharedNetwork(this.#client);
     this.#unguard = guardExit(() => {
       if (this.#container)
         removeAtExit(this.#client, `/containers/${this.#container.id}?force=1&v=1`);
     });
     try {
-      await this.#describe(network.getName()).start();
+      await this.#describe(network).start();
     } catch (cause) {
       // A server that ended at once has no ports to wait for; its own words, told below, say more.
       if (!(await this.#hasExited())) throw cause;
@@ -127,9 +127,6 @@ class ContainerServer implements LaunchedServer {
     this.#pid = undefined;
     await container?.remove({ force: true, v: true });
     this.#unguard();
-    if (!this.#hasJoined) return;
-    this.#hasJoined = false;
-    await leaveNetwork();
   }
 
   async #awaitReady(): Promise<void> {
@@ -153,6 +150,7 @@ class ContainerServer implements LaunchedServer {
 
   #describe(networkName: string): LoopbackContainer {
     const { kind, files, command } = this.#plan;
+    const { host, port } = this.address;
     const container = new LoopbackContainer(kind.image, (containerId) => {
       // Known before the start, so that a container whose start failed is removed too.
       this.#container = this.#client.container.getById(containerId);
@@ -160,12 +158,17 @@ class ContainerServer implements LaunchedServer {
     const contents = Object.entries(files).map(([name, content]) => {
       return { content, target: `${PLACE.filesDir}/${name}`, mode: FILE_MODE };
     });
+    // A trailing slash creates a directory.
+    contents.push({ content: "", target: `${PLACE.dataDir}/`, mode: DATA_MODE });
+    const [program = "", ...args] = command({ ...PLACE, port }, kind.binary);
     return (
       container
-        .publish(PLACE.port, this.address.port, this.address.host === LOOPBACK)
-        .withCommand([...command(PLACE, kind.binary)])
-        .withNetworkMode(networkName)
-        .withNetworkAliases(this.peerAddress.host)
+        .publish(port, host === LOOPBACK)
+        // The image's entry point would require its own configuration, or switch to another user.
+        .withEntrypoint([program])
+        .withCommand(args)
+        .withBindMounts([{ source: CACHE_VOLUME, target: PLACE.cacheDir }])
+        .join(networkName, this.peerAddress.host)
         .withCopyContentToContainer(contents)
         // The plan's own question is asked after every start, so Testcontainers asks none.
         .withWaitStrategy(Wait.forAll([]))

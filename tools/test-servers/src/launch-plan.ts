@@ -11,6 +11,8 @@ export interface ServerPlace extends ServerAddress {
   readonly dataDir: string;
   /** Holds the plan's files; unlike the data it survives a restart without data. */
   readonly filesDir: string;
+  /** Shared by all servers of this source, and kept between runs. It may be missing or read-only. */
+  readonly cacheDir: string;
 }
 
 /** How a server looks from outside once it runs. */

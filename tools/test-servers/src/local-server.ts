@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { closeSync, openSync, readFileSync, rmSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { cachePath } from "./cache-folder.ts";
 import { dyingWithParent, guardExit } from "./exit-guard.ts";
 import { freePort } from "./free-port.ts";
 import type { LaunchPlan, ServerAddress, ServerPlace } from "./launch-plan.ts";
@@ -63,6 +64,7 @@ class LocalServer implements LaunchedServer {
       ...this.address,
       dataDir: join(this.#folder, "data"),
       filesDir: join(this.#folder, "files"),
+      cacheDir: cachePath("servers"),
     };
     this.#unguard = guardExit(() => {
       if (this.#child !== undefined) signalTree(this.#child, "SIGKILL");

@@ -11,13 +11,19 @@ export class LoopbackContainer extends GenericContainer {
     this.#onCreated = onCreated;
   }
 
-  publish(containerPort: number, hostPort: number, isEngineHere: boolean): this {
-    this.withExposedPorts({ container: containerPort, host: hostPort });
+  publish(port: number, isEngineHere: boolean): this {
+    this.withExposedPorts({ container: port, host: port });
     if (isEngineHere) {
-      const binding = { HostIp: "127.0.0.1", HostPort: String(hostPort) };
-      this.hostConfig.PortBindings = { [`${containerPort}/tcp`]: [binding] };
+      const binding = { HostIp: "127.0.0.1", HostPort: String(port) };
+      this.hostConfig.PortBindings = { [`${port}/tcp`]: [binding] };
     }
     return this;
+  }
+
+  /** Unlike `withNetworkAliases`, does not also attach the default network, which slows starts and stops. */
+  join(networkName: string, alias: string): this {
+    this.createOpts.NetworkingConfig = { EndpointsConfig: { [networkName]: { Aliases: [alias] } } };
+    return this.withNetworkMode(networkName);
   }
 
   protected override containerCreated(containerId: string): Promise<void> {

@@ -28,6 +28,9 @@ unix_socket_dir =
 auth_type = any
 pool_mode = $mode
 default_pool_size = 10
+; A restarted container may have a new IP address.
+dns_max_ttl = 0
+dns_nxdomain_ttl = 0
 END
 as=
 if [ "$(id -u)" = 0 ]; then

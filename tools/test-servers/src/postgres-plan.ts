@@ -1,6 +1,5 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
-import { cachePath } from "./cache-folder.ts";
 import type { Certificate } from "./certificate.ts";
 import type { LaunchPlan, ServerPlace, ServerReach } from "./launch-plan.ts";
 import { connectPostgres } from "./postgres-client.ts";
@@ -59,7 +58,8 @@ elif ! [ -s "$data/PG_VERSION" ]; then
     --pgdata "$data"
   echo "host all all all trust" >>"$data/pg_hba.conf"
   echo "host replication all all trust" >>"$data/pg_hba.conf"
-  { mkdir -p "$cache" && tar -cf "$template.$$" -C "$data" . && mv "$template.$$" "$template"; } || true
+  { mkdir -p "$cache" && part=$(mktemp "$template.XXXXXX") && tar -cf "$part" -C "$data" . &&
+    mv "$part" "$template"; } || true
 fi
 if [ -f "$files/server.key" ]; then
   for file in server.key server.crt; do
@@ -86,15 +86,8 @@ export function postgresPlan(
         "server.key": certificate.keyPem,
       }),
     },
-    command: ({ host, port, dataDir, filesDir }, program) => [
-      ...[
-        "sh",
-        `${filesDir}/start.sh`,
-        program,
-        dataDir,
-        primaryOf(standbyOf),
-        cachePath("initdb"),
-      ],
+    command: ({ host, port, dataDir, filesDir, cacheDir }, program) => [
+      ...["sh", `${filesDir}/start.sh`, program, dataDir, primaryOf(standbyOf), cacheDir],
       ...["-h", host, "-p", String(port)],
       ...Object.entries({
         unix_socket_directories: "",

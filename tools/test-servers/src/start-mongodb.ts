@@ -78,8 +78,7 @@ async function startMember(isLocalOnly: boolean): Promise<MongodbServer> {
     isLocalOnly,
     files: {},
     command: ({ host, port, dataDir }, program) => [
-      // Without `env`, the image's entry point switches to a user that cannot write to `dataDir`.
-      ...["env", program, "--bind_ip", host, "--port", String(port), "--dbpath", dataDir],
+      ...[program, "--bind_ip", host, "--port", String(port), "--dbpath", dataDir],
       ...["--replSet", SET_NAME, "--oplogSize", "128", "--wiredTigerCacheSizeGB", "0.25"],
       ...["--nounixsocket", "--quiet", "--setParameter", "enableTestCommands=1"],
     ],
