@@ -55,6 +55,10 @@ function isConnected(asked: AnyRedis): Promise<boolean> {
   );
 }
 
+function isReady({ client }: DriverClient): boolean {
+  return "status" in client ? client.status === "ready" : client.isReady;
+}
+
 async function close(): Promise<void> {
   await provider[Symbol.asyncDispose]();
   await opened[Symbol.asyncDispose]();
@@ -339,6 +343,8 @@ describe.each(drivers)("a server crash during a batch, through $name", (driver) 
     for (const error of await Promise.all(sent)) {
       expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
     }
+    // The sent calls can time out before the kill completes.
+    await until("the client has noticed the crash", () => !isReady(client));
     const later = Array.from({ length: 5 }, (_, at) => ask(request(`l-${at}`)));
     for (const error of await Promise.all(later)) {
       expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });

@@ -100,7 +100,8 @@ describe("doctor", () => {
     expect(await diagnose(replica)).toContain("error: the server is a replica");
     await using provider = redis({ url: replica.url });
     const [finding] = await provider.doctor();
-    expect(finding?.remedy).toContain(`connect to the master, ${master.host}:${master.port}.`);
+    const { host, port } = master.peerAddress;
+    expect(finding?.remedy).toContain(`connect to the master, ${host}:${port}.`);
     expect(await diagnose(master)).toContain("warning: 1 replica:");
     await using clustered = await startRedis({ args: ["--cluster-enabled", "yes"] });
     await clustered.command("CLUSTER", "ADDSLOTSRANGE", 0, 16_383);

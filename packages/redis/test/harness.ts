@@ -43,8 +43,15 @@ export async function redisHarness(
     },
     revision: 2,
     faults: {
-      hang: () => server.pause(),
-      resume: () => server.resume(),
+      hang: () => {
+        // Pausing a container takes long enough for a new client to finish connecting.
+        proxy.hold("to-client");
+        return server.pause();
+      },
+      resume: () => {
+        proxy.deliver("to-client");
+        return server.resume();
+      },
       ...(driver.losesItsPlace ? {} : lossOf(proxy)),
       loseNotices: async () => proxy.drop("to-client", MESSAGE),
       tellNotices: () => proxy.heal(),

@@ -1,8 +1,12 @@
 import { inspect } from "node:util";
 import type { LockError, LockProvider } from "@holdfast/core";
+import { freePort } from "@holdfast/test-servers";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
 import { faultOf, request, take } from "./requests.ts";
 import { driverTimersGone, Servers } from "./servers.ts";
+
+/** For tests that need the first response of every running member, which includes connecting. */
+const PATIENT = { memberTimeoutMs: 5_000 };
 
 let servers: Servers;
 
@@ -11,10 +15,12 @@ afterAll(driverTimersGone);
 
 describe("G-01 an invalid quorum", () => {
   test("one server under two addresses is refused, naming both", async () => {
-    servers = await Servers.start(2);
+    servers = await Servers.start(1);
     const { port } = servers.at(0);
-    const urls = [`redis://127.0.0.1:${port}`, `redis://localhost:${port}`, servers.at(1).url];
-    const locks = servers.locks({ provider: servers.provider({}, urls) });
+    // The third member is down, so it cannot complete a majority before the second has responded.
+    const down = `redis://127.0.0.1:${await freePort()}`;
+    const urls = [`redis://127.0.0.1:${port}`, `redis://localhost:${port}`, down];
+    const locks = servers.locks({ provider: servers.provider(PATIENT, urls) });
     const error = await faultOf(locks.tryAcquire("a"));
     expect(error).toMatchObject({ code: "CONFIG_INVALID", outcome: "not-applied" });
     expect(error.message).toContain(`127.0.0.1:${port}`);
@@ -52,7 +58,7 @@ describe("the doctor", () => {
 
   test("checks and names every member", async () => {
     servers = await Servers.start(3);
-    const findings = await examined(servers.provider());
+    const findings = await examined(servers.provider(PATIENT));
     for (const name of servers.names) {
       const its = findings.filter(({ what }) => what.startsWith(`${name}: `));
       expect(its.map(({ what }) => what).join()).toMatch(/append-only/);
@@ -62,13 +68,13 @@ describe("the doctor", () => {
 
   test("reports no findings if every write is durable before it is acknowledged", async () => {
     servers = await Servers.start(3, { persistence: "always" });
-    expect(await examined(servers.provider())).toEqual([]);
+    expect(await examined(servers.provider(PATIENT))).toEqual([]);
   });
 
   test("reports a member that cannot vote and still checks the others", async () => {
     servers = await Servers.start(3, { persistence: "always" });
     await servers.at(1).kill();
-    const findings = await examined(servers.provider());
+    const findings = await examined(servers.provider(PATIENT));
     expect(findings).toHaveLength(1);
     expect(findings[0]).toMatchObject({ severity: "error" });
     expect(findings[0]?.what).toContain(`${servers.names[1]} cannot vote`);
@@ -78,7 +84,7 @@ describe("the doctor", () => {
     servers = await Servers.start(2, { persistence: "always" });
     const { port } = servers.at(0);
     const urls = [`redis://127.0.0.1:${port}`, `redis://localhost:${port}`, servers.at(1).url];
-    const findings = await examined(servers.provider({}, urls));
+    const findings = await examined(servers.provider(PATIENT, urls));
     expect(findings).toHaveLength(1);
     expect(findings[0]).toMatchObject({ severity: "error" });
     expect(findings[0]?.what).toContain(
@@ -107,7 +113,8 @@ describe("a password in a url", () => {
     const errors: LockError[] = [];
     for (const failing of [
       () => locks.tryAcquire("a"),
-      () => locks.acquire("a", { waitMs: 100 }),
+      // A request waits for the next reconnection, so the wait must outlast the member timeout.
+      () => locks.acquire("a", { waitMs: 1_000 }),
       () => locks.ping(),
       () => locks.inspect("a"),
     ]) {

@@ -44,8 +44,15 @@ export async function redlockHarness(
     },
     revision: 2,
     faults: {
-      hang: () => eachServer((server) => server.pause()),
-      resume: () => eachServer((server) => server.resume()),
+      hang: () => {
+        // Pausing a container takes long enough for a new client to finish connecting.
+        for (const proxy of proxies) proxy.hold("to-client");
+        return eachServer((server) => server.pause());
+      },
+      resume: () => {
+        for (const proxy of proxies) proxy.deliver("to-client");
+        return eachServer((server) => server.resume());
+      },
       loseReplies: async () => {
         for (const proxy of proxies) proxy.drop("to-client");
       },

@@ -1,12 +1,14 @@
 import type { Lease } from "@holdfast/core";
-import { startFaultProxy, until } from "@holdfast/test-servers";
+import { findServer, serverKinds, startFaultProxy, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest";
 import { faultOf } from "./requests.ts";
 import { driverTimersGone, Servers } from "./servers.ts";
 
-/** The maximum TTL of these quorums. They use the shortest restart guard that covers it. */
-const TTL_MS = 4_000;
-const GUARD_MS = 4_042;
+const found = await findServer(serverKinds.redis);
+/** The maximum TTL of these quorums. It must outlast a restart, which can take seconds for a container. */
+const TTL_MS = found.available && found.source === "docker" ? 10_000 : 4_000;
+/** The shortest restart guard that covers the TTL and its drift. */
+const GUARD_MS = TTL_MS + TTL_MS / 100 + 2;
 /** `unavailableMs` defaults to one TTL, but here it must outlast the restart guard. */
 const patient = { ttlMs: TTL_MS, unavailableMs: 20_000 };
 const guarded = { ttlMsMax: TTL_MS, restartGuardMs: GUARD_MS };
@@ -41,6 +43,12 @@ async function heldByTwoOfThree(restartGuardMs: number): Promise<Story> {
   return { lease, others };
 }
 
+/** These servers have no persistence, so they restart empty. Keeping the container makes the restart faster. */
+async function restartEmpty(index: number): Promise<void> {
+  await servers.at(index).restart({ keepData: true });
+  expect((await servers.stored("a"))[index]).toBeNull();
+}
+
 interface Story {
   readonly lease: Lease;
   readonly others: ReturnType<Servers["locks"]>;
@@ -49,7 +57,7 @@ interface Story {
 describe("G-01 a member that restarted empty", () => {
   test("abstains until the restart guard has passed, which preserves exclusion", async () => {
     const { lease, others } = await heldByTwoOfThree(GUARD_MS);
-    await servers.at(0).restart({ keepData: false });
+    await restartEmpty(0);
     lease.assertValid();
     const next = await others.acquire("a", { waitMs: 20_000 });
     expect(lease.validForMs).toBe(0);
@@ -59,7 +67,7 @@ describe("G-01 a member that restarted empty", () => {
 
   test("would violate mutual exclusion without the restart guard", async () => {
     const { lease, others } = await heldByTwoOfThree(0);
-    await servers.at(0).restart({ keepData: false });
+    await restartEmpty(0);
     const next = await others.acquire("a", { waitMs: 20_000 });
     lease.assertValid();
     expect(lease.validForMs).toBeGreaterThan(0);
@@ -85,7 +93,9 @@ describe("servers that were just started", () => {
     const lease = await locks.acquire("a", { waitMs: 20_000 });
     for (const server of servers.all) {
       const info = String(await server.command("INFO", "server"));
-      expect(Number(/uptime_in_seconds:(\d+)/.exec(info)?.[1])).toBeGreaterThanOrEqual(4);
+      expect(Number(/uptime_in_seconds:(\d+)/.exec(info)?.[1])).toBeGreaterThanOrEqual(
+        TTL_MS / 1_000,
+      );
     }
     await lease.release();
   });
