@@ -7,7 +7,13 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { snippetsOf } from "../snippets/snippet.ts";
 import { serversOf, withServerUrls } from "../snippets/snippet-servers.ts";
 import { compile } from "./compile.ts";
-import { Installations, RELEASES, SCOPED_PACKAGES, type Version } from "./installations.ts";
+import {
+  BUNDLED_RELEASES,
+  Installations,
+  RELEASES,
+  SCOPED_PACKAGES,
+  type Version,
+} from "./installations.ts";
 import { writeTypeComparison } from "./type-comparison.ts";
 
 /**
@@ -77,10 +83,20 @@ test.each(RELEASES)("every export of %s still exists, with a compatible type", a
   expect(await compile(writeTypeComparison(installations, release))).toEqual([]);
 });
 
-test.each(["import", "require"])("%s finds every value that 93df301 exported", async (load) => {
-  const manifest = path.join(installations.packageOf("93df301", "holdfast"), "package.json");
+test.each(
+  BUNDLED_RELEASES.flatMap(
+    (release) =>
+      [
+        ["import", release],
+        ["require", release],
+      ] as const,
+  ),
+)("%s finds every value that %s exported", async (load, release) => {
+  const manifest = path.join(installations.packageOf(release, "holdfast"), "package.json");
   const specifiers = Object.keys(JSON.parse(readFileSync(manifest, "utf8")).exports)
     .filter((entry) => !entry.endsWith(".json"))
+    // Integrations load their framework. The type comparison covers their exports.
+    .filter((entry) => entry !== "./nestjs" && entry !== "./opentelemetry")
     .map((entry) => path.posix.join("holdfast", entry));
   const program = `${JSON.stringify(specifiers)}.forEach(async (specifier) => {
     for (const [name, value] of Object.entries(await ${load}(specifier))) {
@@ -93,9 +109,11 @@ test.each(["import", "require"])("%s finds every value that 93df301 exported", a
     const options = { cwd: installations.folderOf(version), timeout: RUN_MS_MAX };
     return (await promisify(execFile)(process.execPath, args, options)).stdout.split("\n");
   };
-  const [released, current] = await Promise.all([exportsOf("93df301"), exportsOf("current")]);
+  const [released, current] = await Promise.all([exportsOf(release), exportsOf("current")]);
   expect(released).toContain("holdfast file function");
-  expect(released.filter((line) => !current.includes(line))).toEqual([]);
+  // 17b08522 also exposed a bundler helper, which its declarations do not contain.
+  const declared = released.filter((line) => !line.includes(" _usingCtx "));
+  expect(declared.filter((line) => !current.includes(line))).toEqual([]);
 });
 
 test("the released programs that need no server run", async () => {
