@@ -1,31 +1,83 @@
 #!/bin/sh
-# Builds the images that the container path starts, for an engine that cannot pull: one minimal Debian
-# with its packages of all servers, imported under the name of each published image. Needs root,
-# debootstrap and a Docker engine that answers (DOCKER_HOST is honoured); DEBIAN_MIRROR names another
-# mirror. Takes about a minute; images that exist already are left alone.
+# Builds a stand-in for each server image, for an engine that cannot pull. A stand-in runs Debian's or
+# conda-forge's build of the server, with the user, volumes and paths of the published image.
+# Requires root, mmdebstrap, micromamba and a running engine. Existing images are kept.
 set -eu
 
-images="redis:7 postgres:15 quay.io/coreos/etcd:v3.4.23 edoburu/pgbouncer:v1.24.1-p1"
-missing=
-for image in $images; do
-  if docker image inspect "$image" >/dev/null 2>&1; then
-    echo "$image exists"
-  else
-    missing="$missing $image"
+base=holdfast-stand-in-base
+packages=redis-server,postgresql,pgbouncer,etcd-server,mariadb-server-core,mariadb-client-core
+packages=$packages,libzookeeper-java,default-jre-headless,busybox
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'exit 130' INT TERM
+
+exists() {
+  docker image inspect "$1" >/dev/null 2>&1
+}
+
+# Usage: stand_in IMAGE [CONDA_PACKAGE] <DOCKERFILE_LINES. The package is installed in /opt/conda.
+stand_in() {
+  exists "$1" && return
+  echo "Building a stand-in for $1" >&2
+  if ! exists $base; then
+    mmdebstrap --quiet --variant=essential --include="$packages" bookworm "$work/base.tar" \
+      ${DEBIAN_MIRROR:+"$DEBIAN_MIRROR"} </dev/null
+    docker import "$work/base.tar" $base >/dev/null
   fi
-done
-[ -n "$missing" ] || exit 0
+  context=$(mktemp -d -p "$work")
+  {
+    echo "FROM $base"
+    echo "ENV PATH=/opt/conda/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+    [ $# = 1 ] || echo "COPY conda /opt/conda"
+    cat
+  } >"$context/Dockerfile"
+  [ $# = 1 ] || micromamba create -qy -p "$context/conda" --override-channels -c conda-forge "$2" >&2
+  DOCKER_BUILDKIT=0 docker build --quiet --network none --tag "$1" "$context" >/dev/null
+}
 
-root=$(mktemp -d)
-trap 'rm -rf "$root"' EXIT INT TERM
+# The entry points of the database images exit unless a password or a target is configured. Tests
+# replace the entry point, so these stand-ins only reproduce that failure.
+unconfigured='ENTRYPOINT ["sh", "-c", "echo the entry point is not configured >&2; exit 1"]'
 
-debootstrap --variant=minbase --include=redis-server,postgresql,pgbouncer,etcd-server bookworm "$root" \
-  ${DEBIAN_MIRROR:+"$DEBIAN_MIRROR"}
-mkdir -p "$root/data"
-rm -rf "$root"/var/cache/apt/archives/*.deb "$root"/var/lib/apt/lists/*
-for image in $missing; do
-  tar -C "$root" -c . | docker import \
-    --change 'WORKDIR /data' --change 'VOLUME /data' \
-    --change 'ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/lib/postgresql/15/bin' \
-    - "$image"
-done
+stand_in redis:7 <<END
+VOLUME /data
+WORKDIR /data
+END
+
+stand_in postgres:15 <<END
+ENV PATH=\$PATH:/usr/lib/postgresql/15/bin PGDATA=/var/lib/postgresql/data
+VOLUME /var/lib/postgresql/data
+$unconfigured
+END
+
+# The published image is based on Alpine Linux, whose shell and utilities are BusyBox.
+stand_in edoburu/pgbouncer:v1.24.1-p1 <<END
+RUN mkdir /alpine && busybox --install -s /alpine && ln -s /usr/sbin/pgbouncer /alpine
+ENV PATH=/alpine
+USER postgres
+$unconfigured
+END
+
+stand_in quay.io/coreos/etcd:v3.4.23 </dev/null
+
+stand_in mariadb:10.11 <<END
+RUN rm -f /usr/sbin/mysqld
+VOLUME /var/lib/mysql
+$unconfigured
+END
+
+stand_in mysql:9 mysql-server <<END
+VOLUME /var/lib/mysql
+$unconfigured
+END
+
+stand_in mongo:8 mongodb <<END
+VOLUME /data/db /data/configdb
+END
+
+stand_in zookeeper:3.9.3 <<END
+WORKDIR /apache-zookeeper-3.9.3-bin
+RUN mkdir lib && cp /usr/share/java/zookeeper.jar lib && rm /usr/share/java/zookeeper.jar
+VOLUME /data /datalog /logs
+END
