@@ -60,7 +60,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   #responseCount = 0;
   /** True from a transient fault until the backend's next response. */
   #hadFaults = false;
-  /** Defined from when a waiter times out or aborts until the first waiter is served or the queue is empty. */
+  /** Defined from when a waiter times out or aborts until the queue is served in order again, or is empty. */
   #overtaking: Overtaking | undefined;
   #isDispatching = false;
   #isPaused = false;
@@ -159,10 +159,8 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     this.dispatch();
   }
 
-  /** Restores strict FIFO order, after the first waiter was served. */
-  resetOvertaking(): void {
-    this.#overtaking?.stop();
-    this.#overtaking = undefined;
+  onHeadServed(): void {
+    if (this.#overtaking?.onHeadServed() === false) this.#overtaking = undefined;
   }
 
   /**
@@ -207,7 +205,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     if (this.#isHeldLocally(holding.share)) return false;
     const waiter = head.accepts(holding) ? head : this.#overtaking?.recipientOf(holding, head);
     if (waiter === undefined) return false;
-    if (waiter === head) this.resetOvertaking();
+    if (waiter === head) this.onHeadServed();
     this.line.serve(waiter, this.#owner.held.add(holding, 0, waiter));
     return true;
   }
@@ -272,9 +270,12 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
 
   #updateOvertaking(overtaking: Overtaking): void {
     const [{ head }, [loop]] = [this.line, this.#loops];
-    if (head === undefined) this.resetOvertaking();
-    else if (loop !== undefined && overtaking.prefersNewest)
+    if (head === undefined) {
+      overtaking.stop();
+      this.#overtaking = undefined;
+    } else if (loop !== undefined && overtaking.prefersNewest) {
       overtaking.limitBlocking(head, loop.share);
+    }
   }
 
   /** A limit rejects the calls that have not had to wait, as it does when they start. The other waiters retry. */
@@ -325,9 +326,9 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     if (!fitsBeside(share, taken + position * unitsOf(share))) return undefined;
     if (!this.#overtaking?.prefersNewest) return this.#sameAsHeadAt(position);
     if (position > 0) return undefined;
-    const { tail = head } = this.line;
-    const isEligible = tail.kind === "wait" && fitsBeside(tail.settings.share, taken);
-    return isEligible ? tail : head;
+    const { requester = head } = this.#overtaking;
+    const isEligible = requester.kind === "wait" && fitsBeside(requester.settings.share, taken);
+    return isEligible ? requester : head;
   }
 
   /** The waiter at this position, if it and all waiters before it request the same lock. */

@@ -135,7 +135,7 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
     // The request would have to be cancelled, which leaves an unknown outcome to clean up.
     if (waiting.hasRequestForEachWaiter) return false;
     if (!this.held.mayHandOff(holding, localIndex)) return false;
-    waiting.resetOvertaking();
+    waiting.onHeadServed();
     waiting.line.serve(next, this.held.handOver(holding, localIndex, next));
     if (holding.share !== undefined) waiting.dispatch();
     return true;

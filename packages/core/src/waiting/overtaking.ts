@@ -22,6 +22,8 @@ export class Overtaking {
   readonly #clock: Clock;
   readonly #onBlockingEnd: () => void;
   #overtaken: Waiter | undefined;
+  /** The waiter that was the newest when a request was last needed. */
+  #requester: Waiter | undefined;
   #lostTurnCount = 0;
   #lostAtMs = 0;
   /** Twice the time between the last two lost turns. A first waiter that stays this long can use its own request. */
@@ -41,12 +43,32 @@ export class Overtaking {
     return head.isCancellable && head !== this.#overtaken;
   }
 
+  /**
+   * The waiter whose options the next request uses while {@link prefersNewest} holds. It stays the same until it leaves,
+   * because a provider may keep a position between the retries of one request.
+   */
+  get requester(): Waiter | undefined {
+    const requester = this.#requester;
+    if (requester === undefined || !this.#line.has(requester)) this.#requester = this.#line.tail;
+    return this.#requester;
+  }
+
+  /** Returns false if the queue was not overloaded. Otherwise, one more lost turn shows that it still is. */
+  onHeadServed(): boolean {
+    this.stop();
+    if (this.#lostTurnCount < LOST_TURNS_MIN) return false;
+    this.#lostTurnCount = LOST_TURNS_MIN - 1;
+    this.#requester = undefined;
+    return true;
+  }
+
   /** Chooses the waiter for a grant that the first waiter cannot use. Without one, the turn is lost. */
   recipientOf(holding: Holding, head: Waiter): Waiter | undefined {
     if (head.kind !== "wait" || head === this.#overtaken) return undefined;
     const recipient = this.#line.find((waiter) => waiter.accepts(holding) && !waiter.isAborted);
     if (recipient === undefined) this.onTurnLost();
     else this.#overtaken = head;
+    this.#requester = undefined;
     return recipient;
   }
 

@@ -56,6 +56,10 @@ export class WaitLine {
     return this.#tail;
   }
 
+  has(waiter: Waiter): boolean {
+    return waiter === this.#head || waiter.previous !== undefined;
+  }
+
   /** The first waiter that matches, among the first `countMax`. */
   find(predicate: (waiter: Waiter) => boolean, countMax: number = this.#size): Waiter | undefined {
     let waiter = this.#head;
@@ -133,7 +137,7 @@ export class WaitLine {
 
   #abort(waiter: Waiter): void {
     // Reading the signal of a lease can abort it, in which case its listener has already removed the waiter.
-    if (waiter !== this.#head && waiter.previous === undefined) return;
+    if (!this.has(waiter)) return;
     const cause: unknown = waiter.settings.signal?.reason;
     const text = "was not acquired: the signal was aborted";
     this.#leave(waiter, { code: "ABORTED", text, cause });
