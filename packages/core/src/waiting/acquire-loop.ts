@@ -153,7 +153,10 @@ export class AcquireLoop {
     this.#end();
   }
 
-  /** Waits until a retry is worthwhile. If the backend has a queue, the first refusal needs no delay, nor does the first after an outage. */
+  /**
+   * Waits until a retry is worthwhile. If the backend has a queue, the first refusal needs no delay, nor does the first
+   * after an outage.
+   */
   async #prepareRetry(result: Exclude<Result, Holding>): Promise<void> {
     if (result === "cancelled") return;
     const owner = this.#owner;

@@ -91,7 +91,10 @@ export class NameQueues implements QueueServices {
     void Promise.resolve().then(() => this.#sweep());
   }
 
-  /** Removes idle queues. The next sweep happens when the map has doubled or half of it may be idle, so the cost is amortized. */
+  /**
+   * Removes idle queues. The next sweep happens when the map has doubled or half of it may be idle, so the cost is
+   * amortized.
+   */
   #sweep(): void {
     this.#idleCount = 0;
     this.#isSweepDue = false;
