@@ -1,4 +1,4 @@
-import { createLocks, type Locks } from "@holdfast/core";
+import { createLocks, type LockManager } from "@holdfast/core";
 import { ensureServers, type RedisCluster, startRedisCluster, until } from "@holdfast/test-servers";
 import { Cluster as Ioredis6 } from "ioredis";
 import { Cluster as Ioredis5 } from "ioredis5";
@@ -97,8 +97,8 @@ describe.runIf(isLocal)("a user-supplied cluster client", () => {
       const [client, close] = await make();
       const providers = [redis({ client }), redis({ client })] as const;
       const [locks, others] = providers.map((provider) => createLocks({ provider })) as [
-        Locks,
-        Locks,
+        LockManager,
+        LockManager,
       ];
       const held = await locks.acquire("a");
       const next = others.acquire("a", { waitMs: 10_000 });
