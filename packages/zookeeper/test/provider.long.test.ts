@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import path from "node:path";
 import { inspect } from "node:util";
@@ -32,6 +33,16 @@ describe("requests", () => {
     const before = await server.metric("packets_received");
     for (let count = 0; count < 50; count += 1)
       await (await locks.acquire("cycle", QUIET)).release();
+    expect(((await server.metric("packets_received")) - before) / 50).toBeCloseTo(3, 0);
+  });
+
+  test("a refusal takes three requests", async () => {
+    await using _held = await locksAt(server).acquire("refusal", QUIET);
+    const locks = locksAt(server);
+    const attempt = () => locks.tryAcquire("refusal", { ttlMs: QUIET.ttlMs });
+    await attempt();
+    const before = await server.metric("packets_received");
+    for (let count = 0; count < 50; count += 1) expect(await attempt()).toBeUndefined();
     expect(((await server.metric("packets_received")) - before) / 50).toBeCloseTo(3, 0);
   });
 
@@ -213,6 +224,22 @@ describe("connections", () => {
     sleptMs = 70_000;
     await using lease = await locks.acquire("suspend", QUIET);
     expect(lease.validForMs).toBeLessThan(120_000 - sleptMs);
+  });
+
+  test("a session that doctor opens does not keep the caller's async context", async () => {
+    const storage = new AsyncLocalStorage<string>();
+    const stores = new Set<string | undefined>();
+    const { check } = Connection.prototype;
+    const spy = vi.spyOn(Connection.prototype, "check");
+    onTestFinished(() => spy.mockRestore());
+    await using provider = zookeeper({ hosts: hostOf(server) });
+    await storage.run("request", () => provider.doctor());
+    spy.mockImplementation(function (this: Connection, paths) {
+      stores.add(storage.getStore());
+      return check.call(this, paths);
+    });
+    await until("a heartbeat is sent", () => stores.size > 0);
+    expect([...stores]).toEqual([undefined]);
   });
 
   test("a process stays alive while it waits or holds, and exits without close", async () => {
