@@ -39,6 +39,17 @@ test("G-14 server processes that never end count against twice connectionCountMa
   expect(await locks.using("after", () => "locked")).toBe("locked");
 });
 
+test("G-14 replacing unresponsive sessions stays within connectionCountMax", async () => {
+  await using proxy = await startFaultProxy({ target: server });
+  await using provider = providerOf(proxy, { connectionCountMax: 2, commandTimeoutMs: 200 });
+  proxy.hold("to-server", "holdfast_try");
+  for (let sentCount = 0; sentCount < 5; ) {
+    const { outcome } = await faultOf(provider.tryAcquire(request(crypto.randomUUID())));
+    if (outcome === "unknown") sentCount += 1;
+  }
+  await until("at most two connections are open", () => proxy.connections <= 2, 2_000);
+});
+
 test("G-14 after a failed connection, concurrent requests share one attempt per 100 ms", async () => {
   let attemptCount = 0;
   const empty = createServer((socket) => {

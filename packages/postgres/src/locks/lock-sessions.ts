@@ -159,22 +159,21 @@ export class LockSessions {
   /** Used when no session is usable: waits for one that is opening, or frees a connection and opens one. */
   async #next(classMs: number): Promise<LockSession> {
     const [opening] = this.#opening.values();
-    if (opening === undefined) {
-      this.#makeRoom();
-      return await this.#open(classMs);
-    }
-    await opening;
+    if (opening !== undefined) await opening;
+    else if (!this.#makeRoom()) return await this.#open(classMs);
+    // Start again, because the end of a destroyed session can itself open one.
     return await this.get(classMs);
   }
 
-  /** Frees a connection by destroying the oldest unresponsive session, which loses its locks. */
-  #makeRoom(): void {
+  /** Frees a connection by destroying the oldest unresponsive session, which loses its locks. False if there is none. */
+  #makeRoom(): boolean {
     for (const lock of this.#retired) {
       this.#retired.delete(lock);
       if (lock.session.isEnded) continue;
       lock.session.destroy("silent, and its connection is needed");
-      return;
+      return true;
     }
+    return false;
   }
 
   async #raise(lock: LockSession, classMs: number): Promise<void> {
