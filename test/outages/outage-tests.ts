@@ -9,7 +9,6 @@ import {
 } from "../../tools/backends/dist/index.js";
 import { until } from "../../tools/test-servers/dist/index.js";
 import { Application, connect } from "./application.ts";
-import { PENDING } from "./pending.ts";
 import { type Outage, type Sample, SCENARIOS, type Scenario, type Setting } from "./scenarios.ts";
 
 /** Two providers, so that each also waits for the other's locks. The server reports their sum. */
@@ -47,8 +46,6 @@ export function defineOutageTests(targets: readonly Target[], outageMs: number):
         const { fixture, sharesClient } = target;
         const title = `${fixture.id}${sharesClient ? " on shared clients" : ""}: ${scenario.title}`;
         test(title, { timeout }, async (context) => {
-          const isPending = PENDING.includes(`${fixture.id} ${scenario.id}`);
-          context.skip(isPending && process.env["PENDING"] === undefined, "known to fail");
           const run = await start(target, scenario, context);
           const { count = 1 } = scenario;
           for (let done = 0; done < count; done += 1) {
