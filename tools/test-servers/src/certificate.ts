@@ -13,7 +13,7 @@ export async function createCertificate(
   hosts: readonly string[] = ["localhost", "127.0.0.1"],
 ): Promise<Certificate> {
   const { generate } = await import("selfsigned");
-  const pems = await generate([{ name: "commonName", value: "localhost" }], {
+  const pems = await generate([{ name: "commonName", value: hosts[0] ?? "" }], {
     keyType: "ec",
     algorithm: "sha256",
     notBeforeDate: new Date(Date.now() - BACKDATED_MS),
