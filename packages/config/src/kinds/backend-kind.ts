@@ -48,6 +48,11 @@ export interface BackendKind {
   >;
   /** True if the names in `urlParameters` and `foreignParameters` match in any case. */
   readonly ignoresParameterCase?: boolean;
+  /**
+   * Rewrites a connection string, as a hosting provider or another tool prints it, to a URL of this kind. Returns any
+   * other text unchanged.
+   */
+  standardUrl?(text: string, configPath: ConfigPath): string;
   /** The option that lists the members of a composite backend. */
   readonly membersField?: string;
   /** Options that each hold one backend. `create` receives them as `members`, in this order. */

@@ -1,5 +1,7 @@
+import type { ConfigPath } from "../config-path.ts";
 import type { LocksSettings } from "../locks-fields.ts";
 import type { OptionsOf } from "../schema/options-of.ts";
+import { plainUrl } from "../source/normalize-text.ts";
 import type { BackendKind } from "./backend-kind.ts";
 import { type BRIDGE_FIELDS, bridgeKind } from "./bridge-kind.ts";
 import type { COMMAND_FIELDS } from "./command-fields.ts";
@@ -75,4 +77,16 @@ export const BUILT_IN_SCHEMES: readonly string[] = KINDS.flatMap(({ schemes }) =
 
 export function kindOf(scheme: string): BackendKind | undefined {
   return KINDS.find(({ schemes }) => schemes.includes(scheme));
+}
+
+/** Rewrites another tool's connection string to a built-in kind's URL, unless a third party implements its scheme. */
+export function standardUrl(
+  given: string,
+  foreignSchemes: readonly string[],
+  configPath: ConfigPath,
+): string {
+  const plain = plainUrl(given);
+  const [scheme = ""] = plain.toLowerCase().split(":", 1);
+  if (foreignSchemes.includes(scheme)) return given;
+  return KINDS.reduce((text, kind) => kind.standardUrl?.(text, configPath) ?? text, plain);
 }

@@ -86,10 +86,22 @@ const IGNORED_PARAMETERS = [
   ],
 ];
 
+const JDBC = /^jdbc:(?=postgresql:\/\/)/i;
+const SQLALCHEMY = /^postgres(ql)?\+(psycopg2?|asyncpg|pg8000):/i;
+/** Azure's user names have the form `user@server`. */
+const USER_WITH_AT = /^(postgres(?:ql)?(?:\+table)?:\/\/[^:/?@]*)@(?=[^:/?@]*:[^/?]*@)/i;
+
+function standardUrl(text: string): string {
+  if (!JDBC.test(text)) return text.replace(SQLALCHEMY, "postgres:").replace(USER_WITH_AT, "$1%40");
+  // JDBC has its credentials in the query, where the user name can contain an @.
+  return text.replace(JDBC, "").replace(/\?.*/s, (query) => query.replaceAll("@", "%40"));
+}
+
 /** A PostgreSQL server: `postgres://user:password@host:5432/database` or `postgresql://…`. */
 export const postgresKind: BackendKind = {
   name: "postgres",
   schemes: ["postgres", "postgresql"],
+  standardUrl,
   service: "postgres",
   packageName: "@holdfast/postgres",
   drivers: ["pg"],

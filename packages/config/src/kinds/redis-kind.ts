@@ -4,6 +4,7 @@ import { oneAddress } from "./checked-url.ts";
 import { COMMAND_FIELDS } from "./command-fields.ts";
 import { LOCK_PREFIX_FIELDS } from "./lock-prefix-fields.ts";
 import { REDIS_SERVER_FIELDS } from "./redis-server-fields.ts";
+import { fromStackExchange } from "./stack-exchange.ts";
 import { TLS_FIELDS } from "./tls-fields.ts";
 
 /** Options of Redis that do not apply to Redlock members. */
@@ -45,6 +46,8 @@ export const REDIS_SERVER: Omit<BackendKind, "schemes" | "addressesOf"> = {
 export const redisKind: BackendKind = {
   ...REDIS_SERVER,
   schemes: ["redis", "rediss"],
+  standardUrl: (text, configPath) =>
+    fromStackExchange(text, configPath) ?? text.replace(/^valkey(s?):/i, "redis$1:"),
   urlParameters: ["family", "db", "username", "password", "ssl", "ssl_cert_reqs", "protocol"],
   addressesOf: (url, configPath) =>
     oneAddress(url.replace(/(:\/\/(?:[^/]*@)?)(?=\/|$)/, "$1localhost"), REDIS_PORT, configPath),

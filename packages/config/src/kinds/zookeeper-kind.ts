@@ -26,6 +26,7 @@ const PORT = 2181;
 export const zookeeperKind: BackendKind = {
   name: "zookeeper",
   schemes: ["zookeeper"],
+  standardUrl: (text) => text.replace(/^zk:/i, "zookeeper:"),
   service: "zookeeper",
   packageName: "@holdfast/zookeeper",
   drivers: ["node-zookeeper-client"],

@@ -1,7 +1,7 @@
 import type { ConfigPath } from "../config-path.ts";
 import { formatNames } from "../format-value.ts";
 import type { BackendKind } from "../kinds/backend-kind.ts";
-import { BUILT_IN_SCHEMES, kindOf } from "../kinds/kind-table.ts";
+import { BUILT_IN_SCHEMES, kindOf, standardUrl } from "../kinds/kind-table.ts";
 import { LOCKS_FIELDS } from "../locks-fields.ts";
 import { nearestWord } from "../nearest-word.ts";
 import { recordEntries } from "../schema/read-value.ts";
@@ -11,7 +11,6 @@ import { urlOf } from "./foreign-parameters.ts";
 import { planMembers, planParts } from "./plan-members.ts";
 import { readOptions } from "./read-options.ts";
 import { type SplitUrl, splitUrl } from "./split-url.ts";
-import { standardUrl } from "./standard-url.ts";
 
 /** The context for validating one backend. */
 export interface PlanContext {
