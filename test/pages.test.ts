@@ -30,7 +30,11 @@ test.each([
 });
 
 test("every error code has a section with its cause, outcome and action", () => {
-  const codes = namesIn("packages/core/src/lock-error.ts", "type LockErrorCode", /"([A-Z_]+)"/g);
+  const codes = namesIn(
+    "packages/core/src/api/lock-error.ts",
+    "type LockErrorCode",
+    /"([A-Z_]+)"/g,
+  );
   const sections = read("docs/reference/errors.md").split(/^## /m).slice(1);
   expect(sections.map((section) => section.split("\n")[0])).toEqual(codes);
   for (const section of sections) {
@@ -54,14 +58,14 @@ test("the warnings page has a section for exactly the codes that the packages em
 });
 
 test("the events page has a row for exactly the channels that core publishes", () => {
-  const published = captures(read("packages/core/src/events.ts"), /"(holdfast:[\w-]+)"/g);
+  const published = captures(read("packages/core/src/api/events.ts"), /"(holdfast:[\w-]+)"/g);
   const documented = captures(read("docs/reference/events.md"), /^\| `(holdfast:[\w-]+)`/gm);
   expect(published).not.toEqual([]);
   expect(new Set(documented)).toEqual(new Set(published));
 });
 
 test("the API reference has a row for every option and limit", () => {
-  const names = captures(read("packages/core/src/locks-options.ts"), /^ {2}readonly (\w+)/gm);
+  const names = captures(read("packages/core/src/api/locks-options.ts"), /^ {2}readonly (\w+)/gm);
   const rows = captures(read("docs/reference/api.md"), /^\| `(\w+)` +\|/gm);
   expect(names).toContain("ttlMs");
   expect(names.filter((name) => !rows.includes(name))).toEqual([]);

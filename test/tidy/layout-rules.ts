@@ -4,22 +4,32 @@ import { withoutComments } from "./source-text.ts";
 import type { TrackedFile } from "./tracked-files.ts";
 
 /** A folder may import only from the folders before it. */
-const CORE_LAYERS = ["time", "provider", "lease", "waiting", "composed"];
+const CORE_LAYERS = [
+  "time",
+  "provider",
+  "engine/lease",
+  "engine/waiting",
+  "engine/composed",
+  "built-in",
+];
 const ADAPTER_LAYERS = ["protocol", "driver", "locks", "queue", "diagnostics"];
 const ADAPTERS = adapters();
 const TEST = /(?:^|\/)test\/|\.test\.ts$/;
 
 /** Imports, including type imports, that point from a lower folder to a higher one. */
 export function layerProblems(file: TrackedFile): string[] {
-  const [group, id, , folder = ""] = file.path.split("/");
+  const [group, id] = file.path.split("/");
   const hasLayers = id === "core" || ADAPTERS.some((adapter) => adapter.id === id);
-  const layers = id === "core" ? CORE_LAYERS : ADAPTER_LAYERS;
   if (group !== "packages" || !hasLayers || TEST.test(file.path)) return [];
-  const higher = layers.includes(folder) ? layers.slice(layers.indexOf(folder) + 1) : [];
+  const layers = id === "core" ? CORE_LAYERS : ADAPTER_LAYERS;
+  const layerOf = (target: string): number =>
+    layers.findIndex((folder) => target.startsWith(`packages/${id}/src/${folder}/`));
+  const own = layerOf(file.path);
+  if (own < 0) return [];
   return [...withoutComments(file.text).matchAll(/\b(?:from|import)[\s(]*"(\.[^"]+)"/g)]
     .map(([, specifier = ""]) => path.posix.join(file.path, "..", specifier))
-    .filter((target) => higher.includes(target.split("/")[3] ?? ""))
-    .map((target) => `${file.path}: ${folder}/ may not import ${target}`);
+    .filter((target) => layerOf(target) > own)
+    .map((target) => `${file.path}: ${layers[own]}/ may not import ${target}`);
 }
 
 const REGISTRATIONS = ["packages/config/src/kinds/kind-table.ts", "tools/backends/src/index.ts"];

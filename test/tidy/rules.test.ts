@@ -42,10 +42,11 @@ describe("the dependency rule", () => {
 
 describe("the layout rules", () => {
   test.each([
-    ["packages/core/src/lease/a.ts", "../waiting/b.ts", 1],
-    ["packages/core/src/provider/file/a.ts", "../../lease/b.ts", 1],
+    ["packages/core/src/engine/lease/a.ts", "../waiting/b.ts", 1],
+    ["packages/core/src/provider/a.ts", "../engine/lease/b.ts", 1],
+    ["packages/core/src/engine/lease/a.ts", "../../built-in/quorum/b.ts", 1],
     ["packages/etcd/src/protocol/a.ts", "../locks/b.ts", 1],
-    ["packages/core/src/waiting/a.ts", "../lease/b.ts", 0],
+    ["packages/core/src/engine/waiting/a.ts", "../lease/b.ts", 0],
     ["packages/etcd/src/etcd-provider.ts", "./queue/b.ts", 0],
   ])("%s importing %s has %i problems", (path, target, count) => {
     expect(layerProblems({ path, text: `import type { B } from "${target}";` })).toHaveLength(

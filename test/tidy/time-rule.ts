@@ -6,7 +6,7 @@ const LIBRARY = /^packages\/(?!conformance\/)[^/]+\/src\/(?!.*\.test\.ts$)/;
 const DOORS = [
   "packages/core/src/time/clock.ts",
   "packages/core/src/time/event-loop.ts",
-  "packages/core/src/random.ts",
+  "packages/core/src/support/random.ts",
 ];
 
 const BANNED_CODE: Readonly<Record<string, RegExp>> = {

@@ -1,11 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-export { type BridgeOptions, type BridgeProvider, bridge } from "./bridge/bridge-provider.ts";
-export { acquireAll, type LeaseSet, usingAll } from "./composed/acquire-all.ts";
-export { lead } from "./composed/lead.ts";
-export { type OnceOptions, type OnceResult, once } from "./composed/once.ts";
-export type { TryUsingOptions, TryUsingResult } from "./composed/try-using.ts";
-export { within } from "./composed/within.ts";
-export { createLocks, type TokenOf } from "./create-locks.ts";
+
 export type {
   AttemptEvent,
   GrantedEvent,
@@ -16,18 +10,16 @@ export type {
   ReleasedEvent,
   RenewedEvent,
   WaitEvent,
-} from "./events.ts";
-export { extend } from "./lease/extend.ts";
-export type { Lease, ManagedLease, Ticket } from "./lease.ts";
-export { type ListedLock, type ListOptions, listLocks } from "./list-locks.ts";
+} from "./api/events.ts";
+export type { Lease, ManagedLease, Ticket } from "./api/lease.ts";
 export {
   LockError,
   type LockErrorCode,
   type LockErrorOptions,
   type Outcome,
-} from "./lock-error.ts";
-export type { IdleOptions, LockManager, ManagedLeaseSet } from "./lock-manager.ts";
-export type { CloseOptions, CloseReport, Locks } from "./locks.ts";
+} from "./api/lock-error.ts";
+export type { IdleOptions, LockManager, ManagedLeaseSet } from "./api/lock-manager.ts";
+export type { CloseOptions, CloseReport, Locks } from "./api/locks.ts";
 export type {
   AcquireOptions,
   BreakOptions,
@@ -36,7 +28,26 @@ export type {
   ShareOptions,
   TryAcquireOptions,
   UsingOptions,
-} from "./locks-options.ts";
+} from "./api/locks-options.ts";
+export {
+  type BridgeOptions,
+  type BridgeProvider,
+  bridge,
+} from "./built-in/bridge/bridge-provider.ts";
+export { type FileOptions, file } from "./built-in/file/file-provider.ts";
+export { type MemoryOptions, memory } from "./built-in/memory/memory-provider.ts";
+export { noop } from "./built-in/noop.ts";
+export { quorum } from "./built-in/quorum/quorum.ts";
+export type { QuorumOptions } from "./built-in/quorum/quorum-options.ts";
+export { withPrefix } from "./built-in/with-prefix.ts";
+export { createLocks, type TokenOf } from "./engine/calls/create-locks.ts";
+export { type ListedLock, type ListOptions, listLocks } from "./engine/calls/list-locks.ts";
+export { acquireAll, type LeaseSet, usingAll } from "./engine/composed/acquire-all.ts";
+export { lead } from "./engine/composed/lead.ts";
+export { type OnceOptions, type OnceResult, once } from "./engine/composed/once.ts";
+export type { TryUsingOptions, TryUsingResult } from "./engine/composed/try-using.ts";
+export { within } from "./engine/composed/within.ts";
+export { extend } from "./engine/lease/extend.ts";
 export {
   /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */
   offerAdapter,
@@ -51,7 +62,6 @@ export {
   /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */
   faultError,
 } from "./provider/fault.ts";
-export { type FileOptions, file } from "./provider/file/file-provider.ts";
 export type {
   /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */
   Member,
@@ -62,8 +72,6 @@ export type {
   /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */
   Vote,
 } from "./provider/membership.ts";
-export { type MemoryOptions, memory } from "./provider/memory/memory-provider.ts";
-export { noop } from "./provider/noop.ts";
 export type {
   /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */
   AcquireRequest,
@@ -109,10 +117,7 @@ export {
   /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */
   tombstoneMs,
 } from "./provider/tombstones.ts";
-export { withPrefix } from "./provider/with-prefix.ts";
-export { quorum } from "./quorum/quorum.ts";
-export type { QuorumOptions } from "./quorum/quorum-options.ts";
-export { type Random, systemRandom } from "./random.ts";
+export { type Random, systemRandom } from "./support/random.ts";
 export { type Clock, systemClock, type Timer } from "./time/clock.ts";
 export type {
   /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */

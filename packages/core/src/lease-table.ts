@@ -5,8 +5,8 @@ export {
   type LeaseTableOptions,
   serverTimeoutMs,
   withUrlOptions,
-} from "./lease-table/options.ts";
-export { appendedBody, ROW_FORMAT } from "./lease-table/row-format.ts";
+} from "./built-in/lease-table/options.ts";
+export { appendedBody, ROW_FORMAT } from "./built-in/lease-table/row-format.ts";
 export type {
   LeaseStore,
   Row,
@@ -14,5 +14,5 @@ export type {
   RowWrite,
   StoreConnection,
   StoreFault,
-} from "./lease-table/store.ts";
-export { type LeaseTableProvider, leaseTable } from "./lease-table/table-provider.ts";
+} from "./built-in/lease-table/store.ts";
+export { type LeaseTableProvider, leaseTable } from "./built-in/lease-table/table-provider.ts";

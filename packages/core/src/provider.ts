@@ -1,9 +1,9 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
-export { checkCallOptions } from "./check-call-options.ts";
-export { forwardSets } from "./composed/set-requests.ts";
-export { cancelMinHold } from "./lease/unwrap.ts";
-export { provideListing } from "./list-locks.ts";
+export { provideListing } from "./engine/calls/list-locks.ts";
+export { forwardSets } from "./engine/composed/set-requests.ts";
+export { cancelMinHold } from "./engine/lease/unwrap.ts";
+export { checkCallOptions } from "./engine/options/check-call-options.ts";
 export { offerAdapter, offeredAdapter } from "./provider/adapters.ts";
 export { abortedError, closedError } from "./provider/common-errors.ts";
 export { type ConnectionSettings, connectionSettings } from "./provider/connection-settings.ts";
@@ -37,10 +37,16 @@ export type {
 export { renewTogether } from "./provider/renew-together.ts";
 export { sharedState } from "./provider/shared-state.ts";
 export { Tombstones, tombstoneMs } from "./provider/tombstones.ts";
+export {
+  checkBoolean,
+  checkInteger,
+  checkKeys,
+  checkLockPrefix,
+  checkText,
+} from "./support/validation.ts";
 export { withoutAsyncContext } from "./time/async-context.ts";
 export { deadlineMs, type SafetyAllowance } from "./time/deadline.ts";
 export { atEndOfIteration } from "./time/event-loop.ts";
 export { startPatientTimer } from "./time/patient-timer.ts";
 export { TimeLimit } from "./time/time-limit.ts";
 export { sleep, untilAborted } from "./time/waits.ts";
-export { checkBoolean, checkInteger, checkKeys, checkLockPrefix, checkText } from "./validation.ts";

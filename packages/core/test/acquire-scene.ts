@@ -1,3 +1,9 @@
+import { AcquireRound } from "../src/built-in/quorum/acquire-round.ts";
+import { ClockOffsets } from "../src/built-in/quorum/clock-offsets.ts";
+import { MemberLimits } from "../src/built-in/quorum/member-limits.ts";
+import { newSeats, type QuorumHolding } from "../src/built-in/quorum/quorum-holding.ts";
+import { QuorumMember } from "../src/built-in/quorum/quorum-member.ts";
+import { type QuorumOptions, resolveQuorum } from "../src/built-in/quorum/quorum-options.ts";
 import type {
   AcquireRequest,
   Grant,
@@ -8,12 +14,6 @@ import type {
   RenewRequest,
 } from "../src/index.ts";
 import { manualClock, memory } from "../src/index.ts";
-import { AcquireRound } from "../src/quorum/acquire-round.ts";
-import { ClockOffsets } from "../src/quorum/clock-offsets.ts";
-import { MemberLimits } from "../src/quorum/member-limits.ts";
-import { newSeats, type QuorumHolding } from "../src/quorum/quorum-holding.ts";
-import { QuorumMember } from "../src/quorum/quorum-member.ts";
-import { type QuorumOptions, resolveQuorum } from "../src/quorum/quorum-options.ts";
 
 export const REQUEST = {
   name: "a",

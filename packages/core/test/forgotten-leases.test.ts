@@ -1,6 +1,6 @@
 import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { CallSiteSampler } from "../src/engine/lease/forgotten-leases.ts";
 import { createLocks, type Lease, type Locks } from "../src/index.ts";
-import { CallSiteSampler } from "../src/lease/forgotten-leases.ts";
 import { collectGarbage } from "./collect-garbage.ts";
 import { faultyProvider } from "./faulty-provider.ts";
 

@@ -1,7 +1,7 @@
 import { getEventListeners } from "node:events";
 import { describe, expect, test, vi } from "vitest";
+import { HeldLease } from "../src/engine/lease/held-lease.ts";
 import { acquireAll, type LockManager, type Locks, usingAll } from "../src/index.ts";
-import { HeldLease } from "../src/lease/held-lease.ts";
 import { collectGarbage } from "./collect-garbage.ts";
 import { settled } from "./faulty-provider.ts";
 import { twoClients } from "./two-clients.ts";

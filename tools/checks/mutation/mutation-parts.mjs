@@ -5,7 +5,7 @@ import { rootFolder } from "../../../scripts/workspace.mjs";
 const sourceFolder = path.join(rootFolder, "packages", "core", "src");
 
 /** Types alone, of which nothing runs; and the two clocks, which stand still while mutants are tried. */
-const LEFT_OUT = ["quorum/round-context.ts", "time/clock.ts", "time/manual-clock.ts"];
+const LEFT_OUT = ["built-in/quorum/round-context.ts", "time/clock.ts", "time/manual-clock.ts"];
 
 /**
  * What is mutated: the files of each part, from `packages/core/src`. A part is a folder.
@@ -13,12 +13,15 @@ const LEFT_OUT = ["quorum/round-context.ts", "time/clock.ts", "time/manual-clock
  * @type {ReadonlyMap<string, readonly string[]>}
  */
 export const mutationParts = new Map(
-  ["quorum", "lease", "waiting", "time"].map((folder) => [folder, filesIn(folder)]),
+  ["built-in/quorum", "engine/lease", "engine/waiting", "time"].map((folder) => [
+    path.basename(folder),
+    filesIn(folder),
+  ]),
 );
 
 /**
  * @param {readonly string[]} words Parts, or files without their ending; none means everything.
- * @returns {{ files: string[], unknown: string[] }} Files from the package, `src/quorum/ballot.ts`.
+ * @returns {{ files: string[], unknown: string[] }} Files from the package, `src/built-in/quorum/ballot.ts`.
  */
 export function filesToMutate(words) {
   const all = [...mutationParts.values()].flat();

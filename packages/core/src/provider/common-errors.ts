@@ -1,4 +1,4 @@
-import { LockError, type LockErrorOptions } from "../lock-error.ts";
+import { LockError, type LockErrorOptions } from "../api/lock-error.ts";
 
 type Details = Pick<LockErrorOptions, "lockName" | "outcome">;
 

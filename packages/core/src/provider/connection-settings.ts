@@ -1,6 +1,6 @@
-import { type Random, systemRandom } from "../random.ts";
+import { type Random, systemRandom } from "../support/random.ts";
+import { checkInteger } from "../support/validation.ts";
 import { type Clock, systemClock } from "../time/clock.ts";
-import { checkInteger } from "../validation.ts";
 
 /** The settings that every adapter for a server has. */
 export interface ConnectionSettings {

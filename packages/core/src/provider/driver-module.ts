@@ -1,4 +1,4 @@
-import { LockError } from "../lock-error.ts";
+import { LockError } from "../api/lock-error.ts";
 
 /**
  * Reads an export of a dynamically imported driver. Depending on the runtime and the bundler, the

@@ -1,4 +1,4 @@
-import { LockError, type LockErrorCode, type LockErrorOptions } from "../lock-error.ts";
+import { LockError, type LockErrorCode, type LockErrorOptions } from "../api/lock-error.ts";
 
 /**
  * A classified backend failure. Providers write their own text, because driver and server messages can contain

@@ -1,4 +1,4 @@
-import type { Outcome } from "../lock-error.ts";
+import type { Outcome } from "../api/lock-error.ts";
 import type { EnqueueRequest, Grant, LockProvider, Refusal } from "./provider.ts";
 
 /** Additional fields in a quorum's acquire request to a member. */

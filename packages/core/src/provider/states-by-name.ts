@@ -1,4 +1,4 @@
-import { LockError } from "../lock-error.ts";
+import { LockError } from "../api/lock-error.ts";
 import type { LockProvider, LockState } from "./provider.ts";
 
 /** Collects a provider's whole listing, so that it can be merged with the listings of other providers. */

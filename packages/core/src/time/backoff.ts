@@ -1,4 +1,4 @@
-import type { Random } from "../random.ts";
+import type { Random } from "../support/random.ts";
 
 /** Prevents a busy loop if the backend keeps reporting a remaining TTL of 0. */
 const DELAY_MS_MIN = 1;

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { InDoubt } from "../lease/in-doubt.ts";
-import { Releaser } from "../lease/releaser.ts";
-import { memory } from "../provider/memory/memory-provider.ts";
-import { newSeats, type Seat } from "../quorum/quorum-holding.ts";
-import { QuorumMember } from "../quorum/quorum-member.ts";
-import { resolveQuorum } from "../quorum/quorum-options.ts";
-import { systemRandom } from "../random.ts";
+import { memory } from "../built-in/memory/memory-provider.ts";
+import { newSeats, type Seat } from "../built-in/quorum/quorum-holding.ts";
+import { QuorumMember } from "../built-in/quorum/quorum-member.ts";
+import { resolveQuorum } from "../built-in/quorum/quorum-options.ts";
+import { InDoubt } from "../engine/lease/in-doubt.ts";
+import { Releaser } from "../engine/lease/releaser.ts";
+import { systemRandom } from "../support/random.ts";
 import type { Clock } from "./clock.ts";
 import { Elapsed } from "./elapsed.ts";
 import { manualClock } from "./manual-clock.ts";

@@ -32,7 +32,7 @@ import type { Pair } from "./member-steps.ts";
 import type { Rules } from "./rules.ts";
 
 /**
- * Models how a client handles responses: `AcquireRound` and `RenewalRound` in `packages/core/src/quorum`. Each attempt
+ * Models how a client handles responses: `AcquireRound` and `RenewalRound` in `packages/core/src/built-in/quorum`. Each attempt
  * has its own holder ID, so a client's retry is equivalent to an attempt by another client.
  */
 export class ClientSteps {

@@ -1,0 +1,116 @@
+import { type Channel, channel } from "node:diagnostics_channel";
+import type { ReleaseOutcome } from "../provider/provider.ts";
+import { withoutAsyncContext } from "../time/async-context.ts";
+import type { LockErrorCode, Outcome } from "./lock-error.ts";
+
+/** Identifies the call behind an event. Absent if no channel had a subscriber when the call began. */
+export interface CallFields {
+  /** The same in all events of one call and its lease, and unique within the process. */
+  readonly leaseId?: number;
+  readonly mode?: "exclusive" | "shared" | "semaphore";
+}
+
+/** The call that an event is published for. */
+interface Origin {
+  readonly fields: CallFields;
+  run(work: () => void): void;
+}
+
+/** Fields common to all events. Durations are in milliseconds. No event contains a holder ID. */
+export interface LockEvent extends CallFields {
+  readonly name: string;
+  readonly provider: string;
+}
+
+/** An acquire request to the backend has completed or failed. */
+export interface AttemptEvent extends LockEvent {
+  readonly answer: "granted" | "held" | "no-quorum" | "abstaining" | "fault";
+  readonly code?: LockErrorCode;
+  readonly outcome?: Outcome;
+  readonly tookMs: number;
+}
+
+/** The outcome of a call that acquires a lock. Every valid call publishes exactly one. */
+export interface WaitEvent extends LockEvent {
+  readonly waitedMs: number;
+  /** `held`: a single attempt found the lock held. `reentered`: the call used an outer lease. `failed`: see `code`. */
+  readonly result?: "granted" | "reentered" | "held" | "failed";
+  readonly code?: LockErrorCode;
+}
+
+/** A lease has begun. A `localIndex` above 0 means that the lock was handed off or adopted. */
+export interface GrantedEvent extends LockEvent {
+  readonly fencingToken: bigint | undefined;
+  readonly ttlMs: number;
+  readonly validForMs: number;
+  readonly localIndex: number;
+}
+
+/** A renewal has completed. With `status: "unknown"`, the previous deadline still applies. */
+export interface RenewedEvent extends LockEvent {
+  readonly status: "renewed" | "lost" | "unknown";
+  readonly validForMs: number;
+}
+
+/** A lease has ended. Each lease ends with one event on the `released`, `lost` or `detached` channel. */
+export interface LeaseEndEvent extends LockEvent {
+  /** How long the caller held the lease, excluding any minimum hold after it. Present together with `leaseId`. */
+  readonly heldMs?: number;
+}
+
+/** A holder lost its lease. */
+export interface LostEvent extends LeaseEndEvent {
+  readonly why: string;
+}
+
+/** A lease was released. `handedOn` is true if the lock passed to a waiter in this process without a request. */
+export interface ReleasedEvent extends LeaseEndEvent {
+  readonly outcome: ReleaseOutcome;
+  readonly handedOn: boolean;
+}
+
+/** The cleanup of an acquire or release with an unknown outcome has started or ended. */
+export interface InDoubtEvent extends LockEvent {
+  readonly state: "opened" | "settled" | "given-up";
+}
+
+/** A typed `node:diagnostics_channel` channel. */
+export class EventChannel<Message extends LockEvent> {
+  readonly #channel: Channel;
+
+  constructor(name: string) {
+    this.#channel = channel(name);
+  }
+
+  /** Check this before building a message, so that events cost nothing without subscribers. */
+  get hasSubscribers(): boolean {
+    return this.#channel.hasSubscribers;
+  }
+
+  /** Publishes in a microtask, so that a subscriber that acquires, releases or aborts sees a consistent state. */
+  publish(message: Message, origin?: Origin): void {
+    const send = (): void => this.#channel.publish({ ...message, ...origin?.fields });
+    queueMicrotask(() => (origin === undefined ? withoutAsyncContext(send) : origin.run(send)));
+  }
+}
+
+/** Every event that core publishes. */
+export const events: {
+  readonly attempt: EventChannel<AttemptEvent>;
+  readonly wait: EventChannel<WaitEvent>;
+  readonly granted: EventChannel<GrantedEvent>;
+  readonly renewed: EventChannel<RenewedEvent>;
+  readonly lost: EventChannel<LostEvent>;
+  readonly released: EventChannel<ReleasedEvent>;
+  readonly detached: EventChannel<LeaseEndEvent>;
+  readonly inDoubt: EventChannel<InDoubtEvent>;
+} = {
+  attempt: new EventChannel("holdfast:attempt"),
+  wait: new EventChannel("holdfast:wait"),
+  granted: new EventChannel("holdfast:granted"),
+  renewed: new EventChannel("holdfast:renewed"),
+  lost: new EventChannel("holdfast:lost"),
+  released: new EventChannel("holdfast:released"),
+  detached: new EventChannel("holdfast:detached"),
+  inDoubt: new EventChannel("holdfast:in-doubt"),
+};

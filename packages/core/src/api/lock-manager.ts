@@ -1,0 +1,168 @@
+import type { ListedLock, ListOptions } from "../engine/calls/list-locks.ts";
+import type { LeaseSet } from "../engine/composed/acquire-all.ts";
+import type { OnceOptions, OnceResult } from "../engine/composed/once.ts";
+import type { TryUsingOptions, TryUsingResult } from "../engine/composed/try-using.ts";
+import type { Finding } from "../provider/provider.ts";
+import type { Lease, ManagedLease, Ticket } from "./lease.ts";
+import type { Locks } from "./locks.ts";
+import type { AcquireOptions, TryAcquireOptions, UsingOptions } from "./locks-options.ts";
+
+/** Options for {@link LockManager.whenIdle}. */
+export interface IdleOptions {
+  /** How long to wait, in milliseconds. With 0, the result is the current state. Default: no timeout. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** A {@link LeaseSet} from a {@link LockManager}. */
+export interface ManagedLeaseSet<Token extends bigint | undefined = bigint | undefined>
+  extends LeaseSet<Token> {
+  /** The leases, in the order in which the names were given. */
+  readonly leases: readonly ManagedLease<Token>[];
+}
+
+/**
+ * Locks on one backend, created by `createLocks` or `connectLocks`. Use one instance per backend and process.
+ *
+ * A wrapper or a mock needs to implement only {@link Locks} and {@link Lease}.
+ */
+export interface LockManager<Token extends bigint | undefined = bigint | undefined>
+  extends Locks<Token> {
+  // These four have the documentation of `Locks`, and differ only in the type of the lease.
+  acquire(name: string, options?: AcquireOptions): Promise<ManagedLease<Token>>;
+  tryAcquire(name: string, options?: TryAcquireOptions): Promise<ManagedLease<Token> | undefined>;
+  using<Result>(
+    name: string,
+    work: (lease: ManagedLease<Token>) => Result | PromiseLike<Result>,
+    options?: UsingOptions,
+  ): Promise<Result>;
+  adopt(ticket: Ticket): Promise<ManagedLease<Token>>;
+
+  /**
+   * Runs `work` under the lock if the lock is free, and otherwise skips it. Makes a single attempt, as `tryAcquire`
+   * does, and releases the lock when `work` settles.
+   *
+   * @example
+   * ```ts
+   * const { ran } = await locks.tryUsing("cache/refresh", ({ signal }) => refreshCache(signal));
+   * ```
+   * @throws {LockError} As `tryAcquire` does, and `LEASE_LOST` if the lock is lost before `work` settles; `error.result`
+   * then has the value of `work`. Errors from `work` are rethrown.
+   */
+  tryUsing<Result>(
+    name: string,
+    work: (lease: ManagedLease<Token>) => Result | PromiseLike<Result>,
+    options?: TryUsingOptions,
+  ): Promise<TryUsingResult<Result>>;
+
+  /**
+   * Acquires several locks, all or none. Free names are requested together. The call waits for held names in sorted
+   * order, so overlapping sets cannot deadlock. `waitMs` applies to the whole set.
+   *
+   * @example
+   * ```ts
+   * await using accounts = await locks.acquireAll(["account/7", "account/12"], { waitMs: 5_000 });
+   * ```
+   * @throws {LockError} As `acquire` does, after releasing the locks that were already acquired.
+   * @throws {TypeError} If `names` is not a non-empty array of strings.
+   */
+  acquireAll(names: readonly string[], options?: AcquireOptions): Promise<ManagedLeaseSet<Token>>;
+
+  /**
+   * Acquires several locks as `acquireAll` does, runs `work`, and releases the locks when `work` settles.
+   *
+   * @example
+   * ```ts
+   * await locks.usingAll(["account/7", "account/12"], ({ signal }) => transfer(7, 12, signal));
+   * ```
+   * @throws {LockError} As `acquire` does, and `LEASE_LOST` if a lock is lost before `work` settles. Errors from `work`
+   * are rethrown.
+   * @throws {TypeError} If `names` is not a non-empty array of strings.
+   */
+  usingAll<Result>(
+    names: readonly string[],
+    work: (set: ManagedLeaseSet<Token>) => Result | PromiseLike<Result>,
+    options?: UsingOptions,
+  ): Promise<Result>;
+
+  /**
+   * Runs a scheduled job unless any process is running it or has started a successful run in the last `everyMs`.
+   *
+   * A run does not count if it throws or is interrupted by `close()`. If its process dies, the job can run again after
+   * the TTL. On backends whose locks end with the session, the promise resolves only when `everyMs` has passed.
+   *
+   * @example
+   * ```ts
+   * const { ran } = await locks.once("report", sendReport, { everyMs: 50_000 });
+   * ```
+   * @throws {LockError} As `tryAcquire` does, and `LEASE_LOST` if the lock is lost during the job. Errors from `work`
+   * are rethrown.
+   * @throws {RangeError} If `everyMs` exceeds the backend's maximum TTL.
+   */
+  once<Result>(
+    name: string,
+    work: (lease: ManagedLease<Token>) => Result | PromiseLike<Result>,
+    options: OnceOptions,
+  ): Promise<OnceResult<Result>>;
+
+  /**
+   * Waits to become the leader, then runs `work`. If the lease is lost, its signal aborts, and once `work` has settled
+   * this process rejoins the election, retrying through outages and overload. If `work` returns while still the leader, `lead`
+   * releases the lock and resolves with its value.
+   *
+   * `lead` ignores the default `waitMs`. `options.signal` ends the wait and also aborts the leader's signal.
+   *
+   * @example
+   * ```ts
+   * await locks.lead("scheduler", async ({ signal }) => {
+   *   while (!signal.aborted) await dispatchNextJob(signal);
+   * });
+   * ```
+   * @throws {LockError} `ABORTED`, `PROVIDER_CLOSED`, a permanent backend error, or `WAIT_TIMEOUT` if `options.waitMs`
+   * is set. An error that `work` throws while still the leader is rethrown.
+   */
+  lead<Result>(
+    name: string,
+    work: (lease: ManagedLease<Token>) => Result | PromiseLike<Result>,
+    options?: UsingOptions,
+  ): Promise<Result>;
+
+  /**
+   * Lists the held locks of all processes, in no particular order. The result is not a snapshot: a lock that is
+   * acquired, released or passed on during the listing may be missing.
+   *
+   * @example
+   * ```ts
+   * for await (const lock of locks.list({ prefix: "orders/" })) console.log(lock.name, lock.holders);
+   * ```
+   * @throws {TypeError | RangeError} If an option is invalid.
+   * @throws {LockError} A backend error, `PROVIDER_CLOSED`, or `UNSUPPORTED` if the provider cannot list locks.
+   */
+  list(options?: ListOptions): AsyncIterable<ListedLock>;
+
+  /**
+   * Reports unsafe server or client settings without changing them. The result is empty if the provider has no checks.
+   *
+   * @example
+   * ```ts
+   * for (const finding of await locks.doctor()) console.warn(finding);
+   * ```
+   * @throws {LockError} A backend error, or `PROVIDER_CLOSED`.
+   */
+  doctor(): Promise<readonly Finding[]>;
+
+  /**
+   * Resolves with true once no call is running or waiting, or with false at the timeout. New calls are accepted
+   * meanwhile, so running work can take further locks. To shut down, stop taking work, await `whenIdle`, then `close`.
+   *
+   * An unreleased lease counts as running, and so does `lead` until it settles. A minimum hold whose work has ended
+   * does not count.
+   *
+   * @example
+   * ```ts
+   * await locks.whenIdle({ timeoutMs: 20_000 });
+   * await locks.close();
+   * ```
+   * @throws {TypeError | RangeError} If an option is invalid.
+   */
+  whenIdle(options?: IdleOptions): Promise<boolean>;
+}

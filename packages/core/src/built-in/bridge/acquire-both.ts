@@ -1,0 +1,125 @@
+import { LockError } from "../../api/lock-error.ts";
+import type {
+  AcquireRequest,
+  Grant,
+  LockProvider,
+  Refusal,
+  Reply,
+} from "../../provider/provider.ts";
+import { renewOne } from "../../provider/renew-together.ts";
+import { systemClock } from "../../time/clock.ts";
+import { pairGrants } from "./paired-lock.ts";
+import type { TokenSwitch } from "./token-switch.ts";
+
+const RENEW_DELAY_MS_MIN = 5;
+
+export interface Sides {
+  readonly from: LockProvider;
+  readonly to: LockProvider;
+  /** Undefined unless both backends have fencing tokens. */
+  readonly tokenSwitch: TokenSwitch | undefined;
+}
+
+/** Acquires the lock on the old backend and then on the new one. The fixed order prevents deadlocks between bridges. */
+export async function acquireBoth(
+  { from, to, tokenSwitch }: Sides,
+  request: AcquireRequest,
+  acquireOn: (provider: LockProvider) => Reply<Grant | Refusal>,
+): Promise<Grant | Refusal> {
+  const first = await acquireOn(from);
+  if (!first.granted) return first;
+  const kept = keepRenewed({ from, to }, request, first);
+  try {
+    const second = await acquireOn(to);
+    if (!second.granted) {
+      await releaseOrThrow(from, request, first);
+      return second;
+    }
+    const token = await tokenSwitch?.choose(
+      request,
+      first.fencingToken ?? 0n,
+      second.fencingToken ?? 0n,
+    );
+    return pairGrants(await kept.stop(), second, token ?? first.fencingToken);
+  } catch (error) {
+    if (!LockError.is(error)) throw error;
+    // The lock is still held on the old backend. The outcome `unknown` makes core release it on both backends.
+    const { code, message, lockName, cause, votes } = error;
+    throw new LockError(code, message, { lockName, cause, votes, outcome: "unknown" });
+  } finally {
+    kept.stop().catch(() => undefined);
+  }
+}
+
+/**
+ * Renews the old backend's grant until the pair is complete. `stop` resolves with its latest validity, or rejects if
+ * either backend has reported a loss.
+ */
+function keepRenewed(
+  { from, to }: Pick<Sides, "from" | "to">,
+  request: AcquireRequest,
+  first: Grant,
+): { stop(): Promise<Grant> } {
+  const clock = from.clock ?? systemClock;
+  let grant = first;
+  let loss: string | undefined;
+  let inFlight: Promise<void> | undefined;
+  let isStopped = false;
+  const schedule = () => {
+    const leftMs = grant.sentAtMs + grant.validMs - clock.monotonicMs();
+    const delayMs = Math.max(leftMs / 3, grant.validMs / 20, RENEW_DELAY_MS_MIN);
+    return clock.setTimer(delayMs, () => {
+      inFlight = renew();
+    });
+  };
+  const renew = async (): Promise<void> => {
+    const outcome = await renewOne(from, claimOf(request, first));
+    if (outcome.status === "renewed") {
+      grant = { ...grant, sentAtMs: outcome.sentAtMs, validMs: outcome.validMs };
+    }
+    // Core does not see this renewal, which could arrive late and undo an extension.
+    if (outcome.status !== "renewed" || outcome.mayRepeat) grant = { ...grant, mayRepeat: true };
+    if (outcome.status === "lost") loss = `${from.name}: ${outcome.why}`;
+    else if (!isStopped) timer = schedule();
+  };
+  let timer = schedule();
+  // Core cannot match a loss to this holder until it has received the grant.
+  const lossWatches = [from, to].map((side) =>
+    side.onLoss?.(({ holderId, why }) => {
+      if (holderId === request.holderId) loss = `${side.name}: ${why}`;
+    }),
+  );
+  return {
+    async stop() {
+      isStopped = true;
+      timer.cancel();
+      await inFlight;
+      for (const watch of lossWatches) watch?.[Symbol.dispose]();
+      if (loss === undefined) return grant;
+      throw unavailable(request, `was lost during the wait (${loss})`);
+    },
+  };
+}
+
+async function releaseOrThrow(
+  provider: LockProvider,
+  request: AcquireRequest,
+  grant: Grant,
+): Promise<void> {
+  const outcome = await provider.release({ ...claimOf(request, grant), inDoubt: false });
+  if (outcome !== "unknown") return;
+  throw unavailable(
+    request,
+    `was refused by the new backend, and ${provider.name} did not confirm its release`,
+  );
+}
+
+function claimOf({ name, holderId, ttlMs, share }: AcquireRequest, { state }: Grant) {
+  return { name, holderId, ttlMs, ...(share && { share }), ...(state !== undefined && { state }) };
+}
+
+function unavailable({ name: lockName }: AcquireRequest, text: string): LockError {
+  return new LockError("BACKEND_UNAVAILABLE", `lock ${JSON.stringify(lockName)} ${text}`, {
+    lockName,
+  });
+}

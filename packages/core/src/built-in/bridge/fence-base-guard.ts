@@ -1,0 +1,50 @@
+import { LockError } from "../../api/lock-error.ts";
+import type { LockProvider } from "../../provider/provider.ts";
+import { composeToken } from "../../support/fencing-token.ts";
+import { storeRecord } from "./stored-record.ts";
+
+const RECORD = /^bridge fenceBase v1, (-?\d+|unknown)$/;
+
+/**
+ * Rejects a bridge that has the `fenceBase` meant for the new backend alone. That base includes the switch's offset,
+ * so the bridge would add the offset twice, and tokens would fall once the bridge is removed.
+ *
+ * The bridge's own base is stored beside the switch, because earlier versions reject a switch with any other text.
+ */
+export class FenceBaseGuard {
+  readonly name: string;
+  readonly #store: LockProvider;
+  #acceptedBase: bigint | undefined;
+
+  constructor(store: LockProvider, switchName: string) {
+    this.#store = store;
+    this.name = `${switchName}/fence-base`;
+  }
+
+  /** Stores the bridge's `fenceBase`, unless one is stored. */
+  record(fenceBase: bigint | undefined): Promise<void> {
+    return storeRecord(this.#store, this.name, `bridge fenceBase v1, ${fenceBase ?? "unknown"}`);
+  }
+
+  /** Rejects with `CONFIG_INVALID` if `fenceBase` includes the switch's offset. */
+  async check(fenceBase: bigint, offset: bigint, lockName?: string): Promise<void> {
+    const added = composeToken(offset, 0, 0n);
+    if (added === 0n || fenceBase < added || fenceBase === this.#acceptedBase) return;
+    const state = await this.#store.inspect?.(this.name);
+    // A switch that an earlier version stored has no record.
+    const stored = RECORD.exec(state?.description ?? "")?.[1];
+    const isDoubled =
+      stored === "unknown"
+        ? fenceBase === added
+        : stored !== undefined && fenceBase >= BigInt(stored) + added;
+    if (isDoubled) {
+      const own = stored === "unknown" ? 0 : stored;
+      const message =
+        `fenceBase=${fenceBase} is for the new backend alone, and tokens would fall when the bridge is removed; ` +
+        `set fenceBase=${own} on the bridge. If the bridge has already issued tokens with the higher base, keep it, ` +
+        `break lock ${JSON.stringify(this.name)} on the switch store and run switch-tokens again`;
+      throw new LockError("CONFIG_INVALID", message, { lockName });
+    }
+    this.#acceptedBase = fenceBase;
+  }
+}

@@ -1,0 +1,177 @@
+import { LockError } from "../../api/lock-error.ts";
+import { abortedError } from "../../provider/common-errors.ts";
+import type { AcquireRequest, Claim, Grant, Refusal } from "../../provider/provider.ts";
+import { Tombstones } from "../../provider/tombstones.ts";
+import type { Clock } from "../../time/clock.ts";
+import { untilAborted } from "../../time/waits.ts";
+import type { Batcher, Receipt } from "./batcher.ts";
+import { restated, staleReadError } from "./errors.ts";
+import { PollTimer } from "./poll-timer.ts";
+import { type Acquire, EXCLUSIVE, UNLIMITED } from "./rules.ts";
+import { dueWaiter, isClockBehind, removeDueWaiters, stallDetector } from "./stalled-queue.ts";
+import type { Reading } from "./views.ts";
+
+/** Waiters repeat their request at multiples of this interval, so that all of them share a statement. */
+const REFRESH_MS = 960;
+const HELD: Refusal = { granted: false, why: "held" };
+
+/** Rows store a hash, so that reading the table does not reveal the holder ID in a ticket. */
+export function entryId(holderId: string): string {
+  // A static import would add several milliseconds to every import of the package.
+  const { createHash } = process.getBuiltinModule("node:crypto");
+  return createHash("sha256").update(holderId).digest("base64url").slice(0, 20);
+}
+
+/** Acquires locks, and waits in their queues. */
+export class Attempts {
+  readonly polls: PollTimer;
+  readonly #backend: string;
+  readonly #batcher: Batcher;
+  readonly #clock: Clock;
+  /** The last write of each attempt that is running or still needs cleanup. */
+  readonly #lastWrites = new Map<string, Promise<Receipt>>();
+  readonly #abandoned = new Tombstones();
+
+  constructor(backend: string, batcher: Batcher, clock: Clock) {
+    this.#backend = backend;
+    this.#batcher = batcher;
+    this.#clock = clock;
+    this.polls = new PollTimer(clock);
+  }
+
+  async acquire(request: AcquireRequest, wait: boolean): Promise<Grant | Refusal> {
+    const { name: lockName, holderId, mode, signal } = request;
+    if (mode !== "exclusive") {
+      throw new LockError("UNSUPPORTED", `${this.#backend}: unknown lock mode ${mode}`, {
+        lockName,
+      });
+    }
+    if (signal?.aborted) throw abortedError(this.#backend, { lockName, signal });
+    if (this.#abandoned.has(holderId)) return HELD;
+    try {
+      const result = await untilAborted(this.#attempt(request, wait), signal, () =>
+        abortedError(this.#backend, { lockName, signal, outcome: "unknown" }),
+      );
+      this.#lastWrites.delete(holderId);
+      return result;
+    } catch (error) {
+      if (!LockError.is(error) || error.outcome !== "unknown") this.#lastWrites.delete(holderId);
+      throw restated(error, { lockName });
+    }
+  }
+
+  /**
+   * Stops an attempt. Returns true if one of its writes may still reach the server, so that the row needs a tombstone.
+   * Storing one for every waiter that times out would bloat the row.
+   */
+  async abandon({ holderId, ttlMs }: Claim): Promise<boolean> {
+    this.#abandoned.add(holderId, ttlMs, this.#clock.monotonicMs());
+    const lastWrite = this.#lastWrites.get(holderId);
+    this.#lastWrites.delete(holderId);
+    return (await lastWrite?.catch(() => undefined)) === undefined;
+  }
+
+  async #attempt(request: AcquireRequest, wait: boolean): Promise<Grant | Refusal> {
+    const operation = acquireOperation(request, wait);
+    let receipt = await this.#write(request, operation);
+    if (!wait && !receipt.ledger.holders.has(operation.id) && dueWaiter(receipt.ledger)) {
+      receipt = await this.#passStalledQueue(request, operation, receipt);
+    }
+    if (!wait || !receipt.ledger.waiters.has(operation.id)) {
+      const result = this.#resultOf(request, operation, receipt);
+      return wait && result.granted ? { ...result, isAtOnce: true } : result;
+    }
+    this.polls.countWaiter(request.name, 1);
+    try {
+      return await this.#wait(request, operation, receipt);
+    } catch (error) {
+      // The waiter is still queued in the row. The outcome `unknown` makes core send a release, which removes it.
+      throw restated(error, { outcome: "unknown" });
+    } finally {
+      this.polls.countWaiter(request.name, -1);
+    }
+  }
+
+  /** A single attempt cannot wait to see whether the waiters are alive. */
+  async #passStalledQueue(
+    request: AcquireRequest,
+    operation: Acquire,
+    refusal: Receipt,
+  ): Promise<Receipt> {
+    const { name } = request;
+    const hasServerTime = refusal.clockLagUs > 0 || refusal.nowUs > refusal.view.stamp;
+    const reading = hasServerTime ? refusal : await this.#batcher.read(name);
+    if (!isClockBehind(reading)) return refusal;
+    await removeDueWaiters(this.#batcher, name, reading);
+    return this.#isOver(request) ? refusal : await this.#write(request, operation);
+  }
+
+  #isOver({ holderId, signal }: AcquireRequest): boolean {
+    return signal?.aborted === true || this.#abandoned.has(holderId);
+  }
+
+  async #wait(
+    request: AcquireRequest,
+    operation: Acquire,
+    joined: Receipt,
+  ): Promise<Grant | Refusal> {
+    const { name } = request;
+    const isOver = (): boolean => this.#isOver(request);
+    const isStalled = stallDetector(this.#clock);
+    let receipt = joined;
+    let reading: Reading = joined;
+    while (receipt.ledger.waiters.has(operation.id)) {
+      if (isOver()) return HELD;
+      await this.polls.next(name, operation.id, reading);
+      if (isOver()) return HELD;
+      reading = await this.#batcher.read(name);
+      if (isStalled(reading)) {
+        await removeDueWaiters(this.#batcher, name, { ...reading, untilId: operation.id });
+      }
+      const refreshAtMs = (Math.floor(receipt.sentAtMs / REFRESH_MS) + 1) * REFRESH_MS;
+      const isDue = reading.ledger.admits(operation) || this.#clock.monotonicMs() >= refreshAtMs;
+      if (isDue && !isOver()) {
+        receipt = await this.#write(request, operation);
+        reading = receipt;
+      }
+    }
+    return this.#resultOf(request, operation, receipt);
+  }
+
+  #write({ name, holderId }: Claim, operation: Acquire): Promise<Receipt> {
+    const write = this.#batcher.write(name, operation);
+    this.#lastWrites.set(holderId, write);
+    return write;
+  }
+
+  #resultOf(claim: Claim, { id }: Acquire, { ledger, noteId, sentAtMs }: Receipt): Grant | Refusal {
+    const holder = ledger.holders.get(id);
+    if (holder === undefined) return HELD;
+    if (holder.note !== noteId) throw staleReadError(this.#backend);
+    const { name, holderId, ttlMs, share } = claim;
+    const fencingToken = BigInt(holder.token);
+    return {
+      granted: true,
+      name,
+      holderId,
+      ttlMs,
+      fencingToken,
+      sentAtMs,
+      validMs: ttlMs,
+      ...(share && { share }),
+    };
+  }
+}
+
+function acquireOperation(request: AcquireRequest, wait: boolean): Acquire {
+  const { atMost = EXCLUSIVE, units = 1 } = request.share ?? {};
+  return {
+    op: "acquire",
+    id: entryId(request.holderId),
+    limit: Number.isFinite(atMost) ? atMost : UNLIMITED,
+    units,
+    us: request.ttlMs * 1_000,
+    wait,
+    text: request.description,
+  };
+}

@@ -1,0 +1,105 @@
+import { faultError } from "../../provider/fault.ts";
+import type { TimeLimit } from "../../time/time-limit.ts";
+import type { TableSettings } from "./options.ts";
+import type { LeaseStore, StoreConnection } from "./store.ts";
+
+/** The timeouts of a provider, each with one shared timer. */
+export interface Limits {
+  readonly command: TimeLimit;
+  readonly connect: TimeLimit;
+}
+
+/** A call of `store.connect` that has not settled. */
+interface Attempt {
+  readonly controller: AbortController;
+  readonly connected: Promise<StoreConnection | undefined>;
+}
+
+/** Opens or borrows one connection at a time. An attempt can outlast the statement that started it. */
+export class Connector {
+  #connection: StoreConnection | undefined;
+  readonly #store: LeaseStore;
+  readonly #settings: TableSettings;
+  readonly #limits: Limits;
+  #attempt: Attempt | undefined;
+  /** Settles when the attempt does, or when `connectTimeoutMs` has passed. */
+  #opening: Promise<StoreConnection | undefined> | undefined;
+  #isWanted = false;
+
+  constructor(store: LeaseStore, settings: TableSettings, limits: Limits) {
+    this.#store = store;
+    this.#settings = settings;
+    this.#limits = limits;
+  }
+
+  /** The connection, unless it has failed. */
+  get current(): StoreConnection | undefined {
+    return this.#connection?.isOpen ? this.#connection : undefined;
+  }
+
+  /** Replaces a failed connection. If `limit` ends first, the attempt continues, and a later call uses it. */
+  async connect(limit: TimeLimit): Promise<StoreConnection> {
+    this.destroy();
+    this.#isWanted = true;
+    this.#opening ??= this.#open().finally(() => {
+      this.#opening = undefined;
+    });
+    const connection = await (limit === this.#limits.connect
+      ? this.#opening
+      : limit.within(this.#opening, () => this.#throwTimeout(limit)));
+    return connection ?? this.#throwTimeout(limit);
+  }
+
+  /** Closes the idle connection or returns it to its pool, also if it has not arrived yet. */
+  disconnect(): void {
+    this.#isWanted = false;
+    if (this.#connection?.isOpen) this.#connection.close();
+    else this.#connection?.destroy();
+    this.#connection = undefined;
+  }
+
+  destroy(): void {
+    this.#connection?.destroy();
+    this.#connection = undefined;
+  }
+
+  close(): void {
+    this.disconnect();
+    this.#attempt?.controller.abort();
+  }
+
+  async #open(): Promise<StoreConnection | undefined> {
+    // A request cannot be withdrawn from a pool's queue, so repeating it would lengthen the application's waits.
+    const isQueued = this.#store.isPooled && (this.#store.unusedConnectionCount?.() ?? 1) < 1;
+    const attempt = (isQueued && this.#attempt) || this.#start();
+    this.#attempt = attempt;
+    return await this.#limits.connect.within(attempt.connected, () => {
+      attempt.controller.abort();
+      this.#isWanted = false;
+      return undefined;
+    });
+  }
+
+  #start(): Attempt {
+    const controller = new AbortController();
+    const isCurrent = (): boolean => this.#attempt?.controller === controller;
+    const connected = this.#store
+      .connect(controller.signal, this.#settings)
+      .then((connection) => {
+        if (isCurrent() && this.#isWanted) this.#connection = connection;
+        else connection.close();
+        return this.#connection;
+      })
+      .finally(() => {
+        if (isCurrent()) this.#attempt = undefined;
+      });
+    return { controller, connected };
+  }
+
+  #throwTimeout({ limitMs }: TimeLimit): never {
+    const text = this.#store.isPooled
+      ? `the pool provided no connection within ${limitMs} ms; check the server, or use a separate pool for locks`
+      : `could not connect within ${limitMs} ms`;
+    throw faultError(this.#store.name, { kind: "passing", reason: "TIMEOUT", text });
+  }
+}

@@ -1,0 +1,37 @@
+import { LockError } from "../../api/lock-error.ts";
+import { faultError } from "../../provider/fault.ts";
+
+export const INVALID_TABLE_REMEDY =
+  "stop all holders and recreate it with the output of holdfast schema";
+
+export function timeoutError(backend: string, limitMs: number): LockError {
+  const text = `the server did not respond within ${limitMs} ms`;
+  return faultError(backend, { kind: "unknown", reason: "TIMEOUT", text });
+}
+
+export function invalidTableError(backend: string, defect: string): LockError {
+  const text = `${defect}; ${INVALID_TABLE_REMEDY}`;
+  return faultError(backend, { kind: "permanent", reason: "INVALID_TABLE", text });
+}
+
+export function stillRunningError(backend: string): LockError {
+  const text =
+    "an earlier statement is still blocked on the server; look for an open transaction, a backup or a missing replica";
+  return faultError(backend, { kind: "passing", reason: "STILL_RUNNING", text });
+}
+
+export function staleReadError(backend: string): LockError {
+  const text =
+    "a read did not reflect the preceding write; send all statements to the primary and run holdfast doctor";
+  return faultError(backend, { kind: "unknown", reason: "STALE_READ", text });
+}
+
+/** Copies an error that several requests share, with the details of one request. */
+export function restated(
+  error: unknown,
+  details: { readonly outcome?: LockError["outcome"]; readonly lockName?: string },
+): unknown {
+  if (!LockError.is(error)) return error;
+  const { code, message, cause, outcome } = error;
+  return new LockError(code, message, { cause, outcome, ...details });
+}

@@ -1,0 +1,215 @@
+import { LockError } from "../../api/lock-error.ts";
+import { closedError } from "../../provider/common-errors.ts";
+import { faultError } from "../../provider/fault.ts";
+import type { TimeLimit } from "../../time/time-limit.ts";
+import { Connector, type Limits } from "./connector.ts";
+import { invalidTableError, stillRunningError, timeoutError } from "./errors.ts";
+import type { TableSettings } from "./options.ts";
+import type { LeaseStore, StoreConnection } from "./store.ts";
+
+/** Bounds the connections that one statement can discard, in case a whole pool is unusable. */
+const CONNECTION_COUNT_MAX = 10;
+
+export type Statement<Result> = (connection: StoreConnection) => Promise<Result>;
+
+/** What the sessions of one provider share. */
+export interface SessionHost {
+  readonly store: LeaseStore;
+  readonly settings: TableSettings;
+  readonly limits: Limits;
+  hasConnected: boolean;
+  isTableChecked: boolean;
+  /** When a connection was last destroyed during a statement. Undefined once no such statement is running. */
+  abandonedAtMs: number | undefined;
+  /** Called when no connection can be opened. */
+  onUnreachable(error: LockError): void;
+}
+
+/**
+ * Runs statements on one connection, with reconnection and retries after conflicts.
+ *
+ * A statement that times out is overdue, and keeps its connection for another `connectTimeoutMs`. Closing the
+ * connection would not end the statement on the server, and would lose its position in a pooler's queue.
+ */
+export class Session {
+  readonly #host: SessionHost;
+  readonly #connector: Connector;
+  #onOverdue: ((error: LockError) => void) | undefined;
+  #isOverdue = false;
+  #isCalling = false;
+  #isClosed = false;
+
+  constructor(host: SessionHost) {
+    this.#host = host;
+    this.#connector = new Connector(host.store, host.settings, host.limits);
+  }
+
+  get isReserved(): boolean {
+    return this.#onOverdue !== undefined;
+  }
+
+  get isOverdue(): boolean {
+    return this.#isOverdue;
+  }
+
+  get isConnected(): boolean {
+    return this.#connector.current !== undefined;
+  }
+
+  /** Reserves the session for consecutive statements. `onOverdue` is called when the first of them times out. */
+  reserve(onOverdue: (error: LockError) => void): void {
+    this.#onOverdue = onOverdue;
+    this.#isOverdue = false;
+  }
+
+  unreserve(): void {
+    this.#onOverdue = undefined;
+  }
+
+  /** Returns `withoutTable` if the table does not exist. Rejects with a `LockError`. */
+  run<Result>(statement: Statement<Result>, withoutTable: Result): Promise<Result> {
+    return this.#run(statement, { withoutTable });
+  }
+
+  /** Creates the table if necessary, and checks it before the first write. Rejects with a `LockError`. */
+  write<Result>(statement: Statement<Result>): Promise<Result> {
+    return this.#run(statement, undefined);
+  }
+
+  /** Closes the idle connection or returns it to its pool. The next statement connects again. */
+  disconnect(): void {
+    if (!this.isReserved) this.#connector.disconnect();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    if (this.#isCalling) this.#connector.destroy();
+    this.#connector.close();
+  }
+
+  async #run<Result>(
+    statement: Statement<Result>,
+    reading: { readonly withoutTable: Result } | undefined,
+  ): Promise<Result> {
+    const { clock, commandTimeoutMs } = this.#host.settings;
+    let retryUntilMs: number | undefined;
+    let needsTable = false;
+    const used = new Set<StoreConnection>();
+    for (;;) {
+      const connection = await this.#connect();
+      this.#checkOpen();
+      this.#isCalling = true;
+      try {
+        const isReady =
+          this.#host.abandonedAtMs === undefined && (reading || this.#host.isTableChecked);
+        if (!isReady) await this.#prepare(connection, { isWrite: !reading, needsTable });
+        return await this.#within(this.#host.limits.command, statement(connection));
+      } catch (error) {
+        retryUntilMs ??= clock.monotonicMs() + commandTimeoutMs;
+        used.add(connection);
+        const isInTime = !this.#isOverdue && clock.monotonicMs() < retryUntilMs;
+        const mayRetry = isInTime && used.size < CONNECTION_COUNT_MAX;
+        needsTable = this.#recoveryFrom(error, mayRetry) === "create-table";
+        if (needsTable && reading) return reading.withoutTable;
+      } finally {
+        this.#isCalling = false;
+      }
+    }
+  }
+
+  /** Throws if the statement cannot be retried. */
+  #recoveryFrom(error: unknown, mayRetry: boolean): "retry" | "create-table" {
+    if (LockError.is(error)) throw error;
+    const { store } = this.#host;
+    const fault = store.classify(error);
+    if (fault.recovery === "create-table") this.#host.isTableChecked = false;
+    if (fault.recovery && mayRetry) return fault.recovery;
+    // Only a new connection reaches the new primary after a failover, or has the privileges of a repaired account.
+    if (fault.kind === "unknown") this.#abandon();
+    else this.#connector.destroy();
+    throw faultError(store.name, fault);
+  }
+
+  async #prepare(
+    connection: StoreConnection,
+    { isWrite, needsTable }: { readonly isWrite: boolean; readonly needsTable: boolean },
+  ): Promise<void> {
+    const { store, limits } = this.#host;
+    await this.#checkAbandoned(connection);
+    if (needsTable && connection.createTable) {
+      await this.#within(limits.connect, connection.createTable());
+      this.#checkOpen();
+    }
+    if (isWrite && !this.#host.isTableChecked) await this.#checkTable(connection);
+    // The callers have already received the timeout, so their statement must not be sent.
+    if (this.#isOverdue) throw timeoutError(store.name, limits.command.limitMs);
+  }
+
+  /** Some waits have no timeout on the server, so each further statement would occupy another connection there. */
+  async #checkAbandoned(connection: StoreConnection): Promise<void> {
+    const { store, limits, settings, abandonedAtMs } = this.#host;
+    if (abandonedAtMs !== undefined && connection.hasAbandonedStatement) {
+      const ageMs = settings.clock.monotonicMs() - abandonedAtMs;
+      const isRunning = await this.#within(limits.command, connection.hasAbandonedStatement(ageMs));
+      this.#checkOpen();
+      if (isRunning) throw stillRunningError(store.name);
+    }
+    if (this.#host.abandonedAtMs === abandonedAtMs) this.#host.abandonedAtMs = undefined;
+  }
+
+  async #checkTable(connection: StoreConnection): Promise<void> {
+    const { store, limits } = this.#host;
+    const defect =
+      connection.checkTable && (await this.#within(limits.command, connection.checkTable()));
+    this.#checkOpen();
+    if (defect !== undefined) throw invalidTableError(store.name, defect);
+    this.#host.isTableChecked = true;
+  }
+
+  async #within<Result>(limit: TimeLimit, response: Promise<Result>): Promise<Result> {
+    return await limit.within<Result | Promise<Result>>(response, () =>
+      this.#awaitOverdue(response, limit),
+    );
+  }
+
+  async #awaitOverdue<Result>(response: Promise<Result>, { limitMs }: TimeLimit): Promise<Result> {
+    const { store, limits } = this.#host;
+    const error = timeoutError(store.name, limitMs);
+    if (!this.#isOverdue) this.#onOverdue?.(error);
+    this.#isOverdue = true;
+    return await limits.connect.within(response, () => {
+      this.#abandon();
+      throw error;
+    });
+  }
+
+  #abandon(): void {
+    this.#connector.destroy();
+    this.#host.abandonedAtMs = this.#host.settings.clock.monotonicMs();
+  }
+
+  async #connect(): Promise<StoreConnection> {
+    this.#checkOpen();
+    const host = this.#host;
+    const { store, limits } = host;
+    const { current } = this.#connector;
+    if (current !== undefined) return current;
+    try {
+      const connection = await this.#connector.connect(
+        host.hasConnected ? limits.command : limits.connect,
+      );
+      host.hasConnected = true;
+      return connection;
+    } catch (cause) {
+      const error = LockError.is(cause)
+        ? cause
+        : faultError(store.name, store.classify(cause), { outcome: "not-applied" });
+      host.onUnreachable(error);
+      throw error;
+    }
+  }
+
+  #checkOpen(): void {
+    if (this.#isClosed) throw closedError(this.#host.store.name);
+  }
+}

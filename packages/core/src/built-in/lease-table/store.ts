@@ -1,0 +1,121 @@
+import type { Fault } from "../../provider/fault.ts";
+import type { Finding } from "../../provider/provider.ts";
+
+/** The row of one lock. Times are microseconds since the epoch on the server's clock. */
+export interface Row {
+  readonly name: string;
+  readonly format: number;
+  readonly body: string;
+  /** The server's time when the row was read. A write may return the row's new stamp instead. */
+  readonly nowUs: number;
+}
+
+/** A row found by a scan. */
+export interface RowKey {
+  readonly name: string;
+  /** The server's time minus `free_at`, in microseconds. Negative while the lock may be in use. */
+  readonly idleUs: number;
+}
+
+/**
+ * An atomic upsert of one row. A missing row counts as `{ format: ROW_FORMAT, stamp: 0, free_at: 0, body: "" }`, and a
+ * row of another format must stay unchanged.
+ *
+ * ```text
+ * next    = max(stamp + steps, the server's time in microseconds)
+ * kept    = ""                                  if free_at <= next
+ *           snapshot + the text after seenMark  if body contains seenMark
+ *           body                                otherwise
+ * free_at = max(body ends with seenMark ? keepUntilUs : free_at, next + lifeUs)
+ * body    = kept + note + next + ";"
+ * stamp   = next
+ * ```
+ */
+export interface RowWrite {
+  readonly name: string;
+  /** The end of the body as this client last saw it. */
+  readonly seenMark: string;
+  /**
+   * The stamp in `seenMark`. A store whose reads are never rolled back can test `stamp = seenStamp` instead of testing
+   * whether the body ends with `seenMark`.
+   */
+  readonly seenStamp: number;
+  /** The compacted state that replaces the body up to `seenMark`. */
+  readonly snapshot: string;
+  readonly note: string;
+  /** The number of fencing tokens that the note reserves. */
+  readonly steps: number;
+  /** The latest expiry among the snapshot's entries that can outlast the note. */
+  readonly keepUntilUs: number;
+  /** The longest lifetime of an entry that the note can create. */
+  readonly lifeUs: number;
+}
+
+/** A connection to the primary server. It receives one call at a time. Names must be compared byte by byte. */
+export interface StoreConnection {
+  /** False once the connection has failed. It is then destroyed and replaced. */
+  readonly isOpen: boolean;
+  /**
+   * Applies writes to distinct rows, and resolves once they are durable. Take row locks in the given order. Returns the
+   * resulting rows that are known without another statement; the caller reads the others.
+   */
+  write(writes: readonly RowWrite[]): Promise<readonly Row[]>;
+  /** Returns the rows that exist. With `isAfterWrite`, they must reflect the preceding write. */
+  read(names: readonly string[], isAfterWrite: boolean): Promise<readonly Row[]>;
+  /** Returns the first `limit` rows whose name is `from` or greater, in byte order. */
+  scan(from: string, limit: number): Promise<readonly RowKey[]>;
+  /** Deletes each named row if its `free_at` is still more than `idleUs` microseconds in the past. */
+  remove(names: readonly string[], idleUs: number): Promise<void>;
+  /** Creates the table. Must succeed if another process creates it at the same time. */
+  createTable?(): Promise<void>;
+  /**
+   * Describes a defect that makes the table unsafe, such as a missing key. Rejects like any statement if the table does
+   * not exist. A provider writes only after this has resolved with `undefined` once.
+   */
+  checkTable?(): Promise<string | undefined>;
+  /** Reports unsafe settings without changing anything. */
+  doctor(): Promise<readonly Finding[]>;
+  /** Closes an idle connection, or returns it to its pool. */
+  close(): void;
+  /**
+   * Whether the server still runs a statement of a destroyed connection. That statement was sent at least `ageMs`
+   * milliseconds ago. The provider sends nothing else until this resolves with false.
+   */
+  hasAbandonedStatement?(ageMs: number): Promise<boolean>;
+  /** Closes the connection immediately, even during a call. It must not be reused. */
+  destroy(): void;
+}
+
+/** A classified driver error. */
+export interface StoreFault extends Fault {
+  /** How to recover from a statement that had no effect. Default: report the fault. */
+  readonly recovery?: "retry" | "create-table";
+}
+
+/** The database-specific part of a lease table. It stores rows and contains no locking rules. */
+export interface LeaseStore {
+  /** The provider's name in errors and events. */
+  readonly name: string;
+  /** The statements that create the table. */
+  readonly schema: string;
+  /** True if connections come from the user's pool. They are then returned whenever no lock is held or awaited. */
+  readonly isPooled: boolean;
+  /**
+   * How many connections a shared pool could provide without waiting. The provider leaves the last one to the
+   * application instead of using it while a statement is overdue. Default: unlimited.
+   */
+  unusedConnectionCount?(): number;
+  /**
+   * Opens or borrows a connection. `signal` aborts if the attempt is abandoned. The caller enforces the timeouts: a call
+   * on the connection is overdue after `commandTimeoutMs`, and is abandoned after another `connectTimeoutMs`. The store
+   * should set `serverTimeoutMs(timeouts)` on the server, or implement `hasAbandonedStatement`.
+   */
+  connect(
+    signal: AbortSignal,
+    timeouts: { readonly commandTimeoutMs: number; readonly connectTimeoutMs: number },
+  ): Promise<StoreConnection>;
+  /** Classifies a rejection. The kind must be `unknown` if any part of a write may have been applied. */
+  classify(error: unknown): StoreFault;
+  /** Frees resources that outlive connections. */
+  close?(): Promise<void>;
+}

@@ -1,0 +1,187 @@
+import { LockError } from "../../api/lock-error.ts";
+import type {
+  AcquireRequest,
+  BreakTarget,
+  Claim,
+  FencedProvider,
+  Finding,
+  Grant,
+  LockProvider,
+  LockState,
+  Refusal,
+  ReleaseOutcome,
+  ReleaseRequest,
+  RenewOutcome,
+  RenewRequest,
+} from "../../provider/provider.ts";
+import { tombstoneMs } from "../../provider/tombstones.ts";
+import type { Clock } from "../../time/clock.ts";
+import { withPrefix } from "../with-prefix.ts";
+import { Attempts, entryId } from "./attempts.ts";
+import { Batcher } from "./batcher.ts";
+import { staleReadError } from "./errors.ts";
+import { findings, heldLocks, lockState } from "./inspection.ts";
+import { type LeaseTableOptions, type TableSettings, tableSettings, YEAR_MS } from "./options.ts";
+import { Reservation } from "./reservation.ts";
+import { isClockBehind, removeDueWaiters } from "./stalled-queue.ts";
+import type { LeaseStore } from "./store.ts";
+import { Sweeper } from "./sweeper.ts";
+
+/** A provider that stores leases in a database table. */
+export type LeaseTableProvider = FencedProvider &
+  Required<Pick<LockProvider, "enqueue" | "inspect" | "list" | "breakLock" | "ping" | "doctor">> & {
+    /** Returns the statements that create the table, without connecting. */
+    schema(): string;
+  };
+
+const CAPABILITIES: FencedProvider["capabilities"] = Object.freeze({
+  fencing: "monotonic",
+  endsBy: "ttl",
+  waiting: "queue",
+  fair: true,
+  sharing: "counted",
+  ttlMsMin: 100,
+  ttlMsMax: YEAR_MS,
+  ttlResolutionMs: 1,
+  transferable: true,
+  scope: "network",
+  exclusion: "exclusive",
+  modes: Object.freeze(["exclusive"] as const),
+});
+
+/**
+ * Creates a provider from a store that can update one row atomically. The provider supports every lock type, FIFO
+ * waiting, fencing tokens and tickets. It connects on first use.
+ *
+ * @example
+ * ```ts
+ * const locks = createLocks({ provider: leaseTable(store, { commandTimeoutMs: 1_000 }) });
+ * ```
+ * @throws `TypeError` or `RangeError` if an option is invalid.
+ */
+export function leaseTable(store: LeaseStore, options: LeaseTableOptions = {}): LeaseTableProvider {
+  const settings = tableSettings(options);
+  const table = new TableProvider(store, settings);
+  const provider = settings.prefix === "" ? table : withPrefix(table, settings.prefix);
+  return Object.assign(provider, { schema: () => store.schema });
+}
+
+class TableProvider implements FencedProvider {
+  readonly name: string;
+  readonly capabilities = CAPABILITIES;
+  readonly clock: Clock;
+  readonly #store: LeaseStore;
+  readonly #batcher: Batcher;
+  readonly #attempts: Attempts;
+  readonly #reservation: Reservation | undefined;
+  #closing: Promise<void> | undefined;
+
+  constructor(store: LeaseStore, settings: TableSettings) {
+    this.name = store.name;
+    this.clock = settings.clock;
+    this.#store = store;
+    this.#batcher = new Batcher(store, settings, {
+      onWritten: (name, newRowCount) => sweeper.onWritten(name, newRowCount),
+      onIdle: () => this.#reservation?.check(),
+    });
+    const sweeper = new Sweeper(store, this.#batcher, settings);
+    this.#attempts = new Attempts(store.name, this.#batcher, this.clock);
+    if (store.isPooled) {
+      this.#reservation = new Reservation(this.clock, {
+        hasWaiters: () => this.#attempts.polls.hasWaiters,
+        returnToPool: () => this.#batcher.disconnectIfIdle(),
+      });
+    }
+  }
+
+  tryAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
+    return this.#acquire(request, false);
+  }
+
+  enqueue(request: AcquireRequest): Promise<Grant | Refusal> {
+    return this.#acquire(request, true);
+  }
+
+  renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
+    const unknown = (cause: unknown): RenewOutcome => ({ status: "unknown", cause });
+    return Promise.all(requests.map((request) => this.#renew(request).catch(unknown)));
+  }
+
+  async release(request: ReleaseRequest): Promise<ReleaseOutcome> {
+    const { name, holderId, ttlMs, inDoubt } = request;
+    const needsTombstone = inDoubt && (await this.#attempts.abandon(request));
+    const us = needsTombstone ? tombstoneMs(ttlMs) * 1_000 : 0;
+    try {
+      const receipt = await this.#batcher.write(name, { op: "release", id: entryId(holderId), us });
+      return receipt.hasEndedLease ? "released" : "absent";
+    } catch (error) {
+      if (LockError.is(error) && error.code === "PROVIDER_CLOSED") throw error;
+      return "unknown";
+    } finally {
+      this.#reservation?.forget(request);
+      this.#attempts.polls.wake(name);
+    }
+  }
+
+  /** Every lease outlives the process. A detached one no longer needs the reserved connection. */
+  outliveProcess(claim: Claim): void {
+    this.#reservation?.forget(claim);
+  }
+
+  async inspect(name: string): Promise<LockState> {
+    return lockState(name, await this.#batcher.read(name));
+  }
+
+  list({ prefix }: { readonly prefix: string }): AsyncIterable<LockState> {
+    return heldLocks(this.#batcher, prefix);
+  }
+
+  async breakLock(name: string, { incarnation }: BreakTarget): Promise<boolean> {
+    const reading = await this.#batcher.read(name);
+    const receipt =
+      reading.ledger.holders.size > 0
+        ? await this.#batcher.write(name, { op: "break", token: incarnation })
+        : undefined;
+    if (isClockBehind(reading)) await removeDueWaiters(this.#batcher, name, receipt ?? reading);
+    return receipt?.hasEndedLease === true;
+  }
+
+  async ping(): Promise<void> {
+    await this.#batcher.run((connection) => connection.scan("", 1), []);
+  }
+
+  doctor(): Promise<readonly Finding[]> {
+    return this.#batcher.run(findings, []);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    this.#batcher.close();
+    this.#reservation?.close();
+    this.#attempts.polls.wakeAll();
+    await this.#store.close?.();
+  }
+
+  async #acquire(request: AcquireRequest, wait: boolean): Promise<Grant | Refusal> {
+    const result = await this.#attempts.acquire(request, wait);
+    if (result.granted) this.#reservation?.keepFor(request);
+    return result;
+  }
+
+  async #renew(request: RenewRequest): Promise<RenewOutcome> {
+    const { name, holderId, ttlMs, isFinal: final = false } = request;
+    const id = entryId(holderId);
+    const receipt = await this.#batcher.write(name, { op: "renew", id, us: ttlMs * 1_000, final });
+    const holder = receipt.ledger.holders.get(id);
+    if (holder === undefined || final) this.#reservation?.forget(request);
+    else this.#reservation?.keepFor(request);
+    if (holder === undefined) return { status: "lost", why: "the lease expired or was broken" };
+    if (holder.note !== receipt.noteId) throw staleReadError(this.name);
+    const fencingToken = BigInt(holder.token);
+    return { status: "renewed", sentAtMs: receipt.sentAtMs, validMs: ttlMs, fencingToken };
+  }
+}

@@ -1,0 +1,400 @@
+import { LockError, type LockErrorCode } from "../../api/lock-error.ts";
+import { abortedError } from "../../provider/common-errors.ts";
+import type { AcquireRequest, Grant, Refusal } from "../../provider/provider.ts";
+import type { Timer } from "../../time/clock.ts";
+import { deadlineMs } from "../../time/deadline.ts";
+import { startPatientTimer } from "../../time/patient-timer.ts";
+import { Ballot, inStates, isUndecided, largestToken, permanentFaults } from "./ballot.ts";
+import {
+  claimOf,
+  forMembers,
+  type QuorumHolding,
+  raiseToken,
+  requestVote,
+  wouldShorten,
+} from "./quorum-holding.ts";
+import type { Joined } from "./quorum-member.ts";
+import { memberTimeoutMs } from "./quorum-options.ts";
+import type { RoundHost, RoundOptions } from "./round-context.ts";
+import { grantOf, isBlocked, outcomeOf, refusalOf } from "./round-outcome.ts";
+import { sameServer } from "./same-server.ts";
+import { TieBreaker } from "./tie-breaker.ts";
+
+type Answer = Grant | Refusal;
+
+/** How long to wait for the lead (the member that is tried first) before sending the request to the other members. */
+const LEAD_MS_MAX = 50;
+/** First retry delay for a member that the previous holder is releasing. It doubles each time. */
+const RETRY_MS = 5;
+/** A release takes about one round trip, so a few retries are enough. */
+const RETRY_COUNT_MAX = 4;
+
+/**
+ * One attempt to acquire a lock. The request goes to all members at once, and the attempt settles
+ * as soon as a majority has granted it or no majority is possible.
+ *
+ * Round one proposes a fencing token. If a majority returns the same token, the lease uses it.
+ * Otherwise round two raises the granting members to the largest token through renewals, and a
+ * majority must confirm. A late grant counts only after its token was raised. A late grant with a
+ * larger token never counts, because a later holder may have used that member.
+ *
+ * For a contended name, the request may first go to one member, the lead. It goes to the other
+ * members after the lead has granted it or timed out.
+ *
+ * Votes and validity follow Redlock
+ * (https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/). Fencing follows
+ * Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995.
+ */
+export class AcquireRound {
+  readonly #host: RoundHost;
+  readonly #request: AcquireRequest;
+  readonly #signal: AbortSignal | undefined;
+  readonly #holding: QuorumHolding;
+  readonly #ballots: readonly Ballot[];
+  readonly #startedAtMs: number;
+  readonly #isLed: boolean;
+  readonly #breaksTies: boolean;
+  #tieBreaker: TieBreaker | undefined;
+  #resolve!: (answer: Answer) => void;
+  #reject!: (error: LockError) => void;
+  #isOver = false;
+  #isWon = false;
+  /** The members that can still be tried as the lead. Undefined once the request has gone to all members. */
+  #leads: Ballot[] | undefined;
+  readonly #retryTimers = new Set<Timer>();
+  /** The error message, if the quorum's configuration is invalid. */
+  #misconfigured: string | undefined;
+  /** The fencing token that round two writes. */
+  #target: bigint | undefined;
+  #timer: Timer | undefined;
+  #onAbort: (() => void) | undefined;
+
+  constructor(
+    host: RoundHost,
+    request: AcquireRequest,
+    { holding, order, isLed = order !== undefined, proposal, breaksTies }: RoundOptions,
+  ) {
+    this.#host = host;
+    this.#request = forMembers(request, proposal);
+    this.#signal = request.signal;
+    this.#holding = holding;
+    this.#startedAtMs = host.settings.clock.monotonicMs();
+    this.#ballots = holding.seats.map((seat) => new Ballot(seat));
+    this.#isLed = isLed;
+    this.#breaksTies = breaksTies;
+    this.#leads = order?.flatMap((index) => this.#ballots[index] ?? []);
+  }
+
+  /** Runs the attempt. The holding's seats keep tracking late responses after it settles. */
+  run(): Promise<Answer> {
+    return new Promise((resolve, reject) => {
+      this.#resolve = resolve;
+      this.#reject = reject;
+      this.#watchSignal();
+      this.#misconfigured = this.#duplicateServer();
+      if (this.#isAborted) this.#abort();
+      else if (this.#misconfigured !== undefined) this.#decide();
+      else if (this.#leads === undefined) this.#askRest();
+      else this.#askLead(this.#leads);
+    });
+  }
+
+  #duplicateServer(): string | undefined {
+    return sameServer(this.#holding.seats.map(({ member }) => member));
+  }
+
+  /** True if the caller has aborted or released the attempt. */
+  get #isAborted(): boolean {
+    return this.#holding.isReleased || this.#signal?.aborted === true;
+  }
+
+  /** Sends the request to the next candidate for lead only. */
+  #askLead(leads: Ballot[]): void {
+    const lead = leads.shift();
+    if (lead === undefined) {
+      this.#lose();
+      return;
+    }
+    this.#timer?.cancel();
+    const { settings } = this.#host;
+    const limitMs = Math.min(LEAD_MS_MAX, memberTimeoutMs(settings, this.#request.ttlMs));
+    this.#timer = startPatientTimer(settings.clock, limitMs, () => this.#askRest());
+    this.#ask(lead);
+  }
+
+  #askRest(): void {
+    this.#leads = undefined;
+    this.#startTimer("no response");
+    for (const ballot of this.#ballots) if (!ballot.isAsked) this.#ask(ballot);
+  }
+
+  /** Responses are handled asynchronously, so all requests are sent before any vote counts. */
+  #ask(ballot: Ballot): void {
+    const { member } = ballot.seat;
+    ballot.isAsked = true;
+    const { joined } = member;
+    if (joined !== undefined && !member.isFull) {
+      member.afterLeaving(this.#request.name, () => this.#askUnlessOver(ballot, joined));
+      return;
+    }
+    member.joinUnlessFull().then(
+      (joinedNow) => this.#askUnlessOver(ballot, joinedNow),
+      (error: unknown) => this.#faulted(ballot, error),
+    );
+  }
+
+  /** Sends a delayed request unless the attempt has failed or was released. After a success, it still adds a vote. */
+  #askUnlessOver(ballot: Ballot, joined: Joined): void {
+    if (this.#isWon && wouldShorten(ballot.seat, this.#request)) return;
+    if (this.#holding.isReleased) this.#abort();
+    else if (ballot.state === "pending" && (this.#isWon || !this.#isOver)) {
+      this.#askJoined(ballot, joined);
+    }
+  }
+
+  #askJoined(ballot: Ballot, joined: Joined): void {
+    requestVote(ballot.seat, joined.provider, this.#request).then(
+      (answer) => this.#answered(ballot, answer),
+      (error: unknown) => this.#faulted(ballot, error),
+    );
+  }
+
+  /** Counts a member's response. `requestVote` has already recorded it in the seat. */
+  #answered(ballot: Ballot, answer: Answer): void {
+    if (answer.granted && answer.serverTimeMs !== undefined) {
+      this.#host.offsets.record(ballot.member, answer.sentAtMs, answer.serverTimeMs);
+    }
+    if (this.#isOver || ballot.state !== "pending") return;
+    if (answer.granted) {
+      if (this.#ballots.some(({ hasNewIdentity }) => hasNewIdentity)) {
+        this.#misconfigured = this.#duplicateServer();
+      }
+      ballot.granted(answer);
+      if (this.#target !== undefined) this.#raise(ballot, this.#target);
+    } else if (answer.why === "held" && this.#mayRetry(ballot)) {
+      this.#retry(ballot, answer);
+    } else {
+      ballot.refused(answer, this.#host.settings.clock.wallMs());
+    }
+    this.#decide();
+  }
+
+  /** Whether to retry a member that refused. Attempts that did not get the lead's vote soon release their locks. */
+  #mayRetry({ heldCount }: Ballot): boolean {
+    if (this.#leads !== undefined || this.#target !== undefined) return false;
+    return this.#isLed && heldCount < RETRY_COUNT_MAX;
+  }
+
+  #retry(ballot: Ballot, { retryAfterMs }: Refusal): void {
+    ballot.retryAfterMs = retryAfterMs;
+    const delayMs = RETRY_MS * 2 ** ballot.heldCount;
+    ballot.heldCount += 1;
+    const timer = this.#host.settings.clock.setTimer(delayMs, () => {
+      this.#retryTimers.delete(timer);
+      if (!this.#isOver && ballot.state === "pending") this.#ask(ballot);
+    });
+    this.#retryTimers.add(timer);
+  }
+
+  #faulted(ballot: Ballot, reason: unknown): void {
+    if (this.#isOver || ballot.state !== "pending") return;
+    ballot.faulted(reason);
+    const { fault } = ballot;
+    if (fault?.code === "CONFIG_INVALID") this.#misconfigured = `${ballot.label}: ${fault.message}`;
+    this.#decide();
+  }
+
+  #decide(): void {
+    if (this.#holding.isReleased) this.#abort();
+    const { majority, offsets } = this.#host;
+    const isPlain =
+      this.#leads === undefined && this.#misconfigured === undefined && offsets.isInSync;
+    if (this.#isOver || (isPlain && isUndecided(this.#ballots, majority))) return;
+    const confirmed = this.#agreeing(inStates(this.#ballots, "confirmed"));
+    const granted = this.#agreeing(inStates(this.#ballots, "granted", "confirmed"));
+    const pending = inStates(this.#ballots, "pending");
+    if (this.#misconfigured !== undefined) this.#fail("CONFIG_INVALID", this.#misconfigured);
+    else if (confirmed.length >= majority) this.#win(confirmed);
+    else if (granted.length + pending.length < majority) this.#loseOrBreakTie();
+    else if (this.#leads !== undefined) this.#decideLead(this.#leads, pending);
+    else if (this.#target === undefined && granted.length >= majority) this.#endRoundOne(granted);
+  }
+
+  #loseOrBreakTie(): void {
+    const ballots = this.#ballots;
+    const isOpenVote = this.#leads === undefined && this.#target === undefined;
+    if (!this.#breaksTies || !isOpenVote || !isBlocked(ballots, this.#host.majority)) {
+      this.#lose();
+      return;
+    }
+    this.#tieBreaker ??= new TieBreaker(this.#host, {
+      claim: this.#request,
+      ballots,
+      retry: (ballot) => {
+        ballot.reopen();
+        this.#ask(ballot);
+      },
+      refuse: (why) => this.#lose(why),
+    });
+    this.#tieBreaker.review();
+  }
+
+  #decideLead(leads: Ballot[], pending: readonly Ballot[]): void {
+    if (pending.some(({ isAsked }) => isAsked)) return;
+    if (inStates(this.#ballots, "held").length > 0) this.#lose();
+    else if (inStates(this.#ballots, "granted").length === 0) this.#askLead(leads);
+    else {
+      this.#askRest();
+      // If the lead is the only member, no further response will arrive, so decide now.
+      this.#decide();
+    }
+  }
+
+  /** Excludes members whose clocks are too far from the other members' clocks. */
+  #agreeing(ballots: readonly Ballot[]): readonly Ballot[] {
+    const members = ballots.map(({ member }) => member);
+    const agreeing = this.#host.offsets.agreeing(members);
+    if (agreeing === members) return ballots;
+    return ballots.filter(({ member }) => agreeing.includes(member));
+  }
+
+  #endRoundOne(granted: readonly Ballot[]): void {
+    this.#tieBreaker?.stop();
+    const [first] = granted;
+    const isRepeated = this.#holding.token !== undefined;
+    const isAgreed = granted.every(({ token }) => token === first?.token) && !isRepeated;
+    if (!this.#host.settings.fencing || isAgreed) {
+      for (const ballot of granted) ballot.state = "confirmed";
+      this.#win(granted);
+    } else {
+      // A duplicate of a granted request keeps the original token.
+      this.#target = this.#holding.token ?? largestToken(granted);
+      this.#startTimer("no confirmation of the fencing token");
+      for (const ballot of granted) this.#raise(ballot, this.#target);
+      this.#decide();
+    }
+  }
+
+  /** Raises one member's fencing token to `target` (round two). */
+  #raise(ballot: Ballot, target: bigint): void {
+    const { token = 0n } = ballot;
+    if (token === target) {
+      ballot.state = "confirmed";
+    } else if (token > target) {
+      ballot.fail("granted late, with a larger fencing token than the majority's");
+    } else {
+      raiseToken(ballot.seat, { ...claimOf(this.#request), raiseFenceTo: target }, (outcome) => {
+        if (this.#isOver || ballot.state !== "granted") return;
+        ballot.raised(outcome, target);
+        this.#decide();
+      });
+    }
+  }
+
+  #win(confirmed: readonly Ballot[]): void {
+    const { settings } = this.#host;
+    const sentAtMs = this.#startedAtMs;
+    const fencingToken = settings.fencing ? (this.#target ?? confirmed[0]?.token) : undefined;
+    const grant = grantOf(this.#request, confirmed, { sentAtMs, fencingToken });
+    const untilMs = deadlineMs(settings.elapsed.at(sentAtMs), grant, this.#request.allowance);
+    if (untilMs - settings.elapsed.nowWatchfulMs() <= settings.validityMsMin) {
+      for (const ballot of confirmed)
+        ballot.fail("granted with too little validity left; increase ttlMs");
+      this.#lose();
+      return;
+    }
+    this.#end();
+    this.#isWon = true;
+    this.#holding.token = fencingToken;
+    this.#holding.isWon = true;
+    this.#resolve(grant);
+  }
+
+  #lose(why?: Refusal["why"]): void {
+    const { majority } = this.#host;
+    const permanent = permanentFaults(this.#ballots);
+    const [fault] = permanent;
+    if (fault !== undefined && permanent.length > this.#ballots.length - majority) {
+      this.#fail(fault.code, `${permanent.length} members failed: ${fault.message}`, fault);
+      return;
+    }
+    this.#abstainStrays();
+    const refusal = refusalOf(this.#ballots, majority, why);
+    this.#end();
+    this.#releaseVotes();
+    this.#resolve(refusal);
+  }
+
+  #abstainStrays(): void {
+    const granted = inStates(this.#ballots, "granted", "confirmed");
+    const agreeing = this.#agreeing(granted);
+    for (const ballot of granted) {
+      if (!agreeing.includes(ballot))
+        ballot.abstain("clock differs too much from the other members");
+    }
+  }
+
+  #fail(code: LockErrorCode, reason: string, cause?: LockError): void {
+    const { name: lockName } = this.#request;
+    const votes = this.#ballots.map((ballot) => ballot.vote());
+    const outcome = outcomeOf(this.#ballots, false);
+    this.#end();
+    this.#releaseVotes();
+    const message = `${this.#host.settings.name}: ${reason}`;
+    this.#reject(new LockError(code, message, { lockName, votes, outcome, cause }));
+  }
+
+  /**
+   * Releases the votes of a failed attempt, unless it duplicates an attempt that won. A request
+   * that timed out is released as in doubt. A pending request is released after its response.
+   */
+  #releaseVotes(): void {
+    if (this.#holding.isWon) return;
+    for (const { seat, state } of this.#ballots) {
+      const isSilent = seat.open > 0 && state !== "pending";
+      void seat.member.leave(seat, this.#request, isSilent);
+    }
+  }
+
+  #watchSignal(): void {
+    if (this.#signal === undefined) return;
+    this.#onAbort = () => this.#abort();
+    this.#signal.addEventListener("abort", this.#onAbort);
+  }
+
+  /** Rejects an aborted attempt. The caller's release cleans up any requests already sent. */
+  #abort(): void {
+    if (this.#isOver) return;
+    const { name: lockName } = this.#request;
+    this.#end();
+    const isSent = this.#holding.seats.some(({ requestCount }) => requestCount > 0);
+    const outcome = isSent ? "unknown" : "not-applied";
+    this.#reject(
+      abortedError(this.#host.settings.name, { lockName, outcome, signal: this.#signal }),
+    );
+  }
+
+  /** Starts the timeout of a round. Members that have not responded by then do not vote. */
+  #startTimer(missing: string): void {
+    const { settings, limits } = this.#host;
+    const limitMs = memberTimeoutMs(settings, this.#request.ttlMs);
+    this.#timer?.cancel();
+    this.#timer = limits.start(limitMs, () => {
+      const isRoundTwo = this.#target !== undefined;
+      const silent = isRoundTwo ? (["pending", "granted"] as const) : (["pending"] as const);
+      for (const ballot of inStates(this.#ballots, ...silent)) {
+        if (ballot.isAsked) ballot.timedOut(`${missing} within ${Math.round(limitMs)} ms`);
+      }
+      this.#decide();
+    });
+  }
+
+  #end(): void {
+    this.#isOver = true;
+    this.#tieBreaker?.stop();
+    this.#timer?.cancel();
+    for (const timer of this.#retryTimers) timer.cancel();
+    if (this.#onAbort === undefined) return;
+    this.#signal?.removeEventListener("abort", this.#onAbort);
+  }
+}

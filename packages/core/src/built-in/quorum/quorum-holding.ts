@@ -1,0 +1,185 @@
+import { LockError } from "../../api/lock-error.ts";
+import { OpenRenewals } from "../../provider/open-renewals.ts";
+import type {
+  AcquireRequest,
+  Claim,
+  Grant,
+  LockProvider,
+  Refusal,
+  ReleaseOutcome,
+  RenewOutcome,
+  RenewRequest,
+  Reply,
+} from "../../provider/provider.ts";
+import { renewOne } from "../../provider/renew-together.ts";
+import type { QuorumMember } from "./quorum-member.ts";
+
+/**
+ * The state of one holder's lock on one member. If `isGranted` is false and `open` is 0, the member
+ * has nothing to release.
+ */
+export interface Seat {
+  readonly member: QuorumMember;
+  /** Number of acquire requests with an unknown outcome. They may still reach the member. */
+  open: number;
+  /** Settles with the response to the latest acquire request. */
+  answer: Promise<unknown> | undefined;
+  /** Number of acquire requests sent. */
+  requestCount: number;
+  /** True if the member granted the lock to this holder. */
+  isGranted: boolean;
+  /** The opaque state from the member's grant, passed back in renewals and the release. */
+  state: string | undefined;
+  isRepairing: boolean;
+  /** True if the member reported the loss of this lock. */
+  isLost: boolean;
+  /** Absent until the first renewal. */
+  renewals?: OpenRenewals;
+}
+
+export function renewalsOf(seat: Seat): OpenRenewals {
+  seat.renewals ??= new OpenRenewals();
+  return seat.renewals;
+}
+
+/** True for a delayed request that would undo an extension on this member. */
+export function wouldShorten({ renewals }: Seat, { ttlMs }: Claim): boolean {
+  return ttlMs < (renewals?.latestTtlMs ?? 0);
+}
+
+/** Copies the fields that identify a holder in every request to a member. */
+export function claimOf({ name, holderId, ttlMs, share }: Claim): Claim {
+  return share ? { name, holderId, ttlMs, share } : { name, holderId, ttlMs };
+}
+
+/**
+ * Builds the request for the members. It has no signal, because a release cleans up after an abort.
+ * The common case avoids object spread, which would dominate the cost per member.
+ */
+export function forMembers(asked: AcquireRequest, proposal?: bigint): AcquireRequest {
+  const { name, holderId, ttlMs, mode, renewable, description, share, allowance } = asked;
+  if (description !== undefined && proposal !== undefined && !share && !allowance) {
+    return { name, holderId, ttlMs, mode, renewable, description, proposal };
+  }
+  const { signal: _, ...request } = asked;
+  return proposal === undefined ? request : { ...request, proposal };
+}
+
+/** The state of one holder's lock across all members. */
+export interface QuorumHolding {
+  readonly name: string;
+  readonly holderId: string;
+  readonly seats: readonly Seat[];
+  /** The TTL before any extension. */
+  readonly firstTtlMs?: number;
+  /** The lease's fencing token. Undefined before the grant, or if fencing is disabled. */
+  token: bigint | undefined;
+  /** When the lock has certainly expired on every member, in `Elapsed` milliseconds. */
+  endsAtMs: number;
+  /** True once an attempt has won. A failed duplicate of that attempt must release nothing. */
+  isWon: boolean;
+  /** True once the holder has released the lock. No acquire request may be sent after that. */
+  isReleased: boolean;
+  /** The release in progress, shared by concurrent callers. */
+  release: Promise<ReleaseOutcome> | undefined;
+}
+
+/** A quorum's holdings by holder ID. Holdings that are never released are evicted after expiry. */
+export class QuorumHoldings {
+  readonly #holdings = new Map<string, QuorumHolding>();
+  #youngest: QuorumHolding | undefined;
+
+  get(holderId: string): QuorumHolding | undefined {
+    return this.#holdings.get(holderId);
+  }
+
+  /** Stores a holding as the newest entry and evicts the oldest entries that have expired. */
+  keep(holding: QuorumHolding, nowMs: number): void {
+    if (holding === this.#youngest) return;
+    this.#youngest = holding;
+    this.#holdings.delete(holding.holderId);
+    this.#holdings.set(holding.holderId, holding);
+    for (const [holderId, { endsAtMs }] of this.#holdings) {
+      if (endsAtMs > nowMs) return;
+      this.#holdings.delete(holderId);
+    }
+  }
+
+  delete(holderId: string): void {
+    if (this.#youngest?.holderId === holderId) this.#youngest = undefined;
+    this.#holdings.delete(holderId);
+  }
+}
+
+/** Creates one seat per member. Pass `open = 1` if another process may have sent acquire requests with this holder ID. */
+export function newSeats(members: readonly QuorumMember[], open: 0 | 1): readonly Seat[] {
+  return members.map((member) => ({
+    member,
+    open,
+    answer: undefined,
+    requestCount: 0,
+    isGranted: false,
+    state: undefined,
+    isRepairing: false,
+    isLost: false,
+  }));
+}
+
+/** Sends an acquire request to one member and records its outcome in the seat. */
+export function requestVote(
+  seat: Seat,
+  provider: LockProvider,
+  request: AcquireRequest,
+): Promise<Grant | Refusal> {
+  seat.open += 1;
+  seat.requestCount += 1;
+  const number = seat.requestCount;
+  const answered = (answer: Grant | Refusal): Grant | Refusal => {
+    if (typeof answer?.granted !== "boolean") return faulted(noUsableAnswer());
+    seat.open -= 1;
+    // A late refusal of an earlier request must not overwrite the grant of a later request.
+    if (!answer.granted && number !== seat.requestCount) return answer;
+    seat.isGranted = answer.granted;
+    if (answer.granted) seat.isLost = false;
+    seat.state = answer.granted ? answer.state : undefined;
+    return answer;
+  };
+  const faulted = (error: unknown): never => {
+    // The request stays open unless the error proves that it was not applied.
+    if (LockError.is(error) && error.outcome === "not-applied") seat.open -= 1;
+    throw error;
+  };
+  const answer = replyOf(() => provider.tryAcquire(request)).then(answered, faulted);
+  seat.answer = answer;
+  return answer;
+}
+
+/** Sends the renewal that raises one member's token, and records it in the seat. */
+export function raiseToken(
+  seat: Seat,
+  request: RenewRequest,
+  settle: (outcome: RenewOutcome) => void,
+): void {
+  const { member, state } = seat;
+  const { provider } = member.joined ?? member;
+  renewalsOf(seat).begin(request.ttlMs);
+  void renewOne(provider, state === undefined ? request : { ...request, state }).then((outcome) => {
+    renewalsOf(seat).end(request.ttlMs, outcome);
+    settle(outcome);
+  });
+}
+
+/** Converts a synchronous exception into a rejection. */
+function replyOf<Value>(ask: () => Reply<Value>): Promise<Value> {
+  try {
+    return Promise.resolve(ask());
+  } catch (error) {
+    return Promise.reject(error);
+  }
+}
+
+function noUsableAnswer(): LockError {
+  return new LockError("BACKEND_UNAVAILABLE", "the member returned an invalid response", {
+    outcome: "unknown",
+  });
+}

@@ -1,0 +1,386 @@
+import { LockError } from "../../api/lock-error.ts";
+import { abortedError, closedError } from "../../provider/common-errors.ts";
+import type { Membership } from "../../provider/membership.ts";
+import type {
+  AcquireRequest,
+  BreakTarget,
+  Capabilities,
+  Claim,
+  EnqueueRequest,
+  Finding,
+  Grant,
+  LockProvider,
+  LockState,
+  Loss,
+  Refusal,
+  ReleaseOutcome,
+  ReleaseRequest,
+  RenewOutcome,
+  RenewRequest,
+} from "../../provider/provider.ts";
+import type { Clock, Timer } from "../../time/clock.ts";
+import { AcquireRound } from "./acquire-round.ts";
+import { ClockOffsets } from "./clock-offsets.ts";
+import { Contention } from "./contention.ts";
+import { MemberLimits } from "./member-limits.ts";
+import { Proposals } from "./proposals.ts";
+import { claimOf, newSeats, type QuorumHolding, QuorumHoldings } from "./quorum-holding.ts";
+import { QuorumLosses } from "./quorum-losses.ts";
+import { QuorumMember } from "./quorum-member.ts";
+import type { QuorumSettings } from "./quorum-options.ts";
+import {
+  breakEverywhere,
+  examineMembers,
+  inspectMembers,
+  listMembers,
+  pingMembers,
+} from "./quorum-queries.ts";
+import { releaseEverywhere } from "./release-round.ts";
+import { RenewalRound } from "./renewal-round.ts";
+import { repair } from "./repair.ts";
+import type { RoundHost } from "./round-context.ts";
+import { Turns } from "./turns.ts";
+
+/** How long disposal waits for outstanding releases. */
+const DRAIN_MS = 1_000;
+/** How long an attempt waits for members to join. */
+const JOIN_MS = 1_000;
+/** The first attempt waits longer, because it must load the driver and connect. */
+const FIRST_JOIN_MS = 15_000;
+/** How long an attempt waits for the remaining members after a majority has joined. */
+const LAST_JOIN_MS = 50;
+const TOKEN = /^\d{1,20}$/;
+
+/**
+ * `single`: the caller may not retry. `waiting`: the caller retries after a refusal. `new-turn`: a
+ * waiting caller has just received its turn, so the previous holder is probably releasing the lock.
+ */
+type AttemptKind = "single" | "waiting" | "new-turn";
+
+/** The provider that `quorum()` returns. */
+export class QuorumProvider implements LockProvider, RoundHost {
+  readonly name: string;
+  readonly capabilities: Capabilities;
+  readonly clock: Clock;
+  readonly settings: QuorumSettings;
+  readonly majority: number;
+  readonly offsets: ClockOffsets;
+  readonly limits: MemberLimits;
+  readonly contention: Contention;
+  readonly onLoss?: (listener: (loss: Loss) => void) => Disposable;
+  readonly enqueue?: (request: EnqueueRequest) => Promise<Grant | Refusal>;
+  readonly #members: readonly QuorumMember[];
+  readonly #proposals: Proposals;
+  readonly #turns: Turns;
+  readonly #holdings = new QuorumHoldings();
+  readonly #losses: QuorumLosses;
+  #hasTriedJoining = false;
+  #closing: Promise<void> | undefined;
+
+  constructor(providers: readonly LockProvider[], settings: QuorumSettings) {
+    const { name, clock, elapsed, membership } = settings;
+    this.name = name;
+    this.clock = clock;
+    this.settings = settings;
+    this.capabilities = capabilitiesOf(providers, settings);
+    this.majority = Math.floor(providers.length / 2) + 1;
+    this.#members = providers.map((provider, index) => new QuorumMember(index, provider, settings));
+    this.limits = new MemberLimits(clock);
+    this.offsets = new ClockOffsets(elapsed, providers.length, clockLimitMs(membership));
+    this.contention = new Contention(elapsed);
+    this.#proposals = new Proposals(clock, this.offsets);
+    this.#turns = new Turns(settings);
+    this.#losses = new QuorumLosses(this.#members, this.#holdings, this.majority);
+    if (providers.some((provider) => provider.onLoss !== undefined)) {
+      this.onLoss = (listener) => this.#losses.add(listener);
+    }
+    if (providers.some((provider) => provider.turns !== undefined)) {
+      this.enqueue = (request) => this.#askInTurn(request);
+    }
+  }
+
+  tryAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
+    return request.share ? this.#tryShared(request) : this.#elect(request, "single");
+  }
+
+  /**
+   * Tries to acquire a shared lock, and releases it again if a writer is waiting. Only the lead member records waiting
+   * writers, so the other members could otherwise keep admitting readers and starve the writer.
+   */
+  async #tryShared(request: AcquireRequest): Promise<Grant | Refusal> {
+    const { name, holderId, ttlMs } = request;
+    const isRepeated = this.#holdings.get(holderId)?.isWon;
+    const answer = await this.#elect(request, "single");
+    if (!answer.granted || isRepeated) return answer;
+    const holding = this.#holdingOf(request);
+    const leads = this.contention.leads(name, this.#members);
+    const seats = leads.flatMap((index) => holding.seats[index] ?? []);
+    if (!(await this.#turns.overtookWriter(request, answer, seats))) return answer;
+    this.contention.seen(name, ttlMs);
+    this.release({ ...claimOf(request), inDoubt: false }).catch(() => undefined);
+    return { granted: false, why: "held" };
+  }
+
+  async #elect(request: AcquireRequest, kind: AttemptKind): Promise<Grant | Refusal> {
+    const { name: lockName, holderId, mode, signal, ttlMs } = request;
+    this.#assertOpen(lockName);
+    if (mode !== "exclusive") {
+      throw new LockError("UNSUPPORTED", `${this.name} does not support mode ${String(mode)}`, {
+        lockName,
+      });
+    }
+    if (signal?.aborted) throw abortedError(this.name, { lockName, signal });
+    const holding = this.#holdings.get(holderId) ?? newHolding(request, newSeats(this.#members, 0));
+    this.#keep(holding, 2 * ttlMs);
+    const proposal = this.settings.fencing ? this.#proposals.next() : undefined;
+    if (!this.#isJoined) await this.#joinMembers(signal);
+    const order = this.#leadOrder(request, kind);
+    const isLed = kind === "new-turn" || order !== undefined;
+    const options = { holding, proposal, order, isLed, breaksTies: kind === "single" };
+    const answer = await new AcquireRound(this, request, options).run();
+    if (!answer.granted) {
+      if (!holding.isWon) this.#holdings.delete(holderId);
+      if (answer.why === "held") this.contention.seen(lockName, ttlMs);
+    } else if (answer.fencingToken !== undefined) this.#proposals.seen(answer.fencingToken);
+    return answer;
+  }
+
+  /** Returns the members to try first, one at a time, or undefined to send to all at once. */
+  #leadOrder({ name, share }: AcquireRequest, kind: AttemptKind): readonly number[] | undefined {
+    // The lead's refusal does not prove that a lock is held. That is acceptable for callers that
+    // poll, and for readers, which must yield to a writer queued at the lead.
+    const needsAllVotes = kind === "single" && !share && this.enqueue !== undefined;
+    if (needsAllVotes || kind === "new-turn") return undefined;
+    return this.contention.order(name, this.#members);
+  }
+
+  /**
+   * Waits for the turn and makes one attempt. If the lock is held, the caller keeps the turn for
+   * its next attempt with the same signal. After any other failure the turn passes on, because the
+   * next waiter may be able to reach more members.
+   */
+  async #askInTurn(request: EnqueueRequest): Promise<Grant | Refusal> {
+    const { name, holderId, signal } = request;
+    this.#assertOpen(name);
+    if (!this.#isJoined) await this.#joinMembers(signal);
+    const leads = this.contention.leads(name, this.#members);
+    const taken = await this.#turns.take(
+      request,
+      leads.flatMap((index) => this.#members[index] ?? []),
+    );
+    if (taken === undefined) return await this.#elect(request, "waiting");
+    const { turn, isNew } = taken;
+    try {
+      const answer = await this.#elect(request, isNew ? "new-turn" : "waiting");
+      if (answer.granted) {
+        // A reader passes the turn on at once, so that other readers can join it.
+        if (request.share) turn.release();
+        else this.#turns.hold(turn, holderId);
+        return isNew && turn.isAtOnce ? { ...answer, isAtOnce: true } : answer;
+      }
+      if (answer.why === "held") this.#turns.keep(turn, signal);
+      else turn.release();
+      return answer;
+    } catch (error) {
+      turn.release();
+      throw error;
+    }
+  }
+
+  async renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
+    if (requests.length === 0) return [];
+    if (this.#closing !== undefined) {
+      return requests.map(() => ({ status: "unknown", cause: closedError(this.name) }));
+    }
+    if (!this.#isJoined) await this.#joinMembers(undefined);
+    const leases = requests.map((request) => ({ request, holding: this.#holdingOf(request) }));
+    // No release follows a final renewal, so the turn has to pass to the next waiter here.
+    for (const { holderId, isFinal } of requests) if (isFinal) this.#turns.released(holderId);
+    const round = new RenewalRound(this, leases, (lease, seat) => void repair(lease, seat));
+    return await round.run();
+  }
+
+  release(request: ReleaseRequest): Promise<ReleaseOutcome> {
+    const holding = this.#holdingOf(request);
+    holding.isReleased = true;
+    holding.release ??= this.#release(holding, request);
+    // The turn is released after the lock, so the next waiter finds the lock free on the lead.
+    this.#turns.released(request.holderId);
+    return holding.release;
+  }
+
+  list({ prefix }: { readonly prefix: string }): AsyncIterable<LockState> {
+    return listMembers(this, this.#members, prefix);
+  }
+
+  inspect(name: string): Promise<LockState> {
+    return inspectMembers(this, this.#members, name);
+  }
+
+  breakLock(name: string, target: BreakTarget): Promise<boolean> {
+    return breakEverywhere(this, this.#members, { name, target });
+  }
+
+  ping(): Promise<void> {
+    return pingMembers(this, this.#members);
+  }
+
+  doctor(): Promise<readonly Finding[]> {
+    return examineMembers(this, this.#members);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  /** True if a majority of the members has joined. */
+  get #isJoined(): boolean {
+    let joinedCount = 0;
+    for (const { joined } of this.#members) if (joined !== undefined) joinedCount += 1;
+    return joinedCount >= this.majority;
+  }
+
+  get #joinTimeoutMs(): number {
+    if (this.#hasTriedJoining) return JOIN_MS;
+    // An explicit member timeout also applies to the first connection.
+    const { memberTimeoutMs = FIRST_JOIN_MS } = this.settings;
+    return Math.max(JOIN_MS, memberTimeoutMs);
+  }
+
+  /**
+   * Waits until all members have joined or failed, or briefly after a majority has joined. Joining
+   * first keeps connection time out of the lease's validity and detects duplicate servers before
+   * they vote.
+   */
+  #joinMembers(signal: AbortSignal | undefined): Promise<void> {
+    return new Promise((resolve) => {
+      let pendingCount = this.#members.length;
+      const leave = (): void => {
+        timer.cancel();
+        graceTimer?.cancel();
+        signal?.removeEventListener("abort", leave);
+        resolve();
+      };
+      const end = (): void => {
+        this.#hasTriedJoining = true;
+        leave();
+      };
+      const timer = this.clock.setTimer(this.#joinTimeoutMs, end);
+      let graceTimer: Timer | undefined;
+      signal?.addEventListener("abort", leave);
+      const settle = (): void => {
+        pendingCount -= 1;
+        if (pendingCount === 0) end();
+        else if (this.#isJoined) graceTimer ??= this.clock.setTimer(LAST_JOIN_MS, end);
+      };
+      for (const member of this.#members) member.join().then(settle, settle);
+    });
+  }
+
+  async #release(holding: QuorumHolding, request: ReleaseRequest): Promise<ReleaseOutcome> {
+    const outcome = await releaseEverywhere(holding, request, this.majority);
+    if (outcome !== "unknown") {
+      this.#holdings.delete(request.holderId);
+      return outcome;
+    }
+    // After an unknown outcome, the next release goes to all members again.
+    holding.release = undefined;
+    const closedCount = this.#members.filter(({ isClosed }) => isClosed).length;
+    if (closedCount > this.#members.length - this.majority)
+      throw closedError(this.name, { lockName: request.name });
+    return outcome;
+  }
+
+  /** Returns the request's holding. A lock acquired by another process may be on any member. */
+  #holdingOf(request: RenewRequest | ReleaseRequest): QuorumHolding {
+    const known = this.#holdings.get(request.holderId);
+    if (known !== undefined) {
+      this.#keep(known, 2 * request.ttlMs);
+      return known;
+    }
+    const holding = newHolding(request, newSeats(this.#members, 1));
+    if (request.state !== undefined && TOKEN.test(request.state))
+      holding.token = BigInt(request.state);
+    this.#keep(holding, 2 * request.ttlMs);
+    return holding;
+  }
+
+  #keep(holding: QuorumHolding, lifeMs: number): void {
+    const nowMs = this.settings.elapsed.nowMs();
+    holding.endsAtMs = nowMs + lifeMs;
+    this.#holdings.keep(holding, nowMs);
+  }
+
+  /** Waits briefly for outstanding releases, then disposes of every member. */
+  async #close(): Promise<void> {
+    this.#turns.close();
+    await new Promise<void>((resolve) => {
+      const timer = this.clock.setTimer(DRAIN_MS, resolve);
+      void Promise.all(this.#members.map((member) => member.drained())).then(() => {
+        timer.cancel();
+        resolve();
+      });
+    });
+    this.#losses.close();
+    this.limits.stop();
+    await Promise.allSettled(this.#members.map((member) => member.close()));
+  }
+
+  #assertOpen(lockName: string): void {
+    if (this.#closing !== undefined) throw closedError(this.name, { lockName });
+  }
+}
+
+/**
+ * Returns the largest allowed difference between two members' clocks. When a member's restart guard
+ * or token counter expires, its clock must be past every earlier token. Tokens can be ahead by the
+ * clock difference plus twice the proposal slack.
+ */
+function clockLimitMs({ restartGuardMs, fenceTtlMs, proposalSlackMs }: Membership): number {
+  const forgetsAfterMs = restartGuardMs === 0 ? fenceTtlMs : Math.min(restartGuardMs, fenceTtlMs);
+  return forgetsAfterMs - 2 * proposalSlackMs;
+}
+
+function newHolding(
+  { name, holderId, ttlMs }: Claim,
+  seats: QuorumHolding["seats"],
+): QuorumHolding {
+  return {
+    name,
+    holderId,
+    seats,
+    firstTtlMs: ttlMs,
+    token: undefined,
+    endsAtMs: 0,
+    isWon: false,
+    isReleased: false,
+    release: undefined,
+  };
+}
+
+function capabilitiesOf(
+  providers: readonly LockProvider[],
+  { fencing, ttlMsMax }: QuorumSettings,
+): Capabilities {
+  const all = providers.map(({ capabilities }) => capabilities);
+  return {
+    fencing: fencing ? "monotonic" : "none",
+    endsBy: all.every(({ endsBy }) => endsBy === "session") ? "session" : "ttl",
+    waiting: "poll",
+    fair: false,
+    ttlMsMin: Math.max(...all.map(({ ttlMsMin }) => ttlMsMin)),
+    ttlMsMax,
+    ttlMsMaxOption: "ttlMsMax",
+    ttlResolutionMs: Math.max(...all.map(({ ttlResolutionMs }) => ttlResolutionMs)),
+    transferable: fencing && all.every(({ transferable }) => transferable),
+    scope: all.some(({ scope }) => scope === "network") ? "network" : "process",
+    exclusion: "exclusive",
+    modes: ["exclusive"],
+    ...(all.some(({ foreignHolders }) => foreignHolders) && { foreignHolders: true }),
+    // Without turn queues, overlapping readers would starve a writer.
+    sharing: providers.every((one) => one.turns && (one.capabilities.sharing ?? "none") !== "none")
+      ? "any"
+      : "none",
+  };
+}

@@ -1,0 +1,60 @@
+import type { Claim, Grant } from "../../provider/provider.ts";
+import { renewOne } from "../../provider/renew-together.ts";
+import type { MemberTurnQueue } from "./member-turn-queue.ts";
+import { claimOf } from "./quorum-holding.ts";
+import type { QuorumSettings } from "./quorum-options.ts";
+
+/** The longest TTL of a turn, which bounds how long a dead process can delay other waiters. */
+export const TURN_MS_MAX = 3_000;
+
+/**
+ * A waiter's right to make the next attempt, granted by the lead member. A turn expires, so that a
+ * crashed or long-running holder does not block the queue. An expired turn costs at most one split
+ * vote.
+ */
+export class Turn {
+  /** True if the turn was granted without waiting. */
+  readonly isAtOnce: boolean;
+  readonly #turnQueue: MemberTurnQueue;
+  readonly #settings: Pick<QuorumSettings, "elapsed">;
+  readonly #claim: Claim;
+  #endsAtMs: number;
+
+  constructor(turnQueue: MemberTurnQueue, settings: Pick<QuorumSettings, "elapsed">, grant: Grant) {
+    const { sentAtMs, validMs, isAtOnce = false } = grant;
+    this.isAtOnce = isAtOnce;
+    this.#turnQueue = turnQueue;
+    this.#settings = settings;
+    this.#claim = claimOf(grant);
+    this.#endsAtMs = settings.elapsed.at(sentAtMs) + validMs;
+  }
+
+  get isOver(): boolean {
+    return this.#leftMs <= 0;
+  }
+
+  /** Renews the turn in the background once half of its TTL has passed. */
+  keep(): void {
+    if (this.#leftMs < this.#claim.ttlMs / 2) void this.#renew();
+  }
+
+  /** Passes the turn to the next waiter. */
+  release(): void {
+    if (this.isOver) return;
+    this.#endsAtMs = 0;
+    this.#turnQueue.release({ ...this.#claim, inDoubt: false });
+  }
+
+  get #leftMs(): number {
+    return this.#endsAtMs - this.#settings.elapsed.nowMs();
+  }
+
+  async #renew(): Promise<void> {
+    const outcome = await renewOne(this.#turnQueue.queue, this.#claim);
+    if (this.isOver) return;
+    if (outcome.status === "lost") this.#endsAtMs = 0;
+    else if (outcome.status === "renewed") {
+      this.#endsAtMs = this.#settings.elapsed.at(outcome.sentAtMs) + outcome.validMs;
+    }
+  }
+}

@@ -1,0 +1,112 @@
+import type { AcquireRequest, Grant, LockProvider, Refusal } from "../provider/provider.ts";
+import { checkName } from "../support/validation.ts";
+
+type Enqueue = NonNullable<LockProvider["enqueue"]>;
+type Queries = Pick<LockProvider, "inspect" | "list">;
+
+const PREFIX_BYTES_MAX = 64;
+
+/**
+ * Wraps a provider so that `prefix` is prepended to every lock name. End each prefix with a separator, so that no
+ * prefix begins with another. Disposing the result disposes the wrapped provider.
+ *
+ * @example
+ * ```ts
+ * const locks = createLocks({ provider: withPrefix(provider, "tenant-7:") });
+ * ```
+ * @throws {TypeError | RangeError} Unless `prefix` is 1 to 64 bytes of UTF-8.
+ */
+export function withPrefix<Provider extends LockProvider>(
+  provider: Provider,
+  prefix: string,
+): Provider {
+  checkName(prefix, "prefix");
+  if (Buffer.byteLength(prefix) > PREFIX_BYTES_MAX) {
+    throw new RangeError(`prefix must have at most ${PREFIX_BYTES_MAX} bytes of UTF-8`);
+  }
+  const inside = <Named extends { readonly name: string }>(named: Named): Named => ({
+    ...named,
+    name: prefix + named.name,
+  });
+  const outside = (grant: Grant): Grant => ({ ...grant, name: grant.name.slice(prefix.length) });
+  const enqueueing = (enqueue: Enqueue): Enqueue => {
+    return async (request) => {
+      const answer = await enqueue(inside(request));
+      return answer.granted ? outside(answer) : answer;
+    };
+  };
+  const { enqueue, watch, onLoss, turns, asMember, breakLock, ping, doctor } = provider;
+  const wrapped: LockProvider = {
+    name: provider.name,
+    capabilities: provider.capabilities,
+    ...(provider.clock && { clock: provider.clock }),
+    tryAcquire: async (request: AcquireRequest): Promise<Grant | Refusal> => {
+      const answer = await provider.tryAcquire(inside(request));
+      return answer.granted ? outside(answer) : answer;
+    },
+    renew: (requests) => provider.renew(requests.map(inside)),
+    release: (request) => provider.release(inside(request)),
+    ...(provider.outliveProcess && {
+      outliveProcess: (claim) => provider.outliveProcess?.(inside(claim)),
+    }),
+    [Symbol.asyncDispose]: () => provider[Symbol.asyncDispose](),
+    ...(enqueue && { enqueue: enqueueing(enqueue.bind(provider)) }),
+    ...(turns && {
+      turns: {
+        name: turns.name,
+        enqueue: enqueueing(turns.enqueue.bind(turns)),
+        renew: (requests) => turns.renew(requests.map(inside)),
+        release: (request) => turns.release(inside(request)),
+        ...prefixedQueries(turns, prefix),
+      },
+    }),
+    ...(watch && { watch: (name, onHint) => watch.call(provider, prefix + name, onHint) }),
+    ...(onLoss && {
+      onLoss: (listener) =>
+        onLoss.call(provider, (loss) => {
+          if (!loss.name.startsWith(prefix)) return;
+          listener({ ...loss, name: loss.name.slice(prefix.length) });
+        }),
+    }),
+    ...(asMember && {
+      asMember: async (membership) => {
+        const member = await asMember.call(provider, membership);
+        const inner = withPrefix(member.provider, prefix);
+        return {
+          // A getter, because the identity changes when the address resolves to another server.
+          get identity() {
+            return member.identity;
+          },
+          provider: inner,
+        };
+      },
+    }),
+    ...prefixedQueries(provider, prefix),
+    ...(breakLock && {
+      breakLock: (name, target) => breakLock.call(provider, prefix + name, target),
+    }),
+    ...(ping && { ping: () => ping.call(provider) }),
+    ...(doctor && { doctor: () => doctor.call(provider) }),
+  };
+  return wrapped as Provider;
+}
+
+function prefixedQueries(source: Queries, prefix: string): Queries {
+  const { inspect, list } = source;
+  return {
+    ...(inspect && {
+      inspect: async (name) => ({ ...(await inspect.call(source, prefix + name)), name }),
+    }),
+    ...(list && {
+      async *list(options) {
+        for await (const state of list.call(source, {
+          ...options,
+          prefix: prefix + options.prefix,
+        })) {
+          if (state.isHashed) yield state;
+          else if (state.name !== prefix) yield { ...state, name: state.name.slice(prefix.length) };
+        }
+      },
+    }),
+  };
+}

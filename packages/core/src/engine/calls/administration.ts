@@ -1,0 +1,105 @@
+import { LockError } from "../../api/lock-error.ts";
+import type { BreakOptions } from "../../api/locks-options.ts";
+import type { Finding, ListRequest, LockState } from "../../provider/provider.ts";
+import { composeToken } from "../../support/fencing-token.ts";
+import { checkBoolean, checkKeys, checkName } from "../../support/validation.ts";
+import { eventLoopTurn } from "../../time/event-loop.ts";
+import type { Settings } from "../options/settings.ts";
+import type { NameQueues } from "../waiting/name-queues.ts";
+import { callProvider } from "./at-caller.ts";
+import { serializable } from "./serializable.ts";
+
+/** The calls of one `Locks` that examine or repair the backend without acquiring a lock. */
+export class Administration {
+  readonly #settings: Settings;
+  readonly #queues: NameQueues;
+  readonly #refuseIfClosed: (name: string | undefined) => void;
+
+  constructor(queues: NameQueues, refuseIfClosed: (name: string | undefined) => void) {
+    this.#settings = queues.settings;
+    this.#queues = queues;
+    this.#refuseIfClosed = refuseIfClosed;
+  }
+
+  async inspect(name: string): Promise<LockState> {
+    checkName(name);
+    this.#refuseIfClosed(name);
+    const { provider } = this.#settings;
+    const inspect = provider.inspect?.bind(provider);
+    if (inspect === undefined) throw this.#unsupported("inspect");
+    return serializable(
+      this.#withLocalState(await callProvider(this.#settings, () => inspect(name))),
+    );
+  }
+
+  async *list(request: ListRequest): AsyncIterable<LockState> {
+    this.#refuseIfClosed(undefined);
+    const { provider, clock, activity } = this.#settings;
+    if (provider.list === undefined) throw this.#unsupported("list");
+    activity.begin();
+    try {
+      for await (const state of provider.list(request)) {
+        yield this.#withLocalState(state);
+        await eventLoopTurn(clock);
+        this.#refuseIfClosed(undefined);
+      }
+      await eventLoopTurn(clock);
+    } finally {
+      activity.end();
+    }
+  }
+
+  async breakLock(name: string, target: BreakOptions): Promise<boolean> {
+    checkName(name);
+    checkKeys(target, "breakLock(target)", ["incarnation", "any", "force"]);
+    const { incarnation, any, force } = target as {
+      incarnation?: string;
+      any?: true;
+      force?: boolean;
+    };
+    const hasIncarnation = typeof incarnation === "string" && incarnation !== "any";
+    if (hasIncarnation === (any === true)) {
+      throw new TypeError(
+        "breakLock requires either { incarnation } from inspect() or { any: true }",
+      );
+    }
+    if (force !== undefined) checkBoolean(force, "force");
+    this.#refuseIfClosed(name);
+    const { provider } = this.#settings;
+    const breakLock = provider.breakLock?.bind(provider);
+    if (breakLock === undefined) throw this.#unsupported("breakLock");
+    const which = { incarnation: incarnation ?? "any", ...(force === undefined ? {} : { force }) };
+    return await callProvider(this.#settings, () => breakLock(name, which));
+  }
+
+  async ping(): Promise<void> {
+    this.#refuseIfClosed(undefined);
+    const { provider } = this.#settings;
+    const ping = provider.ping?.bind(provider);
+    if (ping === undefined) throw this.#unsupported("ping");
+    await callProvider(this.#settings, ping);
+  }
+
+  async doctor(): Promise<readonly Finding[]> {
+    this.#refuseIfClosed(undefined);
+    return await callProvider(this.#settings, () => this.#settings.provider.doctor?.() ?? []);
+  }
+
+  /** Copies the backend's state, adding this instance's waiters and converting the token to a lease's token. */
+  #withLocalState(state: LockState): LockState {
+    const queue = this.#queues.find(state.name);
+    const copy = { ...state, ...(queue?.waiterCount ? { localWaiters: queue.waiterCount } : {}) };
+    if (state.fencingToken === undefined) return copy;
+    const own = queue?.held.find((each) => each.serverToken === state.fencingToken);
+    const index = own?.leaseRef?.lease?.localIndex ?? 0;
+    copy.fencingToken = composeToken(state.fencingToken, index, this.#settings.fenceBase);
+    return copy;
+  }
+
+  #unsupported(method: string): LockError {
+    return new LockError(
+      "UNSUPPORTED",
+      `provider ${this.#settings.provider.name} does not support ${method}()`,
+    );
+  }
+}

@@ -1,0 +1,85 @@
+import type { AsyncResource } from "node:async_hooks";
+import { type CallFields, events, type WaitEvent } from "../../api/events.ts";
+import { LockError } from "../../api/lock-error.ts";
+import type { Share } from "../../provider/provider.ts";
+import type { Settings } from "../options/settings.ts";
+import { isReadLock } from "../options/share-options.ts";
+
+/** Global, because all copies of this package in a process publish on the same channels. */
+const LAST_LEASE_ID = Symbol.for("holdfast.lastLeaseId");
+
+/** The identity and async context of one call, for its events. It exists only while a channel has subscribers. */
+export class CallTrace {
+  readonly fields: Required<CallFields>;
+  readonly #settings: Settings;
+  readonly #resource: AsyncResource;
+  readonly #startedAtMs: number;
+  #grantedAtMs = 0;
+  #closedAtMs = 0;
+
+  constructor(settings: Settings, share: Share | undefined) {
+    const sharedMode = isReadLock(share) ? "shared" : "semaphore";
+    const leaseId: number = (Reflect.get(globalThis, LAST_LEASE_ID) ?? 0) + 1;
+    Reflect.set(globalThis, LAST_LEASE_ID, leaseId);
+    this.fields = { leaseId, mode: share === undefined ? "exclusive" : sharedMode };
+    this.#settings = settings;
+    this.#resource = new (process.getBuiltinModule("node:async_hooks").AsyncResource)("holdfast");
+    this.#startedAtMs = settings.elapsed.nowMs();
+  }
+
+  get heldMs(): number {
+    return this.#closedAtMs - this.#grantedAtMs;
+  }
+
+  /** When the caller's lease ended, in `Elapsed` milliseconds. */
+  get closedAtMs(): number {
+    return this.#closedAtMs;
+  }
+
+  run<Result>(work: () => Result): Result {
+    return this.#resource.runInAsyncScope(work);
+  }
+
+  leaseOpened(): void {
+    this.#grantedAtMs = this.#settings.elapsed.nowMs();
+  }
+
+  leaseClosed(): void {
+    this.#closedAtMs = this.#settings.elapsed.nowMs();
+  }
+
+  /** Publishes how the call ended. */
+  publishOutcome(name: string, outcome: Pick<WaitEvent, "result" | "code">): void {
+    const { provider, elapsed } = this.#settings;
+    const waitedMs = elapsed.nowMs() - this.#startedAtMs;
+    events.wait.publish({ name, provider: provider.name, waitedMs, ...outcome }, this);
+  }
+
+  /** Invalid arguments are programming errors, not outcomes, and publish nothing. */
+  publishFailure(name: string, error: unknown): void {
+    if (LockError.is(error)) this.publishOutcome(name, { result: "failed", code: error.code });
+  }
+
+  /** Runs an acquire, which may throw synchronously, and publishes its outcome. */
+  async observe<Acquired>(name: string, acquire: () => Promise<Acquired>): Promise<Acquired> {
+    try {
+      const lease = await acquire();
+      this.publishOutcome(name, { result: lease === undefined ? "held" : "granted" });
+      return lease;
+    } catch (error) {
+      this.publishFailure(name, error);
+      throw error;
+    }
+  }
+}
+
+export function traceCall(settings: Settings, share: Share | undefined): CallTrace | undefined {
+  return hasSubscribers() ? new CallTrace(settings, share) : undefined;
+}
+
+const CHANNELS = Object.values(events);
+
+function hasSubscribers(): boolean {
+  for (const channel of CHANNELS) if (channel.hasSubscribers) return true;
+  return false;
+}

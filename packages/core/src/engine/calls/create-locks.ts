@@ -1,0 +1,279 @@
+import type { Lease, ManagedLease, Ticket } from "../../api/lease.ts";
+import { LockError } from "../../api/lock-error.ts";
+import type { IdleOptions, LockManager, ManagedLeaseSet } from "../../api/lock-manager.ts";
+import type { CloseOptions, CloseReport, Locks } from "../../api/locks.ts";
+import type {
+  AcquireOptions,
+  BreakOptions,
+  LocksOptions,
+  TryAcquireOptions,
+  UsingOptions,
+} from "../../api/locks-options.ts";
+import type { Capabilities, Finding, LockProvider, LockState } from "../../provider/provider.ts";
+import { checkBoolean, checkFunction } from "../../support/validation.ts";
+import { acquireAll, type LeaseSet, usingAll } from "../composed/acquire-all.ts";
+import { lead } from "../composed/lead.ts";
+import { type OnceOptions, type OnceResult, once } from "../composed/once.ts";
+import { lostDuringCallback, runAndRelease } from "../composed/run-locked.ts";
+import { requestSetsDirectly } from "../composed/set-requests.ts";
+import { type TryUsingOptions, type TryUsingResult, tryUsing } from "../composed/try-using.ts";
+import { isContextTracked } from "../lease/context.ts";
+import { HeldLease } from "../lease/held-lease.ts";
+import type { NestedLease } from "../lease/nested-lease.ts";
+import { readTicket } from "../lease/ticket.ts";
+import { withContext } from "../options/call-context.ts";
+import { capabilitiesOf } from "../options/check-call-options.ts";
+import { NO_OPTIONS, resolveLocksOptions, type Settings } from "../options/settings.ts";
+import { NameQueues } from "../waiting/name-queues.ts";
+import { outerLease } from "../waiting/reentrancy.ts";
+import { Administration } from "./administration.ts";
+import { callProvider } from "./at-caller.ts";
+import { type ListedLock, type ListOptions, listLocks, provideListing } from "./list-locks.ts";
+import { LockRequests } from "./lock-requests.ts";
+import { closedError, resolveCloseOptions, shutDown } from "./shutdown.ts";
+
+/** The type of a provider's fencing tokens, derived from its declared `fencing` capability. */
+export type TokenOf<Provider extends LockProvider> =
+  Provider["capabilities"]["fencing"] extends "monotonic"
+    ? bigint
+    : Provider["capabilities"]["fencing"] extends "none"
+      ? undefined
+      : bigint | undefined;
+
+type Work<Held, Result> = (held: Held) => Result | PromiseLike<Result>;
+
+/**
+ * The composed methods acquire through `this`, so that instrumentation of `acquire` and `tryAcquire` applies to them.
+ * Their functions are typed for any `Locks`, but pass on the leases of this class, which the casts express.
+ */
+class ProviderLocks implements LockManager {
+  readonly #settings: Settings;
+  readonly #queues: NameQueues;
+  readonly #requests: LockRequests;
+  readonly #administration: Administration;
+  readonly #lossWatch: Disposable | undefined;
+  readonly #adoptions = new Set<Promise<ManagedLease>>();
+  #closing: Promise<CloseReport> | undefined;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+    this.#queues = new NameQueues(settings);
+    const refuseIfClosed = (name: string | undefined): void => {
+      if (this.#closing !== undefined) throw closedError(name);
+    };
+    this.#requests = new LockRequests(this.#queues, refuseIfClosed);
+    this.#administration = new Administration(this.#queues, refuseIfClosed);
+    requestSetsDirectly(this, ORIGINAL_ACQUIRE, () => this.#requests);
+    provideListing(this, (prefix, options) =>
+      this.#administration.list({
+        prefix,
+        ...(options?.includeUnnamed && { includeUnnamed: true }),
+      }),
+    );
+    this.#lossWatch = settings.provider.onLoss?.(({ name, holderId, why }) => {
+      const holding = this.#queues.find(name)?.held.withHolderId(holderId);
+      if (holding !== undefined) this.#queues.renewer.lose(holding, why);
+    });
+  }
+
+  get capabilities(): Capabilities {
+    return capabilitiesOf(this.#settings);
+  }
+
+  acquire(name: string, options: AcquireOptions = NO_OPTIONS): Promise<ManagedLease> {
+    try {
+      return this.#requests.acquire(name, options, false) as Promise<ManagedLease>;
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  tryAcquire(
+    name: string,
+    options: TryAcquireOptions = NO_OPTIONS,
+  ): Promise<ManagedLease | undefined> {
+    try {
+      return this.#requests.acquire(name, options, true);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  async using<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options: UsingOptions = NO_OPTIONS,
+  ): Promise<Result> {
+    checkFunction(work, "work");
+    if ("reentrant" in options || isContextTracked()) {
+      return await this.#usingInContext(name, work, options);
+    }
+    // Fast path for programs that never use reentrancy: like `#usingInContext`, but without async context tracking.
+    const lease = await this.acquire(name, options);
+    // Instrumentation may have replaced `acquire` with a function that wraps the lease.
+    if (!(lease instanceof HeldLease)) return await runAndRelease(lease, () => work(lease), false);
+    if (lease.loss !== undefined) throw lostDuringCallback(lease.loss, lease);
+    lease.beginCallback(false);
+    let result: Result;
+    let loss: LockError | undefined;
+    try {
+      result = await work(lease);
+    } finally {
+      loss = lease.loss;
+      lease.endCallback();
+      await lease.release();
+    }
+    if (loss !== undefined) throw lostDuringCallback(loss, lease, result);
+    return result;
+  }
+
+  async #usingInContext<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    { reentrant = false, ...rest }: UsingOptions,
+  ): Promise<Result> {
+    checkBoolean(reentrant, "reentrant");
+    const options = withContext(rest, { isReentrant: reentrant });
+    const outer = reentrant ? outerLease(this.#settings, name) : undefined;
+    // A nested callback starts synchronously, like a direct function call.
+    const lease = outer
+      ? (this.#requests.reenter(outer, options) as NestedLease)
+      : await this.acquire(name, options);
+    return await runAndRelease(lease, () => work(outer ?? lease), reentrant);
+  }
+
+  tryUsing<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options?: TryUsingOptions,
+  ): Promise<TryUsingResult<Result>> {
+    return tryUsing(this, name, work as Work<Lease, Result>, options);
+  }
+
+  acquireAll(names: readonly string[], options?: AcquireOptions): Promise<ManagedLeaseSet> {
+    return acquireAll(this, names, options) as Promise<ManagedLeaseSet>;
+  }
+
+  usingAll<Result>(
+    names: readonly string[],
+    work: Work<ManagedLeaseSet, Result>,
+    options?: UsingOptions,
+  ): Promise<Result> {
+    return usingAll(this, names, work as Work<LeaseSet, Result>, options);
+  }
+
+  once<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options: OnceOptions,
+  ): Promise<OnceResult<Result>> {
+    return once(this, name, work as Work<Lease, Result>, options);
+  }
+
+  lead<Result>(
+    name: string,
+    work: Work<ManagedLease, Result>,
+    options?: UsingOptions,
+  ): Promise<Result> {
+    return lead(this, name, work as Work<Lease, Result>, options);
+  }
+
+  list(options?: ListOptions): AsyncIterable<ListedLock> {
+    return listLocks(this, options);
+  }
+
+  doctor(): Promise<readonly Finding[]> {
+    return this.#administration.doctor();
+  }
+
+  whenIdle(options: IdleOptions = {}): Promise<boolean> {
+    return this.#settings.activity.whenIdle(options);
+  }
+
+  inspect(name: string): Promise<LockState> {
+    return this.#administration.inspect(name);
+  }
+
+  breakLock(name: string, target: BreakOptions): Promise<boolean> {
+    return this.#administration.breakLock(name, target);
+  }
+
+  ping(): Promise<void> {
+    return this.#administration.ping();
+  }
+
+  adopt(ticket: Ticket): Promise<ManagedLease> {
+    const adoption = this.#adopt(ticket);
+    this.#adoptions.add(adoption);
+    const forget = (): void => void this.#adoptions.delete(adoption);
+    adoption.then(forget, forget);
+    return adoption;
+  }
+
+  async #adopt(input: Ticket): Promise<ManagedLease> {
+    const { ticket, minHoldMs } = readTicket(input, this.#settings);
+    this.#requests.admit(ticket.name);
+    const { capabilities, name: provider } = this.#settings.provider;
+    if (!capabilities.transferable) {
+      throw new LockError(
+        "UNSUPPORTED",
+        `provider ${provider} cannot transfer locks between processes`,
+        {
+          lockName: ticket.name,
+        },
+      );
+    }
+    const holding = await callProvider(this.#settings, () => this.#queues.acquirer.adopt(ticket));
+    if (this.#closing !== undefined) {
+      await this.#queues.acquirer.discard(holding);
+      throw closedError(ticket.name);
+    }
+    const queue = this.#queues.find(ticket.name) ?? this.#queues.open(ticket.name);
+    return queue.held.adopt(holding, ticket.localIndex + 1, minHoldMs);
+  }
+
+  async close(options: CloseOptions = {}): Promise<CloseReport> {
+    const closeSettings = resolveCloseOptions(options);
+    if (this.#closing !== undefined) return this.#closing;
+    // Assigned before any signal aborts, because abort listeners may call this instance.
+    let finish: (report: CloseReport) => void = () => undefined;
+    this.#closing = new Promise((resolve) => {
+      finish = resolve;
+    });
+    const pending = { adoptions: this.#adoptions, lossWatch: this.#lossWatch };
+    finish(await shutDown(this.#queues, closeSettings, pending));
+    return this.#closing;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+}
+
+const ORIGINAL_ACQUIRE = ProviderLocks.prototype.acquire;
+
+/** Creates a {@link LockManager} whose leases always have a fencing token. See the general overload. */
+export function createLocks<Provider extends LockProvider>(
+  options: LocksOptions<Provider> & { readonly requireFencing: true },
+): LockManager<bigint>;
+/**
+ * Creates a {@link LockManager} on a provider. Connections open on first use.
+ *
+ * @example
+ * ```ts
+ * const locks = createLocks({ provider: redis({ client }), waitMs: 5_000 });
+ * await locks.using("orders/42", ({ fencingToken }) => charge(fencingToken));
+ * ```
+ * @throws {TypeError | RangeError} If an option is invalid.
+ * @throws {LockError} `UNSUPPORTED` if `requireFencing` is set and the provider has no fencing tokens.
+ */
+export function createLocks<Provider extends LockProvider>(
+  options: LocksOptions<Provider>,
+): LockManager<TokenOf<Provider>>;
+/** No call selects this overload. `ReturnType` and mocking libraries do, so a mock needs to implement only `Locks`. */
+export function createLocks<Provider extends LockProvider>(
+  options: LocksOptions<Provider>,
+): Locks<TokenOf<Provider>>;
+export function createLocks(options: LocksOptions): LockManager {
+  return new ProviderLocks(resolveLocksOptions(options));
+}

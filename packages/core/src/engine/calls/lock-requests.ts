@@ -1,0 +1,202 @@
+import type { ManagedLease } from "../../api/lease.ts";
+import { LockError, type Outcome } from "../../api/lock-error.ts";
+import type { AcquireOptions } from "../../api/locks-options.ts";
+import { checkName } from "../../support/validation.ts";
+import { eventLoopTurn } from "../../time/event-loop.ts";
+import { isContextTracked } from "../lease/context.ts";
+import { CallSiteSampler } from "../lease/forgotten-leases.ts";
+import type { HeldLease } from "../lease/held-lease.ts";
+import type { NestedLease } from "../lease/nested-lease.ts";
+import { receiveContext } from "../options/call-context.ts";
+import { type AcquireSettings, resolveAcquireOptions, type Settings } from "../options/settings.ts";
+import { checkSharing } from "../options/share-options.ts";
+import type { NameQueue } from "../waiting/name-queue.ts";
+import type { NameQueues } from "../waiting/name-queues.ts";
+import { outerLease, reenter, warnOfSelfWait } from "../waiting/reentrancy.ts";
+import {
+  attemptAhead,
+  isFulfilled,
+  maySpeculate,
+  type NameRequest,
+} from "../waiting/speculation.ts";
+import type { WaiterKind } from "../waiting/waiter.ts";
+import { traceCall } from "./call-trace.ts";
+import { closedError } from "./shutdown.ts";
+
+/** The result of every `tryAcquire` that is refused without a request. */
+const NOT_ACQUIRED: Promise<undefined> = Promise.resolve(undefined);
+const GRANTED: Promise<boolean> = Promise.resolve(true);
+
+interface Call {
+  readonly kind: WaiterKind;
+  readonly isReentrant: boolean;
+  readonly isForSet: boolean;
+}
+
+/** Validates the acquiring calls of one `Locks`, and turns each into a waiter or a nested lease. */
+export class LockRequests {
+  readonly #settings: Settings;
+  readonly #queues: NameQueues;
+  readonly #refuseIfClosed: (name: string) => void;
+  readonly #callSites = new CallSiteSampler();
+
+  constructor(queues: NameQueues, refuseIfClosed: (name: string) => void) {
+    this.#settings = queues.settings;
+    this.#queues = queues;
+    this.#refuseIfClosed = refuseIfClosed;
+  }
+
+  /** Throws synchronously if the call is invalid or exceeds a limit. */
+  acquire(
+    name: string,
+    options: AcquireOptions,
+    isTry: boolean,
+  ): Promise<ManagedLease | undefined> {
+    const isReentrant = receiveContext(options, this.#settings)?.isReentrant === true;
+    const outer = isReentrant ? outerLease(this.#settings, name) : undefined;
+    if (outer !== undefined) return Promise.resolve(this.reenter(outer, options));
+    const settings = resolveAcquireOptions(this.#settings, options);
+    const kind = isTry ? "try" : waitKindOf(settings);
+    const call = { kind, isReentrant, isForSet: false } as const;
+    if (settings.minHoldMs === undefined) return this.#traced(name, settings, call);
+    return this.#traced(name, { ...settings, defersMinHold: true }, call).then(holdOnReceipt);
+  }
+
+  /**
+   * Requests the first name as `acquire` does, and makes single attempts for the following names. Stops after a request
+   * that may wait for a holder, because no later name may be held during that wait.
+   */
+  acquireTogether(names: readonly string[], options: AcquireOptions): NameRequest[] {
+    const isReentrant = receiveContext(options, this.#settings)?.isReentrant === true;
+    const settings = { ...resolveAcquireOptions(this.#settings, options), defersMinHold: true };
+    const requests: NameRequest[] = [];
+    for (const name of names) {
+      let request: NameRequest;
+      try {
+        const outer = isReentrant ? outerLease(this.#settings, name) : undefined;
+        request = outer
+          ? {
+              name,
+              lease: Promise.resolve(this.reenter(outer, options) as NestedLease),
+              isGranted: GRANTED,
+            }
+          : this.#requestForSet(name, settings, { isReentrant, isAhead: requests.length > 0 });
+      } catch (error) {
+        request = { name, lease: Promise.reject(error) };
+      }
+      requests.push(request);
+      if (request.isGranted === undefined) break;
+    }
+    return requests;
+  }
+
+  /** `isAhead` is true if earlier names of the set are not held yet. */
+  #requestForSet(
+    name: string,
+    settings: AcquireSettings,
+    { isReentrant, isAhead }: { readonly isReentrant: boolean; readonly isAhead: boolean },
+  ): NameRequest {
+    const send = (kind: WaiterKind) =>
+      this.#traced(name, settings, { kind, isReentrant, isForSet: true });
+    if (isAhead && maySpeculate(settings)) {
+      const lease = attemptAhead(name, () => send("timed-try"));
+      return { name, lease, isGranted: isFulfilled(lease) };
+    }
+    const lease = send(waitKindOf(settings)) as Promise<ManagedLease>;
+    if (!maySpeculate(settings)) return { name, lease };
+    return { name, lease, isGranted: this.#queues.find(name)?.watchAttempt() };
+  }
+
+  #traced(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
+    const trace = traceCall(this.#settings, settings.share);
+    if (trace === undefined) return this.#request(name, settings, call);
+    return trace.observe(name, () => this.#request(name, { ...settings, trace }, call));
+  }
+
+  #request(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
+    const { kind, isReentrant } = call;
+    const queue = this.admit(name);
+    throwIfAborted(name, settings);
+    const { share } = settings;
+    if (share !== undefined) checkSharing(this.#settings.provider, name, share);
+    if (kind !== "wait") {
+      if (queue?.wouldWait(share)) return this.#refuseLocally(name, kind);
+    } else if (queue !== undefined && (isReentrant || isContextTracked())) {
+      warnOfSelfWait(queue, share, isReentrant);
+    }
+    return this.#join(queue ?? this.#queues.open(name), settings, call);
+  }
+
+  /** A nested call bypasses the queue and the limits, and is allowed while `close()` drains. */
+  reenter(outer: HeldLease, options: AcquireOptions): NestedLease | undefined {
+    const { name } = outer;
+    const settings = resolveAcquireOptions(this.#settings, options);
+    const trace = traceCall(this.#settings, settings.share);
+    try {
+      if (outer.loss?.code === "PROVIDER_CLOSED") throw closedError(name);
+      throwIfAborted(name, settings);
+      const nested = reenter(outer, settings, options.minHoldMs);
+      trace?.publishOutcome(name, { result: nested === undefined ? "held" : "reentered" });
+      return nested;
+    } catch (error) {
+      trace?.publishFailure(name, error);
+      throw error;
+    }
+  }
+
+  /** Returns the queue of the name, if it has one. Such a name has already been validated. */
+  admit(name: string): NameQueue | undefined {
+    const queue = this.#queues.find(name);
+    if (queue === undefined) checkName(name);
+    this.#refuseIfClosed(name);
+    const error = this.#queues.limitError(name, queue);
+    if (error !== undefined) throw error;
+    return queue;
+  }
+
+  #refuseLocally(lockName: string, kind: WaiterKind): Promise<undefined> {
+    const turn = eventLoopTurn(this.#settings.clock);
+    if (kind !== "no-wait") return turn?.then(() => undefined) ?? NOT_ACQUIRED;
+    const message = `lock ${JSON.stringify(lockName)} was not acquired within 0 ms: another caller in this process holds it or is waiting for it`;
+    const error = new LockError("WAIT_TIMEOUT", message, { lockName });
+    return turn?.then(() => Promise.reject(error)) ?? Promise.reject(error);
+  }
+
+  #join(
+    queue: NameQueue,
+    settings: AcquireSettings,
+    { kind, isForSet }: Call,
+  ): Promise<ManagedLease | undefined> {
+    const entry = isForSet ? this.acquireTogether : this.acquire;
+    const callSite = this.#callSites.sample(this.#settings.elapsed.nowMs(), entry);
+    const pending = queue.join(kind, settings, callSite);
+    const { signal } = settings;
+    if (signal === undefined) return pending;
+    // If the signal aborts after the grant but before the caller receives the lease, release the lock and reject.
+    return pending.then((lease) => {
+      if (!signal.aborted) return lease;
+      lease?.cancelMinHold();
+      void lease?.release();
+      throw abortedError(queue.name, signal, "unknown");
+    });
+  }
+}
+
+/** Starts the minimum hold in the microtask just before the caller resumes, so that `close()` cannot come between them. */
+function holdOnReceipt(lease: ManagedLease | undefined): ManagedLease | undefined {
+  if (lease !== undefined) void Promise.resolve().then(() => (lease as HeldLease).startMinHold());
+  return lease;
+}
+
+function waitKindOf({ waitMs }: AcquireSettings): WaiterKind {
+  return waitMs === 0 ? "no-wait" : "wait";
+}
+
+function throwIfAborted(lockName: string, { signal }: AcquireSettings): void {
+  if (signal?.aborted) throw abortedError(lockName, signal, "not-applied");
+}
+
+function abortedError(lockName: string, signal: AbortSignal, outcome: Outcome): LockError {
+  const message = `lock ${JSON.stringify(lockName)} was not acquired: the signal was aborted`;
+  return new LockError("ABORTED", message, { lockName, outcome, cause: signal.reason });
+}

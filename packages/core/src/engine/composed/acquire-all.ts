@@ -1,0 +1,110 @@
+import type { Lease } from "../../api/lease.ts";
+import type { Locks } from "../../api/locks.ts";
+import type { AcquireOptions, UsingOptions } from "../../api/locks-options.ts";
+import { checkBoolean, checkFunction, checkName } from "../../support/validation.ts";
+import { unwrap } from "../lease/unwrap.ts";
+import { SetSignal } from "./combined-signal.ts";
+import { leasesToCheck, runLocked } from "./run-locked.ts";
+import { SetAcquisition } from "./set-acquisition.ts";
+
+/** Leases on several names that are held and released together. */
+export interface LeaseSet<Token extends bigint | undefined = bigint | undefined>
+  extends AsyncDisposable {
+  /** The leases, in the order in which the names were given. */
+  readonly leases: readonly Lease<Token>[];
+  /** Aborts when any of the leases is lost. */
+  readonly signal: AbortSignal;
+  /** Throws `LEASE_LOST` unless all leases are valid now. */
+  assertValid(): void;
+  /** Releases all leases. Never rejects. */
+  release(): Promise<void>;
+}
+
+/**
+ * `locks.acquireAll` as a function, for a wrapper or mock that implements only `Locks`. Through a wrapper, the names
+ * are acquired one by one.
+ *
+ * @example
+ * ```ts
+ * await using accounts = await acquireAll(wrapper, ["account/7", "account/12"]);
+ * ```
+ * @throws As `locks.acquireAll` does.
+ */
+export async function acquireAll<Token extends bigint | undefined>(
+  locks: Pick<Locks<Token>, "acquire">,
+  names: readonly string[],
+  options: AcquireOptions = {},
+): Promise<LeaseSet<Token>> {
+  return deliver(await acquireSet<Token>(new SetAcquisition(locks, options, false), names));
+}
+
+/**
+ * `locks.usingAll` as a function, for a wrapper or mock that implements only `Locks`. Through a wrapper, the names
+ * are acquired one by one.
+ *
+ * @example
+ * ```ts
+ * await usingAll(wrapper, ["account/7", "account/12"], ({ signal }) => transfer(7, 12, signal));
+ * ```
+ * @throws As `locks.usingAll` does.
+ */
+export async function usingAll<Token extends bigint | undefined, Result>(
+  locks: Pick<Locks<Token>, "acquire">,
+  names: readonly string[],
+  work: (set: LeaseSet<Token>) => Result | PromiseLike<Result>,
+  options: UsingOptions = {},
+): Promise<Result> {
+  const { reentrant = false, ...rest } = options;
+  checkFunction(work, "work");
+  checkBoolean(reentrant, "reentrant");
+  const set = await acquireSet<Token>(new SetAcquisition(locks, rest, reentrant), names);
+  try {
+    return await runLocked([...new Set(set.leases)], () => work(deliver(set)), reentrant);
+  } finally {
+    await set.release();
+  }
+}
+
+async function acquireSet<Token extends bigint | undefined>(
+  acquisition: SetAcquisition,
+  names: readonly string[],
+): Promise<LeaseSet<Token>> {
+  checkNames(names);
+  const held = await acquisition.run(names);
+  const assertValid = (): void => {
+    for (const lease of leasesToCheck(held.values())) lease.assertValid();
+  };
+  let combined: SetSignal | undefined;
+  let isReleased = false;
+  const release = async (): Promise<void> => {
+    isReleased = true;
+    combined?.onRelease();
+    await Promise.all([...held.values()].map((lease) => lease.release()));
+  };
+  return {
+    leases: names.map((name) => held.get(name) as Lease<Token>),
+    get signal() {
+      if (combined === undefined) {
+        combined = new SetSignal([...held.values()]);
+        if (isReleased) combined.onRelease();
+      }
+      return combined.signal;
+    },
+    assertValid,
+    release,
+    [Symbol.asyncDispose]: release,
+  };
+}
+
+/** Starts the minimum holds, which apply only once the caller receives the whole set. */
+function deliver<Held extends LeaseSet>(set: Held): Held {
+  for (const lease of set.leases) unwrap(lease)?.startMinHold();
+  return set;
+}
+
+function checkNames(names: readonly string[]): void {
+  if (!Array.isArray(names) || names.length === 0) {
+    throw new TypeError("names must be an array with at least one lock name");
+  }
+  for (const name of names) checkName(name);
+}

@@ -1,0 +1,109 @@
+import type { Lease } from "../../api/lease.ts";
+import { LockError } from "../../api/lock-error.ts";
+import type { Locks } from "../../api/locks.ts";
+import type { AcquireOptions, UsingOptions } from "../../api/locks-options.ts";
+import { systemRandom } from "../../support/random.ts";
+import { checkBoolean, checkFunction, checkSignal } from "../../support/validation.ts";
+import { Backoff } from "../../time/backoff.ts";
+import { systemClock } from "../../time/clock.ts";
+import { sleep } from "../../time/waits.ts";
+import { type CallContext, withContext } from "../options/call-context.ts";
+import { CombinedSignal } from "./combined-signal.ts";
+import { lossOf, runLocked } from "./run-locked.ts";
+
+const RETRY_MS_MIN = 50;
+/** Also bounds how late an abort or `close()` is noticed during an outage. */
+const RETRY_MS_MAX = 250;
+/** Outages and overload. */
+const RETRIED_CODES: readonly string[] = ["BACKEND_UNAVAILABLE", "NO_QUORUM", "LIMIT_EXCEEDED"];
+
+/**
+ * `locks.lead` as a function, for a wrapper or mock that implements only `Locks`.
+ *
+ * @example
+ * ```ts
+ * await lead(wrapper, "scheduler", ({ signal }) => dispatchJobsUntil(signal));
+ * ```
+ * @throws As `locks.lead` does.
+ */
+export async function lead<Token extends bigint | undefined, Result>(
+  locks: Locks<Token>,
+  name: string,
+  work: (lease: Lease<Token>) => Result | PromiseLike<Result>,
+  options: UsingOptions = {},
+): Promise<Result> {
+  const { reentrant = false, waitMs = Number.POSITIVE_INFINITY, ...rest } = options;
+  const { signal } = rest;
+  checkFunction(work, "work");
+  checkBoolean(reentrant, "reentrant");
+  if (signal !== undefined) checkSignal(signal, "signal");
+  const context: CallContext = { isReentrant: reentrant };
+  const acquireOptions: AcquireOptions = withContext({ ...rest, waitMs }, context);
+  for (;;) {
+    const lease = await retryThroughOutages(() => locks.acquire(name, acquireOptions), context);
+    let returned: { readonly value: Result } | undefined;
+    const term = async (): Promise<Result> => {
+      returned = { value: await runWithSignal(lease, signal, work) };
+      return returned.value;
+    };
+    try {
+      return await runLocked([lease], term, reentrant);
+    } catch (error) {
+      if (signal?.aborted && returned !== undefined) return returned.value;
+      if (signal?.aborted || lossOf(lease) === undefined) throw error;
+    } finally {
+      await lease.release();
+    }
+  }
+}
+
+async function retryThroughOutages<Value>(
+  acquire: () => Promise<Value>,
+  context: CallContext,
+): Promise<Value> {
+  let backoff: Backoff | undefined;
+  for (;;) {
+    try {
+      return await acquire();
+    } catch (error) {
+      const code = LockError.is(error) ? error.code : undefined;
+      if (code === undefined || !RETRIED_CODES.includes(code)) throw error;
+    }
+    const {
+      clock = systemClock,
+      random = systemRandom,
+      activity,
+    } = context.receiver?.settings ?? {};
+    backoff ??= new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
+    const delayMs = backoff.nextMs();
+    activity?.begin();
+    await sleep(clock, delayMs);
+    activity?.end();
+  }
+}
+
+/** Runs `work` with a lease whose signal also aborts with `other`. */
+async function runWithSignal<Held extends Lease, Result>(
+  lease: Held,
+  other: AbortSignal | undefined,
+  work: (lease: Held) => Result | PromiseLike<Result>,
+): Promise<Result> {
+  if (other === undefined) return await work(lease);
+  const combined = new CombinedSignal([lease.signal, other]);
+  try {
+    return await work(withSignal(lease, combined.signal));
+  } finally {
+    combined.unsubscribe();
+  }
+}
+
+/** Returns a view of the lease with another signal. */
+function withSignal<Held extends Lease>(lease: Held, signal: AbortSignal): Held {
+  return new Proxy(lease, {
+    get(target, key) {
+      if (key === "signal") return signal;
+      const value: unknown = Reflect.get(target, key, target);
+      return typeof value === "function" ? value.bind(target) : value;
+    },
+  });
+}

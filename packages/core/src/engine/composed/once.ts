@@ -1,0 +1,56 @@
+import type { Lease } from "../../api/lease.ts";
+import type { Locks } from "../../api/locks.ts";
+import type { TryAcquireOptions, UsingOptions } from "../../api/locks-options.ts";
+import { checkBoolean, checkFunction } from "../../support/validation.ts";
+import { unwrap } from "../lease/unwrap.ts";
+import { withContext } from "../options/call-context.ts";
+import { checkHoldMs } from "../options/settings.ts";
+import { runLocked } from "./run-locked.ts";
+import type { TryUsingResult } from "./try-using.ts";
+
+/** Options for `once`. */
+export interface OnceOptions
+  extends Omit<TryAcquireOptions, "minHoldMs">,
+    Pick<UsingOptions, "reentrant"> {
+  /**
+   * Minimum time between the starts of two successful runs, in milliseconds. Required. Set it below the period of the
+   * schedule by more than the clock skew between hosts: for example, 50,000 for a job that runs every minute.
+   */
+  readonly everyMs: number;
+}
+
+/** Whether this call ran the job, and the job's result if it did. */
+export type OnceResult<Result> = TryUsingResult<Result>;
+
+/**
+ * `locks.once` as a function, for a wrapper or mock that implements only `Locks`.
+ *
+ * @example
+ * ```ts
+ * const { ran } = await once(wrapper, "report", sendReport, { everyMs: 50_000 });
+ * ```
+ * @throws As `locks.once` does.
+ */
+export async function once<Token extends bigint | undefined, Result>(
+  locks: Locks<Token>,
+  name: string,
+  work: (lease: Lease<Token>) => Result | PromiseLike<Result>,
+  { everyMs, reentrant = false, ...options }: OnceOptions,
+): Promise<OnceResult<Result>> {
+  checkFunction(work, "work");
+  checkBoolean(reentrant, "reentrant");
+  checkHoldMs(everyMs, "everyMs", locks.capabilities);
+  const context = { isReentrant: reentrant, isScheduledJob: true };
+  const jobOptions = withContext({ ...options, minHoldMs: everyMs }, context);
+  const lease = await locks.tryAcquire(name, jobOptions);
+  if (lease === undefined) return { ran: false };
+  try {
+    const value = await runLocked([lease], () => work(lease), reentrant);
+    return { ran: true, value };
+  } catch (error) {
+    unwrap(lease)?.cancelMinHold();
+    throw error;
+  } finally {
+    await lease.release();
+  }
+}

@@ -1,0 +1,101 @@
+import type { Lease } from "../../api/lease.ts";
+import { LockError } from "../../api/lock-error.ts";
+import { type Frame, runInContext } from "../lease/context.ts";
+import { HeldLease } from "../lease/held-lease.ts";
+import { NestedLease } from "../lease/nested-lease.ts";
+import { type CoreLease, unwrap } from "../lease/unwrap.ts";
+import type { Settings } from "../options/settings.ts";
+
+/**
+ * Runs a callback under leases that the caller releases afterwards. `close()` keeps the locks while the callback runs.
+ * Rejects with `LEASE_LOST` if a lease was lost before the callback settled.
+ */
+export async function runLocked<Result>(
+  leases: readonly Lease[],
+  work: () => Result | PromiseLike<Result>,
+  isReentrant: boolean,
+): Promise<Result> {
+  throwIfLost(leases);
+  const frames = leases
+    .flatMap((lease) => unwrap(lease) ?? [])
+    .map((lease) => beginFrame(lease, isReentrant));
+  try {
+    const result = await runInContext(frames, work);
+    throwIfLost(leases, result);
+    return result;
+  } finally {
+    for (const frame of frames) {
+      frame.isRunning = false;
+      if (frame.kind !== "nested") frame.lease.endCallback();
+    }
+  }
+}
+
+/** Like {@link runLocked} for one lease, which is then released. */
+export async function runAndRelease<Result>(
+  lease: Lease,
+  work: () => Result | PromiseLike<Result>,
+  isReentrant: boolean,
+): Promise<Result> {
+  try {
+    return await runLocked([lease], work, isReentrant);
+  } catch (error) {
+    // Ends an expired lease now, so that the release does not wait for the backend.
+    lossOf(lease);
+    throw error;
+  } finally {
+    await lease.release();
+  }
+}
+
+function beginFrame(lease: CoreLease, isReentrant: boolean): Frame {
+  if (lease instanceof NestedLease) return { lease: lease.outer, kind: "nested", isRunning: true };
+  lease.beginCallback(isReentrant);
+  return { lease, kind: isReentrant ? "reentrant" : "plain", isRunning: true };
+}
+
+function throwIfLost(leases: readonly Lease[], result?: unknown): void {
+  for (const lease of leasesToCheck(leases)) {
+    const loss = lossOf(lease);
+    if (loss !== undefined) throw lostDuringCallback(loss, lease, result);
+  }
+}
+
+/**
+ * Yields the leases on which the caller must call `assertValid()`. That call reads the system uptime, and one reading
+ * serves all leases of a `Locks`, so their later leases are skipped while they are valid.
+ */
+export function* leasesToCheck(leases: Iterable<Lease>): Generator<Lease> {
+  let checked: Settings | undefined;
+  for (const lease of leases) {
+    if (lease instanceof HeldLease) {
+      if (lease.settings === checked && lease.validForMs > 0) continue;
+      checked = lease.settings;
+    }
+    yield lease;
+  }
+}
+
+/** Why the lease was lost. Undefined if it is valid, or if its holder released or detached it. */
+export function lossOf(lease: Lease): LockError | undefined {
+  try {
+    lease.assertValid();
+    return undefined;
+  } catch (error) {
+    const { why, cause } = error as LockError;
+    if (why === "released" || why === "detached") return undefined;
+    return LockError.is(cause) && cause.why === why ? cause : (error as LockError);
+  }
+}
+
+/** `result` is the value that the callback returned. */
+export function lostDuringCallback(
+  loss: LockError,
+  { name: lockName, ttlMs }: Pick<Lease, "name" | "ttlMs">,
+  result?: unknown,
+): LockError {
+  const why = loss.why ?? "ended";
+  const advice = why === "expired" ? `; it was not renewed within its TTL of ${ttlMs} ms` : "";
+  const message = `lock ${JSON.stringify(lockName)} was lost before the callback finished: ${why}${advice}`;
+  return new LockError("LEASE_LOST", message, { lockName, why, cause: loss, result });
+}

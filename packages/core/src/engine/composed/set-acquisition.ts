@@ -1,0 +1,135 @@
+import type { Lease } from "../../api/lease.ts";
+import { LockError } from "../../api/lock-error.ts";
+import type { Locks } from "../../api/locks.ts";
+import type { AcquireOptions } from "../../api/locks-options.ts";
+import { systemClock } from "../../time/clock.ts";
+import { unwrap } from "../lease/unwrap.ts";
+import { type CallContext, withContext } from "../options/call-context.ts";
+import type { NameRequest } from "../waiting/speculation.ts";
+import { leasesToCheck } from "./run-locked.ts";
+import { requestNames } from "./set-requests.ts";
+
+/** Maximum number of concurrent requests, so that a large set does not cause timeouts on a backend without batching. */
+const BATCH_SIZE_MAX = 64;
+
+/** A {@link NameRequest} whose promises never reject. */
+interface Request extends Omit<NameRequest, "lease"> {
+  readonly result: Promise<{ readonly lease: Lease } | { readonly error: unknown }>;
+}
+
+/**
+ * Acquires the names of one set in sorted order.
+ *
+ * While the first attempt for a name is in flight, the following names are attempted too, so free names cost one round
+ * trip. After a conflict, all locks beyond the conflicting name are released and the remaining names are acquired one by
+ * one. A set never keeps a later name while it waits for an earlier name, which rules out deadlocks, and it backs off
+ * at most once, which rules out livelocks.
+ */
+export class SetAcquisition {
+  readonly #locks: Pick<Locks, "acquire">;
+  readonly #options: AcquireOptions;
+  readonly #context: CallContext;
+  readonly #held = new Map<string, Lease>();
+  readonly #systemStartMs = systemClock.monotonicMs();
+  #hadConflict = false;
+
+  constructor(locks: Pick<Locks, "acquire">, options: AcquireOptions, isReentrant: boolean) {
+    this.#locks = locks;
+    this.#options = options;
+    this.#context = { isReentrant };
+  }
+
+  /** Returns a valid lease for every name, or releases all leases and throws. */
+  async run(names: readonly string[]): Promise<ReadonlyMap<string, Lease>> {
+    const held = this.#held;
+    // The default sort compares code units, so the order does not depend on the locale.
+    const sorted = [...new Set(names)].sort();
+    try {
+      while (held.size < sorted.length) {
+        const size = this.#hadConflict ? 1 : BATCH_SIZE_MAX;
+        await this.#acquireBatch(sorted.slice(held.size, held.size + size));
+      }
+      for (const lease of leasesToCheck(held.values())) lease.assertValid();
+      return held;
+    } catch (error) {
+      await Promise.all([...held.values()].map((lease) => lease.release()));
+      throw error;
+    }
+  }
+
+  /** Acquires the first name, and the following names up to the first conflict. */
+  async #acquireBatch(names: readonly string[]): Promise<void> {
+    const requests = this.#sendBatch(names);
+    // The first request is an ordinary acquire, which keeps its position in the queue after a refusal.
+    const keptCount = requests.length === 1 ? 1 : Math.max(1, await countInOrder(requests));
+    const [conflict] = await Promise.all(requests.slice(keptCount).map(undo));
+    await this.#keep(requests.slice(0, keptCount));
+    if (conflict === undefined) return;
+    this.#hadConflict = true;
+    if ("error" in conflict && this.#isFinal(conflict.error)) throw conflict.error;
+  }
+
+  /** Whether the error of an attempt ends the call. An abort after the attempt is reported by the next acquire. */
+  #isFinal(error: unknown): boolean {
+    if (this.#options.signal?.aborted) return LockError.is(error) && error.code === "ABORTED";
+    return this.#remainingOptions().waitMs === 0;
+  }
+
+  #sendBatch(names: readonly string[]): readonly Request[] {
+    // The first request receives the caller's options unchanged, so that it validates them.
+    const options = this.#held.size === 0 ? this.#options : this.#remainingOptions();
+    const requests = requestNames(this.#locks, names, withContext(options, this.#context));
+    return requests.map(({ name, lease, isGranted }) => ({
+      name,
+      result: resultOf(lease),
+      isGranted,
+    }));
+  }
+
+  /** Records all leases before it throws the first error, so that none is left unreleased. */
+  async #keep(requests: readonly Request[]): Promise<void> {
+    const errors: unknown[] = [];
+    const record = async (request: Request): Promise<void> => {
+      const result = await request.result;
+      if ("lease" in result) this.#held.set(request.name, result.lease);
+      else errors.push(result.error);
+    };
+    await Promise.all(requests.map(record));
+    if (errors.length > 0) throw errors[0];
+  }
+
+  /** Uses the clock and the default `waitMs` of the `Locks` if they are known, and otherwise the system clock. */
+  #remainingOptions(): AcquireOptions {
+    const options = this.#options;
+    const { settings, startedAtMs = this.#systemStartMs } = this.#context.receiver ?? {};
+    const waitMs = options.waitMs ?? settings?.defaults.waitMs;
+    if (waitMs === undefined) return options;
+    const waitedMs = (settings?.clock ?? systemClock).monotonicMs() - startedAtMs;
+    return { ...options, waitMs: Math.max(0, Math.ceil(waitMs - waitedMs)) };
+  }
+}
+
+async function resultOf(promise: Promise<Lease>): Request["result"] {
+  try {
+    const lease = await promise;
+    // A lease from a wrapper or a nested call has started its minimum hold, but the caller has no set yet.
+    unwrap(lease)?.cancelMinHold();
+    return { lease };
+  } catch (error) {
+    return { error };
+  }
+}
+
+/** Returns the number of requests before the first attempt that was refused or failed. */
+async function countInOrder(requests: readonly Request[]): Promise<number> {
+  for (const [index, { isGranted }] of requests.entries()) {
+    if ((await isGranted) === false) return index;
+  }
+  return requests.length;
+}
+
+async function undo(request: Request): Request["result"] {
+  const result = await request.result;
+  if ("lease" in result) await result.lease.release();
+  return result;
+}

@@ -1,0 +1,32 @@
+import type { Lease } from "../../api/lease.ts";
+import { checkFunction } from "../../support/validation.ts";
+import { NestedLease } from "../lease/nested-lease.ts";
+import { unwrap } from "../lease/unwrap.ts";
+import { runLocked } from "./run-locked.ts";
+
+/**
+ * Runs `work` under a lease that the caller already holds, so that calls with `reentrant: true` inside it use that
+ * lease. `within` does not release the lease.
+ *
+ * @example
+ * ```ts
+ * await using lease = await locks.acquire("account/7");
+ * await within(lease, () => locks.using("account/7", debit, { reentrant: true }));
+ * ```
+ * @throws {LockError} `LEASE_LOST` if the lease is not valid, or is lost before `work` settles. Errors from `work` are
+ * rethrown.
+ */
+export async function within<Held extends Lease, Result>(
+  lease: Held,
+  work: (lease: Held) => Result | PromiseLike<Result>,
+): Promise<Result> {
+  checkFunction(work, "work");
+  lease.assertValid();
+  const inner = unwrap(lease);
+  const nested = inner && new NestedLease(inner instanceof NestedLease ? inner.outer : inner);
+  try {
+    return await runLocked([nested ?? lease], () => work(lease), true);
+  } finally {
+    await nested?.release();
+  }
+}

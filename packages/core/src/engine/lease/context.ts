@@ -1,0 +1,88 @@
+import type { AsyncLocalStorage } from "node:async_hooks";
+import type { Settings } from "../options/settings.ts";
+import type { HeldLease } from "./held-lease.ts";
+
+/** A callback that runs under a lease. */
+export interface Frame {
+  readonly lease: HeldLease;
+  /**
+   * A reentrant call may reuse the lease of a `reentrant` or `nested` frame. A `plain` frame is recorded only to detect
+   * a callback that waits for its own lock.
+   */
+  readonly kind: "plain" | "reentrant" | "nested";
+  /** False once the callback has settled. Timers and promises that it created keep its context. */
+  isRunning: boolean;
+}
+
+/** The frames of one callback, which start and settle together. A callback under a set has a frame for each name. */
+class Scope {
+  #frames: readonly Frame[];
+  /** Built on the first lookup in a set, so that a nested call does not scan the whole set. */
+  #byName: Map<string, Frame[]> | undefined;
+
+  constructor(frames: readonly Frame[]) {
+    this.#frames = frames;
+  }
+
+  named(name: string): readonly Frame[] {
+    if (this.#frames.length <= 1) return this.#frames.filter(({ lease }) => lease.name === name);
+    if (this.#byName === undefined) {
+      this.#byName = new Map();
+      for (const frame of this.#frames) {
+        const { name: key } = frame.lease;
+        this.#byName.set(key, [...(this.#byName.get(key) ?? []), frame]);
+      }
+    }
+    return this.#byName.get(name) ?? [];
+  }
+
+  /** The part of this scope that is still needed around `inner`. */
+  around(inner: Scope): Scope[] {
+    if (this.#frames[0]?.isRunning) return [this];
+    // These frames can never be used again, so later calls need not examine them.
+    this.#frames = this.#frames.filter(({ kind, lease }) => kind !== "plain" && !lease.isGivenUp);
+    this.#byName = undefined;
+    const kept = this.#frames.filter(
+      ({ lease }) => !inner.named(lease.name).some((frame) => frame.lease === lease),
+    );
+    return kept.length === 0 ? [] : [new Scope(kept)];
+  }
+}
+
+/** Innermost scope first. Created by the first reentrant call, because it slows down every `await` in the process. */
+let storage: AsyncLocalStorage<readonly Scope[]> | undefined;
+
+export function isContextTracked(): boolean {
+  return storage !== undefined;
+}
+
+/** Runs `work` with the frames added to its async context. */
+export function runInContext<Result>(frames: readonly Frame[], work: () => Result): Result {
+  if (storage === undefined) {
+    if (frames.every(({ kind }) => kind === "plain")) return work();
+    storage = new (process.getBuiltinModule("node:async_hooks").AsyncLocalStorage)();
+  }
+  const inner = new Scope(frames);
+  const scopes = [inner];
+  // Without pruning, the context of a job that schedules its own next run would grow forever.
+  for (const scope of storage.getStore() ?? []) scopes.push(...scope.around(inner));
+  return storage.run(scopes, work);
+}
+
+/** The caller's frames for one name of one `Locks`, without leases that their holder has released. */
+export function framesOf(settings: Settings, name: string): readonly Frame[] {
+  return framesNamed(name).filter(({ lease }) => lease.settings === settings && !lease.isGivenUp);
+}
+
+/** The number of running nested calls on this lease that enclose the caller. */
+export function nestingDepth(lease: HeldLease): number {
+  const encloses = (frame: Frame): boolean =>
+    frame.lease === lease && frame.kind === "nested" && frame.isRunning;
+  return framesNamed(lease.name).filter(encloses).length;
+}
+
+function framesNamed(name: string): readonly Frame[] {
+  const frames: Frame[] = [];
+  for (const scope of storage?.getStore() ?? []) frames.push(...scope.named(name));
+  return frames;
+}

@@ -1,0 +1,82 @@
+import type { Lease } from "../../api/lease.ts";
+import { LockError } from "../../api/lock-error.ts";
+import { deadlineMs } from "../../time/deadline.ts";
+import { roundedTtlMs } from "../options/settings.ts";
+import type { HeldLease } from "./held-lease.ts";
+import { unwrap } from "./unwrap.ts";
+
+/** An extension can take two renewals: a provider may confirm the first with a keepalive that was sent before the call. */
+const RENEWAL_COUNT_MAX = 2;
+/** Absorbs floating-point error when deadlines are compared. */
+const TOLERANCE_MS = 1;
+
+/**
+ * `lease.extend(ttlMs)` as a function, for a lease inside a wrapper that implements only `Lease`.
+ *
+ * @example
+ * ```ts
+ * await extend(wrappedLease, 60_000);
+ * ```
+ * @throws As `lease.extend` does, and `UNSUPPORTED` if Holdfast did not create the lease.
+ */
+export async function extend(lease: Lease, ttlMs: number): Promise<number> {
+  const held = extensible(lease);
+  const { holding, settings } = held;
+  const wantedMs = roundedTtlMs(settings, ttlMs);
+  const validity = { validMs: wantedMs, ttlMs: wantedMs };
+  const untilMs = deadlineMs(settings.elapsed.nowMs(), validity, settings.allowance);
+  held.assertValid();
+  await holding.renewal?.promise.catch(() => undefined);
+  // Concurrent calls each wait for the renewal of the call before them.
+  while (holding.renewal !== undefined && !holding.ended) await holding.renewal.promise;
+  held.assertValid();
+  if (wantedMs > holding.renewalTtlMs) raiseTtl(held, wantedMs);
+  for (let count = 0; count < RENEWAL_COUNT_MAX; count += 1) {
+    const validForMs = await held.renew();
+    if (holding.deadlineMs + TOLERANCE_MS >= untilMs) return validForMs;
+  }
+  throw notExtended(held, "BACKEND_UNAVAILABLE", "the backend confirmed only a shorter TTL");
+}
+
+function extensible(lease: Lease): HeldLease {
+  if (typeof lease?.assertValid !== "function" || typeof lease.name !== "string") {
+    throw new TypeError("lease must be a Lease; to extend a set, extend each of its leases");
+  }
+  const found = unwrap(lease);
+  if (found === undefined) {
+    throw notExtended(lease, "UNSUPPORTED", "this copy of Holdfast did not create the lease");
+  }
+  const held = "outer" in found ? found.outer : found;
+  const { name, capabilities } = held.settings.provider;
+  if (capabilities.endsBy === "ttl") return held;
+  const reason = `the session fixes the TTL on ${name}; acquire the lock with a longer ttlMs`;
+  throw notExtended(lease, "UNSUPPORTED", reason);
+}
+
+/** The TTL may rise only when no renewal with a shorter TTL can still reach the backend. */
+function raiseTtl(held: HeldLease, ttlMs: number): void {
+  const { holding } = held;
+  if (holding.isAdopted) {
+    const reason =
+      "it was adopted, and a late renewal by its previous holder could shorten it; acquire the lock with a longer ttlMs";
+    throw notExtended(held, "UNSUPPORTED", reason);
+  }
+  if (holding.openRenewals.unknownTtlMs < ttlMs) {
+    const reason =
+      "an earlier request with an unknown outcome could still shorten it; release the lock and acquire it with a longer ttlMs";
+    throw notExtended(held, "LIMIT_EXCEEDED", reason);
+  }
+  if (holding.openRenewals.shortestTtlMs < ttlMs) {
+    throw notExtended(held, "BACKEND_UNAVAILABLE", "a renewal is still in flight; retry later");
+  }
+  holding.renewalTtlMs = ttlMs;
+}
+
+function notExtended(
+  { name: lockName }: Lease,
+  code: LockError["code"],
+  reason: string,
+): LockError {
+  const message = `lock ${JSON.stringify(lockName)} was not extended: ${reason}`;
+  return new LockError(code, message, { lockName });
+}

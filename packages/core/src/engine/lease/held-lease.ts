@@ -1,0 +1,263 @@
+import type { ManagedLease, Ticket } from "../../api/lease.ts";
+import { LockError } from "../../api/lock-error.ts";
+import type { ReleaseOutcome } from "../../provider/provider.ts";
+import { composeToken } from "../../support/fencing-token.ts";
+import { withoutAsyncContext } from "../../time/async-context.ts";
+import { eventLoopTurn } from "../../time/event-loop.ts";
+import { seenByCaller } from "../calls/at-caller.ts";
+import type { Settings } from "../options/settings.ts";
+import { nestingDepth } from "./context.ts";
+import { extend } from "./extend.ts";
+import type { Holding } from "./holding.ts";
+import { checkOnRead } from "./signals.ts";
+import { reportToUnwrap } from "./unwrap.ts";
+
+export const RELEASED: Promise<ReleaseOutcome> = Promise.resolve("released");
+const ABSENT: Promise<ReleaseOutcome> = Promise.resolve("absent");
+
+/** The operations that a lease delegates to the held locks of its name. */
+export interface LeaseOwner {
+  readonly settings: Settings;
+  renew(lease: HeldLease): Promise<number>;
+  release(lease: HeldLease): Promise<ReleaseOutcome>;
+  detach(lease: HeldLease): Ticket;
+  /** Ends a lock whose deadline has passed, which results in a call to {@link HeldLease.markLost}. */
+  expire(holding: Holding): void;
+}
+
+/** One caller's use of a {@link Holding}. */
+export class HeldLease implements ManagedLease {
+  readonly name: string;
+  readonly localIndex: number;
+  /** True for a lease of `once`, whose minimum hold does not apply if `close()` interrupts the job. */
+  isScheduledJob = false;
+  minHoldMs: number | undefined = undefined;
+  readonly #owner: LeaseOwner;
+  readonly #holding: Holding;
+  readonly #serverToken: bigint | undefined;
+  #state: "held" | "released" | "detached" | "lost" = "held";
+  #loss: LockError | undefined;
+  #controller: AbortController | undefined;
+  /** The result of `release()`. Undefined for as long as this lease occupies the lock. */
+  #released: Promise<ReleaseOutcome> | undefined;
+  /** The kind of the running callback that acquired this lease, if any. */
+  #callback: "plain" | "reentrant" | undefined;
+  #nestedCount = 0;
+  #isReleaseDeferred = false;
+
+  constructor(owner: LeaseOwner, holding: Holding, localIndex: number) {
+    this.#owner = owner;
+    this.#holding = holding;
+    this.name = holding.name;
+    this.localIndex = localIndex;
+    this.#serverToken = holding.serverToken;
+  }
+
+  /** A getter, so that logging a lease does not print its holder ID. */
+  get holding(): Holding {
+    return this.#holding;
+  }
+
+  /** Also identifies the `Locks` that the lease belongs to. */
+  get settings(): Settings {
+    return this.#owner.settings;
+  }
+
+  get fencingToken(): bigint | undefined {
+    if (this.#serverToken === undefined) return undefined;
+    return composeToken(this.#serverToken, this.localIndex, this.settings.fenceBase);
+  }
+
+  get ttlMs(): number {
+    return this.#holding.grantedTtlMs;
+  }
+
+  /** True once the signal was read. The signal must abort even if the program keeps no reference to the lease. */
+  get isObserved(): boolean {
+    return this.#controller !== undefined;
+  }
+
+  /** True if the holder released or detached the lease, as opposed to losing it. */
+  get isGivenUp(): boolean {
+    return this.#state === "released" || this.#state === "detached";
+  }
+
+  /** True while a non-reentrant callback runs under this lease and no nested call is using it. */
+  get hasPlainCallback(): boolean {
+    return this.#callback === "plain" && this.#nestedCount === 0;
+  }
+
+  /** Created on first use, because an `AbortController` costs more than the rest of a lease. */
+  get signal(): AbortSignal {
+    if (this.#controller === undefined) {
+      this.#controller = new AbortController();
+      checkOnRead(this.#controller.signal, () => this.loss);
+      if (this.#released === undefined) this.#holding.leaseRef?.stopTracking();
+      if (this.#loss !== undefined) this.#controller.abort(this.#loss);
+    }
+    return this.#controller.signal;
+  }
+
+  get validForMs(): number {
+    if (this.#state !== "held") return 0;
+    return Math.max(0, this.#holding.deadlineMs - this.settings.elapsed.nowWatchfulMs());
+  }
+
+  /** Why the lease was lost, if it was. Reading this ends a lease whose deadline has passed. */
+  get loss(): LockError | undefined {
+    return this.#lossAt(this.settings.elapsed.nowWatchfulMs());
+  }
+
+  assertValid(): void {
+    if (reportToUnwrap(this)) return;
+    this.#lossAt(this.settings.elapsed.nowSampledMs());
+    if (this.#state !== "held") throw this.#notHeldError();
+  }
+
+  async renew(ignored?: unknown): Promise<number> {
+    if (typeof ignored === "number") warnOfRenewArgument();
+    if (this.loss !== undefined || this.isGivenUp) throw this.#notHeldError();
+    try {
+      const validForMs = await this.#owner.renew(this);
+      const turn = eventLoopTurn(this.settings.clock);
+      return turn === undefined ? validForMs : await turn.then(() => this.validForMs);
+    } catch (error) {
+      throw seenByCaller(error);
+    }
+  }
+
+  extend(ttlMs: number): Promise<number> {
+    return extend(this, ttlMs);
+  }
+
+  /** The release is deferred while nested calls, other than those that enclose the caller, still use the lock. */
+  release(): Promise<ReleaseOutcome> {
+    const isInUse = this.#nestedCount > 0 && this.#nestedCount > nestingDepth(this);
+    if (!isInUse || this.#released !== undefined) return this.releaseNow();
+    this.#isReleaseDeferred = true;
+    return RELEASED;
+  }
+
+  releaseNow(): Promise<ReleaseOutcome> {
+    if (this.#released === undefined) {
+      if (this.#state === "held") this.#state = "released";
+      // Set first, because the release can run abort listeners that release this lease again.
+      this.#released = RELEASED;
+      this.#released = this.#owner.release(this);
+    }
+    return this.#released;
+  }
+
+  /** Keeps the lock for `minHoldMs` from now, even if this lease is released earlier. */
+  startMinHold(): void {
+    if (this.minHoldMs === undefined || this.#state !== "held") return;
+    this.#holding.minHoldUntilMs = this.settings.elapsed.nowMs() + this.minHoldMs;
+    this.keepAfterExit();
+  }
+
+  /** Makes the lock outlive this process. After a hand-off, it may still have the previous caller's `freeOnExit`. */
+  keepAfterExit(): void {
+    try {
+      this.#outliveProcess();
+    } catch {
+      // The final renewal tries again and reports the failure.
+    }
+  }
+
+  /** Lets the lock become free as soon as this lease is released. */
+  cancelMinHold(): void {
+    if (this.#released === undefined) this.#holding.minHoldUntilMs = undefined;
+  }
+
+  detach(): Ticket {
+    this.assertValid();
+    this.#outliveProcess();
+    const ticket = this.#owner.detach(this);
+    this.#state = "detached";
+    this.#released = ABSENT;
+    return ticket;
+  }
+
+  #outliveProcess(): void {
+    const { name, holderId, ttlMs } = this.#holding;
+    this.settings.provider.outliveProcess?.({ name, holderId, ttlMs });
+  }
+
+  /** Records that a callback runs under this lease. The caller must release the lease after {@link endCallback}. */
+  beginCallback(isReentrant: boolean): void {
+    this.#callback = isReentrant ? "reentrant" : "plain";
+    this.settings.activity.begin();
+  }
+
+  endCallback(): void {
+    this.#callback = undefined;
+    this.settings.activity.end();
+  }
+
+  beginNestedCall(): void {
+    this.#nestedCount += 1;
+    this.settings.activity.begin();
+  }
+
+  /** The last nested call to end performs a deferred release. */
+  endNestedCall(): Promise<ReleaseOutcome> {
+    this.#nestedCount -= 1;
+    this.settings.activity.end();
+    if (this.#nestedCount === 0 && this.#isReleaseDeferred) return this.releaseNow();
+    return this.#released ?? RELEASED;
+  }
+
+  /** Notifies the holder that the lock has ended. */
+  markLost(reason: LockError): void {
+    this.#released = ABSENT;
+    this.#abort(reason);
+  }
+
+  /** Notifies the holder of a shutdown. The lock stays held and renewed while a callback runs under it. */
+  interrupt(reason: LockError): void {
+    if (this.isScheduledJob && !this.#isReleaseDeferred) this.cancelMinHold();
+    this.#abort(reason);
+    if (this.#callback !== undefined) return;
+    if (this.#nestedCount > 0) this.#isReleaseDeferred = true;
+    else void this.releaseNow();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.release();
+  }
+
+  #abort(reason: LockError): void {
+    this.#state = "lost";
+    this.#loss ??= reason;
+    const controller = this.#controller;
+    // Another caller can detect the loss, and the listeners must not enter that caller's reentrant leases.
+    if (controller !== undefined) withoutAsyncContext(() => controller.abort(reason));
+  }
+
+  #lossAt(nowMs: number): LockError | undefined {
+    if (this.#state === "held" && nowMs >= this.#holding.deadlineMs) {
+      this.#owner.expire(this.#holding);
+    }
+    return this.#loss;
+  }
+
+  /** Each throw creates an error, so that the stack trace shows where the lease was checked. */
+  #notHeldError(): LockError {
+    const cause = this.#loss;
+    const why = cause?.why ?? this.#state;
+    const message = `the lease on lock ${JSON.stringify(this.name)} was ${cause ? `lost: ${why}` : why}`;
+    return new LockError("LEASE_LOST", message, { lockName: this.name, why, cause });
+  }
+}
+
+let hasWarnedOfRenewArgument = false;
+
+function warnOfRenewArgument(): void {
+  if (hasWarnedOfRenewArgument) return;
+  hasWarnedOfRenewArgument = true;
+  process.emitWarning("lease.renew() ignores its argument and renews with the current TTL", {
+    type: "HoldfastWarning",
+    code: "HOLDFAST_RENEW_ARGUMENT",
+    detail: "Use lease.extend(ttlMs) for a longer TTL.",
+  });
+}

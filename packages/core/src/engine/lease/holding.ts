@@ -1,0 +1,119 @@
+import type { LockError } from "../../api/lock-error.ts";
+import { OpenRenewals } from "../../provider/open-renewals.ts";
+import type { AcquireRequest, Claim, Grant, Share } from "../../provider/provider.ts";
+import type { Elapsed } from "../../time/elapsed.ts";
+import type { CallTrace } from "../calls/call-trace.ts";
+import type { LeaseRef } from "./forgotten-leases.ts";
+import type { Renewal } from "./renewal.ts";
+import type { Wakeable } from "./wake-heap.ts";
+
+/** The callbacks through which the renewer reports that a lock was lost or is due for renewal. */
+export interface HoldingOwner {
+  onLost(holding: Holding, why: string): void;
+  onRenewalDue(holding: Holding): void;
+}
+
+/** The fields of the request that a holding keeps. */
+type Asked = Claim & Pick<AcquireRequest, "renewable">;
+
+/** The fields of the grant that a holding keeps. */
+type Granted = Pick<
+  Grant,
+  "ttlMs" | "validMs" | "fencingToken" | "state" | "isAtOnce" | "mayRepeat"
+>;
+
+/** The start, deadline and first renewal of a holding, in `Elapsed` milliseconds. */
+interface Times {
+  readonly acceptedAtMs: number;
+  readonly deadlineMs: number;
+  readonly renewAtMs: number;
+}
+
+/**
+ * A lock that the backend granted to this process. It can pass from one local lease to the next, while the renewer
+ * renews it and watches its deadline. There is one mutable object per grant.
+ */
+export class Holding implements Wakeable {
+  readonly name: string;
+  readonly holderId: string;
+  /** The requested TTL. */
+  readonly ttlMs: number;
+  /** The TTL that renewals use. `extend` raises it, and it never falls. */
+  renewalTtlMs: number;
+  /** The TTL that the provider reported, which may be rounded up. */
+  grantedTtlMs: number;
+  /** How long the last grant or renewal lasts on the backend. A grant from a queue may last less than the TTL. */
+  validMs: number;
+  renewable: boolean;
+  readonly state: string | undefined;
+  /** Undefined for an exclusive lock. */
+  readonly share: Share | undefined;
+  /** True if the backend's queue granted the lock without waiting. */
+  readonly isAtOnce: boolean;
+  serverToken: bigint | undefined;
+  owner: HoldingOwner | undefined = undefined;
+
+  /** When core accepted the grant. The time limit for hand-offs starts here. */
+  readonly acceptedAtMs: number;
+  /** The holder must not rely on the lock after this time. */
+  deadlineMs: number;
+  /** When the next renewal is due. Infinite if none is scheduled. */
+  renewAtMs: number;
+  /** When the current lease reaches its `maxHoldMs` and renewal stops. */
+  maxHoldAtMs: number = Number.POSITIVE_INFINITY;
+  /** The lock stays held until this time, even if it is released earlier. */
+  minHoldUntilMs: number | undefined = undefined;
+  /** The renewal in flight, if any. */
+  renewal: Renewal | undefined = undefined;
+  /** The error of the last renewal, if it failed. */
+  failure: LockError | undefined = undefined;
+  /** True once the lock has been lost, released or detached. */
+  ended = false;
+  /** True if the lock came from a ticket. */
+  isAdopted = false;
+  #openRenewals: OpenRenewals | undefined;
+
+  /** The current lease. Undefined during a minimum hold and after the holding has ended. */
+  leaseRef: LeaseRef | undefined = undefined;
+  /** The call of the current or most recent lease, if it is traced. */
+  trace: CallTrace | undefined = undefined;
+  /** Links to the other holdings of the same name. */
+  previous: Holding | undefined = undefined;
+  next: Holding | undefined = undefined;
+
+  wakeAtMs = 0;
+  heapIndex = -1;
+
+  constructor(asked: Asked, granted: Granted, times: Times) {
+    this.name = asked.name;
+    this.holderId = asked.holderId;
+    this.ttlMs = asked.ttlMs;
+    this.renewalTtlMs = asked.ttlMs;
+    this.renewable = asked.renewable;
+    this.share = asked.share;
+    this.grantedTtlMs = granted.ttlMs;
+    this.validMs = granted.validMs;
+    this.serverToken = granted.fencingToken;
+    this.state = granted.state;
+    this.isAtOnce = granted.isAtOnce === true;
+    if (granted.mayRepeat) this.openRenewals.unknownTtlMs = asked.ttlMs;
+    this.acceptedAtMs = times.acceptedAtMs;
+    this.deadlineMs = times.deadlineMs;
+    this.renewAtMs = times.renewAtMs;
+  }
+
+  get isExtended(): boolean {
+    return this.renewalTtlMs > this.ttlMs;
+  }
+
+  /** Created on first use, because most locks are released before their first renewal. */
+  get openRenewals(): OpenRenewals {
+    this.#openRenewals ??= new OpenRenewals();
+    return this.#openRenewals;
+  }
+
+  minHoldLeftMs(elapsed: Elapsed): number {
+    const untilMs = this.minHoldUntilMs;
+    return untilMs === undefined ? 0 : Math.max(0, untilMs - elapsed.nowMs());
+  }
+}

@@ -1,0 +1,186 @@
+import { events } from "../../api/events.ts";
+import { LockError, type LockErrorCode } from "../../api/lock-error.ts";
+import type { LockProvider, ReleaseOutcome, ReleaseRequest } from "../../provider/provider.ts";
+import { Backoff } from "../../time/backoff.ts";
+import type { Timer } from "../../time/clock.ts";
+import type { CallTrace } from "../calls/call-trace.ts";
+import type { Settings } from "../options/settings.ts";
+import type { ReleaseAnswer, Releaser } from "./releaser.ts";
+
+/** Maximum delay between two release attempts. */
+const RETRY_MS_MAX = 1_000;
+
+type InDoubtSettings = Pick<Settings, "clock" | "elapsed" | "random"> & {
+  readonly provider: Pick<LockProvider, "name" | "release">;
+};
+
+interface PendingRelease {
+  request: ReleaseRequest;
+  /** The call that left the request, if it is traced. */
+  readonly trace: CallTrace | undefined;
+  /** When the TTL has passed, so that a lock left by the request has expired. */
+  readonly untilMs: number;
+  /** Created when the first attempt fails. */
+  backoff: Backoff | undefined;
+  timer: Timer | undefined;
+  /** True if the provider's client is closed, so that no attempt can succeed until it is reopened. */
+  isClosed: boolean;
+  readonly settled: (outcome: ReleaseOutcome) => void;
+}
+
+/**
+ * Cleans up after acquires and releases with an unknown outcome. It retries a release of the holder ID until the
+ * backend responds or the TTL has passed (G-06).
+ */
+export class InDoubt {
+  readonly #settings: InDoubtSettings;
+  readonly #releaser: Releaser;
+  readonly #pending = new Set<PendingRelease>();
+  /** The number of entries whose outcome is already unknown. */
+  #unknownCount = 0;
+  readonly #idle: (() => void)[] = [];
+  #isStopped = false;
+
+  constructor(settings: InDoubtSettings, releaser: Releaser) {
+    this.#settings = settings;
+    this.#releaser = releaser;
+  }
+
+  get size(): number {
+    return this.#pending.size;
+  }
+
+  /** True if releases are pending and all of them are blocked by a closed client. */
+  get isClosed(): boolean {
+    return this.#pending.size > 0 && this.#isDrained;
+  }
+
+  /** Like `size`, but excludes ordinary releases that are on their first attempt. */
+  get unknownCount(): number {
+    return this.#unknownCount;
+  }
+
+  /** The distinct names that have a pending release. */
+  names(): readonly string[] {
+    return [...new Set([...this.#pending].map((entry) => entry.request.name))];
+  }
+
+  /**
+   * Retries a release until the backend responds. Resolves with the outcome, or with `unknown` after the TTL. A
+   * request with `inDoubt: false` is first sent as an ordinary release. If the client is closed, the promise resolves
+   * early and the retries continue. Never rejects.
+   */
+  release(request: ReleaseRequest, trace?: CallTrace, tried?: () => void): Promise<ReleaseOutcome> {
+    const { elapsed } = this.#settings;
+    return new Promise((settled) => {
+      const entry: PendingRelease = {
+        request,
+        trace,
+        untilMs: elapsed.nowMs() + request.ttlMs,
+        backoff: undefined,
+        timer: undefined,
+        isClosed: false,
+        settled,
+      };
+      this.#pending.add(entry);
+      if (request.inDoubt) this.#open(entry);
+      this.#try(entry, tried);
+    });
+  }
+
+  /** Like {@link release}, but resolves after the first attempt. Retries continue in the background. */
+  begin(request: ReleaseRequest, trace?: CallTrace): Promise<void> {
+    return new Promise((tried) => void this.release(request, trace, tried));
+  }
+
+  /** Resolves when every pending release has completed or is blocked by a closed client. */
+  drained(): Promise<void> {
+    if (this.#isDrained) return Promise.resolve();
+    return new Promise((resolve) => this.#idle.push(resolve));
+  }
+
+  /** Stops all current and future retries. */
+  stop(): void {
+    this.#isStopped = true;
+    for (const entry of this.#pending) this.#settle(entry, "unknown");
+  }
+
+  get #isDrained(): boolean {
+    for (const { isClosed } of this.#pending) if (!isClosed) return false;
+    return true;
+  }
+
+  #notifyIfDrained(): void {
+    if (this.#idle.length > 0 && this.#isDrained) {
+      for (const resolve of this.#idle.splice(0)) resolve();
+    }
+  }
+
+  #try(entry: PendingRelease, tried?: () => void): void {
+    void this.#releaser.release(entry.request, (response) => {
+      this.#tried(entry, response);
+      tried?.();
+    });
+  }
+
+  #tried(entry: PendingRelease, response: ReleaseAnswer): void {
+    if (!this.#pending.has(entry)) return;
+    entry.isClosed = response === "closed";
+    if (response !== "unknown" && response !== "closed") {
+      this.#settle(entry, response);
+      return;
+    }
+    if (entry.isClosed) {
+      entry.settled("unknown");
+      this.#notifyIfDrained();
+    }
+    if (!entry.request.inDoubt) {
+      entry.request = { ...entry.request, inDoubt: true };
+      this.#open(entry);
+    }
+    const { elapsed, clock, random } = this.#settings;
+    const isOver = this.#isStopped || elapsed.nowSampledMs() >= entry.untilMs;
+    if (isOver) {
+      this.#settle(entry, "unknown");
+      return;
+    }
+    entry.backoff ??= new Backoff(10, RETRY_MS_MAX, random);
+    entry.timer = clock.setTimer(entry.backoff.nextMs(), () => this.#try(entry), { ref: false });
+  }
+
+  #open(entry: PendingRelease): void {
+    this.#unknownCount += 1;
+    this.#publish(entry, "opened");
+  }
+
+  #settle(entry: PendingRelease, outcome: ReleaseOutcome): void {
+    entry.timer?.cancel();
+    this.#pending.delete(entry);
+    if (entry.request.inDoubt) {
+      this.#unknownCount -= 1;
+      this.#publish(entry, outcome === "unknown" ? "given-up" : "settled");
+    }
+    entry.settled(outcome);
+    this.#notifyIfDrained();
+  }
+
+  #publish(entry: PendingRelease, state: "opened" | "settled" | "given-up"): void {
+    if (!events.inDoubt.hasSubscribers) return;
+    const provider = this.#settings.provider.name;
+    events.inDoubt.publish({ name: entry.request.name, provider, state }, entry.trace);
+  }
+}
+
+/** The error for an acquire that would exceed `limits.inDoubtMax`. */
+export function inDoubtLimit(
+  settings: Settings,
+  name: string,
+  code: LockErrorCode = "LIMIT_EXCEEDED",
+): LockError {
+  return new LockError(
+    code,
+    `lock ${JSON.stringify(name)} was not acquired: ${settings.limits.inDoubtMax} earlier requests still have an unknown outcome; ` +
+      "check the backend or raise limits.inDoubtMax",
+    { lockName: name },
+  );
+}

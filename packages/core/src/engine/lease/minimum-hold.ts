@@ -1,0 +1,95 @@
+import type { ReleaseOutcome } from "../../provider/provider.ts";
+import { renewOne } from "../../provider/renew-together.ts";
+import { Backoff } from "../../time/backoff.ts";
+import { TimeLimit } from "../../time/time-limit.ts";
+import { sleep } from "../../time/waits.ts";
+import type { Settings } from "../options/settings.ts";
+import type { Holding } from "./holding.ts";
+import type { Renewer } from "./renewer.ts";
+import { NewRelease } from "./requests.ts";
+
+/** Keeping the process alive for longer than this causes a warning. */
+const WARN_ABOVE_MS = 60_000;
+const RETRY_MS_MIN = 10;
+const RETRY_MS_MAX = 1_000;
+
+/** Keeps a lock held until its `minHoldMs` is over after its lease was released. */
+export class MinimumHold {
+  readonly #settings: Settings;
+  readonly #renewer: Renewer;
+  readonly #limit: TimeLimit;
+  /** For each lock that this process keeps, the function that ends its hold. */
+  readonly #kept = new Map<Holding, () => void>();
+  #state: "open" | "closing" | "stopped" = "open";
+
+  constructor(settings: Settings, renewer: Renewer) {
+    this.#settings = settings;
+    this.#renewer = renewer;
+    this.#limit = new TimeLimit(settings.clock, settings.releaseTimeoutMs);
+  }
+
+  /** For backends with a TTL: a final renewal sets the TTL to the rest of the hold, which then outlives this process. */
+  expireOnTime(holding: Holding): Promise<ReleaseOutcome> {
+    return this.#limit.within(this.#sendFinalRenewal(holding), () => "unknown" as const);
+  }
+
+  /** For backends whose locks end with the session: renews the lock, and resolves when the hold is over. */
+  async keep(holding: Holding): Promise<void> {
+    if (this.#state !== "open") return;
+    const { clock, elapsed } = this.#settings;
+    const leftMs = holding.minHoldLeftMs(elapsed);
+    if (leftMs > WARN_ABOVE_MS) warnOfLongHold(holding.name, leftMs);
+    // Renew until the hold ends. `renew: false` and `maxHoldMs` applied only while the caller held the lease.
+    holding.renewable = true;
+    holding.maxHoldAtMs = Number.POSITIVE_INFINITY;
+    this.#renewer.resume(holding);
+    const timer = clock.setTimer(leftMs, () => this.stopKeeping(holding));
+    await new Promise<void>((resolve) => this.#kept.set(holding, resolve));
+    this.#kept.delete(holding);
+    timer.cancel();
+  }
+
+  stopKeeping(holding: Holding): void {
+    this.#kept.get(holding)?.();
+  }
+
+  /** Ends the holds that depend on this process, including any that begin later. */
+  close(): void {
+    this.#state = "closing";
+    for (const end of this.#kept.values()) end();
+  }
+
+  /** Ends retries and cancels the timer. */
+  stop(): void {
+    this.#state = "stopped";
+    this.#limit.stop();
+  }
+
+  /** Retries while the lock is valid. Without the renewal, the lock would expire after its normal TTL. */
+  async #sendFinalRenewal(holding: Holding): Promise<ReleaseOutcome> {
+    const { provider, clock, elapsed, random } = this.#settings;
+    const { ttlMsMin, ttlResolutionMs } = provider.capabilities;
+    const { inDoubt: _, ...claim } = { ...new NewRelease(holding) };
+    const backoff = new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
+    // A renewal that arrived after the final one would overwrite its TTL.
+    await holding.renewal?.promise.catch(() => undefined);
+    do {
+      const leftMs = Math.max(holding.minHoldLeftMs(elapsed), ttlMsMin);
+      const ttlMs = Math.ceil(leftMs / ttlResolutionMs) * ttlResolutionMs;
+      const { status } = await renewOne(provider, { ...claim, ttlMs, isFinal: true });
+      if (status !== "unknown") return status === "renewed" ? "released" : "absent";
+      await sleep(clock, backoff.nextMs(), { ref: false });
+    } while (this.#state !== "stopped" && elapsed.nowMs() < holding.deadlineMs);
+    return "unknown";
+  }
+}
+
+function warnOfLongHold(name: string, leftMs: number): void {
+  const message = `lock ${JSON.stringify(name)} is kept by this process for another ${Math.round(leftMs / 1_000)} s`;
+  process.emitWarning(message, {
+    type: "HoldfastWarning",
+    code: "HOLDFAST_STAYS_FOR_LOCK",
+    detail:
+      "Locks on this backend end with their session, so the process must keep running until minHoldMs (everyMs of once) has passed.",
+  });
+}

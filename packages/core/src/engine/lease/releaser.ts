@@ -1,0 +1,86 @@
+import { LockError } from "../../api/lock-error.ts";
+import type {
+  LockProvider,
+  ReleaseOutcome,
+  ReleaseRequest,
+  Reply,
+} from "../../provider/provider.ts";
+import { TimeLimit } from "../../time/time-limit.ts";
+import type { Settings } from "../options/settings.ts";
+
+type ReleaserSettings = Pick<Settings, "clock" | "releaseTimeoutMs"> & {
+  readonly provider: Pick<LockProvider, "release">;
+};
+
+/** `closed` is an unknown outcome that persists for as long as the provider's client is closed. */
+export type ReleaseAnswer = ReleaseOutcome | "closed";
+
+/** Sends releases, each bounded by `releaseTimeoutMs`. */
+export class Releaser {
+  readonly #settings: ReleaserSettings;
+  readonly #limit: TimeLimit;
+
+  constructor(settings: ReleaserSettings) {
+    this.#settings = settings;
+    this.#limit = new TimeLimit(settings.clock, settings.releaseTimeoutMs);
+  }
+
+  /**
+   * Sends one release. Never rejects: every failure counts as `unknown`. `onResponse` runs synchronously with the
+   * response and produces the result.
+   */
+  release<Result = ReleaseAnswer>(
+    request: ReleaseRequest,
+    onResponse: (response: ReleaseAnswer) => Result = identity as (
+      response: ReleaseAnswer,
+    ) => Result,
+  ): Reply<Result> {
+    let reply: Reply<ReleaseOutcome>;
+    try {
+      reply = this.#settings.provider.release(request);
+    } catch {
+      return onResponse("unknown");
+    }
+    return typeof reply === "string"
+      ? onResponse(outcomeOf(reply))
+      : this.#bound(reply, onResponse);
+  }
+
+  /** Like `TimeLimit.within`, but allocates fewer promises. */
+  #bound<Result>(
+    reply: PromiseLike<ReleaseOutcome>,
+    onResponse: (response: ReleaseAnswer) => Result,
+  ): Promise<Result> {
+    return new Promise((resolve) => {
+      let isOpen = true;
+      const settle = (response: ReleaseAnswer): void => {
+        if (isOpen) resolve(onResponse(response));
+        isOpen = false;
+      };
+      const call = this.#limit.start(() => settle("unknown"));
+      const settling = (outcome: (reply: unknown) => ReleaseAnswer) => (settled: unknown) => {
+        call.cancel();
+        settle(outcome(settled));
+      };
+      Promise.resolve(reply).then(settling(outcomeOf), settling(outcomeOfError));
+    });
+  }
+
+  /** Cancels the timer. */
+  stop(): void {
+    this.#limit.stop();
+  }
+}
+
+function identity(response: ReleaseAnswer): ReleaseAnswer {
+  return response;
+}
+
+function outcomeOfError(error: unknown): ReleaseAnswer {
+  return LockError.is(error) && error.code === "PROVIDER_CLOSED" ? "closed" : "unknown";
+}
+
+/** An unrecognized reply counts as `unknown`. */
+function outcomeOf(reply: unknown): ReleaseOutcome {
+  return reply === "released" || reply === "absent" ? reply : "unknown";
+}

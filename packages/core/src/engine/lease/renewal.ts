@@ -1,0 +1,67 @@
+import { LockError } from "../../api/lock-error.ts";
+import type { RenewRequest } from "../../provider/provider.ts";
+import type { Holding } from "./holding.ts";
+
+/** A renewal in flight. It is settled once, by its response or its timeout. */
+export class Renewal {
+  readonly holding: Holding;
+  readonly ttlMs: number;
+  /** When the renewal times out, in `Elapsed` milliseconds. */
+  readonly endsAtMs: number;
+  /** Resolves with the remaining validity in milliseconds. */
+  readonly promise: Promise<number>;
+  resolve!: (validForMs: number) => void;
+  reject!: (error: LockError) => void;
+
+  constructor(holding: Holding, endsAtMs: number) {
+    this.holding = holding;
+    this.ttlMs = holding.renewalTtlMs;
+    this.endsAtMs = endsAtMs;
+    this.promise = new Promise((resolve, reject) => {
+      this.resolve = resolve;
+      this.reject = reject;
+    });
+    // A background renewal has no caller to reject. If it keeps failing, the lease expires.
+    this.promise.catch(() => undefined);
+  }
+
+  request(): RenewRequest {
+    const { name, holderId, state, share } = this.holding;
+    return {
+      name,
+      holderId,
+      ttlMs: this.ttlMs,
+      ...(state !== undefined && { state }),
+      ...(share && { share }),
+    };
+  }
+}
+
+/** The abort reason of a lost lease. For an expired lease, the cause is the last renewal error. */
+export function leaseLost({ name: lockName, failure }: Holding, why: string): LockError {
+  const cause = why === "expired" ? failure : undefined;
+  const message = `the lease on lock ${JSON.stringify(lockName)} was lost: ${why}`;
+  return new LockError("LEASE_LOST", message, { lockName, why, cause });
+}
+
+/** The error for renewing a lock that has ended. */
+export function leaseEnded(holding: Holding): LockError {
+  return new LockError("LEASE_LOST", `lock ${JSON.stringify(holding.name)} is no longer held`, {
+    lockName: holding.name,
+    why: "ended",
+  });
+}
+
+/** The error of `lease.renew()` when the backend gave no usable response. */
+export function renewalUnknown(holding: Holding, thrown: unknown): LockError {
+  const { name: lockName } = holding;
+  // A driver's error may contain the command's arguments, including the holder ID.
+  const cause = LockError.is(thrown) ? thrown : undefined;
+  const hasResponse = cause !== undefined && cause.outcome !== "unknown";
+  const how = hasResponse ? `failed (${cause.message})` : "received no response";
+  return new LockError(
+    "BACKEND_UNAVAILABLE",
+    `the renewal of lock ${JSON.stringify(lockName)} ${how}; the previous deadline still applies`,
+    { lockName, outcome: "unknown", cause },
+  );
+}

@@ -1,0 +1,278 @@
+import { events } from "../../api/events.ts";
+import type { RenewOutcome } from "../../provider/provider.ts";
+import { renewAt } from "../../provider/renew-together.ts";
+import { withoutAsyncContext } from "../../time/async-context.ts";
+import type { Timer } from "../../time/clock.ts";
+import { deadlineMs, renewalMs } from "../../time/deadline.ts";
+import type { Settings } from "../options/settings.ts";
+import type { Holding } from "./holding.ts";
+import { leaseEnded, Renewal, renewalUnknown } from "./renewal.ts";
+import { WakeHeap } from "./wake-heap.ts";
+
+/** The timeout of a renewal, as a fraction of the remaining validity. */
+const TIMEOUT_FRACTION = 1 / 3;
+/** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
+const EARLY_FRACTION = 1 / 30;
+/** Maximum delay before a failed renewal is retried. */
+const RETRY_MS_MAX = 1_000;
+/** Minimum retry delay, which keeps a short TTL from causing a busy loop. */
+const DELAY_MS_MIN = 5;
+/**
+ * Renews every holding of one `Locks` and notifies the owner of a loss, using one timer and one heap. Each tick checks
+ * expiry before renewal, and a loss is final. A failed renewal is retried for as long as the lease is valid.
+ */
+export class Renewer {
+  readonly #settings: Settings;
+  readonly #heap = new WakeHeap<Holding>();
+  /** Renewals in flight for holdings that have been detached. */
+  readonly #detachRenewals = new Set<Promise<unknown>>();
+  #timer: Timer | undefined;
+  /** When the timer fires. Infinite if no timer is set. */
+  #timerAtMs: number = Number.POSITIVE_INFINITY;
+  #keepsProcessAlive = false;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+  }
+
+  get size(): number {
+    return this.#heap.size;
+  }
+
+  values(): IterableIterator<Holding> {
+    return this.#heap.values();
+  }
+
+  add(holding: Holding): void {
+    this.#schedule(holding);
+  }
+
+  /** Stops tracking a holding that was released, lost or detached. */
+  remove(holding: Holding): void {
+    holding.ended = true;
+    this.#heap.remove(holding);
+  }
+
+  /**
+   * Renews now, or joins the renewal in flight. Resolves with the remaining validity in milliseconds. Rejects with
+   * `LEASE_LOST`, or with `BACKEND_UNAVAILABLE`, which leaves the deadline unchanged.
+   */
+  renew(holding: Holding): Promise<number> {
+    const inFlight = holding.renewal;
+    if (inFlight !== undefined) return inFlight.promise;
+    const [renewal] = this.#send([holding]);
+    return renewal?.promise ?? Promise.reject(leaseEnded(holding));
+  }
+
+  /** Renews a holding that is about to be detached. */
+  renewBeforeDetach(holding: Holding): void {
+    const settled = this.renew(holding).catch(() => undefined);
+    this.#detachRenewals.add(settled);
+    void settled.then(() => this.#detachRenewals.delete(settled));
+  }
+
+  /** Resolves when every renewal sent by {@link renewBeforeDetach} has settled. */
+  async detachRenewalsSettled(): Promise<void> {
+    await Promise.all(this.#detachRenewals);
+  }
+
+  /** Restarts renewal of a holding for which none is scheduled, such as after the previous lease's `maxHoldMs`. */
+  resume(holding: Holding): void {
+    if (!holding.renewable || holding.renewAtMs !== Number.POSITIVE_INFINITY) return;
+    holding.renewAtMs = this.#settings.elapsed.nowMs();
+    this.#schedule(holding);
+  }
+
+  /** Ends a holding whose deadline has passed. A lease calls this if it notices the expiry before the timer fires. */
+  expire(holding: Holding): void {
+    const why = this.#settings.elapsed.nowMs() >= holding.maxHoldAtMs ? "max-hold" : "expired";
+    this.lose(holding, why);
+  }
+
+  /** Set while a caller waits for a lock of this process. It has no request then, and depends on the expiry timer. */
+  keepProcessAlive(isKept: boolean): void {
+    if (isKept === this.#keepsProcessAlive) return;
+    this.#keepsProcessAlive = isKept;
+    if (this.#timerAtMs === Number.POSITIVE_INFINITY || this.#timer?.keepAlive?.(isKept)) return;
+    this.#arm(this.#timerAtMs);
+  }
+
+  /** Cancels the timer. All holdings must have been removed. */
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    this.#timerAtMs = Number.POSITIVE_INFINITY;
+  }
+
+  /** Orders a holding in the heap by its next event, and moves the timer forward if that event is the earliest. */
+  #schedule(holding: Holding): void {
+    const next = holding.renewal?.endsAtMs ?? holding.renewAtMs;
+    holding.wakeAtMs = Math.min(next, holding.deadlineMs);
+    this.#heap.place(holding);
+    if (holding.wakeAtMs < this.#timerAtMs) this.#arm(holding.wakeAtMs);
+  }
+
+  /**
+   * The timer stays set when the heap empties. An empty tick is cheaper than setting and cancelling a timer for every lease.
+   */
+  #arm(atMs: number): void {
+    const { clock, elapsed } = this.#settings;
+    this.#timer?.cancel();
+    this.#timerAtMs = atMs;
+    const delayMs = Math.max(0, Math.ceil(atMs - elapsed.nowMs()));
+    this.#timer = withoutAsyncContext(() =>
+      clock.setTimer(delayMs, () => this.#tick(), { ref: this.#keepsProcessAlive }),
+    );
+  }
+
+  #tick(): void {
+    const nowMs = this.#settings.elapsed.nowSampledMs();
+    const due: Holding[] = [];
+    this.#timerAtMs = Number.POSITIVE_INFINITY;
+    for (let first = this.#heap.first; first !== undefined; first = this.#heap.first) {
+      if (first.wakeAtMs > nowMs) break;
+      this.#heap.remove(first);
+      if (nowMs >= first.deadlineMs) this.expire(first);
+      else if (first.renewal !== undefined) this.#timeOut(first);
+      else if (nowMs >= first.maxHoldAtMs) this.#stopRenewing(first);
+      else due.push(first);
+    }
+    this.#gatherEarly(due, nowMs);
+    // Abort listeners of an expired lease may have released other leases.
+    const held = due.filter((holding) => !holding.ended);
+    for (const holding of held) holding.owner?.onRenewalDue(holding);
+    if (held.length > 0) this.#send(held);
+    const next = this.#heap.first;
+    if (next !== undefined && this.#timerAtMs > next.wakeAtMs) this.#arm(next.wakeAtMs);
+  }
+
+  /** Adds renewals that are due soon to the batch, so that many leases need few requests. */
+  #gatherEarly(due: Holding[], nowMs: number): void {
+    for (let first = this.#heap.first; first !== undefined; first = this.#heap.first) {
+      const isRenewal = first.renewal === undefined && first.wakeAtMs === first.renewAtMs;
+      const isNear = first.wakeAtMs <= nowMs + first.ttlMs * EARLY_FRACTION;
+      if (!isRenewal || !isNear || nowMs >= first.maxHoldAtMs) return;
+      this.#heap.remove(first);
+      due.push(first);
+    }
+  }
+
+  #stopRenewing(holding: Holding): void {
+    holding.renewAtMs = Number.POSITIVE_INFINITY;
+    this.#schedule(holding);
+  }
+
+  /** Renews all given holdings in one provider call. */
+  #send(holdings: readonly Holding[]): readonly Renewal[] {
+    const { elapsed, provider } = this.#settings;
+    const nowMs = elapsed.nowMs();
+    const batch = holdings.map((holding) => this.#begin(holding, nowMs));
+    const requests = batch.map((renewal) => renewal.request());
+    void renewAt(provider, requests).then((outcomes) => {
+      for (const [at, outcome] of outcomes.entries()) this.#settle(batch[at] as Renewal, outcome);
+    });
+    return batch;
+  }
+
+  #begin(holding: Holding, nowMs: number): Renewal {
+    const renewal = new Renewal(holding, nowMs + (holding.deadlineMs - nowMs) * TIMEOUT_FRACTION);
+    holding.renewal = renewal;
+    holding.openRenewals.begin(renewal.ttlMs);
+    this.#schedule(holding);
+    return renewal;
+  }
+
+  /**
+   * A response can arrive after its renewal has timed out, or after a later renewal was sent. A late success still
+   * extends the deadline, but a late failure does not schedule a retry.
+   */
+  #settle(renewal: Renewal, outcome: RenewOutcome): void {
+    const { holding } = renewal;
+    const { elapsed } = this.#settings;
+    if (holding.ended) {
+      renewal.reject(leaseEnded(holding));
+      return;
+    }
+    holding.openRenewals.end(renewal.ttlMs, outcome);
+    const isCurrent = holding.renewal === renewal;
+    if (isCurrent) holding.renewal = undefined;
+    const nowMs = elapsed.nowWatchfulMs();
+    const failure =
+      outcome.status === "unknown" ? renewalUnknown(holding, outcome.cause) : undefined;
+    if (failure !== undefined) holding.failure = failure;
+    if (outcome.status === "renewed") this.#extend(holding, outcome);
+    if (holding.deadlineMs <= nowMs) this.expire(holding);
+    else if (outcome.status === "lost") this.lose(holding, outcome.why);
+    else if (outcome.status === "renewed") this.#schedule(holding);
+    else if (isCurrent) this.#retryLater(holding);
+    const validForMs = Math.max(0, holding.deadlineMs - elapsed.nowMs());
+    // The timeout of a renewal has already been published as its failure.
+    if (isCurrent || failure === undefined) this.#publish(holding, outcome, validForMs);
+    if (holding.ended) renewal.reject(leaseEnded(holding));
+    else if (failure !== undefined) renewal.reject(failure);
+    else renewal.resolve(validForMs);
+  }
+
+  #extend(holding: Holding, outcome: RenewOutcome & { readonly status: "renewed" }): void {
+    const { allowance, elapsed } = this.#settings;
+    const sentAtMs = elapsed.at(outcome.sentAtMs);
+    if (holding.isExtended) this.#recordLongerTtl(holding, outcome.validMs);
+    const granted = { validMs: outcome.validMs, ttlMs: holding.grantedTtlMs };
+    const untilMs = deadlineMs(sentAtMs, granted, allowance);
+    // A response that arrives out of order must not shorten the deadline.
+    if (untilMs <= holding.deadlineMs) return;
+    holding.deadlineMs = untilMs;
+    holding.failure = undefined;
+    holding.validMs = outcome.validMs;
+    holding.serverToken = outcome.fencingToken ?? holding.serverToken;
+    if (holding.renewable) holding.renewAtMs = renewalMs(sentAtMs, outcome.validMs, untilMs);
+  }
+
+  /**
+   * Records the TTL of an extended lock and delays its next renewal. If a quorum confirms less than the extended TTL,
+   * the deadline may not advance, and the next renewal would otherwise be due immediately.
+   */
+  #recordLongerTtl(holding: Holding, validMs: number): void {
+    holding.grantedTtlMs = Math.max(holding.grantedTtlMs, Math.round(validMs));
+    const retryAtMs = this.#settings.elapsed.nowMs() + this.#retryDelayMs(holding);
+    holding.renewAtMs = Math.max(holding.renewAtMs, retryAtMs);
+  }
+
+  /** A timeout is treated like any other unknown outcome. */
+  #timeOut(holding: Holding): void {
+    holding.failure = renewalUnknown(holding, undefined);
+    holding.renewal?.reject(holding.failure);
+    holding.renewal = undefined;
+    this.#retryLater(holding);
+    const validForMs = Math.max(0, holding.deadlineMs - this.#settings.elapsed.nowMs());
+    this.#publish(holding, { status: "unknown", cause: undefined }, validForMs);
+  }
+
+  #retryLater(holding: Holding): void {
+    holding.renewAtMs = holding.renewable
+      ? this.#settings.elapsed.nowMs() + this.#retryDelayMs(holding)
+      : Number.POSITIVE_INFINITY;
+    this.#schedule(holding);
+  }
+
+  #retryDelayMs(holding: Holding): number {
+    const delayMs = Math.min(holding.ttlMs / 10, RETRY_MS_MAX);
+    return Math.max(DELAY_MS_MIN, delayMs * (0.5 + this.#settings.random.fraction() / 2));
+  }
+
+  /** Ends a lost holding and notifies its owner. Idempotent. */
+  lose(holding: Holding, why: string): void {
+    if (holding.ended) return;
+    this.remove(holding);
+    holding.owner?.onLost(holding, why);
+  }
+
+  #publish(holding: Holding, outcome: RenewOutcome, validForMs: number): void {
+    if (!events.renewed.hasSubscribers) return;
+    const provider = this.#settings.provider.name;
+    events.renewed.publish(
+      { name: holding.name, provider, status: outcome.status, validForMs },
+      holding.trace,
+    );
+  }
+}

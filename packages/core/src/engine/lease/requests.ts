@@ -1,0 +1,52 @@
+import type { AcquireRequest, ReleaseRequest, Share } from "../../provider/provider.ts";
+import type { SafetyAllowance } from "../../time/deadline.ts";
+import type { AcquireSettings } from "../options/settings.ts";
+import type { Holding } from "./holding.ts";
+
+/*
+ * Requests are class instances because, under load, V8 pretenures object literals into the old generation, so whatever
+ * they reference survives until the next major GC. Optional fields use `declare` so that they are absent unless set.
+ */
+
+/** An acquire request built from a call's options. */
+export class NewAcquire implements AcquireRequest {
+  readonly name: string;
+  readonly holderId: string;
+  readonly ttlMs: number;
+  readonly mode = "exclusive";
+  readonly renewable: boolean;
+  readonly description: string;
+  declare readonly share?: Share;
+  declare allowance?: SafetyAllowance;
+  declare fenceBase?: bigint;
+  declare signal?: AbortSignal;
+  declare freeOnExit?: boolean;
+
+  constructor(name: string, holderId: string, settings: AcquireSettings) {
+    const { ttlMs, renewable, description, share } = settings;
+    this.name = name;
+    this.holderId = holderId;
+    this.ttlMs = ttlMs;
+    this.renewable = renewable;
+    this.description = description;
+    if (share !== undefined) this.share = share;
+  }
+}
+
+/** An ordinary release request for a holding. */
+export class NewRelease implements ReleaseRequest {
+  readonly name: string;
+  readonly holderId: string;
+  readonly ttlMs: number;
+  readonly inDoubt = false;
+  declare readonly state?: string;
+  declare readonly share?: Share;
+
+  constructor({ name, holderId, renewalTtlMs: ttlMs, state, share }: Holding) {
+    this.name = name;
+    this.holderId = holderId;
+    this.ttlMs = ttlMs;
+    if (state !== undefined) this.state = state;
+    if (share !== undefined) this.share = share;
+  }
+}

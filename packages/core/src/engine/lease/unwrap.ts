@@ -1,0 +1,46 @@
+import type { Lease } from "../../api/lease.ts";
+import type { HeldLease } from "./held-lease.ts";
+import type { NestedLease } from "./nested-lease.ts";
+
+/** A lease that core created. */
+export type CoreLease = HeldLease | NestedLease;
+
+let found: CoreLease[] | undefined;
+
+/**
+ * Returns the core lease inside a user's wrapper, or undefined for an independent implementation of `Lease`.
+ *
+ * A wrapper can be a proxy, a class or an object literal, and forwards only the public members. Every correct wrapper
+ * forwards `assertValid()` synchronously, so core's leases identify themselves during that call.
+ */
+export function unwrap(lease: Lease): CoreLease | undefined {
+  const outer = found;
+  const leases: CoreLease[] = [];
+  found = leases;
+  try {
+    lease.assertValid();
+  } catch {
+    // The error is irrelevant: only a wrapper or an independent implementation can throw here.
+  }
+  found = outer;
+  return leases[0];
+}
+
+/** Returns true during {@link unwrap}. `assertValid` then skips its check, which would read the system uptime. */
+export function reportToUnwrap(lease: CoreLease): boolean {
+  found?.push(lease);
+  return found !== undefined;
+}
+
+/**
+ * Makes the release of `lease` ignore its `minHoldMs`. For job runners whose job was interrupted.
+ *
+ * @example
+ * ```ts
+ * if (wasInterrupted) cancelMinHold(lease);
+ * await lease.release();
+ * ```
+ */
+export function cancelMinHold(lease: Lease): void {
+  unwrap(lease)?.cancelMinHold();
+}

@@ -1,0 +1,41 @@
+import type { Locks } from "../../api/locks.ts";
+import type { UsingOptions } from "../../api/locks-options.ts";
+import type { Capabilities } from "../../provider/provider.ts";
+import { checkBoolean } from "../../support/validation.ts";
+import { checkHoldMs, resolveAcquireOptions, type Settings } from "./settings.ts";
+import { checkSharing } from "./share-options.ts";
+
+/** Keyed by the capabilities, because wrappers of `Locks` pass that object on. */
+const settingsOf = new WeakMap<Capabilities, Settings>();
+
+/** The value of `locks.capabilities`. Local hand-offs make a fair backend unfair. */
+export function capabilitiesOf(settings: Settings): Capabilities {
+  const { capabilities } = settings.provider;
+  const result = { ...capabilities, fair: capabilities.fair && settings.localHandoffMax === 0 };
+  settingsOf.set(result, settings);
+  return result;
+}
+
+/**
+ * Validates the options of a later `using` or `once` call without sending a request or publishing an event. Integrations
+ * call it at startup. It accepts all options for a mock of `Locks`, whose limits are unknown.
+ *
+ * @example
+ * ```ts
+ * checkCallOptions(locks, { everyMs: 6 * 24 * 3_600_000 });
+ * ```
+ * @throws {TypeError | RangeError} If an option is invalid or exceeds a limit of `locks` or its backend.
+ * @throws {LockError} `UNSUPPORTED` if the backend lacks the requested lock type.
+ */
+export function checkCallOptions(
+  locks: Pick<Locks, "capabilities">,
+  { everyMs, reentrant = false, ...options }: UsingOptions & { readonly everyMs?: number },
+): void {
+  const settings = settingsOf.get(locks.capabilities);
+  if (settings === undefined) return;
+  const { provider } = settings;
+  checkBoolean(reentrant, "reentrant");
+  if (everyMs !== undefined) checkHoldMs(everyMs, "everyMs", provider.capabilities);
+  const { share } = resolveAcquireOptions(settings, options);
+  if (share !== undefined) checkSharing(provider, "name", share);
+}

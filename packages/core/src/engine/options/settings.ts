@@ -1,0 +1,314 @@
+import { hostname } from "node:os";
+import { LockError } from "../../api/lock-error.ts";
+import type { AcquireOptions, Limits, LocksOptions } from "../../api/locks-options.ts";
+import { isolatedProvider } from "../../provider/isolated-provider.ts";
+import type { Capabilities, LockProvider, Share } from "../../provider/provider.ts";
+import { LOCAL_INDEX_MAX } from "../../support/fencing-token.ts";
+import { type Random, systemRandom } from "../../support/random.ts";
+import {
+  checkBoolean,
+  checkDescription,
+  checkFunction,
+  checkInteger,
+  checkKeys,
+  checkNumber,
+  checkSignal,
+  DESCRIPTION_BYTES_MAX,
+} from "../../support/validation.ts";
+import { type Clock, systemClock } from "../../time/clock.ts";
+import { deadlineMs, type SafetyAllowance } from "../../time/deadline.ts";
+import { Elapsed } from "../../time/elapsed.ts";
+import { Activity } from "../calls/activity.ts";
+import type { CallTrace } from "../calls/call-trace.ts";
+import { contextOf } from "./call-context.ts";
+import { resolveShare, SHARE_KEYS } from "./share-options.ts";
+
+/** The upper limit of duration options: one year. */
+const LONG_MS_MAX = 365 * 24 * 3600 * 1000;
+const TTL_MS_MAX_DEFAULT = 600_000;
+
+/** The validated options of one `Locks`, with defaults applied. */
+export interface Settings {
+  readonly provider: LockProvider;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly elapsed: Elapsed;
+  readonly activity: Activity;
+  readonly ttlMsMax: number;
+  /** Undefined if both `driftMs` and `marginMs` have their defaults. */
+  readonly allowance: SafetyAllowance | undefined;
+  readonly localHandoffMax: number;
+  readonly localHandoffMaxMs: number | undefined;
+  readonly releaseTimeoutMs: number;
+  readonly backoffMsMin: number;
+  readonly backoffMsMax: number;
+  readonly limits: Required<Limits>;
+  readonly fenceBase: bigint;
+  /** True if the option is enabled and the provider supports it. */
+  readonly freeOnExit: boolean;
+  readonly defaults: AcquireSettings;
+}
+
+/** The validated options of one acquire, with defaults applied. */
+export interface AcquireSettings {
+  /** Rounded up to the provider's resolution. */
+  readonly ttlMs: number;
+  /** Undefined means no timeout. */
+  readonly waitMs: number | undefined;
+  /** Undefined means the TTL. */
+  readonly unavailableMs: number | undefined;
+  readonly renewable: boolean;
+  readonly maxHoldMs: number | undefined;
+  readonly minHoldMs: number | undefined;
+  readonly description: string;
+  readonly signal: AbortSignal | undefined;
+  /** Undefined for an exclusive lock. */
+  readonly share: Share | undefined;
+  /** True for a call from `once`. */
+  readonly isScheduledJob: boolean;
+  /** True for a name of a set, which starts the minimum hold itself. */
+  readonly defersMinHold?: boolean;
+  readonly trace?: CallTrace | undefined;
+}
+
+/** The default for omitted options. It is recognized by identity, which skips validation. */
+export const NO_OPTIONS: AcquireOptions = Object.freeze({});
+
+const LOCKS_KEYS = [
+  "provider",
+  "ttlMs",
+  "ttlMsMax",
+  "waitMs",
+  "unavailableMs",
+  "renew",
+  "maxHoldMs",
+  "minHoldMs",
+  "description",
+  ...SHARE_KEYS,
+  "driftMs",
+  "marginMs",
+  "localHandoffMax",
+  "localHandoffMaxMs",
+  "releaseTimeoutMs",
+  "backoffMsMin",
+  "backoffMsMax",
+  "limits",
+  "fenceBase",
+  "freeOnExit",
+  "requireFencing",
+  "clock",
+  "random",
+] as const satisfies readonly (keyof LocksOptions)[];
+export const CALL_KEYS: readonly string[] = [
+  ...[
+    "ttlMs",
+    "waitMs",
+    "unavailableMs",
+    "signal",
+    "renew",
+    "maxHoldMs",
+    "minHoldMs",
+    "description",
+  ],
+  ...SHARE_KEYS,
+] as const satisfies readonly (keyof AcquireOptions)[];
+const LIMITS_DEFAULT: Required<Limits> = {
+  waitersPerNameMax: 100_000,
+  waitersMax: 200_000,
+  leasesMax: 100_000,
+  inDoubtMax: 10_000,
+};
+
+export function resolveLocksOptions(options: LocksOptions): Settings {
+  if (typeof options === "string") {
+    throw new TypeError("createLocks(options) takes { provider }; to pass a URL, use connectLocks");
+  }
+  checkKeys(options, "createLocks(options)", LOCKS_KEYS);
+  const provider = checkedProvider(options);
+  const clock = checkedClock(options, provider);
+  const ttlMsMax = optionalNumber(options.ttlMsMax, "ttlMsMax", 1) ?? TTL_MS_MAX_DEFAULT;
+  const backoffMsMin = optionalNumber(options.backoffMsMin, "backoffMsMin", 1) ?? 10;
+  const backoffMsMax = options.backoffMsMax ?? Math.max(100, backoffMsMin);
+  checkNumber(backoffMsMax, "backoffMsMax", { min: backoffMsMin, max: LONG_MS_MAX });
+  const localHandoffMax = options.localHandoffMax ?? 16;
+  checkInteger(localHandoffMax, "localHandoffMax", { min: 0, max: LOCAL_INDEX_MAX });
+  if (options.fenceBase !== undefined && typeof options.fenceBase !== "bigint") {
+    throw new TypeError(`fenceBase must be a bigint, not a ${typeof options.fenceBase}`);
+  }
+  const { freeOnExit = true } = options;
+  checkBoolean(freeOnExit, "freeOnExit");
+  const driftMs = optionalNumber(options.driftMs, "driftMs", 0);
+  const marginMs = optionalNumber(options.marginMs, "marginMs", 0);
+  const allowance =
+    driftMs === undefined && marginMs === undefined ? undefined : { driftMs, marginMs };
+  const base = { provider: isolatedProvider(provider), ttlMsMax, allowance };
+  return {
+    ...base,
+    clock,
+    random: checkedRandom(options.random ?? systemRandom),
+    elapsed: new Elapsed(clock),
+    activity: new Activity(clock),
+    // A lock that is handed off never becomes free, so other libraries could not acquire it.
+    localHandoffMax: provider.capabilities.foreignHolders ? 0 : localHandoffMax,
+    localHandoffMaxMs: optionalNumber(options.localHandoffMaxMs, "localHandoffMaxMs", 0),
+    releaseTimeoutMs: optionalNumber(options.releaseTimeoutMs, "releaseTimeoutMs", 1) ?? 5_000,
+    backoffMsMin,
+    backoffMsMax,
+    limits: resolveLimits(options.limits),
+    fenceBase: options.fenceBase ?? 0n,
+    freeOnExit: freeOnExit && provider.outliveProcess !== undefined,
+    defaults: resolveAcquire(base, options, {
+      ttlMs: roundedTtlMs(base, options.ttlMs ?? defaultTtlMs(base)),
+      waitMs: undefined,
+      unavailableMs: undefined,
+      renewable: true,
+      maxHoldMs: undefined,
+      minHoldMs: undefined,
+      description: defaultDescription(),
+      signal: undefined,
+      share: undefined,
+      isScheduledJob: false,
+    }),
+  };
+}
+
+/** Merges the options of one call with the defaults of its `Locks`. */
+export function resolveAcquireOptions(
+  settings: Settings,
+  options: AcquireOptions,
+): AcquireSettings {
+  if (options === NO_OPTIONS) return settings.defaults;
+  checkKeys(options, "options", CALL_KEYS);
+  if (options.signal !== undefined) checkSignal(options.signal, "signal");
+  return resolveAcquire(settings, options, settings.defaults);
+}
+
+function resolveAcquire(
+  settings: Pick<Settings, "provider" | "ttlMsMax" | "allowance">,
+  options: AcquireOptions,
+  defaults: AcquireSettings,
+): AcquireSettings {
+  if (options.renew !== undefined) checkBoolean(options.renew, "renew");
+  if (options.description !== undefined) checkDescription(options.description);
+  const { minHoldMs = defaults.minHoldMs } = options;
+  if (minHoldMs !== undefined) checkHoldMs(minHoldMs, "minHoldMs", settings.provider.capabilities);
+  return {
+    ttlMs: options.ttlMs === undefined ? defaults.ttlMs : roundedTtlMs(settings, options.ttlMs),
+    waitMs:
+      options.waitMs === Number.POSITIVE_INFINITY
+        ? undefined
+        : (optionalNumber(options.waitMs, "waitMs", 0) ?? defaults.waitMs),
+    unavailableMs:
+      optionalNumber(options.unavailableMs, "unavailableMs", 1) ?? defaults.unavailableMs,
+    renewable: options.renew ?? defaults.renewable,
+    maxHoldMs: optionalNumber(options.maxHoldMs, "maxHoldMs", 1) ?? defaults.maxHoldMs,
+    minHoldMs,
+    description: options.description ?? defaults.description,
+    signal: options.signal,
+    share: resolveShare(options, defaults.share),
+    isScheduledJob: contextOf(options)?.isScheduledJob === true,
+  };
+}
+
+/** A minimum hold becomes the TTL of the lock, so the backend's maximum TTL limits it. */
+export function checkHoldMs(value: unknown, parameter: string, capabilities: Capabilities): void {
+  checkNumber(value, parameter, { min: 1, ...backendTtlLimit(capabilities) });
+}
+
+function backendTtlLimit({ ttlMsMax, ttlMsMaxOption }: Capabilities): { max: number; by: string } {
+  const remedy = ttlMsMaxOption === undefined ? "" : `; to raise it, set ${ttlMsMaxOption}`;
+  return { max: ttlMsMax, by: `the backend's ttlMsMax${remedy}` };
+}
+
+/** Rounds a TTL up to the provider's minimum and resolution. Throws if it exceeds a maximum. */
+export function roundedTtlMs(
+  settings: Pick<Settings, "provider" | "ttlMsMax" | "allowance">,
+  ttlMs: number,
+): number {
+  const { ttlMsMin, ttlMsMax, ttlResolutionMs } = settings.provider.capabilities;
+  const limit =
+    ttlMsMax <= settings.ttlMsMax
+      ? backendTtlLimit(settings.provider.capabilities)
+      : { max: settings.ttlMsMax, by: "the ttlMsMax option" };
+  checkNumber(ttlMs, "ttlMs", { min: 1, ...limit });
+  const roundedMs = Math.ceil(Math.max(ttlMs, ttlMsMin) / ttlResolutionMs) * ttlResolutionMs;
+  if (roundedMs > ttlMsMax) {
+    throw new RangeError(`ttlMs must be at most ${ttlMsMax}; rounded up it is ${roundedMs}`);
+  }
+  if (deadlineMs(0, { validMs: roundedMs, ttlMs: roundedMs }, settings.allowance) > 0) {
+    return roundedMs;
+  }
+  throw new RangeError(`ttlMs must be greater than driftMs plus marginMs, not ${roundedMs}`);
+}
+
+function optionalNumber(
+  value: number | undefined,
+  parameter: string,
+  min: number,
+): number | undefined {
+  if (value !== undefined) checkNumber(value, parameter, { min, max: LONG_MS_MAX });
+  return value;
+}
+
+function checkedProvider(options: LocksOptions): LockProvider {
+  const provider: unknown = options.provider;
+  if (typeof provider !== "object" || provider === null) {
+    throw new TypeError("provider must be a LockProvider, such as memory() or redis({ client })");
+  }
+  const { tryAcquire, renew, release, capabilities } = provider as Partial<LockProvider>;
+  checkFunction(tryAcquire, "provider.tryAcquire");
+  checkFunction(renew, "provider.renew");
+  checkFunction(release, "provider.release");
+  if (typeof capabilities !== "object") {
+    throw new TypeError("provider.capabilities must be an object");
+  }
+  if (options.requireFencing !== undefined) checkBoolean(options.requireFencing, "requireFencing");
+  if (options.requireFencing && capabilities.fencing === "none") {
+    throw new LockError(
+      "UNSUPPORTED",
+      `requireFencing: provider ${options.provider.name} does not issue fencing tokens`,
+    );
+  }
+  return options.provider;
+}
+
+/** Ten seconds, or the maximum TTL if that is lower. */
+function defaultTtlMs({ provider, ttlMsMax }: Pick<Settings, "provider" | "ttlMsMax">): number {
+  return Math.min(10_000, ttlMsMax, provider.capabilities.ttlMsMax);
+}
+
+/** Core and the provider must use the same clock, because core computes deadlines from the provider's `sentAtMs`. */
+function checkedClock(options: LocksOptions, provider: LockProvider): Clock {
+  const clock = options.clock ?? provider.clock ?? systemClock;
+  if (clock !== (provider.clock ?? systemClock)) {
+    throw new TypeError(
+      `clock must be the one that provider ${provider.name} was created with; pass the same clock to both`,
+    );
+  }
+  return clock;
+}
+
+function checkedRandom(random: Random): Random {
+  checkFunction(random.holderId, "random.holderId");
+  checkFunction(random.fraction, "random.fraction");
+  return random;
+}
+
+function resolveLimits(limits: Limits = {}): Required<Limits> {
+  const names = Object.keys(LIMITS_DEFAULT) as (keyof Limits)[];
+  checkKeys(limits, "limits", names);
+  const resolved: Record<keyof Limits, number> = { ...LIMITS_DEFAULT };
+  for (const name of names) {
+    const value = limits[name];
+    if (value === undefined) continue;
+    checkInteger(value, `limits.${name}`, { min: 1, max: 10_000_000 });
+    resolved[name] = value;
+  }
+  return resolved;
+}
+
+/** The host name and process ID, restricted to printable ASCII. */
+function defaultDescription(): string {
+  const plain = hostname().replaceAll(/[^\x20-\x7e]/g, "?");
+  return `${plain.slice(0, DESCRIPTION_BYTES_MAX - 20)}:${process.pid}`;
+}

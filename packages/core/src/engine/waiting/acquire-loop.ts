@@ -1,0 +1,267 @@
+import { LockError } from "../../api/lock-error.ts";
+import type { Refusal, Share } from "../../provider/provider.ts";
+import { withoutAsyncContext } from "../../time/async-context.ts";
+import { Backoff } from "../../time/backoff.ts";
+import { Holding } from "../lease/holding.ts";
+import type { Settings } from "../options/settings.ts";
+import { isSameShare } from "../options/share-options.ts";
+import type { Acquirer } from "./acquirer.ts";
+import type { ForeignTurns } from "./foreign-turns.ts";
+import type { Waiter } from "./waiter.ts";
+
+type Result = Holding | Refusal | "fault" | "cancelled";
+
+export interface AcquireLoopOwner {
+  readonly name: string;
+  readonly settings: Settings;
+  readonly acquirer: Acquirer;
+  /** True if the last request had to wait in the backend's queue. The next request then joins that queue directly. */
+  isContended: boolean;
+  /** The waiter whose options the loop's next request uses, or undefined if the loop is no longer needed. */
+  waiterFor(loop: AcquireLoop): Waiter | undefined;
+  /** False if the next request must be a single attempt. */
+  mayJoinQueue(isRetry: boolean): boolean;
+  /** Returns an error if another lease would exceed `limits.leasesMax`. */
+  leaseLimitError(): LockError | undefined;
+  /** Returns false if no waiter can use the grant. */
+  onGrant(holding: Holding): boolean;
+  onRefusal(refusal: Refusal, share: Share | undefined): void;
+  onFault(error: LockError, share: Share | undefined): void;
+  onLoopEnd(loop: AcquireLoop): void;
+  dispatch(): void;
+}
+
+/**
+ * Obtains one grant from the backend, with one request in flight at a time. After a refusal it joins the backend's
+ * queue if there is one, and otherwise retries on notifications and with backoff.
+ */
+export class AcquireLoop {
+  /** The mode of the current request. */
+  share: Share | undefined = undefined;
+  readonly #owner: AcquireLoopOwner;
+  #state: "idle" | "attempting" | "queued" | "sleeping" = "idle";
+  #controller: AbortController | undefined;
+  #wakeUp: (() => void) | undefined;
+  /** Created at the first refusal or fault. */
+  #backoff: Backoff | undefined;
+  /** When polling began for a lock that other libraries also use. */
+  #pollingSinceMs: number | undefined;
+  #unwatch: (() => void) | undefined;
+  #onAttemptEnd: (() => void) | undefined;
+
+  constructor(owner: AcquireLoopOwner) {
+    this.#owner = owner;
+  }
+
+  get isInFlight(): boolean {
+    return this.#state === "attempting" || this.#state === "queued";
+  }
+
+  /** True in the backend's queue, until the request is cancelled. */
+  get isQueued(): boolean {
+    return this.#state === "queued" && this.#controller?.signal.aborted === false;
+  }
+
+  /** True in the backend's queue and between retries. */
+  get isWaiting(): boolean {
+    return this.#state === "queued" || this.#state === "sleeping";
+  }
+
+  start(waiter: Waiter, afterRelease: boolean): void {
+    const owner = this.#owner;
+    this.share = waiter.settings.share;
+    const { foreignTurns } = owner.acquirer;
+    if (waiter.kind === "wait" && foreignTurns?.isOfferDue(owner.name)) {
+      void this.#runAfterOffer(foreignTurns, waiter);
+      return;
+    }
+    // After a release, pause or join the backend's queue. An immediate attempt would always beat processes that poll.
+    if (afterRelease && owner.acquirer.polls && foreignTurns === undefined) {
+      if (!owner.acquirer.canEnqueue) {
+        void this.#runAfterDelay();
+        return;
+      }
+      owner.isContended = true;
+    }
+    // Most requests are granted at once, so the first one avoids the cost of an async function.
+    this.#send(waiter, (result) => {
+      if (!(result instanceof Holding)) void this.#run(result);
+      else if (owner.onGrant(result)) this.#end();
+      else void owner.acquirer.discard(result).then(() => this.#run("cancelled"));
+    });
+  }
+
+  /** Resolves when the single attempt in flight has ended. Undefined if there is none, or if it is already observed. */
+  attemptEnd(): Promise<void> | undefined {
+    if (this.#state !== "attempting" || this.#onAttemptEnd !== undefined) return undefined;
+    return new Promise((resolve) => {
+      this.#onAttemptEnd = resolve;
+    });
+  }
+
+  /** Ends the current request or delay. The loop continues only if a waiter still needs it. */
+  cancel(): void {
+    const controller = this.#controller;
+    if (controller?.signal.aborted === false) {
+      const reason = new LockError("ABORTED", "no caller is waiting for this lock");
+      withoutAsyncContext(() => controller.abort(reason));
+    }
+    this.#wakeUp?.();
+  }
+
+  async #runAfterDelay(): Promise<void> {
+    const { backoffMsMin, backoffMsMax, random } = this.#owner.settings;
+    await this.#sleep(Math.min(backoffMsMax, backoffMsMin * (0.5 + random.fraction())));
+    await this.#run("cancelled");
+  }
+
+  /**
+   * Leaves the lock free for other libraries, then acquires it. The pause is limited to half of the remaining `waitMs`,
+   * so that the caller does not time out on a free lock.
+   */
+  async #runAfterOffer(foreignTurns: ForeignTurns, waiter: Waiter): Promise<void> {
+    const owner = this.#owner;
+    const { clock } = owner.settings;
+    const endsAtMs = (clock.monotonicMs() + (waiter.timeoutAtMs ?? Number.POSITIVE_INFINITY)) / 2;
+    await foreignTurns.offer(owner.name, async (delayMs) => {
+      await this.#sleep(delayMs);
+      return owner.waiterFor(this) === waiter && clock.monotonicMs() < endsAtMs;
+    });
+    await this.#run("cancelled");
+  }
+
+  async #run(first: Result): Promise<void> {
+    const owner = this.#owner;
+    for (let result = first; ; ) {
+      if (!(result instanceof Holding)) await this.#prepareRetry(result);
+      else if (owner.onGrant(result)) break;
+      else await owner.acquirer.discard(result);
+      const waiter = owner.waiterFor(this);
+      if (waiter === undefined) {
+        // Abort the signal, so that the provider frees any state that it kept for a retry.
+        this.cancel();
+        break;
+      }
+      const error = owner.leaseLimitError();
+      if (error !== undefined) {
+        this.share = waiter.settings.share;
+        owner.onFault(error, this.share);
+      }
+      result = error ? "fault" : await new Promise((resolve) => this.#send(waiter, resolve));
+    }
+    // End the loop without awaiting anything first, because the new holder may release in the next microtask.
+    this.#end();
+  }
+
+  /**
+   * Waits until a retry is worthwhile. If the backend has a queue, the first refusal needs no delay, nor does the first
+   * after an outage.
+   */
+  async #prepareRetry(result: Exclude<Result, Holding>): Promise<void> {
+    if (result === "cancelled") return;
+    const owner = this.#owner;
+    const refusal = result === "fault" ? undefined : result;
+    const isRecovery = refusal?.why === "held" && !owner.mayJoinQueue(true);
+    if (refusal !== undefined) owner.onRefusal(refusal, this.share);
+    owner.dispatch();
+    const waiter = owner.waiterFor(this);
+    if (waiter === undefined || !isSameShare(waiter.settings.share, this.share)) return;
+    const { acquirer, settings } = owner;
+    if (acquirer.foreignTurns !== undefined && refusal?.why === "held") {
+      this.#pollingSinceMs ??= settings.elapsed.nowMs();
+      return await this.#sleep(acquirer.foreignTurns.pollMs(this.#pollingSinceMs));
+    }
+    const isFirst = this.#backoff === undefined;
+    this.#backoff ??= new Backoff(settings.backoffMsMin, settings.backoffMsMax, settings.random);
+    if (isFirst) this.#watch();
+    if (refusal !== undefined && acquirer.canEnqueue && (isFirst || isRecovery)) return;
+    await this.#sleep(this.#backoff.nextMs(refusal?.retryAfterMs));
+  }
+
+  #end(): void {
+    this.#unwatch?.();
+    this.#owner.onLoopEnd(this);
+  }
+
+  /** Sends one request. A fault is reported to the owner before `next` is called. */
+  #send({ kind, settings, isCancellable }: Waiter, next: (result: Result) => void): void {
+    const owner = this.#owner;
+    const { name, acquirer } = owner;
+    if (!isSameShare(settings.share, this.share)) this.cancel();
+    this.share = settings.share;
+    const isRetry = this.#backoff !== undefined;
+    const join = kind === "wait" && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
+    const signal = join || isCancellable ? this.#signal() : undefined;
+    this.#state = join ? "queued" : "attempting";
+    const settle = (result: Result): void => {
+      if (join) owner.isContended = showsContention(result);
+      this.#state = "idle";
+      next(result);
+      this.#onAttemptEnd?.();
+    };
+    const fail = (error: LockError): void => {
+      this.#state = "idle";
+      const isCancelled = signal?.aborted === true;
+      if (!isCancelled) owner.onFault(error, settings.share);
+      settle(isCancelled ? "cancelled" : "fault");
+    };
+    acquirer.send(name, settings, { join, isWait: kind === "wait", signal, settle, fail });
+  }
+
+  /** All requests of a wait share one signal, so that the provider can keep state between them. */
+  #signal(): AbortSignal {
+    if (this.#controller === undefined || this.#controller.signal.aborted) {
+      this.#controller = new AbortController();
+    }
+    return this.#controller.signal;
+  }
+
+  /**
+   * Ends the delay early when the provider reports that the lock may be free. Completing the subscription also ends it,
+   * because a notification may have been missed until then.
+   */
+  #watch(): void {
+    const { name, settings } = this.#owner;
+    const { provider } = settings;
+    if (provider.watch === undefined) return;
+    let isOver = false;
+    let watch: AsyncDisposable | undefined;
+    this.#unwatch = () => {
+      isOver = true;
+      if (watch !== undefined) void endWatch(watch);
+    };
+    const subscribe = async (): Promise<void> => {
+      watch = await provider.watch?.(name, () => this.#wakeUp?.());
+      if (!isOver) this.#wakeUp?.();
+      else if (watch !== undefined) await endWatch(watch);
+    };
+    subscribe().catch(() => undefined);
+  }
+
+  #sleep(delayMs: number): Promise<void> {
+    this.#state = "sleeping";
+    return new Promise((resolve) => {
+      const { clock } = this.#owner.settings;
+      const timer = withoutAsyncContext(() => clock.setTimer(delayMs, () => this.#wakeUp?.()));
+      this.#wakeUp = () => {
+        this.#state = "idle";
+        this.#wakeUp = undefined;
+        timer.cancel();
+        resolve();
+      };
+    });
+  }
+}
+
+function showsContention(result: Result): boolean {
+  if (typeof result === "string") return false;
+  return result instanceof Holding ? !result.isAtOnce : result.why === "held";
+}
+
+async function endWatch(watch: AsyncDisposable): Promise<void> {
+  try {
+    await watch[Symbol.asyncDispose]();
+  } catch {
+    // The watch ends when the provider closes its connection.
+  }
+}

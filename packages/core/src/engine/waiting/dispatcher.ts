@@ -1,0 +1,402 @@
+import { LockError, type LockErrorOptions } from "../../api/lock-error.ts";
+import type { Vote } from "../../provider/membership.ts";
+import type { Refusal, Share } from "../../provider/provider.ts";
+import { eventLoopTurn } from "../../time/event-loop.ts";
+import type { HeldLocks } from "../lease/held-locks.ts";
+import type { Holding } from "../lease/holding.ts";
+import type { Settings } from "../options/settings.ts";
+import { fitsBeside, isReadLock, isSameShare, unitsOf } from "../options/share-options.ts";
+import { AcquireLoop, type AcquireLoopOwner } from "./acquire-loop.ts";
+import type { Acquirer } from "./acquirer.ts";
+import { Overtaking } from "./overtaking.ts";
+import { isFulfilled } from "./speculation.ts";
+import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
+import type { Waiter } from "./waiter.ts";
+
+/** Maximum number of concurrent requests for the waiters of one name. */
+const REQUEST_COUNT_MAX = 64;
+/** Once a name has this many held units, further requests may wait for the event loop. */
+const BURST_UNITS = 64;
+const NO_CONTEXT: LockErrorOptions = {};
+
+/** The services that the dispatchers of one `Locks` share. */
+export interface WaitServices {
+  readonly settings: Settings;
+  readonly acquirer: Acquirer;
+  /** Counts pending acquires across all names. */
+  countWaiter(change: 1 | -1): void;
+  /** Returns an error if another lease would exceed `limits.leasesMax`. */
+  leaseLimitError(name: string): LockError | undefined;
+}
+
+export interface DispatcherOwner {
+  readonly name: string;
+  readonly services: WaitServices;
+  readonly held: HeldLocks;
+  countWaiter(share: Share | undefined, change: 1 | -1): void;
+  /** Units that other dispatchers of the name have requested and that take precedence. */
+  unitsAheadOf(dispatcher: Dispatcher): number;
+  onDispatcherIdle(dispatcher: Dispatcher): void;
+  onDispatcherStalled(dispatcher: Dispatcher): void;
+}
+
+/**
+ * Keeps one backend request running for each waiter that could be granted now, and applies the responses to the queue.
+ *
+ * Eligible waiters are consecutive waiters at the head of the queue that request the same kind of lock and are
+ * compatible with the locks that this process holds. A grant goes to the first waiter. This preserves FIFO order, and
+ * the other waiters keep their position in the backend's queue if a waiter times out. {@link Overtaking} handles the
+ * grants that the first waiter cannot use.
+ */
+export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
+  readonly line: WaitLine = new WaitLine(this);
+  isContended = false;
+  readonly #owner: DispatcherOwner;
+  /** The running acquire loops, oldest first. */
+  readonly #loops: AcquireLoop[] = [];
+  /** How the last request ended, unless it was granted. */
+  #lastResult: "held" | "fault" | undefined;
+  #errorContext: LockErrorOptions = NO_CONTEXT;
+  #responseCount = 0;
+  /** True from a transient fault until the backend's next response. */
+  #hadFaults = false;
+  /** Defined from when a waiter times out or aborts until the queue is served in order again, or is empty. */
+  #overtaking: Overtaking | undefined;
+  #isDispatching = false;
+  #isPaused = false;
+  #onStopped: (() => void) | undefined;
+
+  constructor(owner: DispatcherOwner) {
+    this.#owner = owner;
+  }
+
+  get name(): string {
+    return this.#owner.name;
+  }
+
+  get settings(): Settings {
+    return this.#owner.services.settings;
+  }
+
+  get acquirer(): Acquirer {
+    return this.#owner.services.acquirer;
+  }
+
+  get isBusy(): boolean {
+    return this.line.size > 0 || this.#loops.length > 0;
+  }
+
+  /** True if there are waiters but no request, because this process holds the lock or is releasing it. */
+  get isStalled(): boolean {
+    return this.line.size > 0 && this.#loops.length === 0 && !this.#isPaused;
+  }
+
+  /** True if the first waiter is known to be waiting for a holder, in this process or another. */
+  get isBlocked(): boolean {
+    const { head } = this.line;
+    if (head === undefined) return false;
+    return this.#lastResult === "held" || this.#isHeldLocally(head.settings.share);
+  }
+
+  get isWaitingOnBackend(): boolean {
+    return this.#loops[0]?.isWaiting === true;
+  }
+
+  /** True if a request in the backend's queue would have no waiter left after the first one is served locally. */
+  get hasRequestForEachWaiter(): boolean {
+    const position = this.#loops.findLastIndex((loop) => loop.isQueued);
+    return position >= 0 && this.#sameAsHeadAt(position + 1) === undefined;
+  }
+
+  /** Starts and cancels requests to match the queue. Call it after any change to the waiters or the held locks. */
+  dispatch(afterRelease = false): void {
+    // A synchronous provider completes a request inside `start`. The loop below continues, so recursion is not needed.
+    if (this.#isDispatching) return;
+    this.#isDispatching = true;
+    const head = this.line.first();
+    if (head !== undefined && this.#isHeldLocally(head.settings.share)) this.line.deny(head);
+    const loops = this.#loops;
+    if (loops.length > 0) this.#cancelSurplus();
+    for (let next = this.#eligibleAt(loops.length); next; next = this.#eligibleAt(loops.length)) {
+      if (this.#owner.held.units >= BURST_UNITS && this.#pauseForEventLoop()) break;
+      const loop = new AcquireLoop(this);
+      loops.push(loop);
+      loop.start(next, afterRelease && !isReadLock(next.settings.share));
+    }
+    this.#isDispatching = false;
+    if (this.#overtaking !== undefined) this.#updateOvertaking(this.#overtaking);
+    if (!this.isBusy) this.#owner.onDispatcherIdle(this);
+    else if (this.isStalled) this.#owner.onDispatcherStalled(this);
+  }
+
+  /** Whether the attempt in flight grants the lock to the only waiter. Undefined if that waiter is in any other state. */
+  watchAttempt(): Promise<boolean> | undefined {
+    const { head, size } = this.line;
+    if (head === undefined || size > 1 || this.#loops.length > 1) return undefined;
+    const attemptEnd = this.#loops[0]?.attemptEnd();
+    if (attemptEnd === undefined) return undefined;
+    const isServed = isFulfilled(head.promise);
+    return Promise.race([isServed, attemptEnd]).then(() => this.line.head !== head && isServed);
+  }
+
+  /** Rejects every waiter. Resolves when all requests have ended. */
+  async rejectAll(error: () => LockError): Promise<void> {
+    this.line.rejectEach(error);
+    this.onWaiterLeft();
+    if (this.#loops.length === 0) return;
+    await new Promise<void>((resolve) => {
+      this.#onStopped = resolve;
+    });
+  }
+
+  countWaiter(share: Share | undefined, change: 1 | -1): void {
+    this.#owner.countWaiter(share, change);
+  }
+
+  onWaiterLeft(): void {
+    if (this.line.size === 0) for (const loop of this.#loops) loop.cancel();
+    else this.#overtaking ??= new Overtaking(this.line, this.settings.clock, () => this.dispatch());
+    this.dispatch();
+  }
+
+  onHeadServed(): void {
+    if (this.#overtaking?.onHeadServed() === false) this.#overtaking = undefined;
+  }
+
+  /**
+   * After a fault, a single attempt comes first. The backend's queue sends no response until the grant, so the end of
+   * the outage would go unnoticed.
+   */
+  mayJoinQueue(isRetry: boolean): boolean {
+    if (this.#hadFaults) return false;
+    return isRetry || this.isContended || this.#overtaking?.prefersNewest === true;
+  }
+
+  leaseLimitError(): LockError | undefined {
+    return this.#owner.services.leaseLimitError(this.name);
+  }
+
+  responseMark(share: Share | undefined): number {
+    const isHeld = this.isBlocked || this.#isBehindOthers || this.#isHeldLocally(share);
+    return isHeld ? -1 : this.#responseCount;
+  }
+
+  isKnownHeld({ responseMark, settings }: Waiter): boolean {
+    if (this.isContended || this.#responseCount !== responseMark) return true;
+    return this.#isBehindOthers || this.#isHeldLocally(settings.share);
+  }
+
+  errorContext(): LockErrorOptions {
+    const isInFlight = this.#loops.some((loop) => loop.isInFlight);
+    return isInFlight ? { ...this.#errorContext, outcome: "unknown" } : this.#errorContext;
+  }
+
+  waiterFor(loop: AcquireLoop): Waiter | undefined {
+    return this.#eligibleAt(this.#loops.indexOf(loop));
+  }
+
+  onGrant(holding: Holding): boolean {
+    const error = this.leaseLimitError();
+    if (error !== undefined) this.#onLimit(error, holding.share);
+    this.#recordResponse(undefined, NO_CONTEXT);
+    const head = this.line.first();
+    if (head === undefined || error !== undefined) return false;
+    // The backend may have dropped a lock whose holder in this process has not been notified yet.
+    if (this.#isHeldLocally(holding.share)) return false;
+    const waiter = head.accepts(holding) ? head : this.#overtaking?.recipientOf(holding, head);
+    if (waiter === undefined) return false;
+    if (waiter === head) this.onHeadServed();
+    this.line.serve(waiter, this.#owner.held.add(holding, 0, waiter));
+    return true;
+  }
+
+  onRefusal({ why, votes, outcome }: Refusal, share: Share | undefined): void {
+    if (why !== "held") {
+      const code = why === "no-quorum" ? "NO_QUORUM" : "BACKEND_UNAVAILABLE";
+      const reason = why === "no-quorum" ? noQuorumReason(votes) : ABSTAINING_REASON;
+      const message = `lock ${JSON.stringify(this.name)} was not acquired: ${reason}`;
+      this.onFault(new LockError(code, message, { lockName: this.name, votes, outcome }), share);
+      return;
+    }
+    const head = this.line.first();
+    if (head !== undefined && !isSameShare(head.settings.share, share)) {
+      // The refusal shows only that the backend is reachable, because the first waiter requests a different mode.
+      this.#endOutage();
+      return;
+    }
+    this.#recordResponse("held", { ...(votes && { votes }), ...(outcome && { outcome }) });
+    if (head !== undefined) this.line.deny(head);
+  }
+
+  /** A permanent error rejects the waiters in the same mode. A transient error rejects those past `unavailableMs`. */
+  onFault(error: LockError, share: Share | undefined): void {
+    const { line } = this;
+    this.#lastResult = "fault";
+    this.#errorContext = { cause: error, votes: error.votes, outcome: error.outcome };
+    if (error.code === "LIMIT_EXCEEDED") {
+      this.#onLimit(error, share);
+      return;
+    }
+    if (error.code !== "BACKEND_UNAVAILABLE" && error.code !== "NO_QUORUM") {
+      line.rejectEach(({ settings }) =>
+        isSameShare(settings.share, share) ? copyOf(error) : undefined,
+      );
+      return;
+    }
+    const head = line.first();
+    if (head !== undefined && head.kind !== "wait") line.reject(head, error);
+    // The oldest request is still in the backend's queue. If this is an outage, that request fails too.
+    if (this.#loops[0]?.isQueued) return;
+    const nowMs = this.settings.elapsed.nowMs();
+    this.#hadFaults = true;
+    line.rejectEach((waiter) => {
+      waiter.unavailableSinceMs ??= nowMs;
+      const { ttlMs, unavailableMs = ttlMs } = waiter.settings;
+      return nowMs - waiter.unavailableSinceMs >= unavailableMs ? copyOf(error) : undefined;
+    });
+  }
+
+  onLoopEnd(loop: AcquireLoop): void {
+    const loops = this.#loops;
+    if (loops.at(-1) === loop) loops.pop();
+    else loops.splice(loops.indexOf(loop), 1);
+    if (loops.length === 0) {
+      this.#lastResult = undefined;
+      this.#errorContext = NO_CONTEXT;
+      this.#onStopped?.();
+    }
+    this.dispatch();
+  }
+
+  #updateOvertaking(overtaking: Overtaking): void {
+    const [{ head }, [loop]] = [this.line, this.#loops];
+    if (head === undefined) {
+      overtaking.stop();
+      this.#overtaking = undefined;
+    } else if (loop !== undefined && overtaking.prefersNewest) {
+      overtaking.limitBlocking(head, loop.share);
+    }
+  }
+
+  /** A limit rejects the calls that have not had to wait, as it does when they start. The other waiters retry. */
+  #onLimit(error: LockError, share: Share | undefined): void {
+    this.line.rejectEach((waiter) => {
+      const hasWaited = this.isKnownHeld(waiter) || waiter.unavailableSinceMs !== undefined;
+      if (waiter.kind === "wait" && hasWaited) return undefined;
+      return isSameShare(waiter.settings.share, share) ? copyOf(error) : undefined;
+    });
+  }
+
+  /**
+   * Returns true if dispatching resumes in the next event loop iteration. A synchronous provider would otherwise grant
+   * thousands of readers in one go, during which no callback runs and no lease is renewed.
+   */
+  #pauseForEventLoop(): boolean {
+    if (this.#isPaused) return true;
+    const turn = eventLoopTurn(this.settings.clock);
+    if (turn === undefined) return false;
+    this.#isPaused = true;
+    void turn.then(() => {
+      this.#isPaused = false;
+      this.dispatch();
+    });
+    return true;
+  }
+
+  /**
+   * True if a request is waiting and has seen no fault. The lock is then assumed to be held, because a backend's queue
+   * sends no response until the grant.
+   */
+  get #isBehindOthers(): boolean {
+    return this.isWaitingOnBackend && !this.#hadFaults;
+  }
+
+  #isHeldLocally(share: Share | undefined): boolean {
+    return !fitsBeside(share, this.#owner.held.units);
+  }
+
+  /** The waiter at this position in the queue, if it could be granted together with all waiters before it. */
+  #eligibleAt(position: number): Waiter | undefined {
+    const head = this.line.first();
+    if (head === undefined || position >= this.#requestCountMax) return undefined;
+    const { share } = head.settings;
+    const { held } = this.#owner;
+    // A request that overtook a pending release would be refused because of this process's own lock.
+    const taken = held.units + held.releasingUnits + this.#owner.unitsAheadOf(this);
+    if (!fitsBeside(share, taken + position * unitsOf(share))) return undefined;
+    if (!this.#overtaking?.prefersNewest) return this.#sameAsHeadAt(position);
+    if (position > 0) return undefined;
+    const { requester = head } = this.#overtaking;
+    const isEligible = requester.kind === "wait" && fitsBeside(requester.settings.share, taken);
+    return isEligible ? requester : head;
+  }
+
+  /** The waiter at this position, if it and all waiters before it request the same lock. */
+  #sameAsHeadAt(position: number): Waiter | undefined {
+    const { head } = this.line;
+    let waiter = head;
+    for (let index = 0; index < position && head !== undefined; index += 1) {
+      waiter = waiter?.next;
+      if (waiter === undefined || !waiter.accepts(head.settings)) return undefined;
+    }
+    return waiter;
+  }
+
+  /** One request is enough to detect that the backend is reachable again, or that a polled lock is free. */
+  get #requestCountMax(): number {
+    const isPolling = this.#lastResult === "held" && !this.acquirer.queuesWaiters;
+    return isPolling || this.#lastResult === "fault" ? 1 : REQUEST_COUNT_MAX;
+  }
+
+  /**
+   * Cancels queued or sleeping requests that no waiter needs. A single attempt is left to finish, because cancelling it
+   * would require an extra release.
+   */
+  #cancelSurplus(): void {
+    const loops = this.#loops;
+    let neededCount = loops.length;
+    while (neededCount > 0 && this.#eligibleAt(neededCount - 1) === undefined) neededCount -= 1;
+    const share = this.line.head?.settings.share;
+    for (const [position, loop] of loops.entries()) {
+      if (!loop.isWaiting) continue;
+      const isUsable = isSameShare(loop.share, share) || this.#overtaking?.prefersNewest;
+      if (position < neededCount && isUsable) continue;
+      if (position === 0 && neededCount > 0 && loop.isQueued) this.#overtaking?.onTurnLost();
+      loop.cancel();
+      if (position === 0) this.#lastResult = undefined;
+    }
+  }
+
+  #recordResponse(result: "held" | undefined, errorContext: LockErrorOptions): void {
+    this.#responseCount += 1;
+    this.#lastResult = result;
+    this.#errorContext = errorContext;
+    this.#endOutage();
+  }
+
+  /** The backend has responded, so `unavailableMs` starts again for every waiter. */
+  #endOutage(): void {
+    if (!this.#hadFaults) return;
+    this.#hadFaults = false;
+    for (let waiter = this.line.head; waiter !== undefined; waiter = waiter.next) {
+      waiter.unavailableSinceMs = undefined;
+    }
+  }
+}
+
+const ABSTAINING_REASON = "the server restarted recently and does not grant locks yet; retry later";
+
+/** Lists the members that did not grant the lock, grouped by reason. */
+function noQuorumReason(votes: readonly Vote[] = []): string {
+  const byReason = new Map<string, string[]>();
+  for (const { member, answer, why = answer } of votes) {
+    if (answer !== "granted") byReason.set(why, [...(byReason.get(why) ?? []), member]);
+  }
+  const missing = [...byReason].map(([why, members]) => `${members.join(", ")}: ${why}`);
+  return missing.length === 0 ? "no quorum" : `no quorum (${missing.join("; ")})`;
+}
+
+/** Each caller gets its own error object, with its own stack trace. */
+function copyOf(error: LockError): LockError {
+  return Object.assign(new LockError(error.code, error.message, { cause: error.cause }), error);
+}

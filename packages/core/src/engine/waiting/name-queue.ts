@@ -1,0 +1,152 @@
+import type { LockError } from "../../api/lock-error.ts";
+import type { Share } from "../../provider/provider.ts";
+import type { CallSite } from "../lease/forgotten-leases.ts";
+import type { HeldLease } from "../lease/held-lease.ts";
+import { HeldLocks, type HeldLocksOwner, type LeaseServices } from "../lease/held-locks.ts";
+import type { Holding } from "../lease/holding.ts";
+import type { AcquireSettings } from "../options/settings.ts";
+import { fitsBeside, isReadLock, unitsOf } from "../options/share-options.ts";
+import { Dispatcher, type DispatcherOwner, type WaitServices } from "./dispatcher.ts";
+import type { WaiterKind } from "./waiter.ts";
+
+/** The services that the queues of one `Locks` share. */
+export interface QueueServices extends LeaseServices, WaitServices {
+  /** Called when a queue has no holder, waiter or request left. */
+  onIdle(queue: NameQueue): void;
+}
+
+/**
+ * The state of one lock name in one `Locks`: the locks that are held, and one FIFO queue of readers, writers and
+ * semaphore waiters.
+ */
+export class NameQueue implements HeldLocksOwner, DispatcherOwner {
+  readonly name: string;
+  readonly services: QueueServices;
+  readonly held: HeldLocks;
+  readonly #waiting: Dispatcher;
+  /**
+   * Single attempts in shared mode. They must not wait behind other requests, so each has its own dispatcher.
+   * {@link wouldWait} admits them only if they take no capacity from a queued waiter.
+   */
+  #attempts: Set<Dispatcher> | undefined;
+  /** The attempts that cannot send their request before a release has been confirmed, oldest first. */
+  #stalledAttempts: Set<Dispatcher> | undefined;
+  #waiterCount = 0;
+  #waitingUnits = 0;
+
+  constructor(name: string, services: QueueServices) {
+    this.name = name;
+    this.services = services;
+    this.held = new HeldLocks(this, services);
+    this.#waiting = new Dispatcher(this);
+  }
+
+  get waiterCount(): number {
+    return this.#waiterCount;
+  }
+
+  /** True while a lock is held, awaited, requested or being released. */
+  get isBusy(): boolean {
+    return this.held.isBusy || this.#waiting.isBusy || this.#attempts !== undefined;
+  }
+
+  /** True if one of the first `countMax` waiters cannot be served before the given units are released. */
+  hasWaiterBlockedBy(units: number, countMax: number): boolean {
+    const { line } = this.#waiting;
+    return line.find(({ settings }) => !fitsBeside(settings.share, units), countMax) !== undefined;
+  }
+
+  /** True if holders or waiters in this process rule out an immediate grant. */
+  wouldWait(share: Share | undefined): boolean {
+    if (!fitsBeside(share, this.held.unitsInUse + this.#waitingUnits)) return true;
+    return this.#waiting.isBlocked;
+  }
+
+  /** Adds a pending acquire, and sends a request for it if it could be granted. */
+  join(
+    kind: WaiterKind,
+    settings: AcquireSettings,
+    callSite?: CallSite,
+  ): Promise<HeldLease | undefined> {
+    let dispatcher = this.#waiting;
+    if (kind !== "wait" && settings.share !== undefined) {
+      dispatcher = new Dispatcher(this);
+      this.#attempts ??= new Set();
+      this.#attempts.add(dispatcher);
+    }
+    const { promise } = dispatcher.line.add(kind, settings, callSite);
+    this.held.onWaiter(kind === "wait" && isReadLock(settings.share));
+    dispatcher.dispatch();
+    return promise;
+  }
+
+  /** See {@link Dispatcher.watchAttempt}. */
+  watchAttempt(): Promise<boolean> | undefined {
+    return this.#waiting.watchAttempt();
+  }
+
+  /** Rejects every pending acquire. Resolves when the requests that were sent for them have ended. */
+  async rejectWaiters(error: () => LockError): Promise<void> {
+    const dispatchers = [this.#waiting, ...(this.#attempts ?? [])];
+    await Promise.all(dispatchers.map((dispatcher) => dispatcher.rejectAll(error)));
+  }
+
+  countWaiter(share: Share | undefined, change: 1 | -1): void {
+    this.#waiterCount += change;
+    this.#waitingUnits += change * unitsOf(share);
+    this.services.countWaiter(change);
+  }
+
+  unitsAheadOf(dispatcher: Dispatcher): number {
+    return dispatcher === this.#waiting ? this.#waitingUnits - dispatcher.line.units : 0;
+  }
+
+  onDispatcherIdle(dispatcher: Dispatcher): void {
+    if (this.#attempts?.delete(dispatcher)) {
+      this.#stalledAttempts?.delete(dispatcher);
+      if (this.#attempts.size === 0) this.#attempts = undefined;
+      this.#waiting.dispatch();
+    } else if (!this.isBusy) {
+      this.services.onIdle(this);
+    }
+  }
+
+  onDispatcherStalled(dispatcher: Dispatcher): void {
+    if (dispatcher === this.#waiting) {
+      this.services.renewer.keepProcessAlive(true);
+    } else {
+      this.#stalledAttempts ??= new Set();
+      this.#stalledAttempts.add(dispatcher);
+    }
+  }
+
+  onCapacityChange(afterRelease: boolean): void {
+    if (afterRelease) this.services.acquirer.foreignTurns?.onRelease(this.name);
+    if (this.#stalledAttempts !== undefined) this.#resumeAttempts(this.#stalledAttempts);
+    this.#waiting.dispatch(afterRelease);
+  }
+
+  handOff(holding: Holding, localIndex: number): boolean {
+    const waiting = this.#waiting;
+    const next = waiting.line.first();
+    if (next === undefined || next.kind !== "wait" || !next.accepts(holding)) return false;
+    // A reader that is waiting on the backend must be behind a writer. A hand-off would overtake that writer.
+    if (isReadLock(holding.share) && waiting.isWaitingOnBackend) return false;
+    // The request would have to be cancelled, which leaves an unknown outcome to clean up.
+    if (waiting.hasRequestForEachWaiter) return false;
+    if (!this.held.mayHandOff(holding, localIndex)) return false;
+    waiting.onHeadServed();
+    waiting.line.serve(next, this.held.handOver(holding, localIndex, next));
+    if (holding.share !== undefined) waiting.dispatch();
+    return true;
+  }
+
+  /** Stops at the first attempt that stays stalled, because the release that it waits for calls this again. */
+  #resumeAttempts(stalled: Set<Dispatcher>): void {
+    for (const attempt of stalled) {
+      attempt.dispatch();
+      if (attempt.isStalled) return;
+      stalled.delete(attempt);
+    }
+  }
+}

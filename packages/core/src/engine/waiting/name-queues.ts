@@ -1,0 +1,111 @@
+import { LockError } from "../../api/lock-error.ts";
+import { InDoubt, inDoubtLimit } from "../lease/in-doubt.ts";
+import { MinimumHold } from "../lease/minimum-hold.ts";
+import { Releaser } from "../lease/releaser.ts";
+import { Renewer } from "../lease/renewer.ts";
+import type { Settings } from "../options/settings.ts";
+import { Acquirer } from "./acquirer.ts";
+import { NameQueue, type QueueServices } from "./name-queue.ts";
+
+/** Idle queues are swept only above this number of names, because reusing a queue is cheaper than creating one. */
+const NAMES_KEPT_MIN = 1_024;
+
+/** The {@link NameQueue} of each name in use, and the services that they share. */
+export class NameQueues implements QueueServices {
+  readonly settings: Settings;
+  readonly releaser: Releaser;
+  readonly inDoubt: InDoubt;
+  readonly acquirer: Acquirer;
+  readonly renewer: Renewer;
+  readonly minimumHold: MinimumHold;
+  readonly reportedCallSites: Set<string> = new Set();
+  readonly #byName = new Map<string, NameQueue>();
+  /** With a provider that gives no mutual exclusion, every call has its own queue. */
+  readonly #perCall: Set<NameQueue> | undefined;
+  #sweepAt = NAMES_KEPT_MIN;
+  /** How often a queue has become idle since the last sweep. */
+  #idleCount = 0;
+  #isSweepDue = false;
+  #waiterCount = 0;
+
+  constructor(settings: Settings) {
+    this.settings = settings;
+    this.releaser = new Releaser(settings);
+    this.inDoubt = new InDoubt(settings, this.releaser);
+    this.acquirer = new Acquirer(settings, this.inDoubt);
+    this.renewer = new Renewer(settings);
+    this.minimumHold = new MinimumHold(settings, this.renewer);
+    if (settings.provider.capabilities.exclusion !== "exclusive") this.#perCall = new Set();
+  }
+
+  /** Creates the queue of a name that has none. */
+  open(name: string): NameQueue {
+    const queue = new NameQueue(name, this);
+    if (this.#byName.size >= this.#sweepAt) this.#sweep();
+    if (this.#perCall === undefined) this.#byName.set(name, queue);
+    else this.#perCall.add(queue);
+    return queue;
+  }
+
+  find(name: string): NameQueue | undefined {
+    return this.#byName.get(name);
+  }
+
+  /** Every queue that is not idle. */
+  all(): readonly NameQueue[] {
+    return [...(this.#perCall ?? this.#byName.values())].filter((queue) => queue.isBusy);
+  }
+
+  /** Returns an error if another acquire would exceed one of the `limits`. */
+  limitError(name: string, queue: NameQueue | undefined): LockError | undefined {
+    const { limits } = this.settings;
+    if (queue !== undefined && queue.waiterCount >= limits.waitersPerNameMax) {
+      return this.#exceeded(name, "waitersPerNameMax", "calls are already waiting for it");
+    }
+    if (this.#waiterCount >= limits.waitersMax) {
+      return this.#exceeded(name, "waitersMax", "calls are already waiting for locks");
+    }
+    if (this.inDoubt.size >= limits.inDoubtMax) return inDoubtLimit(this.settings, name);
+    return this.leaseLimitError(name);
+  }
+
+  leaseLimitError(name: string): LockError | undefined {
+    if (this.renewer.size < this.settings.limits.leasesMax) return undefined;
+    return this.#exceeded(name, "leasesMax", "leases are already held");
+  }
+
+  countWaiter(change: 1 | -1): void {
+    this.#waiterCount += change;
+    if (this.#waiterCount === 0) this.renewer.keepProcessAlive(false);
+    if (change === 1) this.settings.activity.begin();
+    else this.settings.activity.end();
+  }
+
+  onIdle(queue: NameQueue): void {
+    this.#perCall?.delete(queue);
+    if (this.#byName.size <= NAMES_KEPT_MIN || this.#isSweepDue) return;
+    this.#idleCount += 1;
+    if (this.#idleCount < this.#byName.size / 2) return;
+    this.#isSweepDue = true;
+    // A call on the stack may have found an idle queue that it is about to join.
+    void Promise.resolve().then(() => this.#sweep());
+  }
+
+  /**
+   * Removes idle queues. The next sweep happens when the map has doubled or half of it may be idle, so the cost is
+   * amortized.
+   */
+  #sweep(): void {
+    this.#idleCount = 0;
+    this.#isSweepDue = false;
+    for (const [name, queue] of this.#byName) if (!queue.isBusy) this.#byName.delete(name);
+    this.#sweepAt = Math.max(NAMES_KEPT_MIN, 2 * this.#byName.size);
+  }
+
+  #exceeded(lockName: string, limit: keyof Settings["limits"], what: string): LockError {
+    const message =
+      `lock ${JSON.stringify(lockName)} was not acquired: ${this.settings.limits[limit]} ${what}; ` +
+      `reduce the load or raise limits.${limit}`;
+    return new LockError("LIMIT_EXCEEDED", message, { lockName });
+  }
+}

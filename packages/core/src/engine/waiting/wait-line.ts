@@ -1,0 +1,191 @@
+import { LockError, type LockErrorCode, type LockErrorOptions } from "../../api/lock-error.ts";
+import type { Share } from "../../provider/provider.ts";
+import { eventLoopTurn } from "../../time/event-loop.ts";
+import type { CallSite } from "../lease/forgotten-leases.ts";
+import type { HeldLease } from "../lease/held-lease.ts";
+import type { AcquireSettings, Settings } from "../options/settings.ts";
+import { unitsOf } from "../options/share-options.ts";
+import { Waiter, type WaiterKind } from "./waiter.ts";
+
+export interface WaitLineOwner {
+  readonly name: string;
+  readonly settings: Settings;
+  countWaiter(share: Share | undefined, change: 1 | -1): void;
+  /** Called after a waiter has timed out or was aborted. */
+  onWaiterLeft(): void;
+  /** The value for {@link Waiter.responseMark} of a wait that begins now. */
+  responseMark(share: Share | undefined): number;
+  /** True if the lock was seen to be held during this wait, as opposed to the backend not responding. */
+  isKnownHeld(waiter: Waiter): boolean;
+  /** Error details for a caller that stops waiting: the last response, and whether a request is in flight. */
+  errorContext(): LockErrorOptions;
+}
+
+/** A FIFO list of pending acquires, with their timeouts and abort signals. Adding and removing a waiter are O(1). */
+export class WaitLine {
+  readonly #owner: WaitLineOwner;
+  #head: Waiter | undefined;
+  #tail: Waiter | undefined;
+  #size = 0;
+  #units = 0;
+
+  constructor(owner: WaitLineOwner) {
+    this.#owner = owner;
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  /** The sum of the units that the waiters request. */
+  get units(): number {
+    return this.#units;
+  }
+
+  get head(): Waiter | undefined {
+    return this.#head;
+  }
+
+  /** The head, after removing waiters whose signal has aborted but whose listener has not run: an abort wins over a grant. */
+  first(): Waiter | undefined {
+    for (let head = this.#head; head?.isAborted; head = this.#head) this.#abort(head);
+    return this.#head;
+  }
+
+  get tail(): Waiter | undefined {
+    return this.#tail;
+  }
+
+  has(waiter: Waiter): boolean {
+    return waiter === this.#head || waiter.previous !== undefined;
+  }
+
+  /** The first waiter that matches, among the first `countMax`. */
+  find(predicate: (waiter: Waiter) => boolean, countMax: number = this.#size): Waiter | undefined {
+    let waiter = this.#head;
+    for (let count = 0; waiter !== undefined && count < countMax; count += 1) {
+      if (predicate(waiter)) return waiter;
+      waiter = waiter.next;
+    }
+    return undefined;
+  }
+
+  add(kind: WaiterKind, settings: AcquireSettings, callSite: CallSite | undefined): Waiter {
+    const owner = this.#owner;
+    const responseMark = owner.responseMark(settings.share);
+    const waiter = new Waiter(kind, settings, { responseMark, callSite });
+    const waitMs = kind === "wait" || kind === "timed-try" ? settings.waitMs : undefined;
+    if (waitMs !== undefined || settings.signal !== undefined) this.#watch(waiter, waitMs);
+    waiter.previous = this.#tail;
+    if (this.#tail === undefined) this.#head = waiter;
+    else this.#tail.next = waiter;
+    this.#tail = waiter;
+    this.#count(waiter, 1);
+    return waiter;
+  }
+
+  serve(waiter: Waiter, lease: HeldLease | undefined): void {
+    this.#remove(waiter);
+    const turn = eventLoopTurn(this.#owner.settings.clock);
+    if (turn === undefined) waiter.resolve(lease);
+    else void turn.then(() => waiter.resolve(lease));
+  }
+
+  /** Ends a single attempt because the lock is held. Has no effect on a caller that waits. */
+  deny(waiter: Waiter): void {
+    if (waiter.kind === "no-wait") this.#timeOut(waiter);
+    else if (waiter.kind !== "wait") this.serve(waiter, undefined);
+  }
+
+  reject(waiter: Waiter, error: LockError): void {
+    this.#remove(waiter);
+    const turn = waiter.kind === "wait" ? undefined : eventLoopTurn(this.#owner.settings.clock);
+    if (turn === undefined) waiter.reject(error);
+    else void turn.then(() => waiter.reject(error));
+  }
+
+  /** Rejects every waiter for which `errorFor` returns an error. */
+  rejectEach(errorFor: (waiter: Waiter) => LockError | undefined): void {
+    for (let waiter = this.#head; waiter !== undefined; ) {
+      const { next } = waiter;
+      const error = errorFor(waiter);
+      if (error !== undefined) this.reject(waiter, error);
+      waiter = next;
+    }
+  }
+
+  /** `WAIT_TIMEOUT` means that the lock was held, so a backend that never responded gives a different code. */
+  #timeOut(waiter: Waiter): void {
+    if (waiter.isAborted) {
+      this.#abort(waiter);
+      return;
+    }
+    const within = `was not acquired within ${waiter.settings.waitMs ?? 0} ms`;
+    if (this.#owner.isKnownHeld(waiter)) {
+      this.#leave(waiter, {
+        code: "WAIT_TIMEOUT",
+        text: `${within}: it is held by another caller`,
+      });
+      return;
+    }
+    const { cause } = this.#owner.errorContext();
+    const { code, message } = LockError.is(cause)
+      ? cause
+      : ({ code: "BACKEND_UNAVAILABLE", message: "the backend did not respond" } as const);
+    this.#leave(waiter, { code, text: `${within}: ${message}` });
+  }
+
+  #abort(waiter: Waiter): void {
+    // Reading the signal of a lease can abort it, in which case its listener has already removed the waiter.
+    if (!this.has(waiter)) return;
+    const cause: unknown = waiter.settings.signal?.reason;
+    const text = "was not acquired: the signal was aborted";
+    this.#leave(waiter, { code: "ABORTED", text, cause });
+  }
+
+  /**
+   * Removes and rejects a waiter. The outcome is `not-applied` if other waiters remain, because they take over any
+   * request in flight.
+   */
+  #leave(
+    waiter: Waiter,
+    reason: { readonly code: LockErrorCode; readonly text: string; readonly cause?: unknown },
+  ): void {
+    const { name } = this.#owner;
+    const context = this.#owner.errorContext();
+    const error = new LockError(reason.code, `lock ${JSON.stringify(name)} ${reason.text}`, {
+      ...context,
+      lockName: name,
+      outcome: this.#size === 1 ? context.outcome : "not-applied",
+      cause: reason.cause ?? context.cause,
+    });
+    this.reject(waiter, error);
+    this.#owner.onWaiterLeft();
+  }
+
+  #watch(waiter: Waiter, waitMs: number | undefined): void {
+    const { clock } = this.#owner.settings;
+    if (waitMs !== undefined) waiter.timeoutAtMs = clock.monotonicMs() + waitMs;
+    const timer =
+      waitMs === undefined ? undefined : clock.setTimer(waitMs, () => this.#timeOut(waiter));
+    waiter.watch(timer, () => this.#abort(waiter));
+  }
+
+  #remove(waiter: Waiter): void {
+    waiter.unwatch();
+    const { previous, next } = waiter;
+    if (previous === undefined) this.#head = next;
+    else previous.next = next;
+    if (next === undefined) this.#tail = previous;
+    else next.previous = previous;
+    waiter.previous = undefined;
+    waiter.next = undefined;
+    this.#count(waiter, -1);
+  }
+
+  #count({ settings }: Waiter, change: 1 | -1): void {
+    this.#size += change;
+    this.#units += change * unitsOf(settings.share);
+    this.#owner.countWaiter(settings.share, change);
+  }
+}

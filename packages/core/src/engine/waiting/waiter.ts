@@ -1,0 +1,84 @@
+import type { LockError } from "../../api/lock-error.ts";
+import type { Timer } from "../../time/clock.ts";
+import { rejectedForCaller } from "../calls/at-caller.ts";
+import type { CallSite } from "../lease/forgotten-leases.ts";
+import type { HeldLease } from "../lease/held-lease.ts";
+import type { AcquireSettings } from "../options/settings.ts";
+import { isSameShare } from "../options/share-options.ts";
+import { onAbort } from "./on-abort.ts";
+
+/**
+ * If the lock is held, `try` resolves with undefined, `no-wait` rejects with `WAIT_TIMEOUT`, and `wait` keeps waiting.
+ * `timed-try` is a `try` that waits at most `waitMs` for the backend's response.
+ */
+export type WaiterKind = "try" | "timed-try" | "no-wait" | "wait";
+
+/** One pending acquire, and a node of its name's linked list. */
+export class Waiter {
+  readonly kind: WaiterKind;
+  readonly settings: AcquireSettings;
+  readonly promise: Promise<HeldLease | undefined>;
+  resolve!: (lease: HeldLease | Promise<never> | undefined) => void;
+  /** The number of backend responses before this wait began, or -1 if the lock was already known to be held. */
+  readonly responseMark: number;
+  readonly callSite: CallSite | undefined;
+  /** When the current series of failed requests began for this waiter. */
+  unavailableSinceMs: number | undefined = undefined;
+  /** When `waitMs` ends, on the monotonic clock. Undefined without a timeout. */
+  timeoutAtMs: number | undefined = undefined;
+  previous: Waiter | undefined = undefined;
+  next: Waiter | undefined = undefined;
+  #timer: Timer | undefined;
+  #removeAbortListener: (() => void) | undefined;
+
+  constructor(
+    kind: WaiterKind,
+    settings: AcquireSettings,
+    { responseMark, callSite }: Pick<Waiter, "responseMark" | "callSite">,
+  ) {
+    this.kind = kind;
+    this.settings = settings;
+    this.responseMark = responseMark;
+    this.callSite = callSite;
+    this.promise = new Promise((resolve) => {
+      this.resolve = resolve;
+    });
+  }
+
+  reject(error: LockError): void {
+    this.resolve(rejectedForCaller(error));
+  }
+
+  /** True if the wait has a timeout or an abort signal. */
+  get isCancellable(): boolean {
+    return this.#timer !== undefined || this.#removeAbortListener !== undefined;
+  }
+
+  /** True once the caller's signal has aborted, even before its listeners have run. */
+  get isAborted(): boolean {
+    return this.settings.signal?.aborted === true;
+  }
+
+  /**
+   * True if this waiter can use a lock that was requested with these options. Changing the TTL of a grant would need a
+   * renewal, which adds a round trip and another possibly unknown outcome.
+   */
+  accepts(lock: Pick<AcquireSettings, "ttlMs" | "renewable" | "share">): boolean {
+    const { ttlMs, renewable, share } = this.settings;
+    return lock.ttlMs === ttlMs && lock.renewable === renewable && isSameShare(lock.share, share);
+  }
+
+  /** Stores the timeout's timer and listens to the caller's signal. */
+  watch(timer: Timer | undefined, abort: () => void): void {
+    this.#timer = timer;
+    const { signal } = this.settings;
+    if (signal !== undefined) this.#removeAbortListener = onAbort(signal, abort);
+  }
+
+  unwatch(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    this.#removeAbortListener?.();
+    this.#removeAbortListener = undefined;
+  }
+}
