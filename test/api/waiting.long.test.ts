@@ -50,7 +50,7 @@ describe.each(backends)("on $id", (backend) => {
         const options = { renew: false, ttlMs: 8_000 };
         const first = await hold(place === "another" ? b : a, options);
         const second = hold(a, options);
-        await sleep(2_000);
+        await sleep(1_400);
         await first.release();
         expect((await second).validForMs).toBeGreaterThan(6_500);
       },

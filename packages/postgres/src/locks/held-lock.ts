@@ -37,6 +37,7 @@ export class HeldLock implements Wanted {
   readonly permits: Permits | undefined;
   readonly units: number;
   readonly description: string;
+  readonly renewable: boolean;
   /** The wall-clock time of the request. */
   readonly sinceMs: number;
   state: "asking" | "held" | "ending" | "gone" = "asking";
@@ -51,7 +52,7 @@ export class HeldLock implements Wanted {
   readonly #waiting: ((outcome: ReleaseOutcome) => void)[] = [];
 
   constructor(
-    { name, holderId, share }: Claim,
+    { name, holderId, share, renewable = true }: Claim & { readonly renewable?: boolean },
     more: { readonly key: string; readonly description: string; readonly sinceMs: number },
   ) {
     this.name = name;
@@ -61,6 +62,7 @@ export class HeldLock implements Wanted {
     this.permits = share && Number.isFinite(share.atMost) ? new Permits(share) : undefined;
     this.units = share?.units ?? 1;
     this.description = more.description;
+    this.renewable = renewable;
     this.sinceMs = more.sinceMs;
   }
 

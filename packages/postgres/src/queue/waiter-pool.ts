@@ -221,6 +221,7 @@ export class WaiterPool {
   async #turns(waiter: WaiterSession, group: WaiterGroup): Promise<Turn> {
     const { lock: wanted, classMs } = group;
     const isOver = (): boolean => group.isOver;
+    const needsFullTtl = (): boolean => group.waits.some(({ lock }) => !lock.renewable);
     const closeGate = (): Promise<void> =>
       this.#host.answers.within(this.#gates.close(group.waits), () => undefined);
     // Readers that queue behind a short slice would be granted as soon as it ends.
@@ -228,7 +229,7 @@ export class WaiterPool {
     for (;;) {
       const sliceMs = this.#backlog.size > 0 ? SLICE_SHARED_MS : SLICE_MS;
       const hasGate = this.#gates.isOwner(wanted);
-      const turn = await waiter.turn({ wanted, classMs, sliceMs, hasGate, isOver });
+      const turn = await waiter.turn({ wanted, classMs, sliceMs, hasGate, isOver, needsFullTtl });
       if (turn.status === "granted") return turn;
       // Close the gate before queueing again, or readers would overtake at the end of every slice.
       if (!turn.isNext) await closeGate();

@@ -42,6 +42,8 @@ interface SliceRequest {
   readonly hasGate: boolean;
   /** Whether all callers have given up. */
   readonly isOver: () => boolean;
+  /** Whether a caller's lease is not renewed, so that the time of the wait must not count against it. */
+  readonly needsFullTtl?: () => boolean;
 }
 
 /** The delay before a cancellation is repeated. The server ignores one that arrives before the statement. */
@@ -91,7 +93,8 @@ export class WaiterSession implements LockHost {
   }
 
   /** Waits for one slice. If it rejects with a `StatementFault`, the session holds no locks or has ended. */
-  async turn({ wanted, classMs, sliceMs, hasGate, isOver }: SliceRequest): Promise<Turn> {
+  async turn(request: SliceRequest): Promise<Turn> {
+    const { wanted, classMs, sliceMs, hasGate, isOver, needsFullTtl } = request;
     const { commandTimeoutMs } = this.#host;
     const { minting, hasBlocks } = this.session.facts;
     this.#limitMs = sliceMs + commandTimeoutMs;
@@ -126,7 +129,8 @@ export class WaiterSession implements LockHost {
       return this.#notGranted();
     }
     if (this.#isNext) return this.#notGranted();
-    return { status: "granted", position, sentAtMs: await this.#provenAtMs(waited) };
+    const sentAtMs = await this.#provenAtMs(waited, needsFullTtl?.() === true);
+    return { status: "granted", position, sentAtMs };
   }
 
   /** Cancels the current wait, which makes `turn` resolve. */
@@ -179,9 +183,9 @@ export class WaiterSession implements LockHost {
    * Returns the time from which the lease counts. The only safe bound is when the statement was sent. After
    * a long wait that leaves too little validity, so a heartbeat provides a later time.
    */
-  async #provenAtMs({ sentAtMs }: Answer): Promise<number> {
+  async #provenAtMs({ sentAtMs }: Answer, needsFullTtl: boolean): Promise<number> {
     const waitedMs = this.#host.clock.monotonicMs() - sentAtMs;
-    if (waitedMs <= this.#validMs * WAITED_SHARE_MAX) return sentAtMs;
+    if (!needsFullTtl && waitedMs <= this.#validMs * WAITED_SHARE_MAX) return sentAtMs;
     try {
       return await this.prove();
     } catch (error) {
