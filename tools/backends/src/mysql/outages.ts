@@ -31,7 +31,8 @@ export const mysqlOutages: OutageProfile<Deployment<MysqlServer>> = {
         `CREATE USER ${user} IDENTIFIED BY '${password}'; GRANT ALL ON app.* TO ${user}`,
       );
     await create();
-    const url = withAccount(deployment.url);
+    // Without TLS, MySQL needs this parameter to check a password.
+    const url = `${withAccount(deployment.url)}?allowPublicKeyRetrieval=true`;
     if (id === "revoked") {
       // A session keeps the database privileges that it had when it connected.
       const reduce = `DROP USER ${user}; CREATE USER ${user} IDENTIFIED BY '${password}'; GRANT SELECT ON app.* TO ${user}`;
