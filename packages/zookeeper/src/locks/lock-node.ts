@@ -28,7 +28,7 @@ export function nodeKey({ name, holderId }: Pick<Loss, "name" | "holderId">): st
 }
 
 /** Where a request's node is created, and the size that it adds to its session. */
-export interface NodeLocation {
+interface NodeLocation {
   readonly parent: string;
   readonly prefix: string;
   readonly bytes: number;
