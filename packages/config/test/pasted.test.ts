@@ -102,6 +102,7 @@ describe("a pasted URL", () => {
       env: {},
       foreignSchemes: [],
       depth: 0,
+      baseFolder: root,
     };
     expect(planBackend(url, context).options).toEqual({ connectTimeoutMs });
   });

@@ -2,7 +2,7 @@ import { LockError } from "@holdfast/core";
 import { type Client, createClient } from "./mongodb-client.ts";
 
 /** Provides the `MongoClient` for each connection of the store. */
-export interface ClientSource {
+interface ClientSource {
   get(connectTimeoutMs: number): Promise<Client> | Client;
   /** The size of the pool if the application shares it, otherwise infinity. */
   readonly poolSize: number;
