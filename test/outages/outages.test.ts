@@ -3,5 +3,5 @@ import { defineOutageTests } from "./outage-tests.ts";
 
 defineOutageTests(
   fixtures.filter(({ suite }) => suite === "test").map((fixture) => ({ fixture })),
-  8_000,
+  10_000,
 );

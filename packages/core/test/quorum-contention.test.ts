@@ -221,7 +221,7 @@ test("G-12 many releases in flight do not block acquires", async () => {
   expect(new Set(await releases)).toEqual(new Set(["released"]));
 });
 
-test("G-12 a hung member with many unknown outcomes is skipped until it recovers", async () => {
+test("G-12 G-14 a hung member with many unknown outcomes is skipped until it recovers", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 20 });
   const first = at(members, 0);
   first.behave("silent");
