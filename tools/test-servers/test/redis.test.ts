@@ -99,14 +99,17 @@ describe.runIf(redisSource)("startRedis", () => {
     stranger.disconnect();
   });
 
-  test.runIf(hasUnixSocket)("a server answers on its Unix socket", async () => {
-    await using server = await startRedis({ unixSocket: true });
-    await using client = await server.connect({ socketPath: server.socketPath });
-    expect(await client.command("PING")).toBe("PONG");
-    const driver = new Redis(server.socketPath ?? "");
-    expect(await driver.ping()).toBe("PONG");
-    driver.disconnect();
-  });
+  test.runIf(hasUnixSocket)(
+    "a server answers on its Unix socket (skipped: needs a local server)",
+    async () => {
+      await using server = await startRedis({ unixSocket: true });
+      await using client = await server.connect({ socketPath: server.socketPath });
+      expect(await client.command("PING")).toBe("PONG");
+      const driver = new Redis(server.socketPath ?? "");
+      expect(await driver.ping()).toBe("PONG");
+      driver.disconnect();
+    },
+  );
 
   test.skipIf(hasUnixSocket)(
     "a Unix socket is rejected where unsupported (skipped: supported here)",
