@@ -92,35 +92,27 @@ async function pausedServers({ deployment: { url, servers } }: Setting): Promise
   };
 }
 
-async function slowConnections(setting: Setting): Promise<Outage | string> {
-  if (setting.deployment.servers.length === 0) return NO_SERVER;
-  const { url, change } = await behindBalancers(setting, setting.deployment.url);
-  return {
-    url,
-    begin: () =>
-      change((balancer) => {
-        balancer.openingMs = SLOW_OPENING_MS;
-        balancer.reset();
-      }),
-    // Connections stay slow: a new process copes with them, so a running one must too.
-    end: async () => {},
-  };
+function slowConnections(setting: Setting): Promise<Outage | string> {
+  // Connections stay slow: a new process copes with them, so a running one must too.
+  return balancerOutage(setting, { openingMs: SLOW_OPENING_MS }, {});
 }
 
-async function emptyProxy(setting: Setting): Promise<Outage | string> {
+function emptyProxy(setting: Setting): Promise<Outage | string> {
+  return balancerOutage(setting, { hasServer: false }, { hasServer: true });
+}
+
+/** An outage that changes the load balancers and resets their connections. */
+async function balancerOutage(
+  setting: Setting,
+  during: Partial<LoadBalancer>,
+  after: Partial<LoadBalancer>,
+): Promise<Outage | string> {
   if (setting.deployment.servers.length === 0) return NO_SERVER;
   const { url, change } = await behindBalancers(setting, setting.deployment.url);
   return {
     url,
-    begin: () =>
-      change((balancer) => {
-        balancer.hasServer = false;
-        balancer.reset();
-      }),
-    end: () =>
-      change((balancer) => {
-        balancer.hasServer = true;
-      }),
+    begin: () => change((balancer) => Object.assign(balancer, during).reset()),
+    end: () => change((balancer) => Object.assign(balancer, after)),
   };
 }
 
