@@ -1,8 +1,7 @@
-import type { Timer } from "@holdfast/core";
 import { type Answer, type Session, StatementFault } from "../driver/session.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
 import type { PostgresFault } from "../protocol/classify-error.ts";
-import { type Entry, enter, leave } from "../protocol/permit-sql.ts";
+import { enter, leave } from "../protocol/permit-sql.ts";
 import { type Permits, permitKey } from "../protocol/permits.ts";
 import {
   type AdvisoryMode,
@@ -15,7 +14,8 @@ import {
 } from "../protocol/sql.ts";
 import type { PostgresStatement } from "../protocol/statement.ts";
 import type { LockHost, Wanted } from "./held-lock.ts";
-import { SharedHolders } from "./shared-holders.ts";
+import { IdleTimer } from "./idle-timer.ts";
+import { type Entered, SharedAdmission } from "./shared-admission.ts";
 import { BATCH_MAX, groupByKey, type TryCall, takeBatch } from "./try-call.ts";
 
 interface UnlockCall extends Lock {
@@ -40,13 +40,8 @@ interface SessionHost {
   isOpen(wanted: Wanted, sharer: LockSession): Promise<boolean>;
 }
 
-/** The result of a shared request. The position is null if the request was refused. */
-type Entered = readonly [position: string | null, sentAtMs: number];
-
 /** The maximum number of attempts at an unlock, which a cancellation meant for another statement can interrupt. */
 const UNLOCK_TRY_COUNT_MAX = 3;
-/** How long a session without locks stays open after its last use. */
-const KEEP_WARM_MS = 30_000;
 
 /**
  * The session that holds the locks of one TTL class. It never blocks on a lock. A session runs one statement
@@ -56,33 +51,33 @@ const KEEP_WARM_MS = 30_000;
 export class LockSession implements LockHost {
   readonly session: Session;
   readonly #settings: PostgresSettings;
-  readonly #host: SessionHost;
+  readonly #shared: SharedAdmission;
+  readonly #idleTimer: IdleTimer;
   #validMs: number;
   #raised: Promise<void> = Promise.resolve();
-  #isRetired = false;
   #heldCount = 0;
   #isBusy = false;
   #isQueryNext = true;
-  #usedAtMs: number;
   readonly #tries: TryCall[] = [];
   readonly #unlocks: UnlockCall[] = [];
   #proofs: Waiting<number>[] = [];
-  readonly #sharedHolders = new SharedHolders();
   readonly #queries: (Waiting<Answer> & { readonly statement: PostgresStatement })[] = [];
-  #timer: Timer | undefined;
 
   constructor(session: Session, settings: PostgresSettings, host: SessionHost) {
     this.session = session;
     this.#settings = settings;
-    this.#host = host;
     this.#validMs = host.validMs;
-    this.#usedAtMs = settings.clock.monotonicMs();
+    this.#shared = new SharedAdmission(this, (wanted) => host.isOpen(wanted, this));
+    this.#idleTimer = new IdleTimer(this, settings.clock, () => host.isNeeded());
     session.onEnd((fault) => this.#ended(fault));
-    this.#arm();
   }
 
   get validMs(): number {
     return this.#validMs;
+  }
+
+  get hasLocks(): boolean {
+    return this.#heldCount !== 0;
   }
 
   /** True if the current statement has had no response for longer than the command timeout. */
@@ -94,18 +89,18 @@ export class LockSession implements LockHost {
 
   /** Marks the session to be closed as soon as its locks are released. */
   retire(): void {
-    this.#isRetired = true;
+    this.#idleTimer.retire();
   }
 
   try(call: TryCall): void {
-    if (this.#hasJoined(call)) return;
+    if (this.#shared.joinHeld(call)) return;
     this.#tries.push(call);
     this.#pump();
   }
 
   /** Whether this session holds the lock in shared mode. */
   isSharing(key: string): boolean {
-    return this.#sharedHolders.has(key);
+    return this.#shared.holders.has(key);
   }
 
   /**
@@ -113,7 +108,7 @@ export class LockSession implements LockHost {
    * releases it.
    */
   unlock({ key, way, permits }: Wanted): Promise<boolean> {
-    const isLast = way === "alone" || this.#sharedHolders.leave(key, permits);
+    const isLast = way === "alone" || this.#shared.holders.leave(key, permits);
     const had = isLast ? this.#unlock(key, way) : Promise.resolve(true);
     const taken = permits?.taken.map((permit) => this.#unlock(permitKey(key, permit), "alone"));
     if (permits !== undefined) permits.taken = [];
@@ -157,43 +152,7 @@ export class LockSession implements LockHost {
   }
 
   stop(): void {
-    this.#timer?.cancel();
-  }
-
-  /**
-   * Adds a reader to a shared lock that this session already holds. That takes only a heartbeat and a check
-   * for waiters.
-   */
-  #hasJoined(call: TryCall): boolean {
-    const { key, way, permits } = call;
-    const isReader = way === "shared" && permits === undefined;
-    const position = isReader ? this.#sharedHolders.join(key) : undefined;
-    if (position === undefined) return false;
-    call.isSent = true;
-    const entering = this.prove().then((sentAtMs): Entered => [position, sentAtMs]);
-    void this.#join(call, entering);
-    return true;
-  }
-
-  /**
-   * Settles a shared request. The server lets a session that already holds the lock overtake waiters, so
-   * this checks for them.
-   */
-  async #join(call: TryCall, entering: Promise<Entered>, isInside = true): Promise<void> {
-    const asked = Promise.all([entering, !isInside || this.#host.isOpen(call, this)]);
-    const answer = await asked.catch((error: StatementFault) => error);
-    const [[position, sentAtMs], isOpen] = answer instanceof Error ? [[null, 0], false] : answer;
-    // The session may have ended after its heartbeat, during the check on the other session.
-    const fault = answer instanceof Error ? answer.fault : this.session.fault;
-    const isGranted = position !== null && call.permits?.taken.length !== 0;
-    const isIn = isGranted && isOpen && fault === undefined;
-    if (!isIn && isInside) {
-      // Wait for the response so that permits granted late are released too.
-      await entering.catch(() => undefined);
-      await this.unlock(call).catch(() => undefined);
-    }
-    if (fault === undefined) call.answered(isIn ? position : null, sentAtMs, this);
-    else call.failed(fault);
+    this.#idleTimer.stop();
   }
 
   /**
@@ -251,13 +210,13 @@ export class LockSession implements LockHost {
       return;
     }
     const way = first?.way ?? "alone";
-    const unjoined = batch.filter((call) => !this.#hasJoined(call));
+    const unjoined = batch.filter((call) => !this.#shared.joinHeld(call));
     const groups = way === "alone" ? batch.map((call) => [call]) : groupByKey(unjoined);
     if (groups.length === 0) {
       this.#pump();
       return;
     }
-    this.#usedAtMs = this.#settings.clock.monotonicMs();
+    this.#idleTimer.noteUse();
     const keys = groups.map(([call]) => call?.key ?? "");
     this.#send(
       tryLocks(keys, way, this.session.facts.minting),
@@ -266,7 +225,7 @@ export class LockSession implements LockHost {
           const position = result.rows[index]?.[0] as string | null;
           if (position !== null) this.#heldCount += 1;
           if (position !== null && way === "shared") {
-            this.#sharedHolders.begin(keys[index] ?? "", position, calls.length);
+            this.#shared.holders.begin(keys[index] ?? "", position, calls.length);
           }
           for (const call of calls) call.answered(position, sentAtMs, this);
         }
@@ -279,34 +238,20 @@ export class LockSession implements LockHost {
   }
 
   /** Sends identical semaphore requests in one statement. */
-  #sendEntries(
-    calls: readonly TryCall[],
-    { key, hasGate = false }: Wanted,
-    permits: Permits,
-  ): void {
-    const holders = this.#sharedHolders;
-    const others = holders.permitsOf(key);
-    const requestCount = calls.length;
-    const isInside = holders.join(key, requestCount) !== undefined;
-    const entry: Entry = { key, permits, requestCount, hasGate, others, isInside };
+  #sendEntries(calls: readonly TryCall[], wanted: Wanted, permits: Permits): void {
+    const entry = this.#shared.beginEntry(wanted, permits, calls.length);
     const entering = new Promise<Entered>((resolve, reject) => {
       this.#send(
         enter(entry, this.session.facts.minting),
         ({ result, sentAtMs }) => {
-          const [position, granted] = result.rows[0] as [string | null, string];
-          if (position !== null) {
-            const numbers = granted.slice(1, -1).split(",");
-            const requests = calls.flatMap((call) => call.permits ?? []);
-            if (!isInside) holders.begin(key, position, numbers.length / permits.units);
-            holders.assignPermits(key, requests, numbers);
-            this.#heldCount += numbers.length + Number(!isInside);
-          }
-          resolve([position, sentAtMs]);
+          const row = result.rows[0] as [string | null, string];
+          this.#heldCount += this.#shared.recordEntry(entry, calls, row);
+          resolve([row[0], sentAtMs]);
         },
         (error) => this.#undo(leave(entry), error, () => reject(error)),
       );
     });
-    for (const call of calls) void this.#join(call, entering, isInside);
+    for (const call of calls) void this.#shared.settle(call, entering, entry.isInside);
   }
 
   /** Releases the locks that a statement acquired before it failed. Session-level advisory locks survive a rollback. */
@@ -325,7 +270,7 @@ export class LockSession implements LockHost {
     this.#send(
       unlocks(batch),
       ({ result }) => {
-        this.#usedAtMs = this.#settings.clock.monotonicMs();
+        this.#idleTimer.noteUse();
         this.#heldCount -= batch.length;
         for (const [index, call] of batch.entries()) {
           // On a retry, treat a missing lock as released: the interrupted attempt has already unlocked it.
@@ -344,7 +289,7 @@ export class LockSession implements LockHost {
 
   #sendQuery(): void {
     const call = this.#queries.shift();
-    this.#usedAtMs = this.#settings.clock.monotonicMs();
+    this.#idleTimer.noteUse();
     this.#isQueryNext = false;
     if (call !== undefined) this.#send(call.statement, call.resolve, call.reject);
   }
@@ -367,29 +312,5 @@ export class LockSession implements LockHost {
       ...this.#proofs.splice(0),
     ];
     for (const { reject } of unsent) reject(new StatementFault(fault));
-  }
-
-  #arm(): void {
-    const { clock } = this.#settings;
-    this.#timer = clock.setTimer(this.#validMs / 3, () => this.#tick(), { ref: false });
-  }
-
-  /** Closes the session if it is unresponsive or unused, and keeps it alive if it is still needed. */
-  #tick(isSuspect = false): void {
-    const { session } = this;
-    const { clock } = this.#settings;
-    const nowMs = clock.monotonicMs();
-    if (session.isBusy && nowMs - session.provenAtMs >= this.#validMs) {
-      if (isSuspect) session.destroy("the server did not respond within the TTL");
-      // After a blocked event loop the response may be unread in the socket, because timers run before I/O.
-      else this.#timer = clock.setTimer(0, () => this.#tick(true), { ref: false });
-      return;
-    }
-    if (!session.isBusy && this.#heldCount === 0) {
-      const isCold = this.#isRetired || nowMs - this.#usedAtMs >= KEEP_WARM_MS;
-      if (isCold && !this.#host.isNeeded()) return void session.close();
-      this.prove().catch(() => undefined);
-    }
-    this.#arm();
   }
 }

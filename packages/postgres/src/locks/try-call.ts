@@ -1,6 +1,5 @@
 import type { PostgresFault } from "../protocol/classify-error.ts";
-import type { Wanted } from "./held-lock.ts";
-import type { LockSession } from "./lock-session.ts";
+import type { LockHost, Wanted } from "./held-lock.ts";
 
 /** A non-blocking lock request. At most one of `answered` and `failed` is called, once. */
 export interface TryCall extends Wanted {
@@ -9,7 +8,7 @@ export interface TryCall extends Wanted {
   /** Set when the request is sent. */
   isSent: boolean;
   /** `position` is null if the lock is unavailable. */
-  answered(position: string | null, sentAtMs: number, host: LockSession): void;
+  answered(position: string | null, sentAtMs: number, host: LockHost): void;
   failed(fault: PostgresFault): void;
 }
 
