@@ -9,7 +9,14 @@ function setUp() {
   const served: string[] = [];
   const call = (label: string, options: AcquireOptions = {}) =>
     settled(
-      clients.locks.using("a", () => served.push(label) && after(clients.clock, 10), options),
+      clients.locks.using(
+        "a",
+        () => {
+          served.push(label);
+          return after(clients.clock, 10);
+        },
+        options,
+      ),
     );
   return { ...clients, served, call };
 }
