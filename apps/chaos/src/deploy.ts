@@ -3,7 +3,7 @@ import type { ChaosDeployment, Member } from "@holdfast/backends/chaos/fault";
 import { clockShim, findServer, ServerClock, startFaultProxy } from "@holdfast/test-servers";
 import { abridged } from "./abridged.ts";
 
-/** Starts a backend for a chaos run, with a fault proxy in front of each server that its URL names. */
+/** Starts a backend for a chaos run, with a fault proxy in front of each server in its URL. */
 export async function deploy<Started extends Deployment>(
   fixture: BackendFixture<Started>,
 ): Promise<ChaosDeployment<Started>> {

@@ -4,7 +4,7 @@ import { networkFaults } from "./faults/network.ts";
 import { serverFaults } from "./faults/servers.ts";
 import { workerFaults } from "./faults/workers.ts";
 
-/** The generic faults that fit a backend, followed by its own. */
+/** Returns the generic faults that apply to a backend, followed by its backend-specific faults. */
 export function faultsOf({ programs, chaos = {} }: BackendFixture): readonly Fault[] {
   const hasServers = programs.length > 0;
   return [

@@ -3,7 +3,6 @@ import { runProgram } from "@holdfast/command-line";
 import { parseCommandLine } from "./cli/command-line.ts";
 import { helpText, listText } from "./cli/help-text.ts";
 
-/** The command line of chaos. */
 async function main(args: readonly string[]): Promise<number> {
   const commandLine = parseCommandLine(args);
   switch (commandLine.command) {

@@ -1,25 +1,25 @@
 import type { HistoryEvent } from "@holdfast/history";
 
-/** A lock library, as a worker uses it. */
+/** A lock library under test. */
 export interface Subject {
-  /** `holdfast`, or what `--peer` calls it. */
+  /** The value of `--peer` that selects this library. */
   readonly id: string;
-  /** One line for `--list`. */
+  /** A one-line description for `--list`. */
   readonly about: string;
   readonly backends: readonly string[];
-  /** Whether every holder gets a token. Without, the resource accepts every write and counts what is lost. */
+  /** Whether holders get fencing tokens. If not, the resource accepts every write and counts lost updates. */
   readonly isFenced: boolean;
-  /** Whether a lock outlasts its ttl while its holder lives. Without, nobody holds for longer than half a ttl. */
+  /** Whether locks are renewed automatically. If not, workers hold a lock for at most half its TTL. */
   readonly isRenewed: boolean;
-  /** Renews without telling: nobody can say when a lock ends whose holder is gone, or was not answered. */
+  /** Whether the library renews without reporting it. The expiry of an abandoned lock is then unknown. */
   readonly renewsUnseen?: boolean;
-  /** Whether its clients run on {@link Target.clock}; others see nothing of a sleep that is played. */
+  /** Whether the clients use {@link Target.clock}. Other clients are not affected by simulated clock faults. */
   readonly isOnTargetClock?: boolean;
-  /** Has no way to be closed: a process that is through with it exits, whatever of it still goes on. */
+  /** Whether the library cannot be closed completely, so that the worker must exit explicitly. */
   readonly endsByExit?: boolean;
   /** Whether the limits of G-14 and G-15 in the backend's fixture apply to this library. */
   readonly hasOutageLimits?: boolean;
-  /** Connects one client of a process. Heavy imports belong in here. */
+  /** Connects one client. Import large dependencies here, so that they load only when needed. */
   open(target: Target): Promise<SubjectClient>;
 }
 
@@ -27,17 +27,17 @@ export interface Target {
   readonly backend: string;
   /** The backend's URL, pointing at the proxies. */
   readonly url: string;
-  /** Of the client in its process, from 0. Odd ones may be connected in another way, by another driver say. */
+  /** The zero-based index of the client in its process. Odd clients may use other options, such as another driver. */
   readonly clientIndex: number;
-  /** The longest ttl that anybody asks for. */
+  /** The longest TTL that the workload requests. */
   readonly ttlMsMax: number;
-  /** How the clocks of this process were moved; what a library makes of it is its own affair. */
+  /** The simulated clock offsets of this process. A library may ignore them. */
   readonly clock: ShiftedClock;
-  /** Tells of a call that hangs: this process is ended, and replaced. */
+  /** Reports a hung call. The worker is then killed and replaced. */
   readonly onHang: (call: string) => void;
 }
 
-/** By how much the clocks that clients see are off from the machine's. Changes during the run. */
+/** The offsets of the clients' clocks from the system clocks. Faults change them during the run. */
 export interface ShiftedClock {
   readonly wallShiftMs: number;
   readonly sleptMs: number;
@@ -45,63 +45,64 @@ export interface ShiftedClock {
 
 /** One client of a lock library. */
 export interface SubjectClient {
-  /** With whom its locks can be shared, as providers say it. Undefined: every lock is wished alone, and by itself. */
+  /** The provider's `sharing` capability. If undefined, every call requests one exclusive lock. */
   readonly sharing?: Sharing;
   /**
-   * Takes a lock. A refusal is an answer; what is thrown is a violation of the library's own promises, and
-   * for a peer that has none, an unknown outcome is the answer to any error.
+   * Acquires a lock. Expected failures resolve with {@link Refused}, and a rejection is reported as a violation. A
+   * library without documented errors should map every error to an unknown outcome.
    */
-  acquire(wish: Wish): Promise<Holding | Refused>;
-  /** Takes over what another process detached. */
+  acquire(request: AcquireRequest): Promise<Holding | Refused>;
+  /** Adopts a lock that another process detached. */
   adopt?(ticket: unknown): Promise<Holding | Refused>;
-  /** Gives back what it holds and ends everything it has. Rejects never. */
+  /** Releases all locks and closes the client. Never rejects. */
   close(): Promise<void>;
 }
 
 export type Sharing = "none" | "any" | "counted";
 
-/** How a lock is to be held, in the words of a history. */
+/** The sharing and minimum-hold options of a lock, as recorded in the history. */
 export type Kind = Pick<HistoryEvent, "units" | "atMost" | "minHoldMs">;
 
-/** What is asked for. */
-export interface Wish {
+export interface AcquireRequest {
   readonly name: string;
   readonly ttlMs: number;
-  /** `try` never waits. `using` holds by a callback, where the library has that. */
-  readonly way: "try" | "acquire" | "using";
-  /** Undefined: without an end. */
+  /** `try` never waits. `using` holds the lock during a callback, if the library supports that. */
+  readonly method: "try" | "acquire" | "using";
+  /** Undefined means no timeout. */
   readonly waitMs: number | undefined;
   readonly renew: boolean;
   readonly kind: Kind;
   readonly signal: AbortSignal | undefined;
 }
 
-/** No lock. `fail`: surely nothing was taken. `unknown`: it may have been. */
+/** A failed acquire. `fail` means that the lock was not taken, and `unknown` that it may have been. */
 export interface Refused {
   readonly refused: "fail" | "unknown";
-  /** An error's code; `aborted` when the wish's signal had aborted. */
+  /** The error code, or `aborted` if the request's signal aborted. */
   readonly detail: string;
 }
 
-/** A lock that was granted. What a library does not tell is left out. */
+/** A granted lock. Members that the library does not support are omitted. */
 export interface Holding {
   readonly name: string;
   readonly token?: bigint | undefined;
-  /** How long the holder may still rely on it, in milliseconds; 0 or less when it may not. */
+  /** The remaining validity in milliseconds. Zero or less if the lease has ended. */
   validForMs?(): number;
-  /** Whether it is valid at this instant, in the way the library has for asking before a write. */
+  /** The library's own validity check, which is called before each write. */
   isValid?(): boolean;
-  /** Calls `tell` once when the library finds the lock lost. */
-  onLost?(tell: (why: string) => void): void;
-  /** Calls `tell` whenever the validity moved. */
-  onRenewed?(tell: () => void): void;
-  /** Prolongs it now; resolves either way. */
+  /** Calls `listener` once when the library detects that the lock is lost. */
+  onLost?(listener: (why: string) => void): void;
+  /** Calls `listener` whenever the validity is extended. */
+  onRenewed?(listener: () => void): void;
+  /** Renews the lock now. Resolves even if the renewal fails. */
   renew?(): Promise<void>;
   /**
-   * Gives it back. `ok` freed the lock, `fail` says that it was not ours any more. A violation of the
-   * library's promises is thrown.
+   * Releases the lock. Resolves with `ok` if it was released, and with `fail` if it was no longer held. A rejection is
+   * reported as a violation.
    */
   release(): Promise<"ok" | "fail" | "unknown">;
-  /** Lets go of it without giving it back: a ticket that goes through JSON. Undefined: it cannot now. */
+  /**
+   * Detaches the lock without releasing it. Returns a JSON-serializable ticket, or undefined if that is not possible.
+   */
   detach?(): unknown;
 }

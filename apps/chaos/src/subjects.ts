@@ -2,5 +2,5 @@ import type { Subject } from "./subject.ts";
 import { holdfast } from "./subjects/holdfast.ts";
 import { peers } from "./subjects/peers.ts";
 
-/** Holdfast first, and then the peers of `--peer`. */
+/** Holdfast, followed by the other libraries that `--peer` accepts. */
 export const subjects: readonly Subject[] = [holdfast, ...peers];

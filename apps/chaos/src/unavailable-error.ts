@@ -1,7 +1,7 @@
-/** When the servers cannot be had: EX_UNAVAILABLE of sysexits.h. */
+/** EX_UNAVAILABLE in sysexits.h. */
 export const UNAVAILABLE_EXIT_CODE = 69;
 
-/** The servers of a run could not be had. The message says why, and what to do. */
+/** The servers for a run could not be started. The message gives the cause and the remedy. */
 export class UnavailableError extends Error {
   override readonly name = "UnavailableError";
 }

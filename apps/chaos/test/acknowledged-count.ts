@@ -5,7 +5,7 @@ const KEY = "acknowledged";
 const TIMEOUT_MS = 600;
 const PAUSE_MS = 2;
 
-/** Counts on a server, through its proxy, and sees when what was acknowledged is gone. */
+/** Increments a counter through a server's proxy, and detects when acknowledged increments are lost. */
 export class AcknowledgedCount {
   readonly #at: { readonly host: string; readonly port: number };
   readonly #counting: Promise<void>;
@@ -18,12 +18,12 @@ export class AcknowledgedCount {
     this.#counting = this.#count();
   }
 
-  /** How far the server has counted. */
+  /** The last acknowledged value. */
   get last(): number {
     return this.#last;
   }
 
-  /** Resolves with how often it counted on from less than it had acknowledged. */
+  /** Stops counting, and resolves with the number of times the counter went backwards. */
   async stop(): Promise<number> {
     this.#isStopped = true;
     await this.#counting;
@@ -32,13 +32,13 @@ export class AcknowledgedCount {
 
   async #count(): Promise<void> {
     while (!this.#isStopped) {
-      // The server is away at times.
-      await this.#countOn().catch(() => {});
+      // Errors are expected while the server is down.
+      await this.#increment().catch(() => {});
       await sleep(PAUSE_MS);
     }
   }
 
-  async #countOn(): Promise<void> {
+  async #increment(): Promise<void> {
     await using client = await RespClient.connect({ ...this.#at, timeoutMs: TIMEOUT_MS });
     while (!this.#isStopped) {
       const count = Number(await client.command("INCR", KEY));

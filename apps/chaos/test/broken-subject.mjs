@@ -1,13 +1,13 @@
 import { Redis } from "ioredis";
 
-/** Shorter than it says, so that others come in while a holder goes on. */
+/** Shorter than the reported validity, so that holders overlap. */
 const TRUE_TTL_MS = 60;
 const REJECT_EVERY = 60;
 
-/** A lock library that is wrong in three ways: it lies about its ttl, leaves a key, and drops a rejection. */
+/** A lock library with three bugs: it overstates its TTL, leaks keys and causes unhandled rejections. */
 export const subject = {
   id: "broken",
-  about: "wrong on purpose",
+  about: "deliberately faulty",
   backends: ["redis"],
   isFenced: true,
   isRenewed: true,
@@ -26,7 +26,7 @@ class BrokenClient {
   async acquire({ name, ttlMs }) {
     this.#acquireCount += 1;
     if (this.#acquireCount % REJECT_EVERY === 0)
-      void Promise.reject(new Error("nobody handles this"));
+      void Promise.reject(new Error("deliberately unhandled"));
     await this.#redis.set(`left:${name}`, "1");
     const reply = await this.#redis.set(name, "locked", "PX", TRUE_TTL_MS, "NX");
     if (reply === null) return { refused: "fail", detail: "held" };

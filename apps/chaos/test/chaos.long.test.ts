@@ -9,7 +9,7 @@ import { ChaosProcess } from "./chaos-process.ts";
 
 const BROKEN_SUBJECT = fileURLToPath(new URL("broken-subject.mjs", import.meta.url));
 const LAZY_SUBJECT = fileURLToPath(new URL("lazy-subject.mjs", import.meta.url));
-/** Storm and calm of less than a minute, and what is allowed for afterwards. */
+/** Covers a run of under a minute, plus the final checks. */
 const RUN_MS_MAX = 120_000;
 
 let folder: string;
@@ -20,21 +20,31 @@ beforeAll(async () => {
 
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-/** Said as tests have to say it, so that without a server they count as not run. */
+/** Rethrows the missing-server message in the form that makes the test count as not run. */
 function requireServer({ stderr }: ChaosProcess): void {
   const why = /^chaos: (NO REDIS SERVER:.*)$/m.exec(stderr)?.[1];
   if (why !== undefined) throw new Error(why);
 }
 
 test(
-  "a storm on one Redis server violates no guarantee",
+  "a chaos run on one Redis server violates no guarantee",
   async () => {
     const [json, page, history] = ["a.json", "a.html", "history"].map((name) =>
       path.join(folder, name),
     ) as [string, string, string];
     const chaos = new ChaosProcess([
-      ...["--backend", "redis", "--minutes", "0.2", "--seed", "7"],
-      ...["--json", json, "--html", page, "--history", history],
+      "--backend",
+      "redis",
+      "--minutes",
+      "0.2",
+      "--seed",
+      "7",
+      "--json",
+      json,
+      "--html",
+      page,
+      "--history",
+      history,
     ]);
     const code = await chaos.exitCode();
     requireServer(chaos);
@@ -50,7 +60,7 @@ test(
     const written = result.writes.map(({ accepted }: { accepted: number }) => accepted);
     expect(Math.min(...written)).toBeGreaterThan(0);
     expect(await readFile(page, "utf8")).toContain("No violations or leaks found");
-    // Of the run, of each worker, and of the one that came when everything was mended.
+    // The conductor, each worker and the final probe write one file each.
     expect(await readdir(history)).toEqual(
       expect.arrayContaining(["chaos.jsonl", "w1.jsonl", "w4.jsonl", "probe.jsonl"]),
     );
@@ -67,8 +77,18 @@ test(
       string,
     ];
     const chaos = new ChaosProcess([
-      ...["--peer", BROKEN_SUBJECT, "--minutes", "0.3", "--seed", "1"],
-      ...["--faults", "acquires-aborted", "--json", json, "--html", page],
+      "--peer",
+      BROKEN_SUBJECT,
+      "--minutes",
+      "0.3",
+      "--seed",
+      "1",
+      "--faults",
+      "acquires-aborted",
+      "--json",
+      json,
+      "--html",
+      page,
     ]);
     const code = await chaos.exitCode();
     requireServer(chaos);
@@ -81,7 +101,7 @@ test(
     expect(messages).toContainEqual(
       expect.stringContaining("key left:fence remained after the run"),
     );
-    expect(messages).toContainEqual(expect.stringContaining("nobody handles this"));
+    expect(messages).toContainEqual(expect.stringContaining("deliberately unhandled"));
     expect(chaos.stdout).toMatch(/^exclusion: \d+ \(overlapping \d+ holders\)$/m);
     expect(await readFile(page, "utf8")).toMatch(/<svg[^>]*>.*both rely on the lock/s);
     expect(existsSync(path.join(historyFolder, "chaos.jsonl"))).toBe(true);
@@ -95,8 +115,16 @@ test(
   async () => {
     const json = path.join(folder, "lazy.json");
     const chaos = new ChaosProcess([
-      ...["--peer", LAZY_SUBJECT, "--minutes", "0.6", "--seed", "1"],
-      ...["--faults", "acquires-aborted", "--json", json],
+      "--peer",
+      LAZY_SUBJECT,
+      "--minutes",
+      "0.6",
+      "--seed",
+      "1",
+      "--faults",
+      "acquires-aborted",
+      "--json",
+      json,
     ]);
     const code = await chaos.exitCode();
     requireServer(chaos);
@@ -132,7 +160,9 @@ test.runIf(existsSync("/proc/self/task")).each([
     expect(await ended).toBe(code);
     expect(chaos.stdout).toMatch(/^holdfast on redis, seed 3: .*, ended early$/m);
     expect(chaos.stdout).toContain("No violations found.");
-    await until("no child is left", () => children.every((child) => !existsSync(`/proc/${child}`)));
+    await until("all child processes have exited", () =>
+      children.every((child) => !existsSync(`/proc/${child}`)),
+    );
   },
   RUN_MS_MAX,
 );
@@ -150,8 +180,17 @@ test("--help shows every flag", async () => {
   const chaos = new ChaosProcess(["--help"]);
   expect(await chaos.exitCode()).toBe(0);
   for (const flag of [
-    ...["backend", "minutes", "seed", "peer", "faults", "processes", "json", "html", "history"],
-    ...["list", "help"],
+    "backend",
+    "minutes",
+    "seed",
+    "peer",
+    "faults",
+    "processes",
+    "json",
+    "html",
+    "history",
+    "list",
+    "help",
   ]) {
     expect(chaos.stdout).toContain(`--${flag}`);
   }
@@ -170,7 +209,7 @@ test("a run without servers reports that and exits with 69", async () => {
   expect(chaos.stderr).toMatch(/^chaos: NO REDIS SERVER:/m);
 });
 
-/** Processes whose parent is `pid`, as the kernel lists them. */
+/** Returns the child processes of `pid`. */
 async function childrenOf(pid: number): Promise<readonly number[]> {
   const list = await readFile(`/proc/${pid}/task/${pid}/children`, "utf8").catch(() => "");
   return list.split(" ").filter(Boolean).map(Number);

@@ -7,7 +7,7 @@ import { deploy } from "../src/deploy.ts";
 import { faultsOf } from "../src/faults.ts";
 import { chooseFaults } from "../src/run/choose-faults.ts";
 
-/** The URL does not name the second server, as with a database behind a pooler. */
+/** The second server is not in the URL, like a database behind a pooler. */
 const minimal: BackendFixture = {
   id: "minimal",
   title: "Minimal",
@@ -21,7 +21,11 @@ const minimal: BackendFixture = {
 
 test("a fixture with only start() gets a proxy and the worker, network and server faults", async () => {
   await using deployment = await deploy(minimal);
-  const { faults } = chooseFaults(deployment, {}, { known: faultsOf(minimal), asked: undefined });
+  const { faults } = chooseFaults(
+    deployment,
+    {},
+    { known: faultsOf(minimal), requested: undefined },
+  );
   expect(faults.map(({ id }) => id)).toEqual(
     expect.arrayContaining(["worker-killed", "black-holed", "server-killed"]),
   );

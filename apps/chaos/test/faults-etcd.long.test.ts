@@ -1,6 +1,11 @@
 import { fixture } from "@holdfast/backends/etcd/fixture";
-import { describeBites } from "./bite-cases.ts";
-import { etcdBites } from "./bites-etcd.ts";
-import { EtcdQuestion } from "./question-etcd.ts";
+import { describeFaultEffects } from "./fault-effect-cases.ts";
+import { etcdEffects } from "./fault-effects-etcd.ts";
+import { EtcdProbeClient } from "./probe-client-etcd.ts";
 
-describeBites({ fixture, question: EtcdQuestion, ttlMsMax: 2_000, bites: etcdBites });
+describeFaultEffects({
+  fixture,
+  probeClient: EtcdProbeClient,
+  ttlMsMax: 2_000,
+  effects: etcdEffects,
+});

@@ -15,7 +15,7 @@ const TTL_MS_MAX = 2_000;
 const deployment = await deploy(fileFixture);
 const folder = fileURLToPath(deployment.url);
 const locks = createLocks({ provider: file({ folder }) });
-const without = deployment.disk === undefined ? " (skipped: no right to mount a disk)" : "";
+const skipNote = deployment.disk === undefined ? " (skipped: no permission to mount a disk)" : "";
 
 afterAll(async () => {
   await locks.close();
@@ -32,10 +32,10 @@ test("a held lock and an unrelated file count as leftovers", async () => {
   expect(await deployment.leftovers()).toEqual(["new-1/another"]);
 });
 
-test.runIf(without === "").each([
+test.runIf(skipNote === "").each([
   ["disk-full", (count: number) => `new-${count}`, /no space left/],
   ["disk-read-only", () => "orders", /read-only file system/],
-])(`%s takes effect and then heals${without}`, async (id, nameOf, words) => {
+])(`%s takes effect and then heals${skipNote}`, async (id, nameOf, pattern) => {
   const fault = faults.find((one) => one.id === id);
   if (fault === undefined) throw new Error(`there is no fault ${id}`);
   let count = 0;
@@ -52,12 +52,12 @@ test.runIf(without === "").each([
   const inflicted = inflict(fault, deployment, { ttlMsMax: TTL_MS_MAX });
   // A lock held while the disk fills would free enough space for every later attempt when it is released.
   await setImmediate();
-  const refused = until(`${id} bites`, async () => words.test(await refusal()));
+  const refused = until(`${id} takes effect`, async () => pattern.test(await refusal()));
   await Promise.all([refused, inflicted]);
   expect(await refusal()).toBe("");
 });
 
-test(`no server fault applies${without}`, () => {
+test(`no server fault applies${skipNote}`, () => {
   const here = backendFaults(deployment);
-  expect(here.map(({ id }) => id)).toEqual(without === "" ? ["disk-full", "disk-read-only"] : []);
+  expect(here.map(({ id }) => id)).toEqual(skipNote === "" ? ["disk-full", "disk-read-only"] : []);
 });

@@ -7,7 +7,7 @@ import { fixture as redisFixture } from "@holdfast/backends/redis/fixture";
 import { FileRecorder, type HistoryEvent, hostClock, readHistory } from "@holdfast/history";
 import { ensureServers, type RedisServer, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-// The built one: workers are programs of their own.
+// Imported from dist, because it forks the compiled worker.
 import { ProcessFleet } from "../dist/run/process-fleet.js";
 import { deploy } from "../src/deploy.ts";
 import { faults } from "../src/faults.ts";
@@ -17,12 +17,12 @@ import { StrongestStream } from "./strongest-stream.ts";
 const TIMEOUT_MS = 60_000;
 const TTL_MS = 500;
 const NAMES = ["orders", "reports"];
-/** So many that nobody waits: who was in the queue is granted with the server's time, not with its own. */
+/** Enough names to avoid contention. A queued waiter's lock would carry the server's time instead of the worker's. */
 const MANY_NAMES = Array.from({ length: 100 }, (_, index) => `order-${index}`);
-/** Which one is hit when the strongest stream draws; the names of processes count from 1. */
+/** The worker that StrongestStream selects. Process names start at w1. */
 const VICTIM = "w2";
 const NS_PER_MS = 1e6;
-/** Of what a lock's key holds, between colons. */
+/** The index of the acquisition time among the colon-separated fields of a lock's value. */
 const SINCE = 2;
 
 const [found] = await ensureServers(["redis"]);
@@ -51,7 +51,7 @@ describe.runIf(found?.available)("faults on processes", () => {
 
   const server = (): RedisServer => deployment.members[0]?.server as RedisServer;
 
-  /** Two processes that take locks by turns. */
+  /** Runs `use` with a fleet of two active workers. */
   async function withFleet(
     prefix: string,
     use: (fleet: ProcessFleet, fault: string) => Promise<void>,
@@ -60,21 +60,32 @@ describe.runIf(found?.available)("faults on processes", () => {
     const fleet = new ProcessFleet({
       size: 2,
       planOf: (process) => ({
-        ...{ process: `${prefix}/${process}`, role: "work", subject: "holdfast" },
-        ...{ backend: "redis", url: deployment.url, seed: 1, clientCount: 2, threadCount: 8 },
-        ...{ names, ttlsMs: [TTL_MS], probeWaitMs: TIMEOUT_MS },
+        process: `${prefix}/${process}`,
+        role: "work",
+        subject: "holdfast",
+        backend: "redis",
+        url: deployment.url,
+        seed: 1,
+        clientCount: 2,
+        callersPerClient: 8,
+        names,
+        ttlsMs: [TTL_MS],
+        probeWaitMs: TIMEOUT_MS,
         resourcePath: path.join(folder, "resource.sock"),
         historyFile: path.join(folder, `${prefix}-${process}.jsonl`),
       }),
       env: clock.env,
       recorder,
       signal: new AbortController().signal,
-      // Whether the library under test is right is not looked at here.
-      blame: () => {},
+      // These tests check the faults, not the library.
+      reportProblem: () => {},
     });
     try {
       await fleet.ready();
-      await until("everybody has worked", async () => (await eventsOf(prefix, VICTIM)).length > 20);
+      await until(
+        "the target worker has recorded events",
+        async () => (await eventsOf(prefix, VICTIM)).length > 20,
+      );
       await use(fleet, prefix);
     } finally {
       await fleet.close();
@@ -85,7 +96,7 @@ describe.runIf(found?.available)("faults on processes", () => {
     return await readHistory([path.join(folder, `${prefix}-${process}.jsonl`)]).catch(() => []);
   }
 
-  /** With `seen`, a fault that lasts a while lasts until that. */
+  /** If `seen` is given, the fault lasts until it resolves. */
   async function inflict(
     id: string,
     fleet: ProcessFleet,
@@ -130,7 +141,10 @@ describe.runIf(found?.available)("faults on processes", () => {
     async (id) => {
       await withFleet(id, async (fleet, prefix) => {
         await inflict(id, fleet);
-        await until("the next one works", async () => (await eventsOf(prefix, "w3")).length > 20);
+        await until(
+          "the replacement has recorded events",
+          async () => (await eventsOf(prefix, "w3")).length > 20,
+        );
         expect(fleet.startCount).toBe(3);
         const [next] = await eventsOf(prefix, "w3");
         const last = (await eventsOf(prefix, VICTIM)).at(-1);
@@ -149,7 +163,7 @@ describe.runIf(found?.available)("faults on processes", () => {
       await withFleet(id, async (fleet, prefix) => {
         await inflict(id, fleet);
         const events = await eventsOf(prefix, VICTIM);
-        await until("it goes on", async () => {
+        await until("the worker has resumed", async () => {
           return (await eventsOf(prefix, VICTIM)).length > events.length + 20;
         });
         expect(await longestGapMs(prefix)).toBeGreaterThan(0.9 * ttls * TTL_MS);
@@ -160,7 +174,7 @@ describe.runIf(found?.available)("faults on processes", () => {
   );
 
   test(
-    "worker-clock-shifted moves the time that a holder writes into its lock",
+    "worker-clock-shifted shifts the timestamp stored in a lock",
     async () => {
       await withFleet(
         "worker-clock-shifted",
@@ -171,9 +185,9 @@ describe.runIf(found?.available)("faults on processes", () => {
             return since.some((ms) => ms - Date.now() > 3_500_000);
           };
           await inflict("worker-clock-shifted", fleet, () => {
-            return until("a lock was taken about an hour ahead", isAhead);
+            return until("a lock's timestamp is about an hour ahead", isAhead);
           });
-          await until("the next ones were not", async () => !(await isAhead()));
+          await until("timestamps are back to normal", async () => !(await isAhead()));
         },
         MANY_NAMES,
       );
@@ -185,9 +199,11 @@ describe.runIf(found?.available)("faults on processes", () => {
     "worker-suspended expires the locks of a process",
     async () => {
       await withFleet("worker-suspended", async (fleet, prefix) => {
-        // Asleep all the time it would be granted nothing, since its requests outlast what they ask for.
-        await until("it held a lock as the machine slept", async () => {
-          await until("it holds one", async () => holdsOne(await eventsOf(prefix, VICTIM)));
+        // Suspend only while a lock is held. Continuous suspends would expire every request before its grant.
+        await until("a lock is lost during a suspend", async () => {
+          await until("the worker holds a lock", async () =>
+            holdsOne(await eventsOf(prefix, VICTIM)),
+          );
           await inflict("worker-suspended", fleet);
           const events = await eventsOf(prefix, VICTIM);
           return events.some(({ operation }) => operation === "lost");
@@ -198,16 +214,16 @@ describe.runIf(found?.available)("faults on processes", () => {
   );
 
   test(
-    "acquires-aborted ends waits that nothing else would have ended",
+    "acquires-aborted aborts waits that have no timeout",
     async () => {
       await withFleet("acquires-aborted", async (fleet, prefix) => {
-        const takeAll = NAMES.flatMap((name) => [keyOf(name), "somebody else"]);
+        const takeAll = NAMES.flatMap((name) => [keyOf(name), "another holder"]);
         await server().command("MSET", ...takeAll);
         await until("a long wait was aborted", async () => {
           const waitsLong = async (): Promise<boolean> => {
             return longWaits(await eventsOf(prefix, VICTIM), clock.nowNs()).open > 0;
           };
-          await until("somebody waits for long", waitsLong);
+          await until("a long wait is pending", waitsLong);
           await inflict("acquires-aborted", fleet);
           return longWaits(await eventsOf(prefix, VICTIM), clock.nowNs()).aborted > 0;
         });
@@ -222,20 +238,20 @@ describe.runIf(found?.available)("faults on processes", () => {
     async () => {
       await withFleet("crowd-gathered", async (fleet, prefix) => {
         const [name = ""] = NAMES;
-        await server().command("SET", keyOf(name), "somebody else");
+        await server().command("SET", keyOf(name), "another holder");
         await inflict("crowd-gathered", fleet);
-        await until("a crowd asks, and many of it give up", async () => {
+        await until("the burst has started and many of its waits have ended", async () => {
           const events = await eventsOf(prefix, VICTIM);
-          const crowd = largestCrowd(events, name);
-          // Half of a hundred: the other half is in the other process.
-          return crowd.size >= 50 && answersTo(crowd, events).length >= 30;
+          const burst = largestBurst(events, name);
+          // This worker has half of the burst of at least 100 waiters.
+          return burst.size >= 50 && outcomesOf(burst, events).length >= 30;
         });
         await server().command("DEL", keyOf(name));
-        // With it those that wait for ever, as threads do.
-        await until("everybody else has an answer too", async () => {
+        // This includes the regular callers that wait without a timeout.
+        await until("all remaining waits have ended", async () => {
           const events = await eventsOf(prefix, VICTIM);
-          const crowd = largestCrowd(events, name);
-          return answersTo(crowd, events).length === crowd.size;
+          const burst = largestBurst(events, name);
+          return outcomesOf(burst, events).length === burst.size;
         });
         expect(fleet.startCount).toBe(2);
       });
@@ -248,15 +264,15 @@ function grantsOf(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
   return events.filter(({ operation, phase }) => operation === "acquire" && phase === "ok");
 }
 
-/** Whether a lock was granted that has not been given up since. */
+/** Returns true if a granted lock has been neither released nor lost. */
 function holdsOne(events: readonly HistoryEvent[]): boolean {
   const over = events.filter(({ operation }) => operation === "release" || operation === "lost");
   const ended = new Set(over.map(({ hold }) => hold));
   return grantsOf(events).some(({ hold }) => !ended.has(hold));
 }
 
-/** The acquires of a lock that were under way when most of them were. */
-function largestCrowd(events: readonly HistoryEvent[], name: string): ReadonlySet<string> {
+/** Returns the largest set of acquires of `name` that were pending at the same time. */
+function largestBurst(events: readonly HistoryEvent[], name: string): ReadonlySet<string> {
   const open = new Set<string>();
   let largest: ReadonlySet<string> = new Set();
   for (const { operation, phase, hold, ...event } of events) {
@@ -268,7 +284,7 @@ function largestCrowd(events: readonly HistoryEvent[], name: string): ReadonlySe
   return largest;
 }
 
-function answersTo(
+function outcomesOf(
   holds: ReadonlySet<string>,
   events: readonly HistoryEvent[],
 ): readonly HistoryEvent[] {
@@ -281,7 +297,10 @@ function keyOf(name: string): string {
   return `holdfast:{${name}}`;
 }
 
-/** Waits that nothing ends: a worker aborts by itself within a ttl, and those with an end have one within three. */
+/**
+ * Counts waits longer than 3.5 TTLs. Callers abort within one TTL or time out within three, so only a fault can end
+ * these waits.
+ */
 function longWaits(
   events: readonly HistoryEvent[],
   nowNs: number,

@@ -1,6 +1,11 @@
 import { fixture } from "@holdfast/backends/postgres/fixture";
-import { describeBites } from "./bite-cases.ts";
-import { postgresBites } from "./bites-postgres.ts";
-import { PostgresQuestion } from "./question-postgres.ts";
+import { describeFaultEffects } from "./fault-effect-cases.ts";
+import { postgresEffects } from "./fault-effects-postgres.ts";
+import { PostgresProbeClient } from "./probe-client-postgres.ts";
 
-describeBites({ fixture, question: PostgresQuestion, ttlMsMax: 1_000, bites: postgresBites });
+describeFaultEffects({
+  fixture,
+  probeClient: PostgresProbeClient,
+  ttlMsMax: 1_000,
+  effects: postgresEffects,
+});

@@ -1,6 +1,11 @@
 import { fixture } from "@holdfast/backends/redis/fixture";
-import { describeBites } from "./bite-cases.ts";
-import { redisBites } from "./bites-redis.ts";
-import { RedisQuestion } from "./question-redis.ts";
+import { describeFaultEffects } from "./fault-effect-cases.ts";
+import { redisEffects } from "./fault-effects-redis.ts";
+import { RedisProbeClient } from "./probe-client-redis.ts";
 
-describeBites({ fixture, question: RedisQuestion, ttlMsMax: 1_000, bites: redisBites });
+describeFaultEffects({
+  fixture,
+  probeClient: RedisProbeClient,
+  ttlMsMax: 1_000,
+  effects: redisEffects,
+});

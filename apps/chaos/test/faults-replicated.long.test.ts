@@ -39,7 +39,7 @@ describe.runIf(isLocal).each([redisSentinelFixture, redisClusterFixture])("$id",
 
       for (const fault of here) {
         const before = await deployment.replication.masterOf(name);
-        // Its observations are of members, of which there are none.
+        // This deployment has no proxied members, so there are no observations to check.
         await inflict(fault, deployment, { ttlMsMax: 500 });
         // Two failovers can end at the original master.
         if (fault.id === "failovers-while-idle") continue;
@@ -58,7 +58,7 @@ describe.runIf(isLocal).each([redisSentinelFixture, redisClusterFixture])("$id",
     await master.command("DEL", `holdfast:{${name}}`);
     const client = await master.connect();
     await until(
-      "it is gone from the replicas",
+      "the key is deleted on the replicas",
       async () => (await deployment.leftovers()).length === 1,
     );
     expect((await deployment.leftovers())[0]).toMatch(/^client id=/);

@@ -6,58 +6,59 @@ import { until } from "@holdfast/test-servers";
 import { faultsOf } from "../src/faults.ts";
 import { applicability } from "../src/run/choose-faults.ts";
 import { type Observations, Probe } from "./probe.ts";
-import type { QuestionClass } from "./question.ts";
+import type { ProbeClientClass } from "./probe-client.ts";
 import { StrongestStream } from "./strongest-stream.ts";
 
-const MENDED_MS_MAX = 20_000;
+const HEAL_MS_MAX = 20_000;
 
-/** Of the locks that a fault may break one of. */
+/** The lock names that a fault can target. */
 export const LOCK_NAMES: readonly string[] = ["orders"];
 
-/** No fault of the backend's side asks for a process. */
-const nobody: Fleet = new Proxy({} as Fleet, {
+/** Backend faults must not use the workers. */
+const emptyFleet: Fleet = new Proxy({} as Fleet, {
   get(_target, property) {
     if (property === "names") return LOCK_NAMES;
     if (property === "size") return 0;
-    throw new Error(`a fault of the backend asked for the fleet: ${String(property)}`);
+    throw new Error(`a backend fault accessed the fleet: ${String(property)}`);
   },
 });
 
-/** What was seen while a fault was inflicted. */
-export interface Inflicted {
+export interface InjectionResult {
   readonly notes: readonly string[];
-  /** For each member in turn. */
+  /** One entry per member. */
   readonly seen: readonly Observations[];
 }
 
 /**
- * Asks each member all the time, through its proxy, while the fault is under way. Resolves when it is mended
- * and every member answers again at once.
+ * Injects a fault while probing each member through its proxy. Resolves when the fault has healed and every member
+ * responds again.
  */
 export async function inflict(
   fault: Fault,
   deployment: ChaosDeployment,
-  { ttlMsMax, question }: { readonly ttlMsMax: number; readonly question?: QuestionClass },
-): Promise<Inflicted> {
+  { ttlMsMax, probeClient }: { readonly ttlMsMax: number; readonly probeClient?: ProbeClientClass },
+): Promise<InjectionResult> {
   const notes: string[] = [];
   const scene: Scene = {
     deployment,
-    fleet: nobody,
+    fleet: emptyFleet,
     ttlMsMax,
     signal: new AbortController().signal,
     random: new StrongestStream(),
     sleep: async (ms) => void (await sleep(ms)),
     note: (text) => void notes.push(text),
   };
-  const probes = question ? deployment.members.map((member) => new Probe(member, question)) : [];
+  const probes = probeClient
+    ? deployment.members.map((member) => new Probe(member, probeClient))
+    : [];
   try {
-    await Promise.all(probes.map((probe) => probe.isWell()));
+    await Promise.all(probes.map((probe) => probe.isHealthy()));
     await fault.inflict(scene);
     await deployment.ready();
-    const allWell = async (): Promise<boolean> =>
-      (await Promise.all(probes.map((probe) => probe.isWell()))).every(Boolean);
+    const allHealthy = async (): Promise<boolean> =>
+      (await Promise.all(probes.map((probe) => probe.isHealthy()))).every(Boolean);
     const seen = probes.map((probe) => probe.stop());
-    await until(`${fault.id} is mended`, allWell, MENDED_MS_MAX);
+    await until(`${fault.id} has healed`, allHealthy, HEAL_MS_MAX);
     return { notes, seen };
   } finally {
     await Promise.all(probes.map((probe) => probe.close()));

@@ -1,7 +1,7 @@
-/** A lock library that gives no locks, and rejects when it was closed already. */
+/** A lock library that never grants a lock, and causes an unhandled rejection after it is closed. */
 export const subject = {
   id: "late",
-  about: "wrong on purpose",
+  about: "deliberately faulty",
   backends: ["redis"],
   isFenced: false,
   isRenewed: false,

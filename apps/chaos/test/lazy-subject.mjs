@@ -1,21 +1,23 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 
-/** Who waits for one of these hears of no release, and looks again after this. Nobody else takes it before that. */
-const DEAF_NAMES = new Set(["mail", "reports", "billing/eu"]);
-const DEAF_MS = 4_500;
-const DEAF_MS_MAX = 6_500;
-const LOOK_EVERY_MS = 50;
-/** Of whoever died with a lock, it is only free after this. */
+/**
+ * Waiters for these locks miss the release and retry only after a delay, during which the lock is reserved for them.
+ */
+const DELAYED_NAMES = new Set(["mail", "reports", "billing/eu"]);
+const DELAY_MS = 4_500;
+const RESERVATION_MS = 6_500;
+const POLL_EVERY_MS = 50;
+/** A killed holder's lock stays held for this long. */
 const TRUE_TTL_MS = 30_000;
 
 /**
- * A lock library that excludes, and is wrong otherwise: the releases of some locks are heard by nobody, all outlast
- * their dead holders for long, and holders of the others are told of losses that were none.
+ * A lock library that is mutually exclusive but has three liveness bugs: waiters miss the releases of some locks, the
+ * other locks report spurious losses, and all locks long outlive a killed holder.
  */
 export const subject = {
   id: "lazy",
-  about: "wrong on purpose",
+  about: "deliberately faulty",
   backends: ["redis"],
   isFenced: false,
   isRenewed: true,
@@ -32,50 +34,50 @@ class LazyClient {
     redis.on("error", () => {});
   }
 
-  async acquire(wish) {
-    const answer = this.#acquire(wish);
+  async acquire(request) {
+    const answer = this.#acquire(request);
     this.#waiting.add(answer.catch(() => {}));
     try {
       return await answer;
     } catch (error) {
-      // Its connection is broken, or was closed.
+      // The connection failed or was closed.
       return { refused: "unknown", detail: String(error) };
     }
   }
 
-  /** Who waits is told that nothing was taken: an outcome in doubt would excuse the wait. */
+  /** Lets pending acquires fail definitely, because the checkers ignore waits with an unknown outcome. */
   async close() {
     this.#isClosed = true;
     await Promise.all(this.#waiting);
     this.#redis.disconnect();
   }
 
-  async #acquire(wish) {
-    const { name, ttlMs, way } = wish;
+  async #acquire(request) {
+    const { name, ttlMs, method } = request;
     const holding = await this.#take(name, ttlMs, false);
     if (holding !== undefined) return holding;
-    if (way === "try") return { refused: "fail", detail: "held" };
-    const isDeaf = DEAF_NAMES.has(name);
-    if (isDeaf && !(await this.#hearNothing(wish))) return { refused: "fail", detail: "aborted" };
-    return await this.#look(wish, isDeaf);
+    if (method === "try") return { refused: "fail", detail: "held" };
+    const isDelayed = DELAYED_NAMES.has(name);
+    if (isDelayed && !(await this.#delay(request))) return { refused: "fail", detail: "aborted" };
+    return await this.#poll(request, isDelayed);
   }
 
-  /** False when another one is at it, or it was aborted. */
-  async #hearNothing({ name, signal }) {
+  /** Returns false if another caller has reserved the lock, or if the wait was aborted. */
+  async #delay({ name, signal }) {
     const key = `wait:${name}`;
-    if ((await this.#redis.set(key, "1", "PX", DEAF_MS_MAX, "NX")) === null) return false;
-    const untilMs = performance.now() + DEAF_MS;
-    while (performance.now() < untilMs && !this.#hasEnded(signal)) await sleep(LOOK_EVERY_MS);
+    if ((await this.#redis.set(key, "1", "PX", RESERVATION_MS, "NX")) === null) return false;
+    const untilMs = performance.now() + DELAY_MS;
+    while (performance.now() < untilMs && !this.#hasEnded(signal)) await sleep(POLL_EVERY_MS);
     return !this.#hasEnded(signal);
   }
 
-  async #look({ name, ttlMs, waitMs = Number.POSITIVE_INFINITY, signal }, hasWaited) {
+  async #poll({ name, ttlMs, waitMs = Number.POSITIVE_INFINITY, signal }, hasWaited) {
     const untilMs = performance.now() + waitMs;
     while (!this.#hasEnded(signal)) {
       const holding = await this.#take(name, ttlMs, hasWaited);
       if (holding !== undefined) return holding;
       if (performance.now() >= untilMs) return { refused: "fail", detail: "held" };
-      await sleep(LOOK_EVERY_MS);
+      await sleep(POLL_EVERY_MS);
     }
     return { refused: "fail", detail: "aborted" };
   }
@@ -94,8 +96,8 @@ class LazyClient {
       name,
       validForMs: () => ttlMs,
       isValid: () => true,
-      onLost: (tell) => {
-        if (!DEAF_NAMES.has(name)) timer = setTimeout(tell, ttlMs / 3, "gone").unref();
+      onLost: (listener) => {
+        if (!DELAYED_NAMES.has(name)) timer = setTimeout(listener, ttlMs / 3, "gone").unref();
       },
       release: () => {
         clearTimeout(timer);

@@ -1,20 +1,17 @@
 import { createConnection } from "node:net";
-import { obey } from "../dist/soak/worker/obey.js";
 import { openLocks } from "../dist/soak/worker/open-locks.js";
+import { serveCommands } from "../dist/soak/worker/serve-commands.js";
 
-/**
- * The process of a soak, with locks that leak in the way that HOLDFAST_TEST_LEAK says: a soak that did not
- * notice would prove nothing.
- */
+/** A soak worker with the leak that HOLDFAST_TEST_LEAK selects. Tests use it to verify that the soak detects leaks. */
 const leak = process.env["HOLDFAST_TEST_LEAK"] ?? "";
 const kept = [];
 
-/** By its name, what is done to a client. */
+/** Functions that add a leak to a client, by leak name. */
 const leaks = {
   heap: ({ locks }) =>
     withEachLease(locks, (lease) => kept.push({ lease, more: Array(50).fill(0) })),
   buffer: ({ locks }) => withEachLease(locks, () => kept.push(Buffer.alloc(1_024))),
-  key: ({ drivers: [driver] }) => void driver.set("holdfast:{left}", "by nobody"),
+  key: ({ drivers: [driver] }) => void driver.set("holdfast:{left}", "leaked"),
   tombstone: ({ drivers: [driver] }) => void driver.set("holdfast:{left}:t:abc", "1"),
   "driver's listener": ({ drivers: [driver] }) => void driver.on("close", () => {}),
   "signal's listener": ({ locks }) => {
@@ -40,7 +37,7 @@ function withEachLease(locks, doWith) {
   };
 }
 
-obey(async (task) => {
+serveCommands(async (task) => {
   const client = await openLocks(task);
   leaks[leak](client, task.url);
   return client;

@@ -13,9 +13,10 @@ import { deploy } from "../src/deploy.ts";
 const TIMEOUT_MS = 60_000;
 const found = await ensureServers(["redis", "postgres", "etcd"]);
 for (const one of found) if (!one.available) process.stderr.write(`${one.explanation}\n`);
-const isThere = (kind: string): boolean => found.some((one) => one.kind === kind && one.available);
+const isAvailable = (kind: string): boolean =>
+  found.some((one) => one.kind === kind && one.available);
 
-/** Waits for the servers to see that a client has gone. */
+/** Waits until the servers have noticed that the client disconnected. */
 async function becomesClean(deployment: ChaosDeployment): Promise<void> {
   await until(
     "nothing is left",
@@ -24,7 +25,7 @@ async function becomesClean(deployment: ChaosDeployment): Promise<void> {
   );
 }
 
-describe.runIf(isThere("redis"))("what is left on a Redis deployment", () => {
+describe.runIf(isAvailable("redis"))("leftovers on a Redis deployment", () => {
   let deployment: ChaosDeployment<Deployment<RedisServer>>;
 
   beforeAll(async () => {
@@ -35,8 +36,8 @@ describe.runIf(isThere("redis"))("what is left on a Redis deployment", () => {
     await deployment[Symbol.asyncDispose]();
   });
 
-  async function command(...words: readonly (string | number)[]): Promise<void> {
-    for (const { server } of deployment.members) await server.command(...words);
+  async function command(...args: readonly (string | number)[]): Promise<void> {
+    for (const { server } of deployment.members) await server.command(...args);
   }
 
   test("locks, queues and foreign keys are leftovers", async () => {
@@ -62,7 +63,7 @@ describe.runIf(isThere("redis"))("what is left on a Redis deployment", () => {
     await command("DEL", key);
   });
 
-  test("a tombstone that ends too late is", async () => {
+  test("a tombstone with too long a TTL is a leftover", async () => {
     const key = "holdfast:{orders}:t:someone";
     await command("SET", key, "left", "PX", 60 * 60_000);
     expect(await deployment.leftovers()).toEqual([`key ${key} with too long a TTL`]);
@@ -82,7 +83,7 @@ describe.runIf(isThere("redis"))("what is left on a Redis deployment", () => {
   });
 });
 
-describe.runIf(isThere("postgres"))("what is left on a Postgres deployment", () => {
+describe.runIf(isAvailable("postgres"))("leftovers on a Postgres deployment", () => {
   let deployment: ChaosDeployment<Deployment<PostgresServer>>;
 
   beforeAll(async () => {
@@ -107,7 +108,7 @@ describe.runIf(isThere("postgres"))("what is left on a Postgres deployment", () 
   });
 });
 
-describe.runIf(isThere("etcd"))("what is left on an etcd deployment", () => {
+describe.runIf(isAvailable("etcd"))("leftovers on an etcd deployment", () => {
   let deployment: ChaosDeployment<EtcdDeployment>;
 
   beforeAll(async () => {

@@ -6,13 +6,13 @@ import { Conductor } from "../dist/run/conductor.js";
 import { subjects } from "../dist/subjects.js";
 
 const MINUTES = 10 / 60;
-/** What no library can mend, and what every one has to bear. */
+/** Faults that every library must tolerate. */
 const HARMLESS = ["worker-killed", "scripts-flushed"];
 
 const TTL_MS = 500;
 
 describe("other libraries", () => {
-  test("run on each backend that has one", () => {
+  test("cover etcd, PostgreSQL, Redis and Redlock, and have no fencing tokens", () => {
     const peers = subjects.filter(({ id }) => id !== "holdfast");
     expect(peers.map(({ id }) => id)).toEqual([
       "redlock",
@@ -33,22 +33,31 @@ describe("other libraries", () => {
     await using deployment = await fixtureOf("redis").start();
     const { url } = deployment;
     const client = await verrou.open({
-      ...{ backend: "redis", url, clientIndex: 0, ttlMsMax: TTL_MS, onHang: () => {} },
+      backend: "redis",
+      url,
+      clientIndex: 0,
+      ttlMsMax: TTL_MS,
+      onHang: () => {},
       clock: { wallShiftMs: 0, sleptMs: 0 },
     });
     const holding = await client.acquire({
-      ...{ name: "orders", ttlMs: TTL_MS, way: "acquire", waitMs: undefined },
-      ...{ renew: true, kind: {}, signal: undefined },
+      name: "orders",
+      ttlMs: TTL_MS,
+      method: "acquire",
+      waitMs: undefined,
+      renew: true,
+      kind: {},
+      signal: undefined,
     });
     if ("refused" in holding) throw new Error(holding.detail);
     expect(holding.isValid?.()).toBe(true);
     expect(holding.validForMs?.()).toBeLessThanOrEqual(TTL_MS);
-    await until("its ttl is over", () => (holding.validForMs?.() ?? 0) <= 0);
+    await until("the TTL has expired", () => (holding.validForMs?.() ?? 0) <= 0);
     expect(holding.isValid?.()).toBe(false);
     await client.close();
   });
 
-  test("take turns under faults like Holdfast, and their processes are replaced", async () => {
+  test("run the workload under faults, and killed workers are replaced", async () => {
     const request = {
       fixture: fixtureOf("redis"),
       subject: "redis-semaphore",
@@ -58,7 +67,7 @@ describe("other libraries", () => {
       faults: faults.filter(({ id }) => HARMLESS.includes(id)),
       historyFolder: undefined,
     };
-    const listener = { say: () => {}, update: () => {} };
+    const listener = { log: () => {}, update: () => {} };
     const { result } = await Conductor.run(request, new AbortController().signal, listener);
     expect(result).toMatchObject({ subject: "redis-semaphore", isFenced: false });
     expect(result.brokenOff).toBeUndefined();
@@ -66,7 +75,7 @@ describe("other libraries", () => {
     expect(result.counts.renewals).toBe(0);
     expect(result.faults.length).toBeGreaterThan(0);
     expect(result.counts.processes).toBeGreaterThan(request.processCount);
-    // Nothing was done to it that its promises do not cover.
+    // The injected faults are within the library's guarantees.
     expect(result.problems.map(({ rule, message }) => `${rule}: ${message}`)).toEqual([]);
     expect(result.writes.every(({ lost, refused }) => lost === 0 && refused === 0)).toBe(true);
   });

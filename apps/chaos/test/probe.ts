@@ -1,95 +1,95 @@
 import { createConnection, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Member } from "@holdfast/backends/chaos/fault";
-import type { Question, QuestionClass } from "./question.ts";
+import type { ProbeClient, ProbeClientClass } from "./probe-client.ts";
 
-const ASK_EVERY_MS = 15;
+const REQUEST_EVERY_MS = 15;
 
-/** What a client saw. */
+/** What a probe observed during a fault. */
 export interface Observations {
   readonly errors: readonly string[];
   readonly tookMsMax: number;
-  readonly answerCount: number;
-  /** How far the server's clock was ahead, by each answer: too little by what the request took. */
+  readonly responseCount: number;
+  /** The server's clock offset per response, including the time that the request took to arrive. */
   readonly aheadMs: readonly number[];
-  /** How often a connection without traffic of its own came to an end. */
+  /** How often the idle connection was closed. */
   readonly closedCount: number;
-  /** Messages that arrived on it, where the server sends any. */
-  readonly heardCount: number;
+  /** The number of pub/sub messages received on the idle connection (Redis only). */
+  readonly messageCount: number;
 }
 
-/** A client of one member, through its proxy, that asks all the time. */
+/** Sends requests continuously to one member through its proxy. */
 export class Probe {
-  readonly #question: Question;
-  readonly #standing: () => Socket;
+  readonly #client: ProbeClient;
+  readonly #connectIdle: () => Socket;
   readonly #errors: string[] = [];
   readonly #aheadMs: number[] = [];
   #tookMsMax = 0;
   #closedCount = 0;
-  #heardCount = 0;
+  #messageCount = 0;
   #isStopped = false;
   #socket: Socket;
-  #asking: Promise<void> | undefined;
-  #answerCount = 0;
+  #loop: Promise<void> | undefined;
+  #responseCount = 0;
 
-  constructor(member: Member, Asker: QuestionClass) {
+  constructor(member: Member, Client: ProbeClientClass) {
     const { host, port } = member.proxy;
-    this.#question = new Asker({ host, port });
-    this.#standing = () => {
+    this.#client = new Client({ host, port });
+    this.#connectIdle = () => {
       const socket = createConnection({ host, port });
-      // A Redis server then tells of every answer that it gives.
+      // On Redis, every probe request publishes a message to this channel.
       if ("command" in member.server) socket.write("SUBSCRIBE probe\r\n");
       socket.on("error", () => {});
-      socket.on("data", (bytes: Buffer) => this.#hear(bytes));
+      socket.on("data", (bytes: Buffer) => this.#onData(bytes));
       socket.once("close", () => this.#closed(socket));
       return socket;
     };
-    this.#socket = this.#standing();
+    this.#socket = this.#connectIdle();
   }
 
-  /** Whether a question is answered right now; the first one that is begins the asking. */
-  async isWell(): Promise<boolean> {
+  /** Returns whether a request succeeds now. The first success starts the request loop. */
+  async isHealthy(): Promise<boolean> {
     try {
-      await this.#question.ask();
-      if (!this.#isStopped) this.#asking ??= this.#askOn();
+      await this.#client.send();
+      if (!this.#isStopped) this.#loop ??= this.#runLoop();
       return true;
     } catch {
       return false;
     }
   }
 
-  /** What was seen until now; it asks no more by itself. */
+  /** Stops the request loop and returns the observations. */
   stop(): Observations {
     this.#isStopped = true;
     return {
       errors: [...this.#errors],
       tookMsMax: this.#tookMsMax,
-      answerCount: this.#answerCount,
+      responseCount: this.#responseCount,
       aheadMs: [...this.#aheadMs],
       closedCount: this.#closedCount,
-      heardCount: this.#heardCount,
+      messageCount: this.#messageCount,
     };
   }
 
   async close(): Promise<void> {
     this.#isStopped = true;
     this.#socket.destroy();
-    await this.#asking;
-    await this.#question.close();
+    await this.#loop;
+    await this.#client.close();
   }
 
-  async #askOn(): Promise<void> {
+  async #runLoop(): Promise<void> {
     while (!this.#isStopped) {
-      await this.#askOnce();
-      await sleep(ASK_EVERY_MS);
+      await this.#sendOnce();
+      await sleep(REQUEST_EVERY_MS);
     }
   }
 
-  async #askOnce(): Promise<void> {
+  async #sendOnce(): Promise<void> {
     const sentAtMs = Date.now();
     try {
-      const wallMs = await this.#question.ask();
-      this.#answerCount += 1;
+      const wallMs = await this.#client.send();
+      this.#responseCount += 1;
       if (wallMs !== undefined) this.#aheadMs.push(wallMs - sentAtMs);
     } catch (error) {
       this.#errors.push(textOf(error));
@@ -97,17 +97,17 @@ export class Probe {
     this.#tookMsMax = Math.max(this.#tookMsMax, Date.now() - sentAtMs);
   }
 
-  #hear(bytes: Buffer): void {
-    if (this.#asking !== undefined && bytes.includes("message")) this.#heardCount += 1;
+  #onData(bytes: Buffer): void {
+    if (this.#loop !== undefined && bytes.includes("message")) this.#messageCount += 1;
   }
 
   #closed(socket: Socket): void {
     if (this.#isStopped || socket !== this.#socket) return;
     this.#closedCount += 1;
-    // A moment later, since a proxy that refuses would be asked all the time.
+    // Reconnect after a delay, to avoid a busy loop while the proxy refuses connections.
     setTimeout(() => {
-      if (!this.#isStopped) this.#socket = this.#standing();
-    }, ASK_EVERY_MS);
+      if (!this.#isStopped) this.#socket = this.#connectIdle();
+    }, REQUEST_EVERY_MS);
   }
 }
 

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { fixtureOf } from "@holdfast/backends";
 import { processTree, until } from "@holdfast/test-servers";
 import { afterEach, describe, expect, test } from "vitest";
-// The built one: the process under test is a program of its own.
+// Imported from dist, because it forks the compiled worker.
 import { soak } from "../dist/soak/soak.js";
 import { isClean, type SoakResult } from "../dist/soak/soak-result.js";
 
@@ -70,15 +70,15 @@ describe("a soak detects", () => {
   });
 });
 
-describe("the command", () => {
+describe("the soak command", () => {
   test.each([
     [["--backend", "abacus"], "--backend takes file, redis, "],
     [["--cycles", "many"], "--cycles takes a whole number from 100 to 1000000000"],
     [["--json", "/nowhere/at/all.json"], "its folder does not exist"],
     [["--minutes", "5"], "unknown flag --minutes; flags are"],
     [["now"], 'unexpected argument "now"'],
-  ])("refuses %j", async (words, why) => {
-    const { code, stderr } = await run(words);
+  ])("rejects %j", async (args, why) => {
+    const { code, stderr } = await run(args);
     expect(stderr).toContain(why);
     expect(code).toBe(64);
   });
@@ -103,9 +103,9 @@ test.each(["memory", "redis"])(
   async (backend) => {
     const child = start(["--backend", backend, "--cycles", "100000000"]);
     const { pid = 0 } = child;
-    await until("its worker runs", async () => (await processTree(pid)).some(isWorker));
+    await until("the worker has started", async () => (await processTree(pid)).some(isWorker));
     const tree = await processTree(pid);
-    // As a terminal does: the whole group.
+    // Signal the whole process group, as a terminal does.
     process.kill(-pid, "SIGINT");
     const { code, stdout } = await ended(child);
     expect(stdout).toContain("no leftovers\nclean, ended early\n");
@@ -116,7 +116,7 @@ test.each(["memory", "redis"])(
 
 async function leaking(leak: string, cycleCount: number): Promise<SoakResult> {
   process.env["HOLDFAST_TEST_LEAK"] = leak;
-  // What leaks does not go, however long it is waited for.
+  // A short timeout is enough, because leaked resources never disappear.
   const settleMsMax = 1_000;
   return await soak({ ...TASK, cycleCount, settleMsMax, workerFile: LEAKING_WORKER });
 }
@@ -127,14 +127,14 @@ interface Ended {
   readonly stderr: string;
 }
 
-async function run(words: readonly string[], env?: NodeJS.ProcessEnv): Promise<Ended> {
-  return await ended(start(words, env));
+async function run(args: readonly string[], env?: NodeJS.ProcessEnv): Promise<Ended> {
+  return await ended(start(args, env));
 }
 
 type Started = ChildProcessByStdio<null, Readable, Readable>;
 
-function start(words: readonly string[], env: NodeJS.ProcessEnv = process.env): Started {
-  return spawn(process.execPath, [MAIN, ...words], {
+function start(args: readonly string[], env: NodeJS.ProcessEnv = process.env): Started {
+  return spawn(process.execPath, [MAIN, ...args], {
     detached: true,
     env,
     stdio: ["ignore", "pipe", "pipe"],
@@ -148,7 +148,7 @@ async function ended(child: Started): Promise<Ended> {
   return { code, stdout, stderr };
 }
 
-/** Once it is, a signal to the group of its parent does not reach it. */
+/** Once the worker has started, it is outside its parent's process group. */
 function isWorker(pid: number): boolean {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, "utf8").includes("soak-worker");

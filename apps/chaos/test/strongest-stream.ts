@@ -1,6 +1,6 @@
 import { RandomStream } from "@holdfast/command-line/random-stream";
 
-/** Draws the most of everything, and the first of many, so that a fault is as strong as it can be. */
+/** Returns maximum values and picks the first item, so that faults are injected at maximum strength. */
 export class StrongestStream extends RandomStream {
   constructor() {
     super(0, "strongest");
@@ -20,7 +20,7 @@ export class StrongestStream extends RandomStream {
     return items;
   }
 
-  /** 50 would be the most flushes or compactions: more of the same, for seconds. */
+  /** Capped at 5, because 50 flushes or compactions would add seconds without testing anything more. */
   override integer(min: number, max: number): number {
     return Math.max(min, Math.min(max, 5));
   }

@@ -24,7 +24,7 @@ function parseRun(...args: readonly string[]): Selection {
 }
 
 describe("accepted command lines", () => {
-  test("without flags Holdfast runs on one Redis for a minute, under every fault", () => {
+  test("the default is Holdfast on one Redis server for one minute, with all faults", () => {
     const { fixture, ...rest } = parseRun();
     expect(fixture.id).toBe("redis");
     expect(rest).toEqual({
@@ -39,17 +39,29 @@ describe("accepted command lines", () => {
     });
   });
 
-  test("every flag is parsed, also after npm's --", () => {
+  test("every flag is parsed, and a leading -- is ignored", () => {
     const json = path.join(folder, "a.json");
     const history = path.join(folder, "new");
     const selection = parseRun(
-      ...["--", "--backend", "etcd", "--minutes", "0.5", "--seed=0", "--processes", "2"],
-      ...["--faults", "server-paused, worker-killed", "--json", json, "--history", history],
+      "--",
+      "--backend",
+      "etcd",
+      "--minutes",
+      "0.5",
+      "--seed=0",
+      "--processes",
+      "2",
+      "--faults",
+      "server-paused, worker-killed",
+      "--json",
+      json,
+      "--history",
+      history,
     );
     expect(selection).toMatchObject({ minutes: 0.5, seed: 0, processCount: 2, jsonFile: json });
     expect(selection.fixture.id).toBe("etcd");
     expect(selection.historyFolder).toBe(history);
-    // In the order of the list, whatever was typed first.
+    // Faults are in --list order, not in command-line order.
     expect(selection.faults?.map(({ id }) => id)).toEqual(["worker-killed", "server-paused"]);
   });
 
@@ -64,7 +76,7 @@ describe("accepted command lines", () => {
   });
 });
 
-describe("refused command lines name the remedy", () => {
+describe("invalid command lines are rejected with a remedy", () => {
   test.each([
     [["--backend", "abacus"], /--backend takes one of file, redis, /],
     [["--minutes", "0"], /--minutes takes a number from 0.05 to 10000, not "0"/],
@@ -79,13 +91,13 @@ describe("refused command lines name the remedy", () => {
     [["--html", tmpdir()], /--html takes a file, and .* is a folder/],
     [["redis"], /unexpected argument "redis"; flags are --backend/],
     [["--minute", "1"], /unknown flag --minute; did you mean --minutes\? Flags are --backend/],
-  ] as const)("%j", (args, message) => {
+  ] as const)("rejects %j", (args, message) => {
     const parse = (): unknown => parseCommandLine(args);
     expect(parse).toThrow(UsageError);
     expect(parse).toThrow(message);
   });
 
-  test("a history folder that is not empty", () => {
+  test("--history rejects a folder that is not empty", () => {
     writeFileSync(path.join(folder, "something"), "");
     expect(() => parseCommandLine(["--history", folder])).toThrow(/new or empty/);
   });

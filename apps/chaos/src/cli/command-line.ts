@@ -7,23 +7,22 @@ import { faults } from "../faults.ts";
 import { subjects } from "../subjects.ts";
 import { isSubjectFile } from "../worker/find-subject.ts";
 
-/** What to run, as it was typed. */
+/** The options of a run, as given on the command line. */
 export interface Selection {
   readonly fixture: BackendFixture;
-  /** A subject's id, or the file of a module that exports one. */
+  /** A subject id, or the path of a module that exports a subject. */
   readonly subject: string;
   readonly minutes: number;
-  /** Undefined: drawn. */
+  /** Default: a random seed. */
   readonly seed: number | undefined;
   readonly processCount: number;
-  /** Undefined: all that no promise excludes. */
+  /** Default: all faults that the guarantees cover. */
   readonly faults: readonly Fault[] | undefined;
   readonly jsonFile: string | undefined;
   readonly htmlFile: string | undefined;
   readonly historyFolder: string | undefined;
 }
 
-/** What the user wants. */
 export type CommandLine =
   | { readonly command: "help" }
   | { readonly command: "list" }
@@ -35,7 +34,7 @@ const SEED_RANGE = { min: 0, max: 2 ** 48, isWhole: true } as const;
 const PROCESSES_DEFAULT = 4;
 const PROCESSES_RANGE = { min: 1, max: 64, isWhole: true } as const;
 
-/** What follows a flag; undefined for one that stands alone. */
+/** The placeholder for each flag's value, or undefined for a boolean flag. */
 const FLAGS = {
   backend: "<name>",
   minutes: "<m>",
@@ -50,7 +49,7 @@ const FLAGS = {
   help: undefined,
 } as const;
 
-/** Reads the arguments after the program's name. Throws a {@link UsageError} that names the remedy. */
+/** Parses the command-line arguments. Throws a {@link UsageError} if they are invalid. */
 export function parseCommandLine(args: readonly string[]): CommandLine {
   const flags = readFlags(args, FLAGS);
   if (flags.help === true) return { command: "help" };
@@ -70,32 +69,32 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
   return { command: "run", selection };
 }
 
-function readBackend(wish: unknown): BackendFixture {
+function readBackend(value: unknown): BackendFixture {
   const names = fixtures.map(({ id }) => id).join(", ");
-  const found = fixtures.find(({ id }) => id === (wish ?? "redis"));
+  const found = fixtures.find(({ id }) => id === (value ?? "redis"));
   if (found !== undefined) return found;
-  throw new UsageError(`--backend takes one of ${names}, not "${String(wish)}"`);
+  throw new UsageError(`--backend takes one of ${names}, not "${String(value)}"`);
 }
 
-function readSubject(wish: unknown, { id: backend }: BackendFixture): string {
-  if (wish === undefined) return "holdfast";
-  const name = String(wish);
+function readSubject(value: unknown, { id: backend }: BackendFixture): string {
+  if (value === undefined) return "holdfast";
+  const name = String(value);
   if (isSubjectFile(name)) {
     const file = path.resolve(name);
     if (existsSync(file)) return file;
     throw new UsageError(`--peer names a file that does not exist: ${file}`);
   }
-  const here = subjects.filter((subject) => subject.backends.includes(backend));
-  if (here.some(({ id }) => id === name)) return name;
-  const ids = here.map(({ id }) => id).join(", ");
+  const available = subjects.filter((subject) => subject.backends.includes(backend));
+  if (available.some(({ id }) => id === name)) return name;
+  const ids = available.map(({ id }) => id).join(", ");
   throw new UsageError(
     `--peer: unknown library "${name}" on ${backend}; expected one of ${ids}, or a file`,
   );
 }
 
-function readFaults(wish: unknown): readonly Fault[] | undefined {
-  if (wish === undefined) return undefined;
-  const ids = String(wish)
+function readFaults(value: unknown): readonly Fault[] | undefined {
+  if (value === undefined) return undefined;
+  const ids = String(value)
     .split(",")
     .map((id) => id.trim());
   const unknown = ids.find((id) => !faults.some((fault) => fault.id === id));
@@ -104,10 +103,10 @@ function readFaults(wish: unknown): readonly Fault[] | undefined {
   throw new UsageError(`--faults: unknown fault "${unknown}"; expected one of ${known}`);
 }
 
-/** The history of one run, and of nothing else. */
-function readFolder(wish: unknown): string | undefined {
-  if (wish === undefined) return undefined;
-  const folder = path.resolve(String(wish));
+/** The folder must be new or empty, so that it holds the history of only one run. */
+function readFolder(value: unknown): string | undefined {
+  if (value === undefined) return undefined;
+  const folder = path.resolve(String(value));
   if (!existsSync(folder)) return folder;
   if (!statSync(folder).isDirectory()) {
     throw new UsageError(`--history takes a folder, and ${folder} is a file`);

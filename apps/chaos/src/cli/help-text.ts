@@ -4,7 +4,6 @@ import { columns } from "@holdfast/command-line";
 import { faults } from "../faults.ts";
 import { subjects } from "../subjects.ts";
 
-/** What `--help` prints. */
 export const helpText: string = `Injects faults into real processes and servers while they use locks, then checks the recorded
 history for overlapping holders, lost writes and leaks.
 
@@ -26,7 +25,7 @@ The run starts its own servers. Ctrl-C stops it and prints partial results.
 Exit codes: 0 no violation; 1 violation; 64 invalid flags; 69 no server; 70 the run itself failed.
 `;
 
-/** What `--list` prints. */
+/** The output of `--list`. */
 export function listText(): string {
   const drawn = faults.filter(({ leftOut }) => leftOut === undefined);
   const excluded = faults.filter(({ leftOut }) => leftOut !== undefined);

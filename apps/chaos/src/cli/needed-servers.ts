@@ -1,7 +1,7 @@
 import { UsageError } from "@holdfast/command-line";
 import { parseCommandLine } from "./command-line.ts";
 
-/** The kinds of servers that a run with these arguments starts. None where it only says what is wrong with them. */
+/** Returns the server kinds that a run with these arguments needs, or none if the arguments are invalid. */
 export function neededServers(args: readonly string[]): readonly string[] {
   try {
     const commandLine = parseCommandLine(args);

@@ -11,17 +11,16 @@ import type { Finished } from "../run/run-result.ts";
 import { UNAVAILABLE_EXIT_CODE, UnavailableError } from "../unavailable-error.ts";
 import type { Selection } from "./command-line.ts";
 
-/** When something was found. */
-const FOUND_EXIT_CODE = 1;
-/** When the run itself could not go on: EX_SOFTWARE of sysexits.h. */
-const BROKEN_OFF_EXIT_CODE = 70;
-/** A drawn seed is short enough to be read out. */
-const SEED_DRAWN_MAX = 1_000_000_000;
+const VIOLATION_EXIT_CODE = 1;
+/** EX_SOFTWARE in sysexits.h. */
+const ABORTED_EXIT_CODE = 70;
+/** Keeps random seeds short enough to type. */
+const RANDOM_SEED_MAX = 1_000_000_000;
 
-/** Runs what was asked for, prints what came of it, and gives the exit code. */
+/** Executes the run, writes its reports and returns the exit code. */
 export async function runCommand(selection: Selection): Promise<number> {
-  const { jsonFile, htmlFile, ...wishes } = selection;
-  const request: RunRequest = { ...wishes, seed: wishes.seed ?? randomInt(SEED_DRAWN_MAX) };
+  const { jsonFile, htmlFile, ...options } = selection;
+  const request: RunRequest = { ...options, seed: options.seed ?? randomInt(RANDOM_SEED_MAX) };
   using interruption = new Interruption();
   const total = Math.round(request.minutes * 60);
   const progress = await createProgress(process.stderr, { total, unit: "s" });
@@ -29,7 +28,7 @@ export async function runCommand(selection: Selection): Promise<number> {
   let finished: Finished;
   try {
     finished = await Conductor.run(request, interruption.signal, {
-      say: (text) => progress.say(text),
+      log: (text) => progress.say(text),
       update: (state) => progress.update(Math.round(state.elapsedMs / 1_000), noteOf(state)),
     });
   } catch (error) {
@@ -44,11 +43,11 @@ export async function runCommand(selection: Selection): Promise<number> {
   if (htmlFile !== undefined) writeFileSync(htmlFile, reportPage(finished));
   process.stdout.write(summaryText(result));
   if (interruption.exitCode !== undefined) return interruption.exitCode;
-  if (result.brokenOff !== undefined) return BROKEN_OFF_EXIT_CODE;
-  return result.problems.length > 0 ? FOUND_EXIT_CODE : 0;
+  if (result.brokenOff !== undefined) return ABORTED_EXIT_CODE;
+  return result.problems.length > 0 ? VIOLATION_EXIT_CODE : 0;
 }
 
-function noteOf({ faultCount, problemCount, underWay }: RunState): string {
-  const now = underWay.length === 0 ? "calm" : underWay.join(", ");
+function noteOf({ faultCount, problemCount, activeFaults }: RunState): string {
+  const now = activeFaults.length === 0 ? "calm" : activeFaults.join(", ");
   return `${counted(faultCount, "fault")}, ${counted(problemCount, "problem")} · ${now}`;
 }

@@ -84,7 +84,7 @@ export const networkFaults: readonly Fault[] = [
   },
 ];
 
-/** Does the same to each link that is hit, and heals them afterwards. */
+/** Applies `breakOne` to randomly chosen proxies, and heals them afterwards. */
 async function breakLinks(
   scene: Scene,
   lasting: Pick<Breakage, "lastMs" | "isWhole">,
@@ -105,7 +105,7 @@ async function breakLinks(
 const DELAY_MS_MAX = 200;
 const CHANGE_INTERVAL_MS = 50;
 
-/** Draws new delays for every link again and again, and resets its connections by chance. */
+/** Changes the delays of randomly chosen proxies periodically, and resets their connections at random. */
 async function jitterLinks(scene: Scene, resetChance: number): Promise<void> {
   const { random } = scene;
   const links = someLinks(scene);

@@ -1,4 +1,4 @@
-/** How many items have each key, the keys in the order of the alphabet. */
+/** Counts the items per key. The keys are sorted alphabetically. */
 export function countsBy<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string,

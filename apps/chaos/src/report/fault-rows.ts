@@ -1,17 +1,17 @@
-import type { Inflicted } from "../run/storm.ts";
+import type { InjectedFault } from "../run/fault-injector.ts";
 
-/** What was done of one kind. */
+/** The totals for one fault id. */
 export interface FaultRow {
   readonly id: string;
   readonly count: number;
-  /** How long all of them lasted together. */
+  /** Total duration. */
   readonly seconds: number;
 }
 
 const MS_PER_SECOND = 1_000;
 
-/** Each kind of fault, the most frequent first. */
-export function faultRows(faults: readonly Inflicted[]): readonly FaultRow[] {
+/** Groups the injected faults by id, most frequent first. */
+export function faultRows(faults: readonly InjectedFault[]): readonly FaultRow[] {
   const rows = new Map<string, { id: string; count: number; seconds: number }>();
   for (const { id, startMs, endMs } of faults) {
     const row = rows.get(id) ?? { id, count: 0, seconds: 0 };

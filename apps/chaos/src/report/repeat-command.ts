@@ -2,7 +2,7 @@ import type { RunResult } from "../run/run-result.ts";
 
 type Repeated = "backend" | "subject" | "seed" | "plannedMinutes" | "processCount" | "askedFaults";
 
-/** What to type for the same faults in the same order. */
+/** Returns the command that injects the same sequence of faults. */
 export function repeatCommand(result: Pick<RunResult, Repeated>): string {
   const { backend, subject, seed, plannedMinutes, processCount, askedFaults } = result;
   const flags = [

@@ -2,7 +2,7 @@ import type { Problem } from "../run/problem.ts";
 import type { RunResult } from "../run/run-result.ts";
 import { countsBy } from "./counts-by.ts";
 
-/** Of one rule, and of one problem: more say nothing new. */
+/** These limits keep the report small when a violation repeats. */
 const PROBLEMS_PER_RULE_MAX = 10;
 const EVENTS_MAX = 40;
 

@@ -7,14 +7,14 @@ import type { Finished, RunResult } from "../run/run-result.ts";
 import { countsBy } from "./counts-by.ts";
 import { faultRows } from "./fault-rows.ts";
 import { repeatCommand } from "./repeat-command.ts";
-import { ruleWords } from "./rule-words.ts";
-import { figuresOf, headline } from "./run-words.ts";
+import { ruleText } from "./rule-text.ts";
+import { figuresOf, headline } from "./run-text.ts";
 
-/** Of one rule; the count says how many more there are. */
+/** Further problems are only counted. */
 const SHOWN_PER_RULE_MAX = 5;
 const XML_HEAD = /^<\?xml[^>]*>\s*/;
 
-/** The whole run as one page that needs nothing else: no script, no font, no picture from elsewhere. */
+/** Renders the run as a self-contained HTML page without scripts, fonts or external images. */
 export function reportPage({ result, history }: Finished): string {
   return wholePage({
     title: "Chaos test report",
@@ -49,16 +49,16 @@ ${rules.map((rule) => ruleDetails(rule, problems))}
 
 function ruleDetails(rule: string, problems: readonly Problem[]): Markup {
   const shown = problems.filter((problem) => problem.rule === rule).slice(0, SHOWN_PER_RULE_MAX);
-  const words = ({ name, message }: Problem): string =>
+  const describe = ({ name, message }: Problem): string =>
     name === "" ? message : `${name}: ${message}`;
   const meaning = runRules[rule];
-  return html`<details open><summary class="misses">${ruleWords(rule, problems)}</summary>
+  return html`<details open><summary class="misses">${ruleText(rule, problems)}</summary>
 ${meaning === undefined ? undefined : html`<p class="note">${meaning}</p>`}
-${shown.map((problem) => html`<p class="reason">${words(problem)}</p>`)}
+${shown.map((problem) => html`<p class="reason">${describe(problem)}</p>`)}
 </details>`;
 }
 
-/** The first problem that a history can show. */
+/** Draws the first problem that has history events. */
 function timelineSection({ result, history }: Finished): Markup | undefined {
   const first = result.problems.find(({ events, name }) => events.length > 0 && name !== "");
   if (first === undefined) return undefined;
@@ -72,8 +72,8 @@ function timelineSection({ result, history }: Finished): Markup | undefined {
 </section>`;
 }
 
-function faultSection({ faults: inflicted, leftOut }: RunResult): Markup {
-  const rows = faultRows(inflicted).map(
+function faultSection({ faults: injected, leftOut }: RunResult): Markup {
+  const rows = faultRows(injected).map(
     ({ id, count, seconds }) =>
       html`<tr><th scope="row">${id}</th><td>${count}</td><td>${seconds.toFixed(1)}</td><td class="words">${aboutOf(id)}</td></tr>`,
   );
@@ -92,7 +92,7 @@ function aboutOf(id: string): string | undefined {
 
 function runSection(result: RunResult): Markup {
   const figures = figuresOf(result).map(
-    ([what, figure]) => html`<div><dt>${what}</dt><dd>${figure}</dd></div>`,
+    ([label, figure]) => html`<div><dt>${label}</dt><dd>${figure}</dd></div>`,
   );
   return html`<section aria-labelledby="run"><h2 id="run">Statistics</h2>
 <dl>${figures}</dl>

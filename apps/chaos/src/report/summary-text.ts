@@ -6,20 +6,20 @@ import type { RunResult } from "../run/run-result.ts";
 import { countsBy } from "./counts-by.ts";
 import { faultRows } from "./fault-rows.ts";
 import { repeatCommand } from "./repeat-command.ts";
-import { ruleWords } from "./rule-words.ts";
-import { figuresOf, headline } from "./run-words.ts";
+import { ruleText } from "./rule-text.ts";
+import { figuresOf, headline } from "./run-text.ts";
 
-/** Of one rule; the count says how many more there are. */
+/** Further problems are only counted. */
 const SHOWN_PER_RULE_MAX = 2;
 
-/** What a run did and found, for a terminal. */
+/** Formats the result of a run for a terminal. */
 export function summaryText(result: RunResult): string {
   const { leftOut, undecided, historyFolder } = result;
   const parts = [
     colors.bold(headline(result)),
     faultTable(result),
     figuresOf(result)
-      .map(([what, figure]) => `${what}: ${figure}`)
+      .map(([label, figure]) => `${label}: ${figure}`)
       .join("\n"),
     ...leftOut.map(({ id, why }) => `skipped ${id}: ${why}`),
     ...(undecided.length === 0
@@ -46,7 +46,7 @@ function verdictText({ problems, brokenOff }: RunResult): string {
   if (problems.length === 0) return [...broken, colors.green("No violations found.")].join("\n");
   const rules = Object.keys(countsBy(problems, ({ rule }) => rule));
   const found = rules.flatMap((rule) => [
-    colors.red(ruleWords(rule, problems)),
+    colors.red(ruleText(rule, problems)),
     ...problems
       .filter((problem) => problem.rule === rule)
       .slice(0, SHOWN_PER_RULE_MAX)

@@ -7,18 +7,18 @@ interface Content {
   refusedCount: number;
 }
 
-/** What became of the writes to one name. */
+/** The outcomes of the writes under one lock name. */
 export interface WriteTally {
   readonly name: string;
   readonly accepted: number;
   readonly refused: number;
-  /** Writes that were accepted, and of which the value shows nothing: another read before them, and wrote after. */
+  /** Lost updates: accepted writes that another holder overwrote with a value based on an earlier read. */
   readonly lost: number;
 }
 
 /**
- * What the locks guard: a number for each name, to which holders add by reading and writing. It keeps the
- * largest token of a holder that was alone, and refuses smaller ones, for reads and writes alike.
+ * The resource that the locks protect: one counter per name, which holders increment with a read and a write. It stores
+ * the highest token of an exclusive holder and rejects reads and writes with a lower token.
  */
 export class FencedResource {
   readonly #contents = new Map<string, Content>();

@@ -3,9 +3,9 @@ import { createConnection, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 import type { ResourceReply, ResourceRequest } from "./resource-message.ts";
 
-type Ask = Omit<ResourceRequest, "id">;
+type RequestBody = Omit<ResourceRequest, "id">;
 
-/** One process's connection to the resource. */
+/** A worker's connection to the resource server. */
 export class ResourceClient implements Disposable {
   readonly #socket: Socket;
   readonly #waiting = new Map<number, (reply: ResourceReply) => void>();
@@ -26,7 +26,7 @@ export class ResourceClient implements Disposable {
     return new ResourceClient(socket);
   }
 
-  ask(request: Ask): Promise<ResourceReply> {
+  send(request: RequestBody): Promise<ResourceReply> {
     this.#lastId += 1;
     const id = this.#lastId;
     return new Promise((resolve) => {

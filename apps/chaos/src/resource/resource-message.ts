@@ -1,15 +1,15 @@
-/** What a holder asks of the resource: to read, or to write `value` where that is given. */
+/** A write if `value` is set, and otherwise a read. */
 export interface ResourceRequest {
   readonly id: number;
   readonly name: string;
-  /** In decimal digits; without one the resource cannot tell holders apart and obeys everybody. */
+  /** The fencing token in decimal. A request without a token is always accepted. */
   readonly token?: string;
-  /** Others may hold the lock too: its token shuts nobody out. */
+  /** True for a shared lock, whose token does not fence out other holders. */
   readonly isShared?: boolean;
   readonly value?: number;
 }
 
-/** Its answer: what it holds now, or that a later holder was here. */
+/** The current value, and whether the request passed the token check. */
 export interface ResourceReply {
   readonly id: number;
   readonly isAccepted: boolean;

@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import { FencedResource } from "./fenced-resource.ts";
 import type { ResourceRequest } from "./resource-message.ts";
 
-/** Offers a {@link FencedResource} to other processes, a line of JSON for each request and reply. */
+/** Serves a {@link FencedResource} to the workers over newline-delimited JSON. */
 export class ResourceServer implements AsyncDisposable {
   readonly resource: FencedResource = new FencedResource();
   readonly #server: Server;
@@ -36,7 +36,7 @@ export class ResourceServer implements AsyncDisposable {
       const request: ResourceRequest = JSON.parse(line);
       socket.write(`${JSON.stringify(this.resource.apply(request))}\n`);
     });
-    // A worker that was killed resets its connection, which is what it is here for.
+    // Connection resets are expected, because faults kill workers.
     for (const emitter of [socket, lines]) emitter.on("error", () => {});
   }
 }

@@ -1,13 +1,16 @@
 import type { ChaosDeployment } from "@holdfast/backends/chaos/fault";
 import type { CheckOptions } from "@holdfast/history";
 
-/** What a run expects of a backend, and what it asks of it. */
+/** The TTLs and time limits of a run on one backend. */
 export interface Bounds {
-  /** Lengths that leases are asked for; the backend takes them as they are. */
+  /** The TTLs that workers request. The backend must grant them without rounding. */
   readonly ttlsMs: readonly number[];
-  /** How long a fresh client may wait for a name when everything is mended. */
+  /** The time within which a new client must acquire a lock after all faults have healed. */
   readonly progressMs: number;
-  /** How long after the end of everybody something may still be on the servers: leases of those who were killed. */
+  /**
+   * How long data may remain on the servers after all workers have exited. Leases of killed workers expire in this
+   * time.
+   */
   readonly leftoverMs: number;
   readonly check: CheckOptions &
     Required<Pick<CheckOptions, "settleMs" | "deliveryMs" | "crashHandOffMs">>;

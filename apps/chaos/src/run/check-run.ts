@@ -24,7 +24,7 @@ interface Verdict {
 const NS_PER_MS = 1e6;
 const NS_PER_SECOND = 1e9;
 
-/** Every checker over the history of a run, and what only runs can say of it. */
+/** Runs all history checkers and the spurious-loss check, and computes the statistics of the run. */
 export function checkRun(history: readonly HistoryEvent[], options: CheckOptions): Verdict {
   const problems = checkAll(history, options).map(
     ({ checker, name, message, events }): Problem => ({ rule: checker, name, message, events }),
@@ -40,10 +40,10 @@ export function checkRun(history: readonly HistoryEvent[], options: CheckOptions
   };
 }
 
-/** Of the time in which locks were asked for, what no fault or its settling covers. */
+/** Returns the time between the first and last acquire during which no fault was active or settling. */
 function calmNsOf(history: readonly HistoryEvent[], { settleMs }: CheckOptions): number {
-  const asked = history.filter(({ operation }) => operation === "acquire");
-  const [startNs = 0, endNs = 0] = [asked[0]?.atNs, asked.at(-1)?.atNs];
+  const acquires = history.filter(({ operation }) => operation === "acquire");
+  const [startNs = 0, endNs = 0] = [acquires[0]?.atNs, acquires.at(-1)?.atNs];
   const { faults } = conditionsOf(history, settleMs);
   const broken = faults.map((fault) =>
     Math.max(0, Math.min(endNs, fault.endNs) - Math.max(startNs, fault.startNs)),

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { faults } from "../faults.ts";
 import { chooseFaults } from "./choose-faults.ts";
 
-/** What faults ask of it before a run. */
+/** Only the members that chooseFaults() reads. */
 const redis = { backend: "redis", profile: {} } as unknown as ChaosDeployment;
 
 const holdfast = { isOnTargetClock: true };
@@ -14,12 +14,12 @@ function named(...ids: readonly string[]): typeof faults {
 
 test("a fault for other backends is reported as skipped only if it was requested", () => {
   const known = named("worker-killed");
-  const asked = named("worker-killed", "compacted");
-  expect(chooseFaults(redis, holdfast, { known, asked: undefined })).toEqual({
+  const requested = named("worker-killed", "compacted");
+  expect(chooseFaults(redis, holdfast, { known, requested: undefined })).toEqual({
     faults: named("worker-killed"),
     leftOut: [],
   });
-  expect(chooseFaults(redis, holdfast, { known, asked })).toEqual({
+  expect(chooseFaults(redis, holdfast, { known, requested })).toEqual({
     faults: named("worker-killed"),
     leftOut: [{ id: "compacted", why: "it does not apply to this backend" }],
   });
@@ -27,10 +27,10 @@ test("a fault for other backends is reported as skipped only if it was requested
 
 test("a fault outside the guarantees is injected only on request", () => {
   const known = named("data-lost");
-  const { faults: drawn, leftOut } = chooseFaults(redis, holdfast, { known, asked: undefined });
+  const { faults: drawn, leftOut } = chooseFaults(redis, holdfast, { known, requested: undefined });
   expect(drawn).toEqual([]);
   expect(leftOut.map(({ id }) => id)).toEqual(["data-lost"]);
-  expect(chooseFaults(redis, holdfast, { known, asked: known })).toEqual({
+  expect(chooseFaults(redis, holdfast, { known, requested: known })).toEqual({
     faults: known,
     leftOut: [],
   });
@@ -38,8 +38,8 @@ test("a fault outside the guarantees is injected only on request", () => {
 
 test("clock faults are skipped for a library that does not use the injected clock", () => {
   const known = named("worker-suspended");
-  expect(chooseFaults(redis, holdfast, { known, asked: undefined }).faults).toEqual(known);
-  expect(chooseFaults(redis, {}, { known, asked: undefined })).toEqual({
+  expect(chooseFaults(redis, holdfast, { known, requested: undefined }).faults).toEqual(known);
+  expect(chooseFaults(redis, {}, { known, requested: undefined })).toEqual({
     faults: [],
     leftOut: [{ id: "worker-suspended", why: "this library does not use the injected clock" }],
   });

@@ -1,7 +1,7 @@
 import type { ChaosDeployment, Fault } from "@holdfast/backends/chaos/fault";
 import type { Subject } from "../subject.ts";
 
-/** A fault that a run does without, and why. */
+/** A skipped fault and the reason for skipping it. */
 export interface LeftOut {
   readonly id: string;
   readonly why: string;
@@ -12,30 +12,30 @@ export interface Choice {
   readonly leftOut: readonly LeftOut[];
 }
 
-interface Wanted {
+interface Candidates {
   readonly known: readonly Fault[];
-  /** Undefined: all that no promise excludes. */
-  readonly asked: readonly Fault[] | undefined;
+  /** Default: all faults that the guarantees cover. */
+  readonly requested: readonly Fault[] | undefined;
 }
 
-/** Of the faults asked for, or of all that no promise excludes, those that can be done to a deployment and a subject. */
+/** Splits the requested faults into those that apply to the deployment and subject, and those that are skipped. */
 export function chooseFaults(
   deployment: ChaosDeployment,
   subject: Pick<Subject, "isOnTargetClock">,
-  { known, asked }: Wanted,
+  { known, requested }: Candidates,
 ): Choice {
   const faults: Fault[] = [];
   const leftOut: LeftOut[] = [];
-  for (const wanted of asked ?? known) {
-    const own = known.find(({ id }) => id === wanted.id);
-    const fault = own ?? wanted;
-    const isAsked = asked !== undefined;
+  for (const candidate of requested ?? known) {
+    const own = known.find(({ id }) => id === candidate.id);
+    const fault = own ?? candidate;
+    const isRequested = requested !== undefined;
     const applies = own !== undefined && applicability(own, deployment);
-    // What is for other backends is missing here only to who asked for it.
-    if (applies === false && !isAsked) continue;
-    const isSeen = fault.movesTargetClock !== true || subject.isOnTargetClock === true;
-    const why = isSeen
-      ? whyNot(fault, applies, isAsked)
+    // A fault for another backend is reported as skipped only if it was requested.
+    if (applies === false && !isRequested) continue;
+    const isObservable = fault.movesTargetClock !== true || subject.isOnTargetClock === true;
+    const why = isObservable
+      ? skipReason(fault, applies, isRequested)
       : "this library does not use the injected clock";
     if (why === undefined) faults.push(fault);
     else leftOut.push({ id: fault.id, why });
@@ -48,12 +48,12 @@ export function applicability(fault: Fault, deployment: ChaosDeployment): boolea
   return deployment.profile.skips?.[fault.id] ?? fault.appliesTo?.(deployment) ?? true;
 }
 
-function whyNot(
+function skipReason(
   { leftOut }: Fault,
   applies: boolean | string,
-  isAsked: boolean,
+  isRequested: boolean,
 ): string | undefined {
   if (applies === false) return "it does not apply to this backend";
   if (applies !== true) return applies;
-  return isAsked ? undefined : leftOut;
+  return isRequested ? undefined : leftOut;
 }

@@ -16,33 +16,32 @@ import { UnavailableError } from "../unavailable-error.ts";
 import { findSubject } from "../worker/find-subject.ts";
 import type { WorkerPlan } from "../worker/worker-plan.ts";
 import { type Bounds, boundsOf } from "./bounds.ts";
-import { Calm } from "./calm.ts";
+import { CalmPeriods } from "./calm-periods.ts";
 import { checkRun } from "./check-run.ts";
 import { type Choice, chooseFaults } from "./choose-faults.ts";
+import { FaultInjector } from "./fault-injector.ts";
 import { type FootprintPeak, FootprintWatch } from "./footprint-watch.ts";
-import type { Blame, Problem } from "./problem.ts";
+import type { Problem, ReportProblem } from "./problem.ts";
 import { ProcessFleet } from "./process-fleet.ts";
 import { readRun } from "./read-run.ts";
 import type { RunListener, RunRequest } from "./run-request.ts";
 import type { Finished, RunResult } from "./run-result.ts";
-import { Storm } from "./storm.ts";
 import { WorkerProcess } from "./worker-process.ts";
 
 const NAMES: readonly string[] = ["orders", "reports", "billing/eu", "billing/us", "mail"];
 const CLIENT_COUNT = 2;
-const THREAD_COUNT = 2;
-/** Faults come in storms. */
-const STORM_MS = 30_000;
+const CALLERS_PER_CLIENT = 2;
+const FAULT_PERIOD_MS = 30_000;
 /** A network fault can hide the end of a process from the servers, so its connections are allowed for this long. */
 const ENDED_PROCESS_MS = 10_000;
 const UPDATE_EVERY_MS = 250;
 const LEFTOVERS_EVERY_MS = 200;
-/** Beside the time in which it waits for names. */
+/** Allowed for the probe process in addition to its lock waits. */
 const PROBE_MS_MAX = 60_000;
 const MS_PER_MINUTE = 60_000;
 const NS_PER_MINUTE = MS_PER_MINUTE * 1e6;
-/** More of one rule only repeats the first; a peer may have hundreds, which are counted. */
-const SAID_PER_RULE_MAX = 20;
+/** Limits the log output, because another library may violate one rule hundreds of times. */
+const LOGGED_PER_RULE_MAX = 20;
 const PROBLEMS_PER_RULE_MAX = 10_000;
 
 interface Parts {
@@ -58,20 +57,20 @@ interface Parts {
   readonly listener: RunListener;
 }
 
-/** Runs one subject on one deployment under faults, and checks what its holders saw. */
+/** Runs one lock library on one deployment under faults, and checks the recorded history. */
 export class Conductor {
   readonly #parts: Parts;
   readonly #bounds: Bounds;
   readonly #problems: Problem[] = [];
   readonly #fleet: ProcessFleet;
-  readonly #storm: Storm;
+  readonly #injector: FaultInjector;
   readonly #choice: Choice;
   /** Undefined if G-14 and G-15 do not apply to the subject. */
   readonly #outages: OutageProfile | undefined;
   readonly #startedMs: number = performance.now();
-  /** How long there were turns. */
-  #turnsNs = 0;
-  #brokenOff: string | undefined;
+  /** The duration of the workload. */
+  #workloadNs = 0;
+  #abortReason: string | undefined;
 
   private constructor(parts: Parts) {
     const { request, subject, deployment, recorder, signal, clock } = parts;
@@ -80,35 +79,35 @@ export class Conductor {
     this.#outages = subject.hasOutageLimits ? request.fixture.outages : undefined;
     this.#choice = chooseFaults(deployment, subject, {
       known: faultsOf(request.fixture),
-      asked: request.faults,
+      requested: request.faults,
     });
     this.#fleet = new ProcessFleet({
       size: request.processCount,
       planOf: (process) => this.#planOf(process, "work"),
       env: clock.env,
       recorder,
-      blame: this.#blame,
+      reportProblem: this.#reportProblem,
       signal,
     });
     const ttlMsMax = Math.max(...this.#bounds.ttlsMs);
     const scene = { deployment, fleet: this.#fleet, ttlMsMax, signal };
     const { faults } = this.#choice;
-    this.#storm = new Storm({ seed: request.seed, faults, scene, recorder });
+    this.#injector = new FaultInjector({ seed: request.seed, faults, scene, recorder });
   }
 
-  /** Everything that it starts has ended when it resolves. When `signal` aborts, the run ends early. */
+  /** Resolves after all servers and workers have stopped. Aborting `signal` ends the run early. */
   static async run(
     request: RunRequest,
     signal: AbortSignal,
     listener: RunListener,
   ): Promise<Finished> {
     const subject = await subjectOf(request);
-    listener.say(`starting ${request.fixture.chaos?.about ?? request.fixture.title}`);
+    listener.log(`starting ${request.fixture.chaos?.about ?? request.fixture.title}`);
     await using deployment = await startBackend(request);
     const folder = await folderOf(request);
     const resourceFolder = await mkdtemp(path.join(tmpdir(), "holdfast-chaos-"));
     const resourcePath = path.join(resourceFolder, "resource.sock");
-    // Also when the run fails: then it is needed most.
+    // The history is kept if the run throws.
     let isKept = true;
     try {
       await using resource = await ResourceServer.start(resourcePath);
@@ -124,7 +123,7 @@ export class Conductor {
         resource,
         resourcePath,
       };
-      const finished = await new Conductor({ ...parts, signal, listener }).#conduct();
+      const finished = await new Conductor({ ...parts, signal, listener }).#execute();
       isKept = finished.result.historyFolder !== undefined;
       return finished;
     } catch (error) {
@@ -135,29 +134,29 @@ export class Conductor {
     }
   }
 
-  async #conduct(): Promise<Finished> {
+  async #execute(): Promise<Finished> {
     const { request, signal, listener, clock } = this.#parts;
-    const ticker = setInterval(() => this.#tell(), UPDATE_EVERY_MS);
+    const ticker = setInterval(() => this.#reportProgress(), UPDATE_EVERY_MS);
     using footprint = this.#watchFootprint();
     signal.addEventListener("abort", () => this.#recordEnd(), { once: true });
     try {
       await this.#fleet.ready();
-      const firstTurnNs = clock.nowNs();
-      await this.#rage(request.minutes * MS_PER_MINUTE).finally(() => {
-        this.#turnsNs = clock.nowNs() - firstTurnNs;
+      const workloadStartNs = clock.nowNs();
+      await this.#runPeriods(request.minutes * MS_PER_MINUTE).finally(() => {
+        this.#workloadNs = clock.nowNs() - workloadStartNs;
       });
-      listener.say("all faults have healed; stopping the workers");
-      if (!signal.aborted) await this.#requireProgress();
+      listener.log("all faults have healed; stopping the workers");
+      if (!signal.aborted) await this.#checkProgress();
       await this.#fleet.close();
-      if (!signal.aborted) await this.#requireNothingLeft();
+      if (!signal.aborted) await this.#checkLeftovers();
     } catch (error) {
-      // Ctrl-C reaches the servers as well: what fails then is no news.
-      if (!signal.aborted) this.#brokenOff = messageOf(error);
+      // Ctrl-C also stops the servers, so errors are expected after an abort.
+      if (!signal.aborted) this.#abortReason = messageOf(error);
       await this.#fleet.abandon();
     } finally {
       clearInterval(ticker);
     }
-    listener.say("checking the history");
+    listener.log("checking the history");
     return await this.#finish(footprint?.peak);
   }
 
@@ -171,30 +170,30 @@ export class Conductor {
       limits: outages.limits.footprint,
       measure: () => outages.footprint(this.#parts.deployment),
       providerCount,
-      blame: this.#blame,
+      reportProblem: this.#reportProblem,
     });
   }
 
-  /** From now on nothing has to come in time: servers and processes end in any order. */
+  /** Records an open-ended fault, which suspends the time limits while servers and workers stop in any order. */
   #recordEnd(): void {
     const what = { process: "chaos", client: "", hold: "end", name: "", phase: "ok" } as const;
     this.#parts.recorder.record({ ...what, operation: "fault", detail: "ended early" });
   }
 
-  /** Storms and calm by turns. It ends with calm, which takes half of a short run. */
-  async #rage(durationMs: number): Promise<void> {
+  /** Alternates fault periods and calm periods. The last period is calm, and takes half of a short run. */
+  async #runPeriods(durationMs: number): Promise<void> {
     const { request, deployment, signal } = this.#parts;
     const random = new RandomStream(request.seed, "calm");
-    const calm = new Calm({ fleet: this.#fleet, bounds: this.#bounds, random, signal });
+    const calm = new CalmPeriods({ fleet: this.#fleet, bounds: this.#bounds, random, signal });
     const endMs = performance.now() + durationMs;
     while (!signal.aborted && performance.now() < endMs) {
       const leftMs = endMs - performance.now();
-      const stormMs = Math.min(STORM_MS, Math.max(leftMs - calm.nextMs, leftMs / 2));
-      // A storm may last longer than it was to; what comes after it does not get shorter for that.
-      const calmMs = Math.min(calm.nextMs, leftMs - stormMs);
-      await this.#storm.rage(stormMs);
+      const faultMs = Math.min(FAULT_PERIOD_MS, Math.max(leftMs - calm.nextMs, leftMs / 2));
+      // Computed first, so that a fault period that overruns does not shorten the calm period.
+      const calmMs = Math.min(calm.nextMs, leftMs - faultMs);
+      await this.#injector.run(faultMs);
       await deployment.ready();
-      await Promise.all([calm.pass(calmMs), this.#checkRecovery()]);
+      await Promise.all([calm.run(calmMs), this.#checkRecovery()]);
     }
   }
 
@@ -203,13 +202,14 @@ export class Conductor {
     await this.#fleet.checkRecovery(this.#outages.limits.recoveryMs);
   }
 
-  /** A process that comes now is given every name, while all others go on. */
-  async #requireProgress(): Promise<void> {
+  /** Checks that a new process can acquire every lock while the workers keep running. */
+  async #checkProgress(): Promise<void> {
     const { clock, signal } = this.#parts;
     const probe = new WorkerProcess(this.#planOf("probe", "probe"), {
       env: clock.env,
       onReport: (report) => {
-        if (report.kind === "problem" && !signal.aborted) this.#blame(report.rule, report.message);
+        if (report.kind === "problem" && !signal.aborted)
+          this.#reportProblem(report.rule, report.message);
       },
     });
     const limitMs = NAMES.length * this.#bounds.progressMs + PROBE_MS_MAX;
@@ -220,14 +220,14 @@ export class Conductor {
     clearTimeout(timer);
     signal.removeEventListener("abort", kill);
     if (code === 0 || signal.aborted) return;
-    this.#blame(
+    this.#reportProblem(
       "progress",
       `the probe ended with ${code ?? by} (killed after ${limitMs} ms): ${stderr}`,
     );
   }
 
-  /** Leases of those who were killed end by themselves; what is still there afterwards stays. */
-  async #requireNothingLeft(): Promise<void> {
+  /** Waits for the leases of killed workers to expire, and records anything that remains as a leftover. */
+  async #checkLeftovers(): Promise<void> {
     const { deployment, recorder } = this.#parts;
     const untilMs = performance.now() + this.#bounds.leftoverMs;
     let left = await deployment.leftovers();
@@ -246,7 +246,7 @@ export class Conductor {
     const { counts, ...verdict } = checkRun(history, this.#bounds.check);
     const problems = [...this.#problems, ...verdict.problems];
     const isClean =
-      problems.length + verdict.undecided.length === 0 && this.#brokenOff === undefined;
+      problems.length + verdict.undecided.length === 0 && this.#abortReason === undefined;
     const isKept = request.historyFolder !== undefined || !isClean;
     const result: RunResult = {
       backend: deployment.backend,
@@ -255,14 +255,14 @@ export class Conductor {
       seed: request.seed,
       askedFaults: request.faults?.map(({ id }) => id),
       plannedMinutes: request.minutes,
-      minutes: this.#turnsNs / NS_PER_MINUTE,
-      isComplete: !signal.aborted && this.#brokenOff === undefined,
-      brokenOff: this.#brokenOff,
+      minutes: this.#workloadNs / NS_PER_MINUTE,
+      isComplete: !signal.aborted && this.#abortReason === undefined,
+      brokenOff: this.#abortReason,
       processCount: request.processCount,
       names: NAMES,
       ttlsMs: this.#bounds.ttlsMs,
       counts: { ...counts, processes: this.#fleet.startCount },
-      faults: this.#storm.inflicted,
+      faults: this.#injector.injected,
       leftOut: this.#choice.leftOut,
       writes: resource.resource.tallies(),
       ...verdict,
@@ -285,7 +285,7 @@ export class Conductor {
       url: deployment.url,
       seed: request.seed,
       clientCount: CLIENT_COUNT,
-      threadCount: THREAD_COUNT,
+      callersPerClient: CALLERS_PER_CLIENT,
       names: NAMES,
       ttlsMs,
       resourcePath,
@@ -294,19 +294,19 @@ export class Conductor {
     };
   }
 
-  readonly #blame: Blame = (rule, message) => {
+  readonly #reportProblem: ReportProblem = (rule, message) => {
     const before = this.#problems.filter((problem) => problem.rule === rule).length;
     if (before >= PROBLEMS_PER_RULE_MAX) return;
     this.#problems.push({ rule, name: "", message, events: [] });
-    if (before < SAID_PER_RULE_MAX) this.#parts.listener.say(`${rule}: ${message}`);
+    if (before < LOGGED_PER_RULE_MAX) this.#parts.listener.log(`${rule}: ${message}`);
   };
 
-  #tell(): void {
+  #reportProgress(): void {
     this.#parts.listener.update({
       elapsedMs: performance.now() - this.#startedMs,
-      faultCount: this.#storm.inflicted.length,
+      faultCount: this.#injector.injected.length,
       problemCount: this.#problems.length,
-      underWay: [...this.#storm.underWay],
+      activeFaults: [...this.#injector.activeFaults],
     });
   }
 }

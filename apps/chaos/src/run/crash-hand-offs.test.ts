@@ -4,10 +4,14 @@ import { crashHandOffsMs } from "./crash-hand-offs.ts";
 
 const RUN = { client: "", hold: "", name: "", phase: "ok" } as const;
 
-/** Process `w1` has the lock from 1 s on and dies at 2 s; process `w2`, who waits, is granted it at 2.5 s. */
+/** Process `w1` acquires the lock at 1 s and is killed at 2 s. The waiting process `w2` acquires it at 2.5 s. */
 function history(): HistoryEvent[] {
   const [dead, next] = ["w1", "w2"].map((process) => ({
-    ...{ process, client: process, hold: `${process}/1`, name: "orders", operation: "acquire" },
+    process,
+    client: process,
+    hold: `${process}/1`,
+    name: "orders",
+    operation: "acquire",
   })) as [Who, Who];
   return [
     { ...dead, atNs: 999e6, phase: "invoke", ttlMs: 1_000 },

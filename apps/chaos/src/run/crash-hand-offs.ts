@@ -1,8 +1,8 @@
 import { type CheckOptions, conditionsOf, type HistoryEvent, holdsOf } from "@holdfast/history";
 
 /**
- * For each lock whose holder was killed in calm, and that was granted to somebody else in the same calm: the
- * milliseconds from the kill to that grant.
+ * Returns the milliseconds from the kill of each exclusive holder to the next grant of its lock. Intervals that overlap
+ * a fault are omitted.
  */
 export function crashHandOffsMs(
   history: readonly HistoryEvent[],
@@ -13,7 +13,7 @@ export function crashHandOffsMs(
   return holds.flatMap(({ name, process, requested, granted, share, finalNs }) => {
     const diedNs = crashNs.get(process);
     if (granted === undefined || requested === undefined || finalNs !== diedNs) return [];
-    // Others may get in beside it while it has not ended.
+    // A shared lock can be granted again before the killed holder's lease expires.
     if (share !== undefined) return [];
     const next = holds
       .filter((other) => other.name === name && (other.granted?.atNs ?? 0) > diedNs)

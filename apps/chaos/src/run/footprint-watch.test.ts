@@ -16,7 +16,7 @@ test("G-14 reports a footprint above the providers' limits, and skips a server t
       return sample;
     },
     providerCount: () => 2,
-    blame: (rule, message) => problems.push(`${rule}: ${message}`),
+    reportProblem: (rule, message) => problems.push(`${rule}: ${message}`),
   });
   while (samples.length > 0) await watch.sample();
   expect(problems).toEqual([

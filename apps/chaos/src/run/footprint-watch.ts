@@ -1,5 +1,5 @@
 import type { Footprint } from "@holdfast/backends";
-import type { Blame } from "./problem.ts";
+import type { ReportProblem } from "./problem.ts";
 
 interface FootprintWatchOptions {
   /** The documented limits for one provider. */
@@ -8,7 +8,7 @@ interface FootprintWatchOptions {
   readonly measure: () => Promise<Footprint>;
   /** The number of providers that can have connections on the server now. */
   readonly providerCount: () => number;
-  readonly blame: Blame;
+  readonly reportProblem: ReportProblem;
 }
 
 /** The result of sampling the footprint during a run. */
@@ -43,7 +43,7 @@ export class FootprintWatch implements Disposable {
   }
 
   #check(footprint: Footprint): void {
-    const { limits, providerCount, blame } = this.#options;
+    const { limits, providerCount, reportProblem } = this.#options;
     this.peak = {
       connections: Math.max(this.peak.connections, footprint.connections),
       requests: Math.max(this.peak.requests, footprint.requests),
@@ -53,7 +53,7 @@ export class FootprintWatch implements Disposable {
     for (const key of ["connections", "requests"] as const) {
       if (footprint[key] <= count * limits[key]) continue;
       const allowed = `${count} providers may have ${limits[key]} each`;
-      blame("footprint", `a server has ${footprint[key]} ${key}, but ${allowed}`);
+      reportProblem("footprint", `a server has ${footprint[key]} ${key}, but ${allowed}`);
     }
   }
 }

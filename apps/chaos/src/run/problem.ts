@@ -1,20 +1,20 @@
 import type { HistoryEvent } from "@holdfast/history";
 
-/** Something that must not happen, and did: a checker's finding in the history, or what a process told. */
+/** A violation that a checker found in the history, or that a process reported. */
 export interface Problem {
-  /** The checker's name, or one of the run's own rules. */
+  /** The name of a checker, or a key of {@link runRules}. */
   readonly rule: string;
-  /** Of the lock; empty where it concerns none. */
+  /** The lock name, or an empty string if no lock is involved. */
   readonly name: string;
   readonly message: string;
-  /** The events that prove it. */
+  /** The events that show the violation. */
   readonly events: readonly HistoryEvent[];
 }
 
-/** Notes a problem that no history shows. */
-export type Blame = (rule: string, message: string) => void;
+/** Reports a violation that is not visible in the history. */
+export type ReportProblem = (rule: string, message: string) => void;
 
-/** Rules of the run itself; all others are checkers of the history. */
+/** Descriptions of the rules that the run checks itself. All other rules are history checkers. */
 export const runRules: Readonly<Record<string, string>> = {
   background: "a process exited unexpectedly or had an unhandled rejection",
   close: "a process did not exit after closing",

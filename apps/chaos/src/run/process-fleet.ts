@@ -5,38 +5,38 @@ import {
   BACKGROUND_EXIT_CODE,
   LEFTOVER_EXIT_CODE,
   UNCONNECTED_EXIT_CODE,
-  type WorkerOrder,
+  type WorkerCommand,
   type WorkerReport,
 } from "../worker/worker-message.ts";
 import type { WorkerPlan } from "../worker/worker-plan.ts";
-import type { Blame } from "./problem.ts";
+import type { ReportProblem } from "./problem.ts";
 import { type ProcessEnd, WorkerProcess } from "./worker-process.ts";
 
 interface FleetOptions {
   readonly size: number;
-  /** The plan of a process of that name. */
+  /** Returns the plan for the process with the given name. */
   readonly planOf: (process: string) => WorkerPlan;
   readonly env: Readonly<Record<string, string>>;
   readonly recorder: Recorder;
-  readonly blame: Blame;
-  /** Aborts when the run ends early. Then processes may end by the same Ctrl-C. */
+  readonly reportProblem: ReportProblem;
+  /** Aborts when the run ends early. Worker exits are then expected, because Ctrl-C reaches the workers too. */
   readonly signal: AbortSignal;
 }
 
 interface WorkerSlot {
   process: WorkerProcess;
-  /** What the run has done to it; what ends otherwise has ended by itself. */
-  fate: "runs" | "killed" | "closes";
+  /** An exit in the state `running` is unexpected. */
+  state: "running" | "killed" | "closing";
   isPaused: boolean;
 }
 
-/** Longer than clients try to connect to servers that are there. */
+/** Longer than the clients' own connection timeouts. */
 const READY_MS_MAX = 60_000;
-/** Longer than its own bounds: a process that still runs then hangs. */
+/** Longer than a worker's own shutdown timeouts, so a worker that exceeds it is hung. */
 const CLOSE_MS_MAX = 30_000;
 const RECONNECT_PAUSE_MS = 500;
-/** How a process ends that was asked to close: by itself, or in a way that is told elsewhere. */
-const GOOD_ENDS: ReadonlySet<number | string | null> = new Set([
+/** Exit statuses of a closing worker that are either normal or reported elsewhere. */
+const EXPECTED_EXITS: ReadonlySet<number | string | null> = new Set([
   0,
   BACKGROUND_EXIT_CODE,
   LEFTOVER_EXIT_CODE,
@@ -44,7 +44,7 @@ const GOOD_ENDS: ReadonlySet<number | string | null> = new Set([
   "SIGKILL",
 ]);
 
-/** The worker processes of a run, each in its place; who has ended is replaced until the fleet closes. */
+/** The worker processes of a run. A worker that exits is replaced until the fleet closes. */
 export class ProcessFleet implements Fleet {
   readonly #options: FleetOptions;
   readonly #slots: WorkerSlot[] = [];
@@ -67,7 +67,7 @@ export class ProcessFleet implements Fleet {
     return this.#at(0).process.plan.names;
   }
 
-  /** How many processes there have been. */
+  /** The number of processes started so far, including replacements. */
   get startCount(): number {
     return this.#startCount;
   }
@@ -83,7 +83,7 @@ export class ProcessFleet implements Fleet {
     await Promise.all(this.#slots.map(({ process }) => process.checkRecovery(recoveryMs)));
   }
 
-  /** Resolves when everybody is connected, or the run ends early. Rejects when somebody takes for ever. */
+  /** Resolves when all workers have connected or the run is aborted. Rejects after {@link READY_MS_MAX}. */
   async ready(): Promise<void> {
     const { signal } = this.#options;
     const limit = AbortSignal.any([signal, AbortSignal.timeout(READY_MS_MAX)]);
@@ -99,19 +99,19 @@ export class ProcessFleet implements Fleet {
 
   async kill(index: number): Promise<void> {
     const slot = this.#at(index);
-    if (slot.fate === "runs") {
-      slot.fate = "killed";
+    if (slot.state === "running") {
+      slot.state = "killed";
       this.#record(slot, "crash", "SIGKILL");
       slot.process.signal("SIGKILL");
     }
     await slot.process.ended;
   }
 
-  /** SIGKILL as soon as it has a lock, and after `withinMs` in any case. Resolves when it is gone. */
+  /** Kills a worker as soon as it holds a lock, or after `withinMs` at the latest. Resolves when it has exited. */
   async killHolder(index: number, withinMs: number): Promise<void> {
     const slot = this.#at(index);
-    if (slot.fate !== "runs") return;
-    slot.fate = "killed";
+    if (slot.state !== "running") return;
+    slot.state = "killed";
     slot.process.send({ kind: "die" });
     const timer = setTimeout(() => {
       this.#record(slot, "crash", "SIGKILL");
@@ -123,7 +123,7 @@ export class ProcessFleet implements Fleet {
 
   pause(index: number): void {
     const slot = this.#at(index);
-    if (slot.fate !== "runs" || slot.isPaused) return;
+    if (slot.state !== "running" || slot.isPaused) return;
     slot.isPaused = true;
     this.#record(slot, "pause", "SIGSTOP");
     slot.process.signal("SIGSTOP");
@@ -143,7 +143,7 @@ export class ProcessFleet implements Fleet {
     await this.#close(slot);
   }
 
-  /** To all processes, also those that come: see {@link WorkerOrder}. */
+  /** Applies to running workers and to their future replacements. */
   setCalm(isCalm: boolean): void {
     this.#isCalm = isCalm;
     for (const { process } of this.#slots) process.send({ kind: "calm", isCalm });
@@ -173,19 +173,19 @@ export class ProcessFleet implements Fleet {
     this.#send(index, { kind: "suspend", ms });
   }
 
-  /** Ends all of them, and replaces nobody any more. */
+  /** Shuts down all workers gracefully and stops replacing them. */
   async close(): Promise<void> {
     this.#isClosing = true;
     for (const index of this.#slots.keys()) this.resume(index);
     await Promise.all(this.#slots.map((slot) => this.#close(slot)));
   }
 
-  /** Ends all of them at once, for a run that has failed. */
+  /** Kills all workers after the run has failed. */
   async abandon(): Promise<void> {
     this.#isClosing = true;
     for (const slot of this.#slots) {
       if (slot.process.hasEnded) continue;
-      slot.fate = "killed";
+      slot.state = "killed";
       this.#record(slot, "crash", "abandoned");
       slot.process.signal("SIGKILL");
     }
@@ -198,9 +198,9 @@ export class ProcessFleet implements Fleet {
     const plan = planOf(`w${this.#startCount}`);
     const process = new WorkerProcess(plan, {
       env,
-      onReport: (report) => this.#hear(index, report),
+      onReport: (report) => this.#onReport(index, report),
     });
-    const slot: WorkerSlot = { process, fate: "runs", isPaused: false };
+    const slot: WorkerSlot = { process, state: "running", isPaused: false };
     this.#slots[index] = slot;
     void process.ready.then(() => process.send({ kind: "calm", isCalm: this.#isCalm }));
     void this.#replaceWhenEnded(index, slot);
@@ -209,58 +209,68 @@ export class ProcessFleet implements Fleet {
   async #replaceWhenEnded(index: number, slot: WorkerSlot): Promise<void> {
     const end = await slot.process.ended;
     this.#endTimesMs.push(performance.now());
-    await this.#judge(slot, end);
+    await this.#checkExit(slot, end);
     if (!this.#isClosing) this.#start(index);
   }
 
-  /** An end that nobody ordered is a violation. */
-  async #judge(slot: WorkerSlot, { code, signal, stderr }: ProcessEnd): Promise<void> {
-    const { blame, signal: ended } = this.#options;
+  /** Reports leaks and unexpected exits as violations. */
+  async #checkExit(slot: WorkerSlot, { code, signal, stderr }: ProcessEnd): Promise<void> {
+    const { reportProblem, signal: ended } = this.#options;
     const name = slot.process.plan.process;
-    if (code === LEFTOVER_EXIT_CODE) blame("leaks", `process ${name} closed but leaked ${stderr}`);
-    if (slot.fate === "closes" && !GOOD_ENDS.has(code ?? signal) && !ended.aborted)
-      blame("background", `process ${name} ended with ${code ?? signal} while closing: ${stderr}`);
-    if (slot.fate !== "runs") return;
-    // Nobody saw when it began to end; by now it relies on nothing any more.
-    this.#record(slot, "crash", "ended by itself");
+    if (code === LEFTOVER_EXIT_CODE)
+      reportProblem("leaks", `process ${name} closed but leaked ${stderr}`);
+    if (slot.state === "closing" && !EXPECTED_EXITS.has(code ?? signal) && !ended.aborted)
+      reportProblem(
+        "background",
+        `process ${name} ended with ${code ?? signal} while closing: ${stderr}`,
+      );
+    if (slot.state !== "running") return;
+    // The exact time of the crash is unknown, but the process holds no locks from now on.
+    this.#record(slot, "crash", "exited unexpectedly");
     if (code === UNCONNECTED_EXIT_CODE) {
       await sleep(RECONNECT_PAUSE_MS);
     } else if (code !== BACKGROUND_EXIT_CODE && !ended.aborted) {
-      blame("background", `process ${name} exited unexpectedly: ${signal ?? code} ${stderr}`);
+      reportProblem(
+        "background",
+        `process ${name} exited unexpectedly: ${signal ?? code} ${stderr}`,
+      );
     }
   }
 
   async #close(slot: WorkerSlot): Promise<void> {
-    const timer = setTimeout(() => this.#giveUp(slot), CLOSE_MS_MAX);
+    const timer = setTimeout(() => this.#killHung(slot), CLOSE_MS_MAX);
     await slot.process.ready;
-    if (slot.fate === "runs") {
-      slot.fate = "closes";
+    if (slot.state === "running") {
+      slot.state = "closing";
       slot.process.signal("SIGTERM");
     }
     await slot.process.ended;
     clearTimeout(timer);
   }
 
-  #giveUp(slot: WorkerSlot): void {
+  #killHung(slot: WorkerSlot): void {
     const { process } = slot.process.plan;
-    this.#options.blame("close", `process ${process} had not closed after ${CLOSE_MS_MAX} ms`);
-    slot.fate = "killed";
+    this.#options.reportProblem(
+      "close",
+      `process ${process} had not closed after ${CLOSE_MS_MAX} ms`,
+    );
+    slot.state = "killed";
     this.#record(slot, "crash", "did not close");
     slot.process.signal("SIGKILL");
   }
 
-  #hear(index: number, report: WorkerReport): void {
-    if (report.kind === "problem") this.#options.blame(report.rule, report.message);
+  #onReport(index: number, report: WorkerReport): void {
+    if (report.kind === "problem") this.#options.reportProblem(report.rule, report.message);
     if (report.kind === "problem" && report.rule === "hang") void this.kill(index);
     if (report.kind !== "ticket") return;
-    // To the neighbours in turn, so that some of them go to the process they come from.
+    // Tickets are distributed round-robin, so some return to the process that detached them.
     this.#ticketCount += 1;
     const { ticket } = report;
     this.#send((index + this.#ticketCount) % this.size, { kind: "ticket", ticket });
   }
 
-  #send(index: number, order: WorkerOrder): void {
-    this.#at(index).process.send(order);
+  #send(index: number, command: WorkerCommand): void {
+    this.#at(index).process.send(command);
   }
 
   #at(index: number): WorkerSlot {

@@ -2,14 +2,14 @@ import { readdir } from "node:fs/promises";
 import path from "node:path";
 import { type HistoryEvent, inOrder, readHistory } from "@holdfast/history";
 
-/** The history of a run, from the files of all its processes. */
+/** Merges the history files of all processes of a run. */
 export async function readRun(folder: string): Promise<readonly HistoryEvent[]> {
   const files = (await readdir(folder)).filter((file) => file.endsWith(".jsonl"));
   const history = await readHistory(files.map((file) => path.join(folder, file)));
   return withPausesEnded(history);
 }
 
-/** A process that dies while it stands still stands still no longer. */
+/** Adds a `resume` event for each process that was killed while paused. */
 function withPausesEnded(history: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const paused = new Map<string, HistoryEvent>();
   const ends: HistoryEvent[] = [];

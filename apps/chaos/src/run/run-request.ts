@@ -1,26 +1,26 @@
 import type { BackendFixture } from "@holdfast/backends";
 import type { Fault } from "@holdfast/backends/chaos/fault";
 
-/** What to run, everything decided. */
+/** The options of a run, with the seed resolved. */
 export interface RunRequest {
   readonly fixture: BackendFixture;
-  /** A subject's id, or the file of a module that exports one. */
+  /** A subject id, or the path of a module that exports a subject. */
   readonly subject: string;
   readonly seed: number;
   readonly minutes: number;
-  /** Worker processes. */
+  /** The number of worker processes. */
   readonly processCount: number;
-  /** Those of `--faults`; undefined draws from all that are not left out. */
+  /** The faults given with `--faults`. Default: all faults that the guarantees cover. */
   readonly faults: readonly Fault[] | undefined;
-  /** Where the history is kept; undefined keeps it only when something was found. */
+  /** Where to save the history. By default it is kept only if the run is not clean. */
   readonly historyFolder: string | undefined;
 }
 
-/** Tells how far a run is. */
+/** Receives the progress of a run. */
 export interface RunListener {
-  /** A phase begins: anything that takes a while. */
-  say(text: string): void;
-  /** Several times a second. */
+  /** Called when a phase begins or a problem is reported. */
+  log(text: string): void;
+  /** Called several times per second. */
   update(state: RunState): void;
 }
 
@@ -28,6 +28,6 @@ export interface RunState {
   readonly elapsedMs: number;
   readonly faultCount: number;
   readonly problemCount: number;
-  /** Kinds of the faults under way. */
-  readonly underWay: readonly string[];
+  /** The ids of the active faults. */
+  readonly activeFaults: readonly string[];
 }

@@ -1,60 +1,60 @@
 import type { HistoryEvent } from "@holdfast/history";
 import type { WriteTally } from "../resource/fenced-resource.ts";
 import type { LeftOut } from "./choose-faults.ts";
+import type { InjectedFault } from "./fault-injector.ts";
 import type { FootprintPeak } from "./footprint-watch.ts";
 import type { Problem } from "./problem.ts";
-import type { Inflicted } from "./storm.ts";
 
-/** What a run did, and what came of it. */
+/** The result of a run, from which all reports are generated. */
 export interface RunResult {
   readonly backend: string;
   readonly subject: string;
   readonly isFenced: boolean;
   readonly seed: number;
-  /** Kinds that were asked for; undefined where all were that no promise excludes. */
+  /** The fault ids given with `--faults`, if any. */
   readonly askedFaults: readonly string[] | undefined;
-  /** What was asked for. */
+  /** The requested duration. */
   readonly plannedMinutes: number;
-  /** From the first turn to the last, checks excluded. */
+  /** The actual duration of the workload, excluding the final checks. */
   readonly minutes: number;
-  /** False when it ended early. */
+  /** False if the run ended early. */
   readonly isComplete: boolean;
-  /** Why the run itself could not go on: no fault of the subject. */
+  /** The error that aborted the run. It is a failure of the harness, not of the library under test. */
   readonly brokenOff: string | undefined;
   readonly processCount: number;
   readonly names: readonly string[];
   readonly ttlsMs: readonly number[];
   readonly counts: Counts;
-  readonly faults: readonly Inflicted[];
+  readonly faults: readonly InjectedFault[];
   readonly leftOut: readonly LeftOut[];
   readonly writes: readonly WriteTally[];
-  /** For so long nothing was broken, and what has to come in time was looked at. */
+  /** The total fault-free time, during which time limits were checked. */
   readonly calmSeconds: number;
-  /** From a release to the grant of who waited, in calm, in milliseconds; undefined where there was none. */
+  /** Milliseconds from a release to the next waiter's grant in calm periods. Undefined without samples. */
   readonly handOffMs: Quantiles | undefined;
-  /** From the kill of a holder to the next grant of its lock, in calm, in milliseconds. */
+  /** Milliseconds from a holder's kill to the next grant of its lock in calm periods. */
   readonly crashHandOffMs: Quantiles | undefined;
   /** The largest footprint of all clients on one server. Undefined if G-14 was not checked. */
   readonly footprint: FootprintPeak | undefined;
   readonly problems: readonly Problem[];
-  /** Names of which no order of events was found, nor that there is none. */
+  /** Lock names for which the linearizability check was inconclusive. */
   readonly undecided: readonly string[];
   readonly checkSeconds: number;
-  /** Where the history is, if it was kept. */
+  /** Undefined if the history was deleted. */
   readonly historyFolder: string | undefined;
 }
 
 export interface Counts {
   readonly events: number;
-  /** Locks that were granted. */
+  /** Granted acquires. */
   readonly cycles: number;
-  /** Of these, those that others could hold too. */
+  /** Granted acquires of shared locks. */
   readonly shared: number;
   readonly refused: number;
   readonly unknown: number;
   readonly renewals: number;
   readonly losses: number;
-  /** Worker processes there were in all. */
+  /** Worker processes started, including replacements. */
   readonly processes: number;
 }
 
@@ -65,7 +65,7 @@ export interface Quantiles {
   readonly max: number;
 }
 
-/** A result with the history that it was found in, for a drawing. */
+/** A result and its history, which the HTML report needs for the timeline. */
 export interface Finished {
   readonly result: RunResult;
   readonly history: readonly HistoryEvent[];

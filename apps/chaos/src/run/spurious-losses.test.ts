@@ -4,14 +4,18 @@ import { spuriousLosses } from "./spurious-losses.ts";
 
 const OPTIONS = { settleMs: 1_000 };
 
-/** One hold of a second, which is lost half a second after it was asked for. */
-function lostHold({ atMs, acquire = "acquire, for ever", why = "absent" }: Loss): HistoryEvent[] {
+/** A lease with a TTL of one second that is lost 500 ms after the request. */
+function lostHold({ atMs, acquire = "acquire, no timeout", why = "absent" }: Loss): HistoryEvent[] {
   const who = { process: "w1", client: "w1.0", hold: "w1/1", name: "orders" };
   const at = (ms: number): number => (atMs + ms) * 1e6;
   return [
     {
       ...who,
-      ...{ atNs: at(0), operation: "acquire", phase: "invoke", ttlMs: 1_000, detail: acquire },
+      atNs: at(0),
+      operation: "acquire",
+      phase: "invoke",
+      ttlMs: 1_000,
+      detail: acquire,
     },
     { ...who, atNs: at(1), operation: "acquire", phase: "ok", validUntilNs: at(900) },
     { ...who, atNs: at(500), operation: "lost", phase: "ok", detail: why },
@@ -24,7 +28,7 @@ interface Loss {
   readonly why?: string;
 }
 
-/** From 10 to 11 s. */
+/** A fault from 10 s to 11 s. */
 function fault(): readonly HistoryEvent[] {
   const who = { process: "chaos", client: "", hold: "f1", name: "", phase: "ok" } as const;
   return [
@@ -48,10 +52,10 @@ test.each([
 });
 
 test.each([
-  ["that a fault began in", { atMs: 9_800 }],
-  ["that was asked for before a fault had settled", { atMs: 11_900 }],
-  ["that is not renewed", { atMs: 1_000, acquire: "acquire, for ever, not renewed" }],
-  ["that is short and ended by time", { atMs: 1_000, why: "expired" }],
+  ["that is held when a fault begins", { atMs: 9_800 }],
+  ["that was requested before a fault had settled", { atMs: 11_900 }],
+  ["that is not renewed", { atMs: 1_000, acquire: "acquire, no timeout, not renewed" }],
+  ["that expires after a short TTL", { atMs: 1_000, why: "expired" }],
 ])("a lock %s may be lost", (_, loss) => {
   expect(found([...lostHold(loss), ...fault()])).toEqual([]);
 });

@@ -2,18 +2,15 @@ import { type CheckOptions, conditionsOf, type HistoryEvent, holdsOf } from "@ho
 import { NOT_RENEWED } from "../worker/worker-message.ts";
 import type { Problem } from "./problem.ts";
 
-/** Losses by time alone, as the word of no backend told them. */
-const BY_TIME: ReadonlySet<string | undefined> = new Set([
+/** Losses that the client inferred from its clock rather than from a backend response. */
+const EXPIRY_REASONS: ReadonlySet<string | undefined> = new Set([
   "expired",
   "detected by a validity check",
 ]);
-/** A busy machine may hold up the renewals of a shorter lock for too long, which nobody notices. */
-const BY_TIME_TTL_MS_MIN = 2_000;
+/** With a shorter TTL, a busy machine can delay renewals until the lease expires. */
+const EXPIRY_TTL_MS_MIN = 2_000;
 
-/**
- * A lock that is renewed is not lost without a fault: who requested for it, had it and lost it in calm was told
- * of a loss that should not have been.
- */
+/** Finds renewed leases that were lost although no fault was active between the request and the loss. */
 export function spuriousLosses(
   history: readonly HistoryEvent[],
   { settleMs }: CheckOptions,
@@ -24,8 +21,9 @@ export function spuriousLosses(
     const lost = events.find(({ operation }) => operation === "lost");
     if (requested === undefined || granted === undefined || lost === undefined) return [];
     if (requested.detail?.endsWith(NOT_RENEWED) === true) return [];
-    if (BY_TIME.has(lost.detail) && !((requested.ttlMs ?? 0) >= BY_TIME_TTL_MS_MIN)) return [];
-    // Merged and in order: one that begins later than the loss has nothing to do with it.
+    if (EXPIRY_REASONS.has(lost.detail) && !((requested.ttlMs ?? 0) >= EXPIRY_TTL_MS_MIN))
+      return [];
+    // Only a fault that overlaps the interval from the request to the loss can explain the loss.
     if (faults.some(({ startNs, endNs }) => startNs <= lost.atNs && requested.atNs <= endNs))
       return [];
     const message = `${hold.hold} was renewed and lost without a fault: ${lost.detail ?? ""}`;

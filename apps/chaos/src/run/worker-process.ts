@@ -2,11 +2,11 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { dyingWithParent } from "@holdfast/test-servers";
-import type { WorkerOrder, WorkerReport } from "../worker/worker-message.ts";
+import type { WorkerCommand, WorkerReport } from "../worker/worker-message.ts";
 import type { WorkerPlan } from "../worker/worker-plan.ts";
 
 const PROGRAM = fileURLToPath(new URL("../worker/worker-main.js", import.meta.url));
-/** Of what a process wrote to stderr. */
+/** Only the end of a worker's stderr is kept. */
 const STDERR_LENGTH_MAX = 4_000;
 
 interface ProcessOptions {
@@ -14,18 +14,17 @@ interface ProcessOptions {
   readonly onReport: (report: WorkerReport) => void;
 }
 
-/** How a process ended. */
 export interface ProcessEnd {
   readonly code: number | null;
   readonly signal: string | null;
   readonly stderr: string;
 }
 
-/** A worker process, seen from the run. */
+/** The parent's handle for a worker process. */
 export class WorkerProcess {
   readonly plan: WorkerPlan;
   readonly ended: Promise<ProcessEnd>;
-  /** Resolves when its clients are connected, or when it has ended before. */
+  /** Resolves when the worker's clients have connected or the worker has exited. */
   readonly ready: Promise<void>;
   readonly #child: ChildProcess;
   #stderr = "";
@@ -34,7 +33,8 @@ export class WorkerProcess {
 
   constructor(plan: WorkerPlan, { env, onReport }: ProcessOptions) {
     this.plan = plan;
-    // One that stands still would not see that the run is gone. A rejection that nobody handles is a violation.
+    // A paused worker cannot notice that its parent has exited, so the kernel must kill it.
+    // Unhandled rejections are fatal because they count as violations.
     const command = [process.execPath, "--unhandled-rejections=strict"];
     const [execPath = process.execPath, ...execArgv] = dyingWithParent(command);
     this.#child = fork(PROGRAM, [], {
@@ -62,11 +62,11 @@ export class WorkerProcess {
     return this.#hasEnded;
   }
 
-  /** To one that has ended, nothing is sent. */
-  send(order: WorkerOrder): void {
+  /** Does nothing if the worker has exited. */
+  send(command: WorkerCommand): void {
     if (!this.#child.connected) return;
-    // It may end at this moment, which whoever waits for its end will see.
-    this.#child.send(order, () => {});
+    // The send fails if the worker is exiting, which `ended` reports.
+    this.#child.send(command, () => {});
   }
 
   /** Resolves when the process has checked G-15 for its clients, or has ended. */

@@ -1,10 +1,10 @@
-/** How much memory a process used when nobody held or waited for a lock, after the garbage was collected. */
+/** The memory usage of the process between batches of cycles, after garbage collection. */
 export interface MemorySample {
   readonly cycles: number;
-  /** Objects and code. */
+  /** The V8 heap: objects and code. */
   readonly heapBytes: number;
-  /** Outside the heap, on behalf of objects in it: buffers above all. */
+  /** Memory outside the heap that belongs to heap objects, mainly buffers. */
   readonly externalBytes: number;
-  /** Of the whole process, for the report alone: the system and the allocator have their say in it. */
+  /** The resident set size. It is reported but not checked, because it depends on the OS and the allocator. */
   readonly residentBytes: number;
 }

@@ -1,54 +1,53 @@
 import type { MemorySample } from "./memory-sample.ts";
 
-/** What the process under test is told to do. */
+/** The parameters of the process under test. */
 export interface SoakTask {
   readonly backend: string;
   readonly url: string;
-  /** At least so many acquires are given back by a release. */
+  /** The minimum number of acquire-release cycles. */
   readonly cycleCount: number;
-  /** That acquire at the same time. */
+  /** The number of concurrent callers. */
   readonly callerCount: number;
-  /** How often its memory is measured, evenly over the cycles after the warm-up. */
+  /** The number of memory samples, spaced evenly over the cycles after the warm-up. */
   readonly sampleCount: number;
-  /** How long what was closed may take to be gone. */
+  /** How long to wait for closed resources to disappear. */
   readonly settleMsMax: number;
 }
 
 /** From the parent to the process under test. */
-export type SoakOrder =
-  | { readonly order: "begin"; readonly task: SoakTask }
-  /** End early, and report what was done. */
-  | { readonly order: "stop" }
-  /** The servers were asked what is left: the process may end. */
-  | { readonly order: "leave" };
+export type SoakCommand =
+  | { readonly kind: "begin"; readonly task: SoakTask }
+  /** Stop early and report partial results. */
+  | { readonly kind: "stop" }
+  /** The servers have been checked for leftovers, so the process may exit. */
+  | { readonly kind: "exit" };
 
 /** From the process under test to its parent. */
-export type SoakNews =
-  | { readonly news: "progress"; readonly cycles: number }
-  /** Everything is closed, the process still there. */
-  | { readonly news: "closed"; readonly account: SoakAccount }
-  | { readonly news: "failed"; readonly why: string };
+export type SoakEvent =
+  | { readonly kind: "progress"; readonly cycles: number }
+  /** All clients are closed, but the process is still running. */
+  | { readonly kind: "closed"; readonly measurements: SoakMeasurements }
+  | { readonly kind: "failed"; readonly why: string };
 
-/** What the process under test did and found. */
-export interface SoakAccount extends TurnCounts {
+/** The measurements of the process under test. */
+export interface SoakMeasurements extends OperationCounts {
   readonly samples: readonly MemorySample[];
-  /** Of the cycles alone: measuring, opening and closing are not in it. */
+  /** The time spent in cycles, excluding memory sampling, connecting and closing. */
   readonly seconds: number;
-  /** Sentences about what the process still has, after everything was closed. */
+  /** Descriptions of the resources that remained after all clients were closed. */
   readonly leftovers: readonly string[];
 }
 
-/** What was counted. */
-export interface TurnCounts {
+export interface OperationCounts {
   /** Acquires that were granted and released. */
   readonly cycles: number;
-  /** Leases that began with a grant of the server. */
+  /** Leases granted by the server. */
   readonly serverCycles: number;
-  /** Leases that a caller of the process was handed by another one, without a command. */
+  /** Leases handed off between callers in the process, without a server command. */
   readonly localCycles: number;
-  /** Waits that ended by their time or by an abort. */
+  /** Waits that timed out or were aborted. */
   readonly withdrawn: number;
   readonly renewals: number;
-  /** Calls that failed otherwise, by error code; a busy machine may have some. */
+  /** Other failed calls by error code. A few are normal on a busy machine. */
   readonly faults: Readonly<Record<string, number>>;
 }

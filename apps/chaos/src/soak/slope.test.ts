@@ -20,7 +20,7 @@ describe("the slope of a heap", () => {
     expect(Math.abs(slope.median)).toBeLessThan(0.1);
   });
 
-  test("is one byte per cycle for a one-byte leak", () => {
+  test("counts as a leak from one byte per cycle", () => {
     expect(slopeOf(samples(1_000_000, (cycles) => MIB + cycles)).verdict).toBe("leaks");
     expect(slopeOf(samples(1_000_000, (cycles) => MIB + 0.9 * cycles)).verdict).toBe("flat");
   });
@@ -51,7 +51,7 @@ describe("the slope of a heap", () => {
   });
 });
 
-/** Twenty of them, evenly up to `cyclesMax`. */
+/** Returns 20 evenly spaced samples up to `cyclesMax`. */
 function samples(cyclesMax: number, heapBytes: (cycles: number) => number): MemorySample[] {
   return Array.from({ length: 20 }, (_, index) => {
     const cycles = ((index + 1) * cyclesMax) / 20;

@@ -1,25 +1,25 @@
 import type { MemorySample } from "./memory-sample.ts";
 
-/** How fast memory grows, in bytes a cycle. */
+/** The growth rate of memory, in bytes per cycle. */
 export interface Slope {
   readonly leastSquares: number;
-  /** The median of the slopes between any two samples: a single step does not move it. */
+  /** The median of the slopes between all pairs of samples, which is robust against outliers. */
   readonly median: number;
-  /** What a short run cannot tell from a heap that grows to its size; 0 when the run is long enough. */
+  /** The smallest slope that a short run can distinguish from normal heap growth. 0 for a long run. */
   readonly resolution: number;
   readonly verdict: SlopeVerdict;
 }
 
-/** `leaks` is a failure; `too-short` tells nothing. */
+/** `leaks` is a failure, and `too-short` is inconclusive. */
 type SlopeVerdict = "flat" | "leaks" | "too-short";
 
-/** From here on it is a leak. */
+/** A slope of at least this value is a leak. */
 export const BYTES_PER_CYCLE_MAX = 1;
-/** What a heap may grow by for reasons of its own: code that is compiled, tables that double. */
+/** Normal heap growth without a leak, from compiled code and resized hash tables. */
 const GROWTH_BYTES = 2 * 2 ** 20;
-/** Over so many cycles that growth is small beside a leak, and the noise of single samples too. */
+/** Over this many cycles, normal growth and sampling noise are small compared with a leak. */
 const CYCLES_TO_CONCLUDE = 500_000;
-/** Through fewer points a line says nothing. */
+/** A fit through fewer samples is not meaningful. */
 const SAMPLE_COUNT_MIN = 5;
 
 interface Point {
@@ -28,8 +28,8 @@ interface Point {
 }
 
 /**
- * Fits a line through what the samples used on the heap and for it outside. A long run leaks from
- * {@link BYTES_PER_CYCLE_MAX} on, by either fit; a short one only when both exceed its resolution as well.
+ * Fits a line through the samples' heap and external memory. A long run leaks if either fit reaches {@link
+ * BYTES_PER_CYCLE_MAX}. A short run leaks only if both fits exceed that limit by the run's resolution.
  */
 export function slopeOf(samples: readonly MemorySample[]): Slope {
   const points = samples.map(
@@ -60,7 +60,7 @@ function leastSquaresSlope(points: readonly Point[]): number {
   return rise / run;
 }
 
-/** Theil and Sen's estimate. */
+/** The Theil-Sen estimator. */
 function medianSlope(points: readonly Point[]): number {
   const slopes = points.flatMap((one, index) =>
     points.slice(index + 1).map((other) => (other.y - one.y) / (other.x - one.x)),

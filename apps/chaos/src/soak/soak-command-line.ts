@@ -2,16 +2,15 @@ import type { BackendFixture } from "@holdfast/backends";
 import { readFlags, readNumber, readOutputFile, UsageError } from "@holdfast/command-line";
 import { soakBackends } from "./soak-backends.ts";
 
-/** What the user wants. */
 export type SoakCommandLine =
   | { readonly command: "help" }
   | { readonly command: "run"; readonly request: SoakRequest };
 
-/** Which soaks to run, one after the other. */
+/** The options of the soak command. The backends are tested sequentially. */
 export interface SoakRequest {
   readonly backends: readonly BackendFixture[];
   readonly cycleCount: number;
-  /** Undefined: as many as suit the backend. */
+  /** Default: the value in the backend's fixture, or 64. */
   readonly callerCount: number | undefined;
   readonly jsonFile: string | undefined;
 }
@@ -20,7 +19,7 @@ const BACKEND_IDS = soakBackends.map(({ id }) => id).join(", ");
 const CYCLES_DEFAULT = 1_000_000;
 const CYCLES_RANGE = { min: 100, max: 1_000_000_000, isWhole: true } as const;
 const CALLERS_RANGE = { min: 1, max: 1_000, isWhole: true } as const;
-/** What follows a flag; undefined for one that stands alone. */
+/** The placeholder for each flag's value, or undefined for a boolean flag. */
 const FLAGS = {
   backend: "<b>",
   cycles: "<n>",
@@ -45,7 +44,7 @@ memory 60 times. The exit code is 1 if memory grows by a byte per cycle or anyth
 close(). Ruling out growth takes at least 700,000 cycles. Ctrl-C prints partial results.
 `;
 
-/** Reads the arguments after the program's name. Throws a {@link UsageError} that names the remedy. */
+/** Parses the command-line arguments. Throws a {@link UsageError} if they are invalid. */
 export function parseSoakCommandLine(args: readonly string[]): SoakCommandLine {
   const flags = readFlags(args, FLAGS);
   if (flags.help === true) return { command: "help" };
@@ -60,10 +59,10 @@ export function parseSoakCommandLine(args: readonly string[]): SoakCommandLine {
   };
 }
 
-function readBackends(wish: unknown): readonly BackendFixture[] {
-  if (wish === undefined) return soakBackends.filter(({ suite }) => suite === "test");
-  const words = typeof wish === "string" ? wish.split(",") : [String(wish)];
-  const found = soakBackends.filter(({ id }) => words.includes(id));
-  if (found.length === words.length) return found;
-  throw new UsageError(`--backend takes ${BACKEND_IDS}, not "${String(wish)}"`);
+function readBackends(value: unknown): readonly BackendFixture[] {
+  if (value === undefined) return soakBackends.filter(({ suite }) => suite === "test");
+  const ids = typeof value === "string" ? value.split(",") : [String(value)];
+  const found = soakBackends.filter(({ id }) => ids.includes(id));
+  if (found.length === ids.length) return found;
+  throw new UsageError(`--backend takes ${BACKEND_IDS}, not "${String(value)}"`);
 }

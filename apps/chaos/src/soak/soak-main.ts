@@ -11,11 +11,10 @@ import { isClean, type SoakResult } from "./soak-result.ts";
 import { soakText } from "./soak-text.ts";
 
 const CALLERS_DEFAULT = 64;
-/** Of each soak. */
 const MEASURING = {
-  // Names that are swept by the thousand move the heap by a megabyte, up and down: many samples even that out.
+  // Sweeps of idle names make the heap fluctuate by about a megabyte. Many samples average that out.
   sampleCount: 60,
-  // gRPC looks for unused connections every ten seconds.
+  // gRPC closes unused connections only every ten seconds.
   settleMsMax: 20_000,
 } as const;
 

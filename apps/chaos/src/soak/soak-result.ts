@@ -1,19 +1,19 @@
-import type { SoakAccount } from "./message.ts";
+import type { SoakMeasurements } from "./message.ts";
 import type { Slope } from "./slope.ts";
 
-/** What a soak found; `--json` writes it. */
-export interface SoakResult extends SoakAccount {
+/** The result of a soak, as written by `--json`. */
+export interface SoakResult extends SoakMeasurements {
   readonly kind: "holdfast-soak";
   readonly backend: string;
   readonly callers: number;
-  /** Version of Node. */
+  /** The Node.js version. */
   readonly node: string;
-  /** Ended early, by its user. */
+  /** True if the user stopped the run early. */
   readonly isInterrupted: boolean;
   readonly slope: Slope;
 }
 
-/** Whether nothing is left and memory does not grow, as far as the run can tell. */
+/** Returns true if the run found no leftovers and no memory leak. */
 export function isClean({ leftovers, slope }: SoakResult): boolean {
   return leftovers.length === 0 && slope.verdict !== "leaks";
 }

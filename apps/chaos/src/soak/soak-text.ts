@@ -4,7 +4,7 @@ import { isClean, type SoakResult } from "./soak-result.ts";
 
 const MEBIBYTE = 2 ** 20;
 
-/** What a soak prints in the end. */
+/** Formats the result of a soak for a terminal. */
 export function soakText(result: SoakResult): string {
   const { backend, cycles, seconds, callers, leftovers, faults } = result;
   const rate = seconds > 0 ? Math.round(cycles / seconds) : 0;

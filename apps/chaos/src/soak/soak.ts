@@ -6,7 +6,7 @@ import type { BackendFixture, Deployment } from "@holdfast/backends";
 import { abridged } from "../abridged.ts";
 import { messageOf } from "../message-of.ts";
 import { UnavailableError } from "../unavailable-error.ts";
-import type { SoakAccount, SoakNews, SoakOrder, SoakTask } from "./message.ts";
+import type { SoakCommand, SoakEvent, SoakMeasurements, SoakTask } from "./message.ts";
 import { slopeOf } from "./slope.ts";
 import type { SoakResult } from "./soak-result.ts";
 
@@ -14,45 +14,44 @@ const WORKER_FILE: string = fileURLToPath(new URL("worker/soak-worker.js", impor
 const WORKER_FLAGS: readonly string[] = [
   "--expose-gc",
   "--unhandled-rejections=strict",
-  // The heap is asked for timers and sockets in a way that Node calls experimental.
+  // v8.queryObjects(), which finds timers and sockets in the heap, is experimental.
   "--disable-warning=ExperimentalWarning",
 ];
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 
-/** A process that has closed everything and been told to leave ends by itself. */
-const LEAVE_MS_MAX = 5_000;
+/** A process without open handles exits within this time. */
+const EXIT_MS_MAX = 5_000;
 
-/** What to soak, and how. */
 export interface SoakOptions extends Omit<SoakTask, "backend" | "url"> {
   readonly fixture: BackendFixture;
   readonly signal?: AbortSignal;
   readonly onProgress?: (cycles: number) => void;
-  /** The program of the process under test; a test hands in one that leaks. */
+  /** The entry point of the process under test. Tests substitute a program that leaks. */
   readonly workerFile?: string;
 }
 
 /**
- * Runs cycles in a process of its own against servers of its own, and tells what is left of them. An abort
- * of `signal` ends the run early; the result is then of what was done.
+ * Starts servers, runs the cycles in a child process, and reports memory growth and leftovers. Aborting `signal` ends
+ * the run early with partial results.
  */
 export async function soak(options: SoakOptions): Promise<SoakResult> {
   await using servers = await serversOf(options);
-  // A group of its own: Ctrl-C at a terminal is for this process, which says what is to be done.
-  const how = { execArgv: [...WORKER_FLAGS], detached: true };
-  const child = fork(options.workerFile ?? WORKER_FILE, how);
+  // A separate process group keeps Ctrl-C from reaching the child, so that this process can stop it cleanly.
+  const forkOptions = { execArgv: [...WORKER_FLAGS], detached: true };
+  const child = fork(options.workerFile ?? WORKER_FILE, forkOptions);
   try {
-    const account = await accountOf(child, servers, options);
-    // Asked while the process is still there: what it forgot to close would go with it.
-    const onServers = await leftOn(servers, options.settleMsMax);
-    const leftovers = [...account.leftovers, ...onServers, ...(await leave(child))];
+    const measurements = await measure(child, servers, options);
+    // Check the servers while the child is running, because its exit would close any leaked connections.
+    const onServers = await serverLeftovers(servers, options.settleMsMax);
+    const leftovers = [...measurements.leftovers, ...onServers, ...(await requestExit(child))];
     return {
       kind: "holdfast-soak",
       backend: options.fixture.id,
       callers: options.callerCount,
       node: process.version,
       isInterrupted: options.signal?.aborted === true,
-      ...account,
-      slope: slopeOf(account.samples),
+      ...measurements,
+      slope: slopeOf(measurements.samples),
       leftovers,
     };
   } finally {
@@ -68,28 +67,30 @@ async function serversOf({ fixture }: SoakOptions): Promise<Deployment> {
   }
 }
 
-async function accountOf(
+async function measure(
   child: ChildProcess,
   { url }: Deployment,
   { signal, onProgress, fixture, workerFile: _, ...task }: SoakOptions,
-): Promise<SoakAccount> {
-  const order = (what: SoakOrder): void => {
-    // One that has ended meanwhile tells by its exit.
-    if (child.connected) child.send(what, () => {});
+): Promise<SoakMeasurements> {
+  const send = (command: SoakCommand): void => {
+    // A failed send is ignored, because the exit handler reports a child that has exited.
+    if (child.connected) child.send(command, () => {});
   };
-  const stop = (): void => order({ order: "stop" });
+  const stop = (): void => send({ kind: "stop" });
   signal?.addEventListener("abort", stop);
   try {
-    return await new Promise<SoakAccount>((resolve, reject) => {
+    return await new Promise<SoakMeasurements>((resolve, reject) => {
       child.once("error", reject);
-      child.once("exit", (code, by) => reject(new Error(`the process ended: ${by ?? code}`)));
+      child.once("exit", (code, by) =>
+        reject(new Error(`the process under test exited: ${by ?? code}`)),
+      );
       child.on("message", (message) => {
-        const news = message as SoakNews;
-        if (news.news === "progress") onProgress?.(news.cycles);
-        if (news.news === "closed") resolve(news.account);
-        if (news.news === "failed") reject(new Error(news.why));
+        const event = message as SoakEvent;
+        if (event.kind === "progress") onProgress?.(event.cycles);
+        if (event.kind === "closed") resolve(event.measurements);
+        if (event.kind === "failed") reject(new Error(event.why));
       });
-      order({ order: "begin", task: { ...task, backend: fixture.id, url } });
+      send({ kind: "begin", task: { ...task, backend: fixture.id, url } });
       if (signal?.aborted === true) stop();
     });
   } finally {
@@ -98,21 +99,24 @@ async function accountOf(
   }
 }
 
-/** What is on the servers once it had its time to go. */
-async function leftOn(servers: Deployment, settleMsMax: number): Promise<readonly string[]> {
+/** Polls the servers until they have no leftovers, and returns any that remain after `settleMsMax`. */
+async function serverLeftovers(
+  servers: Deployment,
+  settleMsMax: number,
+): Promise<readonly string[]> {
   const startedAtMs = performance.now();
   for (;;) {
     const found = (await servers.leftovers?.()) ?? [];
     if (found.length === 0) return [];
     if (performance.now() - startedAtMs > settleMsMax) return abridged(found);
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_EVERY_MS);
   }
 }
 
-/** A process in which nothing is left ends by itself. */
-async function leave(child: ChildProcess): Promise<readonly string[]> {
-  const gone = once(child, "exit", { signal: AbortSignal.timeout(LEAVE_MS_MAX) });
-  child.send({ order: "leave" } satisfies SoakOrder);
+/** Asks the child to exit, and reports a leftover if it does not. */
+async function requestExit(child: ChildProcess): Promise<readonly string[]> {
+  const gone = once(child, "exit", { signal: AbortSignal.timeout(EXIT_MS_MAX) });
+  child.send({ kind: "exit" } satisfies SoakCommand);
   return await gone.then(
     () => [],
     () => ["process: did not exit after close()"],

@@ -9,11 +9,11 @@ import {
   type Locks,
   type Ticket,
 } from "@holdfast/core";
-import type { Holding, Refused, SubjectClient, Target, Wish } from "../subject.ts";
+import type { AcquireRequest, Holding, Refused, SubjectClient, Target } from "../subject.ts";
 import { leaseHolding, releaseOutcome } from "./lease-holding.ts";
 import { shiftedClock } from "./shifted-clock.ts";
 
-/** What asking for a lock may end with, besides a lease. A lease may be lost before its `using` begins. */
+/** The errors that an acquire may reject with. A lease can be lost before the `using` callback starts. */
 const CODES_EXPECTED: ReadonlySet<LockErrorCode> = new Set<LockErrorCode>([
   "WAIT_TIMEOUT",
   "ABORTED",
@@ -22,11 +22,10 @@ const CODES_EXPECTED: ReadonlySet<LockErrorCode> = new Set<LockErrorCode>([
   "NO_QUORUM",
   "PROVIDER_CLOSED",
   "LEASE_LOST",
-  // Postgres, when its lock table is full.
+  // PostgreSQL returns this when its lock table is full.
   "LIMIT_EXCEEDED",
 ]);
 
-/** Connects Holdfast. */
 export async function openHoldfast(target: Target): Promise<SubjectClient> {
   const clock = shiftedClock(target.clock);
   const { chaos } = fixtureOf(target.backend);
@@ -35,28 +34,28 @@ export async function openHoldfast(target: Target): Promise<SubjectClient> {
   const locks = createLocks({ provider, ttlMsMax: target.ttlMsMax });
   return {
     sharing: provider.capabilities.sharing ?? "none",
-    acquire: (wish) => answerOf(wish, () => granted(locks, wish)),
-    adopt: (ticket) => answerOf(undefined, () => adopted(locks, ticket as Ticket)),
+    acquire: (request) => outcomeOf(request, () => granted(locks, request)),
+    adopt: (ticket) => outcomeOf(undefined, () => adopted(locks, ticket as Ticket)),
     close: async () => {
       await locks.close();
     },
   };
 }
 
-async function granted(locks: Locks, wish: Wish): Promise<Holding | Refused> {
-  const { name, way } = wish;
-  if (way === "using") return await used(locks, wish);
-  const lease = await (way === "try"
-    ? locks.tryAcquire(name, optionsOf(wish))
-    : locks.acquire(name, { ...optionsOf(wish), waitMs: wish.waitMs }));
+async function granted(locks: Locks, request: AcquireRequest): Promise<Holding | Refused> {
+  const { name, method } = request;
+  if (method === "using") return await used(locks, request);
+  const lease = await (method === "try"
+    ? locks.tryAcquire(name, optionsOf(request))
+    : locks.acquire(name, { ...optionsOf(request), waitMs: request.waitMs }));
   if (lease === undefined) return { refused: "fail", detail: "held" };
   return leaseHolding(lease, () => releaseOutcome(lease));
 }
 
-async function used(locks: Locks, wish: Wish): Promise<Holding> {
-  const options = { ...optionsOf(wish), waitMs: wish.waitMs };
+async function used(locks: Locks, request: AcquireRequest): Promise<Holding> {
+  const options = { ...optionsOf(request), waitMs: request.waitMs };
   const { given: lease, end } = await holdRoutine<Lease, number>((work) =>
-    locks.using(wish.name, work, options),
+    locks.using(request.name, work, options),
   );
   const release = async (): Promise<"ok" | "fail" | "unknown"> => {
     const result = Math.random();
@@ -64,7 +63,7 @@ async function used(locks: Locks, wish: Wish): Promise<Holding> {
     const isLoss = LockError.is(outcome) && outcome.code === "LEASE_LOST";
     const isRight = outcome === result || (isLoss && outcome.result === result);
     if (!isRight) throw new Error(`using ended with ${String(outcome)}`, { cause: outcome });
-    // What became of its release, `using` does not tell.
+    // `using` does not report the outcome of its release.
     return "unknown";
   };
   return leaseHolding(lease, release);
@@ -75,24 +74,24 @@ async function adopted(locks: Locks, ticket: Ticket): Promise<Holding> {
   return leaseHolding(lease, () => releaseOutcome(lease));
 }
 
-function optionsOf({ ttlMs, renew, signal, kind }: Wish): Omit<AcquireOptions, "waitMs"> {
+function optionsOf({ ttlMs, renew, signal, kind }: AcquireRequest): Omit<AcquireOptions, "waitMs"> {
   const { units, atMost = Number.POSITIVE_INFINITY, minHoldMs } = kind;
   const share = units === undefined ? {} : { units, atMost };
   return { ttlMs, renew, signal, minHoldMs, ...share };
 }
 
-/** A refusal in the words of a history; what no caller has to expect is thrown on. */
-async function answerOf(
-  wish: Wish | undefined,
-  ask: () => Promise<Holding | Refused>,
+/** Converts an expected error to a history outcome, and rethrows any other error. */
+async function outcomeOf(
+  request: AcquireRequest | undefined,
+  call: () => Promise<Holding | Refused>,
 ): Promise<Holding | Refused> {
   try {
-    return await ask();
+    return await call();
   } catch (error) {
     if (!LockError.is(error) || !CODES_EXPECTED.has(error.code)) throw error;
-    // An adoption that is refused leaves the holding to its ttl.
-    const isSure = wish !== undefined && error.outcome === "not-applied";
+    // After a failed adoption, the lock remains held until its TTL expires.
+    const isDefinite = request !== undefined && error.outcome === "not-applied";
     const detail = error.code === "ABORTED" ? "aborted" : error.code;
-    return { refused: isSure ? "fail" : "unknown", detail };
+    return { refused: isDefinite ? "fail" : "unknown", detail };
   }
 }

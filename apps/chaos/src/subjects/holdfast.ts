@@ -1,7 +1,6 @@
 import { fixtures } from "@holdfast/backends";
 import type { Subject } from "../subject.ts";
 
-/** Holdfast itself. */
 export const holdfast: Subject = {
   id: "holdfast",
   about: "Holdfast, with the adapter of the backend",

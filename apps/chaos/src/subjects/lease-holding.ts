@@ -6,41 +6,41 @@ const renewals = channel("holdfast:renewed");
 const listeners = new Map<string, Set<() => void>>();
 
 renewals.subscribe((message) => {
-  for (const tell of listeners.get((message as RenewedEvent).name) ?? []) tell();
+  for (const listener of listeners.get((message as RenewedEvent).name) ?? []) listener();
 });
 
-/** A lease as the worker sees it; `release` is the lease's own, or the end of a `using`. */
+/** Adapts a lease to {@link Holding}. `release` either releases the lease or ends its `using` callback. */
 export function leaseHolding(
   lease: Lease,
   release: () => Promise<"ok" | "fail" | "unknown">,
 ): Holding {
   const { name } = lease;
-  let forget = (): void => {};
+  let unsubscribe = (): void => {};
   return {
     name,
     token: lease.fencingToken,
     validForMs: () => lease.validForMs,
     isValid: () => isValid(lease),
-    onLost(tell) {
+    onLost(listener) {
       const { signal } = lease;
-      const told = (): void => {
-        forget();
-        tell(String((signal.reason as LockError).why));
+      const onAbort = (): void => {
+        unsubscribe();
+        listener(String((signal.reason as LockError).why));
       };
-      if (signal.aborted) told();
-      else signal.addEventListener("abort", told, { once: true });
+      if (signal.aborted) onAbort();
+      else signal.addEventListener("abort", onAbort, { once: true });
     },
-    onRenewed(tell) {
+    onRenewed(listener) {
       const ofName = listeners.get(name) ?? new Set();
-      listeners.set(name, ofName.add(tell));
-      forget = () => {
-        ofName.delete(tell);
+      listeners.set(name, ofName.add(listener));
+      unsubscribe = () => {
+        ofName.delete(listener);
         if (ofName.size === 0 && listeners.get(name) === ofName) listeners.delete(name);
       };
     },
     renew: () => renewed(lease),
     release: () => {
-      forget();
+      unsubscribe();
       return release();
     },
     detach() {
@@ -48,17 +48,17 @@ export function leaseHolding(
       try {
         return lease.detach();
       } catch (error) {
-        // An adopted lease, one in `using`, or one whose renewal is under way may not be detached.
+        // A lease cannot be detached if it was adopted, belongs to `using`, or is being renewed.
         if (LockError.is(error)) return undefined;
         throw error;
       } finally {
-        forget();
+        unsubscribe();
       }
     },
   };
 }
 
-/** `lease.release()` in the words of a history. */
+/** Releases the lease and converts the result to a history outcome. */
 export async function releaseOutcome(lease: Lease): Promise<"ok" | "fail" | "unknown"> {
   const outcome = await lease.release();
   return ({ released: "ok", absent: "fail", unknown: "unknown" } as const)[outcome];
@@ -74,7 +74,7 @@ function isValid(lease: Lease): boolean {
   }
 }
 
-/** A renewal that is asked for may fail in the ways that a loss or a fault makes it fail. */
+/** Ignores lock errors, because a renewal is expected to fail after a loss or during a fault. */
 async function renewed(lease: Lease): Promise<void> {
   try {
     await lease.renew();

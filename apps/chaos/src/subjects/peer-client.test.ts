@@ -1,43 +1,43 @@
 import { strategies } from "@holdfast/backends/bench/strategies";
 import { until } from "@holdfast/test-servers";
 import { describe, expect, test } from "vitest";
-import type { Holding, Refused, SubjectClient, Wish } from "../subject.ts";
+import type { AcquireRequest, Holding, Refused, SubjectClient } from "../subject.ts";
 import { openPeer, type PeerTraits } from "./peer-client.ts";
 
-const WISH: Wish = {
+const REQUEST: AcquireRequest = {
   name: "orders",
   ttlMs: 1_000,
-  way: "acquire",
+  method: "acquire",
   waitMs: undefined,
   renew: true,
   kind: {},
   signal: undefined,
 };
 
-/** A library that locks inside the process, waits without an end and cannot be told to stop. */
+/** An in-process lock library that supports neither timeouts nor cancellation. */
 const LIBRARY = "async-mutex";
 
 describe("a caller of a library that has no timeout", () => {
   test("stops waiting at its timeout, and releases a late grant", async () => {
     const { client } = await open();
-    const first = held(await client.acquire(WISH));
-    expect(await client.acquire({ ...WISH, waitMs: 5 })).toEqual({
+    const first = held(await client.acquire(REQUEST));
+    expect(await client.acquire({ ...REQUEST, waitMs: 5 })).toEqual({
       refused: "unknown",
-      detail: "waited",
+      detail: "timed out",
     });
     expect(await first.release()).toBe("ok");
-    expect(await held(await client.acquire({ ...WISH, waitMs: 1_000 })).release()).toBe("ok");
+    expect(await held(await client.acquire({ ...REQUEST, waitMs: 1_000 })).release()).toBe("ok");
   });
 
   test("stops waiting on abort, and sends nothing if already aborted", async () => {
     const { client } = await open();
-    const first = held(await client.acquire(WISH));
-    const leaving = new AbortController();
-    const { signal } = leaving;
-    const waiting = client.acquire({ ...WISH, signal });
-    leaving.abort();
+    const first = held(await client.acquire(REQUEST));
+    const controller = new AbortController();
+    const { signal } = controller;
+    const waiting = client.acquire({ ...REQUEST, signal });
+    controller.abort();
     expect(await waiting).toEqual({ refused: "unknown", detail: "aborted" });
-    expect(await client.acquire({ ...WISH, signal })).toEqual({
+    expect(await client.acquire({ ...REQUEST, signal })).toEqual({
       refused: "fail",
       detail: "aborted",
     });
@@ -46,9 +46,9 @@ describe("a caller of a library that has no timeout", () => {
 
   test("reports a call that hangs", async () => {
     const { client, hangs } = await open({ hangMs: 20 });
-    const first = held(await client.acquire(WISH));
-    const waiting = client.acquire(WISH);
-    await until("the hang is told", () => hangs.length > 0);
+    const first = held(await client.acquire(REQUEST));
+    const waiting = client.acquire(REQUEST);
+    await until("the hang is reported", () => hangs.length > 0);
     expect(hangs).toEqual(["acquire of orders: no response for 20 ms"]);
     await first.release();
     await held(await waiting).release();
@@ -56,8 +56,8 @@ describe("a caller of a library that has no timeout", () => {
 
   test("releases everything and stops waiting on close", async () => {
     const { client } = await open();
-    held(await client.acquire(WISH));
-    const waiting = client.acquire(WISH);
+    held(await client.acquire(REQUEST));
+    const waiting = client.acquire(REQUEST);
     await client.close();
     expect(await waiting).toMatchObject({ refused: "unknown" });
   });
@@ -65,7 +65,7 @@ describe("a caller of a library that has no timeout", () => {
 
 test("values that a library does not report are omitted", async () => {
   const { client } = await open();
-  const holding = held(await client.acquire(WISH));
+  const holding = held(await client.acquire(REQUEST));
   expect(Object.keys(holding).toSorted()).toEqual(["name", "release"]);
   await holding.release();
 });
@@ -80,7 +80,7 @@ async function open(
   return { client: await openPeer(strategy, traits, target), hangs };
 }
 
-function held(answer: Holding | Refused): Holding {
-  if ("refused" in answer) throw new Error(`refused: ${answer.detail}`);
-  return answer;
+function held(outcome: Holding | Refused): Holding {
+  if ("refused" in outcome) throw new Error(`refused: ${outcome.detail}`);
+  return outcome;
 }

@@ -1,26 +1,26 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Holding, Refused, SubjectClient, Target, Wish } from "../subject.ts";
+import type { AcquireRequest, Holding, Refused, SubjectClient, Target } from "../subject.ts";
 import type { Strategy } from "./peers.ts";
 
-/** The benchmark's use of a library. */
+/** The benchmark's wrapper for a library. */
 type LockClient = Awaited<ReturnType<Strategy["open"]>>;
 
-/** Longer than a storm of faults and the calm after it: whoever has no answer by then will never have one. */
+/** Longer than a fault period plus a calm period. A call that is still pending after this time is hung. */
 const HANG_MS = 40_000;
-/** Between two calls of a library that gives up by itself. */
-const ASK_AGAIN_MS = 100;
-/** A program that ends does not wait longer for a library to give back its locks. */
+/** The pause before retrying an acquire that the library gave up on. */
+const RETRY_MS = 100;
+/** How long close() waits for pending releases. */
 const CLOSE_MS_MAX = 3_000;
 
-/** What is particular about a library. */
+/** Library-specific limits. */
 export interface PeerTraits {
-  /** It takes no shorter ttl; default 0. */
+  /** The shortest TTL that the library accepts. Default: 0. */
   readonly ttlMsMin?: number | undefined;
-  /** Without an answer for so long, a call hangs; default {@link HANG_MS}. */
+  /** The time after which a pending call is reported as hung. Default: {@link HANG_MS}. */
   readonly hangMs?: number | undefined;
 }
 
-/** One client of another library. */
+/** Opens a client of another library. */
 export async function openPeer(
   strategy: Strategy,
   traits: PeerTraits,
@@ -30,9 +30,9 @@ export async function openPeer(
 }
 
 /**
- * Asks as a program would that uses the library. Most of them take neither a time to wait nor a signal: who
- * has changed its mind walks away, and what is granted afterwards is given back at once. None of them says
- * whether a call that failed may have taken effect, so all of these are unknown.
+ * Adapts another library to {@link SubjectClient}. Most libraries accept neither a timeout nor a signal, so a cancelled
+ * acquire is abandoned and a late grant is released immediately. No library reports whether a failed call took effect,
+ * so every failure has an unknown outcome.
  */
 class PeerClient implements SubjectClient {
   readonly #client: LockClient;
@@ -42,7 +42,7 @@ class PeerClient implements SubjectClient {
   readonly #closing = new AbortController();
   readonly #closed = withResolvers<"unknown">();
   readonly #held = new Set<Holding>();
-  /** Releases that are under way. */
+  /** Pending releases. */
   readonly #releases = new Set<Promise<unknown>>();
 
   constructor(client: LockClient, traits: PeerTraits, onHang: (call: string) => void) {
@@ -52,34 +52,34 @@ class PeerClient implements SubjectClient {
     this.#onHang = onHang;
   }
 
-  async acquire(wish: Wish): Promise<Holding | Refused> {
-    const { waitMs, signal } = wish;
+  async acquire(request: AcquireRequest): Promise<Holding | Refused> {
+    const { waitMs, signal } = request;
     if (signal?.aborted === true) return { refused: "fail", detail: "aborted" };
-    using patience = new Patience({ waitMs, signals: [signal, this.#closing.signal] });
+    using limit = new WaitLimit({ waitMs, signals: [signal, this.#closing.signal] });
     for (;;) {
-      const answer = await this.#attempt(wish, patience);
-      // A library that gives up sooner than its caller is asked again.
-      const isPatient = waitMs !== undefined && !patience.isOver;
-      if (!("refused" in answer) || !isPatient) return answer;
-      await Promise.race([sleep(ASK_AGAIN_MS), patience.over]);
-      if (patience.isOver) return answer;
+      const outcome = await this.#attempt(request, limit);
+      // Retry if the library gave up before the caller's timeout.
+      const shouldRetry = waitMs !== undefined && !limit.isOver;
+      if (!("refused" in outcome) || !shouldRetry) return outcome;
+      await Promise.race([sleep(RETRY_MS), limit.over]);
+      if (limit.isOver) return outcome;
     }
   }
 
-  async #attempt({ name, ttlMs }: Wish, patience: Patience): Promise<Holding | Refused> {
-    const options = { ttlMs: Math.max(ttlMs, this.#ttlMsMin), signal: patience.signal };
+  async #attempt({ name, ttlMs }: AcquireRequest, limit: WaitLimit): Promise<Holding | Refused> {
+    const options = { ttlMs: Math.max(ttlMs, this.#ttlMsMin), signal: limit.signal };
     const call = this.#watched(
       `acquire of ${name}`,
       async () => await this.#client.acquire(name, options),
     );
-    const left = patience.over.then((detail): Refused => ({ refused: "unknown", detail }));
-    const answer = await Promise.race([call.then((held) => ({ held }), refusal), left]);
-    if ("held" in answer) return this.#holding(name, answer.held);
+    const cancelled = limit.over.then((detail): Refused => ({ refused: "unknown", detail }));
+    const outcome = await Promise.race([call.then((held) => ({ held }), refusal), cancelled]);
+    if ("held" in outcome) return this.#holding(name, outcome.held);
     void call.then(
-      (held) => this.#giveBack(name, held),
+      (held) => this.#release(name, held),
       () => {},
     );
-    return answer;
+    return outcome;
   }
 
   async close(): Promise<void> {
@@ -88,7 +88,7 @@ class PeerClient implements SubjectClient {
     const late = sleep(CLOSE_MS_MAX, undefined, { ref: false });
     await Promise.race([Promise.all(this.#releases), late]);
     await this.#client.close().catch(() => {});
-    // A driver that was closed need not answer any more.
+    // A closed driver may never settle its pending calls.
     this.#closed.resolve("unknown");
   }
 
@@ -97,7 +97,7 @@ class PeerClient implements SubjectClient {
     const holding: Holding = {
       name,
       ...(client.onLost && {
-        onLost: (tell) => client.onLost?.(held, () => tell("reported by the library")),
+        onLost: (notify) => client.onLost?.(held, () => notify("reported by the library")),
       }),
       ...(client.validForMs && {
         validForMs: () => client.validForMs?.(held) ?? 0,
@@ -105,15 +105,15 @@ class PeerClient implements SubjectClient {
       }),
       release: () => {
         this.#held.delete(holding);
-        return this.#giveBack(name, held);
+        return this.#release(name, held);
       },
     };
     this.#held.add(holding);
     return holding;
   }
 
-  /** `unknown` for every failure: the lock may have ended before, or the answer may have been lost. */
-  async #giveBack(name: string, held: unknown): Promise<"ok" | "unknown"> {
+  /** Every failure is `unknown`, because the lock may have expired or the response may have been lost. */
+  async #release(name: string, held: unknown): Promise<"ok" | "unknown"> {
     const call = this.#watched(
       `release of ${name}`,
       async () => await this.#client.release(name, held),
@@ -121,15 +121,15 @@ class PeerClient implements SubjectClient {
       () => "ok" as const,
       () => "unknown" as const,
     );
-    const answer = Promise.race([call, this.#closed.promise]);
-    this.#releases.add(answer);
-    return await answer.finally(() => this.#releases.delete(answer));
+    const outcome = Promise.race([call, this.#closed.promise]);
+    this.#releases.add(outcome);
+    return await outcome.finally(() => this.#releases.delete(outcome));
   }
 
-  /** Tells when a call has no answer for much too long. The watch does not keep the process alive. */
+  /** Reports a call that is still pending after `hangMs`. The timer does not keep the process alive. */
   async #watched<Result>(what: string, call: () => Promise<Result>): Promise<Result> {
-    const tell = (): void => this.#onHang(`${what}: no response for ${this.#hangMs} ms`);
-    const timer = setTimeout(tell, this.#hangMs).unref();
+    const notify = (): void => this.#onHang(`${what}: no response for ${this.#hangMs} ms`);
+    const timer = setTimeout(notify, this.#hangMs).unref();
     try {
       return await call();
     } finally {
@@ -138,23 +138,23 @@ class PeerClient implements SubjectClient {
   }
 }
 
-/** How long a caller waits: for its time, until a signal aborts, or for ever. */
-class Patience implements Disposable {
-  /** Why it is over. */
+/** Ends a wait when its timeout expires or one of its signals aborts. */
+class WaitLimit implements Disposable {
+  /** Resolves with the reason when the wait ends. */
   readonly over: Promise<string>;
   readonly #timer: NodeJS.Timeout | undefined;
   readonly #signals: readonly AbortSignal[];
   readonly #end: (why: string) => void;
   readonly #ending = new AbortController();
 
-  constructor({ waitMs, signals }: PatienceOptions) {
+  constructor({ waitMs, signals }: WaitLimitOptions) {
     const { promise, resolve } = withResolvers<string>();
     this.over = promise;
     this.#end = (why) => {
       this.#ending.abort();
       resolve(why);
     };
-    this.#timer = waitMs === undefined ? undefined : setTimeout(this.#end, waitMs, "waited");
+    this.#timer = waitMs === undefined ? undefined : setTimeout(this.#end, waitMs, "timed out");
     this.#signals = signals.filter((signal) => signal !== undefined);
     for (const signal of this.#signals) signal.addEventListener("abort", this.#abort);
   }
@@ -163,7 +163,7 @@ class Patience implements Disposable {
     return this.#ending.signal.aborted;
   }
 
-  /** Aborts when it is over. */
+  /** Aborts when the wait ends. */
   get signal(): AbortSignal {
     return this.#ending.signal;
   }
@@ -176,12 +176,12 @@ class Patience implements Disposable {
   }
 }
 
-interface PatienceOptions {
+interface WaitLimitOptions {
   readonly waitMs: number | undefined;
   readonly signals: readonly (AbortSignal | undefined)[];
 }
 
-/** `Promise.withResolvers`, which the oldest Node that is supported does not have. */
+/** `Promise.withResolvers` is missing in the oldest supported Node.js version. */
 function withResolvers<Value>(): {
   readonly promise: Promise<Value>;
   readonly resolve: (value: Value) => void;

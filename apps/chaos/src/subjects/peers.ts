@@ -3,10 +3,10 @@ import { strategies } from "@holdfast/backends/bench/strategies";
 import type { Subject } from "../subject.ts";
 import type { PeerTraits } from "./peer-client.ts";
 
-/** One of the benchmark's ways to take a lock. */
+/** A benchmark strategy, which wraps one lock library. */
 export type Strategy = (typeof strategies)[number];
 
-/** Which strategy of the benchmark stands for a library on each backend. */
+/** A library, and the id of its benchmark strategy for each backend. */
 interface Peer extends Pick<PeerTraits, "ttlMsMin"> {
   readonly id: string;
   readonly about: string;
@@ -14,15 +14,15 @@ interface Peer extends Pick<PeerTraits, "ttlMsMin"> {
 }
 
 /**
- * What a user might pick instead. On one server each is as it comes. Over a quorum drivers and libraries are set for it, as
- * the benchmark does: a silent member is given up after a second, where as they come they wait for it without end.
+ * Alternatives to Holdfast. On a single server they use their default options. On a quorum they use the benchmark's
+ * tuned options, which time out on an unresponsive member after one second instead of waiting indefinitely.
  */
 const PEERS: readonly Peer[] = [
   {
     id: "redlock",
     about: "package redlock 5 beta",
     strategies: { redis: "node-redlock-5", redlock: "node-redlock-5-x5-tuned" },
-    // It extends locks half a second before they end, and refuses those that are hardly longer.
+    // The library renews 500 ms before expiry, and rejects TTLs that are not much longer than that.
     ttlMsMin: 1_000,
   },
   {
@@ -44,7 +44,7 @@ const PEERS: readonly Peer[] = [
   { id: "etcd3", about: "package etcd3 1.1, its lock", strategies: { etcd: "etcd3-lock" } },
 ];
 
-/** Other libraries under the same workload and the same faults. What they do not tell is left out. */
+/** Other libraries, which run the same workload under the same faults. */
 export const peers: readonly Subject[] = PEERS.map((peer) => {
   const used = Object.values(peer.strategies).map(strategyOf);
   const isRenewed = used.every(({ abilities }) => abilities.renewal);

@@ -1,7 +1,7 @@
 import { type Clock, systemClock } from "@holdfast/core";
 import type { ShiftedClock } from "../subject.ts";
 
-/** The machine's clocks with what the run did to them. Timers go on as they are. */
+/** The system clock with the simulated offsets applied. Timers are not affected. */
 export function shiftedClock(shift: ShiftedClock): Clock {
   return {
     monotonicMs: () => systemClock.monotonicMs(),

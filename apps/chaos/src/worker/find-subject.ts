@@ -3,14 +3,14 @@ import { pathToFileURL } from "node:url";
 import type { Subject } from "../subject.ts";
 import { subjects } from "../subjects.ts";
 
-/** True for what names a module rather than a subject of the list. */
-export function isSubjectFile(wish: string): boolean {
-  return wish.startsWith(".") || path.isAbsolute(wish);
+/** Returns true for a module path, and false for a subject id. */
+export function isSubjectFile(idOrPath: string): boolean {
+  return idOrPath.startsWith(".") || path.isAbsolute(idOrPath);
 }
 
-/** A subject of the list by its id, or what the module of that file exports as `subject`. */
-export async function findSubject(wish: string): Promise<Subject | undefined> {
-  if (!isSubjectFile(wish)) return subjects.find(({ id }) => id === wish);
-  const module: { readonly subject?: Subject } = await import(pathToFileURL(wish).href);
+/** Returns the built-in subject with the given id, or the `subject` export of the given module. */
+export async function findSubject(idOrPath: string): Promise<Subject | undefined> {
+  if (!isSubjectFile(idOrPath)) return subjects.find(({ id }) => id === idOrPath);
+  const module: { readonly subject?: Subject } = await import(pathToFileURL(idOrPath).href);
   return module.subject;
 }

@@ -1,7 +1,7 @@
 import type { TrackedHolding } from "./tracked-holding.ts";
 import type { WorkerHost } from "./worker-host.ts";
 
-/** How long a turn lasts, as a share of the ttl, and how often it writes meanwhile. */
+/** The maximum hold time as a fraction of the TTL, and the number of writes during the hold. */
 interface Pace {
   readonly shareMax: number;
   readonly writeCount: number;
@@ -9,28 +9,28 @@ interface Pace {
 
 const QUICK: Pace = { shareMax: 0.005, writeCount: 1 };
 const SLOW: Pace = { shareMax: 0.5, writeCount: 3 };
-/** Longer than the ttl: only renewals keep it. */
+/** Can exceed the TTL, so it depends on renewals. */
 const OVERLONG: Pace = { shareMax: 2, writeCount: 4 };
 const QUICK_CHANCE = 0.9;
 const OVERLONG_CHANCE = 0.3;
 const RENEW_CHANCE = 0.2;
 
-interface Circumstances {
+interface WorkOptions {
   readonly host: WorkerHost;
   readonly ttlMs: number;
   readonly isRenewed: boolean;
 }
 
-/** What a program does under a lock: waits a while, looks whether it still has it, and adds to the resource, or reads it. */
+/** Simulates a critical section: sleeps, checks that the lock is still valid, and accesses the resource. */
 export async function work(
   tracked: TrackedHolding,
-  { host, ttlMs, isRenewed }: Circumstances,
+  { host, ttlMs, isRenewed }: WorkOptions,
 ): Promise<void> {
   const { shareMax, writeCount } = paceOf(host, isRenewed);
   for (let count = 0; count < writeCount && !tracked.isOver && !host.isClosing; count += 1) {
     await host.sleep((host.random.fraction() * shareMax * ttlMs) / writeCount);
     if (shareMax >= SLOW.shareMax && host.random.chance(RENEW_CHANCE)) await renew(tracked);
-    if (!host.isClosing) await add(tracked, host);
+    if (!host.isClosing) await increment(tracked, host);
   }
 }
 
@@ -43,32 +43,32 @@ async function renew(tracked: TrackedHolding): Promise<void> {
   if (!tracked.isOver) await tracked.holding.renew?.();
 }
 
-/** Adds one by reading and writing: another holder in between would be lost. Who shares the lock only reads. */
-async function add(tracked: TrackedHolding, host: WorkerHost): Promise<void> {
+/** Increments the counter with a read and a write, so overlapping holders lose updates. Shared holders only read. */
+async function increment(tracked: TrackedHolding, host: WorkerHost): Promise<void> {
   const { recorder, resource } = host;
   if (!mayWrite(tracked, host)) return;
-  const { facts, token, kind } = tracked;
+  const { ids, token, kind } = tracked;
   const isShared = kind.units !== undefined;
-  const { name } = facts;
-  const proof = token === undefined ? {} : { token };
-  recorder.record({ ...facts, operation: "read", phase: "invoke", ...proof });
-  const read = await resource.ask({ name, isShared, ...proof });
+  const { name } = ids;
+  const fencing = token === undefined ? {} : { token };
+  recorder.record({ ...ids, operation: "read", phase: "invoke", ...fencing });
+  const read = await resource.send({ name, isShared, ...fencing });
   const phase = read.isAccepted ? "ok" : "fail";
-  recorder.record({ ...facts, operation: "read", phase, value: read.value });
+  recorder.record({ ...ids, operation: "read", phase, value: read.value });
   if (isShared || !read.isAccepted || !mayWrite(tracked, host)) return;
-  recorder.record({ ...facts, operation: "write", phase: "invoke", ...proof });
-  const write = await resource.ask({ name, ...proof, value: read.value + 1 });
+  recorder.record({ ...ids, operation: "write", phase: "invoke", ...fencing });
+  const write = await resource.send({ name, ...fencing, value: read.value + 1 });
   recorder.record({
-    ...facts,
+    ...ids,
     operation: "write",
     phase: write.isAccepted ? "ok" : "fail",
-    ...proof,
+    ...fencing,
   });
 }
 
-function mayWrite(tracked: TrackedHolding, { blame }: WorkerHost): boolean {
-  const answer = tracked.mayWrite();
-  if (tracked.isUntold)
-    blame("untold", `${tracked.facts.hold} was lost, but its signal had not aborted`);
-  return answer;
+function mayWrite(tracked: TrackedHolding, { reportProblem }: WorkerHost): boolean {
+  const isAllowed = tracked.mayWrite();
+  if (tracked.isLossUnsignalled)
+    reportProblem("untold", `${tracked.ids.hold} was lost, but its signal had not aborted`);
+  return isAllowed;
 }

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { SubjectClient } from "../subject.ts";
 
 interface RecoveryCheckOptions {
-  /** The clients that lived through the faults. */
+  /** The clients that were running during the faults. */
   readonly clients: readonly SubjectClient[];
-  /** Connects a client that has no history, as a new process would. */
+  /** Connects a new client, as a new process would. */
   readonly openClient: () => Promise<SubjectClient>;
   /** A prefix for lock names that no other process uses. */
   readonly prefix: string;
@@ -50,8 +50,8 @@ async function acquireWithin(
   let refusal = "";
   while (!options.signal.aborted && performance.now() < endMs) {
     const waitMs = Math.ceil(endMs - performance.now());
-    const how = { way: "acquire", renew: true, kind: {}, signal: undefined } as const;
-    const result = await client.acquire({ name, ttlMs, waitMs, ...how });
+    const defaults = { method: "acquire", renew: true, kind: {}, signal: undefined } as const;
+    const result = await client.acquire({ name, ttlMs, waitMs, ...defaults });
     if (!("refused" in result)) {
       await result.release();
       return undefined;

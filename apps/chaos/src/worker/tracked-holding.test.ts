@@ -3,34 +3,34 @@ import { expect, test } from "vitest";
 import type { Holding } from "../subject.ts";
 import { TrackedHolding } from "./tracked-holding.ts";
 
-const FACTS = { process: "w1", client: "w1.0", hold: "w1/1", name: "orders" };
+const IDS = { process: "w1", client: "w1.0", hold: "w1/1", name: "orders" };
 
-/** A lock that is lost already, of a library that `tells` or does not. */
+/** Returns a lock that is already lost, with or without a loss signal. */
 function lost(onLost: Pick<Holding, "onLost">): TrackedHolding {
   const holding = { name: "orders", isValid: () => false, release: async () => "ok" as const };
-  return new TrackedHolding({ ...holding, ...onLost }, FACTS, new MemoryRecorder(() => 0));
+  return new TrackedHolding({ ...holding, ...onLost }, IDS, new MemoryRecorder(() => 0));
 }
 
 test("a loss found by polling is flagged if the library has a loss signal", () => {
   const tracked = lost({ onLost: () => {} });
   expect(tracked.mayWrite()).toBe(false);
-  expect(tracked.isUntold).toBe(true);
+  expect(tracked.isLossUnsignalled).toBe(true);
 });
 
 test("a lock that would expire during a suspend is recorded as ended when the suspend begins", () => {
   const recorder = new MemoryRecorder(() => 0);
   const held = { name: "orders", validForMs: () => 500, release: async () => "ok" as const };
-  const tracked = new TrackedHolding(held, FACTS, recorder);
-  expect(tracked.endsAsleep(499)).toBe(false);
+  const tracked = new TrackedHolding(held, IDS, recorder);
+  expect(tracked.expiresDuringSuspend(499)).toBe(false);
   expect(tracked.isOver).toBe(false);
-  expect(tracked.endsAsleep(500)).toBe(true);
+  expect(tracked.expiresDuringSuspend(500)).toBe(true);
   expect(tracked.isOver).toBe(true);
   expect(recorder.events.at(-1)).toMatchObject({ operation: "lost", hold: "w1/1" });
 });
 
 test("a loss is not flagged if it was signalled, or if the library has no signal", () => {
-  for (const tracked of [lost({ onLost: (tell) => tell("gone") }), lost({})]) {
+  for (const tracked of [lost({ onLost: (listener) => listener("gone") }), lost({})]) {
     expect(tracked.mayWrite()).toBe(false);
-    expect(tracked.isUntold).toBe(false);
+    expect(tracked.isLossUnsignalled).toBe(false);
   }
 });

@@ -1,40 +1,40 @@
 import type { Entry, Recorder } from "@holdfast/history";
 import type { Holding, Kind } from "../subject.ts";
 
-/** One acquisition as the history knows it. */
-export type HoldFacts = Pick<Entry, "process" | "client" | "hold" | "name">;
+/** The fields that identify an acquisition in the history. */
+export type HoldIds = Pick<Entry, "process" | "client" | "hold" | "name">;
 
 const NS_PER_MS = 1e6;
-/** A deadline that moves by less was read at another moment. */
+/** Smaller changes of the deadline are measurement jitter rather than renewals. */
 const MOVED_NS_MIN = 2 * NS_PER_MS;
 
-/** A lock that this process has, and everything that the history has to know of it. */
+/** Records the grant, renewals, loss and release of one lock in the history. */
 export class TrackedHolding {
   readonly holding: Holding;
-  readonly facts: HoldFacts;
-  /** As it was asked for. */
+  readonly ids: HoldIds;
+  /** The kind that was requested. */
   kind: Kind = {};
   readonly #recorder: Recorder;
   #validUntilNs: number | undefined;
   #state: "held" | "lost" | "releasing" = "held";
-  #isUntold = false;
+  #isLossUnsignalled = false;
 
-  /** Records the grant. Of what is asked of the holding first, the validity is. */
-  constructor(holding: Holding, facts: HoldFacts, recorder: Recorder) {
+  /** Records the grant. The validity is read before any other member of `holding`. */
+  constructor(holding: Holding, ids: HoldIds, recorder: Recorder) {
     this.holding = holding;
-    this.facts = facts;
+    this.ids = ids;
     this.#recorder = recorder;
     this.#validUntilNs = this.#deadlineNs();
     const { token } = holding;
     recorder.record({
-      ...facts,
+      ...ids,
       operation: "acquire",
       phase: "ok",
       ...(token === undefined ? {} : { token: String(token) }),
       ...(this.#validUntilNs === undefined ? {} : { validUntilNs: this.#validUntilNs }),
     });
     holding.onLost?.((why) => this.#lost(why));
-    holding.onRenewed?.(() => this.#look());
+    holding.onRenewed?.(() => this.#check());
   }
 
   get token(): string | undefined {
@@ -42,49 +42,49 @@ export class TrackedHolding {
     return token === undefined ? undefined : String(token);
   }
 
-  /** The holder was told of its loss, or has given the lock up. */
+  /** True once the lock is lost or its release has started. */
   get isOver(): boolean {
     return this.#state !== "held";
   }
 
-  /** Whether the holder may write now. A loss that is found here is recorded. */
+  /** Returns whether the holder may write now, and records a loss if it may not. */
   mayWrite(): boolean {
     if (this.isOver) return false;
-    this.#look();
+    this.#check();
     if (!this.isOver && this.holding.isValid?.() !== false) return true;
-    this.#isUntold = !this.isOver && this.holding.onLost !== undefined;
+    this.#isLossUnsignalled = !this.isOver && this.holding.onLost !== undefined;
     this.#lost("detected by a validity check");
     return false;
   }
 
-  /** The holder had to ask to find its loss, of a library that tells of losses: it has to tell first. */
-  get isUntold(): boolean {
-    return this.#isUntold;
+  /** True if a validity check found the loss before the library's loss signal fired, which is a violation. */
+  get isLossUnsignalled(): boolean {
+    return this.#isLossUnsignalled;
   }
 
-  /** Whether its validity ends in a sleep that begins now, which is recorded. */
-  endsAsleep(ms: number): boolean {
+  /** Records a loss and returns true if the lease would expire during a suspend of `ms` that starts now. */
+  expiresDuringSuspend(ms: number): boolean {
     this.hasSlept = true;
     if (this.isOver || this.holding.validForMs === undefined) return false;
-    this.#look();
+    this.#check();
     if (this.holding.validForMs() > ms) return false;
     this.#lost("expired during a suspend");
     return true;
   }
 
-  /** The release leaves now. False when it was asked for already. */
+  /** Records the start of the release. Returns false if it has already started. */
   releasing(): boolean {
     if (this.#state === "releasing") return false;
     this.#wasLost = this.#state === "lost";
     this.#state = "releasing";
-    this.#recorder.record({ ...this.facts, operation: "release", phase: "invoke" });
+    this.#recorder.record({ ...this.ids, operation: "release", phase: "invoke" });
     return true;
   }
 
-  /** The release was answered. What a lost lease says of its release is about one that was made long before. */
+  /** Records the outcome of the release. It is unknown for a lost lease, whose result describes an earlier release. */
   released(outcome: "ok" | "fail" | "unknown", detail?: string): void {
     this.#recorder.record({
-      ...this.facts,
+      ...this.ids,
       operation: "release",
       phase: this.#wasLost ? "unknown" : outcome,
       ...(detail === undefined ? {} : { detail }),
@@ -94,20 +94,20 @@ export class TrackedHolding {
   #wasLost = false;
   hasSlept = false;
 
-  /** The library may have renewed by itself. */
-  #look(): void {
+  /** Records a renewal if the library has extended the deadline. */
+  #check(): void {
     if (this.isOver) return;
     const validUntilNs = this.#deadlineNs();
     if (validUntilNs === undefined || this.#validUntilNs === undefined || this.isOver) return;
     if (validUntilNs - this.#validUntilNs < MOVED_NS_MIN) return;
-    // Of a lease that is over no deadline is left to tell: 0 ms from now is no renewal.
+    // An expired lease reports 0 ms, which would look like a deadline that keeps advancing.
     if (this.holding.validForMs?.() === 0) return;
     this.#validUntilNs = validUntilNs;
-    this.#recorder.record({ ...this.facts, operation: "renew", phase: "invoke" });
-    this.#recorder.record({ ...this.facts, operation: "renew", phase: "ok", validUntilNs });
+    this.#recorder.record({ ...this.ids, operation: "renew", phase: "invoke" });
+    this.#recorder.record({ ...this.ids, operation: "renew", phase: "ok", validUntilNs });
   }
 
-  /** Read so that it is early rather than late: the clock before the validity. */
+  /** Reads the clock before the validity, so that the deadline is never overestimated. */
   #deadlineNs(): number | undefined {
     if (this.holding.validForMs === undefined) return undefined;
     const nowNs = this.#recorder.nowNs();
@@ -117,6 +117,6 @@ export class TrackedHolding {
   #lost(detail: string): void {
     if (this.isOver) return;
     this.#state = "lost";
-    this.#recorder.record({ ...this.facts, operation: "lost", phase: "ok", detail });
+    this.#recorder.record({ ...this.ids, operation: "lost", phase: "ok", detail });
   }
 }

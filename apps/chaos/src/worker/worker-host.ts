@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { RandomStream } from "@holdfast/command-line/random-stream";
 import type { Recorder } from "@holdfast/history";
 import type { ResourceClient } from "../resource/resource-client.ts";
-import type { HoldFacts, TrackedHolding } from "./tracked-holding.ts";
+import type { HoldIds, TrackedHolding } from "./tracked-holding.ts";
 import type { Ticket } from "./worker-message.ts";
 import type { WorkerPlan } from "./worker-plan.ts";
 
@@ -12,42 +12,44 @@ interface HostParts {
   readonly recorder: Recorder;
   readonly resource: ResourceClient;
   readonly random: RandomStream;
-  /** Sends a lock to another process. */
-  readonly pass: (ticket: Ticket) => void;
-  /** Tells of something that must not happen. */
-  readonly blame: (rule: string, error: unknown) => void;
+  /** Sends a detached lock to another process. */
+  readonly sendTicket: (ticket: Ticket) => void;
+  /** Reports a violation to the parent process. */
+  readonly reportProblem: (rule: string, error: unknown) => void;
 }
 
-/** What all threads of a worker process share. */
+/** The state shared by all callers in a worker process. */
 export class WorkerHost {
   readonly plan: WorkerPlan;
   readonly recorder: Recorder;
   readonly resource: ResourceClient;
   readonly random: RandomStream;
-  readonly pass: (ticket: Ticket) => void;
-  readonly blame: (rule: string, error: unknown) => void;
-  /** Locks that other processes have passed on to this one. */
+  readonly sendTicket: (ticket: Ticket) => void;
+  readonly reportProblem: (rule: string, error: unknown) => void;
+  /** Detached locks that are waiting to be adopted by this process. */
   readonly tickets: Ticket[] = [];
-  /** Locks that this process has. */
+  /** The locks that this process holds. */
   readonly open: Set<TrackedHolding> = new Set();
-  /** Of the acquires that can be aborted. */
+  /** The controllers of pending acquires that can be aborted. */
   readonly pending: Set<AbortController> = new Set();
-  /** Between storms: nothing is asked for whose outcome may be in doubt, so that a free lock is seen to be free. */
+  /**
+   * In calm periods, callers avoid operations with uncertain outcomes so that the checkers know when a lock is free.
+   */
   isCalm = false;
-  /** While true, no new turn starts. */
+  /** While true, callers start no new acquires. */
   isIdle = false;
-  /** The next lock that it gets kills the process. */
-  isDoomed = false;
+  /** While true, the process kills itself as soon as it acquires a lock. */
+  diesOnGrant = false;
   readonly #closing = new AbortController();
   #holdCount = 0;
 
-  constructor({ plan, recorder, resource, random, pass, blame }: HostParts) {
+  constructor({ plan, recorder, resource, random, sendTicket, reportProblem }: HostParts) {
     this.plan = plan;
     this.recorder = recorder;
     this.resource = resource;
     this.random = random;
-    this.pass = pass;
-    this.blame = blame;
+    this.sendTicket = sendTicket;
+    this.reportProblem = reportProblem;
     setMaxListeners(0, this.#closing.signal);
   }
 
@@ -55,24 +57,24 @@ export class WorkerHost {
     return this.#closing.signal.aborted;
   }
 
-  /** Ends every sleep; threads take no more turns. */
-  beginToClose(): void {
+  /** Interrupts all sleeps and stops callers from starting new acquires. */
+  startClosing(): void {
     this.#closing.abort();
   }
 
   async sleep(ms: number): Promise<void> {
-    // Ends early, and says so by an error that tells nothing new.
+    // Closing ends the sleep early without an error.
     await sleep(ms, undefined, { signal: this.#closing.signal }).catch(() => undefined);
   }
 
-  /** A new acquisition. */
-  hold(name: string, client: string): HoldFacts {
+  /** Allocates the history identifiers for a new acquisition. */
+  hold(name: string, client: string): HoldIds {
     this.#holdCount += 1;
     const { process } = this.plan;
     return { process, client, hold: `${process}/${this.#holdCount}`, name };
   }
 
-  /** SIGKILL, recorded first: whoever waits for what it has waits until that ends. */
+  /** Records a crash and kills this process. Its locks remain held until the backend frees them. */
   die(): void {
     const who = {
       process: this.plan.process,
@@ -86,6 +88,7 @@ export class WorkerHost {
   }
 
   abortPending(): void {
-    for (const controller of this.pending) controller.abort(new Error("aborted on purpose"));
+    for (const controller of this.pending)
+      controller.abort(new Error("aborted by an injected fault"));
   }
 }

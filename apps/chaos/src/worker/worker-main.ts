@@ -4,41 +4,41 @@ import {
   BACKGROUND_EXIT_CODE,
   LEFTOVER_EXIT_CODE,
   UNCONNECTED_EXIT_CODE,
-  type WorkerOrder,
+  type WorkerCommand,
   type WorkerReport,
 } from "./worker-message.ts";
 
-/** Sockets take a moment to go once they were ended. */
-const GONE_MS_MAX = 5_000;
+/** The time allowed for closed sockets to be destroyed. */
+const EXIT_MS_MAX = 5_000;
 
 let worker: Worker | undefined;
 let isClosing = false;
 
-process.on("message", (order: WorkerOrder) => {
-  if (order.kind === "begin") void begin(order);
-  else worker?.obey(order);
+process.on("message", (command: WorkerCommand) => {
+  if (command.kind === "begin") void begin(command);
+  else worker?.execute(command);
 });
 process.on("SIGTERM", () => void close());
-// Ctrl-C signals the whole group; when to end is the run's to say.
+// Ctrl-C signals the whole process group, but the parent decides when workers stop.
 process.on("SIGINT", () => {});
-// The run has gone: nobody wants this any more.
+// Exit if the parent process is gone.
 process.on("disconnect", () => {
   if (!isClosing || worker?.endsByExit === true) process.exit();
 });
 process.on("uncaughtException", (error) => {
   const message = error.stack ?? String(error);
-  // Once it has closed nobody listens any more: its exit code tells.
+  // The IPC channel is closed after shutdown, so report through stderr and the exit code.
   if (!process.connected) {
     process.stderr.write(`${message}\n`);
     process.exit(1);
   }
-  // Told first, since the process ends with it.
+  // Exit only after the report has been sent.
   process.send?.({ kind: "problem", rule: "background", message }, undefined, undefined, () =>
     process.exit(BACKGROUND_EXIT_CODE),
   );
 });
 
-async function begin({ plan }: Extract<WorkerOrder, { kind: "begin" }>): Promise<void> {
+async function begin({ plan }: Extract<WorkerCommand, { kind: "begin" }>): Promise<void> {
   try {
     worker = await Worker.start(plan, hostClock().nowNs, report);
   } catch (error) {
@@ -55,7 +55,7 @@ function report(message: WorkerReport): void {
   if (process.connected) process.send?.(message);
 }
 
-/** Ends by itself when nothing of it is left, and says what is left otherwise. */
+/** Closes the worker. If the process does not then exit, reports the resources that keep it alive. */
 async function close(): Promise<void> {
   if (isClosing) return;
   isClosing = true;
@@ -64,5 +64,5 @@ async function close(): Promise<void> {
   setTimeout(() => {
     process.stderr.write(`${process.getActiveResourcesInfo().join(", ")}\n`);
     process.exit(LEFTOVER_EXIT_CODE);
-  }, GONE_MS_MAX).unref();
+  }, EXIT_MS_MAX).unref();
 }

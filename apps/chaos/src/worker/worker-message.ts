@@ -3,15 +3,15 @@ import type { Kind } from "../subject.ts";
 import type { WorkerPlan } from "./worker-plan.ts";
 
 /** From the conductor to a worker. */
-export type WorkerOrder =
+export type WorkerCommand =
   | { readonly kind: "begin"; readonly plan: WorkerPlan }
   | { readonly kind: "stall"; readonly ms: number }
   | { readonly kind: "abort" }
-  /** Calm begins or is over: in it nothing is asked for whose outcome may be in doubt. */
+  /** Starts or ends a calm period, in which callers avoid operations with uncertain outcomes. */
   | { readonly kind: "calm"; readonly isCalm: boolean }
-  /** Stops or resumes taking turns. The clients stay open. */
+  /** Stops or resumes the workload. The clients stay open. */
   | { readonly kind: "idle"; readonly isIdle: boolean }
-  /** Kills itself as soon as it has a lock. */
+  /** Makes the worker kill itself as soon as it holds a lock. */
   | { readonly kind: "die" }
   /** Checks G-15, and then reports `recovery-checked`. */
   | { readonly kind: "check-recovery"; readonly recoveryMs: number }
@@ -22,15 +22,15 @@ export type WorkerOrder =
 
 /** From a worker to the conductor. */
 export type WorkerReport =
-  /** Its clients are connected, and turns begin. */
+  /** The clients have connected and the workload has started. */
   | { readonly kind: "ready" }
-  /** Something that must not happen, and did. */
+  /** A violation. */
   | { readonly kind: "problem"; readonly rule: string; readonly message: string }
   | { readonly kind: "recovery-checked" }
-  /** A lock for another process to take over. */
+  /** A detached lock for another process to adopt. */
   | { readonly kind: "ticket"; readonly ticket: Ticket };
 
-/** A lock on its way from one process to another. */
+/** A detached lock in transit between processes. */
 export interface Ticket {
   readonly name: string;
   readonly ttlMs: number;
@@ -38,12 +38,12 @@ export interface Ticket {
   readonly ticket: unknown;
 }
 
-/** Ends the `detail` of an acquire in the history whose lock is not kept by renewals. */
+/** The suffix of an acquire event's `detail` if the lock is not renewed automatically. */
 export const NOT_RENEWED = "not renewed";
 
-/** A worker whose background failed: an unhandled rejection, an uncaught exception. */
+/** The worker had an unhandled rejection or an uncaught exception. */
 export const BACKGROUND_EXIT_CODE = 70;
-/** A worker that has closed everything it has, and is kept alive by something all the same. */
+/** The worker closed all its clients, but a leaked resource kept it alive. */
 export const LEFTOVER_EXIT_CODE = 71;
-/** A worker that could not connect: a server was down, and its library does not wait for it. */
+/** The worker could not connect, because a server was down and the library does not retry. */
 export const UNCONNECTED_EXIT_CODE = 72;

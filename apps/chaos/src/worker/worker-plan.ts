@@ -1,17 +1,17 @@
-/** What a worker process is told when it begins. */
+/** The configuration that a worker receives at startup. */
 export interface WorkerPlan {
-  /** Its name in the history; no two processes of a run share one. */
+  /** The process name in the history, which is unique within a run. */
   readonly process: string;
-  /** `probe`: takes every name once, and ends. */
+  /** A `probe` acquires every lock once and then exits. */
   readonly role: "work" | "probe";
-  /** A subject's id, or the file of a module that exports a `subject`. */
+  /** A subject id, or the path of a module that exports a `subject`. */
   readonly subject: string;
   readonly backend: string;
   readonly url: string;
   readonly seed: number;
   readonly clientCount: number;
-  /** Turns that go on at the same time on each client. */
-  readonly threadCount: number;
+  /** The number of concurrent callers per client. */
+  readonly callersPerClient: number;
   readonly names: readonly string[];
   readonly ttlsMs: readonly number[];
   /** Path of the resource's Unix socket. */

@@ -4,12 +4,12 @@ import { RandomStream } from "@holdfast/command-line/random-stream";
 import { FileRecorder } from "@holdfast/history";
 import { ResourceClient } from "../resource/resource-client.ts";
 import type { ShiftedClock, Subject, SubjectClient } from "../subject.ts";
+import { Caller } from "./caller.ts";
 import { findSubject } from "./find-subject.ts";
+import { PauseDetector } from "./pause-detector.ts";
 import { checkRecovery } from "./recovery-check.ts";
-import { StandstillWatch } from "./standstill-watch.ts";
-import { TurnTaker } from "./turn-taker.ts";
 import { WorkerHost } from "./worker-host.ts";
-import type { Ticket, WorkerOrder, WorkerReport } from "./worker-message.ts";
+import type { Ticket, WorkerCommand, WorkerReport } from "./worker-message.ts";
 import type { WorkerPlan } from "./worker-plan.ts";
 
 type Report = (report: WorkerReport) => void;
@@ -18,38 +18,40 @@ interface WorkerParts {
   readonly host: WorkerHost;
   readonly recorder: FileRecorder;
   readonly clients: readonly SubjectClient[];
-  readonly takers: readonly TurnTaker[];
-  readonly clock: Changing<ShiftedClock>;
+  readonly callers: readonly Caller[];
+  readonly clock: Mutable<ShiftedClock>;
   readonly subject: Subject;
   readonly openClient: (clientIndex: number) => Promise<SubjectClient>;
   readonly report: Report;
 }
 
-type Changing<Type> = { -readonly [Key in keyof Type]: Type[Key] };
+type Mutable<Type> = { -readonly [Key in keyof Type]: Type[Key] };
 
-/** A call that is still open so long after all clients were closed is left open, for the checkers to find. */
-const LAST_TURNS_MS_MAX = 10_000;
+/** How long to wait for pending calls after closing the clients. The checkers report calls that remain pending. */
+const PENDING_CALLS_MS_MAX = 10_000;
 
 const PROBE_TRIES_MAX = 3;
-const STOOD_SHARE_MAX = 0.2;
+const PAUSED_SHARE_MAX = 0.2;
 
-/** The program of a worker process, from its plan to its end. */
+/** Runs the workload of a worker process and executes the parent's commands. */
 export class Worker {
   readonly #parts: WorkerParts;
   readonly #running: Promise<unknown>;
-  readonly #watch: StandstillWatch;
-  /** Of crowds, those that have not gone yet. */
-  readonly #visits = new Set<Promise<void>>();
+  readonly #pauses: PauseDetector;
+  /** Pending acquires started by `gather` commands. */
+  readonly #burstCalls = new Set<Promise<void>>();
   readonly #closing = new AbortController();
 
   private constructor(parts: WorkerParts) {
     this.#parts = parts;
-    this.#watch = new StandstillWatch(parts.recorder, parts.host.plan.process);
+    this.#pauses = new PauseDetector(parts.recorder, parts.host.plan.process);
     const isProbe = parts.host.plan.role === "probe";
-    this.#running = isProbe ? this.#probe() : Promise.all(parts.takers.map((taker) => taker.run()));
+    this.#running = isProbe
+      ? this.#probe()
+      : Promise.all(parts.callers.map((caller) => caller.run()));
   }
 
-  /** Connects to everything, and begins to take turns. */
+  /** Connects the clients and starts the workload. */
   static async start(plan: WorkerPlan, nowNs: () => number, report: Report): Promise<Worker> {
     const subject = await findSubject(plan.subject);
     if (subject === undefined) throw new Error(`there is no subject ${plan.subject}`);
@@ -59,8 +61,8 @@ export class Worker {
       recorder,
       resource: await ResourceClient.connect(plan.resourcePath),
       random: new RandomStream(plan.seed, plan.process),
-      pass: (ticket: Ticket) => report({ kind: "ticket", ticket }),
-      blame: (rule, error) => report({ kind: "problem", rule, message: messageOf(error) }),
+      sendTicket: (ticket: Ticket) => report({ kind: "ticket", ticket }),
+      reportProblem: (rule, error) => report({ kind: "problem", rule, message: messageOf(error) }),
     });
     const clock = { wallShiftMs: 0, sleptMs: 0 };
     const onHang = (call: string): void => report({ kind: "problem", rule: "hang", message: call });
@@ -71,45 +73,45 @@ export class Worker {
     const clients = await Promise.all(
       Array.from({ length: clientCount }, (_, index) => openClient(index)),
     );
-    const takers = takersOf({ host, clients, subject }, clientCount * plan.threadCount);
-    return new Worker({ host, recorder, clients, takers, clock, subject, openClient, report });
+    const callers = callersOf({ host, clients, subject }, clientCount * plan.callersPerClient);
+    return new Worker({ host, recorder, clients, callers, clock, subject, openClient, report });
   }
 
-  /** What it uses cannot be closed. */
+  /** True if the library cannot be closed completely. */
   get endsByExit(): boolean {
     return this.#parts.subject.endsByExit === true;
   }
 
-  /** Resolves when a probe has asked for everything; otherwise when the process is asked to close. */
+  /** Resolves when a probe has tried every lock, or when a regular worker starts closing. */
   get running(): Promise<unknown> {
     return this.#running;
   }
 
-  obey(order: WorkerOrder): void {
+  execute(command: WorkerCommand): void {
     const { host, clock } = this.#parts;
-    if (order.kind === "stall") this.#stall(order.ms);
-    else if (order.kind === "abort") host.abortPending();
-    else if (order.kind === "calm") host.isCalm = order.isCalm;
-    else if (order.kind === "idle") host.isIdle = order.isIdle;
-    else if (order.kind === "die") host.isDoomed = true;
-    else if (order.kind === "check-recovery") void this.#checkRecovery(order.recoveryMs);
-    else if (order.kind === "gather") this.#gather(order.crowd);
-    else if (order.kind === "shift-wall-clock") clock.wallShiftMs += order.ms;
-    else if (order.kind === "suspend") this.#suspend(order.ms);
-    else if (order.kind === "ticket") host.tickets.push(order.ticket);
+    if (command.kind === "stall") this.#stall(command.ms);
+    else if (command.kind === "abort") host.abortPending();
+    else if (command.kind === "calm") host.isCalm = command.isCalm;
+    else if (command.kind === "idle") host.isIdle = command.isIdle;
+    else if (command.kind === "die") host.diesOnGrant = true;
+    else if (command.kind === "check-recovery") void this.#checkRecovery(command.recoveryMs);
+    else if (command.kind === "gather") this.#gather(command.crowd);
+    else if (command.kind === "shift-wall-clock") clock.wallShiftMs += command.ms;
+    else if (command.kind === "suspend") this.#suspend(command.ms);
+    else if (command.kind === "ticket") host.tickets.push(command.ticket);
   }
 
-  /** Gives everything back, in the middle of whatever is under way. */
+  /** Closes the clients, which releases their locks, without waiting for running operations first. */
   async close(): Promise<void> {
     const { host, recorder, clients } = this.#parts;
-    host.beginToClose();
+    host.startClosing();
     this.#closing.abort();
-    const given = [...host.open].filter((tracked) => tracked.releasing());
+    const releasing = [...host.open].filter((tracked) => tracked.releasing());
     await Promise.all(clients.map((client) => client.close()));
-    for (const tracked of given) tracked.released("unknown", "closed");
-    const late = sleep(LAST_TURNS_MS_MAX, undefined, { ref: false });
-    await Promise.race([Promise.all([this.#running, ...this.#visits]), late]);
-    this.#watch[Symbol.dispose]();
+    for (const tracked of releasing) tracked.released("unknown", "closed");
+    const late = sleep(PENDING_CALLS_MS_MAX, undefined, { ref: false });
+    await Promise.race([Promise.all([this.#running, ...this.#burstCalls]), late]);
+    this.#pauses[Symbol.dispose]();
     host.resource[Symbol.dispose]();
     recorder[Symbol.dispose]();
   }
@@ -124,38 +126,38 @@ export class Worker {
       recoveryMs,
       signal: this.#closing.signal,
     });
-    for (const failure of failures) host.blame("recovery", failure);
+    for (const failure of failures) host.reportProblem("recovery", failure);
     report({ kind: "recovery-checked" });
   }
 
-  /** Each of them is a caller of its own. */
+  /** Starts a burst of waiters, each with its own caller. */
   #gather({ name, waiterCount, waitMsMax }: Crowd): void {
     if (this.#parts.host.isClosing) return;
-    for (const taker of takersOf(this.#parts, waiterCount)) {
-      const visit = taker.join(name, waitMsMax).finally(() => this.#visits.delete(visit));
-      this.#visits.add(visit);
+    for (const caller of callersOf(this.#parts, waiterCount)) {
+      const call = caller.acquireOnce(name, waitMsMax).finally(() => this.#burstCalls.delete(call));
+      this.#burstCalls.add(call);
     }
   }
 
   /**
-   * The machine has slept. To the clock of the history no time has passed, so what did not outlast the sleep is
-   * recorded first: by then others may have it.
+   * Simulates a system suspend. The history's clock does not advance, so leases that would expire during the suspend
+   * are recorded as lost first.
    */
   #suspend(ms: number): void {
     const { clock, host, subject } = this.#parts;
     if (subject.isOnTargetClock !== true) return;
-    const ended = [...host.open].filter((tracked) => tracked.endsAsleep(ms));
+    const ended = [...host.open].filter((tracked) => tracked.expiresDuringSuspend(ms));
     clock.sleptMs += ms;
-    for (const { holding, facts } of ended) {
+    for (const { holding, ids } of ended) {
       if (holding.isValid?.() !== true) continue;
-      host.blame(
+      host.reportProblem(
         "sleep",
-        `${facts.hold} is still valid after a suspend of ${ms} ms that outlasted it`,
+        `${ids.hold} is still valid after a suspend of ${ms} ms that outlasted it`,
       );
     }
   }
 
-  /** To the processes around it as if it were paused: nothing of it runs. */
+  /** Blocks the event loop, which looks like a pause to other processes. */
   #stall(ms: number): void {
     const { host, recorder } = this.#parts;
     const { process } = host.plan;
@@ -167,32 +169,32 @@ export class Worker {
   }
 
   async #probe(): Promise<void> {
-    const { host, takers } = this.#parts;
+    const { host, callers } = this.#parts;
     const { names, probeWaitMs } = host.plan;
     const probeOne = async (name: string, index: number): Promise<void> => {
       for (let tryCount = 1; ; tryCount += 1) {
-        const stoodMs = this.#watch.stoodMs;
-        const why = await takers[index % takers.length]?.probe(name, probeWaitMs);
+        const pausedMs = this.#pauses.pausedMs;
+        const why = await callers[index % callers.length]?.probe(name, probeWaitMs);
         if (why === undefined) return;
-        // A process that did not run for much of its wait has seen too little to say anything.
-        const hasRun = this.#watch.stoodMs - stoodMs < probeWaitMs * STOOD_SHARE_MAX;
+        // Retry if the process was descheduled for much of the wait, because the timeout then proves nothing.
+        const hasRun = this.#pauses.pausedMs - pausedMs < probeWaitMs * PAUSED_SHARE_MAX;
         if (!hasRun && tryCount < PROBE_TRIES_MAX) continue;
-        return host.blame("progress", `${name} was not granted to a new client: ${why}`);
+        return host.reportProblem("progress", `${name} was not granted to a new client: ${why}`);
       }
     };
     await Promise.all(names.map(probeOne));
   }
 }
 
-/** So many threads, on each client by turns. */
-function takersOf(
+/** Creates `count` callers and assigns them to the clients round-robin. */
+function callersOf(
   { host, clients, subject }: Pick<WorkerParts, "host" | "clients" | "subject">,
   count: number,
-): readonly TurnTaker[] {
+): readonly Caller[] {
   return Array.from({ length: count }, (_, index) => {
     const clientIndex = index % clients.length;
     const clientName = `${host.plan.process}.${clientIndex}`;
-    return new TurnTaker({
+    return new Caller({
       host,
       client: clients[clientIndex] as SubjectClient,
       clientName,

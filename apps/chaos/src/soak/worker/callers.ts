@@ -1,26 +1,25 @@
 import { getEventListeners, setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Locks } from "@holdfast/core";
+import { type Caller, operationAt } from "./operations.ts";
 import type { Tally } from "./tally.ts";
-import { type Caller, turnOf } from "./turns.ts";
 
-/** Callers that share a hot name, about. */
 const CALLERS_PER_HOT_NAME = 8;
-/** The keeper's ttl: short, so that it is renewed often. etcd grants 2 s at least, and is asked for that. */
-const KEPT_TTL_MS = 500;
-const KEPT_MS = 1_500;
-/** A caller takes up its turns elsewhere in their order than its neighbour. */
+/** A short TTL causes frequent renewals. It is raised to the backend's minimum, which is 2 s on etcd. */
+const RENEWED_TTL_MS = 500;
+const HOLD_MS = 1_500;
+/** The offset between adjacent callers in the sequence of operations. */
 const STRIDE = 37;
 
-/** Many callers over a few clients of one process, as in a service under load. */
+/** Runs many concurrent callers on a few clients in one process, like a service under load. */
 export class Callers {
   readonly #tally: Tally;
   readonly #clients: readonly Locks[];
   readonly #callerCount: number;
   readonly #stop: AbortSignal;
-  /** One for all acquires of all callers. */
-  readonly #lasting = new AbortController();
-  readonly #turns: number[];
+  /** Shared by all acquires and never aborted. */
+  readonly #longLived = new AbortController();
+  readonly #positions: number[];
   readonly #hotNameCount: number;
   #nameCount = 0;
 
@@ -32,29 +31,29 @@ export class Callers {
     this.#tally = options.tally;
     this.#callerCount = options.callerCount;
     this.#stop = options.stop;
-    this.#turns = Array.from({ length: this.#callerCount }, (_, index) => index * STRIDE);
+    this.#positions = Array.from({ length: this.#callerCount }, (_, index) => index * STRIDE);
     this.#hotNameCount = Math.ceil(this.#callerCount / CALLERS_PER_HOT_NAME);
-    setMaxListeners(0, this.#lasting.signal);
+    setMaxListeners(0, this.#longLived.signal);
   }
 
-  /** What is left on the signal that outlives every acquire. */
+  /** The number of abort listeners on the shared signal. */
   get listenerCount(): number {
-    return getEventListeners(this.#lasting.signal, "abort").length;
+    return getEventListeners(this.#longLived.signal, "abort").length;
   }
 
-  /** Goes on until so many cycles are done in all, or `stop` aborts. Nobody holds or waits afterwards. */
+  /** Runs until the total reaches `cycles` or `stop` aborts. All callers are idle when it resolves. */
   async runUntil(cycles: number): Promise<void> {
-    await Promise.all(this.#turns.map((_, index) => this.#runOne(index, cycles)));
+    await Promise.all(this.#positions.map((_, index) => this.#runOne(index, cycles)));
   }
 
-  /** Holds locks for long enough that they are renewed, one after the other, until `signal` aborts. */
-  async keep(signal: AbortSignal): Promise<void> {
+  /** Repeatedly holds a lock long enough for it to be renewed, until `signal` aborts. */
+  async holdAndRenew(signal: AbortSignal): Promise<void> {
     const [locks] = this.#clients;
     while (locks !== undefined && !signal.aborted) {
       await this.#counted(async () => {
-        const ttlMs = Math.max(KEPT_TTL_MS, locks.capabilities.ttlMsMin);
+        const ttlMs = Math.max(RENEWED_TTL_MS, locks.capabilities.ttlMsMin);
         await using _lease = await locks.acquire(this.#freshName(), { ttlMs });
-        await sleep(KEPT_MS, undefined, { signal }).catch(() => {});
+        await sleep(HOLD_MS, undefined, { signal }).catch(() => {});
         this.#tally.cycles += 1;
       });
     }
@@ -63,9 +62,9 @@ export class Callers {
   async #runOne(index: number, cycles: number): Promise<void> {
     const caller = this.#caller(index);
     while (this.#tally.cycles < cycles && !this.#stop.aborted) {
-      const turn = turnOf((this.#turns[index] ?? 0) + index);
-      this.#turns[index] = (this.#turns[index] ?? 0) + 1;
-      await this.#counted(() => turn(caller));
+      const operation = operationAt((this.#positions[index] ?? 0) + index);
+      this.#positions[index] = (this.#positions[index] ?? 0) + 1;
+      await this.#counted(() => operation(caller));
     }
   }
 
@@ -73,7 +72,7 @@ export class Callers {
     return {
       locks: this.#clients[index % this.#clients.length] as Locks,
       tally: this.#tally,
-      signal: this.#lasting.signal,
+      signal: this.#longLived.signal,
       freshName: () => this.#freshName(),
       hotName: () => `hot/${this.#nameCount++ % this.#hotNameCount}`,
     };
@@ -83,9 +82,9 @@ export class Callers {
     return `fresh/${this.#nameCount++}`;
   }
 
-  async #counted(turn: () => Promise<void>): Promise<void> {
+  async #counted(operation: () => Promise<void>): Promise<void> {
     try {
-      await turn();
+      await operation();
     } catch (error) {
       this.#tally.countFault(error);
     }

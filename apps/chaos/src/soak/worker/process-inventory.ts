@@ -2,13 +2,13 @@ import type { EventEmitter } from "node:events";
 import { Socket } from "node:net";
 import { queryObjects } from "node:v8";
 
-/** What a process has that ought to go when a library is closed, by kind. */
+/** Counts, by kind, of the process resources that a library must free when it is closed. */
 export type Inventory = ReadonlyMap<string, number>;
 
-/** How an object that is still in use shows itself. */
+/** Patterns that match the inspected form of an active timer and an open socket. */
 const LIVE_TIMER = /_destroyed: false/;
 const OPEN_SOCKET = /\[Symbol\(kHandle\)\]: \[/;
-/** What Node opens and closes as it pleases. */
+/** Short-lived resources that Node.js manages internally. */
 const IGNORED: ReadonlySet<string> = new Set([
   "FSReqCallback",
   "FSReqPromise",
@@ -17,8 +17,8 @@ const IGNORED: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Counts what keeps the process alive, every timer and socket in the heap, also those that let it
- * end, and the listeners on the process.
+ * Counts the active resources, all timers and sockets in the heap (including unref'd ones), and the listeners on
+ * `process`.
  */
 export function takeInventory(): Inventory {
   const counts = new Map<string, number>();
@@ -32,28 +32,28 @@ export function takeInventory(): Inventory {
   return counts;
 }
 
-/** Sentences about what is there in larger numbers than before. */
-export function moreThan(before: Inventory, after: Inventory): readonly string[] {
+/** Describes each kind of resource whose count has increased. */
+export function increases(before: Inventory, after: Inventory): readonly string[] {
   return [...after]
     .map(([kind, count]) => ({ kind, extra: count - (before.get(kind) ?? 0) }))
     .filter(({ extra }) => extra > 0)
     .map(({ kind, extra }) => `process: ${extra} ${kind} more than before`);
 }
 
-/** Of all events. */
+/** Returns the total number of listeners for all events. */
 export function listenerCount(...emitters: readonly EventEmitter[]): number {
   return emitters
     .flatMap((emitter) => emitter.eventNames().map((event) => emitter.listenerCount(event)))
     .reduce((sum, count) => sum + count, 0);
 }
 
-/** How many objects of a class are reachable, whether or not they keep the process alive. */
-function inHeap(made: new () => object, inUse: RegExp): number {
-  const found = queryObjects(made, { format: "summary" });
+/** Counts the reachable instances of a class, whether or not they keep the process alive. */
+function inHeap(type: new () => object, inUse: RegExp): number {
+  const found = queryObjects(type, { format: "summary" });
   return found.filter((object) => inUse.test(object)).length;
 }
 
-/** Node does not export it. */
+/** Node.js does not export the Timeout class. */
 function timerClass(): new () => NodeJS.Timeout {
   const timer = setTimeout(() => {}, 0);
   clearTimeout(timer);

@@ -1,70 +1,69 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { MemorySample } from "../memory-sample.ts";
-import type { SoakAccount, SoakTask } from "../message.ts";
+import type { SoakMeasurements, SoakTask } from "../message.ts";
 import { Callers } from "./callers.ts";
 import { measureMemory } from "./measure-memory.ts";
 import type { OpenLocks, SoakClient } from "./open-locks.ts";
-import { type Inventory, listenerCount, moreThan, takeInventory } from "./process-inventory.ts";
+import { type Inventory, increases, listenerCount, takeInventory } from "./process-inventory.ts";
 import { Tally } from "./tally.ts";
 
-/** Two clients of one process meet in the queue of the server; callers of one hand on to each other. */
+/** Two clients contend in the server's queue, while callers of the same client hand off locally. */
 const CLIENT_COUNT = 2;
 /**
- * Of all cycles: code is compiled, and tables grow to their size. On PostgreSQL that takes a minute, for which
- * what gave up waiting is remembered.
+ * The fraction of cycles that run before sampling, while code is compiled and tables reach their steady size. On
+ * PostgreSQL this takes a minute, because cancelled waits are retained for that long.
  */
 const WARM_UP_SHARE = 0.25;
-const TOLD_EVERY_MS = 200;
-/** A look goes through the whole heap. */
-const LOOK_EVERY_MS = 100;
-/** On a machine without time for it, a process has few turns of its loop in many seconds. */
-const LOOK_COUNT_MIN = 20;
+const PROGRESS_EVERY_MS = 200;
+/** Each poll scans the whole heap. */
+const POLL_EVERY_MS = 100;
+/** On an overloaded machine, the timeout can pass within very few event loop iterations. */
+const POLL_COUNT_MIN = 20;
 
-/** How a soak is watched, and ended early. */
 export interface SoakWatch {
   readonly stop: AbortSignal;
   onProgress(cycles: number): void;
 }
 
-/** Does the cycles of a task, closes everything, and tells what was measured and what is left. */
+/** Runs the cycles of a task, closes all clients, and returns the measurements and leftovers. */
 export async function soakProcess(
   task: SoakTask,
   open: OpenLocks,
   { stop, onProgress }: SoakWatch,
-): Promise<SoakAccount> {
+): Promise<SoakMeasurements> {
   const before = takeInventory();
   const clients = await Promise.all(Array.from({ length: CLIENT_COUNT }, () => open(task)));
   const locks = clients.map((client) => client.locks);
   const tally = new Tally();
   const callers = new Callers(locks, { tally, callerCount: task.callerCount, stop });
-  const telling = setInterval(() => onProgress(tally.cycles), TOLD_EVERY_MS);
-  const course = await runCourse(task, { callers, tally, stop });
-  clearInterval(telling);
+  const progressTimer = setInterval(() => onProgress(tally.cycles), PROGRESS_EVERY_MS);
+  const measured = await runCycles(task, { callers, tally, stop });
+  clearInterval(progressTimer);
   await Promise.all(locks.map((each) => each.close()));
   const leftovers = [
-    ...told("listeners on the callers' signal", callers.listenerCount),
-    ...told("listeners on the user's drivers", addedListeners(clients)),
+    ...describeLeak("listeners on the callers' signal", callers.listenerCount),
+    ...describeLeak("listeners on the user's drivers", addedListeners(clients)),
   ];
   await Promise.all(clients.map((client) => client.disconnect()));
   tally[Symbol.dispose]();
-  leftovers.push(...(await stillMoreThan(before, task.settleMsMax)));
-  return { ...tally.counts, ...course, leftovers };
+  leftovers.push(...(await lastingIncreases(before, task.settleMsMax)));
+  return { ...tally.counts, ...measured, leftovers };
 }
 
-interface Course {
+interface CycleOptions {
   readonly callers: Callers;
   readonly tally: Tally;
   readonly stop: AbortSignal;
 }
 
-/** The cycles, with a measurement after the warm-up and after each equal part of the rest. */
-async function runCourse(
+/** Runs the cycles, and samples memory after the warm-up and at equal intervals from then on. */
+async function runCycles(
   { cycleCount, sampleCount }: SoakTask,
-  { callers, tally, stop }: Course,
-): Promise<Pick<SoakAccount, "samples" | "seconds">> {
+  { callers, tally, stop }: CycleOptions,
+): Promise<Pick<SoakMeasurements, "samples" | "seconds">> {
   const samples: MemorySample[] = [];
-  const enough = new AbortController();
-  const keeping = callers.keep(enough.signal);
+  const done = new AbortController();
+  const renewing = callers.holdAndRenew(done.signal);
   const warmUp = Math.floor(cycleCount * WARM_UP_SHARE);
   let spentMs = 0;
   for (let index = 0; index < sampleCount && !stop.aborted; index += 1) {
@@ -73,29 +72,32 @@ async function runCourse(
     spentMs += performance.now() - startedAtMs;
     samples.push(await measureMemory(tally.cycles));
   }
-  enough.abort();
-  await keeping;
+  done.abort();
+  await renewing;
   return { samples, seconds: spentMs / 1_000 };
 }
 
-/** What providers added to drivers that are not theirs. */
+/** Counts the listeners that providers added to user-supplied driver clients. */
 function addedListeners(clients: readonly SoakClient[]): number {
   return clients
     .map(({ drivers, listenersBefore }) => listenerCount(...drivers) - listenersBefore)
     .reduce((sum, count) => sum + count, 0);
 }
 
-function told(what: string, count: number): readonly string[] {
+function describeLeak(what: string, count: number): readonly string[] {
   return count === 0 ? [] : [`process: ${count} ${what}`];
 }
 
-/** What is there in larger numbers than before, once it had its time to go. */
-async function stillMoreThan(before: Inventory, settleMsMax: number): Promise<readonly string[]> {
+/** Polls until the inventory is back to `before`, and describes any excess that remains after the timeout. */
+async function lastingIncreases(
+  before: Inventory,
+  settleMsMax: number,
+): Promise<readonly string[]> {
   const startedAtMs = performance.now();
-  for (let looks = 1; ; looks += 1) {
-    const found = moreThan(before, takeInventory());
-    const isLate = performance.now() - startedAtMs > settleMsMax && looks >= LOOK_COUNT_MIN;
+  for (let pollCount = 1; ; pollCount += 1) {
+    const found = increases(before, takeInventory());
+    const isLate = performance.now() - startedAtMs > settleMsMax && pollCount >= POLL_COUNT_MIN;
     if (found.length === 0 || isLate) return found;
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_EVERY_MS);
   }
 }

@@ -1,4 +1,4 @@
-import { obey } from "./obey.ts";
 import { openLocks } from "./open-locks.ts";
+import { serveCommands } from "./serve-commands.ts";
 
-obey(openLocks);
+serveCommands(openLocks);

@@ -1,12 +1,12 @@
 import { type Channel, channel } from "node:diagnostics_channel";
 import { type GrantedEvent, LockError, type RenewedEvent } from "@holdfast/core";
-import type { TurnCounts } from "../message.ts";
+import type { OperationCounts } from "../message.ts";
 
-/** More of both than a busy machine causes: the backend is gone, or something is wrong. */
+/** Exceeding both limits indicates a backend outage or a bug rather than a busy machine. */
 const FAULT_COUNT_MAX = 1_000;
 const FAULT_SHARE_MAX = 0.01;
 
-/** Counts what callers do, and what the library says that it did. */
+/** Counts the callers' operations and the library's diagnostics events. */
 export class Tally implements Disposable {
   cycles = 0;
   withdrawn = 0;
@@ -25,7 +25,7 @@ export class Tally implements Disposable {
     for (const [source, listener] of this.#listeners) source.subscribe(listener);
   }
 
-  /** Counts a failed call. Throws once there were so many that going on would prove nothing. */
+  /** Counts a failed call. Throws if so many calls have failed that the run is meaningless. */
   countFault(error: unknown): void {
     const code = LockError.is(error) ? error.code : String(error);
     this.#faults.set(code, (this.#faults.get(code) ?? 0) + 1);
@@ -35,7 +35,7 @@ export class Tally implements Disposable {
     throw new Error(`${this.#faultCount} calls failed, the last with ${code}`, { cause: error });
   }
 
-  get counts(): TurnCounts {
+  get counts(): OperationCounts {
     return {
       cycles: this.cycles,
       serverCycles: this.#serverCycles,

@@ -1,14 +1,14 @@
 import { RespClient } from "@holdfast/test-servers";
-import type { Question } from "./question.ts";
+import type { ProbeClient } from "./probe-client.ts";
 
 const TIMEOUT_MS = 600;
 const SCRIPT = `
-redis.call('SET', 'probe', 'asked', 'PX', 60000)
-redis.call('PUBLISH', 'probe', 'asked')
+redis.call('SET', 'probe', 'probed', 'PX', 60000)
+redis.call('PUBLISH', 'probe', 'probed')
 return redis.call('TIME')`;
 
-/** A script by its hash, on one connection for as long as that works. */
-export class RedisQuestion implements Question {
+/** Runs a script with EVALSHA, and reuses the connection until a request fails. */
+export class RedisProbeClient implements ProbeClient {
   readonly #at: { readonly host: string; readonly port: number };
   #client: RespClient | undefined;
   #hash: string | undefined;
@@ -17,7 +17,7 @@ export class RedisQuestion implements Question {
     this.#at = at;
   }
 
-  async ask(): Promise<number> {
+  async send(): Promise<number> {
     const timeoutMs = TIMEOUT_MS;
     this.#client ??= await RespClient.connect({ ...this.#at, timeoutMs });
     try {

@@ -3,8 +3,7 @@ import type { Fault, Scene } from "@holdfast/backends/chaos/fault";
 import { RandomStream } from "@holdfast/command-line/random-stream";
 import type { Recorder } from "@holdfast/history";
 
-/** One fault that was inflicted. */
-export interface Inflicted {
+export interface InjectedFault {
   readonly id: string;
   readonly startMs: number;
   readonly endMs: number;
@@ -13,40 +12,43 @@ export interface Inflicted {
 
 type Side = NonNullable<Fault["side"]>;
 
-interface StormOptions {
+interface FaultInjectorOptions {
   readonly seed: number;
   readonly faults: readonly Fault[];
   readonly scene: Omit<Scene, "random" | "note" | "sleep">;
   readonly recorder: Recorder;
 }
 
-/** Between two faults of one side, on average: half of these, to half as much again. */
+/** The mean pause between two faults on one side. Actual pauses vary by 50% in either direction. */
 const PAUSES_MS: Readonly<Record<Side, number>> = { backend: 800, fleet: 2_000 };
 const NS_PER_MS = 1e6;
 
-/** Inflicts faults by the seed: on each side one after the other, every kind as often as the others. */
-export class Storm {
-  readonly inflicted: Inflicted[] = [];
-  /** Kinds of the faults under way. */
-  readonly underWay: Set<string> = new Set();
-  readonly #options: StormOptions;
+/**
+ * Injects faults in an order determined by the seed. Each side (backend and workers) has one active fault at a time,
+ * and all faults of a side are equally frequent.
+ */
+export class FaultInjector {
+  readonly injected: InjectedFault[] = [];
+  /** The ids of the active faults. */
+  readonly activeFaults: Set<string> = new Set();
+  readonly #options: FaultInjectorOptions;
   readonly #random: RandomStream;
-  /** Aborts when a fault could not be done: the others mend what they broke, and end. */
+  /** Aborts when an injection fails, so that the other active fault heals early. */
   readonly #failed = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #decks = new Map<Side, Fault[]>();
+  readonly #remaining = new Map<Side, Fault[]>();
   #count = 0;
 
-  constructor(options: StormOptions) {
+  constructor(options: FaultInjectorOptions) {
     this.#options = options;
     this.#random = new RandomStream(options.seed, "storm");
     this.#signal = AbortSignal.any([options.scene.signal, this.#failed.signal]);
   }
 
-  /** Rages for about so long; settles when everything is mended. Rejects when a fault could not be done. */
-  async rage(ms: number): Promise<void> {
+  /** Injects faults for about `ms` milliseconds, and settles once all have healed. Rejects if an injection fails. */
+  async run(ms: number): Promise<void> {
     const untilMs = performance.now() + ms;
-    const sides = [this.#rageAt("backend", untilMs), this.#rageAt("fleet", untilMs)];
+    const sides = [this.#runSide("backend", untilMs), this.#runSide("fleet", untilMs)];
     try {
       await Promise.all(sides);
     } catch (error) {
@@ -56,25 +58,25 @@ export class Storm {
     }
   }
 
-  async #rageAt(side: Side, untilMs: number): Promise<void> {
+  async #runSide(side: Side, untilMs: number): Promise<void> {
     for (;;) {
       await this.#sleep(PAUSES_MS[side] * this.#random.between(0.5, 1.5));
       const fault = this.#draw(side);
       if (fault === undefined || this.#signal.aborted || performance.now() >= untilMs) return;
-      await this.#inflict(fault);
+      await this.#inject(fault);
     }
   }
 
-  /** A deck of all kinds is dealt to its end before the next. */
+  /** Draws without replacement, so that every fault occurs once before any repeats. */
   #draw(side: Side): Fault | undefined {
     const kinds = this.#options.faults.filter((fault) => (fault.side ?? "backend") === side);
-    const deck = this.#decks.get(side) ?? [];
-    if (deck.length === 0) deck.push(...this.#random.shuffled(kinds));
-    this.#decks.set(side, deck);
-    return deck.pop();
+    const remaining = this.#remaining.get(side) ?? [];
+    if (remaining.length === 0) remaining.push(...this.#random.shuffled(kinds));
+    this.#remaining.set(side, remaining);
+    return remaining.pop();
   }
 
-  async #inflict(fault: Fault): Promise<void> {
+  async #inject(fault: Fault): Promise<void> {
     const { seed, scene, recorder } = this.#options;
     this.#count += 1;
     const hold = `f${this.#count}`;
@@ -83,7 +85,7 @@ export class Storm {
     const what = { process: "chaos", client: "", hold, name: "", phase: "ok" } as const;
     const startMs = recorder.nowNs() / NS_PER_MS;
     recorder.record({ ...what, operation: "fault", detail: fault.id });
-    this.underWay.add(fault.id);
+    this.activeFaults.add(fault.id);
     try {
       await fault.inflict({
         ...scene,
@@ -95,16 +97,16 @@ export class Storm {
     } catch (error) {
       throw new Error(`${fault.id} could not be injected: ${String(error)}`, { cause: error });
     } finally {
-      this.underWay.delete(fault.id);
+      this.activeFaults.delete(fault.id);
       const note = notes.join(", ");
       recorder.record({ ...what, operation: "heal", ...(note === "" ? {} : { detail: note }) });
       const endMs = recorder.nowNs() / NS_PER_MS;
-      this.inflicted.push({ id: fault.id, startMs, endMs, note });
+      this.injected.push({ id: fault.id, startMs, endMs, note });
     }
   }
 
   async #sleep(ms: number): Promise<void> {
-    // The end of the run ends it early, and that is no error.
+    // An aborted run ends the sleep early without an error.
     await sleep(ms, undefined, { signal: this.#signal }).catch(() => undefined);
   }
 }

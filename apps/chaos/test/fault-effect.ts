@@ -3,19 +3,19 @@ import type { ChaosDeployment } from "@holdfast/backends/chaos/fault";
 import { expect } from "vitest";
 import type { Observations } from "./probe.ts";
 
-/** How a fault shows. */
-export interface Bite<Started extends Deployment = Deployment> {
+/** The expected effect of a fault. */
+export interface FaultEffect<Started extends Deployment = Deployment> {
   readonly id: string;
-  /** Whether it needs a clock that can be moved. */
+  /** Whether the fault needs an adjustable server clock. */
   readonly needsClock?: boolean;
   before?(deployment: ChaosDeployment<Started>): Promise<void>;
-  /** What the client of the first member saw, and those of the others. */
+  /** Checks the observations of the first member's probe and of the other probes. */
   seen?(first: Observations, others: readonly Observations[]): void;
   after?(deployment: ChaosDeployment<Started>): Promise<void>;
 }
 
-/** A question failed with words like these, and not one of another member. */
-export function fails(id: string, pattern: RegExp): Bite {
+/** Expects a matching error from the first member, and no errors from the others. */
+export function fails(id: string, pattern: RegExp): FaultEffect {
   return {
     id,
     seen(first, others) {
@@ -25,8 +25,8 @@ export function fails(id: string, pattern: RegExp): Bite {
   };
 }
 
-/** An answer took that long, and none failed. */
-export function takes(id: string, atLeastMs: number): Bite {
+/** Expects a response that took at least `atLeastMs`, and no errors. */
+export function takes(id: string, atLeastMs: number): FaultEffect {
   return {
     id,
     seen({ errors, tookMsMax }) {
@@ -36,8 +36,8 @@ export function takes(id: string, atLeastMs: number): Bite {
   };
 }
 
-/** Connections came to an end, at least that many times. */
-export function closes(id: string, count: number): Bite {
+/** Expects the idle connection to be closed at least `count` times. */
+export function closes(id: string, count: number): FaultEffect {
   return {
     id,
     seen({ closedCount }) {

@@ -1,15 +1,15 @@
 import { Socket } from "node:net";
 import pg from "pg";
-import type { Question } from "./question.ts";
+import type { ProbeClient } from "./probe-client.ts";
 
 const TIMEOUT_MS = 600;
-/** Takes a lock, lasts so long that it can be cancelled, and tells the time. */
+/** Takes a lock, runs long enough to be cancelled, and returns the server's time. */
 const STATEMENT = `
   SELECT pg_try_advisory_xact_lock(1, 5), pg_sleep(0.02),
     extract(epoch FROM clock_timestamp())::float8 * 1000 AS now`;
 
-/** A client that can be ended without the server. */
-class QuestionClient extends pg.Client {
+/** A client that can be closed without a response from the server. */
+class DestroyableClient extends pg.Client {
   readonly #socket: Socket;
 
   constructor(config: pg.ClientConfig) {
@@ -18,26 +18,26 @@ class QuestionClient extends pg.Client {
     this.#socket = socket;
   }
 
-  /** A server that is silent does not answer a farewell either. */
-  endAtOnce(): void {
+  /** A graceful end() would hang on an unresponsive server. */
+  destroy(): void {
     void this.end().catch(() => {});
     this.#socket.destroy();
   }
 }
 
-/** A statement on a session that stays, and one on a new session. */
-export class PostgresQuestion implements Question {
+/** Runs the statement on a persistent session and on a new session. */
+export class PostgresProbeClient implements ProbeClient {
   readonly #at: { readonly host: string; readonly port: number };
-  #standing: QuestionClient | undefined;
+  #session: DestroyableClient | undefined;
 
   constructor(at: { readonly host: string; readonly port: number }) {
     this.#at = at;
   }
 
-  async ask(): Promise<number> {
+  async send(): Promise<number> {
     try {
-      this.#standing ??= await this.#connect();
-      await this.#standing.query(STATEMENT);
+      this.#session ??= await this.#connect();
+      await this.#session.query(STATEMENT);
     } catch (error) {
       await this.close();
       throw error;
@@ -47,18 +47,18 @@ export class PostgresQuestion implements Question {
       const { rows } = await fresh.query(STATEMENT);
       return Number(rows[0]?.now);
     } finally {
-      fresh.endAtOnce();
+      fresh.destroy();
     }
   }
 
   async close(): Promise<void> {
-    const standing = this.#standing;
-    this.#standing = undefined;
-    standing?.endAtOnce();
+    const session = this.#session;
+    this.#session = undefined;
+    session?.destroy();
   }
 
-  async #connect(): Promise<QuestionClient> {
-    const client = new QuestionClient({
+  async #connect(): Promise<DestroyableClient> {
+    const client = new DestroyableClient({
       ...this.#at,
       user: "postgres",
       database: "postgres",
@@ -70,7 +70,7 @@ export class PostgresQuestion implements Question {
       await client.connect();
       return client;
     } catch (error) {
-      client.endAtOnce();
+      client.destroy();
       throw error;
     }
   }

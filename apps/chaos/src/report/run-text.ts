@@ -1,7 +1,7 @@
 import { counted } from "@holdfast/command-line";
 import type { Quantiles, RunResult } from "../run/run-result.ts";
 
-/** A run in one line. */
+/** Summarizes a run in one line. */
 export function headline({
   subject,
   backend,
@@ -14,8 +14,10 @@ export function headline({
   return `${subject} on ${backend}, seed ${seed}: ${minutes.toFixed(1)} minutes and ${counted(faults.length, "fault")}${ended}`;
 }
 
-/** What was counted, and how much. */
-export function figuresOf(result: RunResult): readonly (readonly [what: string, figure: string])[] {
+/** Returns the statistics of a run as label-value pairs. */
+export function figuresOf(
+  result: RunResult,
+): readonly (readonly [label: string, figure: string])[] {
   const {
     counts,
     writes,

@@ -1,42 +1,42 @@
 import type { ChaosDeployment } from "@holdfast/backends/chaos/fault";
 import type { EtcdDeployment } from "@holdfast/backends/etcd/faults";
 import { expect } from "vitest";
-import { type Bite, closes, takes } from "./bite.ts";
+import { closes, type FaultEffect, takes } from "./fault-effect.ts";
 import type { Observations } from "./probe.ts";
 
 const base64 = (plain: string): string => Buffer.from(plain).toString("base64");
 const LOST = /abort|timeout/i;
-const HOLDER = "holdfast/standing/1";
-const WAITER = "holdfast/standing/2";
+const HOLDER = "holdfast/existing/1";
+const WAITER = "holdfast/existing/2";
 
-type EtcdBite = Bite<EtcdDeployment>;
+type EtcdEffect = FaultEffect<EtcdDeployment>;
 
-async function ask(deployment: ChaosDeployment<EtcdDeployment>, path: string, body: object) {
+async function send(deployment: ChaosDeployment<EtcdDeployment>, path: string, body: object) {
   const [member] = deployment.members;
   if (member === undefined) throw new Error("the deployment has no member");
   return await member.server.ask(path, body);
 }
 
-/** Which of the two keys are there. */
-async function standing(deployment: ChaosDeployment<EtcdDeployment>): Promise<readonly boolean[]> {
-  const answers: boolean[] = [];
+/** Returns whether the holder's key and the waiter's key exist. */
+async function keysExist(deployment: ChaosDeployment<EtcdDeployment>): Promise<readonly boolean[]> {
+  const exists: boolean[] = [];
   for (const key of [HOLDER, WAITER]) {
-    const { count } = await ask(deployment, "/v3/kv/range", { key: base64(key) });
-    answers.push(count === "1");
+    const { count } = await send(deployment, "/v3/kv/range", { key: base64(key) });
+    exists.push(count === "1");
   }
-  return answers;
+  return exists;
 }
 
-async function leaveStanding(deployment: ChaosDeployment<EtcdDeployment>): Promise<void> {
-  await ask(deployment, "/v3/kv/deleterange", { key: "AA==", range_end: "AA==" });
-  const { ID } = await ask(deployment, "/v3/lease/grant", { TTL: "600" });
+async function createLock(deployment: ChaosDeployment<EtcdDeployment>): Promise<void> {
+  await send(deployment, "/v3/kv/deleterange", { key: "AA==", range_end: "AA==" });
+  const { ID } = await send(deployment, "/v3/lease/grant", { TTL: "600" });
   for (const key of [HOLDER, WAITER]) {
-    await ask(deployment, "/v3/kv/put", { key: base64(key), value: "", lease: ID });
+    await send(deployment, "/v3/kv/put", { key: base64(key), value: "", lease: ID });
   }
 }
 
-/** Questions to some member failed like that, and never those to all. */
-function failsSomewhere(id: string, pattern: RegExp): EtcdBite {
+/** Expects a matching error from at least one member. */
+function failsSomewhere(id: string, pattern: RegExp): EtcdEffect {
   return {
     id,
     seen(first, others) {
@@ -46,8 +46,8 @@ function failsSomewhere(id: string, pattern: RegExp): EtcdBite {
   };
 }
 
-/** Questions to every member failed like that: a fault of the way hits any of them. */
-function failsEverywhere(id: string, pattern: RegExp): EtcdBite {
+/** Expects a matching error from every member. */
+function failsEverywhere(id: string, pattern: RegExp): EtcdEffect {
   return {
     id,
     seen(first, others) {
@@ -57,17 +57,17 @@ function failsEverywhere(id: string, pattern: RegExp): EtcdBite {
   };
 }
 
-function leaves(id: string, keys: readonly boolean[]): EtcdBite {
+function leaves(id: string, keys: readonly boolean[]): EtcdEffect {
   return {
     id,
-    before: leaveStanding,
+    before: createLock,
     async after(deployment) {
-      expect(await standing(deployment)).toEqual(keys);
+      expect(await keysExist(deployment)).toEqual(keys);
     },
   };
 }
 
-export const etcdBites: readonly EtcdBite[] = [
+export const etcdEffects: readonly EtcdEffect[] = [
   failsEverywhere("replies-lost", LOST),
   failsEverywhere("requests-held", LOST),
   failsEverywhere("replies-held", LOST),
@@ -86,7 +86,7 @@ export const etcdBites: readonly EtcdBite[] = [
   {
     id: "compacted",
     async after(deployment) {
-      const past = ask(deployment, "/v3/kv/range", { key: base64("probe"), revision: "1" });
+      const past = send(deployment, "/v3/kv/range", { key: base64("probe"), revision: "1" });
       await expect(past).rejects.toThrow(/compacted/);
     },
   },

@@ -1,79 +1,91 @@
 import { acquireAll, type Lease } from "@holdfast/core";
-import type { Holding, Kind, Refused, Subject, SubjectClient, Wish } from "../subject.ts";
+import type { AcquireRequest, Holding, Kind, Refused, Subject, SubjectClient } from "../subject.ts";
 import { drawKind } from "./draw-kind.ts";
 import { work } from "./hold-work.ts";
-import { type HoldFacts, TrackedHolding } from "./tracked-holding.ts";
+import { type HoldIds, TrackedHolding } from "./tracked-holding.ts";
 import type { WorkerHost } from "./worker-host.ts";
 import { NOT_RENEWED, type Ticket } from "./worker-message.ts";
 
-const WAYS: readonly Wish["way"][] = ["try", "acquire", "acquire", "acquire", "using"];
-/** What became of the release of a `using` is not told. */
-const CALM_WAYS: readonly Wish["way"][] = ["try", "acquire", "acquire", "acquire"];
-const RESTS_MS: readonly number[] = [5, 40, 200];
+const METHODS: readonly AcquireRequest["method"][] = [
+  "try",
+  "acquire",
+  "acquire",
+  "acquire",
+  "using",
+];
+/** Excludes `using`, which does not report the outcome of its release. */
+const CALM_METHODS: readonly AcquireRequest["method"][] = ["try", "acquire", "acquire", "acquire"];
+const PAUSES_MS: readonly number[] = [5, 40, 200];
 const SIGNAL_CHANCE = 0.7;
 const ABORT_CHANCE = 0.3;
 const UNRENEWED_CHANCE = 0.1;
 const DETACH_CHANCE = 0.06;
 const SEVERAL_CHANCE = 0.1;
 
-interface TakerParts {
+interface CallerParts {
   readonly host: WorkerHost;
   readonly client: SubjectClient;
   readonly clientName: string;
   readonly subject: Pick<Subject, "isRenewed" | "renewsUnseen">;
 }
 
-/** One thread of a worker's program: takes locks by turns, does its work under them and gives them back. */
-export class TurnTaker {
+/** One concurrent caller in a worker. It repeatedly acquires a lock, works under it and releases it. */
+export class Caller {
   readonly #host: WorkerHost;
   readonly #client: SubjectClient;
   readonly #clientName: string;
-  readonly #subject: TakerParts["subject"];
+  readonly #subject: CallerParts["subject"];
 
-  constructor({ host, client, clientName, subject }: TakerParts) {
+  constructor({ host, client, clientName, subject }: CallerParts) {
     this.#host = host;
     this.#client = client;
     this.#clientName = clientName;
     this.#subject = subject;
   }
 
-  /** Until the process is asked to close. */
+  /** Runs until the worker starts closing. */
   async run(): Promise<void> {
     const { random } = this.#host;
     while (!this.#host.isClosing) {
-      await this.#host.sleep(random.between(0, random.pick(RESTS_MS)));
-      if (!this.#host.isClosing && !this.#host.isIdle) await this.#turn();
+      await this.#host.sleep(random.between(0, random.pick(PAUSES_MS)));
+      if (!this.#host.isClosing && !this.#host.isIdle) await this.#cycle();
     }
   }
 
-  /** Takes a lock and gives it back, patiently. Undefined: it was had; otherwise why not. */
+  /** Acquires and releases a lock. Returns undefined on success, and otherwise the reason for the failure. */
   async probe(name: string, waitMs: number): Promise<string | undefined> {
     const ttlMs = Math.max(...this.#host.plan.ttlsMs);
-    const facts = this.#host.hold(name, this.#clientName);
+    const ids = this.#host.hold(name, this.#clientName);
     const kind = {};
-    const how = { way: "acquire", renew: true, signal: undefined } as const;
-    const wish: Wish = { name, ttlMs, waitMs, kind, ...how };
-    const tracked = await this.#ask(facts, { ttlMs, kind, call: () => this.#client.acquire(wish) });
+    const defaults = { method: "acquire", renew: true, signal: undefined } as const;
+    const request: AcquireRequest = { name, ttlMs, waitMs, kind, ...defaults };
+    const tracked = await this.#recordAcquire(ids, {
+      ttlMs,
+      kind,
+      call: () => this.#client.acquire(request),
+    });
     if (!(tracked instanceof TrackedHolding)) return tracked.detail;
     await this.#release(tracked);
     return undefined;
   }
 
-  /** Takes one turn in a crowd: asks once, and gives back at once what it gets. */
-  async join(name: string, waitMsMax: number): Promise<void> {
+  /** Makes one acquire as part of a burst of waiters, and releases the lock immediately if it is granted. */
+  async acquireOnce(name: string, waitMsMax: number): Promise<void> {
     const { random } = this.#host;
-    const tracked = await this.#take(name, { waitMs: random.integer(1, waitMsMax) });
+    const tracked = await this.#acquire(name, { waitMs: random.integer(1, waitMsMax) });
     if (tracked instanceof TrackedHolding) await this.#release(tracked);
   }
 
-  async #turn(): Promise<void> {
+  async #cycle(): Promise<void> {
     const { adopt } = this.#client;
     const ticket = adopt === undefined ? undefined : this.#host.tickets.shift();
     const { random, plan } = this.#host;
     if (ticket === undefined && this.#client.sharing && random.chance(SEVERAL_CHANCE))
-      return await this.#takeSeveral();
+      return await this.#acquireSeveral();
     const tracked =
-      ticket === undefined ? await this.#take(random.pick(plan.names)) : await this.#adopt(ticket);
+      ticket === undefined
+        ? await this.#acquire(random.pick(plan.names))
+        : await this.#adopt(ticket);
     if (!(tracked instanceof TrackedHolding)) return;
     await this.#work(tracked);
     await this.#finish(tracked);
@@ -81,17 +93,17 @@ export class TurnTaker {
 
   async #work(tracked: TrackedHolding): Promise<void> {
     const host = this.#host;
-    if (host.isDoomed) host.die();
+    if (host.diesOnGrant) host.die();
     await work(tracked, { host, ttlMs: this.#ttlMs, isRenewed: this.#subject.isRenewed });
   }
 
-  /** Two at once. Each is asked for as it would be alone, so that all of it is recorded. */
-  async #takeSeveral(): Promise<void> {
+  /** Acquires two locks with `acquireAll`. Each acquire takes the single-lock path, so that it is recorded. */
+  async #acquireSeveral(): Promise<void> {
     const { random, plan } = this.#host;
     const held: TrackedHolding[] = [];
     let isComplete = false;
     const acquire = async (name: string): Promise<Lease> => {
-      const tracked = await this.#take(name);
+      const tracked = await this.#acquire(name);
       if (!(tracked instanceof TrackedHolding)) throw tracked;
       held.push(tracked);
       const lease: Pick<Lease, "assertValid" | "release"> = {
@@ -105,7 +117,7 @@ export class TurnTaker {
           return "released";
         },
       };
-      // The others of its members are for whoever works with the set.
+      // `acquireAll` uses only these two methods of a lease.
       return lease as Lease;
     };
     const names = random.shuffled(plan.names).slice(0, 2);
@@ -116,41 +128,44 @@ export class TurnTaker {
     await set.release();
   }
 
-  /** Of the turn under way. */
+  /** The TTL of the current acquire. */
   #ttlMs = 0;
 
-  async #take(name: string, haste?: Pick<Wish, "waitMs">): Promise<TrackedHolding | Refused> {
+  async #acquire(
+    name: string,
+    overrides?: Pick<AcquireRequest, "waitMs">,
+  ): Promise<TrackedHolding | Refused> {
     const { random, pending } = this.#host;
     const hasSignal = random.chance(SIGNAL_CHANCE) && !this.#host.isCalm;
     const controller = hasSignal ? new AbortController() : undefined;
-    const wish = { ...this.#wish(name, controller?.signal), ...haste };
-    this.#ttlMs = wish.ttlMs;
+    const request = { ...this.#drawRequest(name, controller?.signal), ...overrides };
+    this.#ttlMs = request.ttlMs;
     if (controller !== undefined) this.#abortLater(controller);
     try {
-      const { ttlMs, way, waitMs, renew, kind } = wish;
+      const { ttlMs, method, waitMs, renew, kind } = request;
       const isKept = renew && this.#subject.isRenewed;
-      const detail = `${way}, ${waitMs === undefined ? "for ever" : `${waitMs} ms`}${isKept ? "" : `, ${NOT_RENEWED}`}`;
-      const facts = this.#host.hold(name, this.#clientName);
-      return await this.#ask(facts, {
+      const detail = `${method}, ${waitMs === undefined ? "no timeout" : `${waitMs} ms`}${isKept ? "" : `, ${NOT_RENEWED}`}`;
+      const ids = this.#host.hold(name, this.#clientName);
+      return await this.#recordAcquire(ids, {
         ttlMs,
         kind,
         detail,
-        call: () => this.#client.acquire(wish),
+        call: () => this.#client.acquire(request),
       });
     } finally {
       if (controller !== undefined) pending.delete(controller);
     }
   }
 
-  #wish(name: string, signal: AbortSignal | undefined): Wish {
+  #drawRequest(name: string, signal: AbortSignal | undefined): AcquireRequest {
     const { random, plan, isCalm } = this.#host;
     const ttlMs = random.pick(plan.ttlsMs);
-    const way = random.pick(isCalm ? CALM_WAYS : WAYS);
+    const method = random.pick(isCalm ? CALM_METHODS : METHODS);
     const waits = [undefined, random.integer(100, ttlMs), 3 * ttlMs];
     const waitMs = isCalm ? undefined : random.pick(waits);
     const renew = !random.chance(UNRENEWED_CHANCE);
     const kind = drawKind(random, this.#client.sharing, ttlMs);
-    return { name, ttlMs, way, waitMs, renew, kind, signal };
+    return { name, ttlMs, method, waitMs, renew, kind, signal };
   }
 
   #abortLater(controller: AbortController): void {
@@ -158,7 +173,7 @@ export class TurnTaker {
     pending.add(controller);
     if (!random.chance(ABORT_CHANCE)) return;
     const abort = (): void => controller.abort(new Error("cancelled by the caller"));
-    // Before it is asked, at once after, and any time later.
+    // Abort before the call, immediately after it, or at a random later time.
     const afterMs = random.pick([-1, 0, 1, random.between(0, this.#ttlMs)]);
     if (afterMs < 0) abort();
     else setTimeout(abort, afterMs).unref();
@@ -167,29 +182,29 @@ export class TurnTaker {
   async #adopt(ticket: Ticket): Promise<TrackedHolding | Refused> {
     const { name, ttlMs, kind } = ticket;
     this.#ttlMs = ttlMs;
-    const facts = this.#host.hold(name, this.#clientName);
+    const ids = this.#host.hold(name, this.#clientName);
     const call = async (): Promise<Holding | Refused> =>
       (await this.#client.adopt?.(ticket.ticket)) ?? { refused: "fail", detail: "cannot adopt" };
-    return await this.#ask(facts, { ttlMs, kind, detail: "adopt", call });
+    return await this.#recordAcquire(ids, { ttlMs, kind, detail: "adopt", call });
   }
 
-  /** Asks, and records the question and the answer. */
-  async #ask(facts: HoldFacts, question: Question): Promise<TrackedHolding | Refused> {
+  /** Makes an acquire call, and records its invocation and outcome. */
+  async #recordAcquire(ids: HoldIds, acquireCall: AcquireCall): Promise<TrackedHolding | Refused> {
     const { recorder, open } = this.#host;
-    const { ttlMs, kind, detail, call } = question;
-    const said = { ...kind, ...(detail === undefined ? {} : { detail }) };
+    const { ttlMs, kind, detail, call } = acquireCall;
+    const options = { ...kind, ...(detail === undefined ? {} : { detail }) };
     const ends = this.#subject.renewsUnseen === true ? {} : { ttlMs };
-    recorder.record({ ...facts, operation: "acquire", phase: "invoke", ...ends, ...said });
-    const answer = await this.#answerOf(call);
-    if (!("refused" in answer)) {
-      const tracked = new TrackedHolding(answer, facts, recorder);
+    recorder.record({ ...ids, operation: "acquire", phase: "invoke", ...ends, ...options });
+    const outcome = await this.#outcomeOf(call);
+    if (!("refused" in outcome)) {
+      const tracked = new TrackedHolding(outcome, ids, recorder);
       tracked.kind = kind;
       open.add(tracked);
       return tracked;
     }
-    const refusal = this.#host.isClosing ? { ...answer, detail: "aborted" } : answer;
+    const refusal = this.#host.isClosing ? { ...outcome, detail: "aborted" } : outcome;
     recorder.record({
-      ...facts,
+      ...ids,
       operation: "acquire",
       phase: refusal.refused,
       detail: refusal.detail,
@@ -197,12 +212,12 @@ export class TurnTaker {
     return refusal;
   }
 
-  /** What a library throws that its own promises do not have is told, and is an unknown outcome. */
-  async #answerOf(call: Question["call"]): Promise<Holding | Refused> {
+  /** Reports an unexpected error as a violation, and treats its outcome as unknown. */
+  async #outcomeOf(call: AcquireCall["call"]): Promise<Holding | Refused> {
     try {
       return await call();
     } catch (error) {
-      this.#host.blame("error", error);
+      this.#host.reportProblem("error", error);
       return { refused: "unknown", detail: String(error) };
     }
   }
@@ -213,39 +228,39 @@ export class TurnTaker {
     await this.#release(tracked);
   }
 
-  /** Passes the lock on to another process. */
+  /** Transfers the lock to another process. Returns false if it cannot be detached. */
   #detach(tracked: TrackedHolding): boolean {
-    const { holding, facts, kind } = tracked;
+    const { holding, ids, kind } = tracked;
     if (holding.detach === undefined || tracked.isOver) return false;
     const ticket = holding.detach();
     if (ticket === undefined) return false;
-    // Nothing has run since: whoever takes it over begins after this.
+    // No await has happened since detach(), so this is recorded before the adoption can start.
     tracked.releasing();
     tracked.released("unknown", "detached");
     this.#host.open.delete(tracked);
     const { minHoldMs: _, ...share } = kind;
-    this.#host.pass({ name: facts.name, ttlMs: this.#ttlMs, kind: share, ticket });
+    this.#host.sendTicket({ name: ids.name, ttlMs: this.#ttlMs, kind: share, ticket });
     return true;
   }
 
   async #release(tracked: TrackedHolding, keepsMinHold = true): Promise<void> {
-    const { blame, open } = this.#host;
-    // Where the process closes, the release was recorded there.
-    const isAsked = tracked.releasing();
+    const { reportProblem, open } = this.#host;
+    // False if Worker.close() has already recorded the release.
+    const isFirst = tracked.releasing();
     const outcome = await tracked.holding.release().catch((error: unknown) => {
-      blame("error", error);
+      reportProblem("error", error);
       return "unknown" as const;
     });
-    if (!isAsked) return;
-    // A process that closes or has slept does not keep a name taken for as long as it seems from here.
+    if (!isFirst) return;
+    // After a close or a suspend, the minimum hold may end earlier than the history would suggest.
     const isKept = keepsMinHold && !this.#host.isClosing && !tracked.hasSlept;
-    const isSure = tracked.kind.minHoldMs === undefined || isKept;
-    tracked.released(isSure ? outcome : "unknown");
+    const isDefinite = tracked.kind.minHoldMs === undefined || isKept;
+    tracked.released(isDefinite ? outcome : "unknown");
     open.delete(tracked);
   }
 }
 
-interface Question {
+interface AcquireCall {
   readonly ttlMs: number;
   readonly kind: Kind;
   readonly detail?: string;

@@ -2,22 +2,22 @@ import { once } from "node:events";
 import type { ChaosDeployment, Fault } from "@holdfast/backends/chaos/fault";
 import { hostClock, MemoryRecorder } from "@holdfast/history";
 import { expect, test } from "vitest";
+import { FaultInjector } from "./fault-injector.ts";
 import { ProcessFleet } from "./process-fleet.ts";
-import { Storm } from "./storm.ts";
 
 const HOUR_MS = 3_600_000;
 const { nowNs, env } = hostClock({});
 const { signal } = new AbortController();
 const recorder = new MemoryRecorder(nowNs);
 
-/** No server and no process: no fault here looks at them. */
+/** The faults in this file use neither servers nor workers. */
 const deployment = {} as ChaosDeployment;
 const planOf = (): never => {
-  throw new Error("it has no processes");
+  throw new Error("this fleet has no workers");
 };
-const fleet = new ProcessFleet({ size: 0, planOf, env, recorder, signal, blame: planOf });
+const fleet = new ProcessFleet({ size: 0, planOf, env, recorder, signal, reportProblem: planOf });
 
-test("if a fault cannot be injected, concurrent faults are healed before the storm ends", async () => {
+test("if a fault cannot be injected, concurrent faults are healed before run() rejects", async () => {
   let isBroken = false;
   let begin = (): void => {};
   const begun = new Promise<void>((resolve) => {
@@ -45,8 +45,8 @@ test("if a fault cannot be injected, concurrent faults are healed before the sto
     },
   };
   const scene = { deployment, fleet, ttlMsMax: 1_000, signal };
-  const storm = new Storm({ seed: 1, faults: [lasting, impossible], scene, recorder });
-  await expect(storm.rage(HOUR_MS)).rejects.toThrow("impossible could not be injected");
+  const injector = new FaultInjector({ seed: 1, faults: [lasting, impossible], scene, recorder });
+  await expect(injector.run(HOUR_MS)).rejects.toThrow("impossible could not be injected");
   expect(isBroken).toBe(false);
-  expect(storm.underWay.size).toBe(0);
+  expect(injector.activeFaults.size).toBe(0);
 });
