@@ -18,7 +18,7 @@ import { startRedis } from "../tools/test-servers/dist/index.js";
 import { snippetsOf } from "./snippets/snippet.ts";
 import { SnippetProject } from "./snippets/snippet-project.ts";
 
-const guide = (page: string) => readFileSync(path.join(rootFolder, "docs/guides", page), "utf8");
+const read = (page: string) => readFileSync(path.join(rootFolder, "docs", page), "utf8");
 const HOSTS = ["a", "b", "c"];
 
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-guides-"));
@@ -26,7 +26,7 @@ const folder = mkdtempSync(path.join(tmpdir(), "holdfast-guides-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test("the endpoint returns 200, 409 while the lock is held, and 503 without its server", async () => {
-  const [found] = snippetsOf("http-endpoints.md", guide("http-endpoints.md"));
+  const [found] = snippetsOf("frameworks.md", read("guides/frameworks.md"));
   if (!found?.text.includes("409")) throw new Error("the endpoint is no longer the first example");
   const text = found.text
     .replace('"memory:"', "process.env.REDIS_URL")
@@ -61,7 +61,8 @@ test("the endpoint returns 200, 409 while the lock is held, and 503 without its 
 });
 
 test("the crontab runs its job on one of three hosts, and exits silently on the others", async () => {
-  const [, line] = /^0 3 \* \* \* cd \/srv\/app && (.+)$/m.exec(guide("cron.md")) ?? [];
+  const page = read("lock-types/scheduled-jobs.md");
+  const [, line] = /^0 3 \* \* \* cd \/srv\/app && (.+)$/m.exec(page) ?? [];
   if (line === undefined) throw new Error("there is no line for a crontab");
   const programs = path.join(folder, "node_modules", ".bin");
   mkdirSync(programs, { recursive: true });

@@ -5,7 +5,7 @@ import { writeJson } from "../../scripts/workspace.mjs";
 import { eventually, STEP_MS_MAX, useApplication } from "./application.ts";
 
 const { cwd, run, serve } = useApplication(
-  ["docs/guides/nestjs.md", "docs/operations/opentelemetry.md"],
+  ["docs/guides/nestjs.md", "docs/operations/monitoring.md"],
   [
     ...["common", "core", "testing", "platform-express"].map((name) => `@nestjs/${name}@11`),
     ...[

@@ -1,6 +1,6 @@
 /**
  * Two hosts start the same job with `holdfast run` on Redis (`REDIS_URL`). The second finds the
- * lock held and exits with 0. A real crontab also needs `--min-hold`; see docs/guides/cron.md.
+ * lock held and exits with 0. A real crontab also needs `--min-hold`; see docs/lock-types/scheduled-jobs.md.
  *
  * Prints:
  *   host A: writes the report
