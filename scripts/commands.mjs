@@ -45,7 +45,7 @@ const commands = {
 
 /**
  * @param {string | undefined} name
- * @param {string[]} rest What was typed after the command.
+ * @param {string[]} rest The arguments after the command name.
  * @returns {Promise<number>} The exit code.
  */
 export async function runCommand(name, rest) {
@@ -69,7 +69,7 @@ async function test(rest) {
   return await runTests(rest, await ensureServers());
 }
 
-/** With `*.long.test.ts`. @param {string[]} rest */
+/** Also runs `*.long.test.ts`. @param {string[]} rest */
 async function testAll(rest) {
   await build();
   return await runTests(rest, {
@@ -79,7 +79,7 @@ async function testAll(rest) {
 }
 
 /**
- * Only the servers that a program with such arguments uses.
+ * Finds only the servers that the app needs for these arguments.
  *
  * @param {"bench" | "chaos"} app
  * @param {string[]} rest
@@ -96,7 +96,8 @@ async function serversFor(app, rest) {
  */
 async function runScript(name, rest) {
   const command = commands[name];
-  if (command === undefined) throw new StepFailure(USAGE_EXIT_CODE, false, `no command "${name}"`);
+  if (command === undefined)
+    throw new StepFailure(USAGE_EXIT_CODE, false, `unknown command "${name}"`);
   const { script, args = [], needsBuild = script.includes("/dist/"), servers } = command;
   const file = path.join(rootFolder, script);
   // Help is printed from the last build, without waiting for a new one.

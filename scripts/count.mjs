@@ -3,7 +3,10 @@ import path from "node:path";
 import { nameOf } from "./test-runs.mjs";
 import { cacheFolder, readJson } from "./workspace.mjs";
 
-/** The tests that failed in the last `npm test`, and its count as the last line of `.ci/run`. No count is a failure. */
+/**
+ * Prints the failures and totals of the last `npm test`, as the last lines of `.ci/run`. A missing summary is a
+ * failure.
+ */
 const file = path.join(cacheFolder, "test-summary.json");
 const { passedCount, failedCount, skippedCount, failed } = existsSync(file)
   ? readJson(file)

@@ -6,23 +6,23 @@ import { rootFolder } from "./workspace.mjs";
 /**
  * @typedef {object} RunOptions
  * @property {string} [cwd]
- * @property {Record<string, string | undefined>} [env] Added to this process's own.
+ * @property {Record<string, string | undefined>} [env] Added to this process's environment.
  * @property {boolean} [capture] Keep the output for the caller.
  * @property {boolean} [quiet] Keep the output, and print it only when the program fails.
  * @property {boolean} [interactive] Pass on standard input.
- * @property {number} [timeoutMs] Ends the program after this long. Default: never.
+ * @property {number} [timeoutMs] Kills the program after this long. Default: never.
  */
 
 /** Added to a signal's number in the exit code of a process that the signal ended. */
 const SIGNAL_EXIT_BASE = 128;
-/** After an interrupt a program may clean up this long before it is ended. */
+/** The time that a program has to clean up after an interrupt, before it is killed. */
 const STOP_MS_MAX = 15_000;
 
 /**
- * Runs a program to its end and gives its exit code; never rejects.
+ * Runs a program and resolves with its exit code. Never rejects.
  *
- * An interrupt typed at a terminal reaches the program directly, so only
- * those that a process sent are passed on: a program that is told twice skips its clean-up.
+ * Ctrl-C at a terminal reaches the program directly and is not forwarded, because a second interrupt would make the
+ * program skip its cleanup. Other signals are forwarded.
  *
  * @param {string} program
  * @param {readonly string[]} programArguments

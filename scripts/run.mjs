@@ -10,7 +10,7 @@ if (major < FLOOR_MAJOR || (major === FLOOR_MAJOR && minor < FLOOR_MINOR)) {
   );
   process.exitCode = 1;
 } else {
-  // Imported late: an older Node might not even read these files, and would not say why.
+  // Imported after the version check, because an older Node could fail to parse these files.
   const { runCommand } = await import("./commands.mjs");
   process.exitCode = await runCommand(process.argv[2], process.argv.slice(3));
 }

@@ -26,7 +26,7 @@ export function runPnpm(pnpmArguments, options = {}) {
   });
 }
 
-/** Installs the packages, unless this very lockfile was installed last. */
+/** Installs the dependencies, unless the lockfile is unchanged since the last installation. */
 export async function install() {
   const wanted = lockfileDigest();
   if (existsSync(stampFile) && readFileSync(stampFile, "utf8") === wanted) return;

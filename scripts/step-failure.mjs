@@ -1,7 +1,7 @@
 /** The exit code for an invalid command line: EX_USAGE in sysexits.h. */
 export const USAGE_EXIT_CODE = 64;
 
-/** A step ended the command: its message says what to do, its code is the command's exit code. */
+/** A failed step. The command prints the message and exits with `code`. */
 export class StepFailure extends Error {
   /**
    * @param {number} code

@@ -1,37 +1,37 @@
 /**
- * @typedef {object} TestEnd
- * @property {string} file From the root.
- * @property {readonly string[]} titles Of the suites around it and its own.
+ * @typedef {object} TestOutcome
+ * @property {string} file Relative to the root.
+ * @property {readonly string[]} titles The titles of the enclosing suites and of the test.
  */
 
 /**
- * @typedef {object} TestSummary What the reporter leaves (test/summary-reporter.ts).
+ * @typedef {object} TestSummary Written by test/summary-reporter.ts.
  * @property {number} passedCount
  * @property {number} failedCount
  * @property {number} skippedCount
- * @property {readonly TestEnd[]} failed
+ * @property {readonly TestOutcome[]} failed
  */
 
 /**
- * The counts of a run of everything, once the files in which it failed have been run again: a test counts
- * as failed when it failed in the second run, whatever it did in the first.
+ * Merges the summary of a full run with that of a rerun of its failed files. A test counts as failed only if it failed
+ * in the rerun.
  *
  * @param {TestSummary} first
  * @param {TestSummary} second
- * @returns {{ summary: TestSummary, rescued: string[] }} With the tests that failed in the first run alone.
+ * @returns {{ summary: TestSummary, flaky: string[] }} `flaky` lists the tests that failed only in the first run.
  */
-export function togetherWith(first, second) {
+export function mergeRerun(first, second) {
   const { failed, failedCount } = second;
-  const still = new Set(failed.map(nameOf));
+  const failedAgain = new Set(failed.map(nameOf));
   const passedCount = first.passedCount + first.failedCount - failedCount;
   return {
     summary: { passedCount, failedCount, skippedCount: first.skippedCount, failed },
-    rescued: first.failed.map(nameOf).filter((name) => !still.has(name)),
+    flaky: first.failed.map(nameOf).filter((name) => !failedAgain.has(name)),
   };
 }
 
 /**
- * @param {TestEnd} test
+ * @param {TestOutcome} test
  * @returns {string}
  */
 export function nameOf({ file, titles }) {

@@ -34,17 +34,17 @@ import { fileURLToPath } from "node:url";
  * @typedef {object} WorkspacePackage
  * @property {string} id The name of its folder: `core`.
  * @property {string} folder Absolute.
- * @property {string} path From the root, with forward slashes: `packages/core`.
+ * @property {string} path Relative to the root, with forward slashes: `packages/core`.
  * @property {Manifest} manifest
  * @property {boolean} published
  */
 
 export const rootFolder = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 
-/** What pnpm-workspace.yaml names; a test compares the two. */
+/** Must match pnpm-workspace.yaml, which a test checks. */
 export const workspaceGroups = ["packages", "tools", "apps", "examples"];
 
-/** Where tools may keep what they can make again. */
+/** For files that tools can regenerate. */
 export const cacheFolder = path.join(rootFolder, "node_modules", ".cache", "holdfast");
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { summarize, type TestEnd } from "./run-summary.ts";
+import { summarize, type TestOutcome } from "./run-summary.ts";
 
-function ended(state: TestEnd["state"], titles: readonly string[], note?: string): TestEnd {
+function ended(state: TestOutcome["state"], titles: readonly string[], note?: string): TestOutcome {
   return { file: "a.test.ts", titles, state, note };
 }
 

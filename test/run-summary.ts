@@ -1,5 +1,5 @@
 /** How one test ended, as much of it as the summary needs. */
-export interface TestEnd {
+export interface TestOutcome {
   readonly file: string;
   /** The titles of the suites around it and its own, outermost first. */
   readonly titles: readonly string[];
@@ -22,11 +22,11 @@ export interface RunSummary {
   readonly failedCount: number;
   readonly skippedCount: number;
   readonly conformance: readonly ConformanceCount[];
-  readonly failed: readonly TestEnd[];
+  readonly failed: readonly TestOutcome[];
   /** For want of a server. */
-  readonly notRun: readonly TestEnd[];
+  readonly notRun: readonly TestOutcome[];
   /** Skipped, and nobody said why. */
-  readonly unexplained: readonly TestEnd[];
+  readonly unexplained: readonly TestOutcome[];
 }
 
 const CONFORMANCE_TITLE = /^conformance: (.+)$/;
@@ -35,7 +35,7 @@ const NOT_RUN = /\bnot run: /;
 const EXPLAINED = /\((?:skipped|not run): .+\)$/;
 
 /** `otherFailures` are those of no file: a stray rejection. */
-export function summarize(tests: readonly TestEnd[], otherFailures: number): RunSummary {
+export function summarize(tests: readonly TestOutcome[], otherFailures: number): RunSummary {
   const skipped = tests.filter(({ state }) => state === "skipped");
   const notRun = skipped.filter((test) => NOT_RUN.test(reasonOf(test)));
   return {
@@ -49,8 +49,8 @@ export function summarize(tests: readonly TestEnd[], otherFailures: number): Run
   };
 }
 
-function countConformance(tests: readonly TestEnd[]): ConformanceCount[] {
-  const states = new Map<string, TestEnd["state"][]>();
+function countConformance(tests: readonly TestOutcome[]): ConformanceCount[] {
+  const states = new Map<string, TestOutcome["state"][]>();
   for (const { titles, state } of tests) {
     const provider = titles
       .map((title) => CONFORMANCE_TITLE.exec(title)?.[1])
@@ -68,10 +68,10 @@ function countConformance(tests: readonly TestEnd[]): ConformanceCount[] {
     .sort((a, b) => a.provider.localeCompare(b.provider));
 }
 
-function isExplained(test: TestEnd): boolean {
+function isExplained(test: TestOutcome): boolean {
   return test.note !== undefined || test.titles.some((title) => EXPLAINED.test(title));
 }
 
-function reasonOf(test: TestEnd): string {
+function reasonOf(test: TestOutcome): string {
   return [test.note ?? "", ...test.titles].join(" ");
 }

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
 import { relativePath, rootFolder } from "../scripts/workspace.mjs";
-import { type RunSummary, summarize, type TestEnd } from "./run-summary.ts";
+import { type RunSummary, summarize, type TestOutcome } from "./run-summary.ts";
 
 const NO_SERVER = "not run: no server";
 /** A long list scrolls the result away; the rest is counted. */
@@ -45,13 +45,13 @@ export class SummaryReporter implements Reporter {
 }
 
 /** A file that asked for a server while it was loaded has no tests to name. */
-function testEnds(module: TestModule): TestEnd[] {
+function testEnds(module: TestModule): TestOutcome[] {
   const tests = [...module.children.allTests()].map(toTestEnd);
   if (tests.length > 0 || module.state() !== "skipped") return tests;
   return [{ file: fileOf(module), titles: ["every test"], state: "skipped", note: NO_SERVER }];
 }
 
-function toTestEnd(test: TestCase): TestEnd {
+function toTestEnd(test: TestCase): TestOutcome {
   const titles = [test.name];
   for (let parent = test.parent; parent.type === "suite"; parent = parent.parent) {
     titles.unshift(parent.name);
@@ -76,7 +76,7 @@ function fileOf(module: TestModule): string {
 }
 
 /** Files that do not load, and suites whose hooks failed: their tests count as not failed. */
-function brokenSuites(module: TestModule): TestEnd[] {
+function brokenSuites(module: TestModule): TestOutcome[] {
   return [module, ...module.children.allSuites()]
     .filter((suite) => suite.errors().length > 0)
     .map((suite) => ({
@@ -110,7 +110,7 @@ function summaryLines(summary: RunSummary, isFiltered: boolean): string[] {
   return lines;
 }
 
-function listed(tests: readonly TestEnd[]): string[] {
+function listed(tests: readonly TestOutcome[]): string[] {
   const lines = tests
     .slice(0, LISTED_MAX)
     .map(({ file, titles }) => `  ${file}: ${titles.join(" > ")}`);

@@ -1,12 +1,12 @@
 import { build, progress, runTurbo } from "../../scripts/set-up.mjs";
 import { StepFailure, USAGE_EXIT_CODE } from "../../scripts/step-failure.mjs";
 import { outdatedFiles } from "../../scripts/sync.mjs";
-import { mapAtOnce } from "./at-once.mjs";
 import { apiProblems } from "./gates/api.mjs";
 import { consumerProblems } from "./gates/consumers.mjs";
 import { gitInstallProblems } from "./gates/git-install.mjs";
 import { packageProblems } from "./gates/packages.mjs";
 import { simulationProblems } from "./gates/simulation.mjs";
+import { mapConcurrently } from "./map-concurrently.mjs";
 import { releasePlan } from "./release/version.mjs";
 import { toolPasses } from "./tool.mjs";
 
@@ -14,14 +14,14 @@ import { toolPasses } from "./tool.mjs";
  * @typedef {object} Gate
  * @property {string} what
  * @property {boolean} [readsBuilds]
- * @property {() => Promise<boolean>} passes Prints what is wrong.
+ * @property {() => Promise<boolean>} passes Also prints any problems.
  */
 
-const words = process.argv.slice(2);
-const isQuick = words.includes("--quick");
+const args = process.argv.slice(2);
+const isQuick = args.includes("--quick");
 
 /**
- * Those that take longest come first.
+ * The slowest checks come first.
  *
  * @type {Record<string, Gate>}
  */
@@ -29,49 +29,50 @@ const gates = {
   consumers: {
     what: "packages installed from a local registry",
     readsBuilds: true,
-    passes: async () => isFine(await consumerProblems(isQuick)),
+    passes: async () => reportProblems(await consumerProblems(isQuick)),
   },
   git: {
-    what: "the package holdfast, installed from git",
+    what: "the holdfast package installed from git",
     readsBuilds: true,
-    passes: async () => isFine(await gitInstallProblems(isQuick)),
+    passes: async () => reportProblems(await gitInstallProblems(isQuick)),
   },
   types: {
-    what: "the types of everything",
+    what: "type checking",
     readsBuilds: true,
     passes: () => taskPasses("typecheck"),
   },
   pkg: {
-    what: "what npm would be given",
+    what: "the packed tarballs",
     readsBuilds: true,
-    passes: async () => isFine(await packageProblems()),
+    passes: async () => reportProblems(await packageProblems()),
   },
   "sim-nodes": {
-    what: "one seed, one world on every Node",
+    what: "identical simulation traces on every Node version",
     readsBuilds: true,
-    passes: async () => isFine(await simulationProblems(isQuick)),
+    passes: async () => reportProblems(await simulationProblems(isQuick)),
   },
   lint: { what: "lint and format", passes: () => taskPasses("lint") },
   knip: { what: "unused files, exports and dependencies", passes: checkUnused },
   api: {
     what: "exports against api.md",
     readsBuilds: true,
-    passes: async () => isFine(await apiProblems(words.includes("--update"))),
+    passes: async () => reportProblems(await apiProblems(args.includes("--update"))),
   },
   sync: {
     what: "generated manifest fields and project references",
-    passes: async () => isFine(outdatedFiles().map(({ file }) => `${file}: run npm run sync`)),
+    passes: async () =>
+      reportProblems(outdatedFiles().map(({ file }) => `${file}: run npm run sync`)),
   },
   changesets: { what: "release notes", passes: () => releasePlan().then(() => true) },
 };
 
-const named = words.filter((word) => !word.startsWith("--"));
-const unknown = named.filter((word) => !(word in gates));
-if (words.includes("--help")) {
+const named = args.filter((arg) => !arg.startsWith("--"));
+const unknown = named.filter((arg) => !(arg in gates));
+if (args.includes("--help")) {
   const list = Object.entries(gates).map(([name, { what }]) => `  ${name.padEnd(11)} ${what}`);
   progress(`npm run check -- [gate…] [--quick]\n${list.join("\n")}`);
 } else if (unknown.length > 0) {
-  progress(`no gate named ${unknown.join(", ")}; there are ${Object.keys(gates).join(", ")}`);
+  progress(`unknown gate ${unknown.join(", ")}; expected ${Object.keys(gates).join(", ")}`);
   process.exitCode = USAGE_EXIT_CODE;
 } else {
   process.exitCode = await runGates(named.length > 0 ? named : Object.keys(gates));
@@ -79,33 +80,33 @@ if (words.includes("--help")) {
 
 /** @param {string[]} names */
 async function runGates(names) {
-  const isBuilt = names.every((name) => !gates[name]?.readsBuilds) || (await isFineToBuild());
-  const results = await mapAtOnce(names, (name) => runGate(name, isBuilt));
+  const isBuilt = names.every((name) => !gates[name]?.readsBuilds) || (await tryBuild());
+  const results = await mapConcurrently(names, (name) => runGate(name, isBuilt));
   const failed = names.filter((_, index) => !results[index]);
   if (failed.length === 0) return 0;
-  progress(`failed: ${failed.join(", ")}. One alone: npm run check -- ${failed[0]}`);
+  progress(`failed: ${failed.join(", ")}. To rerun one: npm run check -- ${failed[0]}`);
   return 1;
 }
 
 /**
  * @param {string} name
- * @param {boolean} isBuilt Else what reads the builds would speak of older ones.
+ * @param {boolean} isBuilt If false, checks that read the build output fail, because it is stale.
  */
 async function runGate(name, isBuilt) {
   const gate = gates[name];
   const startedMs = performance.now();
-  const passed = gate !== undefined && (isBuilt || !gate.readsBuilds) && (await isPassed(gate));
+  const passed = gate !== undefined && (isBuilt || !gate.readsBuilds) && (await tryGate(gate));
   const tookS = ((performance.now() - startedMs) / 1_000).toFixed(1);
   progress(`${passed ? "ok    " : "FAILED"} ${name}: ${gate?.what} (${tookS} s)`);
   return passed;
 }
 
 /**
- * One that breaks must not keep the others from speaking.
+ * Catches errors, so that a failing check does not stop the remaining checks.
  *
  * @param {Gate} gate
  */
-async function isPassed(gate) {
+async function tryGate(gate) {
   try {
     return await gate.passes();
   } catch (error) {
@@ -114,7 +115,7 @@ async function isPassed(gate) {
   }
 }
 
-async function isFineToBuild() {
+async function tryBuild() {
   try {
     await build();
     return true;
@@ -135,7 +136,7 @@ function checkUnused() {
 }
 
 /** @param {readonly string[]} problems */
-function isFine(problems) {
+function reportProblems(problems) {
   for (const problem of problems) progress(problem);
   return problems.length === 0;
 }

@@ -2,7 +2,7 @@ import path from "node:path";
 import { runProcess } from "../../scripts/run-process.mjs";
 import { rootFolder } from "../../scripts/workspace.mjs";
 
-/** The few tools that everybody uses are the root's; the others are this package's. */
+/** These tools are installed at the root, and all others in this package. */
 const ROOT_TOOLS = ["tsc", "vitest"];
 const checksFolder = path.join(rootFolder, "tools", "checks");
 
@@ -13,7 +13,7 @@ export function toolFile(name) {
 }
 
 /**
- * Runs a tool over the repository, and prints its words when it fails.
+ * Runs a tool over the repository, and prints its output if it fails.
  *
  * @param {string} name
  * @param {readonly string[]} toolArguments

@@ -47,15 +47,15 @@ export const others = createLocks({ provider: redis({ url: "redis://localhost" }
   "node16.json": tsconfig({ module: "node16" }),
   "bundler.json": tsconfig({ module: "esnext", moduleResolution: "bundler" }),
 };
-/** Compilers of others: the oldest, the last that knows the old resolution, and what most have. */
+/** TypeScript versions: the oldest supported, the last with `node10` resolution, and the most widely used. */
 const COMPILERS = ["5.4", "5.9", "6.0"];
 
 /**
- * Installs the last commit as people do who have only the address of this repository, and locks over Redis from
- * `import`, from the shell, and, unless it is to be quick, from Jest and through other people's compilers.
+ * Installs the last commit as a git dependency, and takes a Redis lock through `import` and the CLI. The full check
+ * also runs Jest and compiles with several TypeScript versions.
  *
  * @param {boolean} isQuick
- * @returns {Promise<string[]>} What does not work.
+ * @returns {Promise<string[]>} The problems found.
  */
 export async function gitInstallProblems(isQuick) {
   const env = await ensureServers();
@@ -93,7 +93,7 @@ export async function gitInstallProblems(isQuick) {
     for (const [what, args] of Object.entries(programs)) {
       const options = { cwd, env: { REDIS_URL: server.url }, quiet: true, timeoutMs: RUN_MS_MAX };
       const { code } = await runProcess(process.execPath, [...args], options);
-      if (code !== 0) problems.push(`installed from git, this fails: ${what}`);
+      if (code !== 0) problems.push(`${what} fails after an installation from git`);
     }
     return problems;
   } finally {

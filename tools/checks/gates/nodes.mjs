@@ -4,7 +4,7 @@ import { runProcess } from "../../../scripts/run-process.mjs";
 import { progress } from "../../../scripts/set-up.mjs";
 import { cacheFolder, readJson } from "../../../scripts/workspace.mjs";
 
-/** Every major version of Node that is supported. */
+/** The supported major versions of Node. */
 const NODE_MAJORS = [20, 22, 24];
 const INSTALL_MS_MAX = 240_000;
 
@@ -14,8 +14,8 @@ const INSTALL_MS_MAX = 240_000;
 const installed = new Map();
 
 /**
- * One Node of each major version that is supported. npm brings what is not running here, once: 100 MB
- * each that stay in the cache folder.
+ * Returns a Node binary for each supported major version. Versions other than the running one are installed from npm
+ * into the cache folder (100 MB each).
  *
  * @param {boolean} isQuick Only the oldest and the newest.
  * @returns {Promise<Node[]>}
@@ -45,7 +45,7 @@ async function installNode(major) {
   const folder = path.join(cacheFolder, `node-${major}`);
   const program = path.join(folder, "node_modules", "node", "bin", "node");
   if (!existsSync(program)) {
-    progress(`bringing Node ${major}`);
+    progress(`installing Node ${major}`);
     mkdirSync(folder, { recursive: true });
     writeFileSync(path.join(folder, "package.json"), '{ "private": true }');
     await npmInstall([`node@${major}`], folder);
@@ -55,14 +55,14 @@ async function installNode(major) {
 }
 
 /**
- * @param {string[]} what
+ * @param {string[]} args
  * @param {string} cwd
  */
-export async function npmInstall(what, cwd) {
+export async function npmInstall(args, cwd) {
   const { code } = await runProcess(
     "npm",
-    ["install", "--no-audit", "--no-fund", "--prefer-offline", ...what],
+    ["install", "--no-audit", "--no-fund", "--prefer-offline", ...args],
     { cwd, quiet: true, timeoutMs: INSTALL_MS_MAX },
   );
-  if (code !== 0) throw new Error(`npm install ${what.join(" ")} failed`);
+  if (code !== 0) throw new Error(`npm install ${args.join(" ")} failed`);
 }

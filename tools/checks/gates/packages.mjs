@@ -1,11 +1,11 @@
 import path from "node:path";
-import { mapAtOnce } from "../at-once.mjs";
+import { mapConcurrently } from "../map-concurrently.mjs";
 import { packedPackages } from "../release/publish.mjs";
 import { toolPasses } from "../tool.mjs";
 
-/** What publint and "Are the types wrong?" say of each package. */
+/** Runs publint and "Are the types wrong?" on each packed package. */
 export async function packageProblems() {
-  const results = await mapAtOnce(await packedPackages(), async ({ tarball }) => {
+  const results = await mapConcurrently(await packedPackages(), async ({ tarball }) => {
     const isPublishable = await toolPasses("publint", ["run", "--strict", tarball]);
     const hasTypes = await toolPasses("attw", [
       tarball,

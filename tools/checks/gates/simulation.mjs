@@ -8,7 +8,7 @@ const RUN_MS_MAX = 120_000;
 const main = path.join(rootFolder, "tools", "simulation", "dist", "main.js");
 
 /**
- * Runs the same seeds on every Node that is supported: their traces have to be the same.
+ * Checks that the same seeds produce identical traces on every supported Node version.
  *
  * @param {boolean} isQuick Only on the oldest Node and the newest.
  */
@@ -33,8 +33,8 @@ export async function simulationProblems(isQuick) {
  * @param {number} seed
  */
 async function traceHash(program, seed) {
-  const words = [main, "--seed", String(seed), "--trace"];
-  const { code, output } = await runProcess(program, words, {
+  const args = [main, "--seed", String(seed), "--trace"];
+  const { code, output } = await runProcess(program, args, {
     capture: true,
     timeoutMs: RUN_MS_MAX,
   });

@@ -4,11 +4,11 @@ import { rootFolder } from "../../../scripts/workspace.mjs";
 
 const sourceFolder = path.join(rootFolder, "packages", "core", "src");
 
-/** Types alone, of which nothing runs; and the two clocks, which stand still while mutants are tried. */
-const LEFT_OUT = ["built-in/quorum/round-context.ts", "time/clock.ts", "time/manual-clock.ts"];
+/** Excluded: a file that contains only types, and the two clocks, which mutation runs replace or never advance. */
+const EXCLUDED = ["built-in/quorum/round-context.ts", "time/clock.ts", "time/manual-clock.ts"];
 
 /**
- * What is mutated: the files of each part, from `packages/core/src`. A part is a folder.
+ * The files to mutate, grouped by folder ("part") and relative to `packages/core/src`.
  *
  * @type {ReadonlyMap<string, readonly string[]>}
  */
@@ -20,20 +20,20 @@ export const mutationParts = new Map(
 );
 
 /**
- * @param {readonly string[]} words Parts, or files without their ending; none means everything.
- * @returns {{ files: string[], unknown: string[] }} Files from the package, `src/built-in/quorum/ballot.ts`.
+ * @param {readonly string[]} names Part names, or file names without the extension. Empty selects all files.
+ * @returns {{ files: string[], unknown: string[] }} Relative to the package, such as `src/built-in/quorum/ballot.ts`.
  */
-export function filesToMutate(words) {
+export function filesToMutate(names) {
   const all = [...mutationParts.values()].flat();
   /** @type {string[]} */
   const unknown = [];
-  const chosen = words.flatMap((word) => {
+  const chosen = names.flatMap((name) => {
     const part =
-      mutationParts.get(word) ?? all.filter((file) => `/${file}`.endsWith(`/${word}.ts`));
-    if (part.length === 0) unknown.push(word);
+      mutationParts.get(name) ?? all.filter((file) => `/${file}`.endsWith(`/${name}.ts`));
+    if (part.length === 0) unknown.push(name);
     return part;
   });
-  const files = words.length === 0 ? all : [...new Set(chosen)];
+  const files = names.length === 0 ? all : [...new Set(chosen)];
   return { files: files.map((file) => `src/${file}`), unknown };
 }
 
@@ -42,6 +42,6 @@ function filesIn(folder) {
   return readdirSync(path.join(sourceFolder, folder))
     .filter((file) => file.endsWith(".ts") && !file.endsWith(".test.ts"))
     .map((file) => `${folder}/${file}`)
-    .filter((file) => !LEFT_OUT.includes(file))
+    .filter((file) => !EXCLUDED.includes(file))
     .sort();
 }

@@ -6,21 +6,21 @@ import { mutationParts } from "./mutation-parts.mjs";
 /**
  * @typedef {object} Mutant
  * @property {string} id
- * @property {string} file From `packages/core/src`.
+ * @property {string} file Relative to `packages/core/src`.
  * @property {number} line
- * @property {string} code The line it begins in.
- * @property {string} original What it replaces, on one line.
+ * @property {string} code The source line on which the mutant starts.
+ * @property {string} original The replaced code, on one line.
  * @property {string} replacement On one line.
  * @property {"Killed" | "Timeout" | "Survived" | "NoCoverage" | string} status
- * @property {boolean} isAlive No test noticed it.
- * @property {string | undefined} reason Why no test can, of those that live.
+ * @property {boolean} isAlive No test detected it.
+ * @property {string | undefined} reason Why the mutant is equivalent, from equivalents.json.
  */
 
 /**
- * @typedef {object} Explanation Of survivors that change nothing anybody could notice.
+ * @typedef {object} Explanation Describes surviving mutants that have no observable effect.
  * @property {string} file
- * @property {string} code The line they begin in.
- * @property {Record<string, string | string[]>} mutants What is replaced, and by what.
+ * @property {string} code The source line on which the mutants start.
+ * @property {Record<string, string | string[]>} mutants Maps the original code to its replacements.
  * @property {string} reason
  */
 
@@ -35,8 +35,8 @@ function explanations() {
 }
 
 /**
- * @param {string} file What Stryker wrote.
- * @returns {Mutant[]} In the order of the parts and of the code.
+ * @param {string} file Stryker's JSON report.
+ * @returns {Mutant[]} Ordered by part and file.
  */
 export function readMutants(file) {
   const report = JSON.parse(readFileSync(file, "utf8"));
@@ -64,7 +64,7 @@ export function readMutants(file) {
 
 /**
  * @param {readonly Mutant[]} mutants
- * @returns {string} A table of Markdown: a row a part in bold, and below it one a file.
+ * @returns {string} A Markdown table with a bold row for each part, followed by a row for each file.
  */
 export function scoreTable(mutants) {
   const rows = [["", "mutants", "killed", "survived", "explained", "score"]];
@@ -95,7 +95,7 @@ function scoreRow(name, mutants) {
 }
 
 /**
- * What an explanation says has to be there, and alive: an explanation that is out of date would hide a test that is missing.
+ * Reports explanations that match no surviving mutant. An outdated explanation could hide a missing test.
  *
  * @param {readonly Mutant[]} mutants
  * @returns {string[]}
@@ -114,7 +114,7 @@ export function explanationProblems(mutants) {
       })
       .map(({ original, replacement }) => {
         const { file, code } = explanation;
-        return `${file}: ${original} -> ${replacement} in \`${code}\` is explained, but not alive`;
+        return `${file}: ${original} -> ${replacement} in \`${code}\` has an explanation but did not survive`;
       }),
   );
 }
@@ -131,7 +131,7 @@ function explains(explanation, { file, code, original, replacement }) {
   );
 }
 
-/** @param {readonly (readonly string[])[]} rows The first is the head. */
+/** @param {readonly (readonly string[])[]} rows The first row is the header. */
 function table([head = [], ...rows]) {
   const lines = [head, head.map(() => "---"), ...rows];
   return lines

@@ -1,14 +1,14 @@
 import { strykerPlugins as vitestPlugins } from "@stryker-mutator/vitest-runner";
 import { isSampled } from "./sample.mjs";
 
-/** How often a run that lost its tests is made again. */
+/** The maximum number of attempts when vitest exits before running all tests. */
 const RUNS_MAX = 5;
 
 const [vitest] = vitestPlugins;
 
 /**
- * Stryker's runner for vitest, but a mutant survives only a run in which every test that reaches it ran to its end. The
- * runner itself counts a run that vitest gave up before its tests as survived
+ * Wraps Stryker's vitest runner so that a mutant survives only if every covering test ran. The original runner reports
+ * a mutant as survived when vitest exits before running the tests
  * (https://github.com/stryker-mutator/stryker-js/issues/6073).
  *
  * @param {any} injector
@@ -28,19 +28,22 @@ function wholeRuns(injector) {
       const result = await runOnce(options).catch(brokenRun);
       if (result.status !== "survived" || result.nrOfTests >= testCount) return result;
     }
-    return { status: "error", errorMessage: `lost its tests ${RUNS_MAX} times` };
+    return { status: "error", errorMessage: `tests were incomplete in ${RUNS_MAX} attempts` };
   };
   return runner;
 }
 wholeRuns.inject = ["$injector"];
 
 /**
- * An error that came out of no test and that cannot even be printed.
+ * Handles an error thrown outside any test. The value may not be convertible to a string.
  *
  * @param {unknown} error
  */
 function brokenRun(error) {
-  return { status: "error", errorMessage: error instanceof Error ? error.message : "no Error" };
+  return {
+    status: "error",
+    errorMessage: error instanceof Error ? error.message : "unknown error",
+  };
 }
 
 export const strykerPlugins = [{ kind: "TestRunner", name: "whole-vitest", factory: wholeRuns }];

@@ -11,15 +11,15 @@ import { toolFile } from "../tool.mjs";
  * @typedef {import("./red-patch.mjs").RedPatch} RedPatch
  * @typedef {{ file: string, fullName: string, status: string }} TestResult
  * @typedef {object} TestRun
- * @property {TestResult[]} tests Those that ran.
- * @property {string | undefined} problem Why the run itself says nothing.
+ * @property {TestResult[]} tests The tests that ran.
+ * @property {string | undefined} problem Why the run has no usable result.
  */
 
 const config = path.join(rootFolder, "tools", "checks", "red", "vitest.config.ts");
 const CHANGED_FILE = /^\+\+\+ b\/(?<file>.+)$/gm;
-const BROKEN_RUN_MS_MAX = 90_000;
-const WHOLE_RUN_MS_MAX = 300_000;
-const WHOLE_TEST_MS_MAX = 60_000;
+const PATCHED_RUN_MS_MAX = 90_000;
+const BASELINE_RUN_MS_MAX = 300_000;
+const BASELINE_TEST_MS_MAX = 60_000;
 
 /** @param {RedPatch} patch */
 export async function applies({ file }) {
@@ -27,23 +27,25 @@ export async function applies({ file }) {
 }
 
 /**
- * With nothing broken the tests that notice the patches must pass; else a failure shows nothing.
+ * Checks that the tests pass without the patches. Otherwise their failure would prove nothing.
  *
- * @param {readonly RedPatch[]} patches All that one test file notices.
- * @returns {Promise<string[]>} What is wrong.
+ * @param {readonly RedPatch[]} patches Patches that name the same test file.
+ * @returns {Promise<string[]>} The problems found.
  */
-export async function wholeProblems(patches) {
+export async function baselineProblems(patches) {
   const { tests, problem } = await runTests(patches, {
-    flags: [`--testTimeout=${WHOLE_TEST_MS_MAX}`],
-    timeoutMs: WHOLE_RUN_MS_MAX,
+    flags: [`--testTimeout=${BASELINE_TEST_MS_MAX}`],
+    timeoutMs: BASELINE_RUN_MS_MAX,
   });
-  if (problem !== undefined) return [`nothing broken: ${problem}`];
+  if (problem !== undefined) return [`without a patch: ${problem}`];
   const failed = tests
     .filter(({ status }) => status === "failed")
-    .map(({ file, fullName }) => `fails with nothing broken: ${file} ${fullName}`);
+    .map(({ file, fullName }) => `fails without a patch: ${file} ${fullName}`);
   const unnamed = patches
     .filter((patch) => !tests.some((test) => notices(test, patch)))
-    .map(({ file, noticedBy }) => `${file}: no test of ${noticedBy} has its invariant and title`);
+    .map(
+      ({ file, noticedBy }) => `${file}: no test of ${noticedBy} matches its invariant and title`,
+    );
   return [...failed, ...unnamed];
 }
 
@@ -56,24 +58,24 @@ function notices({ file, fullName }, { noticedBy, invariant, title }) {
 }
 
 /**
- * Breaks the sources in the eyes of one test file; the files of the repository stay as they are.
+ * Runs the patch's test file against patched copies of the sources. The working tree is not changed.
  *
  * @param {RedPatch} patch
  * @returns {Promise<{ first?: string | undefined, problem?: string | undefined }>} The first test that
- *   noticed, or why this shows nothing.
+ *   failed, or why the patch was not detected.
  */
 export async function tryPatch(patch) {
   const folder = mkdtempSync(path.join(tmpdir(), "holdfast-red-"));
   try {
-    if (!(await applyIn(folder, patch))) return { problem: "does not apply any more" };
+    if (!(await applyIn(folder, patch))) return { problem: "no longer applies" };
     const { tests, problem } = await runTests([patch], {
       flags: ["--bail=1"],
-      timeoutMs: BROKEN_RUN_MS_MAX,
+      timeoutMs: PATCHED_RUN_MS_MAX,
       env: { HOLDFAST_RED_FOLDER: folder },
     });
     const failed = tests.filter(({ status }) => status === "failed");
     const first = failed.find((test) => notices(test, patch))?.fullName;
-    const unnoticed = `no test of ${patch.noticedBy} notices it`;
+    const unnoticed = `no test of ${patch.noticedBy} detects it`;
     return { first, problem: problem ?? (first === undefined ? unnoticed : undefined) };
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -81,7 +83,7 @@ export async function tryPatch(patch) {
 }
 
 /**
- * @param {string} folder Gets the files that the patch changes, changed.
+ * @param {string} folder Receives patched copies of the affected files.
  * @param {RedPatch} patch
  */
 async function applyIn(folder, { file }) {
@@ -91,18 +93,18 @@ async function applyIn(folder, { file }) {
     mkdirSync(path.dirname(path.join(folder, changed)), { recursive: true });
     cpSync(path.join(rootFolder, changed), path.join(folder, changed));
   }
-  // The folder must not be taken for a part of somebody's working tree around it.
+  // Prevents git from treating the folder as part of an enclosing repository.
   const env = { GIT_CEILING_DIRECTORIES: path.dirname(folder) };
   const options = { cwd: folder, env, capture: true };
   return (await runProcess("git", ["apply", "--whitespace=nowarn", file], options)).code === 0;
 }
 
 /**
- * @param {readonly RedPatch[]} patches Of one test file: its tests that notice them run.
- * @param {object} how
- * @param {readonly string[]} how.flags
- * @param {number} how.timeoutMs
- * @param {Record<string, string>} [how.env]
+ * @param {readonly RedPatch[]} patches Patches that name the same test file. Only the tests they name are run.
+ * @param {object} options
+ * @param {readonly string[]} options.flags
+ * @param {number} options.timeoutMs
+ * @param {Record<string, string>} [options.env]
  * @returns {Promise<TestRun>}
  */
 async function runTests(patches, { flags, timeoutMs, env }) {
@@ -126,9 +128,9 @@ async function runTests(patches, { flags, timeoutMs, env }) {
       ],
       { env: { ...env, HOLDFAST_RUN_ID: runId }, capture: true, timeoutMs },
     );
-    // A patch may make a test spin for ever: its process outlives the runner that was ended.
+    // A patch can cause an infinite loop, whose worker process outlives the killed runner.
     await leftoverProcesses(runId);
-    if (!existsSync(resultFile)) return { tests: [], problem: "the tests did not end" };
+    if (!existsSync(resultFile)) return { tests: [], problem: "the tests did not finish" };
     return readResult(resultFile);
   } finally {
     rmSync(resultFile, { force: true });

@@ -1,30 +1,31 @@
 /**
- * The patches that the words of a command line choose: all without words, otherwise those whose name, such
- * as `G-03-renewal-error-is-a-loss`, holds one of them.
+ * Selects the patches whose file name contains one of the selectors, or all patches if there are no selectors.
  *
  * @template {{ invariant: string, slug: string }} Patch
  * @param {readonly Patch[]} patches
- * @param {readonly string[]} words
- * @returns {{ chosen: Patch[], unknown: string[] }} `unknown` are the words that no patch's name holds.
+ * @param {readonly string[]} selectors
+ * @returns {{ chosen: Patch[], unknown: string[] }} `unknown` lists the selectors that match no patch.
  */
-export function selectPatches(patches, words) {
-  const unknown = words.filter((word) => !patches.some((patch) => holds(patch, word)));
+export function selectPatches(patches, selectors) {
+  const unknown = selectors.filter(
+    (selector) => !patches.some((patch) => matches(patch, selector)),
+  );
   const chosen = patches.filter(
-    (patch) => words.length === 0 || words.some((word) => holds(patch, word)),
+    (patch) => selectors.length === 0 || selectors.some((selector) => matches(patch, selector)),
   );
   return { chosen, unknown };
 }
 
 /**
  * @param {{ invariant: string, slug: string }} patch
- * @param {string} word
+ * @param {string} selector
  */
-function holds({ invariant, slug }, word) {
-  return word !== "" && `${invariant}-${slug}.patch`.includes(word);
+function matches({ invariant, slug }, selector) {
+  return selector !== "" && `${invariant}-${slug}.patch`.includes(selector);
 }
 
 /**
- * One for each invariant, always the same: the first that needs no server.
+ * Returns the first patch of each invariant that needs no server.
  *
  * @template {{ invariant: string, needsServer: boolean }} Patch
  * @param {readonly Patch[]} patches

@@ -3,16 +3,16 @@ import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { rootFolder, workspacePackages } from "../../../scripts/workspace.mjs";
 
-/** Where the sources that a patch changed are, each at its path from the root. None: nothing is broken. */
+/** Contains the patched sources, at their repository paths. Empty for the baseline run. */
 const patchedFolder = process.env["HOLDFAST_RED_FOLDER"] ?? "";
 
-/** A broken wake-up shows as a test that waits: it should not wait long. */
+/** Short, because a patch that breaks wake-ups is detected by a timeout. */
 const TEST_MS_MAX = 6_000;
 
 /**
- * The changed text of a source, in the place of what is there.
+ * Returns the patched source of a module, or undefined if the patch does not change it.
  *
- * @param id The path of a module, with a query sometimes.
+ * @param id The module's path, possibly with a query string.
  */
 function patchedText(id: string): string | undefined {
   const file = path.relative(rootFolder, id.split("?", 1)[0] ?? "");
@@ -21,15 +21,15 @@ function patchedText(id: string): string | undefined {
   return readFileSync(patched, "utf8");
 }
 
-/** Packages are found as sources, so that a changed line is seen without a build. */
+/** Resolves packages to their sources, so that a patch takes effect without a build. */
 const alias = workspacePackages()
   .filter(({ published }) => published)
   .flatMap(({ folder, manifest }) =>
     Object.entries((manifest.exports ?? {}) as Record<string, { default?: string }>).flatMap(
-      ([door, { default: built }]) => {
+      ([subpath, { default: built }]) => {
         if (built === undefined) return [];
         const source = built.replace("./dist/", "./src/").replace(/\.js$/, ".ts");
-        const name = path.posix.join(manifest.name, door);
+        const name = path.posix.join(manifest.name, subpath);
         return [{ find: new RegExp(`^${name}$`), replacement: path.join(folder, source) }];
       },
     ),

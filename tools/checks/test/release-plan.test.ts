@@ -18,13 +18,16 @@ function planFor(bump: string, summary = "A change.") {
   return releasePlan(folder);
 }
 
-test.each(["patch", "minor"])("a %s change bumps only published packages, alike", async (type) => {
-  const { releases } = await planFor(`"@holdfast/core": ${type}`);
-  expect(releases.map((release) => `${release.name} ${release.type}`).sort()).toEqual(
-    publishedPackages().map(({ manifest }) => `${manifest.name} ${type}`),
-  );
-  expect(new Set(releases.map(({ newVersion }) => newVersion)).size).toBe(1);
-});
+test.each(["patch", "minor"])(
+  "a %s change bumps all published packages to one version, and no others",
+  async (type) => {
+    const { releases } = await planFor(`"@holdfast/core": ${type}`);
+    expect(releases.map((release) => `${release.name} ${release.type}`).sort()).toEqual(
+      publishedPackages().map(({ manifest }) => `${manifest.name} ${type}`),
+    );
+    expect(new Set(releases.map(({ newVersion }) => newVersion)).size).toBe(1);
+  },
+);
 
 test("a changeset needs an existing package and a summary", async () => {
   await expect(planFor('"@holdfast/absent": patch')).rejects.toThrow("@holdfast/absent");

@@ -1,6 +1,6 @@
-const WHOLE = new Intl.NumberFormat("en");
+const NUMBER_FORMAT = new Intl.NumberFormat("en");
 
-/** How many there are, in words: 1 fault, 2 faults. `many` is for words that take more than an s. */
+/** Formats a count with its noun: "1 fault", "2 faults". Pass `many` for an irregular plural. */
 export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${WHOLE.format(count)} ${count === 1 ? one : many}`;
+  return `${NUMBER_FORMAT.format(count)} ${count === 1 ? one : many}`;
 }

@@ -1,7 +1,7 @@
 import Table from "cli-table3";
 import colors from "picocolors";
 
-/** A table for a terminal: the first column to the left, the others to the right unless said. */
+/** Formats a table for the terminal. Columns are right-aligned, except those in `leftColumns`. */
 export function drawnTable(
   head: readonly string[],
   rows: readonly (readonly string[])[],

@@ -1,14 +1,14 @@
-/** Exit code by signal, as shells have it: 128 plus the signal's number. */
+/** The shell convention: 128 plus the signal number. */
 const EXIT_CODES = { SIGINT: 130, SIGTERM: 143 } as const;
 
-/** A terminal signals the whole group and a parent may pass its own on: within this it is one Ctrl-C. */
-const SAME_MS_MAX = 500;
+/** Signals within this interval count as one, because both the terminal and a parent process may deliver a Ctrl-C. */
+const DEBOUNCE_MS = 500;
 
 type Signal = keyof typeof EXIT_CODES;
 
 /**
- * Turns Ctrl-C into an abort, so that the run can stop, print what it has and leave nothing behind.
- * A second one ends the program at once, for a user who will not wait.
+ * Turns Ctrl-C into an abort signal, so that the program can print partial results and clean up. A second Ctrl-C exits
+ * immediately.
  */
 export class Interruption implements Disposable {
   readonly #controller = new AbortController();
@@ -39,7 +39,7 @@ export class Interruption implements Disposable {
 
   #interrupt(exitCode: number): void {
     if (this.#exitCode !== undefined) {
-      if (performance.now() - this.#interruptedAtMs > SAME_MS_MAX) process.exit(exitCode);
+      if (performance.now() - this.#interruptedAtMs > DEBOUNCE_MS) process.exit(exitCode);
       return;
     }
     this.#interruptedAtMs = performance.now();

@@ -1,4 +1,4 @@
-/** A table of a page, its columns aligned for who reads the source. */
+/** Formats a Markdown table with aligned columns. */
 export function markdownTable(
   head: readonly string[],
   rows: readonly (readonly string[])[],

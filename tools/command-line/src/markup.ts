@@ -1,4 +1,4 @@
-/** Text that may stand in a page as it is. Everything else is escaped where it is put in. */
+/** Trusted HTML, which `html` inserts without escaping. */
 export class Markup {
   readonly #text: string;
 
@@ -11,7 +11,7 @@ export class Markup {
   }
 }
 
-/** What may stand between the tags: nothing is written for what is undefined. */
+/** A value that can be interpolated into `html`. Undefined produces no output. */
 export type Content = Markup | string | number | undefined | readonly Content[];
 
 const ENTITIES: Readonly<Record<string, string>> = {
@@ -22,15 +22,15 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": "&#39;",
 };
 
-/** HTML or SVG with values put in, each escaped unless it is markup already. Attributes need quotes. */
+/** A template tag for HTML and SVG that escapes all values except `Markup`. Attribute values must be quoted. */
 export function html(strings: TemplateStringsArray, ...values: readonly Content[]): Markup {
-  const text = strings.reduce((out, part, index) => `${out}${written(values[index - 1])}${part}`);
+  const text = strings.reduce((out, part, index) => `${out}${render(values[index - 1])}${part}`);
   return new Markup(text);
 }
 
-function written(content: Content): string {
+function render(content: Content): string {
   if (content === undefined) return "";
   if (content instanceof Markup) return content.toString();
-  if (typeof content === "object") return content.map(written).join("");
+  if (typeof content === "object") return content.map(render).join("");
   return String(content).replaceAll(/[&<>"']/g, (sign) => ENTITIES[sign] ?? sign);
 }

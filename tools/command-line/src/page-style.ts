@@ -1,4 +1,4 @@
-/** How a report looks, light and dark, from 390 pixels on. */
+/** The stylesheet for reports. It has light and dark themes and supports widths from 390 pixels. */
 export const pageStyle = `
 :root {
   color-scheme: light dark;

@@ -1,15 +1,14 @@
 import type { SingleBar } from "cli-progress";
 
-/** Tells on stderr how far the run is: a bar on a terminal, otherwise a line now and then. */
+/** Reports progress as a bar on a terminal, and as periodic lines otherwise. */
 export interface Progress {
-  /** `done` of `total`, in the unit of the run. */
+  /** `done` is in the same unit as `total`. */
   update(done: number, note: string): void;
-  /** A line that stays. */
+  /** Prints a line that the bar does not overwrite. */
   say(text: string): void;
   stop(): void;
 }
 
-/** A log does not want a line a second. */
 const LINE_EVERY_MS = 10_000;
 
 export async function createProgress(
@@ -22,20 +21,20 @@ export async function createProgress(
   return new BarProgress(stream, bar);
 }
 
-/** A bar in one line of a terminal, with `words` behind it. */
-export async function openBar(stream: NodeJS.WritableStream, words: string): Promise<SingleBar> {
+/** Creates a one-line progress bar, followed by the `label` template. */
+export async function openBar(stream: NodeJS.WritableStream, label: string): Promise<SingleBar> {
   const { SingleBar } = await import("cli-progress");
   return new SingleBar({
     stream,
-    format: `{bar} ${words}`,
+    format: `{bar} ${label}`,
     barCompleteChar: "█",
     barIncompleteChar: "░",
     barsize: 24,
     hideCursor: true,
     clearOnComplete: true,
-    // What is longer than the line is cut off rather than left behind on the next.
+    // Truncates long lines, because a wrapped line would not be cleared.
     linewrap: false,
-    // Ctrl-C is the program's own to handle: it has results to print.
+    // The program handles Ctrl-C itself, to print its results.
     gracefulExit: false,
   });
 }
@@ -43,7 +42,7 @@ export async function openBar(stream: NodeJS.WritableStream, words: string): Pro
 class LineProgress implements Progress {
   readonly #stream: NodeJS.WriteStream;
   readonly #total: string;
-  #saidAtMs = performance.now();
+  #printedAtMs = performance.now();
 
   constructor(stream: NodeJS.WriteStream, total: string) {
     this.#stream = stream;
@@ -52,8 +51,8 @@ class LineProgress implements Progress {
 
   update(done: number, note: string): void {
     const nowMs = performance.now();
-    if (nowMs - this.#saidAtMs < LINE_EVERY_MS) return;
-    this.#saidAtMs = nowMs;
+    if (nowMs - this.#printedAtMs < LINE_EVERY_MS) return;
+    this.#printedAtMs = nowMs;
     this.say(`${done.toLocaleString("en")} of ${this.#total} · ${note}`);
   }
 
@@ -77,7 +76,7 @@ class BarProgress implements Progress {
     this.#bar.update(Math.floor(done), { note });
   }
 
-  /** Over the bar, which draws itself anew below. */
+  /** Overwrites the bar, which is then redrawn on the next line. */
   say(text: string): void {
     this.#stream.write(`\r\u001b[2K${text}\n`);
   }

@@ -48,7 +48,7 @@ export class RandomStream {
   }
 
   pick<Item>(items: readonly Item[]): Item {
-    if (items.length === 0) throw new RangeError("there is nothing to pick from");
+    if (items.length === 0) throw new RangeError("cannot pick from an empty list");
     return items[this.integer(0, items.length - 1)] as Item;
   }
 

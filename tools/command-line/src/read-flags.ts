@@ -2,19 +2,19 @@ import { parseArgs } from "node:util";
 import { nearestWord } from "@holdfast/config";
 import { UsageError } from "./usage-error.ts";
 
-/** What follows each flag, as `<n>`; undefined for one that stands alone. */
+/** The placeholder for each flag's value, such as `<n>`. Undefined for a boolean flag. */
 type FlagTable<Flag extends string> = Readonly<Record<Flag, string | undefined>>;
 
-/** What stood behind each flag: true where nothing did, an array where it was there several times. */
+/** The value of each flag: true if it had no value, or an array if it was repeated. */
 export type FlagValues<Flag extends string> = Readonly<Partial<Record<Flag, unknown>>>;
 
-/** Reads the flags of a program. Throws a {@link UsageError} for anything else. `-h` is `--help`. */
+/** Parses flags, and throws a {@link UsageError} for any other argument. `-h` is an alias of `--help`. */
 export function readFlags<Flag extends string>(
   args: readonly string[],
   flags: FlagTable<Flag>,
 ): FlagValues<Flag> {
   const table: FlagTable<string> = flags;
-  // npm and pnpm each take or leave the "--" in front of a script's own flags.
+  // Some package managers forward the "--" that precedes a script's arguments.
   const typed = args[0] === "--" ? args.slice(1) : args;
   const { tokens } = parseArgs({
     args: joined(typed, table),
@@ -38,13 +38,13 @@ export function readFlags<Flag extends string>(
   return values as FlagValues<Flag>;
 }
 
-/** `--flag value` as `--flag=value`, for what a flag takes may begin with a dash: "-" or a negative number. */
+/** Rewrites `--flag value` as `--flag=value`, so that the value can be "-" or a negative number. */
 function joined(args: readonly string[], table: FlagTable<string>): string[] {
   const out: string[] = [];
   for (const arg of args) {
     const flag = out.at(-1) ?? "";
-    const isTaken = flag.startsWith("--") && typeof table[flag.slice(2)] === "string";
-    if (isTaken && !/^--|^-[a-z]/i.test(arg)) out.push(`${out.pop()}=${arg}`);
+    const takesValue = flag.startsWith("--") && typeof table[flag.slice(2)] === "string";
+    if (takesValue && !/^--|^-[a-z]/i.test(arg)) out.push(`${out.pop()}=${arg}`);
     else out.push(arg);
   }
   return out;

@@ -17,8 +17,8 @@ test.each([
   ["many", '--seeds takes a whole number from 1 to 3, not "many"'],
   [[2, 3], '--seeds takes a whole number from 1 to 3, not "2,3"'],
   [true, "--seeds takes a whole number from 1 to 3"],
-])("%j is refused with the range", (wish, message) => {
-  const read = () => readNumber("seeds", wish, { min: 1, max: 3, isWhole: true });
+])("%j is refused with the range", (input, message) => {
+  const read = () => readNumber("seeds", input, { min: 1, max: 3, isWhole: true });
   expect(read).toThrow(new UsageError(message));
 });
 

@@ -1,6 +1,6 @@
 import { UsageError } from "./usage-error.ts";
 
-/** What a number may be, both ends included. */
+/** An inclusive range. */
 interface Range {
   readonly min: number;
   readonly max: number;
@@ -8,13 +8,15 @@ interface Range {
   readonly isWhole?: boolean;
 }
 
-/** The number behind a flag; undefined without a wish. Throws a {@link UsageError} outside its range. */
-export function readNumber(flag: string, wish: unknown, range: Range): number | undefined {
-  if (wish === undefined) return undefined;
-  const value = typeof wish === "number" ? wish : Number.NaN;
+/**
+ * Validates a numeric flag. Returns undefined if it is absent, and throws a {@link UsageError} if it is out of range.
+ */
+export function readNumber(flag: string, input: unknown, range: Range): number | undefined {
+  if (input === undefined) return undefined;
+  const value = typeof input === "number" ? input : Number.NaN;
   const fits = value >= range.min && value <= range.max;
   if (fits && (range.isWhole !== true || Number.isInteger(value))) return value;
   const kind = range.isWhole === true ? "a whole number" : "a number";
   const wanted = `--${flag} takes ${kind} from ${range.min} to ${range.max}`;
-  throw new UsageError(wish === true ? wanted : `${wanted}, not "${String(wish)}"`);
+  throw new UsageError(input === true ? wanted : `${wanted}, not "${String(input)}"`);
 }

@@ -19,6 +19,6 @@ test.each([
     `--json cannot write ${path.join(tmpdir(), "no", "such", "a.json")}: its folder does not exist`,
   ],
   [tmpdir(), `--json takes a file, and ${tmpdir()} is a folder`],
-])("%j is refused", (wish, message) => {
-  expect(() => readOutputFile("json", wish)).toThrow(new UsageError(message));
+])("%j is refused", (input, message) => {
+  expect(() => readOutputFile("json", input)).toThrow(new UsageError(message));
 });

@@ -3,16 +3,15 @@ import path from "node:path";
 import { UsageError } from "./usage-error.ts";
 
 /**
- * The absolute path of a file to write; undefined without a wish. Checked before the run, so that
- * minutes of work do not end in a path that does not exist. Throws a {@link UsageError} for one that
- * cannot be written.
+ * Returns the absolute path of an output file, or undefined if the flag is absent. Throws a {@link UsageError} for an
+ * invalid path, so that the error is reported before a long run instead of after it.
  */
-export function readOutputFile(flag: string, wish: unknown): string | undefined {
-  if (wish === undefined) return undefined;
-  if ((typeof wish !== "string" && typeof wish !== "number") || wish === "-") {
+export function readOutputFile(flag: string, input: unknown): string | undefined {
+  if (input === undefined) return undefined;
+  if ((typeof input !== "string" && typeof input !== "number") || input === "-") {
     throw new UsageError(`--${flag} takes the path of one file to write`);
   }
-  const file = path.resolve(String(wish));
+  const file = path.resolve(String(input));
   if (!existsSync(path.dirname(file))) {
     throw new UsageError(`--${flag} cannot write ${file}: its folder does not exist`);
   }

@@ -1,11 +1,11 @@
 import { USAGE_EXIT_CODE, UsageError } from "./usage-error.ts";
 
-/** Runs `main` with the arguments of the process, and exits with its code. Arguments that make no sense get a line. */
+/** Runs `main` with the process's arguments and sets the exit code. A `UsageError` is printed as one line. */
 export async function runProgram(
   name: string,
   main: (args: readonly string[]) => Promise<number>,
 ): Promise<void> {
-  // Whoever reads has seen enough, as `| head` has: no fault.
+  // EPIPE is not a failure: the reader, such as `head`, has closed the pipe.
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code !== "EPIPE") throw error;
     process.exit();

@@ -1,7 +1,7 @@
-/** Exit code of a command line that makes no sense: EX_USAGE of sysexits.h. */
+/** The exit code for an invalid command line: EX_USAGE in sysexits.h. */
 export const USAGE_EXIT_CODE = 64;
 
-/** The command line cannot be obeyed. The message is one line and says what would be accepted. */
+/** An invalid command line. The message is one line and states what is accepted. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }

@@ -1,18 +1,17 @@
 import { html, Markup } from "./markup.ts";
 import { pageStyle } from "./page-style.ts";
 
-/** What a page has beside what all of them have. */
 export interface PageParts {
   readonly title: string;
-  /** Below the title. */
+  /** Shown below the title. */
   readonly head: Markup;
   readonly main: Markup;
   readonly foot: string;
-  /** More rules for its looks. */
+  /** Additional CSS. */
   readonly style?: string;
 }
 
-/** A page that needs nothing else: no script, no font, no picture from elsewhere. */
+/** Renders a self-contained HTML page, without scripts or external resources. */
 export function wholePage({ title, head, main, foot, style = "" }: PageParts): string {
   const page = html`<!doctype html>
 <html lang="en">

@@ -3,11 +3,11 @@ import { once } from "node:events";
 import { expect, onTestFinished, test } from "vitest";
 
 const MODULE = new URL("../dist/index.js", import.meta.url).href;
-/** Two signals within this are one Ctrl-C. */
-const SAME_MS = 500;
-const AGAIN_MS = 50;
+/** Signals within this interval count as one Ctrl-C. */
+const DEBOUNCE_MS = 500;
+const REPEAT_MS = 50;
 
-/** A program that runs until it is ended, after it did what `onAbort` says. */
+/** Starts a program that runs until it is stopped. `onAbort` is the source of its abort handler. */
 async function start({ before = "", onAbort = "" }): Promise<ChildProcess> {
   const source = `
     import { Interruption } from ${JSON.stringify(MODULE)};
@@ -24,11 +24,11 @@ async function start({ before = "", onAbort = "" }): Promise<ChildProcess> {
     stdio: ["ignore", "pipe", "inherit"],
   });
   onTestFinished(() => void child.kill("SIGKILL"));
-  await told(child, "ready");
+  await expectOutput(child, "ready");
   return child;
 }
 
-async function told(child: ChildProcess, word: string): Promise<void> {
+async function expectOutput(child: ChildProcess, word: string): Promise<void> {
   const [text] = await once(child.stdout ?? child, "data");
   expect(String(text)).toBe(word);
 }
@@ -43,26 +43,26 @@ onPosix.each([
   const onAbort = "clearInterval(work); process.exitCode = interruption.exitCode;";
   const child = await start({ onAbort });
   child.kill(signal);
-  await told(child, "aborted");
+  await expectOutput(child, "aborted");
   expect(await once(child, "exit")).toEqual([code, null]);
 });
 
 onPosix(
-  "a second Ctrl-C ends a program that does not stop, an echo of the first does not",
+  "a second Ctrl-C exits immediately, unless it arrives within 500 ms of the first",
   async () => {
     const child = await start({});
     child.kill("SIGINT");
-    await told(child, "aborted");
+    await expectOutput(child, "aborted");
     const abortedAtMs = performance.now();
-    const again = setInterval(() => child.kill("SIGINT"), AGAIN_MS);
+    const again = setInterval(() => child.kill("SIGINT"), REPEAT_MS);
     const exit = await once(child, "exit").finally(() => clearInterval(again));
     expect(exit).toEqual([130, null]);
-    // The child's clock began a little earlier, when it was told.
-    expect(performance.now() - abortedAtMs).toBeGreaterThan(SAME_MS - 2 * AGAIN_MS);
+    // The child's interval started slightly earlier, when it received the signal.
+    expect(performance.now() - abortedAtMs).toBeGreaterThan(DEBOUNCE_MS - 2 * REPEAT_MS);
   },
 );
 
-onPosix("a signal has its own effect again once nobody listens for it", async () => {
+onPosix("disposal restores the default signal behavior", async () => {
   const child = await start({ before: "interruption[Symbol.dispose]();" });
   child.kill("SIGINT");
   expect(await once(child, "exit")).toEqual([null, "SIGINT"]);

@@ -44,7 +44,7 @@ function testSchema({ subject, connect }: Context): void {
     expect(await connect().tryAcquire("first")).toBeDefined();
   });
 
-  test("names are compared by bytes, and user text stays text", async () => {
+  test("names are compared by bytes, and special characters are stored unchanged", async () => {
     const names = [
       "a",
       "A",
@@ -177,7 +177,7 @@ function testLifetime({ subject, connect }: Context): void {
     expect((await second.inspect("weekly")).remainingMs).toBeGreaterThan(WEEK_MS * 0.8);
   });
 
-  test("a distant holder renews while near clients keep writing its row", async () => {
+  test("a high-latency holder can renew while low-latency clients keep writing its row", async () => {
     const proxy = await startFaultProxy({ target: subject.address });
     onTestFinished(() => proxy.close());
     const lease = await locksOn(subject.open(subject.urlOf(proxy))).acquire("hot", { atMost: 8 });

@@ -100,7 +100,7 @@ export function testClockStep(subject: TableSubject): void {
     return lease.fencingToken;
   }
 
-  test.each(["acquire", "tryAcquire"] as const)("%s passes dead waiters", async (method) => {
+  test.each(["acquire", "tryAcquire"] as const)("%s skips dead waiters", async (method) => {
     const lastToken = await leaveDeadWaiters(method);
     const lease = await locksOn(open())[method](
       method,

@@ -1,14 +1,14 @@
 /*
- * Moves the wall clock that one process sees, while it runs. Loaded with LD_PRELOAD.
+ * Adjusts the wall clock of a running process. Loaded with LD_PRELOAD.
  *
  * HOLDFAST_CLOCK_FILE names a file of four 64-bit numbers, which src/server-clock.ts writes: a
- * version that is odd while the others change, and
+ * version that is odd during a write, and the three parameters of
  *
  *   wall = true + offset_ns + (true - since_ns) * rate_ppm / 1,000,000
  *
- * Monotonic clocks are left alone. Until the file is mapped, and without one, time is the true one:
- * allocators ask for the time before any constructor runs, and looking up the C library's function
- * allocates, so the first questions go to the kernel.
+ * Monotonic clocks are unaffected. Until the file is mapped, or if none is set, the real time is used:
+ * allocators read the time before any constructor runs, and looking up the C library's function
+ * allocates, so early calls use the system call directly.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -53,7 +53,7 @@ static int true_clock_gettime(clockid_t clock, struct timespec *time) {
   return (int)syscall(SYS_clock_gettime, clock, time);
 }
 
-/* Reads until no write came in between; a writer takes microseconds. */
+/* Retries if a write overlapped the read. A write takes microseconds. */
 static struct control read_control(void) {
   struct control seen;
   do {

@@ -21,11 +21,11 @@ PATH=\${PATH#*:}
 exec deb-systemd-helper "$@"`,
 };
 
-/** Why this process cannot install Debian packages; undefined when it can. */
+/** Returns the reason why this process cannot install Debian packages, or undefined if it can. */
 export function aptObstacle(): string | undefined {
-  if (!existsSync("/etc/debian_version")) return "this is not Debian";
-  if (findLocalBinary("apt-get") === undefined) return "there is no apt-get";
-  if (process.getuid?.() !== 0) return "this does not run as root";
+  if (!existsSync("/etc/debian_version")) return "the system is not Debian";
+  if (findLocalBinary("apt-get") === undefined) return "apt-get is not on PATH";
+  if (process.getuid?.() !== 0) return "requires root";
   return undefined;
 }
 
@@ -49,10 +49,10 @@ export async function aptInstall(packages: readonly string[]): Promise<void> {
 async function aptGet(args: readonly string[]): Promise<void> {
   const child = spawn("apt-get", args, {
     env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
-    // The standard output belongs to whoever asks which source is used.
+    // Keeps apt's output out of the caller's stdout.
     stdio: ["ignore", 2, 2],
     timeout: INSTALL_TIMEOUT_MS,
   });
   const [code, signal] = await once(child, "exit");
-  if (code !== 0) throw new Error(`apt-get ${args.join(" ")} ended with ${code ?? signal}`);
+  if (code !== 0) throw new Error(`apt-get ${args.join(" ")} exited with ${code ?? signal}`);
 }

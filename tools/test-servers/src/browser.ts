@@ -1,14 +1,14 @@
 import { findLocalBinary } from "./local-binary.ts";
 import type { ProgramKind } from "./program-kind.ts";
 
-/** The browser that pages are tested in. No server: tests start it themselves, through a driver of theirs. */
+/** The browser for page tests. It is not a server: tests launch it through their own driver. */
 export const browserKind: ProgramKind = {
   name: "chromium",
   binary: "chromium",
   debianPackages: ["chromium"],
 };
 
-/** Where the browser is on this machine; undefined when it is not there. */
+/** Returns the browser's path, or undefined if it is not installed. */
 export function browserProgram(): string | undefined {
   return findLocalBinary(browserKind.binary);
 }

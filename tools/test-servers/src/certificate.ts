@@ -8,7 +8,7 @@ export interface Certificate {
 /** Validity begins in the past, so that a container whose clock is behind accepts the certificate. */
 const BACKDATED_MS = 60 * 60 * 1_000;
 
-/** Creates a self-signed certificate for the host names and IP addresses that is its own authority. */
+/** Creates a self-signed CA certificate for the given host names and IP addresses. */
 export async function createCertificate(
   hosts: readonly string[] = ["localhost", "127.0.0.1"],
 ): Promise<Certificate> {

@@ -9,7 +9,7 @@ const SOURCE = fileURLToPath(new URL("../clock-shim/clock-shim.c", import.meta.u
 const BUILD_TIMEOUT_MS = 60_000;
 const READABLE_BY_ALL = 0o755;
 
-/** Where the built shim is, or why there is none. */
+/** The path of the compiled shim, or the reason why it is unavailable. */
 export type ClockShim =
   | { readonly available: true; readonly folder: string; readonly library: string }
   | { readonly available: false; readonly explanation: string };
@@ -17,8 +17,8 @@ export type ClockShim =
 let built: ClockShim | undefined;
 
 /**
- * The library that moves the wall clock of a process: built once per process, into a folder that
- * goes with it. Needs Linux and a C compiler.
+ * Compiles the preload library that adjusts a process's wall clock. It is built once per process, in a temporary
+ * folder. Requires Linux and a C compiler.
  */
 export function clockShim(): ClockShim {
   built ??= build();
@@ -29,7 +29,7 @@ function build(): ClockShim {
   if (process.platform !== "linux") return missing(`this is ${process.platform}, not Linux`);
   const folder = createServerFolder("clock");
   guardExit(() => rmSync(folder, { recursive: true, force: true }));
-  // Postgres runs as another user, and reads it as well.
+  // PostgreSQL runs as another user and must be able to load the library.
   chmodSync(folder, READABLE_BY_ALL);
   const library = join(folder, "clock-shim.so");
   const args = ["-shared", "-fPIC", "-O2", "-Wall", "-Werror", "-o", library, SOURCE, "-ldl"];
@@ -43,8 +43,8 @@ function build(): ClockShim {
 
 function missing(reason: string): ClockShim {
   const explanation = [
-    `NO CLOCK SHIM: what moves the wall clock of a server cannot run. Reason: ${reason}`,
-    "What to do: install a C compiler as `cc` (Debian: apt-get install gcc libc6-dev), on Linux.",
+    `NO CLOCK SHIM: tests that adjust a server's clock cannot run: ${reason}`,
+    "To fix this, install a C compiler as `cc` (Debian: apt-get install gcc libc6-dev), on Linux.",
   ].join("\n");
   return { available: false, explanation };
 }

@@ -3,13 +3,13 @@ import { type ContainerRuntimeClient, getContainerRuntimeClient, Wait } from "te
 import { sharedNetwork } from "./container-network.ts";
 import { guardExit } from "./exit-guard.ts";
 import { freePort } from "./free-port.ts";
-import type { LaunchPlan, ServerAddress, ServerPlace } from "./launch-plan.ts";
+import type { LaunchPlan, ServerAddress, ServerLocation } from "./launch-plan.ts";
 import type { LaunchedServer, RestartOptions } from "./launched-server.ts";
 import { LoopbackContainer } from "./loopback-container.ts";
 import { removeAtExit } from "./remove-at-exit.ts";
 import { until } from "./until.ts";
 
-const PLACE: Omit<ServerPlace, "port"> = {
+const LOCATION: Omit<ServerLocation, "port"> = {
   host: "0.0.0.0",
   dataDir: "/holdfast/data",
   filesDir: "/holdfast/files",
@@ -25,7 +25,7 @@ const PORT_TRY_COUNT_MAX = 5;
 const LOG_LINE_COUNT_MAX = 20;
 const LOOPBACK = "127.0.0.1";
 
-/** Starts a server in a container of its own. */
+/** Starts a server in a new container. */
 export async function launchContainerServer(plan: LaunchPlan): Promise<LaunchedServer> {
   const client = await getContainerRuntimeClient();
   for (let tryCount = 1; ; tryCount += 1) {
@@ -64,11 +64,11 @@ class ContainerServer implements LaunchedServer {
     const { host } = client.info.containerRuntime;
     this.address = { host: host === "localhost" ? LOOPBACK : host, port };
     const alias = `${plan.kind.name}-${randomBytes(6).toString("hex")}`;
-    // With a port of its own, a container cannot be mistaken for a stopped one whose IP address it took over.
+    // A unique port prevents peers from mistaking this container for a stopped one that had the same IP address.
     this.peerAddress = { host: alias, port };
   }
 
-  /** The process as the engine's host counts it. */
+  /** The process id on the Docker host. */
   get pid(): number | undefined {
     return this.#pid;
   }
@@ -82,7 +82,7 @@ class ContainerServer implements LaunchedServer {
     try {
       await this.#describe(network).start();
     } catch (cause) {
-      // A server that ended at once has no ports to wait for; its own words, told below, say more.
+      // If the server exited at startup, `#awaitReady` throws a more useful error that includes its log.
       if (!(await this.#hasExited())) throw cause;
     }
     await this.#awaitReady();
@@ -98,10 +98,10 @@ class ContainerServer implements LaunchedServer {
 
   async pause(): Promise<void> {
     const container = this.#existing();
-    // The signal and not the engine's pause, which a kill would have to undo first.
+    // Uses SIGSTOP because a container paused by Docker must be unpaused before it can be killed.
     await container.kill({ signal: "SIGSTOP" });
     await signalOthers(container, "STOP");
-    await until("the server stands still", () => isStandingStill(container));
+    await until("the server is paused", () => isPaused(container));
   }
 
   async resume(): Promise<void> {
@@ -131,19 +131,19 @@ class ContainerServer implements LaunchedServer {
 
   async #awaitReady(): Promise<void> {
     const container = this.#existing();
-    let isGone = false;
+    let hasExited = false;
     await until(
       `${this.#plan.kind.name} on port ${this.address.port} is ready`,
       async () => {
         if (await this.#isReady()) return true;
-        isGone = !(await container.inspect()).State.Running;
-        return isGone;
+        hasExited = !(await container.inspect()).State.Running;
+        return hasExited;
       },
       READY_TIMEOUT_MS,
     );
-    if (isGone)
+    if (hasExited)
       throw new Error(
-        `${this.#plan.kind.name} ended while it started:\n${await logTail(container)}`,
+        `${this.#plan.kind.name} exited during startup:\n${await logTail(container)}`,
       );
     this.#pid = (await container.inspect()).State.Pid;
   }
@@ -152,25 +152,25 @@ class ContainerServer implements LaunchedServer {
     const { kind, files, command } = this.#plan;
     const { host, port } = this.address;
     const container = new LoopbackContainer(kind.image, (containerId) => {
-      // Known before the start, so that a container whose start failed is removed too.
+      // Recorded before the start, so that the container is also removed if the start fails.
       this.#container = this.#client.container.getById(containerId);
     });
     const contents = Object.entries(files).map(([name, content]) => {
-      return { content, target: `${PLACE.filesDir}/${name}`, mode: FILE_MODE };
+      return { content, target: `${LOCATION.filesDir}/${name}`, mode: FILE_MODE };
     });
     // A trailing slash creates a directory.
-    contents.push({ content: "", target: `${PLACE.dataDir}/`, mode: DATA_MODE });
-    const [program = "", ...args] = command({ ...PLACE, port }, kind.binary);
+    contents.push({ content: "", target: `${LOCATION.dataDir}/`, mode: DATA_MODE });
+    const [program = "", ...args] = command({ ...LOCATION, port }, kind.binary);
     return (
       container
         .publish(port, host === LOOPBACK)
         // The image's entry point would require its own configuration, or switch to another user.
         .withEntrypoint([program])
         .withCommand(args)
-        .withBindMounts([{ source: CACHE_VOLUME, target: PLACE.cacheDir }])
+        .withBindMounts([{ source: CACHE_VOLUME, target: LOCATION.cacheDir }])
         .join(networkName, this.peerAddress.host)
         .withCopyContentToContainer(contents)
-        // The plan's own question is asked after every start, so Testcontainers asks none.
+        // Disables Testcontainers' wait strategy: `plan.isReady` is polled after every start and restart.
         .withWaitStrategy(Wait.forAll([]))
     );
   }
@@ -188,12 +188,12 @@ class ContainerServer implements LaunchedServer {
   }
 
   #existing(): Container {
-    if (this.#container === undefined) throw new Error("The server was stopped for good");
+    if (this.#container === undefined) throw new Error("The server has been stopped permanently");
     return this.#container;
   }
 }
 
-/** The engine's signals go to the first process only; a shell beside it reaches the others. */
+/** Docker signals only PID 1, so this runs `kill` in the container to signal the other processes. */
 async function signalOthers(container: Container, signal: "STOP" | "CONT"): Promise<void> {
   const states = await processStates(container);
   if (states.length === 1) return;
@@ -203,7 +203,7 @@ async function signalOthers(container: Container, signal: "STOP" | "CONT"): Prom
 }
 
 /** Whether the engine lists all processes of the container as stopped. */
-async function isStandingStill(container: Container): Promise<boolean> {
+async function isPaused(container: Container): Promise<boolean> {
   const states = await processStates(container);
   return states.length > 0 && states.every((state) => state.startsWith("T"));
 }

@@ -3,24 +3,22 @@ import { type RequestOptions, request } from "node:http";
 import { homedir, userInfo } from "node:os";
 import { join } from "node:path";
 
-/**
- * Longest wait for all engines together; where one hangs, every test process waits this long once.
- */
-const ANSWER_TIMEOUT_MS = 800;
+/** Timeout for pinging an engine. If an engine hangs, every test process waits this long once. */
+const PING_TIMEOUT_MS = 800;
 
 /**
- * Finds the address of a Docker engine that answers; undefined without one.
+ * Returns the address of a Docker engine that responds, or undefined.
  *
- * Asks the places where Testcontainers looks, but before loading Testcontainers, which takes longer
- * than the answer. An engine behind TLS or SSH is not found.
+ * Pings the addresses that Testcontainers uses, without loading Testcontainers, which is slow. Engines behind TLS or
+ * SSH are not detected.
  */
 export async function findDockerEngine(): Promise<string | undefined> {
   const addresses = engineAddresses();
-  const answered = await Promise.all(addresses.map((address) => answers(address)));
-  return addresses.find((_address, index) => answered[index]);
+  const responded = await Promise.all(addresses.map((address) => responds(address)));
+  return addresses.find((_address, index) => responded[index]);
 }
 
-/** Where an engine is looked for, first choice first. */
+/** Candidate engine addresses, in order of preference. */
 export function engineAddresses(): readonly string[] {
   const named = process.env["DOCKER_HOST"];
   if (named) return [named];
@@ -45,11 +43,11 @@ function requestOptions(address: string): RequestOptions | undefined {
   return { host: hostname, port: port || 2375 };
 }
 
-function answers(address: string): Promise<boolean> {
+function responds(address: string): Promise<boolean> {
   const options = requestOptions(address);
   if (options === undefined) return Promise.resolve(false);
   return new Promise((resolve) => {
-    const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS);
+    const signal = AbortSignal.timeout(PING_TIMEOUT_MS);
     const ping = request({ ...options, path: "/_ping", signal }, (response) => {
       response.resume();
       resolve(response.statusCode === 200);

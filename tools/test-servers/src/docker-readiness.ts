@@ -5,22 +5,21 @@ import {
   ImageName,
 } from "testcontainers";
 
-/** Includes pulling two images over a slow line. */
+/** Allows for pulling two images over a slow connection. */
 const PREPARE_TIMEOUT_MS = 180_000;
 
 /**
- * Makes sure that containers of this image can be started: the engine has the image or pulls it, and
- * Testcontainers' reaper runs, unless it is switched off. Rejects when either does not work.
+ * Pulls the image if necessary and starts Testcontainers' reaper, unless it is disabled. Rejects if either step fails.
  */
 export async function prepareDocker(imageName: string): Promise<void> {
   const client = await getContainerRuntimeClient();
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_resolve, reject) => {
+  const timeout = new Promise<never>((_resolve, reject) => {
     const cause = new Error(`not ready within ${PREPARE_TIMEOUT_MS} ms`);
     timer = setTimeout(() => reject(cause), PREPARE_TIMEOUT_MS);
   });
   try {
-    await Promise.race([prepare(client, imageName), late]);
+    await Promise.race([prepare(client, imageName), timeout]);
   } finally {
     clearTimeout(timer);
   }
@@ -33,7 +32,7 @@ async function prepare(client: ContainerRuntimeClient, imageName: string): Promi
     await getReaper(client);
   } catch (cause) {
     throw new Error(
-      "Testcontainers' reaper does not start (TESTCONTAINERS_RYUK_DISABLED=true does without it)",
+      "Testcontainers' reaper failed to start (set TESTCONTAINERS_RYUK_DISABLED=true to disable it)",
       { cause },
     );
   }

@@ -2,17 +2,17 @@ import { type FindServerOptions, findServer, type ServerAvailability } from "./f
 import { type ServerKindName, serverKinds } from "./server-kinds.ts";
 
 /**
- * Says for each kind where its servers come from, or why there are none.
+ * Returns the source of each kind of server, or the reason why it is unavailable.
  *
- * Under `CI` it throws when a kind is missing, so that tests are never left out unnoticed.
- * Elsewhere the caller leaves out what needs the server and shows the explanation.
+ * With `CI` set, a missing server throws, so that tests are never skipped silently. Otherwise the caller skips the
+ * tests that need the server and prints the explanation.
  */
 export async function ensureServers(
   kinds: readonly ServerKindName[],
   options: FindServerOptions = {},
 ): Promise<readonly ServerAvailability[]> {
   const found: ServerAvailability[] = [];
-  // One after another: two installations at once would fight over the package manager's lock.
+  // Sequential, because concurrent installations would compete for the package manager's lock.
   for (const kind of kinds) found.push(await findServer(serverKinds[kind], options));
   const missing = found.flatMap((one) => (one.available ? [] : [one.explanation]));
   if (missing.length > 0 && isCi()) throw new Error(missing.join("\n"));

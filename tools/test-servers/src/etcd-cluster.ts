@@ -1,13 +1,12 @@
 import type { EtcdPeerLinks } from "./etcd-peer-links.ts";
 import type { EtcdServer } from "./etcd-server.ts";
 
-/** What is between the members, and where each listens, in their order. */
+/** The proxies between the members, and each member's peer port in member order. */
 interface Peering {
   readonly links: EtcdPeerLinks;
   readonly listenPorts: readonly number[];
 }
 
-/** The members of one cluster. */
 export class EtcdCluster implements AsyncDisposable {
   readonly members: readonly EtcdServer[];
   readonly #peering: Peering | undefined;
@@ -17,23 +16,21 @@ export class EtcdCluster implements AsyncDisposable {
     this.#peering = peering;
   }
 
-  /** Where clients find each member. */
+  /** The client URL of each member. */
   get urls(): readonly string[] {
     return this.members.map(({ url }) => url);
   }
 
-  /** The member that leads, by the word of any that answers; undefined during an election. */
+  /** Returns the leader as reported by the members that respond, or undefined during an election. */
   async leader(): Promise<EtcdServer | undefined> {
     const views = await Promise.all(this.members.map((member) => viewOf(member)));
-    // A leader that was stopped goes on believing in itself: the highest term is right.
+    // A deposed leader may still report itself as leader, so use the highest term.
     const newest = views.reduce((best, view) => (view.term > best.term ? view : best), NO_VIEW);
     const index = views.findIndex(({ id }) => id !== "" && id === newest.leader);
     return this.members[index];
   }
 
-  /**
-   * Cuts a member off from the others, both ways; clients still reach it. Needs `isIsolable` at the start.
-   */
+  /** Partitions a member from its peers in both directions. Clients can still reach it. Requires `isIsolable`. */
   async isolate(member: EtcdServer): Promise<void> {
     const port = this.#peering?.listenPorts[this.members.indexOf(member)];
     if (this.#peering === undefined || port === undefined) {
@@ -43,7 +40,7 @@ export class EtcdCluster implements AsyncDisposable {
     await this.#peering.links.isolate(BigInt(header.member_id).toString(16), port);
   }
 
-  /** Brings all members together again. */
+  /** Ends all partitions. */
   async heal(): Promise<void> {
     await this.#peering?.links.heal();
   }
@@ -58,7 +55,7 @@ export class EtcdCluster implements AsyncDisposable {
   }
 }
 
-/** What one member says of itself and of the leader; nothing when it does not answer. */
+/** A member's id, and the leader and term that it reports. */
 interface View {
   readonly id: string;
   readonly leader: string;
@@ -66,10 +63,10 @@ interface View {
 }
 
 const NO_VIEW: View = { id: "", leader: "none", term: -1 };
-/** A member that is stopped answers nothing. */
+/** A paused member never responds. */
 const VIEW_TIMEOUT_MS = 500;
 
-/** What a member answers of itself, as far as it is read here. */
+/** The fields of the status response that are used here. */
 interface MemberStatus {
   readonly header: { readonly member_id: string };
   readonly leader?: string;
@@ -83,7 +80,8 @@ async function statusOf(member: EtcdServer, timeoutMs?: number): Promise<MemberS
     timeoutMs,
   );
   const { header, leader, raftTerm } = status;
-  if (header === undefined || raftTerm === undefined) throw new Error("a member gave no status");
+  if (header === undefined || raftTerm === undefined)
+    throw new Error("the member's status response is incomplete");
   return { header, raftTerm, ...(leader !== undefined && { leader }) };
 }
 

@@ -1,8 +1,8 @@
 export interface EtcdOptions {
-  /** Serves clients by TLS, and only those that show `clientCertificate`. */
+  /** Requires TLS and a client certificate. `server.trust` holds the client's credentials. */
   readonly tls?: boolean;
-  /** Gives its users signed tokens (JWT), as is advised for production; else numbers that it remembers. */
+  /** Issues JWT authentication tokens, as recommended for production, instead of simple tokens. */
   readonly hasJwt?: boolean;
-  /** Put last on the command line, for example `["--max-txn-ops", "16"]`. */
+  /** Additional command-line arguments, for example `["--max-txn-ops", "16"]`. */
   readonly args?: readonly string[];
 }

@@ -1,23 +1,23 @@
 import { type FaultProxy, startFaultProxy } from "@holdfast/conformance";
-import { PeerDoor } from "./peer-door.ts";
+import { EtcdPeerRouter } from "./etcd-peer-router.ts";
 
 /**
- * The connections between the members of one etcd cluster: a fault proxy for each pair and direction of
- * dialling, since messages of one member to another travel on connections that either of them opened.
+ * The connections between the members of an etcd cluster. There is one fault proxy for each ordered pair of members,
+ * because a member's messages can travel on connections opened by either side.
  */
 export class EtcdPeerLinks implements AsyncDisposable {
   readonly #proxies = new Map<string, Promise<FaultProxy>>();
   readonly #isolated = new Set<string>();
-  readonly #doors: PeerDoor[] = [];
+  readonly #routers: EtcdPeerRouter[] = [];
 
-  /** Opens the address under which a member that listens on `listenPort` is known to its peers. */
-  async open(listenPort: number): Promise<PeerDoor> {
-    const door = await PeerDoor.open((dialler) => this.#proxy(dialler, listenPort));
-    this.#doors.push(door);
-    return door;
+  /** Opens the endpoint that peers use to reach the member listening on `listenPort`. */
+  async open(listenPort: number): Promise<EtcdPeerRouter> {
+    const router = await EtcdPeerRouter.open((senderId) => this.#proxy(senderId, listenPort));
+    this.#routers.push(router);
+    return router;
   }
 
-  /** Loses all that travels between one member, by its id and port, and the others. */
+  /** Drops all traffic between the member with this id and port and its peers. */
   async isolate(id: string, listenPort: number): Promise<void> {
     this.#isolated.add(id).add(String(listenPort));
     for (const [link, proxy] of this.#proxies) {
@@ -25,19 +25,19 @@ export class EtcdPeerLinks implements AsyncDisposable {
     }
   }
 
-  /** Lets everything through again; connections that lost something are reset. */
+  /** Restores all traffic, and resets connections that lost data. */
   async heal(): Promise<void> {
     this.#isolated.clear();
     for (const proxy of this.#proxies.values()) await (await proxy).heal();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const door of this.#doors) await door[Symbol.asyncDispose]();
+    for (const router of this.#routers) await router[Symbol.asyncDispose]();
     for (const proxy of this.#proxies.values()) await (await proxy).close();
   }
 
-  async #proxy(dialler: string, listenPort: number): Promise<FaultProxy> {
-    const link = `${dialler} ${listenPort}`;
+  async #proxy(senderId: string, listenPort: number): Promise<FaultProxy> {
+    const link = `${senderId} ${listenPort}`;
     const known = this.#proxies.get(link);
     if (known !== undefined) return await known;
     const starting = startFaultProxy({ target: { host: "127.0.0.1", port: listenPort } });

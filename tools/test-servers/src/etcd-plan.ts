@@ -1,8 +1,8 @@
 import { generateKeyPairSync, randomBytes } from "node:crypto";
 import type { Certificate } from "./certificate.ts";
 import type { EtcdOptions } from "./etcd-options.ts";
-import { askEtcd, type EtcdTrust } from "./etcd-question.ts";
-import type { LaunchPlan, ServerPlace, ServerReach } from "./launch-plan.ts";
+import { type EtcdTrust, requestEtcd } from "./etcd-request.ts";
+import type { LaunchPlan, ProbeTarget, ServerLocation } from "./launch-plan.ts";
 import type { ServerKind } from "./server-kind.ts";
 
 export const etcdKind: ServerKind = {
@@ -12,32 +12,31 @@ export const etcdKind: ServerKind = {
   image: "quay.io/coreos/etcd:v3.4.23",
 };
 
-/** Longest single question to a server that starts; short, because it is asked again. */
+/** Timeout of one readiness probe. It is short because the probe is retried. */
 const PROBE_TIMEOUT_MS = 1_000;
 
-/** A cluster of one has nobody to talk to, so any port will do. */
+/** A single-member cluster has no peers, so any port works. */
 const PEER_URL = "http://127.0.0.1:0";
 
-/** One member among others. */
+/** A member's cluster configuration. */
 export interface EtcdMembership {
   readonly name: string;
-  /** Where it listens for its peers. */
   readonly listenPeerUrl: string;
-  /** Where they find it. */
+  /** The peer URL that it advertises. */
   readonly peerUrl: string;
-  /** `name=url` of every member, with commas between. */
+  /** Comma-separated `name=url` pairs of all members. */
   readonly cluster: string;
-  /** It joins members that run, and has no vote. */
+  /** Joins a running cluster as a non-voting member. */
   readonly isLearner?: boolean;
 }
 
-/** What a server with TLS shows, and what it demands of its clients. */
+/** The certificate that a TLS server presents, and the one that it requires from clients. */
 export interface EtcdCertificates {
   readonly server: Certificate;
   readonly client: Certificate;
 }
 
-/** A cluster of one. */
+/** The configuration of a single-member cluster. */
 export function soleMember(): EtcdMembership {
   const name = newMemberName();
   return { name, listenPeerUrl: PEER_URL, peerUrl: PEER_URL, cluster: `${name}=${PEER_URL}` };
@@ -47,7 +46,6 @@ export function newMemberName(): string {
   return `holdfast-${randomBytes(6).toString("hex")}`;
 }
 
-/** Turns the options into a command line and a readiness question. */
 export function etcdPlan(
   { args = [], hasJwt = false }: EtcdOptions,
   { name, listenPeerUrl, peerUrl, cluster, isLearner = false }: EtcdMembership,
@@ -59,23 +57,23 @@ export function etcdPlan(
     kind: etcdKind,
     isLocalOnly: peerUrl !== PEER_URL,
     files: { ...filesOf(certificates), ...(hasJwt && tokenKeys()) },
-    command: (place, program) => [
-      ...[program, "--name", name, "--data-dir", `${place.dataDir}/etcd`],
-      ...["--listen-client-urls", `${scheme}://${place.host}:${place.port}`],
-      ...["--advertise-client-urls", `${scheme}://${place.host}:${place.port}`],
+    command: (location, program) => [
+      ...[program, "--name", name, "--data-dir", `${location.dataDir}/etcd`],
+      ...["--listen-client-urls", `${scheme}://${location.host}:${location.port}`],
+      ...["--advertise-client-urls", `${scheme}://${location.host}:${location.port}`],
       ...["--listen-peer-urls", listenPeerUrl, "--initial-advertise-peer-urls", peerUrl],
       ...["--initial-cluster", cluster],
       ...["--initial-cluster-state", isLearner ? "existing" : "new"],
       ...["--logger", "zap", "--log-level", "warn"],
-      ...(certificates === undefined ? [] : certificateArguments(place)),
-      ...(hasJwt ? tokenArguments(place) : []),
+      ...(certificates === undefined ? [] : certificateArguments(location)),
+      ...(hasJwt ? tokenArguments(location) : []),
       ...args,
     ],
-    isReady: (reach) => (isLearner ? hasJoined(reach) : isReady(reach, name, trust)),
+    isReady: (target) => (isLearner ? hasJoined(target) : isReady(target, name, trust)),
   };
 }
 
-/** What a client of that server trusts and shows. */
+/** The CA, certificate and key that a client of this server needs. */
 export function trustOf({ server, client }: EtcdCertificates): EtcdTrust {
   return { ca: server.certificatePem, cert: client.certificatePem, key: client.keyPem };
 }
@@ -86,19 +84,19 @@ function filesOf(certificates: EtcdCertificates | undefined): Readonly<Record<st
   return {
     "server.crt": server.certificatePem,
     "server.key": server.keyPem,
-    // The server's JSON gateway is a client of its own, and shows the server's certificate.
+    // The JSON gateway connects as a client and presents the server's certificate.
     "clients.crt": client.certificatePem + server.certificatePem,
   };
 }
 
-function certificateArguments({ filesDir }: ServerPlace): readonly string[] {
+function certificateArguments({ filesDir }: ServerLocation): readonly string[] {
   return [
     ...["--cert-file", `${filesDir}/server.crt`, "--key-file", `${filesDir}/server.key`],
     ...["--client-cert-auth", "--trusted-ca-file", `${filesDir}/clients.crt`],
   ];
 }
 
-/** What signs the tokens of users, and what proves them. */
+/** The key pair that signs and verifies JWTs. */
 function tokenKeys(): Readonly<Record<string, string>> {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   return {
@@ -107,20 +105,20 @@ function tokenKeys(): Readonly<Record<string, string>> {
   };
 }
 
-function tokenArguments({ filesDir }: ServerPlace): readonly string[] {
+function tokenArguments({ filesDir }: ServerLocation): readonly string[] {
   const keys = `pub-key=${filesDir}/token.pub,priv-key=${filesDir}/token.key`;
   return ["--auth-token", `jwt,${keys},sign-method=ES256`];
 }
 
-/** The answer must come from the very server that was started, not from one that has its port. */
-async function isReady(reach: ServerReach, name: string, trust?: EtcdTrust): Promise<boolean> {
-  const asking = { timeoutMs: PROBE_TIMEOUT_MS, trust };
-  const health = JSON.parse(await askEtcd(reach, "/health", asking));
+/** Checks the member name too, because another server may have taken the port. */
+async function isReady(target: ProbeTarget, name: string, trust?: EtcdTrust): Promise<boolean> {
+  const options = { timeoutMs: PROBE_TIMEOUT_MS, trust };
+  const health = JSON.parse(await requestEtcd(target, "/health", options));
   if (String(health.health) !== "true") return false;
-  const list = await askEtcd(reach, "/v3/cluster/member/list", { ...asking, body: {} }).catch(
+  const list = await requestEtcd(target, "/v3/cluster/member/list", { ...options, body: {} }).catch(
     (error: Error) => error.message,
   );
-  // A newer one that has users tells nobody else.
+  // With authentication enabled, newer versions reject anonymous member lists.
   if (list.includes("user name is empty")) return true;
   const { header, members } = JSON.parse(list) as {
     readonly header: { readonly member_id: string };
@@ -129,9 +127,9 @@ async function isReady(reach: ServerReach, name: string, trust?: EtcdTrust): Pro
   return members.some((member) => member.ID === header.member_id && member.name === name);
 }
 
-/** A learner answers hardly any other question. */
-async function hasJoined(reach: ServerReach): Promise<boolean> {
-  const asking = { timeoutMs: PROBE_TIMEOUT_MS, body: {} };
-  const status = JSON.parse(await askEtcd(reach, "/v3/maintenance/status", asking));
+/** Uses the status request because a learner rejects most others. */
+async function hasJoined(target: ProbeTarget): Promise<boolean> {
+  const options = { timeoutMs: PROBE_TIMEOUT_MS, body: {} };
+  const status = JSON.parse(await requestEtcd(target, "/v3/maintenance/status", options));
   return status.isLearner === true;
 }

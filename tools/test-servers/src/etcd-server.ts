@@ -1,12 +1,12 @@
-import { askEtcd, type EtcdTrust } from "./etcd-question.ts";
+import { type EtcdTrust, requestEtcd } from "./etcd-request.ts";
 import type { LaunchedServer } from "./launched-server.ts";
 import { ServerHandle } from "./server-handle.ts";
 
 const TIMEOUT_MS = 10_000;
 
-/** One etcd of a test, alone or a member of a cluster, without users. */
+/** A standalone etcd server or a cluster member, without authentication. */
 export class EtcdServer extends ServerHandle {
-  /** What a client needs; undefined without TLS. */
+  /** The client's TLS credentials. Undefined without TLS. */
   readonly trust: EtcdTrust | undefined;
 
   constructor(launched: LaunchedServer, trust?: EtcdTrust) {
@@ -14,14 +14,13 @@ export class EtcdServer extends ServerHandle {
     this.trust = trust;
   }
 
-  /** What drivers take. */
   get url(): string {
     return `${this.trust === undefined ? "http" : "https"}://${this.host}:${this.port}`;
   }
 
   /**
-   * Asks the JSON form of a gRPC method, for example `("/v3/kv/range", { key })` with the key in
-   * base64, or an HTTP path without a body.
+   * Calls a gRPC method through the JSON gateway, for example `("/v3/kv/range", { key })` with a base64 key. Without
+   * `body`, sends a GET request.
    */
   async ask(
     path: string,
@@ -31,7 +30,7 @@ export class EtcdServer extends ServerHandle {
     return JSON.parse(await this.#text(path, body, timeoutMs)) as Readonly<Record<string, unknown>>;
   }
 
-  /** What it counts and measures, in Prometheus' text format. */
+  /** Returns the server's metrics in Prometheus text format. */
   metrics(): Promise<string> {
     return this.#text("/metrics");
   }
@@ -42,7 +41,7 @@ export class EtcdServer extends ServerHandle {
   }
 
   #text(path: string, body?: object, timeoutMs: number = TIMEOUT_MS): Promise<string> {
-    const asking = { timeoutMs, trust: this.trust, ...(body && { body }) };
-    return askEtcd(this.address, path, asking);
+    const options = { timeoutMs, trust: this.trust, ...(body && { body }) };
+    return requestEtcd(this.address, path, options);
   }
 }

@@ -1,14 +1,12 @@
 import { spawnSync } from "node:child_process";
 
-/** What must not outlive this process. */
 const cleanups: Set<() => void> = new Set();
 
 /**
- * Has `cleanup` called when the process exits; the returned function takes that back.
+ * Runs `cleanup` when the process exits. The returned function unregisters it.
  *
- * It does not listen for signals: that would change what they do to the program, and two listeners
- * that each leave the end to the other would make it unstoppable. A program that a signal ends runs
- * no hook, which is what {@link dyingWithParent} is for.
+ * No signal handlers are installed, because they would change how the program responds to signals. If a signal kills
+ * the process, `cleanup` does not run; {@link dyingWithParent} covers that case.
  */
 export function guardExit(cleanup: () => void): () => void {
   if (cleanups.size === 0) process.once("exit", runCleanups);
@@ -19,7 +17,7 @@ export function guardExit(cleanup: () => void): () => void {
   };
 }
 
-/** In reverse, as what was made last may stand on what was made first. */
+/** Runs in reverse order, because later resources may depend on earlier ones. */
 function runCleanups(): void {
   for (const cleanup of [...cleanups].reverse()) cleanup();
 }
@@ -27,9 +25,8 @@ function runCleanups(): void {
 let prefix: readonly string[] | undefined;
 
 /**
- * The command line that makes the kernel kill the program when its parent dies, however it dies;
- * the program as it is where the system has no such thing. `setpriv` executes the program in place,
- * so its pid stays the child's.
+ * Wraps a command so that the kernel kills it when its parent dies. Returns the command unchanged if `setpriv` is
+ * unavailable. `setpriv` uses exec, so the program keeps the child's pid.
  */
 export function dyingWithParent(command: readonly string[]): readonly string[] {
   prefix ??= findPrefix();

@@ -7,13 +7,13 @@ import type { ServerKind } from "./server-kind.ts";
 import { readServerSetting } from "./server-setting.ts";
 import type { ServerSource } from "./server-source.ts";
 
-/** Where one kind of server comes from, or why it comes from nowhere and what to do about that. */
+/** The source of one kind of server, or an explanation of why it is unavailable and how to fix that. */
 export type ServerAvailability =
   | {
       readonly kind: string;
       readonly available: true;
       readonly source: ServerSource;
-      /** What exactly is used, for a line of output. */
+      /** The image or path in use, for display. */
       readonly detail: string;
     }
   | { readonly kind: string; readonly available: false; readonly explanation: string };
@@ -25,7 +25,7 @@ export interface FindServerOptions {
   readonly isLocalOnly?: boolean;
 }
 
-/** One place to look: where a server was found, or the reason why not. */
+/** The result of searching one source. */
 type Finding =
   | { readonly source: ServerSource; readonly detail: string }
   | { readonly miss: string };
@@ -39,17 +39,18 @@ export async function findServer(
   options: FindServerOptions = {},
 ): Promise<ServerAvailability> {
   const setting = readServerSetting();
-  if (setting === "none") return switchedOff(kind);
-  const places: (() => Finding | Promise<Finding>)[] = [];
+  if (setting === "none") return disabled(kind);
+  const searches: (() => Finding | Promise<Finding>)[] = [];
   const isImage = "image" in kind && options.isLocalOnly !== true;
-  if (isImage && setting !== "local") places.push(() => findInDocker(kind));
+  if (isImage && setting !== "local") searches.push(() => findInDocker(kind));
   if (!isImage || setting !== "docker") {
-    places.push(() => findOnMachine(kind));
-    if (options.install) places.push(...installersOf(kind).map((one) => () => install(kind, one)));
+    searches.push(() => findOnMachine(kind));
+    if (options.install)
+      searches.push(...installersOf(kind).map((one) => () => install(kind, one)));
   }
   const misses: string[] = [];
-  for (const place of places) {
-    const finding = await place();
+  for (const search of searches) {
+    const finding = await search();
     if (!("miss" in finding)) return { kind: kind.name, available: true, ...finding };
     misses.push(finding.miss);
   }
@@ -115,7 +116,7 @@ async function install(kind: ProgramKind, { command, obstacle, run }: Installer)
   return findOnMachine(kind);
 }
 
-function switchedOff(kind: ProgramKind): ServerAvailability {
+function disabled(kind: ProgramKind): ServerAvailability {
   const explanation = [
     `${noun(kind)}: disabled by HOLDFAST_SERVERS=none.`,
     "To use servers, unset HOLDFAST_SERVERS.",

@@ -2,20 +2,18 @@ import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
 
 /**
- * Ports come from below the range that systems hand to outgoing connections (32768 and up on Linux,
- * 49152 elsewhere). A server that is killed and restarted must find its port free again: inside
- * that range an unrelated connection may take it meanwhile, and a client that reconnects in a loop
- * over loopback may even connect to itself.
+ * Ports are chosen below the ephemeral range (from 32768 on Linux, 49152 elsewhere), so that a restarted server finds
+ * its port free. Within that range, an unrelated connection could take the port, and a client that reconnects in a loop
+ * could connect to itself.
  */
 const PORT_MIN = 20_000;
 const PORT_MAX = 32_000;
 const PORT_TRY_COUNT_MAX = 100;
 
 /**
- * Finds a port on which nothing listens on the loopback address.
+ * Finds a free loopback port.
  *
- * It does not reserve the port: another process may take it before the caller does, so callers try
- * again.
+ * The port is not reserved. Callers must retry if another process takes it first.
  */
 export async function freePort(): Promise<number> {
   for (let tryCount = 0; tryCount < PORT_TRY_COUNT_MAX; tryCount += 1) {

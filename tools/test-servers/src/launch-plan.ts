@@ -6,24 +6,22 @@ export interface ServerAddress {
   readonly port: number;
 }
 
-/** Where one server runs: its listening address and its folders, as the server itself sees them. */
-export interface ServerPlace extends ServerAddress {
+/** A server's listening address and folders. In a container, these are the container's paths. */
+export interface ServerLocation extends ServerAddress {
   readonly dataDir: string;
-  /** Holds the plan's files; unlike the data it survives a restart without data. */
+  /** Contains the plan's files. It is kept even by a restart that discards the data. */
   readonly filesDir: string;
   /** Shared by all servers of this source, and kept between runs. It may be missing or read-only. */
   readonly cacheDir: string;
 }
 
-/** How a server looks from outside once it runs. */
-export interface ServerReach extends ServerAddress {
-  /** The process that must answer; undefined where the source does not tell it. */
+/** The address at which a running server is probed. */
+export interface ProbeTarget extends ServerAddress {
+  /** The process that is expected to respond. Undefined in a container. */
   readonly pid: number | undefined;
 }
 
-/**
- * One server to start, said without regard to where it comes from. Each kind's file makes its own.
- */
+/** Describes how to start a server, either locally or in a container. */
 export interface LaunchPlan {
   readonly kind: ServerKind;
   /** Never uses a container. Required for servers that announce their own address to clients or peers. */
@@ -32,13 +30,13 @@ export interface LaunchPlan {
   readonly clock?: ServerClock | undefined;
   /** Text files by name, put into `filesDir` before the first start. */
   readonly files: Readonly<Record<string, string>>;
-  /** The whole command line; `program` is the kind's binary, as it is called at that place. */
-  readonly command: (place: ServerPlace, program: string) => readonly string[];
-  /** Asks once. False, as well as a rejection, means not yet. */
-  readonly isReady: (reach: ServerReach) => Promise<boolean>;
+  /** Returns the full command line. `program` is the path or name of the kind's binary. */
+  readonly command: (location: ServerLocation, program: string) => readonly string[];
+  /** Probes the server once. Both false and a rejection mean that it is not ready yet. */
+  readonly isReady: (target: ProbeTarget) => Promise<boolean>;
   /**
-   * Frees what a killed process leaves on this machine outside of its folders. Synchronous, as it
-   * also runs while this process exits. Containers take such things with them.
+   * Frees resources that a killed local server leaves outside its folders. It is synchronous because it also runs in
+   * the `exit` handler.
    */
-  readonly discard?: (place: ServerPlace) => void;
+  readonly discard?: (location: ServerLocation) => void;
 }

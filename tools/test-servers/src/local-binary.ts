@@ -13,7 +13,7 @@ export function findProgram(kind: ProgramKind): string | undefined {
   );
 }
 
-/** Finds a program on PATH, then in further folders; undefined when it is not there. */
+/** Searches PATH and then `folders` for a program. Returns undefined if it is not found. */
 export function findLocalBinary(name: string, folders: readonly string[] = []): string | undefined {
   return executablesNamed(name, folders)[0];
 }

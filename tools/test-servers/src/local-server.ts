@@ -6,25 +6,25 @@ import { join } from "node:path";
 import { cachePath } from "./cache-folder.ts";
 import { dyingWithParent, guardExit } from "./exit-guard.ts";
 import { freePort } from "./free-port.ts";
-import type { LaunchPlan, ServerAddress, ServerPlace } from "./launch-plan.ts";
+import type { LaunchPlan, ServerAddress, ServerLocation } from "./launch-plan.ts";
 import type { LaunchedServer, RestartOptions } from "./launched-server.ts";
 import { findProgram } from "./local-binary.ts";
-import { descendantsOf, isRunning, isStandingStill, signalTree } from "./process-tree.ts";
+import { descendantsOf, isPaused, isRunning, signalTree } from "./process-tree.ts";
 import { type ServerClock, withClock } from "./server-clock.ts";
 import { createServerFolder } from "./server-folder.ts";
 import { until } from "./until.ts";
 
 const HOST = "127.0.0.1";
-/** PostgreSQL first makes its folder, which takes a busy machine half a minute. */
+/** PostgreSQL's `initdb` can take 30 seconds on a busy machine. */
 const READY_TIMEOUT_MS = 45_000;
 const STOPPED_TIMEOUT_MS = 5_000;
-/** Starts on a new port after another process took the first one. */
+/** The start is retried on a new port if another process takes the chosen one. */
 const PORT_TRY_COUNT_MAX = 5;
 /** Enough for a stack trace. */
 const CRASH_LOG_CHARS_MAX = 10_000;
 const LOG_TAIL_CHARS_MAX = 2_000;
 
-/** Starts a server from a program on this machine, as a direct child with a folder of its own. */
+/** Starts a server as a child process, in a new temporary folder. */
 export async function launchLocalServer(plan: LaunchPlan): Promise<LaunchedServer> {
   const binaryPath = findProgram(plan.kind);
   if (binaryPath === undefined) throw new Error(`No ${plan.kind.binary} on PATH`);
@@ -49,7 +49,7 @@ class LocalServer implements LaunchedServer {
   readonly #plan: LaunchPlan;
   readonly #binaryPath: string;
   readonly #folder: string;
-  readonly #place: ServerPlace;
+  readonly #location: ServerLocation;
   readonly #unguard: () => void;
   #child: ChildProcess | undefined;
   #stopped = false;
@@ -60,7 +60,7 @@ class LocalServer implements LaunchedServer {
     this.address = { host: HOST, port };
     this.peerAddress = this.address;
     this.#folder = createServerFolder(plan.kind.name);
-    this.#place = {
+    this.#location = {
       ...this.address,
       dataDir: join(this.#folder, "data"),
       filesDir: join(this.#folder, "files"),
@@ -69,13 +69,13 @@ class LocalServer implements LaunchedServer {
     this.#unguard = guardExit(() => {
       if (this.#child !== undefined) signalTree(this.#child, "SIGKILL");
       this.#discard();
-      // What was killed may not be gone yet, and leave a last file behind.
+      // Retries because a killed process may write one more file before it exits.
       rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
     });
   }
 
   get dataDir(): string {
-    return this.#place.dataDir;
+    return this.#location.dataDir;
   }
 
   get clock(): ServerClock | undefined {
@@ -87,10 +87,10 @@ class LocalServer implements LaunchedServer {
   }
 
   async create(): Promise<void> {
-    await mkdir(this.#place.dataDir);
-    await mkdir(this.#place.filesDir);
+    await mkdir(this.#location.dataDir);
+    await mkdir(this.#location.filesDir);
     for (const [name, text] of Object.entries(this.#plan.files)) {
-      await writeFile(join(this.#place.filesDir, name), text, { mode: 0o600 });
+      await writeFile(join(this.#location.filesDir, name), text, { mode: 0o600 });
     }
     await this.#start();
   }
@@ -99,24 +99,27 @@ class LocalServer implements LaunchedServer {
     const child = this.#child;
     if (child === undefined) return;
     const exited = once(child, "exit");
-    // A server of several processes must stand still first: it could start another one meanwhile.
+    // Pause a multi-process server first, so that it cannot fork while its processes are being killed.
     if (descendantsOf(child).length > 0) await this.pause();
     const killed = signalTree(child, "SIGKILL");
     await exited;
-    await until("all its processes are gone", () => !killed.some(isRunning), STOPPED_TIMEOUT_MS);
+    await until(
+      "all server processes have exited",
+      () => !killed.some(isRunning),
+      STOPPED_TIMEOUT_MS,
+    );
   }
 
   async pause(): Promise<void> {
     const child = this.#running();
     child.kill("SIGSTOP");
-    // The signal takes effect a moment after the call; a command sent in between would still be
-    // answered.
-    await until("the server stands still", () => isStandingStill(child.pid), STOPPED_TIMEOUT_MS);
-    // Its children only now, when it cannot start another one.
+    // Signals are asynchronous: a command sent right after `kill()` could still get a response.
+    await until("the server is paused", () => isPaused(child.pid), STOPPED_TIMEOUT_MS);
+    // Pause the children only now that the parent cannot fork.
     const stopped = signalTree(child, "SIGSTOP");
     await until(
-      "all its processes stand still",
-      () => stopped.every(isStandingStill),
+      "all server processes are paused",
+      () => stopped.every(isPaused),
       STOPPED_TIMEOUT_MS,
     );
   }
@@ -127,12 +130,12 @@ class LocalServer implements LaunchedServer {
   }
 
   async restart(options: RestartOptions): Promise<void> {
-    if (this.#stopped) throw new Error("The server was stopped for good");
+    if (this.#stopped) throw new Error("The server has been stopped permanently");
     await this.kill();
     if (!options.keepData) {
       this.#discard();
-      await rm(this.#place.dataDir, { recursive: true, force: true });
-      await mkdir(this.#place.dataDir);
+      await rm(this.#location.dataDir, { recursive: true, force: true });
+      await mkdir(this.#location.dataDir);
     }
     await this.#start();
   }
@@ -148,31 +151,35 @@ class LocalServer implements LaunchedServer {
   async #start(): Promise<void> {
     const child = this.#spawn();
     this.#child = child;
-    let isGone = false;
-    const gone = (): void => {
-      isGone = true;
+    let hasExited = false;
+    const onExit = (): void => {
+      hasExited = true;
       if (this.#child === child) this.#child = undefined;
     };
-    child.once("exit", gone);
-    child.once("error", gone);
+    child.once("exit", onExit);
+    child.once("error", onExit);
     await until(
       `${this.#plan.kind.name} on port ${this.address.port} is ready`,
-      async () => isGone || (await this.#isReady(child)),
+      async () => hasExited || (await this.#isReady(child)),
       READY_TIMEOUT_MS,
     );
-    if (isGone) throw this.#startError();
+    if (hasExited) throw this.#startError();
   }
 
   #spawn(): ChildProcess {
-    const command = withClock(this.#plan.clock, this.#plan.command(this.#place, this.#binaryPath));
+    const command = withClock(
+      this.#plan.clock,
+      this.#plan.command(this.#location, this.#binaryPath),
+    );
     const [program = "", ...args] = dyingWithParent(command);
-    // Ctrl-C at a terminal is for the program alone, which ends its servers last. Where none outlives it in any case.
+    // A separate process group keeps Ctrl-C from reaching the server, so the program can stop it last. This is safe
+    // only if the server dies with its parent.
     const detached = program !== command[0];
-    // A file and not a pipe: it needs no reader, and it is there to be told when the start fails.
+    // Unlike a pipe, a file needs no reader, and it can be quoted if the start fails.
     const log = openSync(this.#logPath, "w");
     try {
       return spawn(program, args, {
-        cwd: this.#place.dataDir,
+        cwd: this.#location.dataDir,
         detached,
         stdio: ["ignore", log, log],
       });
@@ -190,7 +197,7 @@ class LocalServer implements LaunchedServer {
   }
 
   #discard(): void {
-    this.#plan.discard?.(this.#place);
+    this.#plan.discard?.(this.#location);
   }
 
   #running(): ChildProcess {
@@ -198,7 +205,7 @@ class LocalServer implements LaunchedServer {
     const log = this.#stopped
       ? ""
       : readFileSync(this.#logPath, "utf8").slice(-CRASH_LOG_CHARS_MAX);
-    throw new Error(`The server does not run\n${log}`.trim());
+    throw new Error(`The server is not running\n${log}`.trim());
   }
 
   get #logPath(): string {
@@ -207,7 +214,7 @@ class LocalServer implements LaunchedServer {
 
   #startError(): Error {
     const log = readFileSync(this.#logPath, "utf8").slice(-LOG_TAIL_CHARS_MAX);
-    const message = `${this.#plan.kind.name} ended while it started:\n${log}`;
+    const message = `${this.#plan.kind.name} exited during startup:\n${log}`;
     return /address already in use/i.test(log) ? new PortTakenError(message) : new Error(message);
   }
 }

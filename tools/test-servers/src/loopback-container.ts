@@ -1,8 +1,6 @@
 import { GenericContainer } from "testcontainers";
 
-/**
- * A container with one published port, on the loopback address where the engine is on this machine.
- */
+/** A container with one published port, which is bound to loopback if the engine is local. */
 export class LoopbackContainer extends GenericContainer {
   readonly #onCreated: (containerId: string) => void;
 
@@ -11,9 +9,9 @@ export class LoopbackContainer extends GenericContainer {
     this.#onCreated = onCreated;
   }
 
-  publish(port: number, isEngineHere: boolean): this {
+  publish(port: number, isEngineLocal: boolean): this {
     this.withExposedPorts({ container: port, host: port });
-    if (isEngineHere) {
+    if (isEngineLocal) {
       const binding = { HostIp: "127.0.0.1", HostPort: String(port) };
       this.hostConfig.PortBindings = { [`${port}/tcp`]: [binding] };
     }

@@ -1,8 +1,8 @@
 import type { LaunchedServer } from "./launched-server.ts";
 
 export interface PgBouncerOptions {
-  /** The Postgres server behind it. */
+  /** The PostgreSQL server to connect to. */
   readonly server: Pick<LaunchedServer, "peerAddress">;
-  /** What its clients share: a session each, or sessions by the transaction. */
+  /** PgBouncer's `pool_mode`. */
   readonly poolMode: "session" | "transaction";
 }

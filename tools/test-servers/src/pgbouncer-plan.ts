@@ -1,4 +1,4 @@
-import type { LaunchPlan, ServerReach } from "./launch-plan.ts";
+import type { LaunchPlan, ProbeTarget } from "./launch-plan.ts";
 import type { PgBouncerOptions } from "./pgbouncer-options.ts";
 import { connectPostgres } from "./postgres-client.ts";
 import type { ServerKind } from "./server-kind.ts";
@@ -13,7 +13,7 @@ export const pgBouncerKind: ServerKind = {
 
 const PROBE_TIMEOUT_MS = 1_000;
 
-/** Writes the configuration, then becomes the pooler, which refuses to be root. */
+/** Writes the configuration and executes PgBouncer, which refuses to run as root. */
 const START = `
 set -eu
 program=$1 data=$2 listen=$3 port=$4 target=$5 mode=$6
@@ -40,7 +40,6 @@ fi
 exec $as "$program" "$data/pgbouncer.ini"
 `;
 
-/** Turns the options into a command line, a file and a readiness question. */
 export function pgBouncerPlan({ server, poolMode }: PgBouncerOptions): LaunchPlan {
   const { host: serverHost, port: serverPort } = server.peerAddress;
   return {
@@ -54,7 +53,7 @@ export function pgBouncerPlan({ server, poolMode }: PgBouncerOptions): LaunchPla
   };
 }
 
-async function isReady({ host, port }: ServerReach): Promise<boolean> {
+async function isReady({ host, port }: ProbeTarget): Promise<boolean> {
   const client = await connectPostgres({ host, port }, PROBE_TIMEOUT_MS);
   try {
     return (await client.query("SELECT 1")).rowCount === 1;

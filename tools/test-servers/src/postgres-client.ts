@@ -1,19 +1,19 @@
 import type { Client } from "pg";
 import type { ServerAddress } from "./launch-plan.ts";
 
-/** Opens a connection as the superuser, over which no call takes longer than `timeoutMs`. */
+/** Connects as the superuser. `timeoutMs` limits the connection attempt and each query. */
 export async function connectPostgres(
   { host, port }: ServerAddress,
   timeoutMs: number,
 ): Promise<Client> {
-  // Loaded only where a Postgres is started.
+  // Loaded lazily, because most tests do not start PostgreSQL.
   const { default: pg } = await import("pg");
   const client = new pg.Client({
     ...{ host, port, user: "postgres", database: "postgres", ssl: false },
     connectionTimeoutMillis: timeoutMs,
     query_timeout: timeoutMs,
   });
-  // A server that is killed ends the connection; the call that was under way rejects.
+  // Killing the server emits an error here. The pending query rejects as well.
   client.on("error", () => {});
   try {
     await client.connect();

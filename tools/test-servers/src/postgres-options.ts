@@ -3,13 +3,13 @@ import type { ServerClock } from "./server-clock.ts";
 
 export interface PostgresOptions {
   /**
-   * Settings as `postgresql.conf` names them, for example `{ max_connections: "10" }`. By default
-   * `fsync` is off: what was committed survives a killed server, and not a machine that loses power.
+   * `postgresql.conf` settings, for example `{ max_connections: "10" }`. By default `fsync` is off, so commits survive
+   * a killed server but not a power failure.
    */
   readonly settings?: Readonly<Record<string, string>>;
-  /** Encrypts connections that ask for it, with a fresh certificate that `server.ca` trusts. */
+  /** Enables TLS with a new certificate, which is available as `server.ca`. */
   readonly tls?: boolean;
-  /** Copies this server and follows it, read-only, until `promote`. */
+  /** Starts as a read-only standby of this server, until `promote()` is called. */
   readonly standbyOf?: Pick<LaunchedServer, "peerAddress">;
   /** The wall clock that the server sees. Local servers only. */
   readonly clock?: ServerClock | undefined;

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import type { Certificate } from "./certificate.ts";
-import type { LaunchPlan, ServerPlace, ServerReach } from "./launch-plan.ts";
+import type { LaunchPlan, ProbeTarget, ServerLocation } from "./launch-plan.ts";
 import { connectPostgres } from "./postgres-client.ts";
 import type { PostgresOptions } from "./postgres-options.ts";
 import type { ServerKind } from "./server-kind.ts";
@@ -17,16 +17,15 @@ export const postgresKind: ServerKind = {
   image: "postgres:15",
 };
 
-/** Longest single question to a server that starts; short, because it is asked again. */
+/** Timeout of one readiness probe. It is short because the probe is retried. */
 const PROBE_TIMEOUT_MS = 1_000;
 
-/** The line of `postmaster.pid` that names the shared memory: its key and its id. */
+/** The index of the line in `postmaster.pid` that holds the shared memory key and id. */
 const SHARED_MEMORY_LINE = 6;
 
 /**
- * Makes the data directory when there is none, then becomes the server, with the same pid. The server
- * refuses to run as root, so root hands its data over to `nobody`, and itself: `keep` lets the server
- * die with its parent even so.
+ * Creates the data directory if necessary, and then executes the server with the same pid. PostgreSQL refuses to run as
+ * root, so root switches to `nobody`; `--pdeathsig keep` preserves the parent-death signal.
  *
  * `initdb` takes seven times as long as unpacking its result, so the result is cached if possible.
  */
@@ -71,7 +70,6 @@ fi
 exec $as "$folder/postgres" -D "$data" "$@"
 `;
 
-/** Turns the options into a command line, a file and a readiness question. */
 export function postgresPlan(
   { settings = {}, standbyOf, clock }: PostgresOptions,
   certificate?: Certificate,
@@ -91,7 +89,7 @@ export function postgresPlan(
       ...["-h", host, "-p", String(port)],
       ...Object.entries({
         unix_socket_directories: "",
-        // In the data directory, where it goes with the rest, and not in the machine's memory.
+        // Stores dynamic shared memory in the data directory, so that it is removed with the data.
         dynamic_shared_memory_type: "mmap",
         fsync: "off",
         ...(certificate && { ssl: "on" }),
@@ -109,8 +107,8 @@ function primaryOf(standbyOf: PostgresOptions["standbyOf"]): string {
   return `host=${host} port=${port} user=postgres`;
 }
 
-/** The answer must come from the very process that was started, not from one that has its port. */
-async function isReady({ host, port, pid }: ServerReach): Promise<boolean> {
+/** Checks the pid too, because another server may have taken the port. */
+async function isReady({ host, port, pid }: ProbeTarget): Promise<boolean> {
   const client = await connectPostgres({ host, port }, PROBE_TIMEOUT_MS);
   try {
     const { rows } = await client.query("SELECT pg_read_file('postmaster.pid') AS file");
@@ -120,13 +118,13 @@ async function isReady({ host, port, pid }: ServerReach): Promise<boolean> {
   }
 }
 
-/** A killed server leaves the few bytes of System V shared memory that guard its data directory. */
-function removeSharedMemory({ dataDir }: ServerPlace): void {
+/** Removes the System V shared memory segment that a killed server leaves behind. */
+function removeSharedMemory({ dataDir }: ServerLocation): void {
   let lines: readonly string[];
   try {
     lines = readFileSync(`${dataDir}/postmaster.pid`, "utf8").split("\n");
   } catch {
-    return; // It ended in good order, or never started.
+    return; // The server shut down cleanly or never started.
   }
   const id = lines[SHARED_MEMORY_LINE]?.trim().split(/\s+/)[1];
   if (id !== undefined) spawnSync("ipcrm", ["-m", id], { stdio: "ignore" });

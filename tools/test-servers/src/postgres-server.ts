@@ -5,9 +5,9 @@ import { ServerHandle } from "./server-handle.ts";
 
 const TIMEOUT_MS_DEFAULT = 10_000;
 
-/** One Postgres server of a test, with the database and superuser `postgres` and no password. */
+/** A PostgreSQL server with the database `postgres` and the superuser `postgres`, without a password. */
 export class PostgresServer extends ServerHandle {
-  /** The certificate to trust, of a server started with `tls`. */
+  /** The CA certificate, if the server was started with `tls`. */
   readonly ca: string | undefined;
 
   constructor(launched: LaunchedServer, ca?: string) {
@@ -15,12 +15,11 @@ export class PostgresServer extends ServerHandle {
     this.ca = ca;
   }
 
-  /** What drivers take: `postgres://` with user and database. */
   get url(): string {
     return `postgres://postgres@${this.host}:${this.port}/postgres`;
   }
 
-  /** Sends one statement on a connection of its own, and resolves with its rows. */
+  /** Runs one statement on a new connection and returns its rows. */
   async query(
     text: string,
     values: readonly unknown[] = [],
@@ -38,7 +37,7 @@ export class PostgresServer extends ServerHandle {
     return connectPostgres(this.address, timeoutMs);
   }
 
-  /** Makes a primary server of a standby; resolves when it accepts writes. */
+  /** Promotes a standby, and resolves when it accepts writes. */
   async promote(): Promise<void> {
     await this.query("SELECT pg_promote(true, 60)");
   }

@@ -1,41 +1,40 @@
 import { type ChildProcess, spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 
-/** A process and those below it, nearest first. Only itself where the system does not list them. */
+/** Returns `pid` and its descendants, breadth first. Returns only `pid` if the system cannot list children. */
 export function processTree(pid: number): readonly number[] {
   const found = [pid];
-  // The list grows while it is walked.
+  // The loop also visits the entries that it appends.
   for (const one of found) found.push(...childrenOf(one));
   return found;
 }
 
-/** The processes below this one; none once it has ended. */
 export function descendantsOf({ pid }: ChildProcess): readonly number[] {
   return pid === undefined ? [] : processTree(pid).slice(1);
 }
 
-/** Signals a process and all below it, and says which these were. */
+/** Signals a process and its descendants, and returns the descendants' pids. */
 export function signalTree(root: ChildProcess, signal: NodeJS.Signals): readonly number[] {
   const descendants = descendantsOf(root);
   root.kill(signal);
-  for (const pid of descendants) signalIfThere(pid, signal);
+  for (const pid of descendants) signalIfRunning(pid, signal);
   return descendants;
 }
 
-/** Whether the process exists and has not ended; a dead one that nobody waited for has. */
+/** Whether the process exists and is not a zombie. */
 export function isRunning(pid: number): boolean {
   const state = stateOf(pid);
   return state !== undefined && state !== "Z";
 }
 
-/** Whether the kernel lists the process as stopped, or not at all; true where there is no list. */
-export function isStandingStill(pid: number | undefined): boolean {
+/** Whether the process is stopped or has exited. Also true if the system does not report process states. */
+export function isPaused(pid: number | undefined): boolean {
   const state = pid === undefined ? undefined : stateOf(pid);
   return state === undefined || state === "T" || state === "Z";
 }
 
 function childrenOf(pid: number): readonly number[] {
-  if (process.platform === "darwin") return wordsFrom("pgrep", "-P", String(pid)).map(Number);
+  if (process.platform === "darwin") return outputFields("pgrep", "-P", String(pid)).map(Number);
   try {
     return readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
       readFileSync(`/proc/${pid}/task/${thread}/children`, "utf8")
@@ -50,18 +49,18 @@ function childrenOf(pid: number): readonly number[] {
 
 function stateOf(pid: number): string | undefined {
   if (process.platform === "darwin")
-    return wordsFrom("ps", "-o", "stat=", "-p", String(pid))[0]?.[0];
+    return outputFields("ps", "-o", "stat=", "-p", String(pid))[0]?.[0];
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-    // The state follows the program's name, which is in parentheses and may hold anything.
+    // The state follows the program name, which is in parentheses and may contain any character.
     return stat[stat.lastIndexOf(")") + 2];
   } catch {
     return undefined;
   }
 }
 
-/** A process that ended by itself is as good as signalled. */
-function signalIfThere(pid: number, signal: NodeJS.Signals): void {
+/** Ignores a process that has already exited. */
+function signalIfRunning(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
@@ -70,6 +69,6 @@ function signalIfThere(pid: number, signal: NodeJS.Signals): void {
 }
 
 /** Runs a program and splits its output. macOS has no `/proc` to read instead. */
-function wordsFrom(program: string, ...args: readonly string[]): readonly string[] {
+function outputFields(program: string, ...args: readonly string[]): readonly string[] {
   return spawnSync(program, args, { encoding: "utf8" }).stdout?.match(/\S+/g) ?? [];
 }

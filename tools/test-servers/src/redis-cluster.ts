@@ -1,17 +1,16 @@
 import type { RedisServer } from "./redis-server.ts";
 import { until } from "./until.ts";
 
-/** Slots of every Redis Cluster. */
 const SLOT_COUNT = 16_384;
 const AGREED_TIMEOUT_MS = 30_000;
 const MOVE_TIMEOUT_MS = 5_000;
 const FAILOVER_TRY_MS = 2_000;
 
-/** The nodes of one Redis Cluster: some masters, and replicas that can take over. */
+/** A Redis Cluster of masters and their replicas. */
 export class RedisCluster implements AsyncDisposable {
-  /** All of them, whatever their present role. At the start the masters come first. */
+  /** All nodes. The initial masters come first. */
   readonly nodes: readonly RedisServer[];
-  /** What each calls itself. */
+  /** The cluster id of each node. */
   readonly #ids: ReadonlyMap<RedisServer, string>;
 
   constructor(nodes: ReadonlyMap<RedisServer, string>) {
@@ -24,12 +23,12 @@ export class RedisCluster implements AsyncDisposable {
     return this.nodes.map(({ host, port }) => `${host}:${port}`);
   }
 
-  /** The node that serves the slot of this key now, by its own word. */
+  /** Returns the node that currently serves this key's slot. */
   async masterOf(key: string): Promise<RedisServer> {
     for (const node of this.nodes) {
       const isMine = await node.command("EXISTS", key).then(
         () => true,
-        // The slot is being moved away.
+        // ASK means that the node owns the slot and is migrating it.
         (error: Error) => /^ASK/.test(error.message),
       );
       if (isMine) return node;
@@ -37,7 +36,6 @@ export class RedisCluster implements AsyncDisposable {
     throw new Error(`no node serves ${key}`);
   }
 
-  /** A replica of that master; it can take over. */
   async replicaOf(master: RedisServer): Promise<RedisServer> {
     for (const node of this.nodes) {
       const role = await node.command("ROLE").catch(() => []);
@@ -47,29 +45,26 @@ export class RedisCluster implements AsyncDisposable {
     throw new Error("the master has no replica");
   }
 
-  /** Makes a replica of the key's master take its place, in agreement with it. Resolves when it has. */
+  /** Runs a manual failover of the key's master, and returns the promoted replica. */
   async failOver(key: string): Promise<RedisServer> {
     const master = await this.masterOf(key);
     const replica = await this.replicaOf(master);
     const hasSwapped = async (): Promise<boolean> => {
       return (await roleOf(replica)) === "master" && (await roleOf(master)) === "slave";
     };
-    let askedAtMs = Number.NEGATIVE_INFINITY;
+    let requestedAtMs = Number.NEGATIVE_INFINITY;
     await until("the replica took over", async () => {
       if (await hasSwapped()) return true;
-      // The others do not vote for the same masters again so soon, and it does not ask them twice.
-      if (performance.now() - askedAtMs < FAILOVER_TRY_MS) return false;
-      askedAtMs = performance.now();
+      // Masters refuse to vote again so soon after a failover, and the replica does not retry by itself.
+      if (performance.now() - requestedAtMs < FAILOVER_TRY_MS) return false;
+      requestedAtMs = performance.now();
       await replica.command("CLUSTER", "FAILOVER").catch(() => {});
       return false;
     });
     return replica;
   }
 
-  /**
-   * Begins to move the slot of this key to another master, as resharding does. The result moves the keys that are
-   * there, and ends it.
-   */
+  /** Starts migrating this key's slot to another master, as resharding does. */
   async beginMove(key: string): Promise<SlotMove> {
     const source = await this.masterOf(key);
     const slot = Number(await source.command("CLUSTER", "KEYSLOT", key));
@@ -82,9 +77,15 @@ export class RedisCluster implements AsyncDisposable {
       const all = await source.command("CLUSTER", "GETKEYSINSLOT", slot, SLOT_COUNT);
       const keys = only.length > 0 ? only : (all as readonly string[]);
       if (keys.length === 0) return;
-      const place = [target.peerAddress.host, target.peerAddress.port, "", 0, MOVE_TIMEOUT_MS];
+      const destination = [
+        target.peerAddress.host,
+        target.peerAddress.port,
+        "",
+        0,
+        MOVE_TIMEOUT_MS,
+      ];
       const login = target.password === undefined ? [] : ["AUTH", target.password];
-      await source.command("MIGRATE", ...place, ...login, "KEYS", ...keys);
+      await source.command("MIGRATE", ...destination, ...login, "KEYS", ...keys);
     };
     const end = async (): Promise<void> => {
       await moveKeys();
@@ -95,14 +96,14 @@ export class RedisCluster implements AsyncDisposable {
     return { moveKeys, end };
   }
 
-  /** Resolves when another node has taken the place of this master, and all that run know it. */
+  /** Resolves when all other nodes report that this master no longer serves any slot. */
   async successorOf(master: RedisServer): Promise<void> {
     const id = this.#ids.get(master);
     const isReplaced = async (node: RedisServer): Promise<boolean> => {
       if (node === master) return true;
       const view = String(await node.command("CLUSTER", "NODES"));
       const line = view.split("\n").find((one) => one.startsWith(String(id))) ?? "";
-      // What follows the state of the link are the slots that it serves.
+      // A node's slots are listed after its link state.
       return / (dis)?connected$/.test(line.trim());
     };
     await until("a replica has taken over", async () => {
@@ -110,7 +111,7 @@ export class RedisCluster implements AsyncDisposable {
     });
   }
 
-  /** Resolves when every node that runs knows a master for every slot, and replicas have what theirs has. */
+  /** Resolves when every running node reports all slots as served and every replication link is up. */
   async agreed(): Promise<void> {
     const isOk = async (node: RedisServer): Promise<boolean> => {
       const info = String(await node.command("CLUSTER", "INFO").catch(() => ""));
@@ -124,7 +125,7 @@ export class RedisCluster implements AsyncDisposable {
       );
       return (await Promise.all(running.map(isOk))).every(Boolean);
     };
-    await until("the cluster is whole", all, AGREED_TIMEOUT_MS);
+    await until("the cluster is healthy", all, AGREED_TIMEOUT_MS);
   }
 
   async #otherMaster(one: RedisServer): Promise<RedisServer> {
@@ -143,11 +144,11 @@ export class RedisCluster implements AsyncDisposable {
   }
 }
 
-/** A slot on its way from one master to another. */
+/** A slot migration in progress. */
 export interface SlotMove {
-  /** Moves these keys, or all that are there. */
+  /** Migrates the given keys, or all keys of the slot. */
   moveKeys(...only: readonly string[]): Promise<void>;
-  /** Moves what is left, and gives the slot to its new master. */
+  /** Migrates the remaining keys and assigns the slot to the new master. */
   end(): Promise<void>;
 }
 

@@ -1,44 +1,36 @@
 import type { RedisServer } from "./redis-server.ts";
 import type { ServerClock } from "./server-clock.ts";
 
-/**
- * A user of the server's access control list; `rules` is what ACL SETUSER takes, password excluded.
- */
+/** An ACL user. `rules` uses the syntax of ACL SETUSER, without the password. */
 export interface RedisUser {
   readonly name: string;
   readonly password: string;
-  /** For example `~holdfast:* +@all`. Defaults to everything. */
+  /** For example `~holdfast:* +@all`. Default: all permissions. */
   readonly rules?: string;
 }
 
 export interface RedisOptions {
-  /**
-   * `none` writes nothing; the others are an append-only file with that fsync policy. Defaults to
-   * `none`.
-   */
+  /** `none` disables persistence. The other values enable AOF with that fsync policy. Default: `none`. */
   readonly persistence?: "none" | "always" | "everysec";
-  /** Starts as replica of this server, from the same source; ready once its link is up. */
+  /** Starts as a replica of this server, which must come from the same source. Waits until the link is up. */
   readonly replicaOf?: RedisServer;
   /** Password of the user `default`. */
   readonly password?: string;
   readonly users?: readonly RedisUser[];
-  /**
-   * Serves TLS only, with a fresh certificate that is its own authority, for localhost and
-   * 127.0.0.1.
-   */
+  /** Accepts only TLS, with a new self-signed certificate for localhost and 127.0.0.1. */
   readonly tls?: boolean;
   /** Listens on a Unix socket as well. Local servers only. */
   readonly unixSocket?: boolean;
-  /** How many numbered databases. Defaults to 16. */
+  /** The number of databases. Default: 16. */
   readonly databases?: number;
-  /** As Redis writes it, for example `2mb`. */
+  /** In Redis syntax, for example `2mb`. */
   readonly maxmemory?: string;
   /** For example `allkeys-lru`. */
   readonly maxmemoryPolicy?: string;
-  /** The wall clock that the server sees, by which keys expire. Local servers only. */
+  /** An adjustable wall clock, which also controls key expiry. Local servers only. */
   readonly clock?: ServerClock | undefined;
   /** Never uses a container. Default: false. */
   readonly isLocalOnly?: boolean;
-  /** Put last on the command line, for example `["--timeout", "1"]`. */
+  /** Additional command-line arguments, for example `["--timeout", "1"]`. */
   readonly args?: readonly string[];
 }

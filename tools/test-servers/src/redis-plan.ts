@@ -1,5 +1,5 @@
 import type { Certificate } from "./certificate.ts";
-import type { LaunchPlan, ServerPlace, ServerReach } from "./launch-plan.ts";
+import type { LaunchPlan, ProbeTarget, ServerLocation } from "./launch-plan.ts";
 import type { RedisOptions, RedisUser } from "./redis-options.ts";
 import { RespClient } from "./resp-client.ts";
 import type { ServerKind } from "./server-kind.ts";
@@ -14,23 +14,22 @@ export const redisKind: ServerKind = {
 /** Name of the Unix socket in the server's data directory. */
 export const REDIS_SOCKET_NAME = "redis.sock";
 
-/** Longest single question to a server that starts; short, because it is asked again. */
+/** Timeout of one readiness probe. It is short because the probe is retried. */
 const PROBE_TIMEOUT_MS = 1_000;
 
-/** Turns the options into a command line, files and a readiness question. */
 export function redisPlan(options: RedisOptions, certificate?: Certificate): LaunchPlan {
   return {
     kind: redisKind,
     clock: options.clock,
     isLocalOnly: options.isLocalOnly,
     files: files(options, certificate),
-    command: (place, program) => [
+    command: (location, program) => [
       program,
-      ...placeArguments(place, options),
+      ...locationArguments(location, options),
       ...persistenceArguments(options),
-      ...["--repl-diskless-sync-delay", "0"], // A replica would wait five seconds for companions.
+      ...["--repl-diskless-sync-delay", "0"], // By default a sync waits five seconds for more replicas.
       ...replicaArguments(options),
-      ...(options.users || options.password ? ["--aclfile", `${place.filesDir}/users.acl`] : []),
+      ...(options.users || options.password ? ["--aclfile", `${location.filesDir}/users.acl`] : []),
       ...(options.databases === undefined ? [] : ["--databases", String(options.databases)]),
       ...(options.maxmemory === undefined ? [] : ["--maxmemory", options.maxmemory]),
       ...(options.maxmemoryPolicy === undefined
@@ -38,7 +37,7 @@ export function redisPlan(options: RedisOptions, certificate?: Certificate): Lau
         : ["--maxmemory-policy", options.maxmemoryPolicy]),
       ...(options.args ?? []),
     ],
-    isReady: (reach) => isReady(reach, options, certificate?.certificatePem),
+    isReady: (target) => isReady(target, options, certificate?.certificatePem),
   };
 }
 
@@ -62,9 +61,9 @@ function aclFile({ password, users = [] }: RedisOptions): string {
   return defaultUser + users.map(line).join("");
 }
 
-function placeArguments(place: ServerPlace, options: RedisOptions): readonly string[] {
-  const { host, port, dataDir, filesDir } = place;
-  // The address already says who may connect; protected mode would refuse the host of a container.
+function locationArguments(location: ServerLocation, options: RedisOptions): readonly string[] {
+  const { host, port, dataDir, filesDir } = location;
+  // The bind address already restricts access, and protected mode would reject connections from a container's host.
   const base = ["--bind", host, "--protected-mode", "no", "--dir", dataDir];
   const socket = options.unixSocket ? ["--unixsocket", `${dataDir}/${REDIS_SOCKET_NAME}`] : [];
   if (!options.tls) return [...base, ...socket, "--port", String(port)];
@@ -91,19 +90,16 @@ function replicaArguments({ replicaOf }: RedisOptions): readonly string[] {
   ];
 }
 
-/**
- * The answer must come from the very process that was started: where its port was taken, another
- * server listens there and would answer just as well.
- */
-async function isReady(reach: ServerReach, options: RedisOptions, ca?: string): Promise<boolean> {
+/** Checks the pid too, because another server may have taken the port. */
+async function isReady(target: ProbeTarget, options: RedisOptions, ca?: string): Promise<boolean> {
   await using client = await RespClient.connect({
-    ...reach,
+    ...target,
     ca,
     password: options.password,
     timeoutMs: PROBE_TIMEOUT_MS,
   });
   if ((await client.command("PING")) !== "PONG") return false;
   const info = String(await client.command("INFO"));
-  if (reach.pid !== undefined && !info.includes(`process_id:${reach.pid}\r\n`)) return false;
+  if (target.pid !== undefined && !info.includes(`process_id:${target.pid}\r\n`)) return false;
   return options.replicaOf === undefined || info.includes("master_link_status:up\r\n");
 }

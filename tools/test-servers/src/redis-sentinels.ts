@@ -1,12 +1,12 @@
 import type { RedisServer } from "./redis-server.ts";
 import { until } from "./until.ts";
 
-/** What the sentinels call the master that they watch. */
+/** The name under which the sentinels monitor the master. */
 export const SENTINEL_NAME = "locks";
 
-/** A master, its replicas, and the sentinels that replace it when it is gone. */
+/** A master, its replicas, and the sentinels that monitor them. */
 export class RedisSentinels implements AsyncDisposable {
-  /** The servers with data. At the start the master comes first. */
+  /** The data servers. The initial master comes first. */
   readonly servers: readonly RedisServer[];
   readonly sentinels: readonly RedisServer[];
   readonly name: string = SENTINEL_NAME;
@@ -16,26 +16,26 @@ export class RedisSentinels implements AsyncDisposable {
     this.sentinels = sentinels;
   }
 
-  /** The present master, by the word of the sentinels. */
+  /** Returns the current master as reported by the sentinels. */
   async master(): Promise<RedisServer> {
     for (const sentinel of this.sentinels) {
-      const asked = sentinel.command("SENTINEL", "GET-MASTER-ADDR-BY-NAME", this.name);
-      const [, port] = ((await asked.catch(() => undefined)) ?? []) as readonly string[];
+      const reply = sentinel.command("SENTINEL", "GET-MASTER-ADDR-BY-NAME", this.name);
+      const [, port] = ((await reply.catch(() => undefined)) ?? []) as readonly string[];
       const master = this.servers.find(({ peerAddress }) => peerAddress.port === Number(port));
       if (master !== undefined) return master;
     }
-    throw new Error("no sentinel knows the master");
+    throw new Error("no sentinel reports a master");
   }
 
-  /** Has a replica take the place of the master, which goes on as its replica. Resolves when it has. */
+  /** Forces a failover and returns the new master. The old master becomes a replica. */
   async failOver(): Promise<RedisServer> {
     const before = await this.master();
     const [sentinel] = this.sentinels;
     await until("a failover begins", async () => {
-      const asked = sentinel?.command("SENTINEL", "FAILOVER", this.name);
-      return await Promise.resolve(asked).then(
+      const reply = sentinel?.command("SENTINEL", "FAILOVER", this.name);
+      return await Promise.resolve(reply).then(
         () => true,
-        // The last one is not over yet, or a replica is not seen yet.
+        // Retry while a failover is in progress or no replica has been discovered.
         (error: Error) => !/^(INPROG|NOGOODSLAVE)/.test(error.message),
       );
     });
@@ -53,10 +53,10 @@ export class RedisSentinels implements AsyncDisposable {
     return await this.master();
   }
 
-  /** Resolves when the master has all other servers as replicas, with its data, and the sentinels know it. */
+  /** Resolves when all other servers are online replicas of the master and all sentinels report that master. */
   async whole(): Promise<void> {
     const replicaCount = this.servers.length - 1;
-    await until("all replicas are there", async () => {
+    await until("all replicas are online", async () => {
       const master = await this.master();
       const info = String(await master.command("INFO", "replication").catch(() => ""));
       const views = await Promise.all(

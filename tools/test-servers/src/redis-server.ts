@@ -10,13 +10,12 @@ interface RedisServerState {
   readonly socketPath: string | undefined;
 }
 
-/** One Redis server of a test. */
 export class RedisServer extends ServerHandle {
   /** Password of the user `default`. */
   readonly password: string | undefined;
   /** The certificate authority to trust, PEM; undefined without TLS. */
   readonly ca: string | undefined;
-  /** Path of the Unix socket, where one was asked for. */
+  /** The path of the Unix socket, if `unixSocket` was set. */
   readonly socketPath: string | undefined;
 
   constructor(state: RedisServerState) {
@@ -26,17 +25,14 @@ export class RedisServer extends ServerHandle {
     this.socketPath = state.socketPath;
   }
 
-  /** What both drivers take: `redis://` or `rediss://`, with the password where there is one. */
+  /** A `redis://` or `rediss://` URL, including the password if there is one. */
   get url(): string {
     const scheme = this.ca === undefined ? "redis" : "rediss";
     const login = this.password === undefined ? "" : `:${encodeURIComponent(this.password)}@`;
     return `${scheme}://${login}${this.host}:${this.port}`;
   }
 
-  /**
-   * Sends one command as the user `default` on a connection of its own. An error reply rejects with
-   * its text.
-   */
+  /** Sends one command as the user `default` on a new connection. Rejects on an error reply. */
   async command(...command: readonly RespArgument[]): Promise<RespReply> {
     await using client = await this.connect();
     return await client.command(...command);

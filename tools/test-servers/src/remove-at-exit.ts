@@ -9,9 +9,8 @@ const SCRIPT = `
 `;
 
 /**
- * Deletes something from the engine while this process exits, when nothing asynchronous runs any
- * more: a process of its own makes the request. Testcontainers' reaper does the same a little
- * later, where it is not switched off.
+ * Deletes a Docker resource from an `exit` handler. Asynchronous code cannot run there, so a child process sends the
+ * request. Testcontainers' reaper would also delete the resource, but it may be disabled.
  */
 export function removeAtExit(client: ContainerRuntimeClient, path: string): void {
   const { socketPath, host, port } = client.container.dockerode.modem as {

@@ -11,7 +11,7 @@ export interface RespClientOptions {
   readonly ca?: string | undefined;
   readonly username?: string | undefined;
   readonly password?: string | undefined;
-  /** Longest wait for the connection and for each reply. Defaults to 10 000. */
+  /** Timeout for connecting and for each reply. Default: 10,000. */
   readonly timeoutMs?: number;
 }
 
@@ -26,10 +26,9 @@ const TIMEOUT_MS_DEFAULT = 10_000;
 const WAITING_COUNT_MAX = 10_000;
 
 /**
- * A raw connection to a Redis server, so that tests see the server and not the habits of a driver.
+ * A minimal Redis client, so that tests observe the server's behavior without a driver's.
  *
- * It does not reconnect, retry or subscribe. After any fault of the connection every pending and
- * later command rejects.
+ * It does not reconnect, retry or subscribe. After a connection error, all pending and later commands reject.
  */
 export class RespClient implements AsyncDisposable {
   readonly #socket: Socket;
@@ -62,18 +61,15 @@ export class RespClient implements AsyncDisposable {
     return client;
   }
 
-  /**
-   * Sends one command. An error reply rejects with its text; so does a reply later than
-   * `timeoutMs`.
-   */
+  /** Sends one command. Rejects on an error reply, or if no reply arrives within `timeoutMs`. */
   command(...command: readonly RespArgument[]): Promise<RespReply> {
     if (this.#closedBy) return Promise.reject(this.#closedBy);
     if (this.#waiting.length >= WAITING_COUNT_MAX) {
-      return Promise.reject(new RangeError(`${WAITING_COUNT_MAX} commands wait for a reply`));
+      return Promise.reject(new RangeError(`${WAITING_COUNT_MAX} commands are already pending`));
     }
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
-        // The order of replies is lost once one is given up, so the connection is of no more use.
+        // After a timeout, replies can no longer be matched to commands, so close the connection.
         this.#fail(new Error(`No reply to ${command[0]} within ${this.#timeoutMs} ms`));
       }, this.#timeoutMs);
       this.#waiting.push({
@@ -111,7 +107,7 @@ export class RespClient implements AsyncDisposable {
   #fail(cause: Error): void {
     if (this.#closedBy) return;
     this.#closedBy = cause;
-    this.#socket.on("error", () => undefined); // The first fault is the one that is told.
+    this.#socket.on("error", () => undefined); // Only the first error is reported.
     this.#socket.destroy();
     for (const { reject } of this.#waiting.splice(0)) reject(cause);
   }

@@ -13,11 +13,11 @@ const CASES: readonly (readonly [string, RespReply])[] = [
   ["*2\r\n*1\r\n:1\r\n$1\r\nx\r\n", [[1], "x"]],
 ];
 
-test.each(CASES)("%j is read whole", (bytes, reply) => {
+test.each(CASES)("parses %j", (bytes, reply) => {
   expect(new RespParser().push(Buffer.from(bytes))).toEqual([reply]);
 });
 
-test("replies are read the same when their bytes arrive one by one", () => {
+test("parses replies that arrive one byte at a time", () => {
   const parser = new RespParser();
   const bytes = Buffer.from(CASES.map(([text]) => text).join(""));
   const replies = [...bytes].flatMap((byte) => parser.push(Buffer.from([byte])));

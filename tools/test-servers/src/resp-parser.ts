@@ -1,4 +1,4 @@
-/** A reply of a Redis server; an `Error` is an error reply, which may also sit inside an array. */
+/** A Redis reply. Error replies are `Error` objects, also inside arrays. */
 export type RespReply = string | number | null | Error | readonly RespReply[];
 
 interface Parsed {
@@ -6,7 +6,7 @@ interface Parsed {
   readonly end: number;
 }
 
-/** Largest unfinished reply kept, so that a server gone wrong cannot fill the memory of a test. */
+/** Limits the size of an incomplete reply, so that a faulty server cannot exhaust memory. */
 const UNPARSED_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Turns the bytes of a RESP2 connection into replies. Bulk strings are read as UTF-8. */

@@ -4,13 +4,13 @@ import { SENTINEL_NAME } from "./redis-sentinels.ts";
 import type { RedisServer } from "./redis-server.ts";
 import { RespClient } from "./resp-client.ts";
 
-/** A master that is silent for so long is replaced. */
+/** A master that does not respond for this long is considered down. */
 const DOWN_AFTER_MS = 500;
-/** After a failover that failed, the next begins twice as much later. */
+/** A failed failover is retried after twice this time. */
 const FAILOVER_TIMEOUT_MS = 3_000;
 const PROBE_TIMEOUT_MS = 1_000;
 
-/** A sentinel that watches this master; `quorum` of them have to agree that it is gone. */
+/** A sentinel that monitors `master`. A failover requires `quorum` sentinels to agree that it is down. */
 export function sentinelPlan(master: RedisServer, quorum: number): LaunchPlan {
   const { host, port } = master.peerAddress;
   const { password } = master;
@@ -23,15 +23,15 @@ export function sentinelPlan(master: RedisServer, quorum: number): LaunchPlan {
   return {
     kind: redisKind,
     isLocalOnly: true,
-    // It writes what it learns into the same file.
+    // The sentinel rewrites this file with its state.
     files: { "sentinel.conf": `${settings.join("\n")}\n` },
-    command: (place, program) => [
-      ...[program, `${place.filesDir}/sentinel.conf`, "--sentinel"],
-      ...["--port", String(place.port), "--bind", place.host, "--protected-mode", "no"],
-      ...["--dir", place.dataDir],
+    command: (location, program) => [
+      ...[program, `${location.filesDir}/sentinel.conf`, "--sentinel"],
+      ...["--port", String(location.port), "--bind", location.host, "--protected-mode", "no"],
+      ...["--dir", location.dataDir],
     ],
-    isReady: async (reach) => {
-      await using client = await RespClient.connect({ ...reach, timeoutMs: PROBE_TIMEOUT_MS });
+    isReady: async (target) => {
+      await using client = await RespClient.connect({ ...target, timeoutMs: PROBE_TIMEOUT_MS });
       return (await client.command("PING")) === "PONG";
     },
   };

@@ -1,18 +1,15 @@
 import type { ServerSource } from "./server-source.ts";
 
-/**
- * What servers from a source can do beyond what all can. Tests leave out by these, and by nothing
- * else.
- */
+/** Features that only some server sources support. Tests use these to decide what to skip. */
 export interface ServerCapabilities {
   /** Whether a client on this machine can reach the server by a Unix socket. */
   readonly unixSocket: boolean;
-  /** Whether the server's wall clock can be moved, where `clockShim()` could be built. */
+  /** Whether the server's wall clock can be adjusted, provided that `clockShim()` is available. */
   readonly clock: boolean;
 }
 
 const capabilities: Readonly<Record<ServerSource, ServerCapabilities>> = {
-  // The socket would lie inside the container, and the clock outside of it.
+  // The host cannot reach a socket in the container, and the container cannot read the host's clock file.
   docker: { unixSocket: false, clock: false },
   local: { unixSocket: true, clock: true },
 };

@@ -4,7 +4,7 @@ import { clockShim } from "./clock-shim.ts";
 
 const NS_PER_MS = 1e6;
 const PPM = 1e6;
-/** The version, and what it is the version of. */
+/** The clock file holds 64-bit integers: a version counter, followed by the clock's parameters. */
 const NUMBER_BYTES = 8;
 const VERSION_AT = 0;
 const CLOCK_AT = NUMBER_BYTES;
@@ -13,15 +13,14 @@ const RATE_PPM_MAX = 1e6;
 let clockCount = 0;
 
 /**
- * A wall clock that can be moved while a server runs: `startRedis({ clock })`, or any process of this
- * machine started with `environment`, sees it instead of the true one. Monotonic clocks, timers and
- * sleeps stay true. Programs in Go, as etcd, do not ask the C library and see the true time. (libfaketime does the same
- * for many programs, and hangs Debian's redis-server, whose allocator asks for the time before anything is set up.)
+ * An adjustable wall clock for `startRedis({ clock })`, or for any local process started with `environment`. Monotonic
+ * clocks, timers and sleeps are unaffected. Go programs such as etcd bypass the C library and read the real time.
+ * libfaketime is not used because it hangs Debian's redis-server, whose allocator reads the time before initialization.
  *
- * Needs `clockShim().available`; the constructor throws the explanation otherwise.
+ * The constructor throws unless `clockShim().available` is true.
  */
 export class ServerClock implements Disposable {
-  /** What a process is started with. */
+  /** The environment variables that make a process use this clock. */
   readonly environment: Readonly<Record<"LD_PRELOAD" | "HOLDFAST_CLOCK_FILE", string>>;
   readonly #path: string;
   readonly #file: number;
@@ -40,34 +39,31 @@ export class ServerClock implements Disposable {
     this.environment = { LD_PRELOAD: shim.library, HOLDFAST_CLOCK_FILE: this.#path };
   }
 
-  /** How far the clock is ahead of the true one now; negative when it is behind. */
+  /** The current offset from real time. Negative if the clock is behind. */
   get offsetMs(): number {
     return this.#offsetAt(Date.now());
   }
 
-  /** Steps forward, or back where `byMs` is negative. */
+  /** Steps the clock forward, or backward if `byMs` is negative. */
   jump(byMs: number): void {
-    if (!Number.isFinite(byMs)) throw new RangeError(`byMs is ${byMs}, wanted a number`);
+    if (!Number.isFinite(byMs)) throw new RangeError(`byMs is ${byMs}, expected a number`);
     this.#set(this.offsetMs + byMs, this.#ratePpm);
   }
 
-  /**
-   * Runs faster than the true clock by so many parts in a million from now on, slower where it is
-   * negative; 0 is the true rate. What it is off by already stays.
-   */
+  /** Sets the drift rate in parts per million: positive is fast, negative is slow. The current offset is kept. */
   run(ratePpm: number): void {
     if (!(Math.abs(ratePpm) < RATE_PPM_MAX)) {
-      throw new RangeError(`ratePpm is ${ratePpm}, wanted less than ${RATE_PPM_MAX} either way`);
+      throw new RangeError(`ratePpm is ${ratePpm}, expected a magnitude below ${RATE_PPM_MAX}`);
     }
     this.#set(this.offsetMs, ratePpm);
   }
 
-  /** Makes it the true clock again: a jump, where it was off. */
+  /** Steps the clock back to real time and removes any drift. */
   reset(): void {
     this.#set(0, 0);
   }
 
-  /** Processes that see the clock go on with it as it is; no other may be started with it. */
+  /** Running processes keep the current settings. New processes can no longer use this clock. */
   [Symbol.dispose](): void {
     closeSync(this.#file);
     unlinkSync(this.#path);
@@ -84,7 +80,7 @@ export class ServerClock implements Disposable {
     this.#write();
   }
 
-  /** An odd version tells a reader to look again; see clock-shim.c. */
+  /** An odd version makes readers retry; see clock-shim.c. */
   #write(): void {
     this.#put([this.#version + 1n], VERSION_AT);
     this.#put(
@@ -100,7 +96,7 @@ export class ServerClock implements Disposable {
   }
 }
 
-/** The command line of a program that sees this clock; it is executed in place and keeps its pid. */
+/** Wraps a command so that it uses `clock`. `env` uses exec, so the program keeps the child's pid. */
 export function withClock(
   clock: ServerClock | undefined,
   command: readonly string[],

@@ -2,16 +2,15 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** No test runs this long, so a folder of that age whose process is gone belongs to nobody. */
+/** No test runs this long, so an older folder whose process has exited is abandoned. */
 const ABANDONED_AGE_MS = 24 * 60 * 60 * 1_000;
 
 let hasSwept = false;
 
 /**
- * Makes an empty folder for one server, named after this process.
+ * Creates an empty folder for one server. Its name contains this process's pid.
  *
- * The first call also removes folders that killed processes left behind long ago, since nothing
- * runs at their end.
+ * The first call also removes old folders of processes that were killed before they could clean up.
  */
 export function createServerFolder(kindName: string): string {
   if (!hasSwept) removeAbandonedFolders();
@@ -35,7 +34,7 @@ function isRunning(pid: number): boolean {
   }
 }
 
-/** Another process may be doing the same, or the folder may be another user's: both are fine. */
+/** Ignores errors: another process may be removing the folder, or another user may own it. */
 function removeIfOld(path: string): void {
   try {
     if (Date.now() - statSync(path).mtimeMs < ABANDONED_AGE_MS) return;

@@ -3,7 +3,7 @@ import type { LaunchedServer, RestartOptions } from "./launched-server.ts";
 import type { ServerClock } from "./server-clock.ts";
 import type { ServerSource } from "./server-source.ts";
 
-/** What servers of every kind have. One ends with `stop`, with `await using`, or with this process. */
+/** The base class of all servers. A server runs until `stop()`, disposal, or the exit of this process. */
 export class ServerHandle implements LaunchedServer, AsyncDisposable {
   readonly #launched: LaunchedServer;
 

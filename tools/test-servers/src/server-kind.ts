@@ -1,7 +1,7 @@
 import type { ProgramKind } from "./program-kind.ts";
 
-/** What is needed to find and install one kind of server; each kind's own file exports one. */
+/** A program that can also run in a container. */
 export interface ServerKind extends ProgramKind {
-  /** Image of the container path. */
+  /** The Docker image. */
   readonly image: string;
 }

@@ -5,7 +5,7 @@ import { postgresKind } from "./postgres-plan.ts";
 import type { ProgramKind } from "./program-kind.ts";
 import { redisKind } from "./redis-plan.ts";
 
-/** Every kind that can be asked for by name; the browser too, for it is found and installed alike. */
+/** The programs that `ensureServers` accepts by name. The browser is included because it is installed the same way. */
 export const serverKinds: Readonly<
   Record<"redis" | "postgres" | "etcd" | "pgbouncer" | "chromium", ProgramKind>
 > = {

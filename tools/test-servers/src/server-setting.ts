@@ -1,4 +1,4 @@
-/** What `HOLDFAST_SERVERS` allows: everything in order (`auto`), one source only, or nothing. */
+/** The values of `HOLDFAST_SERVERS`. `auto` tries Docker and then local programs. */
 export type ServerSetting = "auto" | "docker" | "local" | "none";
 
 const SETTINGS: readonly ServerSetting[] = ["auto", "docker", "local", "none"];
@@ -8,7 +8,7 @@ export function readServerSetting(environment: NodeJS.ProcessEnv = process.env):
   const text = environment["HOLDFAST_SERVERS"] || "auto";
   const setting = SETTINGS.find((known) => known === text);
   if (setting === undefined) {
-    throw new RangeError(`HOLDFAST_SERVERS is ${text}, wanted one of ${SETTINGS.join(", ")}`);
+    throw new RangeError(`HOLDFAST_SERVERS is ${text}, expected one of ${SETTINGS.join(", ")}`);
   }
   return setting;
 }

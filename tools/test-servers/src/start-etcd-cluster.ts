@@ -6,29 +6,27 @@ import { EtcdServer } from "./etcd-server.ts";
 import { freePort } from "./free-port.ts";
 import { launchServer } from "./launch-server.ts";
 
-/** Enough for any cluster worth testing; more is a mistake in the arguments. */
 const MEMBER_COUNT_MAX = 7;
-/** Starts with new ports between the members after another process took one of the first. */
+/** The start is retried with new peer ports if another process takes one of them. */
 const START_TRY_COUNT_MAX = 3;
 
-/** How the members of a cluster are started. */
 export interface EtcdClusterOptions extends Omit<EtcdOptions, "tls"> {
-  /** Lets the members speak through proxies, so that `isolate` can cut one off. */
+  /** Routes peer traffic through proxies, so that `isolate()` can partition a member. */
   readonly isIsolable?: boolean;
 }
 
-/** Starts a cluster of `memberCount` on random loopback ports, all of them or none; from local programs only. */
+/** Starts a cluster of local processes on random loopback ports. If one member fails to start, all are stopped. */
 export async function startEtcdCluster(
   memberCount: number,
   options: EtcdClusterOptions = {},
 ): Promise<EtcdCluster> {
   if (!Number.isInteger(memberCount) || memberCount < 1 || memberCount > MEMBER_COUNT_MAX) {
-    throw new RangeError(`memberCount is ${memberCount}, wanted 1 to ${MEMBER_COUNT_MAX}`);
+    throw new RangeError(`memberCount is ${memberCount}, expected 1 to ${MEMBER_COUNT_MAX}`);
   }
   for (let tryCount = 1; ; tryCount += 1) {
     const links = options.isIsolable === true ? new EtcdPeerLinks() : undefined;
     const memberships = await membershipsOf(memberCount, links);
-    // A member is ready when the cluster has a leader, so they start together.
+    // Members must start concurrently, because none is ready until a leader is elected.
     const starts = memberships.map((membership) => launchServer(etcdPlan(options, membership)));
     const results = await Promise.allSettled(starts);
     const members = results.flatMap((result) =>
@@ -50,8 +48,8 @@ async function membershipsOf(
     Array.from({ length: memberCount }, async () => {
       const port = await freePort();
       const listenPeerUrl = `http://127.0.0.1:${port}`;
-      const door = await links?.open(port);
-      return { name: newMemberName(), listenPeerUrl, peerUrl: door?.url ?? listenPeerUrl };
+      const router = await links?.open(port);
+      return { name: newMemberName(), listenPeerUrl, peerUrl: router?.url ?? listenPeerUrl };
     }),
   );
   const cluster = peers.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(",");

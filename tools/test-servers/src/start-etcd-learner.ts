@@ -8,14 +8,14 @@ interface Members {
   readonly members: readonly { readonly name?: string; readonly peerURLs: readonly string[] }[];
 }
 
-/** Adds a member without a vote, which is how clusters grow. The caller stops it. */
+/** Adds a non-voting member to the cluster. The caller must stop it. */
 export async function startEtcdLearner({ members: [first] }: EtcdCluster): Promise<EtcdServer> {
   if (first === undefined) throw new Error("the cluster has no members");
   const name = newMemberName();
   const peerUrl = `http://127.0.0.1:${await freePort()}`;
-  const adding = { peerURLs: [peerUrl], isLearner: true };
-  const { members } = (await first.ask("/v3/cluster/member/add", adding)) as unknown as Members;
-  // The new one has no name yet.
+  const request = { peerURLs: [peerUrl], isLearner: true };
+  const { members } = (await first.ask("/v3/cluster/member/add", request)) as unknown as Members;
+  // The new member has no name yet.
   const cluster = members.map((member) => `${member.name ?? name}=${member.peerURLs[0]}`).join(",");
   const membership = { name, listenPeerUrl: peerUrl, peerUrl, cluster, isLearner: true };
   return new EtcdServer(await launchServer(etcdPlan({}, membership)));

@@ -1,5 +1,5 @@
 import { etcdKind } from "./etcd-plan.ts";
-import { askEtcd } from "./etcd-question.ts";
+import { requestEtcd } from "./etcd-request.ts";
 import { launchServer } from "./launch-server.ts";
 import type { LaunchedServer } from "./launched-server.ts";
 import { ServerHandle } from "./server-handle.ts";
@@ -13,14 +13,16 @@ export async function startEtcdProxy({
   const launched = await launchServer({
     kind: etcdKind,
     files: {},
-    command: (place, program) => [
+    command: (location, program) => [
       ...[program, "grpc-proxy", "start", "--endpoints", `http://${host}:${port}`],
-      ...["--listen-addr", `${place.host}:${place.port}`],
-      // Newer ones ask themselves there before they begin.
-      ...["--advertise-client-url", `${place.host}:${place.port}`],
+      ...["--listen-addr", `${location.host}:${location.port}`],
+      // Newer versions connect to this address during startup.
+      ...["--advertise-client-url", `${location.host}:${location.port}`],
     ],
-    isReady: async (reach) => {
-      const health = JSON.parse(await askEtcd(reach, "/health", { timeoutMs: PROBE_TIMEOUT_MS }));
+    isReady: async (target) => {
+      const health = JSON.parse(
+        await requestEtcd(target, "/health", { timeoutMs: PROBE_TIMEOUT_MS }),
+      );
       return String(health.health) === "true";
     },
   });

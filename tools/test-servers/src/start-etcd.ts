@@ -4,7 +4,7 @@ import { etcdPlan, soleMember, trustOf } from "./etcd-plan.ts";
 import { EtcdServer } from "./etcd-server.ts";
 import { launchServer } from "./launch-server.ts";
 
-/** Starts one etcd on a random loopback port; resolves when it answers. */
+/** Starts etcd on a random loopback port, and resolves when it is ready. */
 export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> {
   const certificates = options.tls
     ? { server: await createCertificate(), client: await createCertificate() }

@@ -3,7 +3,7 @@ import type { PgBouncerOptions } from "./pgbouncer-options.ts";
 import { pgBouncerPlan } from "./pgbouncer-plan.ts";
 import { PostgresServer } from "./postgres-server.ts";
 
-/** Starts a pooler in front of a Postgres server, which looks like that server. */
+/** Starts PgBouncer in front of a PostgreSQL server. */
 export async function startPgBouncer(options: PgBouncerOptions): Promise<PostgresServer> {
   return new PostgresServer(await launchServer(pgBouncerPlan(options)));
 }

@@ -4,7 +4,7 @@ import type { PostgresOptions } from "./postgres-options.ts";
 import { postgresPlan } from "./postgres-plan.ts";
 import { PostgresServer } from "./postgres-server.ts";
 
-/** Starts one Postgres server on a random loopback port; resolves when it answers. */
+/** Starts PostgreSQL on a random loopback port, and resolves when it is ready. */
 export async function startPostgres(options: PostgresOptions = {}): Promise<PostgresServer> {
   const certificate = options.tls ? await createCertificate() : undefined;
   const launched = await launchServer(postgresPlan(options, certificate));

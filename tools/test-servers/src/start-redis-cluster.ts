@@ -6,18 +6,17 @@ import { startRedis } from "./start-redis.ts";
 import { until } from "./until.ts";
 
 const SLOT_COUNT = 16_384;
-/** A master that is silent for so long is replaced by its replica. */
+/** A master that does not respond for this long is replaced by its replica. */
 const NODE_TIMEOUT_MS = 1_000;
 
-/** How the nodes of a cluster are started. */
 export interface RedisClusterOptions extends Omit<RedisOptions, "replicaOf" | "clock"> {
-  /** Three where it is not said. */
+  /** Default: 3. */
   readonly masterCount?: number;
-  /** Whether each has a replica. Default true. */
+  /** Whether each master has a replica. Default: true. */
   readonly isReplicated?: boolean;
 }
 
-/** Starts masters, with a replica each, on random loopback ports, from local programs only. */
+/** Starts a Redis Cluster of local processes on random loopback ports. */
 export async function startRedisCluster({
   masterCount = 3,
   isReplicated = true,
@@ -48,7 +47,7 @@ async function startNode(options: RedisOptions): Promise<RedisServer> {
     args: [
       ...["--cluster-enabled", "yes", "--cluster-port", String(busPort)],
       ...["--cluster-node-timeout", String(NODE_TIMEOUT_MS)],
-      // A replica may take over whenever its data are of this run.
+      // Allows a replica to be promoted however long it has been disconnected.
       ...["--cluster-replica-validity-factor", "0"],
       ...(password === undefined ? [] : ["--masterauth", password]),
       ...args,
@@ -63,13 +62,13 @@ async function join(
 ): Promise<ReadonlyMap<RedisServer, string>> {
   const masters = nodes.slice(0, masterCount);
   const ids = await Promise.all(nodes.map((node) => node.command("CLUSTER", "MYID")));
-  const border = (index: number): number => Math.floor((index * SLOT_COUNT) / masterCount);
+  const firstSlot = (index: number): number => Math.floor((index * SLOT_COUNT) / masterCount);
   await Promise.all(
     masters.map((node, index) =>
-      node.command("CLUSTER", "ADDSLOTSRANGE", border(index), border(index + 1) - 1),
+      node.command("CLUSTER", "ADDSLOTSRANGE", firstSlot(index), firstSlot(index + 1) - 1),
     ),
   );
-  // Two nodes that both were given epoch 0 would need a while to settle whose is the larger.
+  // Distinct epochs avoid the delay of resolving epoch collisions.
   await Promise.all(
     nodes.map((node, index) => node.command("CLUSTER", "SET-CONFIG-EPOCH", index + 1)),
   );

@@ -2,16 +2,15 @@ import type { RedisOptions } from "./redis-options.ts";
 import type { RedisServer } from "./redis-server.ts";
 import { startRedis } from "./start-redis.ts";
 
-/** Enough for any quorum worth testing; more is a mistake in the arguments. */
 const SERVER_COUNT_MAX = 16;
 
-/** Starts `serverCount` independent servers with the same options, all of them or none. */
+/** Starts `serverCount` independent servers with the same options. If one fails to start, all are stopped. */
 export async function startRedisMany(
   serverCount: number,
   options: RedisOptions = {},
 ): Promise<readonly RedisServer[]> {
   if (!Number.isInteger(serverCount) || serverCount < 1 || serverCount > SERVER_COUNT_MAX) {
-    throw new RangeError(`serverCount is ${serverCount}, wanted 1 to ${SERVER_COUNT_MAX}`);
+    throw new RangeError(`serverCount is ${serverCount}, expected 1 to ${SERVER_COUNT_MAX}`);
   }
   const starts = Array.from({ length: serverCount }, () => startRedis(options));
   const results = await Promise.allSettled(starts);

@@ -8,10 +8,10 @@ import { until } from "./until.ts";
 
 const SENTINEL_COUNT = 3;
 const REPLICA_COUNT = 2;
-/** So many of them have to agree that the master is gone. */
+/** The number of sentinels that must agree that the master is down. */
 const QUORUM = 2;
 
-/** Starts a master with two replicas and three sentinels, on random loopback ports, from local programs only. */
+/** Starts a master, two replicas and three sentinels as local processes on random loopback ports. */
 export async function startRedisSentinels(
   options: Omit<RedisOptions, "replicaOf" | "clock"> = {},
 ): Promise<RedisSentinels> {
@@ -19,21 +19,21 @@ export async function startRedisSentinels(
   const all = {
     ...options,
     isLocalOnly: true,
-    // A master that comes back is made a replica.
+    // The master needs this too, because it rejoins as a replica after a failover.
     args: [...(password === undefined ? [] : ["--masterauth", password]), ...args],
   };
   const started: RedisServer[] = [];
-  const kept = async (starting: Promise<RedisServer>): Promise<RedisServer> => {
+  const track = async (starting: Promise<RedisServer>): Promise<RedisServer> => {
     const server = await starting;
     started.push(server);
     return server;
   };
   try {
-    const master = await kept(startRedis(all));
-    const replicas = await everyOne(REPLICA_COUNT, () =>
-      kept(startRedis({ ...all, replicaOf: master })),
+    const master = await track(startRedis(all));
+    const replicas = await startAll(REPLICA_COUNT, () =>
+      track(startRedis({ ...all, replicaOf: master })),
     );
-    const sentinels = await everyOne(SENTINEL_COUNT, () => kept(startSentinel(master)));
+    const sentinels = await startAll(SENTINEL_COUNT, () => track(startSentinel(master)));
     await until("the sentinels know each other and the replicas", async () => {
       const views = await Promise.all(sentinels.map(viewOf));
       return views.every((view) =>
@@ -56,8 +56,8 @@ async function viewOf(sentinel: RedisServer): Promise<string> {
   return String(await sentinel.command("INFO", "sentinel"));
 }
 
-/** All of them, or the first failure when the others have settled. */
-async function everyOne<Value>(count: number, start: () => Promise<Value>): Promise<Value[]> {
+/** Runs `start` concurrently `count` times. Waits for all calls to settle before throwing the first error. */
+async function startAll<Value>(count: number, start: () => Promise<Value>): Promise<Value[]> {
   const results = await Promise.allSettled(Array.from({ length: count }, start));
   const failure = results.find((result) => result.status === "rejected");
   if (failure !== undefined) throw failure.reason;

@@ -6,7 +6,7 @@ import type { RedisOptions } from "./redis-options.ts";
 import { REDIS_SOCKET_NAME, redisPlan } from "./redis-plan.ts";
 import { RedisServer } from "./redis-server.ts";
 
-/** Starts one Redis server on a random loopback port; resolves when it answers. */
+/** Starts Redis on a random loopback port, and resolves when it is ready. */
 export async function startRedis(options: RedisOptions = {}): Promise<RedisServer> {
   const certificate = options.tls ? await createCertificate() : undefined;
   const launched = await launchServer(redisPlan(options, certificate));
@@ -21,5 +21,7 @@ export async function startRedis(options: RedisOptions = {}): Promise<RedisServe
 async function socketPath(launched: LaunchedServer): Promise<string> {
   if (launched.dataDir !== undefined) return join(launched.dataDir, REDIS_SOCKET_NAME);
   await launched.stop();
-  throw new Error(`No Unix socket from source ${launched.source}; ask serverCapabilities first`);
+  throw new Error(
+    `No Unix socket from source ${launched.source}; check serverCapabilities() first`,
+  );
 }

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { askEtcd } from "../src/etcd-question.ts";
+import { requestEtcd } from "../src/etcd-request.ts";
 import {
   type EtcdServer,
   startEtcd,
@@ -35,14 +35,14 @@ describe.runIf(etcdSource)("startEtcd", () => {
     expect(await server.metrics()).toMatch(/^grpc_server_started_total\{.*"Put".*\} 1$/m);
   });
 
-  test("further arguments reach the server", async () => {
+  test("additional arguments are passed to the server", async () => {
     await using server = await startEtcd({ args: ["--max-request-bytes", "1024"] });
     await expect(put(server, "key", "x".repeat(4_096))).rejects.toThrow(/too large/);
   });
 
   test("an invalid argument is reported with the server's message", async () => {
     await expect(startEtcd({ args: ["--heartbeat-interval", "0"] })).rejects.toThrow(
-      /etcd ended while it started:[\s\S]*heartbeat-interval/,
+      /etcd exited during startup:[\s\S]*heartbeat-interval/,
     );
   });
 });
@@ -61,22 +61,22 @@ describe.runIf(etcdSource)("faults of an etcd server", () => {
     expect(await read(server, "key")).toBe("value");
   });
 
-  test("a paused server answers what was in flight once it is resumed", async () => {
+  test("a paused server responds to pending requests after it resumes", async () => {
     await using server = await startEtcd();
     await using proxy = await startFaultProxy({ target: server });
     await server.pause();
     let isAnswered = false;
-    const inFlight = askEtcd(proxy, "/version", { timeoutMs: 10_000 }).finally(() => {
+    const inFlight = requestEtcd(proxy, "/version", { timeoutMs: 10_000 }).finally(() => {
       isAnswered = true;
     });
-    await until("the server has it", () => proxy.traffic("to-server").deliveredBytes > 0);
-    await expect(askEtcd(server, "/version", { timeoutMs: 300 })).rejects.toThrow(/aborted/);
+    await until("the request is delivered", () => proxy.traffic("to-server").deliveredBytes > 0);
+    await expect(requestEtcd(server, "/version", { timeoutMs: 300 })).rejects.toThrow(/aborted/);
     expect(isAnswered).toBe(false);
     await server.resume();
     expect(await inFlight).toContain("etcdserver");
   });
 
-  test("a restart without its data forgets everything", async () => {
+  test("a restart with keepData: false deletes all keys", async () => {
     await using server = await startEtcd();
     await put(server, "key", "value");
     await server.restart({ keepData: false });
@@ -93,7 +93,7 @@ describe.runIf(etcdSource)("faults of an etcd server", () => {
       expect(existsSync(dataDir)).toBe(false);
     }
     await server.stop();
-    await expect(server.restart({ keepData: true })).rejects.toThrow(/stopped for good/);
+    await expect(server.restart({ keepData: true })).rejects.toThrow(/stopped permanently/);
   });
 
   test("keys expire with their lease, by the server's clock", async () => {
@@ -109,7 +109,7 @@ describe.runIf(etcdSource)("faults of an etcd server", () => {
     expect(server.url).toMatch(/^https:/);
     await put(server, "key", "value");
     expect(await read(server, "key")).toBe("value");
-    await expect(askEtcd(server, "/version", { timeoutMs: 1_000 })).rejects.toThrow();
+    await expect(requestEtcd(server, "/version", { timeoutMs: 1_000 })).rejects.toThrow();
   });
 
   const isLocal = etcdSource === "local";
@@ -119,17 +119,17 @@ describe.runIf(etcdSource)("faults of an etcd server", () => {
     if (first === undefined) throw new Error("no leader");
     await put(first, "key", "before");
     await cluster.isolate(first);
-    const isLed = async (): Promise<boolean> => {
+    const hasNewLeader = async (): Promise<boolean> => {
       const leader = await cluster.leader();
       return leader !== undefined && leader !== first;
     };
-    await until("another member leads", isLed, ELECTION_MS_MAX);
+    await until("another member leads", hasNewLeader, ELECTION_MS_MAX);
     const second = await cluster.leader();
     if (second === undefined) throw new Error("no leader");
     await put(second, "key", "after");
     await expect(first.ask("/v3/kv/range", { key: base64("key") }, 300)).rejects.toThrow(/aborted/);
     await cluster.heal();
-    await until("it follows", async () => {
+    await until("the old leader has caught up", async () => {
       return await read(first, "key").then(
         (value) => value === "after",
         () => false,
@@ -143,11 +143,11 @@ describe.runIf(etcdSource)("faults of an etcd server", () => {
     if (first === undefined) throw new Error("no leader");
     await put(first, "key", "value");
     await first.kill();
-    const isLed = async (): Promise<boolean> => {
+    const hasNewLeader = async (): Promise<boolean> => {
       const leader = await cluster.leader();
       return leader !== undefined && leader !== first;
     };
-    await until("another member leads", isLed);
+    await until("another member leads", hasNewLeader);
     const second = await cluster.leader();
     expect(second && (await read(second, "key"))).toBe("value");
     await first.restart({ keepData: true });

@@ -18,7 +18,7 @@ function connect(timeoutMs = 5_000): Promise<RespClient> {
   return RespClient.connect({ host: proxy.host, port: proxy.port, timeoutMs });
 }
 
-/** How many clients the server has, the one that asks left out. */
+/** The number of connected clients, excluding the one that sends this query. */
 async function serverClientCount(): Promise<number> {
   const list = String(await server.command("CLIENT", "LIST"));
   return list.trim().split("\n").length - 1;
@@ -72,13 +72,13 @@ describe.runIf(redisSource)("a fault proxy", () => {
     await until("one client is left", () => proxy.connections === 1);
   });
 
-  test("the end of a client's connection passes through to the server", async () => {
+  test("a client's disconnect is forwarded to the server", async () => {
     await client.command("PING");
     client.close();
     await until("the server lost its client", async () => (await serverClientCount()) === 0);
   });
 
-  test("the end of the server passes through to the client", async () => {
+  test("a server crash disconnects the client", async () => {
     await client.command("PING");
     await server.kill();
     await until("the client is disconnected", () => proxy.connections === 0);
@@ -123,7 +123,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(await client.command("SET", "key", "wanted")).toBe("OK");
   });
 
-  test("a second hold on the same text starts again", async () => {
+  test("a hold on matching text can be repeated", async () => {
     for (let round = 0; round < 2; round += 1) {
       proxy.hold("to-server", "wanted");
       expect(await client.command("PING")).toBe("PONG");
@@ -179,13 +179,13 @@ describe.runIf(redisSource)("a fault proxy", () => {
   test("a black hole keeps connections open on both sides and lets nothing through", async () => {
     await client.command("PING");
     proxy.blackHole();
-    await using patient = await connect(200);
-    await expect(patient.command("PING")).rejects.toThrow(/No reply to PING within 200 ms/);
+    await using second = await connect(200);
+    await expect(second.command("PING")).rejects.toThrow(/No reply to PING within 200 ms/);
     expect(proxy.traffic("to-server").lostBytes).toBeGreaterThan(0);
     expect(await serverClientCount()).toBe(2);
   });
 
-  test("a black hole hides from the server that its client has gone", async () => {
+  test("a black hole hides a client's disconnect from the server", async () => {
     await client.command("PING");
     proxy.blackHole();
     client.close();
@@ -208,7 +208,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(await fresh.command("PING")).toBe("PONG");
   });
 
-  test("refusal rejects new connections, keeps existing connections, and ends with heal", async () => {
+  test("refuse() rejects new connections until heal(), and keeps existing ones", async () => {
     await client.command("PING");
     proxy.refuse();
     await expect(connect()).rejects.toThrow(/ECONNREFUSED/);
@@ -218,7 +218,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(await fresh.command("PING")).toBe("PONG");
   });
 
-  test("a redirection takes new connections to another server and keeps existing ones", async () => {
+  test("a redirect sends new connections to another server and keeps existing ones", async () => {
     await using other = await startRedis();
     await other.command("SET", "where", "there");
     await server.command("SET", "where", "here");
@@ -241,12 +241,12 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(await server.command("GET", "key")).toBe("value");
   });
 
-  test("a held command takes effect even after its client gave up and left", async () => {
+  test("a held command takes effect even after its client has disconnected", async () => {
     proxy.hold("to-server");
-    const given = expect(client.command("SET", "key", "late")).rejects.toThrow(/closed/);
+    const rejected = expect(client.command("SET", "key", "late")).rejects.toThrow(/closed/);
     await isWaiting("to-server");
     client.close();
-    await given;
+    await rejected;
     await until("the client is gone", () => proxy.connections === 0);
     expect(await server.command("EXISTS", "key")).toBe(0);
     proxy.deliver("to-server");
@@ -263,7 +263,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(await late).toBe("hello");
   });
 
-  test("reading waits when too many bytes are held, and nothing is lost", async () => {
+  test("applies backpressure when its buffer is full, without losing data", async () => {
     const value = "x".repeat(4_000_000);
     proxy.hold("to-server");
     const replies = Array.from({ length: 8 }, (_, index) =>
@@ -277,7 +277,7 @@ describe.runIf(redisSource)("a fault proxy", () => {
     expect(await server.command("STRLEN", "k7")).toBe(value.length);
   });
 
-  test("a closed proxy refuses connections and has reset those it had", async () => {
+  test("a closed proxy refuses new connections and resets existing ones", async () => {
     const cut = expect(client.command("BLPOP", "nothing", 0)).rejects.toThrow();
     await proxy.close();
     await cut;

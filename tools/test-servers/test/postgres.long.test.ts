@@ -7,8 +7,8 @@ import { postgresSource } from "./sources.ts";
 
 const SHARED_MEMORY_LIST = "/proc/sysvipc/shm";
 
-/** The processes that made the System V shared memory of this machine, where it lists that. */
-function sharedMemoryMakers(): readonly number[] {
+/** The pids that created this machine's System V shared memory segments. Empty without `/proc`. */
+function sharedMemoryCreators(): readonly number[] {
   if (!existsSync(SHARED_MEMORY_LIST)) return [];
   const [, ...rows] = readFileSync(SHARED_MEMORY_LIST, "utf8").trim().split("\n");
   return rows.map((row) => Number(row.trim().split(/\s+/)[4]));
@@ -43,7 +43,7 @@ describe.runIf(postgresSource)("startPostgres", () => {
 
   test("an invalid setting is reported with the server's message", async () => {
     await expect(startPostgres({ settings: { no_such_setting: "1" } })).rejects.toThrow(
-      /postgres ended while it started:[\s\S]*no_such_setting/,
+      /postgres exited during startup:[\s\S]*no_such_setting/,
     );
   });
 
@@ -68,7 +68,7 @@ describe.runIf(postgresSource)("faults of a Postgres server", () => {
     expect(server.url).toBe(url);
     expect(server.pid).not.toBe(pid);
     expect(await server.query("SELECT number FROM kept")).toEqual([{ number: 1 }]);
-    // The lock went with its session.
+    // The advisory lock ended with its session.
     expect(await server.query("SELECT pg_try_advisory_lock(1) AS free")).toEqual([{ free: true }]);
   });
 
@@ -77,7 +77,7 @@ describe.runIf(postgresSource)("faults of a Postgres server", () => {
     const client = await server.connect();
     const slow = client.query("SELECT pg_sleep(600)");
     const settled = expect(slow).rejects.toThrow();
-    await until("it sleeps", async () => {
+    await until("the query is running", async () => {
       const rows = await server.query(
         "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'",
       );
@@ -88,7 +88,7 @@ describe.runIf(postgresSource)("faults of a Postgres server", () => {
     await server.restart({ keepData: true });
   });
 
-  test("a paused server answers nothing, in sessions old and new, until it is resumed", async () => {
+  test("a paused server responds to neither existing nor new sessions until it resumes", async () => {
     await using server = await startPostgres();
     const client = await server.connect();
     const impatient = await server.connect(300);
@@ -101,21 +101,21 @@ describe.runIf(postgresSource)("faults of a Postgres server", () => {
     await Promise.all([client.end(), impatient.end()]);
   });
 
-  test("a restart without its data forgets everything", async () => {
+  test("a restart with keepData: false deletes all tables", async () => {
     await using server = await startPostgres();
     await server.query("CREATE TABLE gone ()");
     await server.restart({ keepData: false });
     await expect(server.query("SELECT * FROM gone")).rejects.toThrow(/does not exist/);
   });
 
-  test("a reply can be held by a proxy in front of it", async () => {
+  test("a fault proxy can hold the server's reply", async () => {
     await using server = await startPostgres();
     await using proxy = await startFaultProxy({ target: server });
     const client = new pg.Client({ connectionString: server.url, port: proxy.port });
     await client.connect();
     proxy.hold("to-client");
     const held = client.query("CREATE TABLE done ()");
-    await until("the server has done it", async () => {
+    await until("the table exists", async () => {
       return (await server.query("SELECT to_regclass('done') AS name"))[0]?.["name"] === "done";
     });
     proxy.deliver("to-client");
@@ -127,16 +127,16 @@ describe.runIf(postgresSource)("faults of a Postgres server", () => {
     const server = await startPostgres();
     const { pid, dataDir } = server;
     if (dataDir !== undefined && existsSync(SHARED_MEMORY_LIST)) {
-      expect(sharedMemoryMakers()).toContain(pid);
+      expect(sharedMemoryCreators()).toContain(pid);
     }
     await server.pause();
     await server.stop();
     if (dataDir !== undefined) {
       expect(isAlive(pid)).toBe(false);
-      expect(sharedMemoryMakers()).not.toContain(pid);
+      expect(sharedMemoryCreators()).not.toContain(pid);
       expect(existsSync(dataDir)).toBe(false);
     }
     await server.stop();
-    await expect(server.restart({ keepData: true })).rejects.toThrow(/stopped for good/);
+    await expect(server.restart({ keepData: true })).rejects.toThrow(/stopped permanently/);
   });
 });

@@ -56,7 +56,7 @@ describe.runIf(redisSource)("startRedis", () => {
     },
   );
 
-  test("databases, memory and further arguments reach the server", async () => {
+  test("databases, memory and additional arguments are passed to the server", async () => {
     await using server = await startRedis({
       databases: 3,
       maxmemory: "8mb",
@@ -100,7 +100,7 @@ describe.runIf(redisSource)("startRedis", () => {
   });
 
   test.runIf(hasUnixSocket)(
-    "a server answers on its Unix socket (skipped: needs a local server)",
+    "a server responds on its Unix socket (skipped: needs a local server)",
     async () => {
       await using server = await startRedis({ unixSocket: true });
       await using client = await server.connect({ socketPath: server.socketPath });
@@ -134,7 +134,7 @@ describe.runIf(redisSource)("startRedis", () => {
 
   test("an invalid argument is reported with the server's message", async () => {
     await expect(startRedis({ args: ["--no-such-setting", "1"] })).rejects.toThrow(
-      /redis ended while it started:[\s\S]*no-such-setting/,
+      /redis exited during startup:[\s\S]*no-such-setting/,
     );
   });
 
@@ -147,7 +147,9 @@ describe.runIf(redisSource)("startRedis", () => {
   });
 
   test.each([0, 17, 1.5])("a count of %d servers is refused", async (serverCount) => {
-    await expect(startRedisMany(serverCount)).rejects.toThrow(/serverCount is .*, wanted 1 to 16/);
+    await expect(startRedisMany(serverCount)).rejects.toThrow(
+      /serverCount is .*, expected 1 to 16/,
+    );
   });
 });
 
@@ -164,7 +166,7 @@ describe.runIf(redisSource)("faults of a Redis server", () => {
     expect(await server.command("PING")).toBe("PONG");
   });
 
-  test("a paused server answers nothing and answers the command in flight once resumed", async () => {
+  test("a paused server responds to a pending command only after it resumes", async () => {
     await using server = await startRedis();
     await using client = await server.connect();
     await client.command("PING");
@@ -191,7 +193,7 @@ describe.runIf(redisSource)("faults of a Redis server", () => {
     expect(server.pid).toBeUndefined();
   });
 
-  test("a restart with its data keeps what was acknowledged, on the same address", async () => {
+  test("a restart with keepData: true keeps the address and acknowledged writes", async () => {
     await using server = await startRedis({ persistence: "always" });
     const { url, pid } = server;
     await server.command("SET", "key", "value");
@@ -201,7 +203,7 @@ describe.runIf(redisSource)("faults of a Redis server", () => {
     expect(await server.command("GET", "key")).toBe("value");
   });
 
-  test("a restart without its data forgets everything but its users", async () => {
+  test("a restart with keepData: false deletes all keys and keeps the users", async () => {
     const user = { name: "app", password: "secret" };
     await using server = await startRedis({ persistence: "always", users: [user] });
     await server.command("SET", "key", "value");
@@ -211,7 +213,7 @@ describe.runIf(redisSource)("faults of a Redis server", () => {
     expect(await client.command("PING")).toBe("PONG");
   });
 
-  test("a restart of a server that writes nothing forgets everything", async () => {
+  test("a restart without persistence loses all keys", async () => {
     await using server = await startRedis();
     await server.command("SET", "key", "value");
     await server.restart({ keepData: true });
@@ -227,7 +229,7 @@ describe.runIf(redisSource)("faults of a Redis server", () => {
       expect(existsSync(dataDir)).toBe(false);
     }
     await server.stop();
-    await expect(server.restart({ keepData: true })).rejects.toThrow(/stopped for good/);
+    await expect(server.restart({ keepData: true })).rejects.toThrow(/stopped permanently/);
     await expect(server.command("PING")).rejects.toThrow();
   });
 });

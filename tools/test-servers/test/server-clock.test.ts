@@ -11,7 +11,7 @@ import {
 import { postgresSource, redisSource } from "./sources.ts";
 
 const HOUR_MS = 3_600_000;
-/** How far two readings of one clock may lie apart on a busy machine. */
+/** The allowed difference between two readings of one clock on a busy machine. */
 const TOLERANCE_MS = 2_000;
 
 const shim = clockShim();
@@ -19,11 +19,10 @@ if (!shim.available) process.stderr.write(`${shim.explanation}\n`);
 const canMove = (source: typeof redisSource): boolean =>
   shim.available && source !== undefined && serverCapabilities(source).clock;
 
-/** What a title ends with where the machine cannot do it. */
-const without = shim.available ? "" : " (skipped: no C compiler)";
-const offAtMs = (wallMs: number): number => wallMs - Date.now();
+const skipNote = shim.available ? "" : " (skipped: no C compiler)";
+const offsetOf = (wallMs: number): number => wallMs - Date.now();
 
-describe.runIf(shim.available)(`a server clock${without}`, () => {
+describe.runIf(shim.available)(`a server clock${skipNote}`, () => {
   test("changes a process's wall clock but not its monotonic clock", () => {
     using clock = new ServerClock();
     clock.jump(-HOUR_MS);
@@ -33,7 +32,7 @@ describe.runIf(shim.available)(`a server clock${without}`, () => {
       env: { ...process.env, ...clock.environment },
     });
     const [wallMs = 0, monotonicNs = 0] = JSON.parse(stdout) as readonly number[];
-    expect(Math.abs(offAtMs(wallMs) + HOUR_MS)).toBeLessThan(TOLERANCE_MS);
+    expect(Math.abs(offsetOf(wallMs) + HOUR_MS)).toBeLessThan(TOLERANCE_MS);
     const sinceNs = Number(process.hrtime.bigint()) - monotonicNs;
     expect(Math.abs(sinceNs / 1e6)).toBeLessThan(TOLERANCE_MS);
   });
@@ -68,11 +67,11 @@ describe.runIf(canMove(redisSource))("a Redis server with a server clock", () =>
       const [seconds] = (await server.command("TIME")) as readonly string[];
       return Number(seconds) * 1_000;
     };
-    expect(Math.abs(offAtMs(await wallMs()))).toBeLessThan(TOLERANCE_MS);
+    expect(Math.abs(offsetOf(await wallMs()))).toBeLessThan(TOLERANCE_MS);
 
     await server.command("SET", "kept", "value", "PX", HOUR_MS);
     clock.jump(-HOUR_MS);
-    expect(Math.abs(offAtMs(await wallMs()) + HOUR_MS)).toBeLessThan(TOLERANCE_MS);
+    expect(Math.abs(offsetOf(await wallMs()) + HOUR_MS)).toBeLessThan(TOLERANCE_MS);
     expect(Number(await server.command("PTTL", "kept"))).toBeGreaterThan(1.5 * HOUR_MS);
 
     clock.jump(2 * HOUR_MS + TOLERANCE_MS);
@@ -93,11 +92,11 @@ describe.runIf(canMove(redisSource))("a Redis server with a server clock", () =>
 });
 
 describe.runIf(canMove(postgresSource))("a Postgres server with a server clock", () => {
-  test("it sees a jump", async () => {
+  test("clock_timestamp() reflects a jump", async () => {
     using clock = new ServerClock();
     await using server = await startPostgres({ clock });
     clock.jump(HOUR_MS);
     const [row] = await server.query("SELECT extract(epoch FROM clock_timestamp())::text AS now");
-    expect(Math.abs(offAtMs(Number(row?.["now"]) * 1_000) - HOUR_MS)).toBeLessThan(TOLERANCE_MS);
+    expect(Math.abs(offsetOf(Number(row?.["now"]) * 1_000) - HOUR_MS)).toBeLessThan(TOLERANCE_MS);
   });
 });

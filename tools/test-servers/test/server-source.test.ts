@@ -30,7 +30,7 @@ test("under CI missing servers throw", async () => {
 test("an unknown setting is rejected", async () => {
   vi.stubEnv("HOLDFAST_SERVERS", "sometimes");
   await expect(ensureServers(["redis"])).rejects.toThrow(
-    "HOLDFAST_SERVERS is sometimes, wanted one of auto, docker, local, none",
+    "HOLDFAST_SERVERS is sometimes, expected one of auto, docker, local, none",
   );
 });
 

@@ -20,7 +20,7 @@ interface Program {
   readonly dataDir: string | undefined;
 }
 
-/** Starts a program that starts servers, says where the last is, and then ends in its own way. */
+/** Runs a program that starts servers, prints the last server's port, and runs `ending` when it reads a line. */
 async function startProgram(ending: string, start = "startRedisMany(2)"): Promise<Program> {
   const source = `
     import * as servers from ${JSON.stringify(PACKAGE_URL)};
@@ -49,22 +49,22 @@ async function expectNoServer({ port }: Program): Promise<void> {
   await until("the server is gone", async () => !(await isListening(port)));
 }
 
-/** The folders that the program's servers have or had. */
+/** The data folders of the program's servers. */
 function foldersOf({ process: { pid } }: Program): readonly string[] {
   return readdirSync(tmpdir())
     .filter((name) => name.startsWith(`holdfast-redis-${pid}-`))
     .map((name) => join(tmpdir(), name));
 }
 
-describe.runIf(redisSource)("the end of the program that started servers", () => {
+describe.runIf(redisSource)("when the program that started servers exits", () => {
   test.each([
-    ["returns from everything by process.exit", "process.exit()"],
+    ["calls process.exit()", "process.exit()"],
     ["fails with an uncaught error", 'throw new Error("meant")'],
     [
-      "ends by its own handler of a signal",
+      "exits from a signal handler",
       'process.once("SIGTERM", () => process.exit()).kill(process.pid)',
     ],
-  ])("ends the servers and removes their data when it %s", async (_how, ending) => {
+  ])("the servers stop and their data is removed if it %s", async (_how, ending) => {
     const program = await startProgram(ending);
     expect(await isListening(program.port)).toBe(true);
     program.process.stdin?.write("end\n");
@@ -73,9 +73,9 @@ describe.runIf(redisSource)("the end of the program that started servers", () =>
     if (program.dataDir !== undefined) expect(existsSync(program.dataDir)).toBe(false);
   });
 
-  // Containers are left to Testcontainers' reaper here, and their data goes with them.
+  // Containers and their data are removed by Testcontainers' reaper instead.
   test.runIf(redisSource === "local" && process.platform === "linux")(
-    "ends the servers when it is killed, and their data goes when it is a day old " +
+    "the servers stop if it is killed, and their data is removed a day later " +
       "(skipped: needs local servers on Linux)",
     async () => {
       const program = await startProgram("process.exit()");
@@ -99,8 +99,8 @@ describe.runIf(redisSource)("the end of the program that started servers", () =>
 describe.each([
   ["Postgres", postgresSource, "startPostgres()"],
   ["etcd", etcdSource, "startEtcd()"],
-])("the end of the program that started a server: %s", (_kind, source, start) => {
-  test.runIf(source)("ends it and removes its data", async () => {
+])("when the program that started %s exits", (_kind, source, start) => {
+  test.runIf(source)("the server stops and its data is removed", async () => {
     const program = await startProgram("process.exit()", start);
     expect(await isListening(program.port)).toBe(true);
     program.process.stdin?.write("end\n");
@@ -110,7 +110,7 @@ describe.each([
   });
 
   test.runIf(source === "local" && process.platform === "linux")(
-    "ends it when the program is killed (skipped: needs a local server on Linux)",
+    "the server stops if the program is killed (skipped: needs a local server on Linux)",
     async () => {
       const program = await startProgram("process.exit()", start);
       program.process.kill("SIGKILL");
@@ -121,8 +121,8 @@ describe.each([
   );
 });
 
-test("a connection that is closed and reset while both sides wait lets the process exit", async () => {
-  // The client has answers unread when it goes, so that its end is followed by a reset.
+test("a proxied connection that is reset with data pending does not keep the process alive", async () => {
+  // The client closes with unread data, so its FIN is followed by a reset.
   const source = `
     import { once } from "node:events";
     import { connect, createServer } from "node:net";
@@ -139,7 +139,7 @@ test("a connection that is closed and reset while both sides wait lets the proce
       await once(client.on("error", () => {}), "connect");
       client.pause().write("x");
       await new Promise((resolve) => client.end(resolve));
-      await until("its word has come", async () => proxy.traffic("to-server").waitingBytes > 0);
+      await until("the request is held", async () => proxy.traffic("to-server").waitingBytes > 0);
       client.destroy();
       await new Promise((resolve) => setTimeout(resolve, 30));
       proxy.deliver("to-server");
