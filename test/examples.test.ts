@@ -13,7 +13,7 @@ import {
   startRedisMany,
 } from "../tools/test-servers/dist/index.js";
 
-/** Starting programs and servers takes a busy machine a while. */
+/** Allows for starting programs and servers on a busy machine. */
 const RUN_MS_MAX = 40_000;
 const TEST_MS_MAX = 60_000;
 
@@ -24,7 +24,7 @@ const examples = workspacePackages()
     program: path.join(folder, "dist", "main.js"),
     source: readFileSync(path.join(folder, "src", "main.ts"), "utf8"),
   }));
-/** As many as the example that wants most. */
+/** The largest number of servers that an example needs. */
 const SERVER_COUNT = 3;
 let servers: readonly RedisServer[] = [];
 let etcd: EtcdServer | undefined;
@@ -32,7 +32,7 @@ let postgres: PostgresServer | undefined;
 
 afterAll(() => Promise.all([...servers, etcd, postgres].map((server) => server?.stop())));
 
-/** The addresses by which an example finds real servers. */
+/** The environment variables that point an example to real servers. */
 async function environment(source: string): Promise<NodeJS.ProcessEnv> {
   if (source.includes("ETCD_URL")) {
     etcd ??= await startEtcd();
@@ -48,21 +48,21 @@ async function environment(source: string): Promise<NodeJS.ProcessEnv> {
   return { ...process.env, REDIS_URL: urls[0], REDIS_URLS: urls.join() };
 }
 
-/** The lines that the head of an example says it prints. */
-function promisedLines(source: string): readonly string[] {
+/** The expected output, from the example's header comment. */
+function expectedLines(source: string): readonly string[] {
   const [, list = ""] = /^ \* Prints:\n((?: \* {3}.+\n)+)/m.exec(source) ?? [];
   return [...list.matchAll(/^ \* {3}(.+)$/gm)].map(([, line = ""]) => line);
 }
 
 test.each(examples)(
-  "$home prints what its head says",
+  "$home prints the output in its header comment",
   async ({ program, source }) => {
     const { stdout } = await promisify(execFile)(
       process.execPath,
       ["--unhandled-rejections=strict", program],
       { env: await environment(source), timeout: RUN_MS_MAX },
     );
-    const promised = promisedLines(source);
+    const promised = expectedLines(source);
     expect(promised.length).toBeGreaterThan(0);
     expect(stdout.trimEnd().split("\n")).toEqual(promised);
   },

@@ -6,7 +6,7 @@ import { rootFolder } from "../scripts/workspace.mjs";
 import { startPostgres, startRedis } from "../tools/test-servers/dist/index.js";
 
 const PAGE = readFileSync(path.join(rootFolder, "docs/concepts/fencing-tokens.md"), "utf8");
-/** Neighbours that a double cannot tell apart, and one that is longer. */
+/** The tokens include adjacent values that are equal as doubles, and one with more digits. */
 const LARGEST = 10_000_000_000_000_000n;
 const TOKENS = Array.from({ length: 200 }, (_, index) => 9_007_199_254_740_990n + BigInt(index));
 TOKENS.push(LARGEST);
@@ -28,7 +28,7 @@ function driver(home: string, name: string) {
   return createRequire(path.join(rootFolder, "packages", home, "package.json"))(name);
 }
 
-/** Writes all tokens at once, in any order, through several connections. Resolves with those that were taken. */
+/** Writes all tokens concurrently through several connections, and returns those that were accepted. */
 async function race(write: (client: number, token: bigint) => Promise<boolean>): Promise<bigint[]> {
   const order = TOKENS.toSorted(
     (a, b) => Number((a * 7_919n) % 211n) - Number((b * 7_919n) % 211n),
@@ -48,7 +48,7 @@ test("G-04 the documented SQL statement rejects stale writes", async () => {
   await Promise.all(clients.map((client) => client.connect()));
   await clients[0].query("CREATE TABLE orders (id int PRIMARY KEY, status text)");
   await clients[0].query("INSERT INTO orders VALUES (42, '')");
-  // Rows from before the tokens have to be writable, too.
+  // Rows that predate the token column must be writable too.
   await clients[0].query(`ALTER TABLE orders ADD token ${column}`);
   const taken = await race(async (at, token) => {
     const { rowCount } = await clients[at].query(statement, [`by ${token}`, String(token), 42]);

@@ -1,14 +1,14 @@
 import { type RunnerTask, type RunnerTestCase, type RunnerTestSuite, TestRunner } from "vitest";
 
-/** How `@holdfast/test-servers` begins to say that there is no server, or no browser. */
+/** The prefix of the error that `@holdfast/test-servers` throws for a missing server or browser. */
 const NO_SERVER = /^NO (?<kind>[A-Z]+(?: SERVER)?):/;
 
 /**
- * Tests that ask for a server where none is to be had were not run: they neither passed nor failed.
- * The reporter lists them. Where servers are a must (`CI=true`) the run stops before it starts.
+ * Marks tests that need an unavailable server as "not run" instead of failed. The reporter lists them. With `CI=true`,
+ * a missing server stops the run before any test starts.
  */
 export default class NoServerRunner extends TestRunner {
-  /** The file asked for a server while it was loaded. */
+  /** Handles a file that tried to start a server at import time. */
   override async onBeforeRunSuite(suite: RunnerTestSuite): Promise<void> {
     const kind = missingServer(suite);
     if (kind !== undefined) {
@@ -31,13 +31,13 @@ export default class NoServerRunner extends TestRunner {
   }
 }
 
-/** What follows the first error, in clean-ups of what was never started, is its consequence. */
+/** Checks only the first error. Later errors come from cleaning up resources that were never started. */
 function missingServer(task: RunnerTask): string | undefined {
   const first = task.result?.errors?.[0]?.message ?? "";
   return NO_SERVER.exec(first)?.groups?.["kind"]?.toLowerCase();
 }
 
 function markNotRun(task: RunnerTask, kind: string): void {
-  // The runner's own skips have this note, its types do not.
+  // Vitest sets `note` on skipped results, but its types omit the field.
   task.result = Object.assign({ state: "skip" } as const, { note: `not run: no ${kind}` });
 }

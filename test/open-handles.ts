@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll } from "vitest";
 
-/** A closed socket needs some turns of the loop to go, and the loop may wait for a busy core. */
+/** A closed socket takes a few event loop iterations to disappear, which can be slow on a busy machine. */
 const SETTLE_MS_MAX = 10_000;
 const LOOK_EVERY_MS = 20;
-/** What Node and the test runner open and close as they please; timers are counted apart. */
+/** Resources that Node and the test runner manage themselves. Timers are tracked separately. */
 const IGNORED = new Set([
   "FSReqCallback",
   "FSReqPromise",
@@ -13,7 +13,7 @@ const IGNORED = new Set([
   "Timeout",
 ]);
 
-/** The runner keeps its own functions, so only what the tests set is recorded, by the first file of a process for all. */
+/** Records the timers that tests create; the runner uses the original functions. Installed once per process. */
 const shared = globalThis as { holdfastTimers?: Set<NodeJS.Timeout> };
 const isFirst = shared.holdfastTimers === undefined;
 shared.holdfastTimers ??= new Set();
@@ -30,9 +30,8 @@ beforeAll(() => {
 });
 
 /**
- * A test file that ends with a socket, a child process, a pipe or a timer that keeps the process
- * alive, and did not begin with it, fails. Set-up files register first and hooks run last to
- * first, so this comes after every clean-up of the file.
+ * Fails a test file that leaks a socket, child process, pipe or timer that keeps the process alive. Setup files
+ * register first and `afterAll` hooks run in reverse, so this runs after the file's own cleanup.
  */
 afterAll(async () => {
   let left = [...handlesLeft(), ...timersLeft()];
@@ -54,10 +53,10 @@ function recording<Set extends typeof setTimeout | typeof setInterval>(original:
   return Object.defineProperties(recorder, Object.getOwnPropertyDescriptors(original)) as Set;
 }
 
-/** Those that keep the process alive. A driver that was ended may need some seconds more for its own. */
+/** The timers that keep the process alive. A closed driver may keep its timers for a few more seconds. */
 function timersLeft(): string[] {
   for (const timer of timers) {
-    // Node marks a timer that fired or was cleared so; nothing public tells it.
+    // Node has no public API to check whether a timer has fired or been cleared.
     if ((timer as { _destroyed?: boolean })._destroyed !== false) timers.delete(timer);
   }
   const count = [...timers].filter((timer) => timer.hasRef()).length;

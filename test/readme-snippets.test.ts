@@ -36,10 +36,10 @@ async function check(snippet: Snippet): Promise<void> {
 
 describe.each(pages)("%s", (page) => {
   const ofPage = snippets.filter((snippet) => snippet.page === page);
-  test.each(ofPage)("the example at line $line does what the page says", check);
+  test.each(ofPage)("the example at line $line behaves as documented", check);
 });
 
-test("a page with an example that does not compile or does not run is noticed", async () => {
+test("an example that fails to compile or run is reported", async () => {
   const broken = new SnippetProject();
   try {
     const markdown = [

@@ -29,7 +29,7 @@ describe("the summary of a run", () => {
     ]);
   });
 
-  test("tells tests without a server from skips with and without a reason", () => {
+  test("distinguishes tests that lack a server from explained and unexplained skips", () => {
     const noServer = ended("skipped", ["redis (not run: no redis server)", "a"]);
     const noServerNote = ended("skipped", ["b"], "not run: no redis server");
     const declared = ended("skipped", ["c (skipped: no fencing)"]);

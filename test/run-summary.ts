@@ -1,14 +1,13 @@
-/** How one test ended, as much of it as the summary needs. */
 export interface TestOutcome {
   readonly file: string;
-  /** The titles of the suites around it and its own, outermost first. */
+  /** The titles of the enclosing suites and of the test, outermost first. */
   readonly titles: readonly string[];
   readonly state: "passed" | "failed" | "skipped";
-  /** Why it was skipped, where the test said so. */
+  /** The reason for a skip, if the test gave one. */
   readonly note: string | undefined;
 }
 
-/** What happened on one provider. */
+/** The conformance results of one provider. */
 interface ConformanceCount {
   readonly provider: string;
   readonly ranCount: number;
@@ -16,25 +15,25 @@ interface ConformanceCount {
   readonly skippedCount: number;
 }
 
-/** A whole run in numbers and in the tests that did not run. */
+/** The totals of a run, and the tests that did not run. */
 export interface RunSummary {
   readonly passedCount: number;
   readonly failedCount: number;
   readonly skippedCount: number;
   readonly conformance: readonly ConformanceCount[];
   readonly failed: readonly TestOutcome[];
-  /** For want of a server. */
+  /** Tests that needed an unavailable server. */
   readonly notRun: readonly TestOutcome[];
-  /** Skipped, and nobody said why. */
+  /** Tests that were skipped without a reason. */
   readonly unexplained: readonly TestOutcome[];
 }
 
 const CONFORMANCE_TITLE = /^conformance: (.+)$/;
-/** Written by whoever skips, in the note or at the end of the title. */
+/** A skip gives its reason in its note or at the end of its title. */
 const NOT_RUN = /\bnot run: /;
 const EXPLAINED = /\((?:skipped|not run): .+\)$/;
 
-/** `otherFailures` are those of no file: a stray rejection. */
+/** `otherFailures` counts errors outside any file, such as unhandled rejections. */
 export function summarize(tests: readonly TestOutcome[], otherFailures: number): RunSummary {
   const skipped = tests.filter(({ state }) => state === "skipped");
   const notRun = skipped.filter((test) => NOT_RUN.test(reasonOf(test)));

@@ -4,12 +4,12 @@ import { relativePath, rootFolder } from "../scripts/workspace.mjs";
 import { type RunSummary, summarize, type TestOutcome } from "./run-summary.ts";
 
 const NO_SERVER = "not run: no server";
-/** A long list scrolls the result away; the rest is counted. */
+/** Further tests are only counted, so that a long list does not push the result off the screen. */
 const LISTED_MAX = 40;
 
 /**
- * Says at the end what ran on which provider, what did not run for want of a server, and the true
- * count as the last line. Under `CI=true` a test skipped without a reason, or not run, fails.
+ * Prints the conformance results per provider, the tests that lacked a server, and the totals as the last line. With
+ * `CI=true`, a test that did not run or was skipped without a reason counts as a failure.
  */
 export class SummaryReporter implements Reporter {
   #vitest: Vitest | undefined;
@@ -19,7 +19,7 @@ export class SummaryReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly unknown[]): void {
-    const tests = [...modules.flatMap(testEnds), ...modules.flatMap(brokenSuites)];
+    const tests = [...modules.flatMap(testOutcomes), ...modules.flatMap(brokenSuites)];
     const summary = this.#strict(summarize(tests, unhandledErrors.length));
     const print = (line: string) => this.#vitest?.logger.log(line);
     for (const line of summaryLines(summary, this.#isFiltered)) print(line);
@@ -44,8 +44,8 @@ export class SummaryReporter implements Reporter {
   }
 }
 
-/** A file that asked for a server while it was loaded has no tests to name. */
-function testEnds(module: TestModule): TestOutcome[] {
+/** A file that needed a missing server at import time has no tests, so the file itself is listed. */
+function testOutcomes(module: TestModule): TestOutcome[] {
   const tests = [...module.children.allTests()].map(toTestEnd);
   if (tests.length > 0 || module.state() !== "skipped") return tests;
   return [{ file: fileOf(module), titles: ["every test"], state: "skipped", note: NO_SERVER }];
@@ -65,7 +65,7 @@ function toTestEnd(test: TestCase): TestOutcome {
   };
 }
 
-/** Without servers a skip that gives no reason has this one: its set-up found none, or it asked. */
+/** In a run without servers, an unexplained skip is attributed to the missing server. */
 function reasonOf(titles: readonly string[]): string | undefined {
   if (titles.some((title) => title.includes("(skipped: "))) return undefined;
   return process.env["HOLDFAST_NO_SERVER_FOUND"] === "1" ? NO_SERVER : undefined;
@@ -75,7 +75,7 @@ function fileOf(module: TestModule): string {
   return relativePath(rootFolder, module.moduleId);
 }
 
-/** Files that do not load, and suites whose hooks failed: their tests count as not failed. */
+/** Reports files that failed to load and suites whose hooks failed, because their tests are not marked as failed. */
 function brokenSuites(module: TestModule): TestOutcome[] {
   return [module, ...module.children.allSuites()]
     .filter((suite) => suite.errors().length > 0)
@@ -96,7 +96,7 @@ function summaryLines(summary: RunSummary, isFiltered: boolean): string[] {
   );
   if (summary.notRun.length > 0) {
     lines.push(
-      `NOT RUN, for want of a server: ${summary.notRun.length} tests. Start Docker, or install ` +
+      `NOT RUN, no server available: ${summary.notRun.length} tests. Start Docker, or install ` +
         "redis-server (Debian: apt-get install redis-server).",
       ...listed(summary.notRun),
     );

@@ -3,7 +3,7 @@ import { mergeRerun } from "../scripts/test-runs.mjs";
 
 const ended = (title: string) => ({ file: "a.test.ts", titles: ["suite", title] });
 
-test("after a second run, what failed in it has failed, and what it flaky is named", () => {
+test("a rerun decides which tests failed, and tests that passed only then are reported as flaky", () => {
   const first = {
     ...{ passedCount: 10, failedCount: 2, skippedCount: 3 },
     failed: [ended("late"), ended("wrong")],
@@ -15,7 +15,7 @@ test("after a second run, what failed in it has failed, and what it flaky is nam
   });
 });
 
-test("a test that failed in the second run alone has failed", () => {
+test("a test that fails only in the rerun counts as failed", () => {
   const first = { passedCount: 10, failedCount: 1, skippedCount: 0, failed: [ended("late")] };
   const second = { passedCount: 1, failedCount: 1, skippedCount: 0, failed: [ended("other")] };
   expect(mergeRerun(first, second).summary).toMatchObject({ passedCount: 10, failedCount: 1 });

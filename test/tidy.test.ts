@@ -31,11 +31,11 @@ describe("every file", () => {
   test.each([
     ["imports only what its package may import", dependencyProblems],
     ["imports only from lower folders", layerProblems],
-    ["leaves the list of backends to the two registrations", backendListProblems],
-    ["leaves time and randomness to clock.ts and random.ts", timeProblems],
-    ["is named after what it holds", nameProblems],
-    ["speaks of the project alone", remarkProblems],
-    ["says why where it silences a checker", silenceProblems],
+    ["does not list backends outside the two registrations", backendListProblems],
+    ["uses time and randomness only through clock.ts and random.ts", timeProblems],
+    ["has a descriptive name", nameProblems],
+    ["contains no machine paths or personal notes", remarkProblems],
+    ["gives a reason for every suppression comment", silenceProblems],
   ])("%s", (_title, rule) => {
     expect(files.flatMap(rule)).toEqual([]);
   });
@@ -44,8 +44,8 @@ describe("every file", () => {
 describe("every package", () => {
   test.each([
     ["has the same scripts", scriptProblems],
-    ["is complete when it is published", publishedProblems],
-    ["has the same files per role when it is an adapter", adapterProblems],
+    ["has the required files and manifest fields if it is published", publishedProblems],
+    ["has the standard entry files and suites if it is an adapter", adapterProblems],
   ])("%s", (_title, rule) => {
     expect(packages.flatMap(rule)).toEqual([]);
   });
@@ -54,7 +54,7 @@ describe("every package", () => {
     expect(declarationFiles().flatMap(driverTypeProblems)).toEqual([]);
   });
 
-  test("is in a folder that pnpm and the scripts both know", () => {
+  test("is in a folder that both pnpm and the scripts list", () => {
     const workspace = readFileSync(path.join(rootFolder, "pnpm-workspace.yaml"), "utf8");
     const globs = [...workspace.matchAll(/^ {2}- (\w+)\/\*$/gm)].map(([, group]) => group);
     expect(globs).toEqual(workspaceGroups);
@@ -62,7 +62,7 @@ describe("every package", () => {
 });
 
 describe("the linter", () => {
-  test("measures the length of functions", () => {
+  test("limits the length of functions", () => {
     expect(functionLengthProblems(readBiomeConfig(biomeText))).toEqual([]);
   });
 

@@ -83,7 +83,7 @@ describe("core plus an adapter", { timeout: STEP_MS_MAX }, () => {
     });
   });
 
-  test("tells an adapter that is not installed from one that is not in the bundle", async () => {
+  test("distinguishes an adapter that is not installed from one that is not bundled", async () => {
     const production = { NODE_ENV: "production", LOCKS_URL: "etcd://127.0.0.1:1" };
     expect(await failure(["report.cjs"], production)).toContain(
       "@holdfast/etcd is not installed: npm install @holdfast/etcd\n",

@@ -5,12 +5,12 @@ import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { BenchProcess } from "../../apps/bench/test/bench-process.ts";
 
-/** What the benchmark of the released version wrote, less most of its figures. */
+/** A result file of the released benchmark, with most of its figures removed. */
 const RESULT = fileURLToPath(new URL("stored/benchmark-result.json", import.meta.url));
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-result-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("a released benchmark result is compared, and makes a page", async () => {
+test("a released benchmark result can be compared and rendered as HTML", async () => {
   const page = path.join(folder, "page.html");
   const comparing = new BenchProcess(["--compare", `${RESULT},${RESULT}`]);
   const drawing = new BenchProcess(["--from", RESULT, "--html", page]);

@@ -13,7 +13,7 @@ const installations = new Installations();
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-released-"));
 const HOLD = ["--", "sh", "-c", "echo ready; read -r line"];
 let server: RedisServer;
-/** Hangs up on everybody. */
+/** Closes every connection without responding. */
 let silent: Server;
 let holder: Holdfast;
 
@@ -42,7 +42,7 @@ function start(version: Version, args: readonly string[], url = patientUrl()): H
   return new Holdfast(process.execPath, [main, ...args], { url, env, cwd: folder });
 }
 
-/** A busy machine may be slow to answer. */
+/** Uses long timeouts, because the machine may be busy. */
 function patientUrl(): string {
   return `${server.url}?commandTimeoutMs=10000&unavailableMs=20000`;
 }
@@ -55,21 +55,25 @@ describe("the exit code", () => {
   const SAY = ["--", "echo", "done"];
   test.concurrent.each<[string, number, readonly string[]]>([
     ["the command's own", 42, ["own", "--ttl", "5s", "--", "sh", "-c", "exit 42"]],
-    ["64 for a flag that is none", 64, ["a", "--tll", "5s", ...SAY]],
-    ["75 when another holds the lock", 75, ["busy", "--no-wait", ...SAY]],
-    ["75 when the wait ends", 75, ["busy", "--wait", "3s", ...SAY]],
-    ["0 instead where cron asks for it", 0, ["busy", "--no-wait", "--exit-zero-if-held", ...SAY]],
+    ["64 for an unknown flag", 64, ["a", "--tll", "5s", ...SAY]],
+    ["75 when the lock is held", 75, ["busy", "--no-wait", ...SAY]],
+    ["75 when the wait times out", 75, ["busy", "--wait", "3s", ...SAY]],
+    [
+      "0 for a held lock, if so configured for cron",
+      0,
+      ["busy", "--no-wait", "--exit-zero-if-held", ...SAY],
+    ],
   ])("is %s", async (_what, wanted, args) => {
     expect(await run("current", ["run", ...args])).toMatchObject({ code: wanted, stdout: "" });
   });
 
-  test.concurrent("is 69 when the backend gives no answer", async () => {
+  test.concurrent("is 69 when the backend does not respond", async () => {
     const url = `redis://127.0.0.1:${(silent.address() as AddressInfo).port}`;
     const { code } = await run("current", ["run", "a", "--no-wait", ...SAY], url);
     expect(code).toBe(69);
   });
 
-  test.concurrent("is 76 when the lock was lost, here to the released break", async () => {
+  test.concurrent("is 76 when the lock is broken by the released CLI", async () => {
     const running = start("current", ["run", "lost", "--ttl", "2s", "--grace", "5s", ...HOLD]);
     await running.prints("ready");
     expect((await run("5415524", ["break", "lost", "--yes"])).code).toBe(0);
@@ -77,7 +81,7 @@ describe("the exit code", () => {
   });
 });
 
-test("the command finds its lock and its token in the released variables", async () => {
+test("the command receives its lock name and token in the released environment variables", async () => {
   const show = "echo $HOLDFAST_LOCK_NAME $HOLDFAST_FENCING_TOKEN";
   const { stdout } = await run("current", ["run", "shown", "--", "sh", "-c", show]);
   expect(stdout).toMatch(/^shown \d+\n$/);
@@ -99,7 +103,7 @@ test.each(RELEASES)(
   },
 );
 
-/** What a shell offers behind each command; what a command takes is offered. */
+/** Prints the shell completions of each command, which list the flags that it accepts. */
 const COMPLETE = `eval "$(cat)"
 COMP_WORDS=(holdfast ""); COMP_CWORD=1; _holdfast
 for command in "\${COMPREPLY[@]}"; do

@@ -7,7 +7,7 @@ import { rootFolder } from "../../scripts/workspace.mjs";
 const COMPILE_MS_MAX = 60_000;
 const TSC = path.join(rootFolder, "node_modules", "typescript", "bin", "tsc");
 
-/** As strict as a careful user's. */
+/** Strict options, as a careful user would set them. */
 const TSCONFIG = {
   compilerOptions: {
     target: "ES2023",
@@ -24,8 +24,8 @@ const TSCONFIG = {
 };
 
 /**
- * Compiles the TypeScript in `folder`, whose parts may have a `node_modules` each. The JavaScript is beside it.
- * Resolves with the compiler's words, a line for each error.
+ * Compiles the TypeScript in `folder` in place. Each subfolder may have its own `node_modules`. Returns one line per
+ * compiler error.
  */
 export async function compile(folder: string): Promise<readonly string[]> {
   writeFileSync(path.join(folder, "package.json"), JSON.stringify({ type: "module" }));

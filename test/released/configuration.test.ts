@@ -13,14 +13,14 @@ import {
 import { Participant } from "./participant.ts";
 
 /**
- * Configurations that the released version opens, by file, environment or URL, are the same to the current one:
- * the same backend with the same options. `stored/holdfast.config.json` says what can be said.
+ * A file, environment or URL that a released version accepts must select the same backend and options in the current
+ * version. `stored/holdfast.config.json` covers the released settings.
  */
 type Environment = Readonly<Record<string, string>>;
 
 const FOLDER = fileURLToPath(new URL("stored", import.meta.url));
 const FILE = path.join(FOLDER, "holdfast.config.json");
-/** What the file takes from the environment. */
+/** The environment variables that the file references. */
 const VARIABLES = { PASSWORD: "p/w#d", SERVICE: "shop", CA_PEM: "a certificate" };
 const BACKENDS = Object.keys(JSON.parse(readFileSync(FILE, "utf8")).backends);
 
@@ -47,7 +47,7 @@ afterAll(async () => {
   installations.remove();
 });
 
-/** What a program of each version gets. */
+/** Opens the configuration with both the release and the current version. */
 async function opened(release: Release, env: Environment, backend?: string) {
   const asked = { cwd: FOLDER, env: { ...VARIABLES, ...env }, backend };
   const answers = ([release, "current"] as const).map((version) =>
@@ -78,7 +78,7 @@ test.each(RELEASES)("every option in the schema of %s still exists", (release) =
   expect([...released].filter((option) => !current.has(option))).toEqual([]);
 });
 
-/** Everything under `properties`, by its path through them and the definitions: `backend/redis/prefix`. */
+/** The path of every property in the schema, such as `backend/redis/prefix`. */
 function optionsOf(schema: unknown, at = ""): Set<string> {
   if (typeof schema !== "object" || schema === null) return new Set();
   return new Set(

@@ -5,12 +5,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
 /**
- * A process with one version of Holdfast, which does what `participant.ts` asks it for.
+ * Runs one version of Holdfast and executes the requests that `participant.ts` sends.
  *
  * @typedef {import("./participant.ts").Calls} Calls
  * @typedef {import("./participant.ts").LockPlace} LockPlace
  * @typedef {import("./participant.ts").Turn} Turn
- * @typedef {{ id: number, call: keyof Calls, asked: never }} Question
+ * @typedef {{ id: number, call: keyof Calls, input: never }} CallMessage
  */
 const [folder = ""] = process.argv.slice(2);
 const require = createRequire(path.join(folder, "program.js"));
@@ -19,9 +19,9 @@ const load = (name) => import(pathToFileURL(require.resolve(name)).href);
 const isScoped = existsSync(path.join(folder, "node_modules", "@holdfast", "core"));
 const { connectLocks, connectProvider } = await load(isScoped ? "@holdfast/config" : "holdfast");
 
-/** Long enough that the others have queued up behind it. */
+/** Long enough for the other processes to queue for the lock. */
 const TURN_MS = 3;
-/** What a program keeps for each lock: its lease, the turns it took, how to end them. */
+/** The state of this process: its connections and, for each lock, its lease and its loop of turns. */
 const connections = new Map();
 const leases = new Map();
 const loops = new Map();
@@ -36,7 +36,7 @@ function locksAt(url) {
 /** @param {LockPlace} place */
 const keyOf = ({ url, name }) => `${url} ${name}`;
 
-/** @type {{ [Call in keyof Calls]: (asked: Parameters<Calls[Call]>[0]) => Promise<ReturnType<Calls[Call]>> }} */
+/** @type {{ [Call in keyof Calls]: (input: Parameters<Calls[Call]>[0]) => Promise<ReturnType<Calls[Call]>> }} */
 const calls = {
   async acquire({ url, name, ...options }) {
     const lease = await (await locksAt(url)).acquire(name, options);
@@ -76,7 +76,7 @@ const calls = {
     return loop.turns;
   },
 
-  /** Begins a transaction on PostgreSQL that has the lock until `commit`. */
+  /** Begins a PostgreSQL transaction that holds the lock until `commit`. */
   async beginTransaction(place) {
     const [{ withTransactionLock }, { default: pg }] = [
       await load(isScoped ? "@holdfast/postgres" : "holdfast/postgres"),
@@ -103,10 +103,10 @@ const calls = {
     }
   },
 
-  async configure(asked) {
-    const { name, provider, options } = await connectProvider(undefined, asked);
+  async configure(input) {
+    const { name, provider, options } = await connectProvider(undefined, input);
     await provider[Symbol.asyncDispose]();
-    // Objects with methods stay here.
+    // Objects with methods cannot be sent over IPC.
     const { provider: _provider, clock: _clock, random: _random, ...settings } = options;
     const { capabilities } = provider;
     return { name, provider: provider.name, capabilities, options: settings };
@@ -129,15 +129,15 @@ async function takeTurns(locks, name, loop) {
   }
 }
 
-process.on("message", async (/** @type {Question} */ { id, call, asked }) => {
+process.on("message", async (/** @type {CallMessage} */ { id, call, input }) => {
   try {
-    process.send?.({ id, answer: await calls[call](asked) });
+    process.send?.({ id, answer: await calls[call](input) });
   } catch (error) {
     const { message, code } = /** @type {Error & { code?: string }} */ (error);
     process.send?.({ id, error: { message, code } });
   }
 });
-// Its parent has ended, or wants no more: what it holds is given back.
+// Releases all locks when the parent exits or disconnects.
 process.on("disconnect", async () => {
   for (const locks of connections.values()) await (await locks).close();
   process.exit();

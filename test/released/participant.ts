@@ -8,7 +8,7 @@ export interface LockPlace {
   readonly name: string;
 }
 
-/** One holding of a lock, by the clock that all processes of a machine share. */
+/** One period of holding a lock, timed by the monotonic clock that all local processes share. */
 export interface Turn {
   readonly fencingToken: bigint;
   readonly enteredNs: bigint;
@@ -25,7 +25,7 @@ interface AcquirePlace extends LockPlace {
   readonly minHoldMs?: number;
 }
 
-/** Carried from one version to the other as it is. */
+/** Passed unchanged from one version to the other. */
 interface Ticket {
   readonly name: string;
 }
@@ -36,14 +36,14 @@ interface State {
   readonly description?: string;
 }
 
-/** Where a configuration is looked for, and which of its backends is wanted. */
+/** Where to load a configuration from, and which of its backends to open. */
 interface ConfigurationPlace {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
   readonly backend?: string | undefined;
 }
 
-/** Which backend a configuration is, what that can do, and the options for `createLocks`. */
+/** A configuration's backend, its capabilities, and the options for `createLocks`. */
 interface Configured {
   readonly name: string;
   readonly provider: string;
@@ -51,25 +51,25 @@ interface Configured {
   readonly options: object;
 }
 
-/** What a participant can be asked for. Those that take a lock answer with its fencing token. */
+/** The calls that a participant supports. Calls that acquire a lock return its fencing token. */
 export interface Calls {
-  acquire(asked: AcquirePlace): bigint;
-  tryAcquire(asked: AcquirePlace): bigint | undefined;
-  renew(asked: LockPlace): number;
-  release(asked: LockPlace): string;
-  detach(asked: LockPlace): Ticket;
-  adopt(asked: { readonly url: string; readonly ticket: Ticket }): bigint;
-  inspect(asked: LockPlace): State;
-  breakLock(asked: LockPlace): boolean;
-  /** Takes the lock and gives it back, over and over, until `endTurns`. */
-  beginTurns(asked: AcquirePlace & { readonly callerCount?: number }): void;
-  turns(asked: LockPlace): readonly Turn[];
-  endTurns(asked: LockPlace): readonly Turn[];
-  beginTransaction(asked: LockPlace): void;
-  commit(asked: LockPlace): void;
+  acquire(input: AcquirePlace): bigint;
+  tryAcquire(input: AcquirePlace): bigint | undefined;
+  renew(input: LockPlace): number;
+  release(input: LockPlace): string;
+  detach(input: LockPlace): Ticket;
+  adopt(input: { readonly url: string; readonly ticket: Ticket }): bigint;
+  inspect(input: LockPlace): State;
+  breakLock(input: LockPlace): boolean;
+  /** Acquires and releases the lock in a loop until `endTurns`. */
+  beginTurns(input: AcquirePlace & { readonly callerCount?: number }): void;
+  turns(input: LockPlace): readonly Turn[];
+  endTurns(input: LockPlace): readonly Turn[];
+  beginTransaction(input: LockPlace): void;
+  commit(input: LockPlace): void;
   /** Stores the token switch of the bridge at `url`, and returns the amount to add to `fenceBase`. */
-  switchTokens(asked: { readonly url: string }): bigint;
-  configure(asked: ConfigurationPlace): Configured;
+  switchTokens(input: { readonly url: string }): bigint;
+  configure(input: ConfigurationPlace): Configured;
 }
 
 interface Answer {
@@ -80,7 +80,7 @@ interface Answer {
 
 const PROGRAM = fileURLToPath(new URL("participant-program.mjs", import.meta.url));
 
-/** A process that uses the Holdfast of one installation, for any number of locks on any backend. */
+/** A child process that runs one installed version of Holdfast. */
 export class Participant {
   readonly #process: ChildProcess;
   readonly #waiting = new Map<number, (answer: Answer) => void>();
@@ -97,34 +97,34 @@ export class Participant {
     this.#process.on("message", (answer: Answer) => this.#waiting.get(answer.id)?.(answer));
     this.#process.on("exit", () => {
       for (const [id, settle] of this.#waiting)
-        settle({ id, error: { message: "the process has ended" } });
+        settle({ id, error: { message: "the process has exited" } });
     });
   }
 
-  /** Rejects with the message and the code of the error that the process got. */
+  /** Rejects with the message and code of the error thrown in the child process. */
   async ask<Call extends keyof Calls>(
     call: Call,
-    asked: Parameters<Calls[Call]>[0],
+    input: Parameters<Calls[Call]>[0],
   ): Promise<ReturnType<Calls[Call]>> {
-    if (!this.#process.connected) throw new Error("the process has ended");
+    if (!this.#process.connected) throw new Error("the process has exited");
     this.#count += 1;
     const id = this.#count;
     const { answer, error } = await new Promise<Answer>((resolve) => {
       this.#waiting.set(id, resolve);
-      this.#process.send({ id, call, asked });
+      this.#process.send({ id, call, input });
     });
     this.#waiting.delete(id);
     if (error !== undefined) throw Object.assign(new Error(error.message), { code: error.code });
     return answer as ReturnType<Calls[Call]>;
   }
 
-  /** As the system does: nothing is given back. */
+  /** Kills the process without releasing its locks. */
   async kill(): Promise<void> {
     this.#process.kill("SIGKILL");
     await this.#ended;
   }
 
-  /** Gives back what it holds, and ends. */
+  /** Releases the process's locks and waits for it to exit. */
   async close(): Promise<void> {
     if (this.#process.connected) this.#process.disconnect();
     await this.#ended;

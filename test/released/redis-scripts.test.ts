@@ -11,13 +11,13 @@ import { type RedisServer, startRedis, until } from "../../tools/test-servers/di
 import { Installations, isBundledRelease, RELEASES, type Version } from "./installations.ts";
 
 /**
- * The scripts of the released and of the current version on one server, in random order, as their providers send them: who
- * holds a lock is the only one, and tokens rise from grant to grant, whoever minted them.
+ * Runs the released and current Redis scripts on one server in random order. Locks must stay exclusive, and tokens must
+ * increase whichever version issued them.
  */
 const STEP_COUNT = 1_500;
 const GRANT_COUNT_MIN = 500;
 const NAMES = ["a", "b"] as const;
-/** Long enough that nothing ends by itself. */
+/** Long enough that no lock expires during the test. */
 const TTL_MS = 600_000;
 
 interface Held extends ReleaseRequest {
@@ -88,7 +88,7 @@ test("G-01 G-04 released and current scripts exclude each other, and their token
     holders.delete(request.name);
     expect(await by.release({ ...request, inDoubt: oneOf([false, false, true]) })).toBe("released");
   };
-  /** Some join the queue, and each is served in its turn, by whoever gives the lock back. */
+  /** Queues some waiters. Each must be granted in order, whichever version releases the lock. */
   const queue = async (name: string): Promise<void> => {
     const waiting: (() => Promise<void>)[] = [];
     for (let place = 1; place <= oneOf([1, 2, 3]); place += 1) {

@@ -41,15 +41,15 @@ const SHARERS = [
 const PREFIXED_BACKENDS = ["redis", "redlock", "postgres", "etcd"] as const;
 const LOCK_PREFIX_BACKENDS = ["redis", "redlock", "etcd"] as const;
 
-/** As many as say that a quick hand-over was not luck. */
+/** Enough samples to show that a fast hand-over was not a coincidence. */
 const HAND_OVER_COUNT_MIN = 5;
-/** Who is not told of a release looks about once a second. */
+/** A waiter that misses the release notification polls only about once a second. */
 const HAND_OVER_MS_MAX = 200;
 const TURNS_MS_MAX = 15_000;
 
-/** What ends by its ttl has to end soon. */
+/** For the tests that wait for a lock to expire. */
 const SHORT_TTL_MS = 2_000;
-/** A backend may be late to end a lock, and a machine busy. */
+/** Allows for late expiry on the backend and for a busy machine. */
 const LATE_MS_MAX = 6_000;
 
 const installations = new Installations();
@@ -71,7 +71,7 @@ function start(version: Version): Participant {
   return new Participant(installations.folderOf(version));
 }
 
-/** Redis is a member of Redlock as well, where the same name would be the same key. */
+/** Includes the backend in the name, because Redis and Redlock share a server and would use the same key. */
 function placeOn(backend: Backend, name: string): LockPlace {
   return { url: backends.urlOf(backend), name: `${name} over ${backend}` };
 }
@@ -105,7 +105,7 @@ async function takeTurns(lock: LockPlace, pair: Pair, options: readonly object[]
 
 describe.each(BACKENDS)("over %s", (backend) => {
   test.each(pairsOn(backend))(
-    "what %s holds is refused to %s, which sees and can break it",
+    "a lock held by %s excludes %s, which can inspect and break it",
     async (...pair) => {
       const [holder, other] = pair.map(participant) as [Participant, Participant];
       const lock = placeOn(backend, `held by ${pair}`);
@@ -286,7 +286,7 @@ test.each(LOCK_PREFIX_BACKENDS)(
 );
 
 test.concurrent.each(RELEASE_PAIRS)(
-  "what a killed process of %s held is free for %s within its ttl, on every backend",
+  "the lock of a killed %s process is available to %s within its TTL, on every backend",
   async (killed, next) => {
     const [victim, heir] = [start(killed), participant(next)];
     const common = BACKENDS.filter(

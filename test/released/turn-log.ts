@@ -1,13 +1,13 @@
 import type { Turn } from "./participant.ts";
 
-/** A turn, and who had it. */
+/** A turn and its holder. */
 export interface TurnOf<Who extends string> extends Turn {
   readonly who: Who;
 }
 
 const NS_PER_MS = 1e6;
 
-/** The turns of all in the order in which they began. */
+/** Merges the turns of all holders, ordered by start time. */
 export function inOrder<Who extends string>(
   turns: Readonly<Record<Who, readonly Turn[]>>,
 ): readonly TurnOf<Who>[] {
@@ -17,18 +17,20 @@ export function inOrder<Who extends string>(
   return all.sort((a, b) => Number(a.enteredNs - b.enteredNs));
 }
 
-/** Turns that began before the one before them had ended, or whose fencing token is not larger. */
+/** Reports turns that overlap the previous turn or do not have a larger fencing token. */
 export function violations<Who extends string>(log: readonly TurnOf<Who>[]): readonly string[] {
   return pairsOf(log).flatMap(([before, after]) => {
-    const words = `${after.who} (${after.fencingToken}) after ${before.who} (${before.fencingToken})`;
+    const description = `${after.who} (${after.fencingToken}) after ${before.who} (${before.fencingToken})`;
     return [
-      ...(after.enteredNs < before.leftNs ? [`two holders: ${words}`] : []),
-      ...(after.fencingToken <= before.fencingToken ? [`no larger token: ${words}`] : []),
+      ...(after.enteredNs < before.leftNs ? [`two holders: ${description}`] : []),
+      ...(after.fencingToken <= before.fencingToken
+        ? [`token did not increase: ${description}`]
+        : []),
     ];
   });
 }
 
-/** How long the lock was with nobody, each time that `from` gave it back and `to` was next, in milliseconds. */
+/** The time in milliseconds between each release by `from` and an immediately following grant to `to`. */
 export function handOversMs<Who extends string>(
   log: readonly TurnOf<Who>[],
   [from, to]: readonly [Who, Who],

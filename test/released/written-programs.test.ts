@@ -17,14 +17,14 @@ import {
 import { writeTypeComparison } from "./type-comparison.ts";
 
 /**
- * What was written for the released packages compiles and runs with the current ones: the programs of their
- * READMEs, a provider, and the conformance suite that judged it.
+ * Code written for the released packages must compile and run with the current ones: the README examples, a third-party
+ * provider, and the released conformance suite.
  */
 type Suite = typeof import("../../packages/conformance/dist/index.js");
 type Provider = { tableHarness(): Parameters<Suite["factsOf"]>[0] };
 
 const RUN_MS_MAX = 20_000;
-/** One or two of each kind, all quick. */
+/** One or two fast cases from each group. */
 const CASES = [
   ...["exclusion-race", "fencing-over-break", "renewal-batch", "renewal-in-background"],
   ...["release-in-doubt-first", "inspect-states", "loss-announced", "using-errors"],
@@ -35,7 +35,7 @@ const CASES = [
 /** Programs in `written` that implement, mock or wrap `Locks`, `Lease` and `ConnectedLocks`. */
 const IMPLEMENTATIONS = ["own-locks", "wrapped-locks"];
 
-/** Stands in the READMEs for the reader's own module. */
+/** Declares the placeholder module that the READMEs import. */
 const STAND_IN = `declare module "my-provider" {
   import type { FencedProvider } from "@holdfast/core";
   export function myProvider(options: { readonly url: string }): FencedProvider;
@@ -46,11 +46,11 @@ const installations = new Installations();
 const programs = SCOPED_PACKAGES.flatMap((name) => {
   const readme = path.join(installations.packageOf("5415524", `@holdfast/${name}`), "README.md");
   const blocks = snippetsOf(name, readFileSync(readme, "utf8"));
-  // Of JavaScript there is only a part of a program.
+  // The JavaScript blocks are only fragments.
   const snippets = blocks.filter(({ language }) => language === "ts").map(withServerUrls);
   return snippets.map((snippet) => ({ ...snippet, module: `${name}-line-${snippet.line}` }));
 });
-/** What is compiled, each part by itself; the compiler's words by part. */
+/** The compiler errors of each separately compiled part. */
 const errors: Record<string, readonly string[]> = {};
 
 beforeAll(async () => {

@@ -23,7 +23,7 @@ const COMPILE_MS_MAX = 60_000;
 const RUN_MS_MAX = 20_000;
 const TSC = path.join(rootFolder, "node_modules", "typescript", "bin", "tsc");
 
-/** Stands on the pages for the reader's own module. */
+/** Declares the placeholder modules that the pages import. */
 const STAND_INS = `declare module "my-provider" {
   import type { FencedProvider } from "@holdfast/core";
   export function myProvider(options: { readonly url: string }): FencedProvider;
@@ -48,7 +48,7 @@ const TSCONFIG = {
   include: ["*.ts"],
 };
 
-/** A project as a user has it, with every snippet as a module of its own. */
+/** A user's project in which every snippet is a separate module. */
 export class SnippetProject {
   readonly #folder: string;
   readonly #errors = new Map<string, string[]>();
@@ -60,7 +60,7 @@ export class SnippetProject {
     this.#install(only);
   }
 
-  /** Compiles all of them, once. What is wrong with each is in {@link errorsOf}. */
+  /** Compiles all snippets together. Use {@link errorsOf} to read the errors. */
   async compile(snippets: readonly Snippet[]): Promise<void> {
     this.#write("package.json", JSON.stringify({ type: "module" }));
     this.#write("tsconfig.json", JSON.stringify(TSCONFIG));
@@ -78,12 +78,12 @@ export class SnippetProject {
     }
   }
 
-  /** The compiler's words about a snippet, and those about no snippet in particular. */
+  /** The compiler errors in this snippet, plus those that belong to no snippet. */
   errorsOf(snippet: Snippet): readonly string[] {
     return [...(this.#errors.get(moduleOf(snippet)) ?? []), ...(this.#errors.get("") ?? [])];
   }
 
-  /** What Node runs: JavaScript as it stands on the page, and TypeScript compiled. */
+  /** The file to run: the JavaScript from the page, or the compiled TypeScript. */
   programOf(snippet: Snippet): string {
     const name = moduleOf(snippet);
     if (snippet.language === "ts") return path.join(this.#folder, "dist", `${name}.js`);
@@ -91,7 +91,7 @@ export class SnippetProject {
     return path.join(this.#folder, `${name}.mjs`);
   }
 
-  /** Runs a snippet in a process of its own. Returns what it prints; rejects with its words when it fails. */
+  /** Runs a snippet in a child process and returns its output. Rejects with the output if it fails. */
   async run(snippet: Snippet, urls: Readonly<Record<string, string>>): Promise<string> {
     const file = this.programOf(snippet);
     const env = { ...process.env, ...urls };

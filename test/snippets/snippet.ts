@@ -1,8 +1,8 @@
 /** One block of TypeScript or JavaScript on a page. */
 export interface Snippet {
-  /** The page, from the root of the repository. */
+  /** Relative to the repository root. */
   readonly page: string;
-  /** Where the block begins on it. */
+  /** The line on which the block starts. */
   readonly line: number;
   readonly text: string;
   readonly language: "ts" | "js";

@@ -13,13 +13,13 @@ import type { TrackedFile } from "./tracked-files.ts";
 interface Allowance {
   /** Packages of this repository. */
   readonly ours: readonly string[] | "any" | "published";
-  /** Whether other people's packages may be imported when the file loads. */
+  /** Whether third-party packages may be imported statically. */
   readonly foreign: boolean;
-  /** Drivers, only by `import()`, when the user gives a URL instead of a client. */
+  /** Drivers that may be loaded only with `import()`, when the user passes a URL instead of a client. */
   readonly lazily?: readonly string[];
   /** The framework modules that an integration imports. */
   readonly frameworks?: readonly string[];
-  /** A folder beside the packages. */
+  /** An importable folder that is not a package. */
   readonly folder?: string;
 }
 
@@ -56,7 +56,7 @@ const TEST = /(?:^|\/)test\/|\.test\.ts$|\.config\.ts$/;
 const STATIC = /(?:(?<!["'])\bfrom|^\s*import)\s*["']([^"'\n]+)["']/gm;
 const LAZY = /\b(?:import|require)\(\s*["']([^"'\n]+)["']/g;
 
-/** Imports that the dependency rule between packages forbids. Tests may import what they like. */
+/** Reports imports that violate the dependency rules between packages. Tests are exempt. */
 export function dependencyProblems(file: TrackedFile): string[] {
   const home = SOURCE.exec(file.path)?.groups?.["home"];
   if (home === undefined || TEST.test(file.path)) return [];
@@ -94,7 +94,7 @@ function isAllowed(
 
 const DRIVERS = drivers();
 
-/** Emitted declarations that speak of a driver: its user would need that driver's types. */
+/** Reports declarations that refer to a driver, because users would then need that driver's types. */
 export function driverTypeProblems(file: TrackedFile): string[] {
   const text = withoutComments(file.text);
   return [...text.matchAll(STATIC), ...text.matchAll(LAZY)]

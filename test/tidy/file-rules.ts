@@ -2,21 +2,23 @@ import type { TrackedFile } from "./tracked-files.ts";
 
 const CODE = /\.(?:ts|mts|js|mjs)$/;
 const NAMELESS = /(?:^|\/)(?:utils?|helpers?|common|misc|shared)(?:\.[^/]+)?(?=\/|$)/;
-/** These say what the rules look for. */
+/** These files are exempt because they contain the patterns that the rules search for. */
 const ABOUT_RULES = /^test\/tidy(?:\/|\.test\.ts$)/;
 
 const REMARKS: Readonly<Record<string, RegExp>> = {
-  "a path of one machine": /(?<![\w.~-])\/(?:root|home|Users)\/[\w.-]+/,
+  "a machine-specific path": /(?<![\w.~-])\/(?:root|home|Users)\/[\w.-]+/,
   "a folder outside of the repository": /(?:\.\.\/){4,}\w/,
-  "a note to oneself": /\b(?:TODO|FIXME|XXX|HACK|WIP)\b/,
+  "a personal note": /\b(?:TODO|FIXME|XXX|HACK|WIP)\b/,
 };
 
-/** A name that says nothing, or a decision without its date. */
+/** Reports file names that are too generic or otherwise break the naming rules. */
 export function nameProblems({ path }: TrackedFile): string[] {
-  return CODE.test(path) && NAMELESS.test(path) ? [`${path}: name it after what it holds`] : [];
+  return CODE.test(path) && NAMELESS.test(path)
+    ? [`${path}: name the file after its contents`]
+    : [];
 }
 
-/** Words that belong to a desk, not to the repository. */
+/** Reports machine-specific paths and personal notes. */
 export function remarkProblems({ path, text }: TrackedFile): string[] {
   if (ABOUT_RULES.test(path) || path === "pnpm-lock.yaml") return [];
   return Object.entries(REMARKS).flatMap(([what, pattern]) => {
@@ -28,7 +30,7 @@ export function remarkProblems({ path, text }: TrackedFile): string[] {
 const SILENCED =
   /biome-ignore[^\n:]*(?!:\s*\w)(?::\s*)?$|@ts-ignore|@ts-nocheck|@ts-expect-error\s*$/m;
 
-/** A checker told to be quiet without a reason. */
+/** Reports lint and type suppressions that give no reason. */
 export function silenceProblems({ path, text }: TrackedFile): string[] {
   if (!CODE.test(path) || ABOUT_RULES.test(path)) return [];
   const found = SILENCED.exec(text)?.[0];

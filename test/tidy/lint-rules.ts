@@ -1,4 +1,4 @@
-/** biome.jsonc as far as the rules look at it. */
+/** The parts of biome.jsonc that these rules read. */
 export interface BiomeConfig {
   readonly linter?: { readonly rules?: unknown };
   readonly overrides?: readonly {
@@ -9,12 +9,12 @@ export interface BiomeConfig {
 
 const FUNCTION_LINES_MAX = 70;
 
-/** biome.jsonc without its comments, which have lines of their own. */
+/** Parses biome.jsonc. Comments must be on their own lines. */
 export function readBiomeConfig(text: string): BiomeConfig {
   return JSON.parse(text.replaceAll(/^\s*\/\/.*$/gm, ""));
 }
 
-/** A rule that is switched off says why on the line above. */
+/** Reports disabled rules that have no comment on the preceding line. */
 export function unexplainedRules(text: string): string[] {
   const lines = text.split("\n").map((line) => line.trim());
   return lines
@@ -22,7 +22,7 @@ export function unexplainedRules(text: string): string[] {
     .map((line) => `biome.jsonc: the line above does not say why ${line}`);
 }
 
-/** The length of functions is measured by the linter; here, that it still is. */
+/** Checks that the linter's limit on function length is enabled everywhere. */
 export function functionLengthProblems(config: BiomeConfig): string[] {
   const rules = config.linter?.rules as
     | { complexity?: { noExcessiveLinesPerFunction?: { level?: string; options?: unknown } } }

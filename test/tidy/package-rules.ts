@@ -1,11 +1,10 @@
 import type { Manifest } from "../../scripts/workspace.mjs";
 
-/** A package as the rules see it. */
 export interface PackageFacts {
-  /** `packages/redis`. */
+  /** For example `packages/redis`. */
   readonly path: string;
   readonly manifest: Manifest;
-  /** Its files, from its folder. */
+  /** Relative to the package's folder. */
   readonly files: readonly string[];
 }
 
@@ -20,7 +19,7 @@ export function scriptProblems({ path, manifest, files }: PackageFacts): string[
     .map((name) => `${path}: has no ${name} script`);
 }
 
-/** What a user of npm looks at. */
+/** Checks the files and manifest fields that a published package needs. */
 export function publishedProblems({ path, manifest, files }: PackageFacts): string[] {
   if (manifest.private === true) return [];
   const isEsm = manifest.type === "module";
@@ -31,11 +30,11 @@ export function publishedProblems({ path, manifest, files }: PackageFacts): stri
     'an ESM entry (`"type": "module"`, `exports`)': isEsm && manifest.exports !== undefined,
     "`publishConfig.directory`": manifest.publishConfig?.directory === ".package",
     "the Node floor in `engines`": manifest.engines?.node === ">=20.19",
-    "no dependency but by peers": manifest.dependencies === undefined,
+    "only peer dependencies": manifest.dependencies === undefined,
   };
   return Object.entries(wanted)
     .filter(([, isThere]) => !isThere)
-    .map(([what]) => `${path}: a published package has ${what}`);
+    .map(([what]) => `${path}: a published package must have ${what}`);
 }
 
 /** All adapters have the same entry files and test suites. */

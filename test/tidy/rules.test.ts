@@ -30,11 +30,11 @@ describe("the dependency rule", () => {
     ["packages/redis/src/a.ts", 'const { Redis } = await import("ioredis");'],
     ["packages/redlock/src/a.ts", 'import { redis } from "@holdfast/redis";'],
     ["apps/bench/src/a.ts", 'import { x } from "@holdfast/test-servers";'],
-  ])("lets pass in %s: %s", (path, text) => {
+  ])("allows in %s: %s", (path, text) => {
     expect(dependencyProblems({ path, text })).toEqual([]);
   });
 
-  test("sees a driver in emitted types", () => {
+  test("reports a driver in emitted types", () => {
     const text = 'export declare const client: import("ioredis").Redis;';
     expect(driverTypeProblems({ path: "packages/redis/dist/a.d.ts", text })).toHaveLength(1);
   });
@@ -61,7 +61,7 @@ describe("the layout rules", () => {
   });
 });
 
-describe("the rule of time", () => {
+describe("the time rule", () => {
   test.each([
     "const now = Date.now();",
     "const at = new Date();",
@@ -98,7 +98,7 @@ describe("the rule of time", () => {
     expect(timeProblems({ path: "packages/core/src/a.ts", text })).toEqual([]);
   });
 
-  test("speaks of library code alone, and not of the two doors", () => {
+  test("applies only to library code, except clock.ts and random.ts", () => {
     const text = "const now = Date.now();";
     for (const path of ["packages/core/src/time/clock.ts", "apps/bench/src/a.ts", "test/a.ts"]) {
       expect(timeProblems({ path, text })).toEqual([]);
@@ -106,20 +106,20 @@ describe("the rule of time", () => {
   });
 });
 
-describe("the rules of files", () => {
+describe("the file rules", () => {
   test.each(["packages/core/src/utils.ts", "packages/core/src/helpers/a.ts"])(
-    "the name %s says too little",
+    "rejects the generic name %s",
     (path) => {
       expect(nameProblems({ path, text: "" })).toHaveLength(1);
     },
   );
 
-  test("a concept is a name", () => {
+  test("accepts a descriptive name", () => {
     expect(nameProblems({ path: "packages/core/src/utilisation.ts", text: "" })).toEqual([]);
   });
 
   test.each(["see /root/a.ts", "cd /home/someone", "../../../../elsewhere/", "TODO: later"])(
-    "the remark %s does not belong",
+    "rejects the remark %s",
     (text) => {
       expect(remarkProblems({ path: "README.md", text })).toHaveLength(1);
     },
@@ -130,34 +130,34 @@ describe("the rules of files", () => {
     "// @ts-expect-error",
     "// biome-ignore lint/suspicious/noConsole",
     "// biome-ignore lint/suspicious/noConsole: ",
-  ])("%s gives no reason", (text) => {
+  ])("rejects %s, which has no reason", (text) => {
     expect(silenceProblems({ path: "a.ts", text })).toHaveLength(1);
   });
 
   test.each([
     "// @ts-expect-error the parameter is checked at run time too",
     "// biome-ignore lint/suspicious/noConsole: the program's output",
-  ])("%s gives one", (text) => {
+  ])("accepts %s, which has a reason", (text) => {
     expect(silenceProblems({ path: "a.ts", text })).toEqual([]);
   });
 });
 
-describe("the rules of packages", () => {
+describe("the package rules", () => {
   const manifest = { name: "@holdfast/redis", holdfast: { adapter: true } };
 
-  test("a missing script is seen", () => {
+  test("a missing script is reported", () => {
     const files = ["tsconfig.json"];
     expect(scriptProblems({ path: "packages/redis", manifest, files })).toHaveLength(1);
   });
 
-  test("a published package without its papers is seen", () => {
+  test("a published package without the required metadata is reported", () => {
     const problems = publishedProblems({ path: "packages/redis", manifest, files: [] });
     expect(problems.join("\n")).toMatch(
       /README[\s\S]*license[\s\S]*exports[\s\S]*publishConfig[\s\S]*engines/,
     );
   });
 
-  test("a private package needs no papers", () => {
+  test("a private package needs no metadata", () => {
     const hidden = { ...manifest, private: true };
     expect(publishedProblems({ path: "packages/a", manifest: hidden, files: [] })).toEqual([]);
   });
@@ -171,7 +171,7 @@ describe("the rules of packages", () => {
   });
 });
 
-describe("the rules of the linter", () => {
+describe("the linter rules", () => {
   const config = {
     linter: { rules: { complexity: { useLiteralKeys: "off" } } },
     overrides: [
@@ -182,13 +182,13 @@ describe("the rules of the linter", () => {
     ],
   };
 
-  test("a rule switched off without a word is seen", () => {
+  test("a rule that is disabled without a comment is reported", () => {
     const text = '{\n  // It contradicts another.\n  "noVar": "off",\n  "noEnum": "off"\n}';
     expect(unexplainedRules(text)).toEqual([expect.stringContaining("noEnum")]);
     expect(readBiomeConfig(text)).toEqual({ noVar: "off", noEnum: "off" });
   });
 
-  test("a missing or excepted measure of functions is seen", () => {
+  test("a missing or overridden function length limit is reported", () => {
     expect(functionLengthProblems(config)).toHaveLength(2);
   });
 });

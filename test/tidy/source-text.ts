@@ -1,12 +1,12 @@
 const COMMENT_OR_STRING =
   /\/\*[\s\S]*?\*\/|\/\/[^\n]*|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`(?:[^`\\]|\\[\s\S])*`/g;
 
-/** The text with its comments blanked; line numbers stay. */
+/** Blanks out comments, preserving line numbers. */
 export function withoutComments(text: string): string {
   return text.replace(COMMENT_OR_STRING, (part) => (part.startsWith("/") ? blank(part) : part));
 }
 
-/** The text with comments and plain strings blanked; templates stay, for they hold code. */
+/** Blanks out comments and string literals. Template literals are kept because they can contain code. */
 export function codeOnly(text: string): string {
   return text.replace(COMMENT_OR_STRING, (part) => (part.startsWith("`") ? part : blank(part)));
 }

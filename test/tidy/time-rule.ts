@@ -2,15 +2,15 @@ import { codeOnly, withoutComments } from "./source-text.ts";
 import type { TrackedFile } from "./tracked-files.ts";
 
 const LIBRARY = /^packages\/(?!conformance\/)[^/]+\/src\/(?!.*\.test\.ts$)/;
-/** The only doors to time, timers and randomness. */
-const DOORS = [
+/** The only files that may use time, timers and randomness directly. */
+const EXEMPT_FILES = [
   "packages/core/src/time/clock.ts",
   "packages/core/src/time/event-loop.ts",
   "packages/core/src/support/random.ts",
 ];
 
 const BANNED_CODE: Readonly<Record<string, RegExp>> = {
-  // `new Date(ms)` writes a time down; without an argument, or without `new`, it asks for one.
+  // `new Date(ms)` only converts a time. Without an argument or without `new`, it reads the clock.
   "the wall clock": /(?<![.\w$#])(?<!\bnew )Date\b|\bnew Date\b(?!\((?!\s*\)))/,
   "the monotonic clock": /(?<![.\w$#])performance\b|\bprocess\.(?:hrtime|uptime)\b/,
   "a timer": /(?<![.\w$#])(?:globalThis\.)?(?:setTimeout|setInterval|setImmediate)\b/,
@@ -26,9 +26,9 @@ const WHOLE_IMPORT =
   /import\s+(?:\*\s+as\s+)?[\w$]+\s+from\s*["'](?:node:)?(?<source>crypto|os)["']/;
 const ALLOWED_NAMES = ["constants", "createHash", "hash", "hostname", "tmpdir", "userInfo"];
 
-/** Library code that reads a clock, sets a timer or draws a number itself: core cannot replay it. */
+/** Reports library code that uses a clock, timer or random number directly, which a simulation could not replay. */
 export function timeProblems(file: TrackedFile): string[] {
-  if (!LIBRARY.test(file.path) || DOORS.includes(file.path)) return [];
+  if (!LIBRARY.test(file.path) || EXEMPT_FILES.includes(file.path)) return [];
   const code = codeOnly(file.text);
   const text = withoutComments(file.text);
   const used = Object.entries(BANNED_CODE).filter(([, pattern]) => pattern.test(code));

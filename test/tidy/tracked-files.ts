@@ -3,16 +3,15 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { rootFolder } from "../../scripts/workspace.mjs";
 
-/** A file of the repository. */
 export interface TrackedFile {
-  /** From the root, with forward slashes. */
+  /** Relative to the root, with forward slashes. */
   readonly path: string;
   readonly text: string;
 }
 
 const BINARY = /\.(?:png|ico|gif|jpg|woff2?|tgz)$/;
 
-/** What is committed or about to be: everything that git does not ignore. */
+/** All files that git does not ignore, including untracked files. */
 export function trackedFiles(): TrackedFile[] {
   const listed = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard"], {
     cwd: rootFolder,

@@ -22,7 +22,7 @@ const events = new EventEmitter();
 
 @Controller()
 class Routes {
-  /** Asks for its lock only after the server has stopped listening. */
+  /** Requests its lock only after the server has stopped listening. */
   @Post("late")
   async late() {
     events.emit("late");
