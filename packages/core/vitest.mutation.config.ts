@@ -2,7 +2,7 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** These files take longer than all others combined. They run last, when most mutants have already been killed. */
-const SLOW = ["local-queue", "memory", "quorum-patience", "quorum-property"];
+const SLOW = ["local-queue", "memory", "quorum-hung-majority", "quorum-property"];
 const isQuick = process.env["HOLDFAST_MUTATION"] === "quick";
 
 /** Unit tests first. The first test that fails ends the run of a mutant. */

@@ -33,19 +33,19 @@ const FAULTS = [
   },
   {
     fault: "Minority votes are kept, and block the next attempt",
-    file: "quorum-leftovers",
+    file: "quorum-cleanup",
     title: "G-09 leftovers of the previous attempt do not block the next",
     patch: "G-09-quorum-keeps-minority-votes",
   },
   {
     fault: "Members that timed out after applying are never released",
-    file: "quorum-leftovers",
+    file: "quorum-cleanup",
     title: "G-06 releases are retried on members that granted without responding",
     patch: "G-06-quorum-forgets-who-timed-out",
   },
   {
     fault: "Cleaning up asks only the members that answered",
-    file: "quorum-leftovers",
+    file: "quorum-cleanup",
     title:
       "G-06 a release is normal on members that granted, and in doubt on members that may have",
     patch: "G-06-quorum-releases-who-answered",

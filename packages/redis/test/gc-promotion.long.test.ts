@@ -17,7 +17,7 @@ afterAll(() => server.stop());
 test.for(["ioredis", "redis"])(
   "many callers promote little memory to the old generation: %s",
   async (driver) => {
-    const program = fileURLToPath(new URL("old-objects-child.mjs", import.meta.url));
+    const program = fileURLToPath(new URL("gc-promotion-child.mjs", import.meta.url));
     const env = { ...process.env, OLD_URL: server.url, OLD_DRIVER: driver };
     const { stdout } = await promisify(execFile)(process.execPath, [program], { env });
     expect(Number(stdout)).toBeGreaterThan(0);
