@@ -1,5 +1,10 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 export {
+  compareAndSwap,
+  type SwapService,
+  type VersionedRow,
+} from "./built-in/lease-table/compare-and-swap.ts";
+export {
   checkIdentifier,
   LEASE_TABLE_KEYS,
   type LeaseTableOptions,
@@ -8,11 +13,22 @@ export {
 } from "./built-in/lease-table/options.ts";
 export { appendedBody, ROW_FORMAT } from "./built-in/lease-table/row-format.ts";
 export type {
+  ItemConnection,
   LeaseStore,
   Row,
+  RowFailure,
   RowKey,
+  RowPage,
   RowWrite,
   StoreConnection,
   StoreFault,
+  StoreLimits,
 } from "./built-in/lease-table/store.ts";
+export {
+  applyWrite,
+  type RowSummary,
+  type StoredRow,
+  summarizeBody,
+} from "./built-in/lease-table/stored-row.ts";
 export { type LeaseTableProvider, leaseTable } from "./built-in/lease-table/table-provider.ts";
+export { TimeBound, type TimeBoundOptions } from "./built-in/lease-table/time-bound.ts";

@@ -6,9 +6,11 @@ import type { Clock } from "../../time/clock.ts";
 import { untilAborted } from "../../time/waits.ts";
 import type { Batcher, Receipt } from "./batcher.ts";
 import { restated, staleReadError } from "./errors.ts";
+import { LeaseTimes } from "./lease-times.ts";
 import { PollTimer } from "./poll-timer.ts";
-import { type Acquire, EXCLUSIVE, UNLIMITED } from "./rules.ts";
+import { type Acquire, EXCLUSIVE, type Operation, UNLIMITED } from "./rules.ts";
 import { dueWaiter, isClockBehind, removeDueWaiters, stallDetector } from "./stalled-queue.ts";
+import type { AnyStore } from "./store.ts";
 import type { Reading } from "./views.ts";
 
 /** Waiters repeat their request at multiples of this interval, so that all of them share a statement. */
@@ -26,17 +28,23 @@ export function entryId(holderId: string): string {
 export class Attempts {
   readonly polls: PollTimer;
   readonly #backend: string;
+  readonly #store: AnyStore;
+  readonly #times: LeaseTimes;
+  readonly #refreshMs: number;
   readonly #batcher: Batcher;
   readonly #clock: Clock;
   /** The last write of each attempt that is running or still needs cleanup. */
   readonly #lastWrites = new Map<string, Promise<Receipt>>();
   readonly #abandoned = new Tombstones();
 
-  constructor(backend: string, batcher: Batcher, clock: Clock) {
-    this.#backend = backend;
+  constructor(store: AnyStore, batcher: Batcher, clock: Clock) {
+    this.#backend = store.name;
+    this.#store = store;
+    this.#times = new LeaseTimes(store.timeBound);
     this.#batcher = batcher;
     this.#clock = clock;
-    this.polls = new PollTimer(clock);
+    this.polls = new PollTimer(clock, store.limits?.pollIntervalsMs);
+    this.#refreshMs = Math.max(REFRESH_MS, 2 * this.polls.longestIntervalMs);
   }
 
   async acquire(request: AcquireRequest, wait: boolean): Promise<Grant | Refusal> {
@@ -72,7 +80,7 @@ export class Attempts {
   }
 
   async #attempt(request: AcquireRequest, wait: boolean): Promise<Grant | Refusal> {
-    const operation = acquireOperation(request, wait);
+    const operation = acquireOperation(request, wait, this.#times.lifeUs(request.ttlMs));
     let receipt = await this.#write(request, operation);
     if (!wait && !receipt.ledger.holders.has(operation.id) && dueWaiter(receipt.ledger)) {
       receipt = await this.#passStalledQueue(request, operation, receipt);
@@ -124,11 +132,17 @@ export class Attempts {
       if (isOver()) return HELD;
       await this.polls.next(name, operation.id, reading);
       if (isOver()) return HELD;
+      const refreshAtMs = (Math.floor(receipt.sentAtMs / this.#refreshMs) + 1) * this.#refreshMs;
+      // With a time bound, a write reports the time as a read does, so a refresh can replace the poll.
+      if (this.#store.timeBound && this.#clock.monotonicMs() >= refreshAtMs) {
+        receipt = await this.#write(request, operation);
+        reading = receipt;
+        continue;
+      }
       reading = await this.#batcher.read(name);
       if (isStalled(reading)) {
         await removeDueWaiters(this.#batcher, name, { ...reading, untilId: operation.id });
       }
-      const refreshAtMs = (Math.floor(receipt.sentAtMs / REFRESH_MS) + 1) * REFRESH_MS;
       const isDue = reading.ledger.admits(operation) || this.#clock.monotonicMs() >= refreshAtMs;
       if (isDue && !isOver()) {
         receipt = await this.#write(request, operation);
@@ -138,13 +152,27 @@ export class Attempts {
     return this.#resultOf(request, operation, receipt);
   }
 
-  #write({ name, holderId }: Claim, operation: Acquire): Promise<Receipt> {
+  async #write(request: AcquireRequest, operation: Acquire): Promise<Receipt> {
+    const { id } = operation;
+    let receipt = await this.#send(request, operation);
+    if (this.#times.needsRepeat(receipt, { id, ttlMs: request.ttlMs }) && !this.#isOver(request)) {
+      receipt = await this.#send(request, operation).catch(throwUnknown);
+    }
+    const holderCountMax = this.#store.limits?.holderCountMax;
+    if (holderCountMax && [...receipt.ledger.holders.keys()].indexOf(id) >= holderCountMax) {
+      receipt = await this.#send(request, { op: "release", id, us: 0 }).catch(throwUnknown);
+    }
+    return receipt;
+  }
+
+  #send({ name, holderId }: Claim, operation: Operation): Promise<Receipt> {
     const write = this.#batcher.write(name, operation);
     this.#lastWrites.set(holderId, write);
     return write;
   }
 
-  #resultOf(claim: Claim, { id }: Acquire, { ledger, noteId, sentAtMs }: Receipt): Grant | Refusal {
+  #resultOf(claim: Claim, { id }: Acquire, receipt: Receipt): Grant | Refusal {
+    const { ledger, noteId, sentAtMs } = receipt;
     const holder = ledger.holders.get(id);
     if (holder === undefined) return HELD;
     if (holder.note !== noteId) throw staleReadError(this.#backend);
@@ -157,20 +185,25 @@ export class Attempts {
       ttlMs,
       fencingToken,
       sentAtMs,
-      validMs: ttlMs,
+      validMs: this.#times.validMs(holder, receipt, ttlMs),
       ...(share && { share }),
     };
   }
 }
 
-function acquireOperation(request: AcquireRequest, wait: boolean): Acquire {
+/** An earlier write of the attempt took effect, so core must clean up even if this one did not. */
+function throwUnknown(error: unknown): never {
+  throw restated(error, { outcome: "unknown" });
+}
+
+function acquireOperation(request: AcquireRequest, wait: boolean, us: number): Acquire {
   const { atMost = EXCLUSIVE, units = 1 } = request.share ?? {};
   return {
     op: "acquire",
     id: entryId(request.holderId),
     limit: Number.isFinite(atMost) ? atMost : UNLIMITED,
     units,
-    us: request.ttlMs * 1_000,
+    us,
     wait,
     text: request.description,
   };

@@ -1,11 +1,13 @@
+import { LockError } from "../../api/lock-error.ts";
 import { closedError } from "../../provider/common-errors.ts";
-import { restated, staleReadError } from "./errors.ts";
+import { faultError } from "../../provider/fault.ts";
+import { missingDateError, restated, staleReadError } from "./errors.ts";
 import type { TableSettings } from "./options.ts";
 import { EMPTY_VIEW, rowWrite, type View } from "./row-format.ts";
 import { Ledger, type Operation } from "./rules.ts";
 import type { Session, Statement } from "./session.ts";
 import { Sessions } from "./sessions.ts";
-import type { LeaseStore, Row, RowWrite } from "./store.ts";
+import type { AnyStore, Row, RowFailure, RowWrite } from "./store.ts";
 import { type Reading, readingOf, Views } from "./views.ts";
 
 const WRITE_ROWS_MAX = 250;
@@ -25,12 +27,16 @@ const NOTE_ID_LENGTH = 10;
 export interface Receipt extends Reading {
   readonly noteId: string;
   readonly sentAtMs: number;
+  /** The `Date` of the response, if the store has a time bound. */
+  readonly dateMs: number | undefined;
   /**
    * Whether a release or break ended a lease. If another client has already compacted the write, this is inferred from
    * the row's last known state.
    */
   readonly hasEndedLease: boolean;
 }
+
+type RowResult = Row | RowFailure;
 
 interface Call<Result> {
   resolve(result: Result): void;
@@ -69,6 +75,7 @@ interface BatcherEvents {
  */
 export class Batcher {
   readonly #backend: string;
+  readonly #store: AnyStore;
   readonly #settings: TableSettings;
   readonly #events: BatcherEvents;
   readonly #sessions: Sessions;
@@ -82,8 +89,9 @@ export class Batcher {
   #isRunning = false;
   #isClosed = false;
 
-  constructor(store: LeaseStore, settings: TableSettings, events: BatcherEvents) {
+  constructor(store: AnyStore, settings: TableSettings, events: BatcherEvents) {
     this.#backend = store.name;
+    this.#store = store;
     this.#settings = settings;
     this.#events = events;
     this.#sessions = new Sessions(store, settings, (error) => this.#rejectQueued(error));
@@ -190,7 +198,7 @@ export class Batcher {
       let sentAtMs = 0;
       const returned = await session.write((connection) => {
         sentAtMs = clock.monotonicMs();
-        return connection.write(writes);
+        return this.#recoverable(connection.write(writes));
       });
       const rows = await readBack(session, writes, returned);
       for (const entry of batch) {
@@ -208,14 +216,15 @@ export class Batcher {
 
   /** Sorted by name, so that concurrent batches lock rows in the same order and cannot deadlock. */
   #takeWrites(id: string): readonly BatchEntry[] {
+    const rowsMax = this.#store.limits?.batchRowsMax ?? WRITE_ROWS_MAX;
     const names = new Set([
-      ...first(this.#urgent, WRITE_ROWS_MAX),
-      ...first(this.#writes.keys(), WRITE_ROWS_MAX),
+      ...first(this.#urgent, rowsMax),
+      ...first(this.#writes.keys(), rowsMax),
     ]);
     const batch: BatchEntry[] = [];
     let chars = 0;
     for (const name of names) {
-      if (batch.length === WRITE_ROWS_MAX || chars > WRITE_CHARS_MAX) break;
+      if (batch.length === rowsMax || chars > WRITE_CHARS_MAX) break;
       const queued = listIn(this.#writes, name);
       const calls = queued.splice(0, NOTE_OPERATIONS_MAX);
       if (queued.length === 0) this.#forgetWrites(name);
@@ -229,10 +238,13 @@ export class Batcher {
 
   #settle(
     { write, seen, calls }: BatchEntry,
-    row: Row | undefined,
+    result: RowResult | undefined,
     sent: Pick<Receipt, "noteId" | "sentAtMs">,
   ): void {
+    const row = this.#rowOf(result);
     const reading = readingOf(this.#backend, row, sent.noteId);
+    const dateMs = this.#store.timeBound && row?.dateMs;
+    if (this.#store.timeBound && !Number.isFinite(dateMs)) throw missingDateError(this.#backend);
     const { stamp } = reading.view;
     this.#views.set(write.name, reading.view);
     let { results } = reading;
@@ -242,30 +254,49 @@ export class Batcher {
       results = new Ledger(seen.state, stamp).apply({ id: sent.noteId, stamp, operations });
     }
     for (const [at, call] of calls.entries()) {
-      call.resolve({ ...reading, ...sent, hasEndedLease: results[at] === true });
+      call.resolve({ ...reading, ...sent, dateMs, hasEndedLease: results[at] === true });
     }
   }
 
   #takeReadJob(): Job | undefined {
     if (this.#reads.size === 0) return undefined;
-    const batch = first(this.#reads, READ_ROWS_MAX);
+    const batch = first(this.#reads, this.#store.limits?.batchRowsMax ?? READ_ROWS_MAX);
     const names = batch.map(([name]) => name);
     for (const name of names) this.#reads.delete(name);
     const send = async (session: Session): Promise<void> => {
-      const rows = byName(await session.run((connection) => connection.read(names, false), []));
+      const rows = byName(
+        await session.run((connection) => this.#recoverable(connection.read(names, false)), []),
+      );
       for (const [name, calls] of batch) this.#settleRead(name, rows.get(name), calls);
     };
     return { requests: batch.flatMap(([, calls]) => calls), send };
   }
 
-  #settleRead(name: string, row: Row | undefined, calls: readonly Call<Reading>[]): void {
+  #settleRead(name: string, result: RowResult | undefined, calls: readonly Call<Reading>[]): void {
     try {
-      const reading = readingOf(this.#backend, row);
+      const reading = readingOf(this.#backend, this.#rowOf(result));
       this.#views.set(name, reading.view);
       for (const call of calls) call.resolve(reading);
     } catch (error) {
       rejectAll(calls, error);
     }
+  }
+
+  /** If every row failed without effect, rejects like a statement, so that the session retries or creates the table. */
+  async #recoverable(response: Promise<readonly RowResult[]>): Promise<readonly RowResult[]> {
+    const results = await response;
+    const isRecoverable = (result: RowResult): result is RowFailure =>
+      "error" in result &&
+      !LockError.is(result.error) &&
+      this.#store.classify(result.error).recovery !== undefined;
+    if (results.length > 0 && results.every(isRecoverable)) throw results[0]?.error;
+    return results;
+  }
+
+  #rowOf(result: RowResult | undefined): Row | undefined {
+    if (result === undefined || !("error" in result)) return result;
+    const { error } = result;
+    throw LockError.is(error) ? error : faultError(this.#backend, this.#store.classify(error));
   }
 
   #timeOutQueued(cause: unknown): void {
@@ -304,13 +335,16 @@ function rejectAll(requests: readonly Request[], error: unknown): void {
 async function readBack(
   session: Session,
   writes: readonly RowWrite[],
-  returned: readonly Row[],
-): Promise<Map<string, Row>> {
+  returned: readonly RowResult[],
+): Promise<Map<string, RowResult>> {
   const rows = byName(returned);
   const missing = writes.map(({ name }) => name).filter((name) => !rows.has(name));
   if (missing.length === 0) return rows;
   try {
-    const read = await session.run((connection) => connection.read(missing, true), []);
+    const read = await session.run<readonly RowResult[]>(
+      (connection) => connection.read(missing, true),
+      [],
+    );
     return byName([...returned, ...read]);
   } catch (error) {
     throw restated(error, { outcome: "unknown" });
@@ -322,7 +356,7 @@ function afterMicrotasks(): Promise<void> {
   return new Promise((resolve) => process.nextTick(resolve));
 }
 
-function byName(rows: readonly Row[]): Map<string, Row> {
+function byName(rows: readonly RowResult[]): Map<string, RowResult> {
   return new Map(rows.map((row) => [row.name, row]));
 }
 

@@ -1,7 +1,7 @@
 import { faultError } from "../../provider/fault.ts";
 import type { TimeLimit } from "../../time/time-limit.ts";
 import type { TableSettings } from "./options.ts";
-import type { LeaseStore, StoreConnection } from "./store.ts";
+import type { AnyConnection, AnyStore } from "./store.ts";
 
 /** The timeouts of a provider, each with one shared timer. */
 export interface Limits {
@@ -12,33 +12,33 @@ export interface Limits {
 /** A call of `store.connect` that has not settled. */
 interface Attempt {
   readonly controller: AbortController;
-  readonly connected: Promise<StoreConnection | undefined>;
+  readonly connected: Promise<AnyConnection | undefined>;
 }
 
 /** Opens or borrows one connection at a time. An attempt can outlast the statement that started it. */
 export class Connector {
-  #connection: StoreConnection | undefined;
-  readonly #store: LeaseStore;
+  #connection: AnyConnection | undefined;
+  readonly #store: AnyStore;
   readonly #settings: TableSettings;
   readonly #limits: Limits;
   #attempt: Attempt | undefined;
   /** Settles when the attempt does, or when `connectTimeoutMs` has passed. */
-  #opening: Promise<StoreConnection | undefined> | undefined;
+  #opening: Promise<AnyConnection | undefined> | undefined;
   #isWanted = false;
 
-  constructor(store: LeaseStore, settings: TableSettings, limits: Limits) {
+  constructor(store: AnyStore, settings: TableSettings, limits: Limits) {
     this.#store = store;
     this.#settings = settings;
     this.#limits = limits;
   }
 
   /** The connection, unless it has failed. */
-  get current(): StoreConnection | undefined {
+  get current(): AnyConnection | undefined {
     return this.#connection?.isOpen ? this.#connection : undefined;
   }
 
   /** Replaces a failed connection. If `limit` ends first, the attempt continues, and a later call uses it. */
-  async connect(limit: TimeLimit): Promise<StoreConnection> {
+  async connect(limit: TimeLimit): Promise<AnyConnection> {
     this.destroy();
     this.#isWanted = true;
     this.#opening ??= this.#open().finally(() => {
@@ -68,7 +68,7 @@ export class Connector {
     this.#attempt?.controller.abort();
   }
 
-  async #open(): Promise<StoreConnection | undefined> {
+  async #open(): Promise<AnyConnection | undefined> {
     // A request cannot be withdrawn from a pool's queue, so repeating it would lengthen the application's waits.
     const isQueued = this.#store.isPooled && (this.#store.unusedConnectionCount?.() ?? 1) < 1;
     const attempt = (isQueued && this.#attempt) || this.#start();

@@ -20,6 +20,11 @@ export function stillRunningError(backend: string): LockError {
   return faultError(backend, { kind: "passing", reason: "STILL_RUNNING", text });
 }
 
+export function missingDateError(backend: string): LockError {
+  const text = "the response to a write has no Date header; check that no proxy removes it";
+  return faultError(backend, { kind: "unknown", reason: "NO_DATE", text });
+}
+
 export function staleReadError(backend: string): LockError {
   const text =
     "a read did not reflect the preceding write; send all statements to the primary and run holdfast doctor";

@@ -2,18 +2,15 @@ import type { Finding, LockHolder, LockState } from "../../provider/provider.ts"
 import { sharedState } from "../../provider/shared-state.ts";
 import type { Batcher } from "./batcher.ts";
 import { INVALID_TABLE_REMEDY } from "./errors.ts";
+import { NO_PAGE, type Page, readPage } from "./pages.ts";
 import { EXCLUSIVE, type Holder } from "./rules.ts";
-import type { RowKey, StoreConnection } from "./store.ts";
-import type { Reading } from "./views.ts";
+import type { AnyConnection, AnyStore } from "./store.ts";
+import { type Reading, readingOf } from "./views.ts";
 
-export const PAGE_ROWS = 1_000;
-
-/** Where the next page starts, or undefined after the last page. Names contain no control characters. */
-export function nextPage(keys: readonly RowKey[]): string | undefined {
-  return keys.length < PAGE_ROWS ? undefined : `${keys.at(-1)?.name}\u0001`;
-}
-
-export function lockState(name: string, { ledger, nowUs }: Reading): LockState {
+/** The remaining time excludes `padMs`, because the holder cannot use it. */
+export function lockState(name: string, { ledger, nowUs }: Reading, padMs: number): LockState {
+  const remainingMs = (until: number): number =>
+    Math.max(1, Math.ceil((until - nowUs) / 1_000) - padMs);
   const holders = [...ledger.holders.values()];
   const waiters = ledger.waiters.size;
   const [oldest] = holders;
@@ -25,39 +22,43 @@ export function lockState(name: string, { ledger, nowUs }: Reading): LockState {
     fencingToken: BigInt(oldest.token),
     incarnation: String(oldest.token),
     sinceMs: Math.floor(oldest.token / 1_000),
-    remainingMs: Math.ceil((Math.max(...holders.map(({ until }) => until)) - nowUs) / 1_000),
+    remainingMs: remainingMs(Math.max(...holders.map(({ until }) => until))),
     ...(oldest.text !== undefined && { description: oldest.text }),
     ...(oldest.limit !== EXCLUSIVE &&
-      sharedState(holders.map((holder) => holderState(holder, nowUs)))),
+      sharedState(holders.map((holder) => holderState(holder, remainingMs(holder.until))))),
   };
 }
 
-function holderState({ units, token, until, text }: Holder, nowUs: number): LockHolder {
+function holderState({ units, token, text }: Holder, remainingMs: number): LockHolder {
   return {
     units,
     sinceMs: Math.floor(token / 1_000),
-    remainingMs: Math.ceil((until - nowUs) / 1_000),
+    remainingMs,
     ...(text !== undefined && { description: text }),
   };
 }
 
 /** Yields the held locks whose names start with `prefix`. Each statement examines at most one page of rows. */
-export async function* heldLocks(batcher: Batcher, prefix: string): AsyncGenerator<LockState> {
-  for (let next: string | undefined = prefix; next !== undefined; ) {
-    const from: string = next;
-    const page = await batcher.run((connection) => connection.scan(from, PAGE_ROWS), []);
-    const keys = page.filter(({ name }) => name.startsWith(prefix));
-    const states = await Promise.all(
-      keys
-        .filter(({ idleUs }) => idleUs < 0)
-        .map(async ({ name }) => lockState(name, await batcher.read(name))),
-    );
+export async function* heldLocks(
+  store: AnyStore,
+  batcher: Batcher,
+  prefix: string,
+): AsyncGenerator<LockState> {
+  const stateOf = async (key: Page["rows"][number]): Promise<LockState> => {
+    const reading = "body" in key ? readingOf(store.name, key) : await batcher.read(key.name);
+    return lockState(key.name, reading, store.timeBound?.padMs ?? 0);
+  };
+  let cursor: string | undefined;
+  do {
+    const from = cursor;
+    const page = await batcher.run((connection) => readPage(connection, prefix, from), NO_PAGE);
+    const states = await Promise.all(page.rows.filter(({ idleUs }) => idleUs < 0).map(stateOf));
     yield* states.filter(({ held }) => held);
-    next = nextPage(keys);
-  }
+    cursor = page.cursor;
+  } while (cursor !== undefined);
 }
 
-export async function findings(connection: StoreConnection): Promise<readonly Finding[]> {
+export async function findings(connection: AnyConnection): Promise<readonly Finding[]> {
   const found = await connection.doctor();
   // The check fails if the table is missing or inaccessible, which the store's own findings cover.
   const what = await connection.checkTable?.().catch(() => undefined);

@@ -12,14 +12,18 @@ interface Sleeper {
 
 /** Decides when waiters read their rows again. All waiters for a name wake together. */
 export class PollTimer {
+  readonly longestIntervalMs: number;
   readonly #clock: Clock;
+  readonly #intervalsMs: readonly number[];
   readonly #sleepers = new Map<string, Sleeper>();
   /** The number of waiters by name. A process that waits for many names polls less often. */
   readonly #waiterCounts = new Map<string, number>();
   #timer: Timer | undefined;
   #dueMs = Number.POSITIVE_INFINITY;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, intervalsMs: readonly number[] = INTERVALS_MS) {
+    this.longestIntervalMs = Math.max(...intervalsMs);
+    this.#intervalsMs = intervalsMs;
     this.#clock = clock;
   }
 
@@ -38,7 +42,8 @@ export class PollTimer {
     const position = [...ledger.waiters.keys()].indexOf(id);
     const sinceGrantMs = (nowUs - (view.state.holders.at(-1)?.token ?? view.stamp)) / 1_000;
     const wantedMs = Math.max(2 + 4 * position, sinceGrantMs / 4, this.#waiterCounts.size / 2);
-    const intervalMs = INTERVALS_MS.findLast((each) => each <= wantedMs) ?? 2;
+    const intervalMs =
+      this.#intervalsMs.findLast((each) => each <= wantedMs) ?? Math.min(...this.#intervalsMs);
     const dueMs = (Math.floor(this.#clock.monotonicMs() / intervalMs) + 1) * intervalMs;
     const sleeper = this.#sleepers.get(name) ?? newSleeper(dueMs);
     sleeper.dueMs = Math.min(sleeper.dueMs, dueMs);

@@ -5,16 +5,16 @@ import type { TimeLimit } from "../../time/time-limit.ts";
 import { Connector, type Limits } from "./connector.ts";
 import { invalidTableError, stillRunningError, timeoutError } from "./errors.ts";
 import type { TableSettings } from "./options.ts";
-import type { LeaseStore, StoreConnection } from "./store.ts";
+import type { AnyConnection, AnyStore } from "./store.ts";
 
 /** Bounds the connections that one statement can discard, in case a whole pool is unusable. */
 const CONNECTION_COUNT_MAX = 10;
 
-export type Statement<Result> = (connection: StoreConnection) => Promise<Result>;
+export type Statement<Result> = (connection: AnyConnection) => Promise<Result>;
 
 /** What the sessions of one provider share. */
 export interface SessionHost {
-  readonly store: LeaseStore;
+  readonly store: AnyStore;
   readonly settings: TableSettings;
   readonly limits: Limits;
   hasConnected: boolean;
@@ -94,7 +94,7 @@ export class Session {
     const { clock, commandTimeoutMs } = this.#host.settings;
     let retryUntilMs: number | undefined;
     let needsTable = false;
-    const used = new Set<StoreConnection>();
+    const used = new Set<AnyConnection>();
     for (;;) {
       const connection = await this.#connect();
       this.#checkOpen();
@@ -131,7 +131,7 @@ export class Session {
   }
 
   async #prepare(
-    connection: StoreConnection,
+    connection: AnyConnection,
     { isWrite, needsTable }: { readonly isWrite: boolean; readonly needsTable: boolean },
   ): Promise<void> {
     const { store, limits } = this.#host;
@@ -146,7 +146,7 @@ export class Session {
   }
 
   /** Some waits have no timeout on the server, so each further statement would occupy another connection there. */
-  async #checkAbandoned(connection: StoreConnection): Promise<void> {
+  async #checkAbandoned(connection: AnyConnection): Promise<void> {
     const { store, limits, settings, abandonedAtMs } = this.#host;
     if (abandonedAtMs !== undefined && connection.hasAbandonedStatement) {
       const ageMs = settings.clock.monotonicMs() - abandonedAtMs;
@@ -157,7 +157,7 @@ export class Session {
     if (this.#host.abandonedAtMs === abandonedAtMs) this.#host.abandonedAtMs = undefined;
   }
 
-  async #checkTable(connection: StoreConnection): Promise<void> {
+  async #checkTable(connection: AnyConnection): Promise<void> {
     const { store, limits } = this.#host;
     const defect =
       connection.checkTable && (await this.#within(limits.command, connection.checkTable()));
@@ -188,7 +188,7 @@ export class Session {
     this.#host.abandonedAtMs = this.#host.settings.clock.monotonicMs();
   }
 
-  async #connect(): Promise<StoreConnection> {
+  async #connect(): Promise<AnyConnection> {
     this.#checkOpen();
     const host = this.#host;
     const { store, limits } = host;

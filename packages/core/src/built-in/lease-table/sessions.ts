@@ -3,7 +3,7 @@ import { TimeLimit } from "../../time/time-limit.ts";
 import { timeoutError } from "./errors.ts";
 import type { TableSettings } from "./options.ts";
 import { Session, type SessionHost } from "./session.ts";
-import type { LeaseStore } from "./store.ts";
+import type { AnyStore } from "./store.ts";
 
 /**
  * A provider's two sessions. The second connects only while a statement is overdue on the first, because a client cannot
@@ -15,11 +15,7 @@ export class Sessions {
   #onReleased: (() => void) | undefined;
 
   /** `onUnreachable` is called when no connection can be opened. */
-  constructor(
-    store: LeaseStore,
-    settings: TableSettings,
-    onUnreachable: (error: LockError) => void,
-  ) {
+  constructor(store: AnyStore, settings: TableSettings, onUnreachable: (error: LockError) => void) {
     const limits = {
       command: new TimeLimit(settings.clock, settings.commandTimeoutMs),
       connect: new TimeLimit(settings.clock, settings.connectTimeoutMs),

@@ -1,5 +1,6 @@
 import type { Fault } from "../../provider/fault.ts";
 import type { Finding } from "../../provider/provider.ts";
+import type { TimeBound } from "./time-bound.ts";
 
 /** The row of one lock. Times are microseconds since the epoch on the server's clock. */
 export interface Row {
@@ -8,6 +9,15 @@ export interface Row {
   readonly body: string;
   /** The server's time when the row was read. A write may return the row's new stamp instead. */
   readonly nowUs: number;
+  /** The `Date` header of the response to a write, in milliseconds. Required if the store has a `timeBound`. */
+  readonly dateMs?: number | undefined;
+}
+
+/** A row that could not be written or read, while other rows of the same call may have succeeded. */
+export interface RowFailure {
+  readonly name: string;
+  /** A `LockError`, or an error for the store's `classify`. */
+  readonly error: unknown;
 }
 
 /** A row found by a scan. */
@@ -86,6 +96,47 @@ export interface StoreConnection {
   destroy(): void;
 }
 
+/** One page of an unordered listing. */
+export interface RowPage {
+  readonly rows: readonly (Row & RowKey)[];
+  /** Where the next page starts. Undefined after the last page. */
+  readonly cursor: string | undefined;
+}
+
+/** A connection to a service that takes one request per row and lists rows in no particular order. */
+export interface ItemConnection
+  extends Omit<StoreConnection, "write" | "read" | "scan" | "remove"> {
+  /** Applies writes to distinct rows. Returns the durable row or the failure of every write. */
+  write(writes: readonly RowWrite[]): Promise<readonly (Row | RowFailure)[]>;
+  /** Returns the latest version of the rows that exist, and the failures. */
+  read(names: readonly string[]): Promise<readonly (Row | RowFailure)[]>;
+  /** Returns a bounded page of rows. It may be empty, and may include names that do not start with `prefix`. */
+  list(prefix: string, cursor: string | undefined): Promise<RowPage>;
+  /** Makes one inexpensive request. */
+  ping(): Promise<void>;
+  /** See {@link StoreConnection.remove}. Omit it if the service deletes unused rows itself. */
+  remove?(names: readonly string[], idleUs: number): Promise<void>;
+}
+
+export type AnyConnection = StoreConnection | ItemConnection;
+export type AnyStore = LeaseStore<AnyConnection>;
+
+/** The limits of a store. */
+export interface StoreLimits {
+  /** The most rows in one call of `write` or `read`. Default: 250 for writes and 1,000 for reads. */
+  readonly batchRowsMax?: number;
+  /**
+   * The intervals at which waiters read a row, in milliseconds. Each divides the next, and the last is at most 750. The
+   * interval grows with the time since the last grant. Default: 2, 4, 8, 16, 48 and 96.
+   */
+  readonly pollIntervalsMs?: readonly number[];
+  /**
+   * The most holders of one shared lock, for a service with small rows. A client releases a grant beyond this number at
+   * once and reports the lock as held. Default: 10,000, the limit of the row format.
+   */
+  readonly holderCountMax?: number;
+}
+
 /** A classified driver error. */
 export interface StoreFault extends Fault {
   /** How to recover from a statement that had no effect. Default: report the fault. */
@@ -93,13 +144,19 @@ export interface StoreFault extends Fault {
 }
 
 /** The database-specific part of a lease table. It stores rows and contains no locking rules. */
-export interface LeaseStore {
+export interface LeaseStore<Connection extends StoreConnection | ItemConnection = StoreConnection> {
   /** The provider's name in errors and events. */
   readonly name: string;
   /** The statements that create the table. */
   readonly schema: string;
   /** True if connections come from the user's pool. They are then returned whenever no lock is held or awaited. */
   readonly isPooled: boolean;
+  /**
+   * Set this if an update cannot read the server's clock, and use `timeBound.nowUs()` wherever the server's time is
+   * required. Leases are then stored for `padMs` longer, and the shortest TTL is one second. Default: none.
+   */
+  readonly timeBound?: TimeBound;
+  readonly limits?: StoreLimits;
   /**
    * How many connections a shared pool could provide without waiting. The provider leaves the last one to the
    * application instead of using it while a statement is overdue. Default: unlimited.
@@ -109,11 +166,14 @@ export interface LeaseStore {
    * Opens or borrows a connection. `signal` aborts if the attempt is abandoned. The caller enforces the timeouts: a call
    * on the connection is overdue after `commandTimeoutMs`, and is abandoned after another `connectTimeoutMs`. The store
    * should set `serverTimeoutMs(timeouts)` on the server, or implement `hasAbandonedStatement`.
+   *
+   * A store without connections must make a request here. It puts credentials and the handshake under
+   * `connectTimeoutMs`, and gives a `timeBound` its first sample.
    */
   connect(
     signal: AbortSignal,
     timeouts: { readonly commandTimeoutMs: number; readonly connectTimeoutMs: number },
-  ): Promise<StoreConnection>;
+  ): Promise<Connection>;
   /** Classifies a rejection. The kind must be `unknown` if any part of a write may have been applied. */
   classify(error: unknown): StoreFault;
   /** Frees resources that outlive connections. */

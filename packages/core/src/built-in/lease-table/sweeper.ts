@@ -1,7 +1,7 @@
 import type { Batcher } from "./batcher.ts";
-import { nextPage, PAGE_ROWS } from "./inspection.ts";
 import type { TableSettings } from "./options.ts";
-import type { LeaseStore } from "./store.ts";
+import { PAGE_ROWS, readPage } from "./pages.ts";
+import type { AnyStore } from "./store.ts";
 
 /** The number of inserted rows that triggers a sweep of one page. Rows are swept four times as fast as they are added. */
 const NEW_ROWS_PER_STEP = PAGE_ROWS / 4;
@@ -9,14 +9,15 @@ const INTERVAL_MS_MAX = 60_000;
 
 /** Deletes unused rows, one page at a time. Only writes trigger it, so an idle provider lets the database suspend. */
 export class Sweeper {
-  readonly #store: LeaseStore;
+  readonly #store: AnyStore;
   readonly #batcher: Batcher;
   readonly #settings: TableSettings;
   #newRowCount: number;
   #sweptAtMs: number;
-  #from: string | undefined;
+  #startName: string | undefined;
+  #cursor: string | undefined;
 
-  constructor(store: LeaseStore, batcher: Batcher, settings: TableSettings) {
+  constructor(store: AnyStore, batcher: Batcher, settings: TableSettings) {
     this.#store = store;
     this.#batcher = batcher;
     this.#settings = settings;
@@ -34,7 +35,7 @@ export class Sweeper {
     this.#newRowCount = 0;
     this.#sweptAtMs = nowMs;
     // Start at a random-length prefix of this name, so that different processes sweep different parts of the table.
-    this.#from ??= [...name].slice(0, random.fraction() * name.length).join("");
+    this.#startName ??= [...name].slice(0, random.fraction() * name.length).join("");
     // A failed step only leaves rows for the next pass. `doctor()` reports a missing privilege.
     this.#step().catch(() => undefined);
   }
@@ -42,9 +43,15 @@ export class Sweeper {
   async #step(): Promise<void> {
     const retentionUs = this.#settings.retentionMs * 1_000;
     await this.#batcher.run(async (connection) => {
-      const keys = await connection.scan(this.#from ?? "", PAGE_ROWS);
-      this.#from = nextPage(keys) ?? "";
-      const names = keys.filter(({ idleUs }) => idleUs > retentionUs).map(({ name }) => name);
+      if (connection.remove === undefined) return [];
+      const isOrdered = "scan" in connection;
+      const from = this.#cursor ?? (isOrdered ? this.#startName : undefined);
+      // The cursor of an unordered listing can expire, so a failed step must not keep it.
+      if (!isOrdered) this.#cursor = undefined;
+      const { rows, cursor } = await readPage(connection, "", from);
+      this.#cursor = cursor;
+      this.#startName = "";
+      const names = rows.filter(({ idleUs }) => idleUs > retentionUs).map(({ name }) => name);
       if (names.length === 0) return names;
       await connection.remove(names, retentionUs).catch((error: unknown) => {
         // A missing DELETE privilege must not cost the connection that renewals use.

@@ -21,10 +21,11 @@ import { Attempts, entryId } from "./attempts.ts";
 import { Batcher } from "./batcher.ts";
 import { staleReadError } from "./errors.ts";
 import { findings, heldLocks, lockState } from "./inspection.ts";
+import { LeaseTimes } from "./lease-times.ts";
 import { type LeaseTableOptions, type TableSettings, tableSettings, YEAR_MS } from "./options.ts";
 import { Reservation } from "./reservation.ts";
 import { isClockBehind, removeDueWaiters } from "./stalled-queue.ts";
-import type { LeaseStore } from "./store.ts";
+import type { AnyStore, ItemConnection, LeaseStore, StoreConnection } from "./store.ts";
 import { Sweeper } from "./sweeper.ts";
 
 /** A provider that stores leases in a database table. */
@@ -49,6 +50,9 @@ const CAPABILITIES: FencedProvider["capabilities"] = Object.freeze({
   modes: Object.freeze(["exclusive"] as const),
 });
 
+/** The `Date` header has a resolution of one second, so a shorter lease would often have no validity. */
+const BOUNDED_CAPABILITIES = Object.freeze({ ...CAPABILITIES, ttlMsMin: 1_000 });
+
 /**
  * Creates a provider from a store that can update one row atomically. The provider supports every lock type, FIFO
  * waiting, fencing tokens and tickets. It connects on first use.
@@ -59,7 +63,10 @@ const CAPABILITIES: FencedProvider["capabilities"] = Object.freeze({
  * ```
  * @throws `TypeError` or `RangeError` if an option is invalid.
  */
-export function leaseTable(store: LeaseStore, options: LeaseTableOptions = {}): LeaseTableProvider {
+export function leaseTable(
+  store: LeaseStore<StoreConnection | ItemConnection>,
+  options: LeaseTableOptions = {},
+): LeaseTableProvider {
   const settings = tableSettings(options);
   const table = new TableProvider(store, settings);
   const provider = settings.prefix === "" ? table : withPrefix(table, settings.prefix);
@@ -68,24 +75,27 @@ export function leaseTable(store: LeaseStore, options: LeaseTableOptions = {}): 
 
 class TableProvider implements FencedProvider {
   readonly name: string;
-  readonly capabilities = CAPABILITIES;
+  readonly capabilities: FencedProvider["capabilities"];
   readonly clock: Clock;
-  readonly #store: LeaseStore;
+  readonly #store: AnyStore;
+  readonly #times: LeaseTimes;
   readonly #batcher: Batcher;
   readonly #attempts: Attempts;
   readonly #reservation: Reservation | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(store: LeaseStore, settings: TableSettings) {
+  constructor(store: AnyStore, settings: TableSettings) {
     this.name = store.name;
     this.clock = settings.clock;
+    this.capabilities = store.timeBound ? BOUNDED_CAPABILITIES : CAPABILITIES;
     this.#store = store;
+    this.#times = new LeaseTimes(store.timeBound);
     this.#batcher = new Batcher(store, settings, {
       onWritten: (name, newRowCount) => sweeper.onWritten(name, newRowCount),
       onIdle: () => this.#reservation?.check(),
     });
     const sweeper = new Sweeper(store, this.#batcher, settings);
-    this.#attempts = new Attempts(store.name, this.#batcher, this.clock);
+    this.#attempts = new Attempts(store, this.#batcher, this.clock);
     if (store.isPooled) {
       this.#reservation = new Reservation(this.clock, {
         hasWaiters: () => this.#attempts.polls.hasWaiters,
@@ -110,7 +120,7 @@ class TableProvider implements FencedProvider {
   async release(request: ReleaseRequest): Promise<ReleaseOutcome> {
     const { name, holderId, ttlMs, inDoubt } = request;
     const needsTombstone = inDoubt && (await this.#attempts.abandon(request));
-    const us = needsTombstone ? tombstoneMs(ttlMs) * 1_000 : 0;
+    const us = needsTombstone ? this.#times.lifeUs(tombstoneMs(ttlMs)) : 0;
     try {
       const receipt = await this.#batcher.write(name, { op: "release", id: entryId(holderId), us });
       return receipt.hasEndedLease ? "released" : "absent";
@@ -129,11 +139,11 @@ class TableProvider implements FencedProvider {
   }
 
   async inspect(name: string): Promise<LockState> {
-    return lockState(name, await this.#batcher.read(name));
+    return lockState(name, await this.#batcher.read(name), this.#times.padMs);
   }
 
   list({ prefix }: { readonly prefix: string }): AsyncIterable<LockState> {
-    return heldLocks(this.#batcher, prefix);
+    return heldLocks(this.#store, this.#batcher, prefix);
   }
 
   async breakLock(name: string, { incarnation }: BreakTarget): Promise<boolean> {
@@ -147,7 +157,10 @@ class TableProvider implements FencedProvider {
   }
 
   async ping(): Promise<void> {
-    await this.#batcher.run((connection) => connection.scan("", 1), []);
+    await this.#batcher.run<unknown>(
+      (connection) => ("scan" in connection ? connection.scan("", 1) : connection.ping()),
+      undefined,
+    );
   }
 
   doctor(): Promise<readonly Finding[]> {
@@ -175,13 +188,18 @@ class TableProvider implements FencedProvider {
   async #renew(request: RenewRequest): Promise<RenewOutcome> {
     const { name, holderId, ttlMs, isFinal: final = false } = request;
     const id = entryId(holderId);
-    const receipt = await this.#batcher.write(name, { op: "renew", id, us: ttlMs * 1_000, final });
+    const operation = { op: "renew", id, us: this.#times.lifeUs(ttlMs), final } as const;
+    let receipt = await this.#batcher.write(name, operation);
+    if (this.#times.needsRepeat(receipt, { id, ttlMs, isFinal: final })) {
+      receipt = await this.#batcher.write(name, operation);
+    }
     const holder = receipt.ledger.holders.get(id);
     if (holder === undefined || final) this.#reservation?.forget(request);
     else this.#reservation?.keepFor(request);
     if (holder === undefined) return { status: "lost", why: "the lease expired or was broken" };
     if (holder.note !== receipt.noteId) throw staleReadError(this.name);
     const fencingToken = BigInt(holder.token);
-    return { status: "renewed", sentAtMs: receipt.sentAtMs, validMs: ttlMs, fencingToken };
+    const validMs = this.#times.validMs(holder, receipt, ttlMs);
+    return { status: "renewed", sentAtMs: receipt.sentAtMs, validMs, fencingToken };
   }
 }

@@ -1,0 +1,109 @@
+import { faultError } from "../../provider/fault.ts";
+import { ROW_FORMAT } from "./row-format.ts";
+import type { ItemConnection, Row, RowWrite } from "./store.ts";
+import { applyWrite, type StoredRow } from "./stored-row.ts";
+import type { TimeBound } from "./time-bound.ts";
+
+const CACHED_ROWS_MAX = 1_024;
+const SWAP_COUNT_MAX = 16;
+
+/** A row, and the value with which the service detects a concurrent change. */
+export interface VersionedRow<Version> {
+  readonly name: string;
+  readonly row: StoredRow;
+  readonly version: Version;
+}
+
+/** A service with conditional writes. Pass the `Date` header of every response to the store's `TimeBound`. */
+export interface SwapService<Version> {
+  /** Reads the latest version of a row, or returns undefined if it does not exist. */
+  get(name: string): Promise<VersionedRow<Version> | undefined>;
+  /**
+   * Stores a row if its version is `expected` or, if that is undefined, if it does not exist. Returns the new version
+   * and the response's `Date`. Returns undefined only if the row was certainly not stored.
+   */
+  put(
+    name: string,
+    row: StoredRow,
+    expected: Version | undefined,
+  ): Promise<{ readonly version: Version; readonly dateMs: number | undefined } | undefined>;
+  /** Returns one page of all rows, and the cursor of the next page if there is one. */
+  list(cursor: string | undefined): Promise<{
+    readonly rows: readonly VersionedRow<Version>[];
+    readonly cursor: string | undefined;
+  }>;
+  /** Deletes a row if its version is `expected`. A changed or missing row is not an error. */
+  delete(name: string, expected: Version): Promise<void>;
+}
+
+/**
+ * Implements the row methods of an {@link ItemConnection} with compare-and-swap. An uncontended write to a recently used
+ * or new row takes one request. A distant client can lose every race against near clients of a busy row.
+ */
+export function compareAndSwap<Version>(
+  service: SwapService<Version>,
+  store: { readonly name: string; readonly timeBound: TimeBound },
+): Required<Pick<ItemConnection, "write" | "read" | "list" | "remove">> {
+  const { timeBound } = store;
+  const cache = new Map<string, VersionedRow<Version>>();
+  const remember = (name: string, seen: VersionedRow<Version> | undefined): typeof seen => {
+    cache.delete(name);
+    if (seen?.row.format === ROW_FORMAT) cache.set(name, seen);
+    if (cache.size > CACHED_ROWS_MAX) cache.delete(cache.keys().next().value ?? "");
+    return seen;
+  };
+  const get = async (name: string) => remember(name, await service.get(name));
+  const idleUsOf = ({ row }: VersionedRow<Version>): number => timeBound.nowUs() - row.freeAt;
+  const rowOf = (name: string, { format, body }: StoredRow): Row => {
+    return { name, format, body, nowUs: timeBound.nowUs() };
+  };
+
+  async function write(change: RowWrite): Promise<Row> {
+    const { name } = change;
+    // A row that this client has not seen is assumed to be new, which saves a read for unique names.
+    let seen = cache.get(name);
+    for (let count = 0; count < SWAP_COUNT_MAX; count += 1) {
+      const row = applyWrite(seen?.row, change, timeBound.nowUs());
+      if (row.format !== ROW_FORMAT) return rowOf(name, row);
+      const stored = await service.put(name, row, seen?.version);
+      if (stored !== undefined) {
+        remember(name, { name, row, version: stored.version });
+        return { ...rowOf(name, row), dateMs: stored.dateMs };
+      }
+      seen = await get(name);
+    }
+    const text = `other clients changed the lock during each of ${SWAP_COUNT_MAX} attempts to write it`;
+    throw faultError(store.name, { kind: "passing", reason: "CONTENDED", text });
+  }
+
+  async function read(name: string): Promise<Row | undefined> {
+    const seen = await get(name);
+    return seen && rowOf(name, seen.row);
+  }
+
+  return {
+    write: (writes) =>
+      Promise.all(writes.map((each) => write(each).catch((error) => ({ name: each.name, error })))),
+    async read(names) {
+      const rows = names.map((name) => read(name).catch((error) => ({ name, error })));
+      return (await Promise.all(rows)).filter((row) => row !== undefined);
+    },
+    async list(_prefix, from) {
+      const { rows, cursor } = await service.list(from);
+      const listed = rows.map((seen) => ({
+        ...rowOf(seen.name, seen.row),
+        idleUs: idleUsOf(seen),
+      }));
+      return { rows: listed, cursor };
+    },
+    async remove(names, idleUs) {
+      const removeOne = async (name: string): Promise<void> => {
+        const seen = await service.get(name);
+        if (seen === undefined || idleUsOf(seen) <= idleUs) return;
+        cache.delete(name);
+        await service.delete(name, seen.version);
+      };
+      await Promise.all(names.map(removeOne));
+    },
+  };
+}

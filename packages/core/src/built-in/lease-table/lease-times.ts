@@ -1,0 +1,44 @@
+import type { Receipt } from "./batcher.ts";
+import type { Holder } from "./rules.ts";
+import type { TimeBound } from "./time-bound.ts";
+
+/** A lease is written again if less than this share of its TTL is certain. */
+const VALID_SHARE_MIN = 0.9;
+
+/** Converts between TTLs and stored lifetimes. They differ only for a store with a {@link TimeBound}. */
+export class LeaseTimes {
+  readonly padMs: number;
+
+  constructor(bound: TimeBound | undefined) {
+    this.padMs = bound?.padMs ?? 0;
+  }
+
+  lifeUs(ttlMs: number): number {
+    return (ttlMs + this.padMs) * 1_000;
+  }
+
+  /** How long the lease certainly lasts, counted from the sending of the write. */
+  validMs({ until }: Holder, { dateMs }: Receipt, ttlMs: number): number {
+    if (dateMs === undefined) return ttlMs;
+    return Math.max(0, Math.min(ttlMs, Math.floor(until / 1_000 - dateMs - this.padMs)));
+  }
+
+  /**
+   * Whether the write's stamp was too far behind the server, as after a freeze. The lease is then too short, or the
+   * refusal may rest on a lease that has expired. The response has corrected the bound, so one repetition suffices.
+   */
+  needsRepeat(
+    receipt: Receipt,
+    lease: { readonly id: string; readonly ttlMs: number; readonly isFinal?: boolean },
+  ): boolean {
+    const { dateMs, ledger, view } = receipt;
+    if (dateMs === undefined) return false;
+    const holder = ledger.holders.get(lease.id);
+    if (holder === undefined) {
+      const hasExpiredSince = view.state.holders.length > ledger.holders.size;
+      return hasExpiredSince || dateMs - view.stamp / 1_000 > this.padMs;
+    }
+    const share = lease.isFinal ? 1 : VALID_SHARE_MIN;
+    return this.validMs(holder, receipt, lease.ttlMs) < lease.ttlMs * share;
+  }
+}

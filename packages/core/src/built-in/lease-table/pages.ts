@@ -1,0 +1,27 @@
+import type { AnyConnection, Row, RowKey } from "./store.ts";
+
+export const PAGE_ROWS = 1_000;
+
+export interface Page {
+  readonly rows: readonly (RowKey | (RowKey & Row))[];
+  /** Where the next page starts, or undefined after the last page. */
+  readonly cursor: string | undefined;
+}
+
+export const NO_PAGE: Page = { rows: [], cursor: undefined };
+
+/** Reads one page of the rows whose names start with `prefix`. The cursor of an ordered store is a name. */
+export async function readPage(
+  connection: AnyConnection,
+  prefix: string,
+  from: string | undefined,
+): Promise<Page> {
+  const matches = ({ name }: RowKey): boolean => name.startsWith(prefix);
+  if (!("scan" in connection)) {
+    const { rows, cursor } = await connection.list(prefix, from);
+    return { rows: rows.filter(matches), cursor };
+  }
+  const rows = (await connection.scan(from ?? prefix, PAGE_ROWS)).filter(matches);
+  // Names contain no control characters.
+  return { rows, cursor: rows.length < PAGE_ROWS ? undefined : `${rows.at(-1)?.name}\u0001` };
+}

@@ -1,0 +1,113 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { type Clock, type LockProvider, manualClock } from "../src/index.ts";
+import {
+  compareAndSwap,
+  leaseTable,
+  type StoreLimits,
+  type SwapService,
+  TimeBound,
+  type VersionedRow,
+} from "../src/lease-table.ts";
+
+const PAGE_ROWS = 2;
+
+export interface ClientOptions {
+  readonly clock?: Clock;
+  readonly skewMs?: number;
+  /** How far the clock of this client's front end is behind. */
+  readonly behindMs?: number;
+  readonly limits?: StoreLimits;
+  readonly retentionMs?: number;
+}
+
+interface Route {
+  readonly bound: TimeBound;
+  readonly behindMs: number;
+}
+
+/** A compare-and-swap service in virtual time, whose only visible clock is the `Date` header. */
+export class DatedService {
+  readonly clock = manualClock();
+  readonly rows = new Map<string, VersionedRow<number>>();
+  /** Requests for these names fail without effect. */
+  readonly throttled = new Set<string>();
+  requestCount = 0;
+  hasDate = true;
+  /** The delay of each request and of each response. */
+  delayMs = (): number => 0;
+  #version = 0;
+
+  open({
+    clock = this.clock,
+    skewMs = 1_000,
+    behindMs = 0,
+    limits = {},
+    ...options
+  }: ClientOptions = {}) {
+    const store = { name: "dated", timeBound: new TimeBound({ clock, skewMs }) };
+    const route = { bound: store.timeBound, behindMs };
+    const ping = async () => void (await this.#request(route, () => undefined));
+    const connect = async () => {
+      await ping();
+      const rows = compareAndSwap(this.#service(route), store);
+      const close = () => undefined;
+      return { ...rows, isOpen: true, ping, doctor: async () => [], close, destroy: close };
+    };
+    const classify = () => ({ kind: "passing", reason: "THROTTLED", text: "throttled" }) as const;
+    return leaseTable(
+      { ...store, schema: "", isPooled: false, limits, connect, classify },
+      { ...options, clock, commandTimeoutMs: 60_000, connectTimeoutMs: 60_000 },
+    ) satisfies LockProvider;
+  }
+
+  /** Advances virtual time until `work` settles. */
+  async run<Result>(work: Result | Promise<Result>): Promise<Result> {
+    let isDone = false;
+    const result = Promise.resolve(work).finally(() => {
+      isDone = true;
+    });
+    result.catch(() => undefined);
+    for (await nextTurn(); !isDone; await nextTurn()) await this.clock.advance(20);
+    return result;
+  }
+
+  sleep(ms: number): Promise<void> {
+    if (ms === 0) return Promise.resolve();
+    return new Promise((resolve) => this.clock.setTimer(ms, resolve));
+  }
+
+  async #request<Value>({ bound, behindMs }: Route, apply: () => Value) {
+    this.requestCount += 1;
+    const onResponse = bound.startRequest();
+    await this.sleep(this.delayMs());
+    const value = apply();
+    const date = new Date(this.clock.wallMs() - behindMs).toUTCString();
+    await this.sleep(this.delayMs());
+    return { value, dateMs: onResponse(this.hasDate ? date : undefined) };
+  }
+
+  #service(route: Route): SwapService<number> {
+    const { rows } = this;
+    return {
+      get: async (name) => (await this.#request(route, () => rows.get(name))).value,
+      put: async (name, row, expected) => {
+        if (this.throttled.has(name)) throw new Error("throttled");
+        const version = ++this.#version;
+        const { value: isStored, dateMs } = await this.#request(
+          route,
+          () => rows.get(name)?.version === expected && rows.set(name, { name, row, version }),
+        );
+        return isStored ? { version, dateMs } : undefined;
+      },
+      list: async (cursor) => {
+        const start = Number(cursor ?? 0);
+        const end = start + PAGE_ROWS;
+        const { value } = await this.#request(route, () => [...rows.values()].slice(start, end));
+        return { rows: value, cursor: end < rows.size ? String(end) : undefined };
+      },
+      delete: async (name, expected) => {
+        await this.#request(route, () => rows.get(name)?.version === expected && rows.delete(name));
+      },
+    };
+  }
+}
