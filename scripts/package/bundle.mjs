@@ -6,6 +6,8 @@ import { bundledSources } from "./layout.mjs";
 /** @typedef {import("./layout.mjs").Layout} Layout */
 
 const ENTRY = "\0entry:";
+/** The code for `blockedMsMax` stays out of its package's chunk, so that other programs do not load it. */
+const ON_DEMAND = /^src[/\\]thread\b/;
 
 /**
  * Bundles the TypeScript sources into `dist` as ES modules and into `dist/cjs` as CommonJS.
@@ -28,6 +30,7 @@ export async function writeBundles(layout, dist) {
     name: `${id}-package`,
     test: (/** @type {string} */ file) =>
       path.normalize(file).startsWith(folder + path.sep) &&
+      !ON_DEMAND.test(path.relative(folder, file)) &&
       !Object.values(layout.programs).includes(path.normalize(file)),
   }));
   const output = {

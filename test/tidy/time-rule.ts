@@ -7,6 +7,7 @@ const EXEMPT_FILES = [
   "packages/core/src/time/clock.ts",
   "packages/core/src/time/event-loop.ts",
   "packages/core/src/support/random.ts",
+  "packages/config/src/thread/worker-link.ts",
 ];
 
 const BANNED_CODE: Readonly<Record<string, RegExp>> = {
@@ -19,7 +20,7 @@ const BANNED_CODE: Readonly<Record<string, RegExp>> = {
   randomness: /\bMath\.random\b|(?<![.\w$#])(?:globalThis\.)?crypto\b/,
 };
 const BANNED_IMPORT =
-  /from\s*["'](?:node:)?(?<source>timers(?:\/promises)?|perf_hooks|worker_threads)["']/;
+  /(?<!import type \{[^}]*\} )from\s*["'](?:node:)?(?<source>timers(?:\/promises)?|perf_hooks|worker_threads)["']/;
 const NAMED_IMPORT =
   /import\s*\{(?<names>[^}]*)\}\s*from\s*["'](?:node:)?(?<source>crypto|os)["']/g;
 const WHOLE_IMPORT =

@@ -14,6 +14,11 @@ export interface ConnectOptions extends LocksSettings {
   readonly cwd?: string | undefined;
   /** Environment variables. Default: `process.env`. */
   readonly env?: Environment | undefined;
+  /**
+   * The path or `file:` URL of the bundled `holdfast/thread`, which `blockedMsMax` runs. A relative path starts at the
+   * working directory. Default: the file in the installed package.
+   */
+  readonly workerFile?: string | URL | undefined;
   /** Time source, for tests. Default: the system clock. */
   readonly clock?: Clock | undefined;
   /** Source of holder IDs and jitter, for tests. Default: the system's random generator. */

@@ -12,7 +12,12 @@ import type { ConnectOptions } from "./connect-options.ts";
 import type { HoldfastConfigInput } from "./holdfast-config.ts";
 import type { BackendOptions } from "./kinds/kind-table.ts";
 import { LOCKS_FIELDS } from "./locks-fields.ts";
-import { asConfigError, loadBackend, type OpenContext } from "./open/open-backend.ts";
+import {
+  asConfigError,
+  loadBackend,
+  type OpenContext,
+  type ProviderMaker,
+} from "./open/open-backend.ts";
 import type { BackendPlan } from "./plan/backend-plan.ts";
 import { chooseBackend } from "./plan/choose-backend.ts";
 import { type ConfigPlan, planConfig } from "./plan/config-plan.ts";
@@ -41,7 +46,9 @@ export interface ConnectedProvider {
   readonly options: LocksOptions;
 }
 
-const KEYS = ["backend", "environment", "schemes", "cwd", "env", "clock", "random"];
+const KEYS = ["backend", "environment", "schemes", "cwd", "env", "workerFile", "clock", "random"];
+
+const IN_PROCESS_SCHEMES = ["memory", "noop"];
 
 /** A validated configuration from which backends can be opened. */
 export class Connection {
@@ -50,16 +57,21 @@ export class Connection {
   readonly name: string;
   readonly #context: OpenContext;
   readonly #overrides: Readonly<Record<string, unknown>>;
+  readonly #workerFile: ConnectOptions["workerFile"];
 
   private constructor(
     plan: ConfigPlan,
     name: string,
-    rest: { readonly context: OpenContext; readonly overrides: Readonly<Record<string, unknown>> },
+    rest: Pick<ConnectOptions, "workerFile"> & {
+      readonly context: OpenContext;
+      readonly overrides: Readonly<Record<string, unknown>>;
+    },
   ) {
     this.plan = plan;
     this.name = name;
     this.#context = rest.context;
     this.#overrides = rest.overrides;
+    this.#workerFile = rest.workerFile;
   }
 
   /** Finds and validates the configuration. Rejects with CONFIG_INVALID. */
@@ -68,20 +80,21 @@ export class Connection {
     const { settings, others } = splitOverrides(options, at);
     const { env = process.env, cwd = process.cwd(), schemes } = others;
     const { clock = systemClock, random = systemRandom } = others;
+    const workerFile = checkedWorkerFile(others.workerFile, at.at("workerFile"));
     const overrides = readValue(SETTINGS, settings, { configPath: at, env }) as typeof settings;
     const { given, configPath, folder } = await findSource(input, { env, cwd });
     const plan = planConfig(given, { configPath, env, baseFolder: folder, schemes });
     const { backend, environment } = others;
     const name = chooseBackend(plan, { backend, environment, env });
     const context = { folder, schemes: plan.schemes, env, clock, random };
-    return new Connection(plan, name, { context, overrides });
+    return new Connection(plan, name, { context, overrides, workerFile });
   }
 
   /** Imports a backend's packages and returns a factory for its provider. Rejects with CONFIG_INVALID. */
   async load(name: string): Promise<() => ConnectedProvider> {
     const plan = this.plan.backends.get(name);
     if (plan === undefined || plan instanceof ConfigError) throw plan;
-    const make = await loadBackend(plan, this.#context);
+    const make = await this.#loadProvider(name, plan);
     return () => {
       const provider = make();
       return {
@@ -108,8 +121,31 @@ export class Connection {
     };
   }
 
-  #locksOptions({ locks }: BackendPlan, provider: LockProvider): LocksOptions {
-    const { fenceBase, ...others } = { ...this.plan.defaults, ...locks, ...this.#overrides };
+  /** The worker of the selected backend starts now, so that a broken deployment fails at once. */
+  async #loadProvider(name: string, plan: BackendPlan): Promise<ProviderMaker> {
+    const context = this.#context;
+    const make = await loadBackend(plan, context);
+    const { blockedMsMax } = this.#settingsOf(plan);
+    if (typeof blockedMsMax !== "number") return make;
+    if (context.clock !== systemClock) {
+      // Only the custom clock moves the time of these locks, so a block cannot make them expire.
+      if (IN_PROCESS_SCHEMES.includes(plan.scheme)) return make;
+      throw plan.configPath.wrap("blockedMsMax cannot be used with a custom clock; remove one");
+    }
+    const { threadProvider } = await import("./thread/thread-provider.ts");
+    const options = { plan, context, blockedMsMax, workerFile: this.#workerFile };
+    if (name !== this.name) return () => threadProvider(make, options).provider;
+    const { provider, start } = threadProvider(make, options);
+    await start();
+    return () => provider;
+  }
+
+  #settingsOf({ locks }: BackendPlan): Readonly<Record<string, unknown>> {
+    return { ...this.plan.defaults, ...locks, ...this.#overrides };
+  }
+
+  #locksOptions(plan: BackendPlan, provider: LockProvider): LocksOptions {
+    const { fenceBase, blockedMsMax: _, ...others } = this.#settingsOf(plan);
     const { clock, random } = this.#context;
     const base = typeof fenceBase === "string" ? { fenceBase: BigInt(fenceBase) } : {};
     return { ...others, ...base, provider, clock, random };
@@ -125,6 +161,12 @@ function serversOf({ addresses, url, members }: BackendPlan): readonly string[] 
       ? addresses.filter((address) => !address.includes("//"))
       : [[host, ...query.getAll("port")].join(":")];
   return [...own, ...members.flatMap(serversOf)];
+}
+
+function checkedWorkerFile(given: unknown, configPath: ConfigPath): string | URL | undefined {
+  if (given === undefined || (typeof given === "string" && given !== "")) return given;
+  if (given instanceof URL && given.protocol === "file:") return given;
+  throw configPath.invalid(given, "a path or a file: URL");
 }
 
 const SETTINGS = { type: "object", properties: LOCKS_FIELDS, additionalProperties: false } as const;

@@ -1,7 +1,7 @@
 import type { LocksOptions } from "@holdfast/core";
 import type { OptionsOf } from "./schema/options-of.ts";
 
-/** Schemas of the `createLocks` options that a configuration can set for any backend. */
+/** Schemas of the options that a configuration can set for any backend: `blockedMsMax` and those of `createLocks`. */
 export const LOCKS_FIELDS = {
   ttlMs: {
     type: "number",
@@ -45,6 +45,13 @@ export const LOCKS_FIELDS = {
     maximum: 31_536_000_000,
     description:
       "Minimum time in milliseconds that a lock stays held, even if released earlier. Default: no minimum.",
+  },
+  blockedMsMax: {
+    type: "number",
+    minimum: 1,
+    maximum: 86_400_000,
+    description:
+      "Keep locks while the event loop is blocked for up to this many milliseconds, by running the backend in a worker thread. Default: no thread.",
   },
   shared: { type: "boolean", description: "Acquire shared (read) locks. Default: false." },
   atMost: {
@@ -138,10 +145,17 @@ export const LOCKS_FIELDS = {
   },
 } as const;
 
-/** The options of `createLocks` that a configuration can set. `fenceBase` is a decimal string here. */
+/** The lock options that a configuration can set. `fenceBase` is a decimal string here. */
 export type LocksSettings = {
+  /**
+   * Keeps locks while the event loop is blocked for up to this many milliseconds, by running the backend in a worker
+   * thread that renews them. A hung process frees its locks after this time plus one TTL. Default: no thread.
+   */
+  readonly blockedMsMax?: number | undefined;
+} & {
   // Mapping over LocksOptions makes editors show its documentation.
-  readonly [Name in keyof Pick<LocksOptions, keyof typeof LOCKS_FIELDS>]?: OptionsOf<
-    typeof LOCKS_FIELDS
-  >[Name];
+  readonly [Name in keyof Pick<
+    LocksOptions,
+    Exclude<keyof typeof LOCKS_FIELDS, "blockedMsMax">
+  >]?: OptionsOf<typeof LOCKS_FIELDS>[Name];
 };

@@ -36,6 +36,7 @@ export type {
 } from "./provider/provider.ts";
 export { renewTogether } from "./provider/renew-together.ts";
 export { sharedState } from "./provider/shared-state.ts";
+export type { Standby, StandbyReport, StandbySchedule } from "./provider/standby.ts";
 export { Tombstones, tombstoneMs } from "./provider/tombstones.ts";
 export {
   checkBoolean,

@@ -72,7 +72,8 @@ function fileIn(folder: string): string {
   return path.join(folder, "holdfast.config.js");
 }
 
-function entryOf(name: string, folder: string): string | undefined {
+/** The file that `name` resolves to from `folder`, if any. */
+export function entryOf(name: string, folder: string): string | undefined {
   // Not imported, because webpack replaces an imported `createRequire` with its own resolver.
   const { createRequire } = process.getBuiltinModule("node:module");
   const require = createRequire(fileIn(folder));

@@ -50,6 +50,8 @@ export interface GrantedEvent extends LockEvent {
 export interface RenewedEvent extends LockEvent {
   readonly status: "renewed" | "lost" | "unknown";
   readonly validForMs: number;
+  /** True if the worker thread of `blockedMsMax` sent the renewal. The event is published after the block. */
+  readonly byThread?: true;
 }
 
 /** A lease has ended. Each lease ends with one event on the `released`, `lost` or `detached` channel. */

@@ -35,11 +35,18 @@ export function withPrefix<Provider extends LockProvider>(
       return answer.granted ? outside(answer) : answer;
     };
   };
-  const { enqueue, watch, onLoss, turns, asMember, breakLock, ping, doctor } = provider;
+  const { enqueue, watch, onLoss, turns, asMember, breakLock, ping, doctor, standby } = provider;
   const wrapped: LockProvider = {
     name: provider.name,
     capabilities: provider.capabilities,
     ...(provider.clock && { clock: provider.clock }),
+    ...(standby && {
+      standby: {
+        cover: (request, schedule) => standby.cover(inside(request), schedule),
+        uncover: (holderId) => standby.uncover(holderId),
+        takeReports: (holderId) => standby.takeReports(holderId),
+      },
+    }),
     tryAcquire: async (request: AcquireRequest): Promise<Grant | Refusal> => {
       const answer = await provider.tryAcquire(inside(request));
       return answer.granted ? outside(answer) : answer;

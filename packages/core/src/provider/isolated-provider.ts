@@ -19,6 +19,7 @@ const OPTIONAL_METHODS = [
 export function isolatedProvider(provider: LockProvider): LockProvider {
   const isolated: LockProvider = {
     name: provider.name,
+    ...(provider.standby && { standby: provider.standby }),
     get capabilities() {
       return provider.capabilities;
     },

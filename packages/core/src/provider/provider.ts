@@ -7,6 +7,7 @@ import type {
   QuorumRefusal,
   QuorumRenew,
 } from "./membership.ts";
+import type { Standby } from "./standby.ts";
 
 /**
  * The interface between Holdfast and a backend.
@@ -284,6 +285,8 @@ export interface LockProvider extends AsyncDisposable, QuorumMembership {
   readonly capabilities: Capabilities;
   /** The clock that `sentAtMs` is read from. Core must use the same clock. Default: the system clock. */
   readonly clock?: Clock;
+  /** Present if the provider runs in another thread, which can renew locks while the event loop is blocked. */
+  readonly standby?: Standby;
 
   /**
    * Makes one time-limited attempt without waiting for a holder. Returns a grant or a refusal, or rejects with a

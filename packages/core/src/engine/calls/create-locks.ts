@@ -72,7 +72,9 @@ class ProviderLocks implements LockManager {
     );
     this.#lossWatch = settings.provider.onLoss?.(({ name, holderId, why }) => {
       const holding = this.#queues.find(name)?.held.withHolderId(holderId);
-      if (holding !== undefined) this.#queues.renewer.lose(holding, why);
+      if (holding === undefined) return;
+      this.#queues.renewer.catchUp(holding);
+      this.#queues.renewer.lose(holding, why);
     });
   }
 

@@ -1,5 +1,6 @@
 import type { Lease } from "../../api/lease.ts";
 import { LockError } from "../../api/lock-error.ts";
+import { explanationOf } from "../lease/blocked-loop.ts";
 import { type Frame, runInContext } from "../lease/context.ts";
 import { HeldLease } from "../lease/held-lease.ts";
 import { NestedLease } from "../lease/nested-lease.ts";
@@ -96,6 +97,6 @@ export function lostDuringCallback(
 ): LockError {
   const why = loss.why ?? "ended";
   const advice = why === "expired" ? `; it was not renewed within its TTL of ${ttlMs} ms` : "";
-  const message = `lock ${JSON.stringify(lockName)} was lost before the callback finished: ${why}${advice}`;
+  const message = `lock ${JSON.stringify(lockName)} was lost before the callback finished: ${why}${advice}${explanationOf(loss)}`;
   return new LockError("LEASE_LOST", message, { lockName, why, cause: loss, result });
 }

@@ -6,6 +6,7 @@ import { withoutAsyncContext } from "../../time/async-context.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import { seenByCaller } from "../calls/at-caller.ts";
 import type { Settings } from "../options/settings.ts";
+import { explanationOf } from "./blocked-loop.ts";
 import { nestingDepth } from "./context.ts";
 import { extend } from "./extend.ts";
 import type { Holding } from "./holding.ts";
@@ -23,6 +24,8 @@ export interface LeaseOwner {
   detach(lease: HeldLease): Ticket;
   /** Ends a lock whose deadline has passed, which results in a call to {@link HeldLease.markLost}. */
   expire(holding: Holding): void;
+  /** Applies the reports of the provider's standby, which may also end the lock. */
+  catchUp(holding: Holding): void;
 }
 
 /** One caller's use of a {@link Holding}. */
@@ -100,7 +103,9 @@ export class HeldLease implements ManagedLease {
 
   get validForMs(): number {
     if (this.#state !== "held") return 0;
-    return Math.max(0, this.#holding.deadlineMs - this.settings.elapsed.nowWatchfulMs());
+    const nowMs = this.settings.elapsed.nowWatchfulMs();
+    this.#catchUp();
+    return this.#state === "held" ? Math.max(0, this.#holding.deadlineMs - nowMs) : 0;
   }
 
   /** Why the lease was lost, if it was. Reading this ends a lease whose deadline has passed. */
@@ -139,6 +144,7 @@ export class HeldLease implements ManagedLease {
   }
 
   releaseNow(): Promise<ReleaseOutcome> {
+    this.#catchUp();
     if (this.#released === undefined) {
       if (this.#state === "held") this.#state = "released";
       // Set first, because the release can run abort listeners that release this lease again.
@@ -234,7 +240,13 @@ export class HeldLease implements ManagedLease {
     if (controller !== undefined) withoutAsyncContext(() => controller.abort(reason));
   }
 
+  /** Read the clock before this call. Otherwise, a long garbage collection in between would look like an expiry. */
+  #catchUp(): void {
+    if (this.#released === undefined) this.#owner.catchUp(this.#holding);
+  }
+
   #lossAt(nowMs: number): LockError | undefined {
+    this.#catchUp();
     if (this.#state === "held" && nowMs >= this.#holding.deadlineMs) {
       this.#owner.expire(this.#holding);
     }
@@ -245,7 +257,7 @@ export class HeldLease implements ManagedLease {
   #notHeldError(): LockError {
     const cause = this.#loss;
     const why = cause?.why ?? this.#state;
-    const message = `the lease on lock ${JSON.stringify(this.name)} was ${cause ? `lost: ${why}` : why}`;
+    const message = `the lease on lock ${JSON.stringify(this.name)} was ${cause ? `lost: ${why}${explanationOf(cause)}` : why}`;
     return new LockError("LEASE_LOST", message, { lockName: this.name, why, cause });
   }
 }

@@ -210,6 +210,10 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     this.#services.renewer.expire(holding);
   }
 
+  catchUp(holding: Holding): void {
+    this.#services.renewer.catchUp(holding);
+  }
+
   /** An expired lock is also released: the backend may still hold it, especially if a renewal is in flight. */
   onLost(holding: Holding, why: string): void {
     const { inDoubt, minimumHold, settings } = this.#services;
@@ -222,7 +226,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     }
     if (events.lost.hasSubscribers)
       events.lost.publish({ ...this.#endEvent(holding), why }, holding.trace);
-    lease?.markLost(leaseLost(holding, why));
+    lease?.markLost(leaseLost(holding, why, settings));
     this.#changed(false);
   }
 
@@ -278,7 +282,9 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
       },
       this.settings,
     );
-    return this.#lingering.isWorthwhile ? this.#lingering.add(holding, localIndex) : undefined;
+    if (!this.#lingering.isWorthwhile) return undefined;
+    this.#services.renewer.cover(holding, Number.NEGATIVE_INFINITY);
+    return this.#lingering.add(holding, localIndex);
   }
 
   /** Ends a lock that has no lease: now, or when its minimum hold is over. */
@@ -347,6 +353,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     holding.maxHoldAtMs =
       maxHoldMs === undefined ? Number.POSITIVE_INFINITY : elapsed.nowMs() + maxHoldMs;
     holding.minHoldUntilMs = undefined;
+    this.#services.renewer.cover(holding, holding.maxHoldAtMs);
     const lease = new HeldLease(this, holding, localIndex);
     lease.isScheduledJob = isScheduledJob;
     lease.minHoldMs = minHoldMs;
@@ -363,7 +370,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
           provider: provider.name,
           fencingToken: lease.fencingToken,
           ttlMs: holding.ttlMs,
-          validForMs: lease.validForMs,
+          validForMs: Math.max(0, holding.deadlineMs - elapsed.nowWatchfulMs()),
           localIndex,
         },
         trace,

@@ -43,6 +43,7 @@ export class MinimumHold {
     holding.renewable = true;
     holding.maxHoldAtMs = Number.POSITIVE_INFINITY;
     this.#renewer.resume(holding);
+    this.#renewer.cover(holding, elapsed.nowMs() + leftMs);
     const timer = clock.setTimer(leftMs, () => this.stopKeeping(holding));
     await new Promise<void>((resolve) => this.#kept.set(holding, resolve));
     this.#kept.delete(holding);

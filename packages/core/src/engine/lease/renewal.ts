@@ -1,5 +1,7 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { RenewRequest } from "../../provider/provider.ts";
+import type { Settings } from "../options/settings.ts";
+import { explainExpiry, withExplanation } from "./blocked-loop.ts";
 import type { Holding } from "./holding.ts";
 
 /** A renewal in flight. It is settled once, by its response or its timeout. */
@@ -26,22 +28,27 @@ export class Renewal {
   }
 
   request(): RenewRequest {
-    const { name, holderId, state, share } = this.holding;
-    return {
-      name,
-      holderId,
-      ttlMs: this.ttlMs,
-      ...(state !== undefined && { state }),
-      ...(share && { share }),
-    };
+    return renewRequest(this.holding, this.ttlMs);
   }
 }
 
+export function renewRequest(
+  { name, holderId, state, share }: Holding,
+  ttlMs: number,
+): RenewRequest {
+  return { name, holderId, ttlMs, ...(state !== undefined && { state }), ...(share && { share }) };
+}
+
 /** The abort reason of a lost lease. For an expired lease, the cause is the last renewal error. */
-export function leaseLost({ name: lockName, failure }: Holding, why: string): LockError {
+export function leaseLost(holding: Holding, why: string, settings: Settings): LockError {
+  const { name: lockName, failure } = holding;
+  const explanation = why === "expired" ? explainExpiry(holding, settings) : "";
   const cause = why === "expired" ? failure : undefined;
-  const message = `the lease on lock ${JSON.stringify(lockName)} was lost: ${why}`;
-  return new LockError("LEASE_LOST", message, { lockName, why, cause });
+  const message = `the lease on lock ${JSON.stringify(lockName)} was lost: ${why}${explanation}`;
+  return withExplanation(
+    new LockError("LEASE_LOST", message, { lockName, why, cause }),
+    explanation,
+  );
 }
 
 /** The error for renewing a lock that has ended. */

@@ -1,12 +1,13 @@
-import { events } from "../../api/events.ts";
+import { events, type RenewedEvent } from "../../api/events.ts";
 import type { RenewOutcome } from "../../provider/provider.ts";
 import { renewAt } from "../../provider/renew-together.ts";
+import type { Standby, StandbyReport } from "../../provider/standby.ts";
 import { withoutAsyncContext } from "../../time/async-context.ts";
 import type { Timer } from "../../time/clock.ts";
 import { deadlineMs, renewalMs } from "../../time/deadline.ts";
 import type { Settings } from "../options/settings.ts";
 import type { Holding } from "./holding.ts";
-import { leaseEnded, Renewal, renewalUnknown } from "./renewal.ts";
+import { leaseEnded, Renewal, renewalUnknown, renewRequest } from "./renewal.ts";
 import { WakeHeap } from "./wake-heap.ts";
 
 /** The timeout of a renewal, as a fraction of the remaining validity. */
@@ -17,12 +18,16 @@ const EARLY_FRACTION = 1 / 30;
 const RETRY_MS_MAX = 1_000;
 /** Minimum retry delay, which keeps a short TTL from causing a busy loop. */
 const DELAY_MS_MIN = 5;
+/** A standby renews after this fraction of the validity. Core renews after a third, so a standby is normally idle. */
+const STANDBY_FRACTION = 1 / 2;
+
 /**
  * Renews every holding of one `Locks` and notifies the owner of a loss, using one timer and one heap. Each tick checks
  * expiry before renewal, and a loss is final. A failed renewal is retried for as long as the lease is valid.
  */
 export class Renewer {
   readonly #settings: Settings;
+  readonly #standby: Standby | undefined;
   readonly #heap = new WakeHeap<Holding>();
   /** Renewals in flight for holdings that have been detached. */
   readonly #detachRenewals = new Set<Promise<unknown>>();
@@ -33,6 +38,7 @@ export class Renewer {
 
   constructor(settings: Settings) {
     this.#settings = settings;
+    this.#standby = settings.provider.standby;
   }
 
   get size(): number {
@@ -51,6 +57,45 @@ export class Renewer {
   remove(holding: Holding): void {
     holding.ended = true;
     this.#heap.remove(holding);
+    this.#standby?.uncover(holding.holderId);
+  }
+
+  /** Lets the provider's standby, if it has one, renew a renewable holding until `untilMs`. */
+  cover(holding: Holding, untilMs: number): void {
+    if (this.#standby === undefined || holding.ended) return;
+    const { clock, elapsed } = this.#settings;
+    const shiftMs = clock.monotonicMs() - elapsed.nowMs();
+    const expiresAtMs = holding.deadlineMs + shiftMs;
+    const validMs = deadlineMs(0, holding, this.#settings.allowance);
+    this.#standby.cover(renewRequest(holding, holding.renewalTtlMs), {
+      dueAtMs: expiresAtMs - validMs * (1 - STANDBY_FRACTION),
+      expiresAtMs,
+      untilMs: holding.renewable ? untilMs + shiftMs : Number.NEGATIVE_INFINITY,
+    });
+  }
+
+  /** Applies what the standby has observed. Call it before acting on a deadline. Returns false if nothing was new. */
+  catchUp(holding: Holding): boolean {
+    if (this.#standby === undefined || holding.ended) return false;
+    const reports = this.#standby.takeReports(holding.holderId);
+    if (reports === undefined) return false;
+    for (const report of reports) if (!holding.ended) this.#applyReport(holding, report);
+    if (!holding.ended) this.#schedule(holding);
+    return true;
+  }
+
+  #applyReport(holding: Holding, { outcome, atMs, isStandby }: StandbyReport): void {
+    const { elapsed } = this.#settings;
+    const { renewAtMs } = holding;
+    if (outcome.status === "renewed") this.#extend(holding, outcome);
+    else if (outcome.status === "unknown") holding.failure = renewalUnknown(holding, outcome.cause);
+    else if (elapsed.at(atMs) >= holding.deadlineMs) this.expire(holding);
+    else this.lose(holding, outcome.why);
+    if (!isStandby) return;
+    // Core's own renewal stays due, because it shows the standby that the event loop runs.
+    holding.renewAtMs = renewAtMs;
+    const validForMs = Math.max(0, holding.deadlineMs - elapsed.at(atMs));
+    this.#publish(holding, { status: outcome.status, validForMs, byThread: true });
   }
 
   /**
@@ -131,6 +176,7 @@ export class Renewer {
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     for (let first = this.#heap.first; first !== undefined; first = this.#heap.first) {
       if (first.wakeAtMs > nowMs) break;
+      if (this.catchUp(first)) continue;
       this.#heap.remove(first);
       if (nowMs >= first.deadlineMs) this.expire(first);
       else if (first.renewal !== undefined) this.#timeOut(first);
@@ -189,6 +235,7 @@ export class Renewer {
   #settle(renewal: Renewal, outcome: RenewOutcome): void {
     const { holding } = renewal;
     const { elapsed } = this.#settings;
+    this.catchUp(holding);
     if (holding.ended) {
       renewal.reject(leaseEnded(holding));
       return;
@@ -207,7 +254,8 @@ export class Renewer {
     else if (isCurrent) this.#retryLater(holding);
     const validForMs = Math.max(0, holding.deadlineMs - elapsed.nowMs());
     // The timeout of a renewal has already been published as its failure.
-    if (isCurrent || failure === undefined) this.#publish(holding, outcome, validForMs);
+    if (isCurrent || failure === undefined)
+      this.#publish(holding, { status: outcome.status, validForMs });
     if (holding.ended) renewal.reject(leaseEnded(holding));
     else if (failure !== undefined) renewal.reject(failure);
     else renewal.resolve(validForMs);
@@ -245,7 +293,7 @@ export class Renewer {
     holding.renewal = undefined;
     this.#retryLater(holding);
     const validForMs = Math.max(0, holding.deadlineMs - this.#settings.elapsed.nowMs());
-    this.#publish(holding, { status: "unknown", cause: undefined }, validForMs);
+    this.#publish(holding, { status: "unknown", validForMs });
   }
 
   #retryLater(holding: Holding): void {
@@ -267,12 +315,12 @@ export class Renewer {
     holding.owner?.onLost(holding, why);
   }
 
-  #publish(holding: Holding, outcome: RenewOutcome, validForMs: number): void {
+  #publish(
+    holding: Holding,
+    result: Pick<RenewedEvent, "status" | "validForMs" | "byThread">,
+  ): void {
     if (!events.renewed.hasSubscribers) return;
     const provider = this.#settings.provider.name;
-    events.renewed.publish(
-      { name: holding.name, provider, status: outcome.status, validForMs },
-      holding.trace,
-    );
+    events.renewed.publish({ name: holding.name, provider, ...result }, holding.trace);
   }
 }

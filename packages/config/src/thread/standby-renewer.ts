@@ -1,0 +1,188 @@
+import type { Clock, Timer } from "@holdfast/core";
+import type { LockProvider, RenewRequest } from "@holdfast/core/provider";
+import type { MainClock } from "./main-clock.ts";
+import type { Coverage, Notice, RenewalRecord } from "./protocol.ts";
+import { RenewalSender } from "./renewal-sender.ts";
+
+/** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
+const EARLY_FRACTION = 1 / 30;
+/** The bounds of the delay between two renewals of a lock, as in core. */
+const RETRY_MS_MAX = 1_000;
+const DELAY_MS_MIN = 5;
+
+interface StandbyContext {
+  readonly provider: Pick<LockProvider, "capabilities" | "renew" | "release">;
+  readonly clock: Clock;
+  readonly mainClock: MainClock;
+  readonly blockedMsMax: number;
+  readonly notify: (notice: Notice) => void;
+}
+
+interface TrackedLock {
+  request: RenewRequest;
+  dueAtMs: number;
+  /** When the last confirmed grant or renewal runs out. No deadline in the main thread is later. */
+  expiresAtMs: number;
+  untilMs: number;
+  heardAtMs: number;
+}
+
+/**
+ * Runs in the worker, and renews a covered lock when core's own renewal is overdue. It stops `blockedMsMax` after the
+ * main thread's last message about that lock, so that a hung process loses its locks.
+ */
+export class StandbyRenewer {
+  readonly #context: StandbyContext;
+  readonly #sender: RenewalSender;
+  readonly #locks = new Map<string, TrackedLock>();
+  /**
+   * A lock that cannot be transferred may belong to a session, which the renewals of other locks keep alive. A blocked
+   * main thread cannot release it when it expires, so this class does.
+   */
+  readonly #releasesExpired: boolean;
+  #timer: Timer | undefined;
+  #timerAtMs: number = Number.POSITIVE_INFINITY;
+
+  constructor(context: StandbyContext) {
+    this.#context = context;
+    this.#sender = new RenewalSender(context.provider, context.mainClock);
+    this.#releasesExpired = !context.provider.capabilities.transferable;
+  }
+
+  /** A grant is not renewed until core covers it, because its waiter may be blocked. */
+  onGrant(request: RenewRequest, expiresAtMs: number): void {
+    if (!this.#releasesExpired) return;
+    const never = Number.NEGATIVE_INFINITY;
+    const times = { dueAtMs: expiresAtMs, expiresAtMs, untilMs: never, heardAtMs: never };
+    this.#locks.set(request.holderId, { request, ...times });
+    this.#arm(expiresAtMs);
+  }
+
+  cover(request: RenewRequest, { lateTtlMs, ...times }: Coverage): void {
+    const { holderId } = request;
+    const lock = this.#locks.get(holderId) ?? { request, ...times };
+    this.#locks.set(holderId, lock);
+    // After a hand-off, the main thread may not have read the latest renewal.
+    if (lock.heardAtMs === Number.NEGATIVE_INFINITY) lock.dueAtMs = times.dueAtMs;
+    lock.untilMs = times.untilMs;
+    lock.heardAtMs = times.heardAtMs;
+    if (lateTtlMs !== undefined) this.#sender.expectLate(holderId, lateTtlMs);
+    this.#arm(this.#wakeAtMs(lock, this.#context.mainClock.nowMs()));
+  }
+
+  forget(holderId: string): void {
+    this.#locks.delete(holderId);
+    this.#sender.forget(holderId);
+  }
+
+  /** Forwards core's renewals, which also show that the main thread was running at `postedAtMs`. */
+  async renewForCore(
+    requests: readonly RenewRequest[],
+    postedAtMs: number,
+  ): Promise<readonly RenewalRecord[]> {
+    const nowMs = this.#context.mainClock.nowMs();
+    for (const request of requests) {
+      const lock = this.#locks.get(request.holderId);
+      if (lock === undefined) continue;
+      lock.request = request;
+      lock.heardAtMs = postedAtMs;
+      // Core retries a failed renewal before this time.
+      lock.dueAtMs = Math.max(lock.dueAtMs, (nowMs + lock.expiresAtMs) / 2);
+      this.#arm(this.#wakeAtMs(lock, nowMs));
+    }
+    const conflicts = requests.flatMap((request) => this.#sender.conflictsWith(request));
+    if (conflicts.length > 0) await Promise.all(conflicts);
+    return await this.#send(requests, false);
+  }
+
+  stop(): void {
+    this.#locks.clear();
+    this.#timer?.cancel();
+  }
+
+  async #send(
+    requests: readonly RenewRequest[],
+    isStandby: boolean,
+  ): Promise<readonly RenewalRecord[]> {
+    const { mainClock, notify } = this.#context;
+    const renewals = await this.#sender.send(requests, (holderId) => this.#locks.has(holderId));
+    const nowMs = mainClock.nowMs();
+    for (const renewal of renewals) this.#settle(renewal, isStandby, nowMs);
+    // A blocked main thread cannot receive the response to its own renewal, but it can read this notice.
+    notify(["renewals", nowMs, isStandby, renewals]);
+    return renewals;
+  }
+
+  #settle({ holderId, ttlMs, outcome }: RenewalRecord, isStandby: boolean, nowMs: number): void {
+    const lock = this.#locks.get(holderId);
+    if (lock === undefined) return;
+    const retryAtMs = nowMs + Math.max(DELAY_MS_MIN, Math.min(ttlMs / 10, RETRY_MS_MAX));
+    if (outcome.status === "lost") {
+      this.onLoss(holderId);
+    } else if (outcome.status === "renewed") {
+      const { sentAtMs, validMs } = outcome;
+      lock.expiresAtMs = Math.max(lock.expiresAtMs, sentAtMs + validMs);
+      lock.dueAtMs = Math.max(retryAtMs, sentAtMs + validMs / (isStandby ? 3 : 2));
+    } else if (isStandby) {
+      lock.dueAtMs = retryAtMs;
+    }
+    this.#arm(this.#wakeAtMs(lock, nowMs));
+  }
+
+  /** Part of a lost lock can remain on a session, so the lock is still released when it expires. */
+  onLoss(holderId: string): void {
+    const lock = this.#locks.get(holderId);
+    if (lock !== undefined) lock.untilMs = Number.NEGATIVE_INFINITY;
+  }
+
+  #mayRenewAt(atMs: number, { untilMs, heardAtMs, expiresAtMs }: TrackedLock): boolean {
+    return atMs < Math.min(untilMs, expiresAtMs, heardAtMs + this.#context.blockedMsMax);
+  }
+
+  #wakeAtMs(lock: TrackedLock, nowMs: number): number {
+    if (this.#mayRenewAt(Math.max(nowMs, lock.dueAtMs), lock)) return lock.dueAtMs;
+    return this.#releasesExpired ? lock.expiresAtMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** The timer stays set when a lock ends. An empty tick is cheaper than a timer for every lock. */
+  #arm(atMs: number): void {
+    if (atMs >= this.#timerAtMs) return;
+    const { clock, mainClock } = this.#context;
+    this.#timer?.cancel();
+    this.#timerAtMs = atMs;
+    const delayMs = Math.max(0, Math.ceil(atMs - mainClock.nowMs()));
+    this.#timer = clock.setTimer(delayMs, () => this.#tick());
+  }
+
+  #tick(): void {
+    const nowMs = this.#context.mainClock.nowMs();
+    const due: RenewRequest[] = [];
+    let nextAtMs = Number.POSITIVE_INFINITY;
+    for (const lock of this.#locks.values()) {
+      if (this.#releasesExpired && nowMs >= lock.expiresAtMs) {
+        this.#releaseExpired(lock.request, nowMs);
+        continue;
+      }
+      const isDue = lock.dueAtMs <= nowMs + lock.request.ttlMs * EARLY_FRACTION;
+      if (isDue && this.#mayRenewAt(nowMs, lock)) {
+        due.push(lock.request);
+        // As in core, a renewal without a response is repeated after a third of the remaining validity.
+        lock.dueAtMs = nowMs + Math.max((lock.expiresAtMs - nowMs) / 3, lock.request.ttlMs / 10);
+      }
+      nextAtMs = Math.min(nextAtMs, this.#wakeAtMs(lock, nowMs));
+    }
+    this.#timerAtMs = Number.POSITIVE_INFINITY;
+    this.#arm(nextAtMs);
+    if (due.length > 0) void this.#send(due, true);
+  }
+
+  /** The notice comes first, so that the main thread ignores a renewal that is confirmed later. */
+  #releaseExpired(request: RenewRequest, nowMs: number): void {
+    const { provider, notify } = this.#context;
+    this.forget(request.holderId);
+    notify(["loss", nowMs, request.holderId, "expired"]);
+    const release = async () => await provider.release({ ...request, inDoubt: false });
+    // Core releases the lock again, with retries, once its event loop runs.
+    release().catch(() => undefined);
+  }
+}

@@ -1,0 +1,183 @@
+import { LockError } from "@holdfast/core";
+import {
+  type AcquireRequest,
+  abortedError,
+  type Claim,
+  type Grant,
+  type ListRequest,
+  type LockProvider,
+  type LockState,
+  type Refusal,
+  type RenewOutcome,
+  type RenewRequest,
+} from "@holdfast/core/provider";
+import type { OpenContext, ProviderMaker } from "../open/open-backend.ts";
+import type { BackendPlan } from "../plan/backend-plan.ts";
+import { toBackendRecord } from "./backend-record.ts";
+import { toOutcome } from "./held-claims.ts";
+import { LockThread, startError } from "./lock-thread.ts";
+import { PAGE_LENGTH } from "./protocol.ts";
+import { findWorkerFile } from "./worker-file.ts";
+
+interface ThreadOptions {
+  readonly plan: BackendPlan;
+  readonly context: OpenContext;
+  readonly blockedMsMax: number;
+  readonly workerFile: string | URL | undefined;
+}
+
+/** A provider whose worker has not necessarily started. */
+export interface ThreadedProvider {
+  readonly provider: LockProvider;
+  /** Resolves when the worker runs. Rejects with CONFIG_INVALID. */
+  start(): Promise<void>;
+}
+
+/** Returns a provider that forwards each request to the provider of `make`, which runs in a worker thread. */
+export function threadProvider(make: ProviderMaker, options: ThreadOptions): ThreadedProvider {
+  const { plan, context, blockedMsMax, workerFile } = options;
+  const { configPath } = plan;
+  const file = findWorkerFile(workerFile, context.folder);
+  if (file === undefined) throw startError(configPath, "its file was not found");
+  // This instance never connects. It validates the options, and shows what the instance in the worker supports.
+  const model = make();
+  const backend = toBackendRecord(plan, context);
+  const settings = { file, backend, blockedMsMax, configPath };
+  const thread = new LockThread(model.name, model.capabilities, settings);
+  const provider = forwardingProvider(model, thread);
+  void model[Symbol.asyncDispose]();
+  return { provider, start: () => thread.call("syncClock") };
+}
+
+function forwardingProvider(model: LockProvider, thread: LockThread): LockProvider {
+  const forwarder = new Forwarder(model.name, thread);
+  return {
+    name: model.name,
+    capabilities: model.capabilities,
+    standby: thread,
+    tryAcquire: (request) => forwarder.attempt("tryAcquire", request),
+    renew: (requests) => forwarder.renew(requests),
+    release: (request) => {
+      thread.claims.delete(request.holderId);
+      return thread.call("release", request);
+    },
+    onLoss: (listener) => thread.claims.onLoss(listener),
+    [Symbol.asyncDispose]: () => thread.close(),
+    ...(model.enqueue && { enqueue: (request) => forwarder.attempt("enqueue", request) }),
+    ...(model.outliveProcess && { outliveProcess: (claim) => forwarder.outliveProcess(claim) }),
+    ...(model.watch && { watch: (name, onHint) => forwarder.watch(name, onHint) }),
+    ...(model.list && { list: (request) => forwarder.list(request) }),
+    ...(model.inspect && { inspect: (name) => thread.call("inspect", name) }),
+    ...(model.breakLock && { breakLock: (name, target) => thread.call("breakLock", name, target) }),
+    ...(model.ping && { ping: () => thread.call("ping") }),
+    ...(model.doctor && { doctor: () => thread.call("doctor") }),
+  };
+}
+
+interface SharedSignal {
+  readonly id: number;
+  readonly onAbort: () => void;
+  requestCount: number;
+}
+
+/** Forwards the provider methods whose arguments or results are not plain data. */
+class Forwarder {
+  readonly #name: string;
+  readonly #thread: LockThread;
+  readonly #signals = new WeakMap<AbortSignal, SharedSignal>();
+  #lastId = 0;
+
+  constructor(name: string, thread: LockThread) {
+    this.#name = name;
+    this.#thread = thread;
+  }
+
+  attempt(
+    method: "tryAcquire" | "enqueue",
+    { signal, ...request }: AcquireRequest,
+  ): Promise<Grant | Refusal> {
+    return new Promise((resolve, reject) => {
+      const { link, claims } = this.#thread;
+      if (signal?.aborted) throw abortedError(this.#name, { lockName: request.name, signal });
+      const shared = signal && this.#useSignal(signal);
+      link.call(method, [request, shared?.id], {
+        resolve: (response) => {
+          if (signal && shared) this.#endUse(signal, shared, response.granted);
+          if (response.granted) claims.add(request);
+          resolve(response);
+        },
+        reject: (error) => {
+          if (signal && shared) this.#endUse(signal, shared, false);
+          // The reason of the abort stayed in this thread.
+          const isAbort = LockError.is(error) && error.code === "ABORTED" && signal?.aborted;
+          reject(isAbort ? Object.assign(error, { cause: signal.reason }) : error);
+        },
+      });
+    });
+  }
+
+  async renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
+    this.#thread.claims.onHeartbeat(requests);
+    try {
+      return (await this.#thread.call("renew", requests)).map(toOutcome);
+    } catch (cause) {
+      return requests.map(() => ({ status: "unknown", cause }));
+    }
+  }
+
+  outliveProcess(claim: Claim): void {
+    if (this.#thread.link.outliveProcess(claim)) return;
+    const message = `${this.#name}: the worker thread could not make lock ${JSON.stringify(claim.name)} outlive this process`;
+    throw new LockError("BACKEND_UNAVAILABLE", message, {
+      lockName: claim.name,
+      outcome: "unknown",
+    });
+  }
+
+  async watch(name: string, onHint: () => void): Promise<AsyncDisposable> {
+    const watchId = ++this.#lastId;
+    const thread = this.#thread;
+    await thread.call("watch", name, watchId);
+    thread.hints.set(watchId, onHint);
+    return {
+      [Symbol.asyncDispose]: () => {
+        thread.hints.delete(watchId);
+        return thread.undo("unwatch", watchId);
+      },
+    };
+  }
+
+  async *list(request: ListRequest): AsyncIterable<LockState> {
+    const listingId = ++this.#lastId;
+    try {
+      let page = await this.#thread.call("listPage", listingId, request);
+      while (page.length === PAGE_LENGTH) {
+        yield* page;
+        page = await this.#thread.call("listPage", listingId, undefined);
+      }
+      yield* page;
+    } finally {
+      await this.#thread.undo("endListing", listingId);
+    }
+  }
+
+  /** The requests of one wait share a signal, and providers keep state for it. */
+  #useSignal(signal: AbortSignal): SharedSignal {
+    let shared = this.#signals.get(signal);
+    if (shared === undefined) {
+      const id = ++this.#lastId;
+      shared = { id, onAbort: () => this.#thread.abort(id), requestCount: 0 };
+      this.#signals.set(signal, shared);
+      signal.addEventListener("abort", shared.onAbort, { once: true });
+    }
+    shared.requestCount += 1;
+    return shared;
+  }
+
+  #endUse(signal: AbortSignal, shared: SharedSignal, isGranted: boolean): void {
+    shared.requestCount -= 1;
+    if (!isGranted || shared.requestCount > 0) return;
+    signal.removeEventListener("abort", shared.onAbort);
+    this.#signals.delete(signal);
+  }
+}

@@ -1,0 +1,161 @@
+import type { MessagePort, Worker } from "node:worker_threads";
+import { systemClock, type Timer } from "@holdfast/core";
+import { startPatientTimer, withoutAsyncContext } from "@holdfast/core/provider";
+import { fromErrorRecord } from "./error-record.ts";
+import {
+  type CallMessage,
+  FAILED,
+  type Methods,
+  type Notice,
+  PENDING,
+  PROTOCOL_VERSION,
+  type StartData,
+  type WorkerMessage,
+} from "./protocol.ts";
+
+// Not imported, because bundlers would try to resolve the argument of `new Worker`.
+const threads = process.getBuiltinModule("node:worker_threads");
+
+const START_MS_MAX = 30_000;
+/** Limits how long a synchronous call blocks the main thread. The worker normally needs less than a millisecond. */
+const SYNCHRONOUS_MS_MAX = 5_000;
+
+export type Result<Method extends keyof Methods> = Awaited<ReturnType<Methods[Method]>>;
+
+/** The callbacks of a call. They run synchronously, in the order of the worker's messages. */
+export interface PendingCall<Value> {
+  resolve(value: Value): void;
+  reject(error: Error): void;
+}
+
+interface LinkOwner {
+  onNotice(notice: Notice): void;
+  /** Returns the error for the pending calls. If `wasReady` is false, the worker has executed none of them. */
+  onEnd(reason: string, wasReady: boolean): () => Error;
+}
+
+/** One worker and the port to it. The worker keeps the process alive only while a call is pending. */
+export class WorkerLink {
+  readonly #owner: LinkOwner;
+  readonly #worker: Worker;
+  readonly #port: MessagePort;
+  readonly #pending = new Map<number, PendingCall<never>>();
+  readonly #startTimer: Timer;
+  #state: "starting" | "ready" | "ended" = "starting";
+  #lastId = 0;
+
+  /** Throws if the runtime cannot create a worker. */
+  constructor(file: string, data: Pick<StartData, "backend" | "blockedMsMax">, owner: LinkOwner) {
+    const { port1, port2: port } = new threads.MessageChannel();
+    const workerData: StartData = { ...data, holdfastProtocol: PROTOCOL_VERSION, port };
+    this.#owner = owner;
+    this.#port = port1;
+    // The program's own flags, such as --eval or --import, are not meant for this worker.
+    const options = { workerData, transferList: [port], execArgv: [], name: "holdfast" };
+    this.#worker = new threads.Worker(file, options);
+    this.#worker.on("error", (error) => this.#onExit(this.#describe(error)));
+    this.#worker.on("exit", (code) => this.#onExit(`it exited with code ${code}`));
+    this.#worker.unref();
+    port1.on("message", (message: WorkerMessage) => this.#receive(message));
+    // The port closes before the worker reports why, and the pending calls need that report.
+    port1.on("close", () => this.#pending.size > 0 && this.#worker.ref());
+    port1.unref();
+    const onTimeout = () => this.#onExit(`it did not respond within ${START_MS_MAX} ms`);
+    this.#startTimer = startPatientTimer(systemClock, START_MS_MAX, onTimeout, { ref: false });
+  }
+
+  call<Method extends keyof Methods>(
+    method: Method,
+    args: Parameters<Methods[Method]>,
+    pending: PendingCall<Result<Method>>,
+  ): void {
+    this.#post(method, ++this.#lastId, args);
+    if (this.#pending.set(this.#lastId, pending).size > 1) return;
+    this.#port.ref();
+  }
+
+  /** Posts a call without a response. The worker receives it even if this thread blocks next. */
+  send<Method extends keyof Methods>(method: Method, ...args: Parameters<Methods[Method]>): void {
+    this.#post(method, 0, args);
+  }
+
+  /** Blocks until the worker has executed `outliveProcess`, and returns whether it succeeded. */
+  outliveProcess(claim: Parameters<Methods["outliveProcess"]>[0]): boolean {
+    const cell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+    this.send("outliveProcess", claim, cell);
+    Atomics.wait(cell, 0, PENDING, SYNCHRONOUS_MS_MAX);
+    return ![PENDING, FAILED].includes(Atomics.load(cell, 0));
+  }
+
+  /** Processes the messages that have arrived, without waiting for the event loop. */
+  drain(): void {
+    while (this.#state !== "ended") {
+      const next = threads.receiveMessageOnPort(this.#port);
+      if (next === undefined) return;
+      withoutAsyncContext(() => this.#receive(next.message));
+    }
+  }
+
+  /** Terminates the worker and rejects the pending calls. Resolves when the thread has stopped. */
+  async end(reason: string): Promise<void> {
+    if (this.#state === "ended") return;
+    const wasReady = this.#state === "ready";
+    this.#state = "ended";
+    this.#startTimer.cancel();
+    this.#port.close();
+    const toError = this.#owner.onEnd(reason, wasReady);
+    for (const { reject } of this.#pending.values()) reject(toError());
+    this.#pending.clear();
+    await this.#worker.terminate();
+  }
+
+  #post(method: keyof Methods, id: number, args: readonly unknown[]): void {
+    const message: CallMessage = [method, id, systemClock.monotonicMs(), ...args];
+    this.#port.postMessage(message);
+  }
+
+  #receive(message: WorkerMessage): void {
+    if (this.#state === "ended") return;
+    switch (message[0]) {
+      case "value":
+        this.#take(message[1])?.resolve(message[2] as never);
+        break;
+      case "error":
+        this.#take(message[1])?.reject(fromErrorRecord(message[2]));
+        break;
+      case "ready":
+        this.#state = "ready";
+        this.#startTimer.cancel();
+        // Calls that were posted during the start give the worker only a poor estimate of this thread's clock.
+        this.send("syncClock");
+        break;
+      case "warning":
+        process.emitWarning(message[1], message[2], message[3]);
+        break;
+      case "ending":
+        void this.end(message[1]);
+        break;
+      default:
+        this.#owner.onNotice(message);
+    }
+  }
+
+  #take(id: number): PendingCall<never> | undefined {
+    const pending = this.#pending.get(id);
+    this.#pending.delete(id);
+    if (this.#pending.size === 0) this.#port.unref();
+    return pending;
+  }
+
+  /** The worker's last messages still count. */
+  #onExit(reason: string): void {
+    this.drain();
+    void this.end(reason);
+  }
+
+  /** An error of a running worker can contain a holder ID. An error during the start explains a broken bundle. */
+  #describe(error: unknown): string {
+    const { name, code, message } = Object(error) as NodeJS.ErrnoException;
+    return this.#state === "starting" ? String(message).replace(/\n.*/s, "") : (code ?? name);
+  }
+}
