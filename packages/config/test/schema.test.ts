@@ -52,19 +52,20 @@ describe("the option tables", () => {
       Exclude<keyof QuorumOptions, Given | "name" | "memberNames"> | "member"
     >();
     expectTypeOf<keyof typeof LOCKS_FIELDS>().toEqualTypeOf<
-      Exclude<keyof LocksOptions, Given | "provider">
+      Exclude<keyof LocksOptions, Given | "provider"> | "blockedMsMax"
     >();
   });
 
   const urls = ["redis://a", "redis://b", "redis://c"];
   const members = () => [memory(), memory(), memory()];
+  const { blockedMsMax: _, ...locksFields } = LOCKS_FIELDS;
   const makers: Readonly<Record<string, readonly [Properties, (options: object) => unknown]>> = {
     redis: [redisKind.fields, (options) => redis({ url: "redis://a", ...options })],
     redlock: [redlockKind.fields, (options) => redlock({ urls, ...options })],
     postgres: [postgresKind.fields, (options) => postgres({ url: "postgres://a", ...options })],
     etcd: [etcdKind.fields, (options) => etcd({ hosts: "a:1", ...options })],
     quorum: [quorumKind.fields, (options) => quorum(members(), options)],
-    locks: [LOCKS_FIELDS, (options) => createLocks({ provider: memory(), ...options })],
+    locks: [locksFields, (options) => createLocks({ provider: memory(), ...options })],
   };
   /** Ranges that depend on another option. The package checks them, not the schema. */
   const relative: Readonly<Record<string, object>> = {

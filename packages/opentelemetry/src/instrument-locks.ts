@@ -73,6 +73,8 @@ export function instrumentLocks(options: InstrumentOptions = {}): LockInstrument
       spans.startHold(event, attributes(event)),
     ),
     subscribe("holdfast:renewed", (event: RenewedEvent) => {
+      if (event.byThread && event.status === "renewed")
+        meters.recordThreadRenewal(attributes(event));
       if (event.status !== "unknown") return;
       spans.recordFailedRenewal(event);
       meters.recordFailedRenewal(attributes(event));

@@ -16,13 +16,14 @@ export class LockMetrics {
   }
 
   recordWait({ waitedMs, result, code }: WaitEvent, attributes: Attributes): void {
-    const { wait, timeouts, losses, failedRenewals } = this.#instruments();
+    const { wait, timeouts, losses, failedRenewals, threadRenewals } = this.#instruments();
     const outcome = { "holdfast.result": result, ...(code && { "error.type": code }) };
     wait.record(waitedMs / 1_000, { ...attributes, ...outcome });
     // Adding zero creates the series, so that an alert on its increase sees the first failure.
     timeouts.add(code === "WAIT_TIMEOUT" ? 1 : 0, attributes);
     losses.add(0, attributes);
     failedRenewals.add(0, attributes);
+    threadRenewals.add(0, attributes);
   }
 
   recordHold({ heldMs }: LeaseEndEvent, result: string, attributes: Attributes): void {
@@ -36,6 +37,10 @@ export class LockMetrics {
 
   recordFailedRenewal(attributes: Attributes): void {
     this.#instruments().failedRenewals.add(1, attributes);
+  }
+
+  recordThreadRenewal(attributes: Attributes): void {
+    this.#instruments().threadRenewals.add(1, attributes);
   }
 
   /** Unlike a tracer, a meter that was created before the SDK started never records anything. */
@@ -61,5 +66,9 @@ function createInstruments(provider: MeterProvider) {
     timeouts: counter("holdfast.wait.timeouts", "Waits that timed out"),
     losses: counter("holdfast.lease.losses", "Leases that were lost"),
     failedRenewals: counter("holdfast.renewal.failures", "Renewals that were not confirmed"),
+    threadRenewals: counter(
+      "holdfast.renewal.by_thread",
+      "Renewals made during a blocked event loop",
+    ),
   };
 }

@@ -1,4 +1,4 @@
-import { hasSubscribers } from "node:diagnostics_channel";
+import { channel, hasSubscribers } from "node:diagnostics_channel";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { createLocks, manualClock, memory } from "@holdfast/core";
 import { context, metrics, SpanStatusCode, trace } from "@opentelemetry/api";
@@ -102,6 +102,16 @@ test("records a failed renewal and the loss", async () => {
   ]);
   expect(await points("renewal.failures")).toMatchObject([{ value: 1 }]);
   expect(await points("lease.losses")).toMatchObject([{ value: 1 }]);
+});
+
+test("counts only the confirmed renewals of the worker thread", async () => {
+  const { points } = setUp();
+  const event = { name: "a", provider: "memory", validForMs: 1_000 };
+  const renewed = channel("holdfast:renewed");
+  renewed.publish({ ...event, status: "renewed", byThread: true });
+  renewed.publish({ ...event, status: "unknown", byThread: true });
+  renewed.publish({ ...event, status: "renewed" });
+  expect(await points("renewal.by_thread")).toMatchObject([{ value: 1 }]);
 });
 
 test.each([

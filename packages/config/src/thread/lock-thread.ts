@@ -123,6 +123,8 @@ export class LockThread implements Standby {
     } else if (notice[0] === "loss") {
       const [, atMs, holderId, why] = notice;
       this.claims.lose(holderId, why, atMs);
+    } else if (notice[0] === "warning") {
+      process.emitWarning(notice[1], notice[2], notice[3]);
     } else {
       queueMicrotask(() => this.hints.get(notice[1])?.());
     }

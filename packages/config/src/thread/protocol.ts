@@ -98,17 +98,17 @@ export interface RenewalRecord {
   readonly outcome: OutcomeRecord;
 }
 
-/** What the worker reports about locks, in addition to its responses. */
+/** What the worker reports in addition to its responses. */
 export type Notice =
   | readonly [kind: "renewals", atMs: number, isStandby: boolean, readonly RenewalRecord[]]
   | readonly [kind: "loss", atMs: number, holderId: string, why: string]
-  | readonly [kind: "hint", watchId: number];
+  | readonly [kind: "hint", watchId: number]
+  | readonly [kind: "warning", message: string, name: string, code: string | undefined];
 
 export type WorkerMessage =
   | Notice
   | readonly [kind: "value", id: number, value: unknown]
   | readonly [kind: "error", id: number, error: ErrorRecord | undefined]
   | readonly [kind: "ready"]
-  | readonly [kind: "warning", message: string, name: string, code: string | undefined]
   /** Posted before the worker's connections close. */
   | readonly [kind: "ending", reason: string];

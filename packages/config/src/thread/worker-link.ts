@@ -129,9 +129,6 @@ export class WorkerLink {
         // Calls that were posted during the start give the worker only a poor estimate of this thread's clock.
         this.send("syncClock");
         break;
-      case "warning":
-        process.emitWarning(message[1], message[2], message[3]);
-        break;
       case "ending":
         void this.end(message[1]);
         break;
