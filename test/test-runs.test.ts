@@ -5,7 +5,9 @@ const ended = (title: string) => ({ file: "a.test.ts", titles: ["suite", title] 
 
 test("a rerun decides which tests failed, and tests that passed only then are reported as flaky", () => {
   const first = {
-    ...{ passedCount: 10, failedCount: 2, skippedCount: 3 },
+    passedCount: 10,
+    failedCount: 2,
+    skippedCount: 3,
     failed: [ended("late"), ended("wrong")],
   };
   const second = { passedCount: 3, failedCount: 1, skippedCount: 1, failed: [ended("wrong")] };

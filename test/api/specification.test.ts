@@ -11,8 +11,14 @@ const RUN_MS_MAX = 900_000;
 /** This many programs reach every outcome, unless the generator has stopped exercising the API. */
 const COVERING_SEED_COUNT = 200;
 const OUTCOMES = [
-  ...["returned", "threw", "refused"],
-  ...["ABORTED", "LEASE_LOST", "PROVIDER_CLOSED", "UNSUPPORTED", "WAIT_TIMEOUT"],
+  "returned",
+  "threw",
+  "refused",
+  "ABORTED",
+  "LEASE_LOST",
+  "PROVIDER_CLOSED",
+  "UNSUPPORTED",
+  "WAIT_TIMEOUT",
 ];
 
 const useBackend = usePackage();

@@ -49,8 +49,12 @@ describe.each([
     ["docs/guides/nestjs.md"],
     [
       ...nest.map((name) => `@nestjs/${name}@${major}`),
-      ...[...others, "reflect-metadata@0.2", "rxjs@7", "ioredis@5"],
-      ...["typescript@5.9", "@types/node@20"],
+      ...others,
+      "reflect-metadata@0.2",
+      "rxjs@7",
+      "ioredis@5",
+      "typescript@5.9",
+      "@types/node@20",
     ],
   );
   let building: Promise<string> | undefined;

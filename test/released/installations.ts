@@ -32,8 +32,14 @@ export type Version = (typeof VERSIONS)[number];
 
 /** The packages of 5415524, without their scope. */
 export const SCOPED_PACKAGES = [
-  ...["cli", "config", "conformance", "core"],
-  ...["etcd", "postgres", "redis", "redlock"],
+  "cli",
+  "config",
+  "conformance",
+  "core",
+  "etcd",
+  "postgres",
+  "redis",
+  "redlock",
 ];
 
 export function isBundledRelease(version: string): version is (typeof BUNDLED_RELEASES)[number] {

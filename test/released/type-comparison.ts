@@ -26,7 +26,11 @@ interface Entry {
 
 const PACKAGES_IN_17B08522 = [
   ...SCOPED_PACKAGES.filter((name) => name !== "cli"),
-  ...["mongodb", "mysql", "nestjs", "opentelemetry", "zookeeper"],
+  "mongodb",
+  "mysql",
+  "nestjs",
+  "opentelemetry",
+  "zookeeper",
 ];
 
 const ENTRIES: Record<Release, readonly Entry[]> = {

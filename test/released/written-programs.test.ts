@@ -26,10 +26,21 @@ type Provider = { tableHarness(): Parameters<Suite["factsOf"]>[0] };
 const RUN_MS_MAX = 20_000;
 /** One or two fast cases from each group. */
 const CASES = [
-  ...["exclusion-race", "fencing-over-break", "renewal-batch", "renewal-in-background"],
-  ...["release-in-doubt-first", "inspect-states", "loss-announced", "using-errors"],
-  ...["waiting-granted", "waiting-with-notice", "abort-at-every-message", "hand-over-adopted"],
-  ...["unknown-own-residue", "close-releases", "events-of-a-life"],
+  "exclusion-race",
+  "fencing-over-break",
+  "renewal-batch",
+  "renewal-in-background",
+  "release-in-doubt-first",
+  "inspect-states",
+  "loss-announced",
+  "using-errors",
+  "waiting-granted",
+  "waiting-with-notice",
+  "abort-at-every-message",
+  "hand-over-adopted",
+  "unknown-own-residue",
+  "close-releases",
+  "events-of-a-life",
 ];
 
 /** Programs in `written` that implement, mock or wrap `Locks`, `Lease` and `ConnectedLocks`. */

@@ -100,15 +100,18 @@ describe("list", () => {
     expect(json.stdout.trimEnd().split("\n")).toHaveLength(2);
   });
 
-  test.each(["list", "inspect"])("%s --watch ends when its reader has gone", async (command) => {
-    const watcher = start([command, "piped", "--watch"], { url });
-    watcher.child.stdout?.destroy();
-    expect(await watcher.finished()).toMatchObject({ code: 0, stderr: "" });
-  });
+  test.each(["list", "inspect"])(
+    "%s --watch exits when its output pipe is closed",
+    async (command) => {
+      const watcher = start([command, "piped", "--watch"], { url });
+      watcher.child.stdout?.destroy();
+      expect(await watcher.finished()).toMatchObject({ code: 0, stderr: "" });
+    },
+  );
 });
 
 describe("break", () => {
-  test("needs --yes, and then ends the holding", async () => {
+  test("requires --yes, and then breaks the lock", async () => {
     const lease = await locks.acquire("broken");
     const asked = await holdfast(["break", "broken"], { url });
     expect(asked.code).toBe(64);
@@ -137,7 +140,7 @@ test("a wait prints the current holder on a terminal", async () => {
 });
 
 describe("doctor and ping", () => {
-  test("doctor gives each finding with its remedy, and 0 for warnings", async () => {
+  test("doctor prints each finding with its remedy, and exits with 0 for warnings", async () => {
     const { code, stdout } = await holdfast(["doctor"], { url });
     expect(code).toBe(0);
     expect(stdout).toMatch(/^warning: .+\n {2}\S.+\n/);
@@ -154,7 +157,7 @@ describe("doctor and ping", () => {
     expect((await holdfast(["doctor", "--url", "noop:"])).code).toBe(1);
   });
 
-  test("ping is 0 with an answer and 69 without", async () => {
+  test("ping exits with 0 if the backend responds, and with 69 otherwise", async () => {
     expect((await holdfast(["ping"], { url })).stdout).toMatch(/^redis answered in [\d.]+ ms\n$/);
     const silent = await holdfast(["ping", "--url", "redis://127.0.0.1:1"]);
     expect(silent).toMatchObject({ code: 69, stdout: "" });
@@ -173,7 +176,7 @@ describe("doctor and ping", () => {
     expect(stderr).not.toContain("canary");
   });
 
-  test("blame of a cluster only the master that is down", async () => {
+  test("report only the cluster master that is down", async () => {
     await using cluster = await startRedisCluster({ isReplicated: false });
     const [first, second = "", third] = cluster.addresses;
     await cluster.nodes[1]?.kill();
@@ -187,7 +190,7 @@ describe("doctor and ping", () => {
 });
 
 describe("help", () => {
-  test.each(COMMANDS)("of $name has its flags and an example", (spec) => {
+  test.each(COMMANDS)("for $name lists its flags and an example", (spec) => {
     const text = commandHelpText(spec);
     for (const flag of Object.keys(spec.flags)) expect(text).toContain(`--${flag}`);
     expect(text).toContain(`Examples\n  ${spec.examples[0]}`);

@@ -36,7 +36,7 @@ beforeAll(async () => {
 });
 
 describe("completion", () => {
-  test.each(LINES)("of bash completes %j", async (line, wanted) => {
+  test.each(LINES)("for bash completes %j", async (line, wanted) => {
     const words = line.split(" ");
     const script = `holdfast_zebra() { :; }
 . '${fileOf("bash")}'
@@ -49,7 +49,7 @@ echo "\${COMPREPLY[*]}"`;
   });
 
   test.runIf(hasFish).each(LINES.slice(0, -1))(
-    `of fish completes %j${because(hasFish)}`,
+    `for fish completes %j${because(hasFish)}`,
     async (line, wanted) => {
       const script = `source '${fileOf("fish")}'; complete -C '${line}'`;
       const { stdout, stderr } = await new Holdfast("fish", [
@@ -64,7 +64,7 @@ echo "\${COMPREPLY[*]}"`;
   );
 
   test.runIf(hasZsh)(
-    `of zsh completes commands, flags and the user's command${because(hasZsh)}`,
+    `for zsh completes commands, flags and the user's command${because(hasZsh)}`,
     async () => {
       const zsh = inTerminal("zsh -f -i", {
         env: { TERM: "dumb" },
@@ -82,13 +82,13 @@ echo "\${COMPREPLY[*]}"`;
     },
   );
 
-  test.each(["zsh", "fish"])("of %s names every command and flag", (shell) => {
+  test.each(["zsh", "fish"])("for %s lists every command and flag", (shell) => {
     for (const { name, flags } of COMMANDS) {
       for (const word of [name, ...Object.keys(flags)]) expect(scripts[shell]).toContain(word);
     }
   });
 
-  test("of another shell is refused", async () => {
+  test("for an unsupported shell is rejected", async () => {
     expect((await holdfast(["completion", "tcsh"])).code).toBe(64);
   });
 });

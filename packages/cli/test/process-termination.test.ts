@@ -62,7 +62,7 @@ function runScript(name: string, script: string, flags: readonly string[] = []):
 
 const WORKER = `sh -c 'echo worker $$; exec sleep 60 ${QUIET}'`;
 
-describe("work in a process group of its own ends", () => {
+describe("a descendant in a separate process group is terminated", () => {
   test.each<[string, (run: Holdfast, name: string) => unknown, number | null]>([
     ["when the lock is lost", (_run, name) => locks.breakLock(name, { any: true }), 76],
     ["when holdfast is told to end", (run) => run.kill("SIGTERM"), 143],
@@ -77,7 +77,7 @@ describe("work in a process group of its own ends", () => {
     else expect(isAlive(worker)).toBe(false);
   });
 
-  test("though it ignores the signal and forks meanwhile, after the grace", async () => {
+  test("after the grace period, even if it ignores the signal and forks", async () => {
     const restless = `trap "" TERM; echo worker $$; while :; do new-session sleep 60 ${QUIET} & sleep 0.05; done`;
     const run = runScript("restless", `new-session sh -c '${restless}'`, ["--grace", "200ms"]);
     const worker = await pidOf(run, "worker");
@@ -97,7 +97,7 @@ test("cleanup processes that a command starts can finish", async () => {
   expect(await run.finished()).toMatchObject({ code: 3, stdout: expect.stringMatching(/tidy\n$/) });
 });
 
-test("a daemon lives on after a normal end", async () => {
+test("a daemon keeps running after the command exits normally", async () => {
   const run = runScript("daemon", `new-session ${WORKER} & sleep 0.1; kill -0 $!`);
   const daemon = await pidOf(run, "worker");
   expect((await run.finished()).code).toBe(0);
@@ -108,7 +108,7 @@ test("a daemon lives on after a normal end", async () => {
   process.kill(daemon, "SIGKILL");
 });
 
-test("a run inside of another passes a signal on to its command once", async () => {
+test("a nested run forwards a signal to its command only once", async () => {
   const count = `let count = 0; process.on("SIGTERM", () => {
     count += 1; globalThis.setTimeout(() => { console.log("count=" + count); process.exit(0); }, 500); });
     console.log("worker", process.pid); globalThis.setTimeout(() => {}, 60000);`;
@@ -119,7 +119,7 @@ test("a run inside of another passes a signal on to its command once", async () 
   expect((await run.finished()).stdout).toContain("count=1\n");
 });
 
-describe("where no environment can be read, work is found by its parents", () => {
+describe("if process environments are unreadable, descendants are found by parent pid", () => {
   const worker = `new-group ${WORKER}; echo never`;
   const stubborn = `trap "" TERM; echo stubborn $$; sleep 60 ${QUIET}; sleep 60 ${QUIET}`;
   const script = `echo lead $$; new-session sh -c '${stubborn}' & ${worker}`;
@@ -146,9 +146,9 @@ describe("where no environment can be read, work is found by its parents", () =>
   });
 });
 
-describe("at a terminal, where the command has no group of its own", () => {
+describe("at a terminal, where the command shares holdfast's process group", () => {
   test.each(["SIGTERM", "SIGKILL"] as const)(
-    "%s ends all of it, and nothing else",
+    "%s terminates the command and its descendants, and no other process",
     async (signal) => {
       const inner = `sh -c 'echo inner $$; exec sleep 60 ${QUIET}'; echo never`;
       const neighbour = `sh -c 'echo neighbour $$; exec sleep 60 ${QUIET}'`;
@@ -178,7 +178,7 @@ describe("Ctrl-C", () => {
     expect((await terminal.finished()).stdout).not.toContain("next");
   });
 
-  test("is what the parent sees, also of a command that exits with 130", async () => {
+  test("is reported to the parent as SIGINT, also if the command exits with 130", async () => {
     const run = runScript("130", `trap 'exit 130' INT; echo shell $$; sleep 60 ${QUIET} & wait`);
     await pidOf(run, "shell");
     run.kill("SIGINT");

@@ -51,7 +51,7 @@ async function compete(
   return { count: Number(readFileSync(file, "utf8")), said };
 }
 
-test("two competing loops lose updates where nothing excludes them", async () => {
+test("two competing loops lose updates without a lock", async () => {
   const { count } = await compete("noop:", 100);
   expect(count).toBeGreaterThan(0);
   expect(count).toBeLessThan(UPDATE_COUNT);
@@ -90,7 +90,7 @@ describe.each(NAMES)("over %s", (name) => {
     expect((await locks.inspect("kept")).held).toBe(!isSession);
   });
 
-  test("another is refused while the command runs, and has the lock after it", async () => {
+  test("a second run is refused while the command runs, and gets the lock afterwards", async () => {
     const url = backends.urlOf(name);
     const first = start(["run", "job", "--", "sh", "-c", "echo ready; read -r line; exit 7"], {
       url,
@@ -112,7 +112,7 @@ describe("the command", () => {
   const run = (args: readonly string[]) =>
     holdfast(["run", "plain", ...args], { url: backends.urlOf("redis") });
 
-  test("finds the lock in its environment, and tokens rise", async () => {
+  test("receives the lock name and an increasing token in its environment", async () => {
     const show = ["--", "sh", "-c", "echo $HOLDFAST_LOCK_NAME $HOLDFAST_FENCING_TOKEN"];
     const [one = "", other = ""] = [(await run(show)).stdout, (await run(show)).stdout];
     expect(one).toMatch(/^plain \d+\n$/);
@@ -132,11 +132,11 @@ describe("the command", () => {
   });
 
   test.each<[string, readonly string[], number]>([
-    ["its own code", ["--", "sh", "-c", "exit 42"], 42],
-    ["128 and the signal that ended it", ["--", "sh", "-c", "kill -TERM $$"], 143],
-    ["127 where there is none", ["--", "/no/such/command"], 127],
-    ["126 where it cannot be executed", ["--", "/etc/passwd"], 126],
-  ])("gives %s", async (_what, args, code) => {
+    ["its own exit code", ["--", "sh", "-c", "exit 42"], 42],
+    ["128 plus the signal that killed it", ["--", "sh", "-c", "kill -TERM $$"], 143],
+    ["127 if it is not found", ["--", "/no/such/command"], 127],
+    ["126 if it cannot be executed", ["--", "/etc/passwd"], 126],
+  ])("determines the exit code: %s", async (_what, args, code) => {
     expect((await run(args)).code).toBe(code);
   });
 
@@ -162,18 +162,18 @@ describe("without a server", () => {
     expect((await holdfast([...local, "--no-wait", "--", "true"])).code).toBe(0);
   });
 
-  test("and without --local nothing runs, and the message names it", async () => {
+  test("nothing runs without --local, and the error suggests that flag", async () => {
     const { code, stdout, stderr } = await holdfast(["run", "a", "--", "echo", "ran"]);
     expect([code, stdout]).toEqual([64, ""]);
     expect(stderr).toContain("--local");
   });
 
-  test("errors speak of the flag that was typed", async () => {
+  test("errors name the command-line flag", async () => {
     const { stderr } = await holdfast(["run", "a", "--local", "--ttl", "2h", "--", "true"]);
     expect(stderr).toContain("--ttl is 2h; expected at most 10m");
   });
 
-  test.each(["--version", "-V", "-v", "version"])("%s says which version this is", async (word) => {
+  test.each(["--version", "-V", "-v", "version"])("%s prints the version", async (word) => {
     expect((await holdfast([word])).stdout).toMatch(/^holdfast \d+\.\d+\.\d+\n$/);
   });
 });
@@ -226,7 +226,7 @@ describe("the exit code", () => {
     ],
     ["a URL", ["run", "a", "--url", "redsi://a", "--", "true"], "did you mean redis?"],
     ["no backend", ["run", "a", "--", "true"], "No backend is configured"],
-  ])("is 64 for %s that is wrong, with one line and a hint", async (_what, args, words) => {
+  ])("is 64 if %s is invalid, with a one-line error and a hint", async (_what, args, words) => {
     const { code, stdout, stderr } = await holdfast(args, { cwd: folder });
     expect({ code, stdout }).toEqual({ code: 64, stdout: "" });
     expect(stderr).toContain(words);

@@ -74,7 +74,7 @@ async function becomesFree(name: string, ttlMs: number): Promise<void> {
 
 describe("a signal", () => {
   test.each(["SIGTERM", "SIGHUP", "SIGINT", "SIGUSR2"] as const)(
-    "%s goes to the command",
+    "%s is forwarded to the command",
     async (signal) => {
       const word = signal.slice(3);
       const { run } = await running(signal, {
@@ -110,7 +110,7 @@ describe("a signal", () => {
     await until("the inner one has ended", () => !isAlive(inner), WAIT_MS_MAX);
   });
 
-  test("ends the wait for a lock, and leaves nothing", async () => {
+  test("cancels the wait for a lock and leaves nothing held", async () => {
     const { run: holder } = await running("waited", { script: "read -r line" });
     const waiter = start(["run", "waited", "--", "echo", "never"], { url });
     await isWaitedFor("waited");
@@ -121,7 +121,7 @@ describe("a signal", () => {
     expect(await isHeld("waited")).toBe(false);
   });
 
-  test("once leaves a command its time, and twice its grace", async () => {
+  test("lets the command continue, but a second signal kills it after the grace period", async () => {
     const { run } = await running("twice", {
       trap: "trap 'echo heard' INT",
       script: "while :; do sleep 1; done",
@@ -156,7 +156,7 @@ describe("a lease that is lost", () => {
     expect(stderr).toContain('the lock "lost" is lost');
   });
 
-  test("ends a command that ignores SIGTERM after the grace, with all that it started", async () => {
+  test("kills a command that ignores SIGTERM, and its descendants, after the grace period", async () => {
     const { run, pid } = await running("stubborn", {
       trap: "trap '' TERM",
       script: "sh -c 'echo inner $$; sleep 20; sleep 20'; sleep 20",
@@ -182,15 +182,15 @@ describe("a lease that is lost", () => {
   });
 });
 
-describe("killed", () => {
-  test("the command: its exit code is returned, and the lock is released immediately", async () => {
+describe("SIGKILL", () => {
+  test("of the command is reported in the exit code, and the lock is released immediately", async () => {
     const { run, pid } = await running("command", { script: SLEEP, flags: ["--ttl", "60s"] });
     process.kill(pid, "SIGKILL");
     expect((await run.finished()).code).toBe(137);
     expect(await isHeld("command")).toBe(false);
   });
 
-  test("holdfast: the command is ended, and the lock by its ttl", async () => {
+  test("of holdfast terminates the command, and the lock expires after its TTL", async () => {
     const { run, pid } = await running("guard", {
       trap: "trap 'echo told' TERM",
       script: SLEEP,
@@ -202,7 +202,7 @@ describe("killed", () => {
     await becomesFree("guard", 2_000);
   });
 
-  test("both: the lock ends by its ttl", async () => {
+  test("of both holdfast and the command lets the lock expire after its TTL", async () => {
     const { run, pid } = await running("both", { script: SLEEP, flags: ["--ttl", "2s"] });
     run.kill("SIGKILL");
     process.kill(-pid, "SIGKILL");
@@ -210,7 +210,7 @@ describe("killed", () => {
     expect(isAlive(pid)).toBe(false);
   });
 
-  test("holdfast while it waits: nothing is held by it", async () => {
+  test("of a waiting holdfast leaves no lock held", async () => {
     const { run: holder } = await running("queue", {
       script: "read -r line",
       flags: ["--ttl", "2s"],

@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => server?.stop());
 
 describe("in pipes", () => {
-  test("100 MiB of stdout pass through as they are", async () => {
+  test("100 MiB of stdout pass through unchanged", async () => {
     const program = `const part = Buffer.alloc(1 << 20, "0123456789abcde\\n");
 for (let count = 0; count < 100; count += 1) require("fs").writeSync(1, part);`;
     const env = { ...process.env, HOLDFAST_URL: url };
@@ -39,7 +39,7 @@ for (let count = 0; count < 100; count += 1) require("fs").writeSync(1, part);`;
     expect(hash.digest("hex")).toBe(wanted.digest("hex"));
   });
 
-  test("stdin and stderr are the command's own", async () => {
+  test("stdin and stderr are passed to the command", async () => {
     const args = ["run", "cat", "--", "sh", "-c", "cat; echo beside >&2"];
     const { stdout, stderr } = await holdfast(args, { url, input: "from stdin" });
     expect([stdout, stderr]).toEqual(["from stdin", "beside\n"]);
@@ -93,7 +93,7 @@ console.log("begun"); globalThis.setTimeout(() => {}, 20000);`;
     expect(code).toBe(5);
   });
 
-  test("Ctrl-C twice ends a command that ignores it, after its grace", async () => {
+  test("Ctrl-C twice ends a command that ignores it, after the grace period", async () => {
     const run = atTerminal(
       `run stubborn --grace 300ms -- sh -c 'trap "" INT; echo begun; sleep 20; sleep 20'`,
     );

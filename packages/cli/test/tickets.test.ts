@@ -55,7 +55,10 @@ describe.each(["redis", "etcd"])("over %s", (name) => {
     expect(renewed.code).toBe(0);
     expect(JSON.parse(renewed.stdout).validForMs).toBeGreaterThan(20_000);
     expect(await holdfast(["release", "--ticket", ticket], { url })).toEqual({
-      ...{ code: 0, signal: null, stdout: "", stderr: "" },
+      code: 0,
+      signal: null,
+      stdout: "",
+      stderr: "",
     });
     expect(existsSync(ticket)).toBe(false);
     expect((await holdfast(["run", "job", "--no-wait", "--", "true"], { url })).code).toBe(0);
@@ -135,14 +138,14 @@ holdfast renew --ticket-fd 3 3<${file} && holdfast release --ticket-fd 3 3<${fil
     expect((await locks.inspect("over")).held).toBe(false);
   });
 
-  test("that cannot be kept leaves no lock", async () => {
+  test("that cannot be saved leaves no lock held", async () => {
     const { code, stderr } = await acquire("nowhere", path.join(folder, "no", "folder"));
     expect(code).toBe(64);
     expect(stderr).toContain("ENOENT");
     expect((await locks.inspect("nowhere")).held).toBe(false);
   });
 
-  test("may be kept in an empty file, as mktemp makes it", async () => {
+  test("can be saved to an existing empty file, such as one from mktemp", async () => {
     const ticket = newFile();
     writeFileSync(ticket, "");
     const { code } = await acquire("empty", ticket);
@@ -150,7 +153,7 @@ holdfast renew --ticket-fd 3 3<${file} && holdfast release --ticket-fd 3 3<${fil
     expect(JSON.parse(readFileSync(ticket, "utf8")).name).toBe("empty");
   });
 
-  test("of a wait that ended leaves no file", async () => {
+  test("file is not left behind by an unsuccessful wait", async () => {
     await using lease = await locks.acquire("waited");
     const ticket = newFile();
     const args = ["acquire", lease.name, "--wait", "2s", "--ticket", ticket];

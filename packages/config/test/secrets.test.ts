@@ -59,7 +59,7 @@ test.each<[string, readonly string[]]>([
     ["a:6379", "b:2379"],
   ],
   ["memory:", []],
-])("the servers of %s are named without it", async (url, servers) => {
+])("the servers of %s are reported without the password", async (url, servers) => {
   const connected = await connectProvider(url, { env: {} });
   await connected.provider[Symbol.asyncDispose]();
   expect(connected.servers).toEqual(servers);

@@ -62,7 +62,7 @@ describe("the source", () => {
     expect((await chosen({ cwd: path.join(cwd, "far") })).ttlMs).toBe(5_000);
   });
 
-  test("stays a parent's file, with a warning, if a nearer file is .cjs", async () => {
+  test("is the parent folder's file, with a warning, if the nearer file is .cjs", async () => {
     using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
     const cwd = folderWith({
       "holdfast.config.json": one,

@@ -10,7 +10,7 @@ import {
 } from "./faulty-provider.ts";
 
 /** Returns the error's structured fields and message. */
-async function told(promise: Promise<unknown>): Promise<Record<string, unknown>> {
+async function fieldsOf(promise: Promise<unknown>): Promise<Record<string, unknown>> {
   const { error } = await settled(promise);
   if (error === undefined) throw new Error("it did not fail");
   const { code, message, lockName, outcome, why, votes, cause } = error;
@@ -18,7 +18,7 @@ async function told(promise: Promise<unknown>): Promise<Record<string, unknown>>
 }
 
 function told0(call: () => unknown): Promise<Record<string, unknown>> {
-  return told((async () => call())());
+  return fieldsOf((async () => call())());
 }
 
 const nothing = { why: undefined, votes: undefined, cause: undefined };
@@ -31,14 +31,14 @@ test("an uncaught error is printed without undefined fields", () => {
 });
 
 describe("attempt errors", () => {
-  test("a grant that arrives too late", async () => {
+  test("a grant that arrives too late is reported as late", async () => {
     const provider = faultyProvider();
     const locks = createLocks({ provider, ttlMs: 3_000 });
     provider.faults.acquire = (_, real) => {
       const grant = real();
       return new Promise((resolve) => void provider.clock.setTimer(10_000, () => resolve(grant)));
     };
-    const error = told(locks.tryAcquire("a"));
+    const error = fieldsOf(locks.tryAcquire("a"));
     await provider.clock.advance(10_000);
     expect(await error).toEqual({
       ...nothing,
@@ -53,10 +53,10 @@ describe("attempt errors", () => {
   test.each([
     [new TypeError("secret"), "TypeError"],
     ["secret", "not an Error object"],
-  ])("a provider's own error: %s", async (reason, name) => {
+  ])("a provider's error is reported: %s", async (reason, name) => {
     const provider = faultyProvider();
     provider.faults.acquire = () => Promise.reject(reason);
-    expect(await told(createLocks({ provider }).tryAcquire("a"))).toEqual({
+    expect(await fieldsOf(createLocks({ provider }).tryAcquire("a"))).toEqual({
       ...nothing,
       code: "BACKEND_UNAVAILABLE",
       message: `provider faulty failed with an unexpected error (${name})`,
@@ -68,7 +68,7 @@ describe("attempt errors", () => {
   test("a missing response is reported as a TypeError", async () => {
     const provider = faultyProvider();
     provider.faults.acquire = (async () => undefined) as never;
-    const { message } = await told(createLocks({ provider }).tryAcquire("a"));
+    const { message } = await fieldsOf(createLocks({ provider }).tryAcquire("a"));
     expect(message).toBe("provider faulty failed with an unexpected error (TypeError)");
   });
 
@@ -79,17 +79,20 @@ describe("attempt errors", () => {
       "BACKEND_UNAVAILABLE",
       "was not acquired: the server restarted recently and does not grant locks yet; retry later",
     ],
-  ] as const)("a refusal for a reason other than a holder: %s", async (why, code, words) => {
-    const provider = faultyProvider();
-    provider.faults.acquire = () => ({ granted: false, why, outcome: "unknown" });
-    expect(await told(createLocks({ provider }).tryAcquire("a"))).toEqual({
-      ...nothing,
-      code,
-      message: `lock "a" ${words}`,
-      lockName: "a",
-      outcome: "unknown",
-    });
-  });
+  ] as const)(
+    "a refusal that is not caused by a holder reports its reason: %s",
+    async (why, code, words) => {
+      const provider = faultyProvider();
+      provider.faults.acquire = () => ({ granted: false, why, outcome: "unknown" });
+      expect(await fieldsOf(createLocks({ provider }).tryAcquire("a"))).toEqual({
+        ...nothing,
+        code,
+        message: `lock "a" ${words}`,
+        lockName: "a",
+        outcome: "unknown",
+      });
+    },
+  );
 
   test("members that did not vote are listed with their reason or response", async () => {
     const provider = faultyProvider();
@@ -99,7 +102,7 @@ describe("attempt errors", () => {
       { member: "three", answer: "unknown", why: "no answer within 500 ms" },
     ];
     provider.faults.acquire = () => ({ granted: false, why: "no-quorum", votes });
-    const error = await told(createLocks({ provider }).tryAcquire("a"));
+    const error = await fieldsOf(createLocks({ provider }).tryAcquire("a"));
     expect(error["message"]).toBe(
       'lock "a" was not acquired: no quorum (two: abstaining; three: no answer within 500 ms)',
     );
@@ -108,10 +111,10 @@ describe("attempt errors", () => {
 });
 
 describe("wait errors", () => {
-  test("a timeout", async () => {
+  test("a timeout reports the wait and that the lock is held", async () => {
     const provider = faultyProvider();
     await createLocks({ provider }).acquire("a");
-    const error = told(createLocks({ provider }).acquire("a", { waitMs: 500 }));
+    const error = fieldsOf(createLocks({ provider }).acquire("a", { waitMs: 500 }));
     await provider.clock.advance(500);
     expect(await error).toEqual({
       ...nothing,
@@ -122,11 +125,11 @@ describe("wait errors", () => {
     });
   });
 
-  test("that was aborted", async () => {
+  test("an abort rejects with ABORTED", async () => {
     const provider = faultyProvider();
     await createLocks({ provider }).acquire("a");
     const controller = new AbortController();
-    const error = told(createLocks({ provider }).acquire("a", { signal: controller.signal }));
+    const error = fieldsOf(createLocks({ provider }).acquire("a", { signal: controller.signal }));
     await provider.clock.advance(5);
     controller.abort("enough");
     expect(await error).toEqual({
@@ -144,25 +147,25 @@ describe("wait errors", () => {
     const votes: readonly Vote[] = [{ member: "one", answer: "unknown" }];
     const fault = new LockError("NO_QUORUM", "none", { outcome: "unknown", votes });
     provider.faults.acquire = () => Promise.reject(fault);
-    const error = told(createLocks({ provider }).acquire("a", { waitMs: 500 }));
+    const error = fieldsOf(createLocks({ provider }).acquire("a", { waitMs: 500 }));
     await provider.clock.advance(500);
     expect(await error).toMatchObject({ outcome: "unknown", votes, cause: fault });
   });
 
-  test("includes the votes and outcome of the last refusal", async () => {
+  test("the error includes the votes and outcome of the last refusal", async () => {
     const provider = faultyProvider();
     const votes: readonly Vote[] = [{ member: "one", answer: "held" }];
     provider.faults.acquire = () => ({ granted: false, why: "held", votes, outcome: "unknown" });
-    const error = told(createLocks({ provider }).acquire("a", { waitMs: 500 }));
+    const error = fieldsOf(createLocks({ provider }).acquire("a", { waitMs: 500 }));
     await provider.clock.advance(500);
     expect(await error).toMatchObject({ code: "WAIT_TIMEOUT", outcome: "unknown", votes });
   });
 
-  test("of the last waiter, whose request is still in flight", async () => {
+  test("only the last waiter's outcome is unknown while the request is in flight", async () => {
     const provider = faultyProvider();
     provider.faults.acquire = () => new Promise<never>(() => undefined);
     const locks = createLocks({ provider });
-    const errors = [500, 600].map((waitMs) => told(locks.acquire("a", { waitMs })));
+    const errors = [500, 600].map((waitMs) => fieldsOf(locks.acquire("a", { waitMs })));
     await provider.clock.advance(600);
     const outcomes = (await Promise.all(errors)).map(({ outcome }) => outcome);
     expect(outcomes).toEqual(["not-applied", "unknown"]);
@@ -173,7 +176,11 @@ describe("wait errors", () => {
     const votes: readonly Vote[] = [{ member: "one", answer: "unknown" }];
     const cause = new Error("the driver's");
     const fault = new LockError("BACKEND_UNAVAILABLE", "away", {
-      ...{ lockName: "a", outcome: "unknown", votes, cause, why: "because" },
+      lockName: "a",
+      outcome: "unknown",
+      votes,
+      cause,
+      why: "because",
     });
     provider.faults.acquire = () => Promise.reject(fault);
     const locks = createLocks({ provider, unavailableMs: 100 });
@@ -200,7 +207,7 @@ describe("lease errors", () => {
     return { provider, locks, lease: await locks.acquire("a") };
   }
 
-  test("an expired lease: its signal, its methods and their cause", async () => {
+  test("an expired lease reports LEASE_LOST through its signal and methods", async () => {
     const { provider, lease } = await leased();
     await provider.clock.advance(3_000);
     const expired = {
@@ -212,7 +219,7 @@ describe("lease errors", () => {
       why: "expired",
     };
     const { reason } = lease.signal;
-    expect(await told(Promise.reject(reason))).toEqual(expired);
+    expect(await fieldsOf(Promise.reject(reason))).toEqual(expired);
     for (const call of [() => lease.assertValid(), () => lease.renew()]) {
       const error = await told0(call);
       expect({ ...error, cause: undefined }).toEqual(expired);
@@ -220,7 +227,7 @@ describe("lease errors", () => {
     }
   });
 
-  test.each(["released", "detached"])("a lease that was %s", async (why) => {
+  test.each(["released", "detached"])("the error states that the lease was %s", async (why) => {
     const { lease } = await leased();
     if (why === "released") await lease.release();
     else lease.detach();
@@ -236,7 +243,7 @@ describe("lease errors", () => {
     }
   });
 
-  test("a renewal without a response", async () => {
+  test("a renewal without a response reports the failure", async () => {
     const { provider, lease } = await leased();
     const fault = unknownFault();
     const renewals = [
@@ -245,7 +252,7 @@ describe("lease errors", () => {
     ] as const;
     for (const [renew, cause] of renewals) {
       provider.faults.renew = renew;
-      expect(await told(lease.renew())).toEqual({
+      expect(await fieldsOf(lease.renew())).toEqual({
         ...nothing,
         code: "BACKEND_UNAVAILABLE",
         message:
@@ -257,18 +264,18 @@ describe("lease errors", () => {
     }
   });
 
-  test("a rejected renewal", async () => {
+  test("a rejected renewal reports the rejection", async () => {
     const { provider, lease } = await leased();
     const fault = refusedConnection();
     provider.faults.renew = () => Promise.reject(fault);
-    const error = await told(lease.renew());
+    const error = await fieldsOf(lease.renew());
     expect(error["message"]).toBe(
       `the renewal of lock "a" failed (${fault.message}); the previous deadline still applies`,
     );
     expect(error["cause"]).toBe(fault);
   });
 
-  test("that expired includes the last renewal error, unless a later renewal succeeded", async () => {
+  test("an expiry includes the last renewal error, unless a later renewal succeeded", async () => {
     const { provider, lease } = await leased({ renew: true });
     const fault = refusedConnection();
     provider.faults.renew = () => Promise.reject(fault);
@@ -280,7 +287,7 @@ describe("lease errors", () => {
 
     const other = await leased();
     other.provider.faults.renew = provider.faults.renew;
-    await told(other.lease.renew());
+    await fieldsOf(other.lease.renew());
     other.provider.faults.renew = (_, real) => real();
     await other.provider.clock.advance(1_000);
     await other.lease.renew();
@@ -288,11 +295,11 @@ describe("lease errors", () => {
     expect(other.lease.signal.reason.cause).toBeUndefined();
   });
 
-  test("a lease that ended during its renewal", async () => {
+  test("a renewal rejects if the lease ends while it is in flight", async () => {
     const { provider, lease } = await leased();
     let answer: () => void = () => undefined;
     provider.faults.renew = (_, real) => new Promise((resolve) => (answer = () => resolve(real())));
-    const error = told(lease.renew());
+    const error = fieldsOf(lease.renew());
     await lease.release();
     answer();
     expect(await error).toEqual({
@@ -305,12 +312,12 @@ describe("lease errors", () => {
     });
   });
 
-  test("a lease that reached maxHoldMs", async () => {
+  test("the error states that the lease reached maxHoldMs", async () => {
     const { provider, lease } = await leased({ maxHoldMs: 1_000 });
     await provider.clock.advance(999);
     await lease.renew();
     await provider.clock.advance(1);
-    expect(await told(lease.renew())).toEqual({
+    expect(await fieldsOf(lease.renew())).toEqual({
       ...nothing,
       code: "LIMIT_EXCEEDED",
       message: 'lock "a" cannot be renewed: it has been held for maxHoldMs',
@@ -319,7 +326,7 @@ describe("lease errors", () => {
     });
   });
 
-  test("a lease that cannot be detached", async () => {
+  test("detach explains why a lease cannot be detached", async () => {
     const provider = faultyProvider();
     const capabilities = { ...provider.capabilities, transferable: false };
     const locks = createLocks({ provider: { ...provider, capabilities } });
@@ -335,7 +342,7 @@ describe("lease errors", () => {
     lease.assertValid();
   });
 
-  test("a lease that was transferred too often to be detached", async () => {
+  test("detach rejects a lease that was transferred too often", async () => {
     const { provider, locks, lease } = await leased({ renew: true });
     let ticket = lease.detach();
     let last = lease;
@@ -362,10 +369,10 @@ describe("adoption errors", () => {
     return { provider, locks, ticket: (await locks.acquire("a")).detach() };
   }
 
-  test("a lease that has already ended", async () => {
+  test("adopting a lease that has already ended rejects", async () => {
     const { provider, locks, ticket } = await ticketOf();
     provider.faults.renew = async () => [{ status: "lost", why: "deleted" }];
-    expect(await told(locks.adopt(ticket))).toEqual({
+    expect(await fieldsOf(locks.adopt(ticket))).toEqual({
       ...nothing,
       code: "LEASE_LOST",
       message: 'lock "a" cannot be adopted because its lease has ended: deleted',
@@ -375,7 +382,7 @@ describe("adoption errors", () => {
     });
   });
 
-  test("no response, with a LockError as the cause or no cause", async () => {
+  test("an adoption without a response has a cause only if the fault is a LockError", async () => {
     const { provider, locks, ticket } = await ticketOf();
     const fault = refusedConnection();
     const renewals = [
@@ -385,7 +392,7 @@ describe("adoption errors", () => {
     ] as const;
     for (const [renew, cause] of renewals) {
       provider.faults.renew = renew;
-      expect(await told(locks.adopt(ticket))).toEqual({
+      expect(await fieldsOf(locks.adopt(ticket))).toEqual({
         ...nothing,
         code: "BACKEND_UNAVAILABLE",
         message:
@@ -397,22 +404,22 @@ describe("adoption errors", () => {
     }
   });
 
-  test("that was confirmed too late, which releases the lock", async () => {
+  test("an adoption that is confirmed too late rejects and releases the lock", async () => {
     const { provider, locks, ticket } = await ticketOf();
     provider.faults.renew = (_, real) => {
       const outcomes = real();
       return new Promise((resolve) => provider.clock.setTimer(3_000, () => resolve(outcomes)));
     };
-    const error = told(locks.adopt(ticket));
+    const error = fieldsOf(locks.adopt(ticket));
     await provider.clock.advance(3_000);
     expect(await error).toMatchObject({ code: "LEASE_LOST", why: "expired" });
     expect(provider.releases).toMatchObject([{ holderId: ticket.holderId, inDoubt: false }]);
   });
 
-  test("a second adoption", async () => {
+  test("a second adoption rejects", async () => {
     const { locks, ticket } = await ticketOf();
     await locks.adopt(ticket);
-    expect(await told(locks.adopt(ticket))).toEqual({
+    expect(await fieldsOf(locks.adopt(ticket))).toEqual({
       ...nothing,
       code: "LEASE_LOST",
       message: 'the ticket for lock "a" has already been adopted',
@@ -438,7 +445,7 @@ describe("limit errors", () => {
     await createLocks({ provider }).acquire("a");
     const locks = createLocks({ provider, limits: { [limit]: 2 } });
     const waits = [1, 2].map(() => settled(locks.acquire("a", { waitMs: 50 })));
-    expect(await told(locks.acquire("a"))).toEqual({
+    expect(await fieldsOf(locks.acquire("a"))).toEqual({
       ...nothing,
       code: "LIMIT_EXCEEDED",
       message,
@@ -449,7 +456,7 @@ describe("limit errors", () => {
     await Promise.all(waits);
   });
 
-  test("leasesMax, at request time and at grant time", async () => {
+  test("exceeding leasesMax is reported at request time and at grant time", async () => {
     const provider = faultyProvider();
     const locks = createLocks({ provider, limits: { leasesMax: 1 } });
     const answers = await Promise.allSettled([locks.acquire("a"), locks.acquire("b")]);
@@ -463,17 +470,17 @@ describe("limit errors", () => {
     };
     expect(answers.map(({ status }) => status)).toEqual(["fulfilled", "rejected"]);
     const [, second] = answers as [unknown, PromiseRejectedResult];
-    expect(await told(Promise.reject(second.reason))).toEqual(limit);
-    expect(await told(locks.acquire("b"))).toEqual(limit);
+    expect(await fieldsOf(Promise.reject(second.reason))).toEqual(limit);
+    expect(await fieldsOf(locks.acquire("b"))).toEqual(limit);
   });
 
-  test("inDoubtMax", async () => {
+  test("exceeding inDoubtMax is reported", async () => {
     const provider = faultyProvider();
     const locks = createLocks({ provider, limits: { inDoubtMax: 1 } });
     provider.faults.acquire = () => Promise.reject(unknownFault());
     provider.faults.release = () => new Promise<never>(() => undefined);
     await settled(locks.tryAcquire("a"));
-    expect(await told(locks.acquire("b"))).toEqual({
+    expect(await fieldsOf(locks.acquire("b"))).toEqual({
       ...nothing,
       code: "LIMIT_EXCEEDED",
       message:

@@ -40,7 +40,7 @@ test.for([
   [8, 5],
   [4, 50],
 ] as const)(
-  "%i processes per side with turns of %i ms each get a tenth",
+  "%i processes per side with turns of %i ms each get at least a tenth of the grants",
   { timeout: 60_000 },
   async ([count, workMs]) => {
     const { clock, foreign, open } = mixedFleet();

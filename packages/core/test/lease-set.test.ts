@@ -70,7 +70,7 @@ describe("an abort listener that is never removed is garbage collected", () => {
     expect(await locks.using("a", nested, REENTRANT)).toBe(true);
   });
 
-  test("after lead, whose own signal lives on", async () => {
+  test("after lead, even if the caller's signal is still referenced", async () => {
     const { locks } = twoClients();
     expect(await isCollected((work) => locks.lead("a", work, { signal: shutdown }))).toBe(true);
     expect(getEventListeners(shutdown, "abort")).toEqual([]);

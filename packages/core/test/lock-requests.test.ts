@@ -79,7 +79,7 @@ const ways = (asked: readonly Asked[]): [number, string][] =>
   asked.map(({ atMs, way }) => [atMs, way]);
 
 describe("a lock request", () => {
-  test("makes an attempt, enqueues immediately, then enqueues with backoff", async () => {
+  test("makes one attempt, then enqueues immediately, and retries the enqueue with backoff", async () => {
     const { provider, asked, queue, locks } = scene();
     provider.faults.acquire = () => HELD;
     queue.answer = () => HELD;
@@ -190,7 +190,8 @@ describe("contention", () => {
       const { asked, provider, locks } = scene({ queue: false, polls: true });
       const backoffMsMin = Math.min(100, backoffMsMax);
       const mine = locks({
-        ...{ backoffMsMin, backoffMsMax },
+        backoffMsMin,
+        backoffMsMax,
         random: { holderId: holderIds(), fraction: () => (atMs === 80 ? 0.9 : 0.5) },
       });
       const lease = await mine.acquire("a");

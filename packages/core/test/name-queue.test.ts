@@ -63,7 +63,7 @@ describe("a local hand-off", () => {
     await Promise.all(waits);
   });
 
-  test("needs half of the claim to remain if the claim is shorter than the TTL", async () => {
+  test("requires half of the granted validity to remain if that is shorter than the TTL", async () => {
     const { provider, locks, clock } = setUpWithoutRenewals();
     provider.faults.acquire = (_, real) => ({ ...real(), validMs: 400 });
     const first = await locks.acquire("a");

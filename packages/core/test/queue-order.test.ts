@@ -21,7 +21,7 @@ function setUp() {
   return { ...clients, served, call };
 }
 
-describe("G-07 an overloaded process keeps its turns", () => {
+describe("G-07 an overloaded process keeps its share of grants", () => {
   /** Callers arrive every 40 ms, hold the lock for 100 ms and time out after 1 s. Two other processes compete. */
   async function turnsWith(optionsOf: (index: number) => AcquireOptions): Promise<number> {
     const clock = manualClock();

@@ -75,7 +75,7 @@ describe("a failed round", () => {
     expect((await settled(run())).error?.outcome).toBe("unknown");
   });
 
-  test("to timeouts reports the wait for each member in whole milliseconds", async () => {
+  test("reports each member's timeout in whole milliseconds", async () => {
     const { clock, run } = await answering("free", "silent", "silent");
     const answer = run({}, { ttlMs: 10_030 });
     await clock.advance(502);
@@ -205,7 +205,7 @@ describe("an aborted attempt", () => {
     expect((await answer).error).toMatchObject({ code: "ABORTED", outcome: "unknown" });
   });
 
-  test("by its holder cannot be won by a late deciding vote", async () => {
+  test("cannot be won by a late deciding vote after its holder has left", async () => {
     const { clock, holding, run, server } = await acquireScene();
     const second = later<typeof FREE>();
     server(2).acquire = () => second.promise;
@@ -218,7 +218,7 @@ describe("an aborted attempt", () => {
     expect([holding.isWon, holding.token]).toEqual([false, undefined]);
   });
 
-  test("by its holder ends with the next response, and its sent requests are in doubt", async () => {
+  test("ends with the next response after its holder has left, and its sent requests are in doubt", async () => {
     const { holding, run, server } = await acquireScene();
     const first = later<typeof FREE>();
     for (const number of [1, 2, 3]) server(number).acquire = () => first.promise;

@@ -21,7 +21,7 @@ function reasons(answer: unknown): (string | undefined)[] {
 }
 
 describe("a grant that arrives in round two", () => {
-  test("with a higher token than the others neither votes nor is raised", async () => {
+  test("is neither counted nor raised if its token is higher than the others", async () => {
     const { clock, server, run } = await granting(5n, 9n, undefined);
     const late = later<typeof FREE>();
     server(1).renew = SILENT;
@@ -36,7 +36,7 @@ describe("a grant that arrives in round two", () => {
     expect(server(3).renewals).toEqual([]);
   });
 
-  test("and is no longer needed is left to the next renewal or the release", async () => {
+  test("is left to the next renewal or the release if it is no longer needed", async () => {
     for (const isWon of [true, false]) {
       const { clock, server, run } = await granting(5n, 9n, undefined);
       const late = later<typeof FREE>();
@@ -95,7 +95,7 @@ describe("a member that timed out has no vote while the round continues", () => 
     return { ...made, late, answer };
   }
 
-  test("by a grant", async () => {
+  test("even if it grants later", async () => {
     const { clock, server, late, answer } = await reconciled();
     late.resolve({ ...FREE, fencingToken: 5n });
     await clock.advance(500);
@@ -103,7 +103,7 @@ describe("a member that timed out has no vote while the round continues", () => 
     expect(server(3).renewals).toEqual([]);
   });
 
-  test("by a fault", async () => {
+  test("even if it fails later", async () => {
     const { clock, late, answer } = await reconciled();
     late.reject(new Error("a driver's"));
     await clock.advance(500);

@@ -20,8 +20,8 @@ async function told(promise: unknown): Promise<Record<string, unknown>> {
 
 const UP = { member: "faulty 1", answer: "granted" } as const;
 
-describe("an attempt", () => {
-  test("that is already aborted, or has an unknown mode", async () => {
+describe("the error of an attempt", () => {
+  test("reports an earlier abort or an unknown mode", async () => {
     const { provider } = testQuorum();
     const signal = AbortSignal.abort("enough");
     const aborted = settled(provider.tryAcquire(attempt("mine", { signal })));
@@ -40,7 +40,7 @@ describe("an attempt", () => {
     });
   });
 
-  test("that is aborted in flight", async () => {
+  test("reports an abort in flight", async () => {
     const { members, provider, clock } = testQuorum();
     await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
     for (const member of members) member.behave("stopped");
@@ -58,7 +58,7 @@ describe("an attempt", () => {
     });
   });
 
-  test("on two members that are the same server", async () => {
+  test("reports two members that are the same server", async () => {
     const { members, provider } = testQuorum(3, { name: "redlock" });
     at(members, 2).identity = at(members, 0).identity;
     expect(await told(provider.tryAcquire(attempt("mine")))).toMatchObject({
@@ -70,7 +70,7 @@ describe("an attempt", () => {
     });
   });
 
-  test("on members without tokens, or whose join returns nothing", async () => {
+  test("reports members that have no tokens or whose join returns nothing", async () => {
     for (const [joinedAs, words] of [
       [
         (member: LockProvider) => ({
@@ -102,7 +102,7 @@ describe("an attempt", () => {
     }
   });
 
-  test("that the members reject, with the votes and the first fault", async () => {
+  test("includes the votes and the first fault if the members reject it", async () => {
     const { members, provider } = testQuorum();
     const fault = new LockError("BACKEND_REJECTED", "no permission");
     for (const member of members.slice(1)) member.faults.acquire = () => Promise.reject(fault);
@@ -122,7 +122,7 @@ describe("an attempt", () => {
     ]);
   });
 
-  test("that was granted too late marks every vote as late", async () => {
+  test("marks every vote as late if the grant arrived too late", async () => {
     const { clock, members, provider } = testQuorum();
     for (const member of members) member.behave("stopped");
     const answer = provider.tryAcquire(attempt("mine"));
@@ -147,7 +147,7 @@ describe("an attempt", () => {
     ]);
   });
 
-  test("whose tokens differ and are not confirmed in time", async () => {
+  test("reports differing tokens that were not confirmed in time", async () => {
     const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 100 });
     const past = attempt("past", { proposal: 10n ** 18n });
     await granted(provider.tryAcquire(attempt("warm")));
@@ -162,7 +162,7 @@ describe("an attempt", () => {
     expect(votes.filter((vote) => vote.why === why)).toHaveLength(2);
   });
 
-  test("after the quorum is closed, with and without a name", async () => {
+  test("reports a closed quorum, whether or not it has a name", async () => {
     const { provider } = testQuorum(3, { name: "redlock" });
     await provider[Symbol.asyncDispose]();
     const closed = { code: "PROVIDER_CLOSED", message: "redlock: the provider is closed" };
@@ -245,7 +245,7 @@ describe("a query", () => {
     });
   });
 
-  test("whose members hang, with their timeout", async () => {
+  test("reports the timeout of members that hang", async () => {
     const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 60 });
     for (const member of members) member.inspect = () => new Promise<never>(() => undefined);
     const asked = settled(provider.inspect("a"));
@@ -255,7 +255,7 @@ describe("a query", () => {
     expect(error?.votes?.map((vote) => vote.why)).toEqual([why, why, why]);
   });
 
-  test("that the members do not support", async () => {
+  test("rejects if the members do not support it", async () => {
     const clock = manualClock();
     const plain = [1, 2, 3].map(() => faultyProvider(clock));
     const members = plain.map(({ inspect: _, ...member }) => member);
@@ -274,7 +274,7 @@ describe("a query", () => {
     }
   });
 
-  test("about a lock that too few members report to rule out another holder", async () => {
+  test("rejects if too few members respond to rule out another holder", async () => {
     const { clock, members, provider } = testQuorum(3, { name: "redlock", memberTimeoutMs: 60 });
     at(members, 2).behave("down");
     await granted(provider.tryAcquire(attempt("mine")));
@@ -447,7 +447,7 @@ describe("warnings", () => {
     [1, "a quorum of one member tolerates no failure; use its provider directly, or three members"],
     [2, "2 members tolerate no more failures than 1; use an odd number"],
     [4, "4 members tolerate no more failures than 3; use an odd number"],
-  ])("of %i members", (count, words) => {
+  ])("a quorum of %i members emits a size warning", (count, words) => {
     const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
     quorum(
       Array.from({ length: count }, () => memory()),

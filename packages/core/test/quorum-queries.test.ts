@@ -37,7 +37,7 @@ test("the remaining time and the token are those of a majority", async () => {
   });
 });
 
-test("if a majority reports different tokens, the last token of that majority is used", async () => {
+test("if tokens differ, inspect reports the highest token that a majority has reached", async () => {
   const provider = saying({ ...one, fencingToken: 7n }, { ...one, fencingToken: 5n }, free);
   expect(await provider.inspect?.("a")).toMatchObject({ fencingToken: 5n });
 });

@@ -99,7 +99,11 @@ describe("hand-written wrappers", () => {
   function wrapLease(lease: Lease): Lease {
     const { name, fencingToken, ttlMs, signal, validForMs } = lease;
     return {
-      ...{ name, fencingToken, ttlMs, signal, validForMs },
+      name,
+      fencingToken,
+      ttlMs,
+      signal,
+      validForMs,
       assertValid: () => lease.assertValid(),
       renew: () => lease.renew(),
       release: () => lease.release(),

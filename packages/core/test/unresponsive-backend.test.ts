@@ -39,7 +39,7 @@ describe("a timed-out wait reports that the lock is held", () => {
     expect(await endOf(50)).toBe("WAIT_TIMEOUT");
   });
 
-  test("when that was known at the start and no request was sent since", async () => {
+  test("when it was known to be held at the start and no request was sent since", async () => {
     const { provider, clock, locks, endOf } = scene();
     provider.faults.acquire = () => HELD;
     void settled(locks.acquire("a"));
@@ -81,7 +81,7 @@ describe("a timed-out wait reports that the lock is held", () => {
   });
 });
 
-test("a wait without a response reports that, with the last fault if any", async () => {
+test("a wait that gets no response reports an outage, with the last fault if any", async () => {
   const { provider, clock, locks } = scene();
   provider.faults.acquire = () => NEVER;
   const silent = settled(locks.acquire("a", { waitMs: 50 }));

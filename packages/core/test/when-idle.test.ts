@@ -47,7 +47,7 @@ describe.each(Object.entries(JOBS))("%s", (_, start) => {
   });
 });
 
-test("a waiter counts, and then its lease", async () => {
+test("a waiter and then its lease count as activity", async () => {
   const { locks, other, clock } = twoClients();
   const held = await other.acquire("a");
   const waiting = locks.acquire("a");
@@ -60,7 +60,7 @@ test("a waiter counts, and then its lease", async () => {
   expect(await stateOf(idle)).toBe(true);
 });
 
-test("a release counts until the backend responds", async () => {
+test("a release counts as activity until the backend responds", async () => {
   const provider = faultyProvider();
   provider.faults.release = (_, real) => after(provider.clock, 100).then(real);
   const locks = createLocks({ provider });
@@ -71,7 +71,7 @@ test("a release counts until the backend responds", async () => {
   expect(await stateOf(idle)).toBe(true);
 });
 
-test("lead counts while it retries through an outage", async () => {
+test("lead counts as activity while it retries through an outage", async () => {
   const provider = faultyProvider();
   provider.faults.acquire = () => Promise.reject(refusedConnection());
   const locks = createLocks({ provider, unavailableMs: 1 });
@@ -88,7 +88,7 @@ test("lead counts while it retries through an outage", async () => {
   expect((await leading).error?.code).toBe("ABORTED");
 });
 
-test("a request without a lock counts", async () => {
+test("a request that takes no lock counts as activity", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider: { ...provider, ping: () => after(provider.clock, 100) } });
   const ping = locks.ping();
@@ -99,7 +99,7 @@ test("a request without a lock counts", async () => {
   await ping;
 });
 
-test("a listing counts until its loop ends", async () => {
+test("a listing counts as activity until its loop ends", async () => {
   const { locks, other } = twoClients();
   await other.acquireAll(["a", "b"]);
   const states: boolean[] = [];

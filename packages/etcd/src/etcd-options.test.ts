@@ -5,7 +5,7 @@ import { etcdSettings, hostUrls } from "./etcd-options.ts";
 
 const HOSTS = "http://a:2379";
 
-test("defaults", () => {
+test("omitted options get their defaults", () => {
   expect(etcdSettings({ hosts: HOSTS })).toEqual({
     prefix: "holdfast",
     commandTimeoutMs: 2_000,
@@ -30,7 +30,7 @@ test.each([
   ["a timeout of nothing", { hosts: HOSTS, commandTimeoutMs: 0 }],
   ["half a millisecond", { hosts: HOSTS, commandTimeoutMs: 10.5 }],
   ["a largest ttl below the smallest", { hosts: HOSTS, ttlMsMax: 1_000 }],
-])("refused: %s", (_what, options) => {
+])("rejects invalid options: %s", (_what, options) => {
   expect(() => etcdSettings(options as never)).toThrow(/etcd\(|must|belong/);
 });
 
@@ -51,7 +51,7 @@ test.each([
   ["mixed ones", ["http://a:1", "https://b:1"]],
   ["one twice", ["http://a:1", "a:1"]],
   ["too many", Array.from({ length: 17 }, (_, port) => `a:${port + 1}`)],
-])("refused hosts: %s", (_what, hosts) => {
+])("rejects invalid hosts: %s", (_what, hosts) => {
   expect(() => hostUrls({ hosts })).toThrow(/host/);
   expect(() => hostUrls({ hosts })).not.toThrow(/secret/);
 });

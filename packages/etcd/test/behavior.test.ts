@@ -37,7 +37,7 @@ async function keepAlive(ID: string): Promise<KeepAliveResponse> {
   return await answer.finally(() => stream.end());
 }
 
-test("only the spelling Create selects the create revision; in capitals it is encoded as the version", async () => {
+test("the driver compares the create revision for Create, but the version for CREATE", async () => {
   const revision = await put();
   const deletedIf = async (target: string): Promise<boolean> => {
     const compare = [{ key, target, result: "Equal", create_revision: revision }];

@@ -27,7 +27,7 @@ describe("a certificate error is reported immediately", async () => {
   const certificate = await createCertificate();
   const [cert, key] = [certificate.certificatePem, certificate.keyPem];
 
-  test("of the client, and of the server", async () => {
+  test("for an untrusted client or server certificate", async () => {
     await using server = await startEtcd({ tls: true });
     const trust = trustOf(server);
     const { ca } = trust;
@@ -45,7 +45,7 @@ describe("a certificate error is reported immediately", async () => {
     }
   });
 
-  test("that the driver cannot read", async () => {
+  test("for a certificate that the driver cannot read", async () => {
     const hosts = "https://127.0.0.1:1";
     for (const tls of [
       { cert },

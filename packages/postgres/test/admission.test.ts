@@ -86,7 +86,7 @@ test.each([
   },
 );
 
-test("G-07 G-09 a writer whose slice ends holds back readers until it gives up", async () => {
+test("G-07 G-09 a writer keeps blocking new readers between its waits, until it gives up", async () => {
   await using locks = locksOf();
   await using reading = locksOf();
   await using _first = await reading.acquire("doc", { shared: true });

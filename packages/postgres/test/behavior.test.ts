@@ -116,7 +116,7 @@ describe("a session", () => {
     await client.end();
   });
 
-  test("that was cancelled keeps a lock, and only the idle timeout that was set before", async (context) => {
+  test("keeps its lock and its previous idle timeout after a cancellation", async (context) => {
     await needsSilentEnded(server, context);
     const client = await server.connect();
     const pid = Reflect.get(client, "processID");

@@ -131,7 +131,7 @@ class HoldWorld implements World {
   }
 }
 
-test("G-01 a shared session's TTL, in every order of raises and responses", async () => {
+test("G-01 a shared session's TTL is safe in every order of raises and responses", async () => {
   const begin = (...ttls: number[]) => {
     return () => new HoldWorld(9, (world) => [...ttls.map((ms) => world.raise(ms)), world.prove()]);
   };
@@ -144,13 +144,13 @@ test("G-01 a shared session's TTL, in every order of raises and responses", asyn
   }
 });
 
-test("G-05 G-09 locks of a session, in every order of calls and responses, with capacity for two", async () => {
+test("G-05 G-09 a session's locks stay consistent in every order of calls and responses, with capacity for two", async () => {
   const begin = (): World =>
-    new HoldWorld(2, (world) => [...[world.take("1"), world.take("2"), world.take("3")]]);
+    new HoldWorld(2, (world) => [world.take("1"), world.take("2"), world.take("3")]);
   expect(await everySchedule(begin)).toBeGreaterThan(100);
 });
 
-test("G-05 G-09 readers of a session, in every order of calls and responses, with capacity for one name", async () => {
+test("G-05 G-09 a session's readers stay consistent in every order of calls and responses, with capacity for one name", async () => {
   const begin = (): World =>
     new HoldWorld(1, (world) => ["1", "2", "1"].map((key) => world.take(key, "shared")));
   expect(await everySchedule(begin)).toBeGreaterThan(100);
@@ -284,6 +284,6 @@ class WaitWorld implements World {
   }
 }
 
-test("G-07 G-09 a wait and its cancels, in every order of arrivals and responses", async () => {
+test("G-07 G-09 a wait and its cancels leak no lock in any order of arrivals and responses", async () => {
   expect(await everySchedule(() => new WaitWorld())).toBeGreaterThan(100);
 });

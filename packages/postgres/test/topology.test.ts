@@ -107,7 +107,7 @@ describe.runIf(pooler?.available)("a pooler", () => {
   });
 
   test.each([undefined, "session"] as const)(
-    "that is refused has unchanged sessions, pooling: %s",
+    "that is refused keeps its session settings unchanged (pooling: %s)",
     async (pooling) => {
       await using bouncer = await startPgBouncer({ server, poolMode: "transaction" });
       await using provider = providerOf(bouncer, { pooling });

@@ -9,7 +9,7 @@ const wrong = (options: object): (() => unknown) => {
   return () => redis(options as unknown as { url: string });
 };
 
-describe("bad options", () => {
+describe("invalid options are rejected", () => {
   test.each([
     [{}, TypeError, /one of client and url/],
     [{ url, client: {} }, TypeError, /exactly one/],

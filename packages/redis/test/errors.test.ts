@@ -40,7 +40,7 @@ describe.each(drivers)("error replies through $name", (driver) => {
     return error;
   }
 
-  test("READONLY: a replica may be promoted, and nothing was applied", async () => {
+  test("READONLY is transient and not applied, because a replica may be promoted", async () => {
     const error = await refusedWith(async (started, provider) => {
       await provider.ping();
       await started.command("REPLICAOF", "127.0.0.1", 1);
@@ -49,7 +49,7 @@ describe.each(drivers)("error replies through $name", (driver) => {
     expect((error.cause as { code: string }).code).toBe("READONLY");
   });
 
-  test("OOM: is transient, and a release still works", async () => {
+  test("OOM is transient, and a release still works", async () => {
     let released: string | undefined;
     const error = await refusedWith(async (started, provider) => {
       const held = request("held");
@@ -75,14 +75,14 @@ describe.each(drivers)("error replies through $name", (driver) => {
     expect(await (await waiting).release()).toBe("released");
   });
 
-  test("NOPERM: rejects permanently, without quoting a key or a holder", async () => {
+  test("NOPERM rejects permanently, without quoting a key or a holder", async () => {
     const error = await refusedWith(async () => {}, { username: "weak", password: "weak" });
     expect(error).toMatchObject({ code: "BACKEND_REJECTED", outcome: "not-applied" });
     expect((error.cause as { code: string }).code).toBe("NOPERM");
     expect(error.message).toContain("the permission for these keys");
   });
 
-  test("NOAUTH: rejects permanently if the client has no credentials", async () => {
+  test("NOAUTH rejects permanently if the client has no credentials", async () => {
     server = await startRedis({ password: "secret" });
     await using opened = await driver.open(server);
     const provider = redis({ client: opened.client });
@@ -92,7 +92,7 @@ describe.each(drivers)("error replies through $name", (driver) => {
     await provider[Symbol.asyncDispose]();
   });
 
-  test("BUSY: a long script makes it unavailable, not applied", async () => {
+  test("BUSY during a long script is reported as unavailable and not applied", async () => {
     const error = await refusedWith(async (started, provider) => {
       await provider.ping();
       await started.command("CONFIG", "SET", "busy-reply-threshold", 10);
@@ -110,7 +110,7 @@ describe.each(drivers)("error replies through $name", (driver) => {
     expect((error.cause as { code: string }).code).toBe("BUSY");
   });
 
-  test("LOADING: unavailable, not applied", async () => {
+  test("LOADING is reported as unavailable and not applied", async () => {
     const error = await refusedWith(async (started, provider) => {
       await provider.ping();
       // 500 keys, each of which takes 5 ms to load.

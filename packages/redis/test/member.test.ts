@@ -302,7 +302,7 @@ describe("a member that may have lost its data abstains", () => {
     expect(await abstains()).toBe(false);
   });
 
-  test("never if the guard is disabled", async () => {
+  test("unless the restart guard is disabled", async () => {
     const { provider } = await join({ restartGuardMs: 0 });
     expect(await answerOf(provider)).toBe("granted");
     await server.command("FLUSHALL");

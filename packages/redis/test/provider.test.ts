@@ -210,7 +210,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect([...keys].sort()).toEqual(["holdfast:fence", `holdfast:{b}:t:${doubtful.holderId}`]);
   });
 
-  test("an aborted signal sends nothing; one aborted in flight rejects at once, unknown", async () => {
+  test("an aborted call sends nothing, and an abort in flight rejects with an unknown outcome", async () => {
     const reason = new Error("enough");
     await server.command("CONFIG", "RESETSTAT");
     const unsent = await faultOf(
@@ -224,7 +224,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect(await pending).toMatchObject({ code: "ABORTED", outcome: "unknown", cause: reason });
   });
 
-  test("without fencing there is no token, no counter, and the same exclusion", async () => {
+  test("without fencing, locks are exclusive but have no token or counter", async () => {
     const unfenced = redis({ client: opened.client, fencing: false });
     expect(unfenced.capabilities.fencing).toBe("none");
     const asked = request("a");

@@ -80,7 +80,7 @@ describe.runIf(isLocal)("locks on the master that the sentinels report", () => {
     expect(await faultOf(others.tryAcquire(request("b")))).toMatchObject(isClosed);
   });
 
-  test("allow time for the driver to load", async () => {
+  test("do not time out while the driver loads", async () => {
     vi.doMock("ioredis", async (importOriginal) => {
       const startMs = performance.now();
       const isLate = (): boolean => performance.now() - startMs > 2 * COMMAND_TIMEOUT_MS;

@@ -33,7 +33,7 @@ describe.runIf(canRun)(`the clock of the server jumps${without}`, () => {
     clock[Symbol.dispose]();
   });
 
-  test("forward: the lock expires early, the next token is larger, and a renewal detects the loss", async () => {
+  test("after a forward jump, the lock expires early, the next token is larger, and a renewal detects the loss", async () => {
     await using locks = createLocks({ provider: redis({ url: server.url }), ttlMs: TTL_MS });
     await using others = createLocks({ provider: redis({ url: server.url }), ttlMs: TTL_MS });
     const held = await locks.acquire("a");
@@ -45,7 +45,7 @@ describe.runIf(canRun)(`the clock of the server jumps${without}`, () => {
     await next.release();
   });
 
-  test("back: the lock stays held, can be renewed and released, and tokens keep increasing", async () => {
+  test("after a backward jump, the lock stays held, can be renewed and released, and tokens keep increasing", async () => {
     await using locks = createLocks({ provider: redis({ url: server.url }), ttlMs: TTL_MS });
     await using others = createLocks({ provider: redis({ url: server.url }), ttlMs: TTL_MS });
     const held = await locks.acquire("a");

@@ -44,7 +44,7 @@ async function cycle(url: string, options: { driver: RedisDriver; tls?: object }
 }
 
 describe.each(drivers)("a client opened from a URL by %s", (driver) => {
-  test("plain TCP, with a database number", async () => {
+  test("connects over TCP and selects the database", async () => {
     const provider = redis({ url: `${plain.url}/3`, driver });
     const grant = await take(provider, request("a"));
     const raw = await plain.connect();
@@ -56,16 +56,19 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
   });
 
   const overSocket = unixSocket ? "" : " (skipped: this source of servers has none)";
-  test.runIf(unixSocket)(`a Unix socket, with a database number${overSocket}`, async () => {
-    await cycle(`redis+unix://${plain.socketPath}?db=2`, { driver });
-  });
+  test.runIf(unixSocket)(
+    `connects over a Unix socket and selects the database${overSocket}`,
+    async () => {
+      await cycle(`redis+unix://${plain.socketPath}?db=2`, { driver });
+    },
+  );
 
-  test("an ACL user with a percent-encoded password", async () => {
+  test("authenticates an ACL user with a percent-encoded password", async () => {
     const login = `locks:${encodeURIComponent(CANARY)}`;
     await cycle(`redis://${login}@${plain.host}:${plain.port}`, { driver });
   });
 
-  test("TLS with a password; an untrusted CA causes an error, not a crash", async () => {
+  test("connects over TLS with a password, and an untrusted CA causes an error, not a crash", async () => {
     await using server = await startRedis({ tls: true, password: CANARY });
     await cycle(server.url, { driver, tls: { ca: server.ca } });
     const distrusting = redis({ url: server.url, driver });

@@ -16,7 +16,7 @@ async function callsOf(server: RedisServer): Promise<ReadonlyMap<string, number>
   return new Map([...lines].map(([, command = "", calls]) => [command, Number(calls)]));
 }
 
-test.each([3, 5])("an uncontended cycle is two scripts at each of %i members", async (count) => {
+test.each([3, 5])("an uncontended cycle runs two scripts on each of %i members", async (count) => {
   servers = await Servers.start(count);
   const locks = servers.locks();
   for (const name of ["warm", "up"]) await locks.using(name, async () => {});

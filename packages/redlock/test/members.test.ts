@@ -20,7 +20,7 @@ describe("G-07 an unavailable minority", () => {
   test.each([
     ["killed", () => servers.at(0).kill()],
     ["hung", () => servers.at(0).pause()],
-  ])("%s before the first acquire changes nothing", async (_how, harm) => {
+  ])("%s before the first acquire does not prevent locking", async (_how, harm) => {
     await harm();
     const locks = servers.locks();
     await expect(locks.using("a", async ({ fencingToken }) => fencingToken)).resolves.toBeTypeOf(

@@ -51,8 +51,15 @@ export interface Settings extends Required<Omit<ZookeeperOptions, "hosts" | "aut
 }
 
 const KEYS = [
-  ...["hosts", "chroot", "prefix", "auth", "acl"],
-  ...["commandTimeoutMs", "connectTimeoutMs", "clock", "random"],
+  "hosts",
+  "chroot",
+  "prefix",
+  "auth",
+  "acl",
+  "commandTimeoutMs",
+  "connectTimeoutMs",
+  "clock",
+  "random",
 ];
 const HOST = /^(?:([\w.-]+)|\[([\da-f:.]+)\])(?::(\d{1,5}))?$/i;
 

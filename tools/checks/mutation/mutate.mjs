@@ -81,8 +81,12 @@ async function mutate({ files, quick, force, sample }) {
   const { code } = await runProcess(
     toolFile("stryker"),
     [
-      ...["run", path.join(checksFolder, "mutation", "stryker.config.json")],
-      ...["--mutate", files.join(","), "--incrementalFile", resultFile],
+      "run",
+      path.join(checksFolder, "mutation", "stryker.config.json"),
+      "--mutate",
+      files.join(","),
+      "--incrementalFile",
+      resultFile,
       ...(force ? ["--force"] : []),
     ],
     { cwd: packageFolder, env },

@@ -115,16 +115,15 @@ async function runTests(patches, { flags, timeoutMs, env }) {
     await runProcess(
       toolFile("vitest"),
       [
-        ...[
-          "run",
-          patches[0]?.noticedBy ?? "",
-          "--config",
-          config,
-          "-t",
-          [...titles].join("|"),
-          ...flags,
-        ],
-        ...["--reporter=json", `--outputFile=${resultFile}`],
+        "run",
+        patches[0]?.noticedBy ?? "",
+        "--config",
+        config,
+        "-t",
+        [...titles].join("|"),
+        ...flags,
+        "--reporter=json",
+        `--outputFile=${resultFile}`,
       ],
       { env: { ...env, HOLDFAST_RUN_ID: runId }, capture: true, timeoutMs },
     );

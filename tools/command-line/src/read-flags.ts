@@ -19,7 +19,9 @@ export function readFlags<Flag extends string>(
   const { tokens } = parseArgs({
     args: joined(typed, table),
     options: { help: { type: "boolean", short: "h" } },
-    ...{ strict: false, allowPositionals: true, tokens: true },
+    strict: false,
+    allowPositionals: true,
+    tokens: true,
   });
   const values: Record<string, unknown> = {};
   for (const token of tokens) {

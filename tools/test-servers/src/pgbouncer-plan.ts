@@ -46,8 +46,14 @@ export function pgBouncerPlan({ server, poolMode }: PgBouncerOptions): LaunchPla
     kind: pgBouncerKind,
     files: { "start.sh": START },
     command: ({ host, port, dataDir, filesDir }, program) => [
-      ...["sh", `${filesDir}/start.sh`, program, dataDir, host, String(port)],
-      ...[`host=${serverHost} port=${serverPort}`, poolMode],
+      "sh",
+      `${filesDir}/start.sh`,
+      program,
+      dataDir,
+      host,
+      String(port),
+      `host=${serverHost} port=${serverPort}`,
+      poolMode,
     ],
     isReady,
   };

@@ -9,7 +9,11 @@ export async function connectPostgres(
   // Loaded lazily, because most tests do not start PostgreSQL.
   const { default: pg } = await import("pg");
   const client = new pg.Client({
-    ...{ host, port, user: "postgres", database: "postgres", ssl: false },
+    host,
+    port,
+    user: "postgres",
+    database: "postgres",
+    ssl: false,
     connectionTimeoutMillis: timeoutMs,
     query_timeout: timeoutMs,
   });

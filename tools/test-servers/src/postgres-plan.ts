@@ -85,8 +85,16 @@ export function postgresPlan(
       }),
     },
     command: ({ host, port, dataDir, filesDir, cacheDir }, program) => [
-      ...["sh", `${filesDir}/start.sh`, program, dataDir, primaryOf(standbyOf), cacheDir],
-      ...["-h", host, "-p", String(port)],
+      "sh",
+      `${filesDir}/start.sh`,
+      program,
+      dataDir,
+      primaryOf(standbyOf),
+      cacheDir,
+      "-h",
+      host,
+      "-p",
+      String(port),
       ...Object.entries({
         unix_socket_directories: "",
         // Stores dynamic shared memory in the data directory, so that it is removed with the data.

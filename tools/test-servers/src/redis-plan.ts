@@ -27,7 +27,8 @@ export function redisPlan(options: RedisOptions, certificate?: Certificate): Lau
       program,
       ...locationArguments(location, options),
       ...persistenceArguments(options),
-      ...["--repl-diskless-sync-delay", "0"], // By default a sync waits five seconds for more replicas.
+      "--repl-diskless-sync-delay",
+      "0", // By default a sync waits five seconds for more replicas.
       ...replicaArguments(options),
       ...(options.users || options.password ? ["--aclfile", `${location.filesDir}/users.acl`] : []),
       ...(options.databases === undefined ? [] : ["--databases", String(options.databases)]),
@@ -70,9 +71,18 @@ function locationArguments(location: ServerLocation, options: RedisOptions): rea
   return [
     ...base,
     ...socket,
-    ...["--port", "0", "--tls-port", String(port), "--tls-auth-clients", "no"],
-    ...["--tls-cert-file", `${filesDir}/server.crt`, "--tls-key-file", `${filesDir}/server.key`],
-    ...["--tls-ca-cert-file", `${filesDir}/server.crt`],
+    "--port",
+    "0",
+    "--tls-port",
+    String(port),
+    "--tls-auth-clients",
+    "no",
+    "--tls-cert-file",
+    `${filesDir}/server.crt`,
+    "--tls-key-file",
+    `${filesDir}/server.key`,
+    "--tls-ca-cert-file",
+    `${filesDir}/server.crt`,
   ];
 }
 
@@ -85,7 +95,9 @@ function replicaArguments({ replicaOf }: RedisOptions): readonly string[] {
   if (replicaOf === undefined) return [];
   const { host, port } = replicaOf.peerAddress;
   return [
-    ...["--replicaof", host, String(port)],
+    "--replicaof",
+    host,
+    String(port),
     ...(replicaOf.password === undefined ? [] : ["--masterauth", replicaOf.password]),
   ];
 }

@@ -26,9 +26,17 @@ export function sentinelPlan(master: RedisServer, quorum: number): LaunchPlan {
     // The sentinel rewrites this file with its state.
     files: { "sentinel.conf": `${settings.join("\n")}\n` },
     command: (location, program) => [
-      ...[program, `${location.filesDir}/sentinel.conf`, "--sentinel"],
-      ...["--port", String(location.port), "--bind", location.host, "--protected-mode", "no"],
-      ...["--dir", location.dataDir],
+      program,
+      `${location.filesDir}/sentinel.conf`,
+      "--sentinel",
+      "--port",
+      String(location.port),
+      "--bind",
+      location.host,
+      "--protected-mode",
+      "no",
+      "--dir",
+      location.dataDir,
     ],
     isReady: async (target) => {
       await using client = await RespClient.connect({ ...target, timeoutMs: PROBE_TIMEOUT_MS });

@@ -14,10 +14,16 @@ export async function startEtcdProxy({
     kind: etcdKind,
     files: {},
     command: (location, program) => [
-      ...[program, "grpc-proxy", "start", "--endpoints", `http://${host}:${port}`],
-      ...["--listen-addr", `${location.host}:${location.port}`],
+      program,
+      "grpc-proxy",
+      "start",
+      "--endpoints",
+      `http://${host}:${port}`,
+      "--listen-addr",
+      `${location.host}:${location.port}`,
       // Newer versions connect to this address during startup.
-      ...["--advertise-client-url", `${location.host}:${location.port}`],
+      "--advertise-client-url",
+      `${location.host}:${location.port}`,
     ],
     isReady: async (target) => {
       const health = JSON.parse(

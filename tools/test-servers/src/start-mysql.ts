@@ -97,7 +97,10 @@ export async function startMysql(
       ...(certificate && { "cert.pem": certificate.certificatePem, "key.pem": certificate.keyPem }),
     },
     command: ({ host, port, dataDir, filesDir }, program) => [
-      ...["sh", `${filesDir}/start.sh`, program, dataDir],
+      "sh",
+      `${filesDir}/start.sh`,
+      program,
+      dataDir,
       ...Object.entries({
         "bind-address": host,
         port,

@@ -45,10 +45,15 @@ async function startNode(options: RedisOptions): Promise<RedisServer> {
     ...options,
     isLocalOnly: true,
     args: [
-      ...["--cluster-enabled", "yes", "--cluster-port", String(busPort)],
-      ...["--cluster-node-timeout", String(NODE_TIMEOUT_MS)],
+      "--cluster-enabled",
+      "yes",
+      "--cluster-port",
+      String(busPort),
+      "--cluster-node-timeout",
+      String(NODE_TIMEOUT_MS),
       // Allows a replica to be promoted however long it has been disconnected.
-      ...["--cluster-replica-validity-factor", "0"],
+      "--cluster-replica-validity-factor",
+      "0",
       ...(password === undefined ? [] : ["--masterauth", password]),
       ...args,
     ],

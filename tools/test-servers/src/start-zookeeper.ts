@@ -25,16 +25,16 @@ export const zookeeperKind: ServerKind = {
 };
 
 const JAVA_FLAGS = [
-  ...[
-    "-XX:+UseSerialGC",
-    "-XX:TieredStopAtLevel=1",
-    "-XX:-UsePerfData",
-    "-Xshare:auto",
-    "-Xmx512m",
-  ],
-  ...["-Dznode.container.checkIntervalMs=1000", "-Dzookeeper.jmx.log4j.disable=true"],
+  "-XX:+UseSerialGC",
+  "-XX:TieredStopAtLevel=1",
+  "-XX:-UsePerfData",
+  "-Xshare:auto",
+  "-Xmx512m",
+  "-Dznode.container.checkIntervalMs=1000",
+  "-Dzookeeper.jmx.log4j.disable=true",
   // Java skips the entry that does not exist: Debian's, or the image's.
-  ...["-cp", `${DEBIAN_JAR}:/apache-zookeeper-${VERSION}-bin/lib/*`],
+  "-cp",
+  `${DEBIAN_JAR}:/apache-zookeeper-${VERSION}-bin/lib/*`,
 ];
 const CONFIG = {
   tickTime: 500,
@@ -145,9 +145,18 @@ async function startServer(
       const entries = { ...CONFIG, ...config, dataDir, clientPort: port, clientPortAddress: host };
       const lines = Object.entries(entries).map(([key, value]) => `${key}=${value}`);
       return [
-        ...["sh", "-c", SCRIPT, "sh", dataDir, String(memberId ?? 1), lines.join("\n")],
-        ...[java, ...JAVA_FLAGS, ...javaFlags],
-        ...["org.apache.zookeeper.server.quorum.QuorumPeerMain", `${dataDir}/zoo.cfg`],
+        "sh",
+        "-c",
+        SCRIPT,
+        "sh",
+        dataDir,
+        String(memberId ?? 1),
+        lines.join("\n"),
+        java,
+        ...JAVA_FLAGS,
+        ...javaFlags,
+        "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+        `${dataDir}/zoo.cfg`,
       ];
     },
     async isReady(address) {

@@ -18,7 +18,7 @@ test("the range of a name holds its keys and no other name's", () => {
   expect(isInside(keyspace.tombstone("h"))).toBe(false);
 });
 
-test("everything is under the prefix", () => {
+test("all keys start with the prefix", () => {
   const { key, range_end } = keyspace.all;
   for (const one of [
     keyspace.key("a", "h"),

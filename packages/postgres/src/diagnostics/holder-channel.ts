@@ -199,7 +199,10 @@ export async function answerTo(
     isTarget &&
     (await Promise.all(locks.map((lock) => own.giveUp(lock)))).includes(true);
   return {
-    ...{ incarnation, sinceMs, description, isBroken },
+    incarnation,
+    sinceMs,
+    description,
+    isBroken,
     ...(fencingToken !== undefined && { fencingToken: String(fencingToken) }),
     ...(first.way === "shared" && {
       units: locks.reduce((sum, { units }) => sum + units, 0),

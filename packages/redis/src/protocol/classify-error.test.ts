@@ -121,7 +121,7 @@ describe("classifyError", () => {
   });
 });
 
-describe("the error to reject with", () => {
+describe("the resulting LockError", () => {
   test("contains neither the driver's message nor the command's arguments", () => {
     const raw = Object.assign(new Error("ERR unknown command, with args: 'secret:'"), {
       command: { name: "evalsha", args: ["secret:"] },

@@ -51,7 +51,11 @@ export class Sharing {
     const { clock, commandTimeoutMs, fencing, random, replicas } = settings;
     const { share: joinQueue, shareBeat: heartbeat } = keyspace.scripts;
     this.#waitQueue = new WaitQueue({
-      ...{ runner, clock, commandTimeoutMs, fencing, needsConfirmation: replicas > 0 },
+      runner,
+      clock,
+      commandTimeoutMs,
+      fencing,
+      needsConfirmation: replicas > 0,
       channel: keyspace.inbox + random.holderId(),
       scripts: { joinQueue, heartbeat },
       joinOperands: (request) => ["7", ...this.#keys(request), ...this.#enterArgs(request)],

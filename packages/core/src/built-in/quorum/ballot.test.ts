@@ -67,7 +67,7 @@ test("an abstention without a duration has no reason text", () => {
   expect(made.vote()).toStrictEqual({ member: "three", answer: "abstaining" });
 });
 
-test("a fault is told by its code and words, and anything else as no valid response", () => {
+test("a fault is reported with its code and message, and any other error as an invalid response", () => {
   const fault = new LockError("BACKEND_REJECTED", "no permission");
   const made = ballot();
   made.faulted(fault);

@@ -48,7 +48,11 @@ function scene(fraction = 0.5): Scene {
   });
   const renewer = new Renewer(settings);
   return {
-    ...{ clock, renewer, sent, lost, provider },
+    clock,
+    renewer,
+    sent,
+    lost,
+    provider,
     hold(name, wanted = {}) {
       const { ttlMs = 3_000, renewMs = 1_000, deadlineMs = 2_900, renewable = true } = wanted;
       const nowMs = clock.monotonicMs();
@@ -320,8 +324,8 @@ describe("a renewal response", () => {
   });
 });
 
-describe("the end", () => {
-  test("occurs exactly at the deadline, before any renewal", async () => {
+describe("lease expiry and removal", () => {
+  test("a lease expires exactly at its deadline, before any renewal", async () => {
     const made = scene();
     made.hold("a", { renewMs: 2_900 });
     await made.clock.advance(2_899);
@@ -330,7 +334,7 @@ describe("the end", () => {
     expect([made.lost, made.sent]).toEqual([[[2_900, "a", "expired"]], []]);
   });
 
-  test("has the reason max-hold exactly from maxHoldMs", async () => {
+  test("an expiry has the reason max-hold exactly from maxHoldMs", async () => {
     for (const [maxHoldAtMs, why] of [
       [2_900, "max-hold"],
       [2_901, "expired"],
@@ -342,7 +346,7 @@ describe("the end", () => {
     }
   });
 
-  test("of one lease can end other leases, which are then not renewed in the same tick", async () => {
+  test("one lease's expiry can end other leases, which are then not renewed in the same tick", async () => {
     const made = scene();
     const other = made.hold("other", { renewMs: 2_850, deadlineMs: 9_000 });
     made.hold("a", { renewMs: 9_000, deadlineMs: 2_850 }).owner = {
@@ -353,7 +357,7 @@ describe("the end", () => {
     expect(made.sent).toEqual([]);
   });
 
-  test("of a removed lease is not reported and leaves at most one timer", async () => {
+  test("a removed lease reports no expiry and leaves at most one timer", async () => {
     const made = scene();
     const holdings = ["a", "b", "c"].map((name) => made.hold(name));
     expect([...made.renewer.values()].length).toBe(3);
@@ -363,7 +367,7 @@ describe("the end", () => {
     expect([made.lost, made.sent, made.clock.pendingTimers]).toEqual([[], [], 0]);
   });
 
-  test("of the renewer leaves no timer, and a later lease is still tracked", async () => {
+  test("stopping the renewer leaves no timer, and a later lease is still tracked", async () => {
     const made = scene();
     made.renewer.remove(made.hold("a"));
     made.renewer.stop();

@@ -100,16 +100,14 @@ const LOCKS_KEYS = [
   "random",
 ] as const satisfies readonly (keyof LocksOptions)[];
 export const CALL_KEYS: readonly string[] = [
-  ...[
-    "ttlMs",
-    "waitMs",
-    "unavailableMs",
-    "signal",
-    "renew",
-    "maxHoldMs",
-    "minHoldMs",
-    "description",
-  ],
+  "ttlMs",
+  "waitMs",
+  "unavailableMs",
+  "signal",
+  "renew",
+  "maxHoldMs",
+  "minHoldMs",
+  "description",
   ...SHARE_KEYS,
 ] as const satisfies readonly (keyof AcquireOptions)[];
 const LIMITS_DEFAULT: Required<Limits> = {
