@@ -49,7 +49,7 @@ export interface SharedClient extends AsyncDisposable {
 export interface OutageProfile<Started extends Deployment = Deployment> {
   readonly limits: OutageLimits;
   /**
-   * Asks each server for the footprint of all its clients together, and returns the largest values. Excludes
+   * Queries each server for the footprint of all its clients together, and returns the largest values. Excludes
    * other servers and the fixture's own connections. Rejects or blocks while a server is down or paused.
    */
   footprint(deployment: Started): Promise<Footprint>;

@@ -1,29 +1,29 @@
-/** What runs inside of a library's `using`. */
+/** A running callback of a library's `using`. */
 export interface HeldRoutine<Given = AbortSignal, Result = void> {
-  /** What the library gives to the routine: a lease, or what aborts when the lock is lost. */
+  /** The callback's argument: a lease, or a signal that aborts when the lock is lost. */
   readonly given: Given;
-  /** Lets the routine end with this, and settles as the library's call does, after its release. */
+  /** Makes the callback return `result`, and settles with the library's call, after the release. */
   end(result: Result): Promise<Result>;
 }
 
 /**
- * Makes an acquire out of a `using`, for libraries where only that renews and tells of a loss: resolves when the routine
- * begins, rejects when it never does.
+ * Adapts `using` to an acquire call, for libraries that renew and report losses only in `using`. Resolves when the
+ * callback starts, and rejects if the lock is not acquired.
  */
 export function holdRoutine<Given = AbortSignal, Result = void>(
   run: (routine: (given: Given) => Promise<Result>) => Promise<Result>,
 ): Promise<HeldRoutine<Given, Result>> {
   return new Promise((resolve, reject) => {
-    const whole = run(
+    const call = run(
       (given) =>
         new Promise((endRoutine) => {
           const end = (result: Result): Promise<Result> => {
             endRoutine(result);
-            return whole;
+            return call;
           };
           resolve({ given, end });
         }),
     );
-    whole.catch(reject);
+    call.catch(reject);
   });
 }

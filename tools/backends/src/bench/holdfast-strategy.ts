@@ -1,6 +1,7 @@
 import { acquireAll, createLocks, type Lease, type LockProvider, type Locks } from "@holdfast/core";
 import { openProvider, type UrlOptions, withOptions } from "../connect.ts";
 import type { LockSightState } from "./lock-sight.ts";
+import { onAbort } from "./on-abort.ts";
 import {
   type Abilities,
   LEASE_TTL_MS,
@@ -9,7 +10,6 @@ import {
   type Strategy,
   type Target,
 } from "./strategy.ts";
-import { tellOnAbort } from "./tell-on-abort.ts";
 
 /** The abilities of Holdfast on a backend with fencing tokens and a server-side queue. */
 export const HOLDFAST_ABILITIES: Abilities = {
@@ -85,8 +85,8 @@ export function clientOfLocks<Token extends bigint | undefined>(
     },
     acquireAll: (names) => acquireAll(locks, names),
     release: (_name, lease) => lease.release(),
-    inspect: (name) => sightOf(locks, name),
-    onLost: ({ signal }, tell) => tellOnAbort(signal, tell),
+    inspect: (name) => stateOf(locks, name),
+    onLost: ({ signal }, listener) => onAbort(signal, listener),
     token: ({ fencingToken }) => fencingToken,
     close: async () => {
       await locks.close();
@@ -95,7 +95,7 @@ export function clientOfLocks<Token extends bigint | undefined>(
   };
 }
 
-async function sightOf(
+async function stateOf(
   locks: Pick<Locks<bigint | undefined>, "inspect">,
   name: string,
 ): Promise<LockSightState> {

@@ -1,23 +1,22 @@
-/** One lock as a process of a run sees it, and what `inspect` of its strategy says about it. */
+/** The state of one lock in one benchmark process, for live monitoring. */
 export interface LockSight {
   readonly name: string;
   readonly strategy: string;
-  /** Calls of the run that wait for it. */
+  /** The number of the run's calls that are waiting for the lock. */
   readonly waiting: number;
-  /** Leases of the run on it. */
+  /** The number of the run's leases on the lock. */
   readonly holding: number;
-  /** What the strategy says; absent where it cannot be asked. */
+  /** The result of the strategy's `inspect`, if it has one. */
   readonly state?: LockSightState;
 }
 
-/** What `inspect` says of a lock. */
 export interface LockSightState {
   readonly held: boolean;
-  /** The holder in its own words. */
+  /** The description that the holder supplied. */
   readonly description?: string;
-  /** In decimal digits. */
+  /** A decimal string. */
   readonly fencingToken?: string;
   readonly remainingMs?: number;
-  /** Length of the backend's own queue, where it has one. */
+  /** The length of the backend's queue, if it has one. */
   readonly waiters?: number;
 }

@@ -1,7 +1,7 @@
 import { createRequire } from "node:module";
 
 /**
- * Loads a CommonJS package as it exports itself. What `import()` makes of one that was compiled from
- * ES modules differs between Node and the tools that imitate it.
+ * Loads a CommonJS package with `require`. For packages transpiled from ES modules, the result of `import()` differs
+ * between Node and tools such as Vitest.
  */
 export const requirePackage: NodeJS.Require = createRequire(import.meta.url);

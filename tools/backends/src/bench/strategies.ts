@@ -19,7 +19,7 @@ export const backendStrategyIds: readonly string[] = [
   ...fixtures.flatMap((fixture) => strategiesOf(fixture)[0]?.id ?? []),
 ];
 
-/** The same for the backends of `--quick`. */
+/** Like {@link backendStrategyIds}, but only for the backends of `--quick`. */
 export const mainStrategyIds: readonly string[] = [
   memory.id,
   ...fixtures

@@ -1,6 +1,6 @@
 import type { LockSightState } from "./lock-sight.ts";
 
-/** What a strategy can do beyond exclusion. The report writes "no" for what is false. */
+/** The features of a strategy beyond mutual exclusion. The report shows "no" for false. */
 export interface Abilities {
   /** Every holder gets a token larger than those before it. */
   readonly fencing: boolean;
@@ -10,9 +10,9 @@ export interface Abilities {
   readonly lossSignal: boolean;
   /** The lock is renewed automatically. */
   readonly renewal: boolean;
-  /** Waiters of all processes are served in the order in which they came. */
+  /** Waiters are served in FIFO order across processes. */
   readonly fairness: boolean;
-  /** Several independent servers vote, so that the loss of a minority is survived. */
+  /** Independent servers vote, so the lock survives the failure of a minority. */
   readonly quorum: boolean;
 }
 
@@ -31,13 +31,13 @@ export const NO_ABILITIES: Abilities = {
  * its strategies in `bench.strategies`.
  */
 export interface Strategy {
-  /** What `--strategies` and the report call it. */
+  /** The name in `--strategies` and in the report. */
   readonly id: string;
   /** One line for `--list`. */
   readonly about: string;
   /**
-   * Whether it is another library, measured for comparison. Without it a strategy is Holdfast's, or a raw driver if
-   * `waits` is false. A raw driver is a baseline, which the report never recommends.
+   * Whether this is another library, measured for comparison. Otherwise the strategy is Holdfast, or a raw driver if
+   * `waits` is false. Raw drivers are baselines, which the report never recommends.
    */
   readonly isPeer?: boolean;
   /** The id of the fixture whose servers it uses, or `"process"` for an in-process lock. */
@@ -48,8 +48,8 @@ export interface Strategy {
   /** The baselines for its ratios. Empty for a baseline. */
   readonly comparedWith: readonly string[];
   /**
-   * Whether a released lock may go to a waiter of the same process before other processes, as often
-   * as {@link Target.localHandoffMax} says.
+   * Whether a released lock can go to a waiter in the same process first, up to {@link Target.localHandoffMax} times in
+   * a row.
    */
   readonly handsOffLocally?: boolean;
   /** False when `acquire` rejects instead of waiting for a holder, as the raw drivers do. */
@@ -80,7 +80,7 @@ export interface Target {
   readonly localHandoffMax?: number;
 }
 
-/** What a scenario asks of one acquisition. */
+/** The options of one acquire call. */
 export interface AcquireOptions {
   /** Lease length in milliseconds, where the library lets the caller choose one. */
   readonly ttlMs?: number;
@@ -92,11 +92,11 @@ export interface AcquireOptions {
   readonly signal?: AbortSignal;
 }
 
-/** One process's use of a strategy. Callers in the process share it, as they would in a service. */
+/** A strategy's client. All callers in a process share it, as they would in a service. */
 export interface LockClient<Holding = unknown> {
   /**
-   * Waits for the lock where the strategy can wait; rejects where it cannot or gave up. The lock is
-   * renewed by itself where the library does that. `ttlMs` defaults to {@link LEASE_TTL_MS}.
+   * Acquires the lock, waiting if the strategy supports that. Rejects if the lock is not acquired. The lock is renewed
+   * automatically if the library supports that. `ttlMs` defaults to {@link LEASE_TTL_MS}.
    */
   acquire(name: string, options?: AcquireOptions): Promise<Holding>;
   /** Acquires several names in one call, all or none. */
@@ -104,17 +104,17 @@ export interface LockClient<Holding = unknown> {
   /** Releases a lock. Returns undefined if the library releases synchronously. */
   release(name: string, holding: Holding): Promise<unknown> | undefined;
   /**
-   * Acquire, `work`, release in one call, for a library whose documented form is a callback. Scenarios
-   * with nothing to do in between prefer it, so that such a library is not measured through a detour.
+   * Runs `work` under the lock, for libraries whose documented API is a callback. Scenarios prefer this method where
+   * possible, so that the overhead of an adapter is not measured.
    */
   using?(name: string, work: () => Promise<void>): Promise<void>;
-  /** Calls `tell` once if the lock is lost. Absent if the library does not report losses. */
-  onLost?(holding: Holding, tell: () => void): void;
+  /** Calls `listener` once if the lock is lost. Absent if the library does not report losses. */
+  onLost?(holding: Holding, listener: () => void): void;
   /** Returns the lock's state for live monitoring, if the library supports that. */
   inspect?(name: string): Promise<LockSightState>;
-  /** The fencing token of `holding`; absent where the library has none. */
+  /** Returns the fencing token. Absent if the library has no tokens. */
   token?(holding: Holding): bigint | undefined;
-  /** For how many milliseconds `holding` may still be relied on; absent where the library does not tell. */
+  /** Returns the remaining validity in milliseconds. Absent if the library does not report it. */
   validForMs?(holding: Holding): number;
   close(): Promise<void>;
 }

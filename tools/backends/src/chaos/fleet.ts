@@ -7,32 +7,32 @@ export interface Crowd {
 }
 
 /**
- * The worker processes of a run. A worker is known by its index; a process that has ended is replaced by a new
- * one, under the same index, without anybody asking. What happens to processes is recorded here, before it is done.
+ * The worker processes of a run, identified by index. A process that exits is replaced automatically under the same
+ * index. Each action is recorded before it is performed.
  */
 export interface Fleet {
   /** The number of workers. */
   readonly size: number;
   /** The lock names that the workers use. */
   readonly names: readonly string[];
-  /** SIGKILL. Resolves when the process is gone. */
+  /** Sends SIGKILL and resolves when the process has exited. */
   kill(index: number): Promise<void>;
-  /** SIGSTOP. A process that is stopped already, or ends, is left as it is. */
+  /** Sends SIGSTOP, unless the process is already paused or is exiting. */
   pause(index: number): void;
-  /** SIGCONT. */
+  /** Sends SIGCONT. */
   resume(index: number): void;
-  /** SIGTERM: closes its clients, and ends by itself. Resolves when it has ended. */
+  /** Sends SIGTERM, on which the worker closes its clients and exits. Resolves when it has exited. */
   askToClose(index: number): Promise<void>;
-  /** A busy loop of `ms`: timers, answers and signals wait. */
+  /** Blocks the worker's event loop for `ms`. */
   stall(index: number, ms: number): void;
-  /** Aborts every acquire that is under way. */
+  /** Aborts all pending acquire calls. */
   abort(index: number): void;
   /** An idle worker keeps its clients open but starts no new turns. */
   setIdle(index: number, isIdle: boolean): void;
-  /** Asks for one lock many times at once, besides the turns that are taken. */
+  /** Starts many concurrent requests for one lock, in addition to the normal workload. */
   gather(index: number, crowd: Crowd): void;
-  /** Moves the wall clock that the clients of this process see by `ms`, forth or back. Holdfast only. */
+  /** Shifts the wall clock of this worker's clients by `ms`, which may be negative. Holdfast only. */
   shiftWallClock(index: number, ms: number): void;
-  /** As if the machine had slept for `ms`: time since boot has passed, monotonic time has not. Holdfast only. */
+  /** Simulates a system suspend: the boot clock advances by `ms`, but the monotonic clock does not. Holdfast only. */
   suspend(index: number, ms: number): void;
 }

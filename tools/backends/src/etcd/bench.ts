@@ -66,7 +66,7 @@ async function withClient<Value>(
   const client = new driver.Etcd3({
     hosts: url,
     dialTimeout: DIAL_MS_MAX,
-    // Without a deadline a call waits for a server that is not there.
+    // Without a deadline, a call to an unreachable server waits indefinitely.
     defaultCallOptions: () => ({ deadline: Date.now() + DIAL_MS_MAX }),
   });
   try {

@@ -2,16 +2,15 @@ import { setTimeout as sleepMs } from "node:timers/promises";
 import type { Etcd3, Lock } from "etcd3";
 import { LEASE_TTL_MS, type LockClient, type Strategy, type Target } from "../bench/strategy.ts";
 
-/** Pauses between two attempts, each anew between these. */
+/** The range of the random delay between attempts. */
 interface Polling {
   readonly pauseMsMin: number;
   readonly pauseMsMax: number;
 }
 
 /**
- * Package etcd3's lock: a lease of its own for every attempt, kept alive while the lock is held; its loss
- * stays inside. It cannot wait, so it is asked again, as its users do: every 100 ms, and tuned, after
- * 5 to 15 ms.
+ * The lock of the etcd3 package. Each attempt creates a lease, which is kept alive while the lock is held. Losses are
+ * not reported. The lock cannot wait, so it is polled as its users would: every 100 ms, or every 5 to 15 ms when tuned.
  */
 export const etcd3Lock: readonly Strategy[] = [
   strategy("etcd3-lock", "retried every 100 ms", { pauseMsMin: 100, pauseMsMax: 100 }),
@@ -58,7 +57,7 @@ async function open({ urls }: Target, polling: Polling): Promise<LockClient<Lock
   };
 }
 
-/** Leases are counted in whole seconds. */
+/** etcd TTLs are whole seconds. */
 function lockOf(client: Etcd3, name: string, ttlMs: number): Lock {
   return client.lock(name).ttl(Math.ceil(ttlMs / 1_000));
 }

@@ -48,7 +48,7 @@ export const etcdFaults: readonly Fault<EtcdDeployment>[] = [
     about: "one member, often the leader, is partitioned from its peers but not from clients",
     async inflict(scene) {
       const { cluster } = scene.deployment;
-      const member = await oneOf(scene);
+      const member = await pickMember(scene);
       await breakFor(scene, {
         lastMs: scene.random.between(0.3, 2) * scene.ttlMsMax,
         begin: () => cluster.isolate(member),
@@ -80,12 +80,12 @@ export const etcdFaults: readonly Fault<EtcdDeployment>[] = [
     about: "the key history is compacted, up to ten times",
     async inflict(scene) {
       await severalTimes(scene, COMPACTIONS, async () => {
-        const { header } = (await askLeader(scene, "/v3/kv/range", { key: "AA==" })) as {
+        const { header } = (await requestLeader(scene, "/v3/kv/range", { key: "AA==" })) as {
           readonly header: { readonly revision: string };
         };
         // etcd rejects this if nothing was written since the last compaction.
         const compaction = { revision: header.revision, physical: scene.random.chance(0.5) };
-        await askLeader(scene, "/v3/kv/compaction", compaction).catch(() => undefined);
+        await requestLeader(scene, "/v3/kv/compaction", compaction).catch(() => undefined);
       });
     },
   },
@@ -98,10 +98,10 @@ export const etcdFaults: readonly Fault<EtcdDeployment>[] = [
       const count = Math.min(waiting.length, random.integer(1, DELETED_COUNT_MAX));
       let deletedCount = 0;
       for (const pair of random.shuffled(waiting).slice(0, count)) {
-        const { succeeded } = await askLeader(scene, "/v3/kv/txn", deletion(pair));
+        const { succeeded } = await requestLeader(scene, "/v3/kv/txn", deletion(pair));
         if (succeeded === true) deletedCount += 1;
       }
-      note(`${deletedCount} of ${waiting.length} that waited`);
+      note(`${deletedCount} of ${waiting.length} waiters`);
     },
   },
   {
@@ -111,8 +111,8 @@ export const etcdFaults: readonly Fault<EtcdDeployment>[] = [
     async inflict(scene) {
       const { random, note } = scene;
       const leases = (await keysOf(scene)).flatMap(({ lease }) => lease ?? []);
-      if (leases.length === 0) return note("nobody had one");
-      await askLeader(scene, "/v3/lease/revoke", { ID: random.pick(leases) });
+      if (leases.length === 0) return note("no key had a lease");
+      await requestLeader(scene, "/v3/lease/revoke", { ID: random.pick(leases) });
     },
   },
   {
@@ -123,12 +123,12 @@ export const etcdFaults: readonly Fault<EtcdDeployment>[] = [
       const { random, note } = scene;
       const keys = await keysOf(scene);
       if (keys.length === 0) return note("nothing was held");
-      await askLeader(scene, "/v3/kv/deleterange", { key: random.pick(keys).key });
+      await requestLeader(scene, "/v3/kv/deleterange", { key: random.pick(keys).key });
     },
   },
 ];
 
-async function oneOf(scene: Scene<EtcdDeployment>): Promise<EtcdServer> {
+async function pickMember(scene: Scene<EtcdDeployment>): Promise<EtcdServer> {
   const { random, note } = scene;
   const isLeader = random.chance(0.5);
   if (isLeader) note("the leader");
@@ -176,27 +176,27 @@ async function leaderOf(scene: Scene<EtcdDeployment>): Promise<EtcdServer> {
 }
 
 /** Sends a request to the leader, and retries if the leader changes. */
-async function askLeader(
+async function requestLeader(
   scene: Scene<EtcdDeployment>,
   path: string,
   body: object,
 ): Promise<Readonly<Record<string, unknown>>> {
-  let answer: Readonly<Record<string, unknown>> | undefined;
-  const isAnswered = async (): Promise<boolean> => {
+  let response: Readonly<Record<string, unknown>> | undefined;
+  const hasResponse = async (): Promise<boolean> => {
     const leader = await leaderOf(scene);
-    answer = await leader.ask(path, body).catch((error: unknown) => {
+    response = await leader.ask(path, body).catch((error: unknown) => {
       if (!LEADERLESS.test(String(error))) throw error;
       return undefined;
     });
-    return answer !== undefined;
+    return response !== undefined;
   };
-  await until(`the leader answers ${path}`, isAnswered, ELECTION_TIMEOUT_MS);
-  return answer ?? {};
+  await until(`the leader responds to ${path}`, hasResponse, ELECTION_TIMEOUT_MS);
+  return response ?? {};
 }
 
 /** A key in a range response. */
 interface EtcdKey {
-  /** In base64, as etcd writes them in JSON. */
+  /** Base64-encoded. */
   readonly key: string;
   readonly create_revision: string;
   /** Absent if the key has no lease. */
@@ -206,7 +206,7 @@ interface EtcdKey {
 /** All keys, oldest first. */
 async function keysOf(scene: Scene<EtcdDeployment>): Promise<readonly EtcdKey[]> {
   const range = { key: "AA==", range_end: "AA==", keys_only: true };
-  const { kvs = [] } = (await askLeader(scene, "/v3/kv/range", range)) as {
+  const { kvs = [] } = (await requestLeader(scene, "/v3/kv/range", range)) as {
     readonly kvs?: readonly EtcdKey[];
   };
   return [...kvs].sort((one, other) => Number(one.create_revision) - Number(other.create_revision));

@@ -6,7 +6,7 @@ import {
   type Strategy,
 } from "../bench/strategy.ts";
 
-/** The least that etcd3 can do for a lock: the limit for every strategy built on it. */
+/** The minimal lock with etcd3, which bounds the speed of every strategy on that driver. */
 export const rawEtcd3: Strategy = {
   id: "raw-etcd3",
   about: "baseline: a conditional put and a delete on one lease, with etcd3",

@@ -7,8 +7,8 @@ import { type LockClient, NO_ABILITIES, requireUrl, type Strategy } from "../ben
 type Command = ChildProcessByStdio<Writable, Readable, null>;
 
 /**
- * The command `flock` of util-linux as scripts use it: a process for each lock, whose start is in the figures. The lock
- * lasts as long as what it runs, here a `cat` that ends with its input: when the lock is given back, or its holder dies.
+ * The `flock` command of util-linux, used as in a shell script. Each lock starts a process, and the results include
+ * that cost. The lock is held by a `cat` that exits when its input closes, on release or when the holder dies.
  */
 export const flock: Strategy = {
   id: "flock",
@@ -26,9 +26,9 @@ export const flock: Strategy = {
         const command = spawn("flock", [path.join(folder, encodeURIComponent(name)), "cat"], {
           stdio: ["pipe", "pipe", "inherit"],
         });
-        // Where there is no such command, the end says so.
+        // If `flock` is missing, the error is reported through the child process instead.
         command.stdin.on("error", () => {});
-        // What it is told comes back as soon as it has the lock.
+        // `cat` echoes this byte once the lock is acquired.
         command.stdin.write("?");
         const ended = once(command, "exit").then(() => {
           throw new Error("flock exited without acquiring the lock");

@@ -10,23 +10,28 @@ import {
 
 interface Held {
   readonly release: () => Promise<void>;
-  tell: () => void;
+  listener: () => void;
 }
 
-type Retrying = LockOptions["retries"];
+type Retries = LockOptions["retries"];
 
 /**
- * Package proper-lockfile: a folder made beside the file, whose time is renewed. It asks once unless it is given
- * `retries`: ten, which wait 1 s and then twice as long each time, and tuned, one every 2 to 4 ms without end.
+ * The proper-lockfile package, whose lock is a directory with a periodically updated mtime. It does not retry by
+ * default, so this strategy uses ten retries with exponential backoff from 1 s. Tuned: unlimited retries every 2 to 4
+ * ms.
  */
 export const properLockfile: readonly Strategy[] = [
   strategy("proper-lockfile", "with 10 retries", 10),
   strategy("proper-lockfile-tuned", "tuned", {
-    ...{ forever: true, retries: 1, factor: 1, minTimeout: 2, randomize: true },
+    forever: true,
+    retries: 1,
+    factor: 1,
+    minTimeout: 2,
+    randomize: true,
   }),
 ];
 
-function strategy(id: string, how: string, retries: Retrying): Strategy {
+function strategy(id: string, how: string, retries: Retries): Strategy {
   return {
     id,
     about: `package proper-lockfile 4.1, ${how}`,
@@ -47,22 +52,24 @@ function strategy(id: string, how: string, retries: Retrying): Strategy {
   };
 }
 
-async function open(target: Target, retries: Retrying): Promise<LockClient<Held>> {
+async function open(target: Target, retries: Retries): Promise<LockClient<Held>> {
   const { lock } = await import("proper-lockfile");
   const folder = requireUrl(target);
   return {
     async acquire(name, { ttlMs = LEASE_TTL_MS } = {}) {
       let held: Held | undefined;
       const release = await lock(path.join(folder, encodeURIComponent(name)), {
-        ...{ retries, stale: ttlMs, realpath: false },
-        onCompromised: () => held?.tell(),
+        retries,
+        stale: ttlMs,
+        realpath: false,
+        onCompromised: () => held?.listener(),
       });
-      held = { release, tell: () => {} };
+      held = { release, listener: () => {} };
       return held;
     },
     release: (_name, { release }) => release(),
-    onLost: (held, tell) => {
-      held.tell = tell;
+    onLost: (held, listener) => {
+      held.listener = listener;
     },
     close: async () => {},
   };

@@ -3,8 +3,8 @@ import { type LockClient, NO_ABILITIES, type Strategy } from "../bench/strategy.
 type Done = () => void;
 
 /**
- * The package `async-lock`. It runs a function under the lock, which is how its documentation uses it;
- * where a scenario has to hold the lock over other code, the callback form lets that moment be chosen.
+ * The async-lock package. `using` runs a function under the lock, as its documentation shows. `acquire` uses the `done`
+ * callback, so that the scenario decides when to release.
  */
 export const asyncLock: Strategy = {
   id: "async-lock",

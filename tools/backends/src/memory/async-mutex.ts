@@ -1,7 +1,7 @@
 import type { MutexInterface } from "async-mutex";
 import { type LockClient, NO_ABILITIES, type Strategy } from "../bench/strategy.ts";
 
-/** The package `async-mutex`, with one mutex per name since it knows no names itself. */
+/** The async-mutex package. It has no named locks, so this keeps one mutex per name. */
 export const asyncMutex: Strategy = {
   id: "async-mutex",
   about: "package async-mutex, one Mutex per name, inside one process",

@@ -2,7 +2,7 @@ import type { Lease } from "@holdfast/core";
 import { clientOfLocks, HOLDFAST_ABILITIES } from "../bench/holdfast-strategy.ts";
 import { LEASE_TTL_MS, type LockClient, type Strategy } from "../bench/strategy.ts";
 
-/** More waiters than scenario `waiters` ever queues: the limit is not what is measured. */
+/** Higher than the `waiters` scenario needs, so that the limit does not affect the results. */
 const WAITER_COUNT_MAX = 200_000;
 
 /** Holdfast inside one process: `createLocks` over the memory provider. */

@@ -6,9 +6,8 @@ import { requireUrl } from "../bench/strategy.ts";
 type Unlock = () => Promise<void>;
 
 /**
- * Package advisory-lock: a connection of its own for every lock, which waits in the server's queue and
- * keeps the lock for as long as it lasts, whatever `ttlMs` says. There is nothing to tune. When the
- * connection is lost it has no listener for that: the holder is not told, the process ends.
+ * The advisory-lock package. Each lock has its own connection, waits in the server's queue, and lasts until released or
+ * disconnected; `ttlMs` is ignored. There is no error listener, so a lost connection crashes the process.
  */
 export const advisoryLock: Strategy = {
   id: "advisory-lock",

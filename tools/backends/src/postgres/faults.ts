@@ -25,10 +25,10 @@ const CANCEL_SOME = `
 type Session = Awaited<ReturnType<PostgresServer["connect"]>>;
 
 /** SQLSTATE too_many_connections. */
-const NONE_LEFT = "53300";
+const TOO_MANY_CONNECTIONS = "53300";
 /** Above `max_connections` of every test server. */
 const SESSION_COUNT_MAX = 1_000;
-const AGAIN_MS = 2;
+const RETRY_MS = 2;
 /** Opening a hundred connections is slow on a busy machine. */
 const EXHAUSTED_MS_MAX = 60_000;
 /** Overflows the lock table with keys that the workers do not use. */
@@ -55,7 +55,7 @@ export const postgresFaults: readonly Fault<Deployment<PostgresServer>>[] = [
           await server.query(`SELECT pg_terminate_backend(pid) ${WAITING}`);
           const isQuiet = async (): Promise<boolean> =>
             (await server.query(`SELECT 1 ${BUSY}`)).length === 0;
-          await until("no session is asking", isQuiet, QUIET_TIMEOUT_MS);
+          await until("no session is active", isQuiet, QUIET_TIMEOUT_MS);
           await server.query(`SELECT pg_terminate_backend(pid) ${CLIENTS}`);
         },
         end: () => proxy.heal(),
@@ -103,7 +103,7 @@ export const postgresFaults: readonly Fault<Deployment<PostgresServer>>[] = [
       try {
         await breakFor(scene, {
           lastMs: scene.random.between(0.1, 1) * scene.ttlMsMax,
-          begin: () => session.query(TAKE_ALL).then(isFilled, isFilled),
+          begin: () => session.query(TAKE_ALL).then(assertFilled, assertFilled),
           async end() {
             await session.query(FREE_ALL);
           },
@@ -183,16 +183,16 @@ class ConnectionHog {
       try {
         this.#taken.push(await this.#server.connect());
       } catch (error) {
-        if ((error as { readonly code?: string }).code !== NONE_LEFT) throw error;
+        if ((error as { readonly code?: string }).code !== TOO_MANY_CONNECTIONS) throw error;
         this.#wasRefused = true;
-        await sleep(AGAIN_MS);
+        await sleep(RETRY_MS);
       }
     }
   }
 }
 
-/** The statement fails when the table is full, and keeps what it took. */
-function isFilled(outcome: unknown): void {
+/** Checks that the statement failed because the lock table is full. The locks that it took remain held. */
+function assertFilled(outcome: unknown): void {
   if (!(outcome instanceof Error && /out of shared memory/.test(outcome.message))) {
     throw new Error("the lock table did not fill up", { cause: outcome });
   }

@@ -4,9 +4,8 @@ import type { LockClient, Strategy, Target } from "../bench/strategy.ts";
 import { requireUrl } from "../bench/strategy.ts";
 
 /**
- * Package pg-mutex-lock: one session for all locks, retried every 100 ms, which cannot be changed. Its
- * defaults give up after three times 10 s; nothing else can be tuned. A lock lasts as long as the
- * session, whatever `ttlMs` says, and nobody is told when that ends.
+ * The pg-mutex-lock package. It uses one session for all locks and polls at a fixed 100 ms, by default for three
+ * periods of 10 s. `ttlMs` is ignored, and holders are not notified if the session ends.
  */
 export const pgMutexLock: Strategy = {
   id: "pg-mutex-lock",
@@ -36,7 +35,7 @@ async function open(target: Target): Promise<LockClient<void>> {
       port: Number(port),
       user: decodeURIComponent(username),
       database: pathname.slice(1),
-      // It insists on one, even where the server does not ask for it.
+      // The package requires a password even if the server does not.
       password: decodeURIComponent(password) || "none",
     },
   });

@@ -9,7 +9,7 @@ const RELEASE = {
   text: "SELECT pg_advisory_unlock(hashtextextended($1, 0))",
 } as const;
 
-/** The least that pg can do for a lock: the limit for every strategy built on it. */
+/** The minimal lock with pg, which bounds the speed of every strategy on that driver. */
 export const rawPg: Strategy = {
   id: "raw-pg",
   about: "baseline: prepared advisory lock statements on one session, with pg",
@@ -21,25 +21,25 @@ export const rawPg: Strategy = {
     const { default: pg } = await import("pg");
     const client = new pg.Client({ connectionString: requireUrl(target) });
     await client.connect();
-    // A session may take the same lock again, and takes one statement at a time.
+    // Advisory locks are reentrant within a session, and a session runs one statement at a time.
     const held = new Set<string>();
     let last: Promise<unknown> = Promise.resolve();
-    const ask = (statement: typeof ACQUIRE | typeof RELEASE, name: string) => {
-      const answer = last.then(() => client.query({ ...statement, values: [name] }));
-      last = answer.catch(() => {});
-      return answer;
+    const run = (statement: typeof ACQUIRE | typeof RELEASE, name: string) => {
+      const result = last.then(() => client.query({ ...statement, values: [name] }));
+      last = result.catch(() => {});
+      return result;
     };
     return {
       async acquire(name) {
         if (held.has(name)) throw new Error(`${name} is held by this session`);
         held.add(name);
-        const { rows } = await ask(ACQUIRE, name);
+        const { rows } = await run(ACQUIRE, name);
         if (rows[0]?.granted === true) return;
         held.delete(name);
         throw new Error(`${name} is already held`);
       },
       async release(name) {
-        await ask(RELEASE, name);
+        await run(RELEASE, name);
         held.delete(name);
       },
       close: () => client.end(),

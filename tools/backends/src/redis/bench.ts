@@ -6,7 +6,7 @@ import { redisStrategies } from "./strategies.ts";
 const CONNECT_MS_MAX = 5_000;
 /** Small enough not to delay the server's other clients. */
 const SCAN_COUNT = 1_000;
-/** Passes over all keys. A command that was under way when its client ended may still write. */
+/** Cleanup scans repeatedly, because a command from a closed client may still write a key. */
 const PASS_COUNT_MAX = 3;
 
 export const redisBench: BenchProfile<Deployment<RedisServer>> = {
@@ -68,17 +68,16 @@ export function redisCpuUsFrom(info: string): number {
   return Array.from(seconds).reduce((sum, [, part]) => sum + Number(part) * 1e6, 0);
 }
 
-/** A line of MONITOR: time, database and source, then the command and its operands, each quoted. */
+/** A MONITOR line: the time, the database and source, and the quoted command and arguments. */
 const LINE = /^\S+ \[\d+ ([^\]]*)\] "([^"]*)"/;
 
 /**
- * The commands that only scripts called while `work` ran. Redis counts those like any other, and they
- * are no round trip, so whoever wants to know what clients sent leaves them out. A command that was
- * both sent and called is not among them: the count may then be too high, never too low.
+ * Returns the commands that only scripts called while `work` ran. Redis includes them in its statistics, but they are
+ * not round trips. A command that clients also sent is omitted, so round trips may be overcounted but never
+ * undercounted.
  *
- * MONITOR slows the server down, so this belongs beside a warm-up and not beside a measurement. It is
- * node-redis that listens: ioredis takes a first line that comes in one packet with the reply to MONITOR
- * for the reply to something else, and fails.
+ * MONITOR slows the server, so use this during a warm-up only. It uses node-redis because ioredis fails if the first
+ * line arrives in the same packet as the reply to MONITOR.
  */
 async function scriptCommandsDuring<Value>(
   urls: readonly string[],
@@ -110,7 +109,7 @@ async function clientTo(url: string) {
     url,
     socket: { reconnectStrategy: false, connectTimeout: CONNECT_MS_MAX },
   });
-  // Whatever ends the connection rejects the command that waits for it.
+  // Connection errors also reject the pending command.
   return client.on("error", () => {});
 }
 

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 const source =
   'if redis.call("get", KEYS[1]) == ARGV[1] then return redis.call("del", KEYS[1]) end return 0';
 
-/** The release script of the raw strategies, loaded once and then called by its digest. */
+/** The release script of the raw strategies, which they call with EVALSHA. */
 export const compareAndDelete: { readonly source: string; readonly sha1: string } = {
   source,
   sha1: createHash("sha1").update(source).digest("hex"),

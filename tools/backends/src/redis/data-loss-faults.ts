@@ -16,7 +16,7 @@ export const dataLossFaults: readonly Fault<Deployment<RedisServer>>[] = [
         ...pastDeadlines(scene),
         begin: () => server.kill(),
         async end() {
-          // A new machine has the right time. A clock that was behind would repeat tokens.
+          // Models a replacement machine with the correct time. A clock that is behind would repeat tokens.
           server.clock?.reset();
           await server.restart({ keepData: false });
         },
@@ -70,7 +70,7 @@ export const dataLossFaults: readonly Fault<Deployment<RedisServer>>[] = [
           await sleep(lagMs);
           await replica.takeOver();
         },
-        end: () => replica.giveBack(),
+        end: () => replica.failBack(),
       });
     },
   },

@@ -8,9 +8,9 @@ import {
 } from "@holdfast/test-servers";
 import type { Member } from "../chaos/fault.ts";
 
-const FOLLOWS_MS_MAX = 30_000;
+const SYNC_MS_MAX = 30_000;
 
-/** A replica of a server, for one failover to it and the way back. */
+/** A replica for one failover and the subsequent failback. */
 export class LaggingReplica implements AsyncDisposable {
   readonly #member: Member<RedisServer>;
   readonly #replica: RedisServer;
@@ -23,7 +23,7 @@ export class LaggingReplica implements AsyncDisposable {
     this.#link = link;
   }
 
-  /** Resolves when it has everything that the server has. */
+  /** Starts the replica and waits for its initial sync. */
   static async start(member: Member<RedisServer>): Promise<LaggingReplica> {
     const { server } = member;
     const replica = await startRedis({ persistence: "always", clock: server.clock });
@@ -52,8 +52,8 @@ export class LaggingReplica implements AsyncDisposable {
     proxy.redirect(this.#replica);
   }
 
-  /** The server follows the replica until nothing is missing, and serves again: a planned failover, without loss. */
-  async giveBack(): Promise<void> {
+  /** Fails back without data loss: the original server syncs from the replica and becomes the master again. */
+  async failBack(): Promise<void> {
     const { server, proxy } = this.#member;
     await server.restart({ keepData: false });
     await follow(server, this.#replica);
@@ -70,21 +70,21 @@ export class LaggingReplica implements AsyncDisposable {
     await this.#replica.stop();
   }
 
-  /** Resolves when the server has every write of the replica's clients, who have all been cut off. */
+  /** Waits until the original server has caught up. The replica's clients must be disconnected first. */
   async #caughtUp(): Promise<void> {
     const wanted = await numberOf(this.#replica, "master_repl_offset");
     const hasAll = async (): Promise<boolean> =>
       (await numberOf(this.#member.server, "slave_repl_offset")) >= wanted;
-    await until("the server has what the replica has", hasAll, FOLLOWS_MS_MAX);
+    await until("the original server has caught up", hasAll, SYNC_MS_MAX);
   }
 }
 
-/** Makes a replica of a server; resolves when it has its data. */
+/** Makes `replica` replicate the given address, and waits for the initial sync. */
 async function follow(replica: RedisServer, { host, port }: ServerAddress): Promise<void> {
   await replica.command("REPLICAOF", host, port);
   const isUp = async (): Promise<boolean> =>
     (await replicationOf(replica)).includes("master_link_status:up");
-  await until("the replica has the data", isUp, FOLLOWS_MS_MAX);
+  await until("the replica is in sync", isUp, SYNC_MS_MAX);
 }
 
 async function numberOf(server: RedisServer, field: string): Promise<number> {
@@ -92,7 +92,7 @@ async function numberOf(server: RedisServer, field: string): Promise<number> {
   return Number(line?.slice(field.length + 1));
 }
 
-/** Lines of a name and a value. */
+/** Returns the `name:value` lines of `INFO replication`. */
 async function replicationOf(server: RedisServer): Promise<readonly string[]> {
   return String(await server.command("INFO", "replication")).split("\r\n");
 }

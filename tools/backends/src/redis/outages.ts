@@ -29,7 +29,7 @@ export const redisOutages: OutageProfile<Deployment<RedisServer>> = {
   async prepare(id, { url, servers }) {
     if (id !== "read-only") return await prepareOn(servers, id, url);
     return {
-      // A server that is told to follow itself stays a replica and keeps its data.
+      // A server that is configured to replicate itself stays a replica and keeps its data.
       begin: () =>
         Promise.all(
           servers.map((server) =>

@@ -7,7 +7,7 @@ import {
 } from "../bench/strategy.ts";
 import { compareAndDelete } from "./compare-and-delete.ts";
 
-/** The least that ioredis can do for a safe lock: the limit for every strategy built on it. */
+/** The minimal safe lock with ioredis, which bounds the speed of every strategy on that driver. */
 export const rawIoredis: Strategy = {
   id: "raw-ioredis",
   about: "baseline: SET NX PX and a compare-and-delete script, with ioredis",

@@ -8,12 +8,12 @@ import {
 import { compareAndDelete } from "./compare-and-delete.ts";
 
 /**
- * node-redis makes an AbortSignal for every command's timeout, which costs about half of a command. A
- * limit does without; so does Holdfast, which has a timeout of its own.
+ * node-redis creates an AbortSignal for each command's timeout, which is about half of a command's cost. The baseline
+ * disables it, as does Holdfast, which has its own timeout.
  */
 export const NO_TIMEOUT: { readonly timeout: 0 } = { timeout: 0 };
 
-/** The least that node-redis can do for a safe lock: the limit for every strategy built on it. */
+/** The minimal safe lock with node-redis, which bounds the speed of every strategy on that driver. */
 export const rawNodeRedis: Strategy = {
   id: "raw-node-redis",
   about: "baseline: SET NX PX and a compare-and-delete script, with node-redis",
@@ -45,7 +45,7 @@ export const rawNodeRedis: Strategy = {
   },
 };
 
-/** Without a listener node-redis ends the process; the failing command tells the story anyway. */
+/** Without an error listener, node-redis crashes the process. The affected command rejects anyway. */
 export function reportToStderr(error: Error): void {
   process.stderr.write(`node-redis: ${error.message}\n`);
 }

@@ -12,7 +12,7 @@ const FLUSHES = { countMax: 50, pauseMs: [1, 40] } as const;
 /** The server blocks for this long before it starts to reply BUSY. */
 const BUSY_AFTER_MS = 20;
 const PASSWORD_BYTES = 16;
-/** How every pushed message begins, in both versions of the protocol. */
+/** The start of every Pub/Sub message, in both RESP2 and RESP3. */
 const MESSAGE = "$7\r\nmessage\r\n";
 /** Matches lock keys, but not their queues or counters. */
 const LOCK = /^holdfast:\{[^}]*\}$/;
@@ -111,7 +111,7 @@ export const redisServerFaults: readonly Fault<Deployment<RedisServer>>[] = [
           });
         },
         async end() {
-          // Before the server is busy there is nothing to kill yet.
+          // SCRIPT KILL fails until the script is running, so retry it.
           await until("the script has ended", async () => {
             await server.command("SCRIPT", "KILL").catch(() => undefined);
             return hasEnded;

@@ -1,4 +1,4 @@
-/** Resolves as soon as more than half of `replies` are `yes`, or no longer can be: then with false. */
+/** Resolves with true once a majority of `replies` equal `yes`, or with false once that is impossible. */
 export function atMajority(replies: readonly Promise<unknown>[], yes: unknown): Promise<boolean> {
   const majority = Math.floor(replies.length / 2) + 1;
   return new Promise((resolve) => {

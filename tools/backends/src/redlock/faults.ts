@@ -8,7 +8,7 @@ const DELAY_MS_MIN = 20;
 const DELAY_MS_MAX = 200;
 const HOUR_MS = 3_600_000;
 /** A multiple of the longest TTL that exceeds the clock skew allowed between voting members. */
-const ASTRAY_MIN = 5;
+const SKEW_TTLS_MIN = 5;
 
 /** Faults of the members of a quorum. */
 export const quorumFaults: readonly Fault<Deployment<RedisServer>>[] = [
@@ -78,7 +78,8 @@ export const quorumFaults: readonly Fault<Deployment<RedisServer>>[] = [
     async inflict(scene) {
       const { random, note, ttlMsMax } = scene;
       const { server } = anyMember(scene);
-      const byMs = random.between(ASTRAY_MIN * ttlMsMax, HOUR_MS) * (random.chance(0.5) ? 1 : -1);
+      const byMs =
+        random.between(SKEW_TTLS_MIN * ttlMsMax, HOUR_MS) * (random.chance(0.5) ? 1 : -1);
       note(`${Math.round(byMs / 1_000)} s`);
       await breakFor(scene, {
         ...pastDeadlines(scene),

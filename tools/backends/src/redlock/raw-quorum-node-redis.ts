@@ -9,7 +9,7 @@ import { compareAndDelete } from "../redis/compare-and-delete.ts";
 import { NO_TIMEOUT, reportToStderr } from "../redis/raw-node-redis.ts";
 import { atMajority } from "./at-majority.ts";
 
-/** The least that node-redis can do for a lock over five servers. */
+/** The minimal quorum lock on five servers with node-redis. */
 export const rawQuorum5NodeRedis: Strategy = {
   id: "raw-quorum-5-node-redis",
   about: "baseline: raw-node-redis on 5 servers in parallel, waiting for a majority",

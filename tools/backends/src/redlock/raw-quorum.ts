@@ -8,10 +8,10 @@ import {
 import { compareAndDelete } from "../redis/compare-and-delete.ts";
 import { atMajority } from "./at-majority.ts";
 
-/** The least that ioredis can do for a lock over three servers. */
+/** The minimal quorum lock on three servers with ioredis. */
 export const rawQuorum: Strategy = overServers("raw-quorum", 3);
 
-/** The same over five servers. */
+/** The minimal quorum lock on five servers with ioredis. */
 export const rawQuorum5: Strategy = overServers("raw-quorum-5", 5);
 
 function overServers(id: string, servers: number): Strategy {

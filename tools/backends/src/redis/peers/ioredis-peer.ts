@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { Redis } from "ioredis";
 import type { Abilities, LockClient, Strategy, Target } from "../../bench/strategy.ts";
 
-/** A library that locks through ioredis, as it comes and as somebody would set it who knows it well. */
+/** A lock library built on ioredis, with its default settings and with tuned settings. */
 export interface IoredisPeer<Settings> {
   readonly id: string;
   /** The package and its version, for `--list`. */
@@ -13,13 +13,13 @@ export interface IoredisPeer<Settings> {
   readonly shares?: boolean;
   readonly acquiresSets?: boolean;
   readonly defaults: Settings;
-  /** Between two attempts, when tuned. */
+  /** The tuned delay between attempts. */
   readonly pauseMs?: number;
   readonly tuned: (pauseMs: number, servers: number) => Settings;
   open(clients: readonly Redis[], settings: Settings): Promise<LockClient>;
 }
 
-/** A quorum that waits for all its members needs them to answer, or to fail, in a bounded time. */
+/** A quorum that waits for all members needs each request to complete or fail in bounded time. */
 const TUNED_MEMBER = {
   enableOfflineQueue: false,
   maxRetriesPerRequest: 0,
@@ -29,9 +29,9 @@ const TUNED_MEMBER = {
 type MemberOptions = typeof TUNED_MEMBER | Record<string, never>;
 
 /**
- * On one server, 64 contenders changed hands more often with pauses of 2 ms than of 6. Over five an attempt
- * that fails is ten commands, so each has the pause with which they did so most often in `contended`, of 5,
- * 10, 20, 40, 80 and 160 ms or some of these: three rounds, on a machine that was not quiet.
+ * On one server, 64 contenders had more hand-offs with a 2 ms delay than with 6 ms. On five servers a failed attempt
+ * costs ten commands, so each library sets its own delay: the best of those tried between 5 and 160 ms, in three rounds
+ * of `contended` on a busy machine.
  */
 const PAUSE_MS = 2;
 
@@ -81,7 +81,7 @@ async function open(
 ): Promise<LockClient> {
   const { Redis } = await import("ioredis");
   const members = urls.map((url) => new Redis(url, options));
-  // A member that is down is what two scenarios are about; ioredis connects again by itself.
+  // Two scenarios stop members on purpose, and ioredis reconnects automatically.
   for (const member of members) member.on("error", () => {});
   await Promise.all(members.map((member) => once(member, "ready")));
   const client = await openPeer(members);

@@ -2,7 +2,7 @@ import type { Redis } from "ioredis";
 import { LEASE_TTL_MS, type LockClient, type Strategy } from "../../bench/strategy.ts";
 import { type IoredisPeer, ioredisPeer } from "./ioredis-peer.ts";
 
-/** What this benchmark uses of the package, which brings no types of its own. */
+/** The part of the package's API that the benchmark uses. The package has no types. */
 interface Redlock {
   acquire(name: string, ttlMs: number): Promise<Lock>;
   on(event: "clientError", listener: (error: Error) => void): void;
@@ -13,7 +13,7 @@ interface Lock {
 }
 
 interface RedlockSettings {
-  /** -1 is for ever. */
+  /** -1 retries indefinitely. */
   readonly retryCount?: number;
   readonly retryDelay?: number;
   readonly retryJitter?: number;
@@ -22,9 +22,8 @@ interface RedlockSettings {
 type RedlockClass = new (clients: readonly Redis[], settings: RedlockSettings) => Redlock;
 
 /**
- * Package redlock 4. Its defaults are 10 attempts, 200 ± 100 ms apart. Tuned: for ever, with pauses ± a
- * half.
- * It extends when it is asked to and never by itself, and does not say when a lock is lost.
+ * The redlock 4 package. Default: 10 retries, 200 ± 100 ms apart. Tuned: unlimited retries with ±50% jitter. It neither
+ * renews automatically nor reports a lost lock.
  */
 const peer = {
   about: "package redlock 4.2",

@@ -1,49 +1,49 @@
 import { setTimeout as sleepMs } from "node:timers/promises";
 import type { Redis } from "ioredis";
 import { type HeldRoutine, holdRoutine } from "../../bench/held-routine.ts";
+import { onAbort } from "../../bench/on-abort.ts";
 import {
   type AcquireOptions,
   LEASE_TTL_MS,
   type LockClient,
   type Strategy,
 } from "../../bench/strategy.ts";
-import { tellOnAbort } from "../../bench/tell-on-abort.ts";
 import { type IoredisPeer, ioredisPeer } from "./ioredis-peer.ts";
 
-/** What this benchmark uses of the package, whose own types its manifest hides from the compiler. */
+/** The part of the package's API that the benchmark uses. Its `exports` field hides its own types. */
 interface Redlock {
   acquire(names: readonly string[], ttlMs: number): Promise<{ release(): Promise<unknown> }>;
   using(
     names: readonly string[],
     ttlMs: number,
-    settings: Retrying,
+    settings: RetrySettings,
     routine: (signal: AbortSignal) => Promise<void>,
   ): Promise<void>;
 }
 
-type RedlockClass = new (clients: readonly Redis[], settings: Retrying) => Redlock;
+type RedlockClass = new (clients: readonly Redis[], settings: RetrySettings) => Redlock;
 
-interface Retrying {
-  /** -1 is for ever. */
+interface RetrySettings {
+  /** -1 retries indefinitely. */
   readonly retryCount?: number;
   readonly retryDelay?: number;
   readonly retryJitter?: number;
 }
 
 interface RedlockSettings {
-  /** For everything. */
-  readonly client: Retrying;
-  /** For taking a lock; the client's settings are for extending it and giving it back as well. */
-  readonly acquire: Retrying;
-  /** How long to wait before an acquire that failed is called again; absent where it is not. */
-  readonly askAgainMs?: number;
+  /** The default for all operations. */
+  readonly client: RetrySettings;
+  /** Overrides for acquiring only. Extending and releasing use `client`. */
+  readonly acquire: RetrySettings;
+  /** The delay before this strategy retries a failed acquire. Default: no retry. */
+  readonly retryAfterMs?: number;
 }
 
 /**
- * Package redlock 5 beta, through `using`: the form in which it extends a lock and tells of its loss.
- * Its defaults are 10 attempts, 200 ± 100 ms apart. Tuned: for ever, with pauses ± a half,
- * but a release is tried only three times, since one of a lock that expired can never succeed. Over a
- * quorum it keeps the votes of an attempt that failed until the last one: single attempts, made anew.
+ * The redlock 5 beta package, through `using`, which renews the lock and reports its loss. Default: 10 retries, 200 ±
+ * 100 ms apart. Tuned: unlimited retries with ±50% jitter, but only three attempts to release, because releasing an
+ * expired lock never succeeds. On a quorum, its own retries keep the votes of failed attempts, so the tuned strategy
+ * repeats single attempts instead.
  */
 const peer = {
   about: "package redlock 5 beta",
@@ -59,7 +59,7 @@ const peer = {
   tuned: (pauseMs, servers) => ({
     client: { retryCount: 2, retryDelay: pauseMs, retryJitter: pauseMs / 2 },
     acquire: { retryCount: servers > 1 ? 0 : -1 },
-    ...(servers > 1 ? { askAgainMs: pauseMs } : {}),
+    ...(servers > 1 ? { retryAfterMs: pauseMs } : {}),
   }),
   open,
 } satisfies Partial<IoredisPeer<RedlockSettings>>;
@@ -91,22 +91,22 @@ async function open(
           redlock.using([name], ttlMs, settings.acquire, routine),
         );
       } catch (error) {
-        if (settings.askAgainMs === undefined || !isRefusal(error)) throw error;
+        if (settings.retryAfterMs === undefined || !isRefusal(error)) throw error;
         if (signal?.aborted === true) throw error;
       }
-      await sleepMs(settings.askAgainMs * (0.5 + Math.random()));
+      await sleepMs(settings.retryAfterMs * (0.5 + Math.random()));
     }
   };
   return {
     acquire: (name, options = {}) => acquire(name, options),
     acquireAll: (names) => redlock.acquire(names, LEASE_TTL_MS),
     release: (_name, held) => held.end(),
-    onLost: ({ given }, tell) => tellOnAbort(given, tell),
+    onLost: ({ given }, listener) => onAbort(given, listener),
     close: async () => {},
   };
 }
 
-/** No quorum for the lock, as far as the package says. */
+/** The package throws `ExecutionError` if it does not reach a quorum. */
 function isRefusal(error: unknown): boolean {
   return error instanceof Error && error.name === "ExecutionError";
 }

@@ -8,16 +8,16 @@ import {
 } from "../../bench/strategy.ts";
 import { type IoredisPeer, ioredisPeer } from "./ioredis-peer.ts";
 
-/** Only what `onLockLost` tells is missing from the package's own mutex. */
+/** The package's mutex, and the listener that its `onLockLost` option calls. */
 interface Holding {
   readonly mutex: Pick<Mutex, "acquire" | "release">;
-  tell: () => void;
+  listener: () => void;
 }
 
 /**
- * Package redis-semaphore: `Mutex` on one server, its semaphores for shared locks, `RedlockMutex` on five. Its defaults are attempts
- * every 10 ms for 10 s, and a refresh after 80 % of the ttl. Tuned: attempts for a minute, on one server
- * every 2 ms, and three refreshes a ttl. It knows no jitter.
+ * The redis-semaphore package: `Mutex` on one server, its semaphores for shared locks, and `RedlockMutex` on five
+ * servers. Default: an attempt every 10 ms for 10 s, and a refresh after 80% of the TTL. Tuned: attempts for a minute,
+ * every 2 ms on one server, and three refreshes per TTL. It has no jitter.
  */
 const peer = {
   about: "package redis-semaphore 5.8",
@@ -71,15 +71,15 @@ async function open(
     refreshesPerTtl === undefined ? {} : { refreshInterval: Math.round(ttlMs / refreshesPerTtl) };
   return {
     async acquire(name, { ttlMs = LEASE_TTL_MS, share } = {}) {
-      const onLockLost = (): void => holding.tell();
+      const onLockLost = (): void => holding.listener();
       const options = { ...settings, ...refresh(ttlMs), lockTimeout: ttlMs, onLockLost };
-      const holding: Holding = { mutex: create(name, options, share), tell: () => {} };
+      const holding: Holding = { mutex: create(name, options, share), listener: () => {} };
       await holding.mutex.acquire();
       return holding;
     },
     release: (_name, { mutex }) => mutex.release(),
-    onLost: (holding, tell) => {
-      holding.tell = tell;
+    onLost: (holding, listener) => {
+      holding.listener = listener;
     },
     close: async () => {},
   };

@@ -1,16 +1,15 @@
 import type { Redis } from "ioredis";
 import type { CreateLockConfig, Lock } from "redlock-universal";
 import { type HeldRoutine, holdRoutine } from "../../bench/held-routine.ts";
+import { onAbort } from "../../bench/on-abort.ts";
 import { LEASE_TTL_MS, type LockClient, type Strategy } from "../../bench/strategy.ts";
-import { tellOnAbort } from "../../bench/tell-on-abort.ts";
 import { type IoredisPeer, ioredisPeer } from "./ioredis-peer.ts";
 
 type UniversalSettings = Pick<CreateLockConfig, "retryAttempts" | "retryDelay" | "performance">;
 
 /**
- * Package redlock-universal, through `using`: the form in which it extends a lock and tells of its loss.
- * Its defaults are 3 attempts more, 100 ms apart (200 over a quorum). Tuned: its "lean" lock, attempts
- * without end, with pauses of 2 or 20 ms; it knows no jitter.
+ * The redlock-universal package, through `using`, which renews the lock and reports its loss. Default: 3 retries, 100
+ * ms apart (200 ms on a quorum). Tuned: the "lean" mode and unlimited retries, 2 or 20 ms apart. It has no jitter.
  */
 const peer = {
   about: "package redlock-universal",
@@ -56,20 +55,20 @@ async function open(
     only !== undefined && second === undefined
       ? createLock({ adapter: only, key, ttl, ...settings })
       : createRedlock({ adapters, key, ttl, ...settings });
-  // A lock object belongs to a name and is meant to be kept: a new one asks for a PING first.
-  const kept = new Map<string, Lock>();
+  // Lock objects are cached by name, because each new one sends a PING first.
+  const cache = new Map<string, Lock>();
   const lockOf = (name: string, ttlMs?: number): Lock => {
-    const known = ttlMs === undefined ? kept.get(name) : undefined;
+    const known = ttlMs === undefined ? cache.get(name) : undefined;
     if (known !== undefined) return known;
     const lock = create(name, ttlMs ?? LEASE_TTL_MS);
-    if (ttlMs === undefined) kept.set(name, lock);
+    if (ttlMs === undefined) cache.set(name, lock);
     return lock;
   };
   return {
     acquire: (name, { ttlMs } = {}) => holdRoutine((routine) => lockOf(name, ttlMs).using(routine)),
     release: (_name, held) => held.end(),
     using: (name, work) => lockOf(name).using(work),
-    onLost: ({ given }, tell) => tellOnAbort(given, tell),
+    onLost: ({ given }, listener) => onAbort(given, listener),
     close: async () => {},
   };
 }

@@ -8,14 +8,14 @@ import {
 } from "../../bench/strategy.ts";
 import { reportToStderr } from "../raw-node-redis.ts";
 
-/** Where a release goes unheard, a waiter asks again after this long: the package's 10 s, and tuned. */
+/** The polling interval of a waiter that misses a release message. */
 const POLLING_INTERVAL_MS_DEFAULT = 10_000;
 const POLLING_INTERVAL_MS_TUNED = 100;
 
 /**
- * Package simple-redis-mutex through node-redis. A release is published, and every waiter asks again.
- * Its tokens come from one counter, drawn after the lock was taken: a holder that stops in between gets
- * a larger one than its successor. Tuned: a waiter that heard nothing asks after 100 ms and not 10 s.
+ * The simple-redis-mutex package, on node-redis. A release is published, and all waiters retry. Tokens come from one
+ * counter after the lock is acquired, so a holder that pauses in between can get a larger token than its successor.
+ * Tuned: the fallback polling interval is 100 ms instead of 10 s.
  */
 export const simpleRedisMutex: readonly Strategy[] = [
   strategy("simple-redis-mutex", "default settings", POLLING_INTERVAL_MS_DEFAULT),
@@ -55,7 +55,7 @@ async function open(target: Target, pollingInterval: number): Promise<LockClient
       lock(client, name, { timeout: ttlMs, pollingInterval }),
     release: (_name, releaseLock) => releaseLock(),
     token: ({ fencingToken }) => BigInt(fencingToken),
-    // Its subscriber ends with the client.
+    // Closing the client also closes the package's subscriber.
     close: () => client.close(),
   };
 }

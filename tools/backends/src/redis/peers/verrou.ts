@@ -8,8 +8,8 @@ interface VerrouSettings {
 }
 
 /**
- * Package @verrou/core over its Redis store. Its defaults are attempts without end, 250 ms apart.
- * Tuned: short pauses; it knows no jitter. It extends when it is asked to and never by itself.
+ * The @verrou/core package with its Redis store. Default: unlimited retries, 250 ms apart. Tuned: a shorter delay. It
+ * has no jitter and does not renew automatically.
  */
 export const verrou: readonly Strategy[] = ioredisPeer<VerrouSettings>({
   id: "verrou",
