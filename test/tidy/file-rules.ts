@@ -11,7 +11,7 @@ const REMARKS: Readonly<Record<string, RegExp>> = {
   "a personal note": /\b(?:TODO|FIXME|XXX|HACK|WIP)\b/,
 };
 
-/** Reports file names that are too generic or otherwise break the naming rules. */
+/** Reports source paths with a generic name, such as `utils`. */
 export function nameProblems({ path }: TrackedFile): string[] {
   return CODE.test(path) && NAMELESS.test(path)
     ? [`${path}: name the file after its contents`]

@@ -16,8 +16,8 @@ import {
 } from "@holdfast/core";
 
 /**
- * A provider as a third party wrote it for the released `LockProvider`, with its harness for the released
- * conformance suite. It is compiled and run against the current core, and never changed to please that.
+ * A third-party provider for the released `LockProvider`, with a harness for the released conformance suite. It is
+ * compiled and run against the current core. Never change its code to make that pass.
  */
 const CAPABILITIES = {
   fencing: "monotonic",
@@ -41,7 +41,7 @@ interface Row {
   endsAtMs: number;
 }
 
-/** Stands for the backend, which all of its clients share. */
+/** The in-memory backend that all clients share. */
 class Table {
   readonly rows = new Map<string, Row>();
   readonly shutOut = new Set<string>();
@@ -134,11 +134,11 @@ class TableProvider implements FencedProvider {
   }
 
   async ping(): Promise<void> {
-    // A table is always there.
+    // The table is always available.
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    // It needs no connection.
+    // There is no connection to close.
   }
 }
 
