@@ -1,109 +1,115 @@
 import { Idiomorph } from "idiomorph";
 
-/** What the server tells whenever something changes. */
+/** The state that the server sends after every change. */
 interface View {
-  readonly isGoingOn: boolean;
-  /** Markup of the run; the server wrote it, with all names escaped. */
+  readonly isRunning: boolean;
+  /** HTML for the current run. The server has escaped all names in it. */
   readonly live: string;
-  /** Another one after every change of the results. */
+  /** Changes whenever the results change. */
   readonly resultsVersion: string;
 }
 
 const token = new URLSearchParams(location.search).get("token") ?? "";
-const form = place("choices") as HTMLFormElement;
-const start = place("start") as HTMLButtonElement;
-const stop = place("stop") as HTMLButtonElement;
+const form = element("choices") as HTMLFormElement;
+const start = element("start") as HTMLButtonElement;
+const stop = element("stop") as HTMLButtonElement;
 let resultsVersion: string | undefined;
 let choiceCount = 0;
 
-function place(id: string): HTMLElement {
+function element(id: string): HTMLElement {
   const found = document.getElementById(id);
   if (found === null) throw new Error(`the page has no ${id}`);
   return found;
 }
 
-/** Puts markup of the server in a place. What is unfolded, scrolled or chosen there stays so. */
+/** Replaces an element's content, and preserves expanded sections, scroll positions and input values. */
 function show(id: string, markup: string): void {
-  void Idiomorph.morph(place(id), markup, {
+  void Idiomorph.morph(element(id), markup, {
     morphStyle: "innerHTML",
     ignoreActiveValue: true,
     callbacks: { beforeAttributeUpdated: (name: string) => name !== "open" },
   });
 }
 
-/** Asks the server, and gives what it says. A refusal is an error with its reason. */
-async function ask(path: string, body?: unknown): Promise<string> {
+/** Sends a request and returns the response body. Throws the server's error message on failure. */
+async function send(path: string, body?: unknown): Promise<string> {
   const headers = { Authorization: `Bearer ${token}` };
   const posted = { method: "POST", body: JSON.stringify(body) };
-  const answer = await fetch(path, { headers, ...(body !== undefined && posted) }).catch(() => {
+  const response = await fetch(path, { headers, ...(body !== undefined && posted) }).catch(() => {
     throw new Error("The server is not responding.");
   });
-  const text = await answer.text();
-  if (answer.ok) return text;
+  const text = await response.text();
+  if (response.ok) return text;
   throw new Error(text.startsWith("{") ? (JSON.parse(text) as { why: string }).why : text);
 }
 
-/** Does what the user wants. Where that is not possible, the place `where` says why. */
+/** Runs a user action, and shows any error in the element with the id `where`. */
 async function attempt(action: () => Promise<void>, where = "problem"): Promise<void> {
-  place("problem").textContent = "";
+  element("problem").textContent = "";
   try {
     await action();
   } catch (error) {
-    place(where).textContent = (error as Error).message;
+    element(where).textContent = (error as Error).message;
   }
 }
 
 async function refresh(): Promise<void> {
-  const page = await ask(`/${location.search}`);
+  const page = await send(`/${location.search}`);
   const fresh = new DOMParser().parseFromString(page, "text/html");
   const comparison = fresh.getElementById("comparison");
-  // What was compared stays as long as the result does.
-  if (comparison && fresh.getElementById("shown")?.dataset["id"] === place("shown").dataset["id"]) {
-    comparison.innerHTML = place("comparison").innerHTML;
+  // Keep the comparison while the same result is shown.
+  if (
+    comparison &&
+    fresh.getElementById("shown")?.dataset["id"] === element("shown").dataset["id"]
+  ) {
+    comparison.innerHTML = element("comparison").innerHTML;
   }
   show("result", fresh.getElementById("result")?.innerHTML ?? "");
 }
 
-function see(view: View): void {
-  const hadFocus = document.activeElement === (view.isGoingOn ? start : stop);
-  place("connection").textContent = "";
-  start.disabled = view.isGoingOn;
-  stop.hidden = !view.isGoingOn;
-  if (hadFocus) (view.isGoingOn ? stop : start).focus();
+function applyView(view: View): void {
+  const hadFocus = document.activeElement === (view.isRunning ? start : stop);
+  element("connection").textContent = "";
+  start.disabled = view.isRunning;
+  stop.hidden = !view.isRunning;
+  if (hadFocus) (view.isRunning ? stop : start).focus();
   show("live", view.live);
   if (view.resultsVersion === resultsVersion) return;
-  // The page came with the results of now.
+  // The first view needs no refresh, because the page was rendered with the current results.
   if (resultsVersion !== undefined) void attempt(refresh);
   resultsVersion = view.resultsVersion;
 }
 
-function chosen(): object {
+function selection(): object {
   const data = new FormData(form);
   const numberOf = (name: string): number | null => Number(data.get(name)) || null;
   const latencyMs = numberOf("latency");
   return {
     latency: latencyMs && `${latencyMs}ms`,
-    ...{ strategies: data.getAll("strategies"), scenarios: data.getAll("scenarios") },
-    ...{ rounds: numberOf("rounds"), seconds: numberOf("seconds"), watch: data.has("watch") },
+    strategies: data.getAll("strategies"),
+    scenarios: data.getAll("scenarios"),
+    rounds: numberOf("rounds"),
+    seconds: numberOf("seconds"),
+    watch: data.has("watch"),
   };
 }
 
-/** Beside the button, of the last choice: how long it takes, or what is missing. */
-async function tellLength(): Promise<void> {
+/** Shows the estimated duration of the latest selection, or its validation error. */
+async function showDuration(): Promise<void> {
   choiceCount += 1;
   const count = choiceCount;
-  const words = await ask("/api/length", chosen()).catch(({ message }: Error) => message);
-  if (count === choiceCount) place("length").textContent = words;
+  const text = await send("/api/length", selection()).catch(({ message }: Error) => message);
+  if (count === choiceCount) element("length").textContent = text;
 }
 
 form.addEventListener("submit", (event) => {
   event.preventDefault();
-  // What has it now may be folded in soon.
+  // The focused element may be inside the form, which is about to be collapsed.
   start.focus();
   void attempt(async () => {
-    await ask("/api/run", chosen());
-    // What it finds is shown, in place of the choices and of an older result.
-    place("choose").removeAttribute("open");
+    await send("/api/run", selection());
+    // Collapse the form and deselect any older result, so that the new result is shown.
+    element("choose").removeAttribute("open");
     history.replaceState(null, "", `/?token=${token}`);
   });
 });
@@ -112,29 +118,29 @@ form.addEventListener("click", ({ target }) => {
   for (const box of form.querySelectorAll<HTMLInputElement>("input[value][type=checkbox]")) {
     box.checked = target.value === "all";
   }
-  void tellLength();
+  void showDuration();
 });
-form.addEventListener("input", () => void tellLength());
-// It is told before the form is as it was.
-form.addEventListener("reset", () => setTimeout(tellLength));
-stop.addEventListener("click", () => void attempt(async () => void (await ask("/api/stop", {}))));
-place("result").addEventListener("change", ({ target }) => {
+form.addEventListener("input", () => void showDuration());
+// The reset event fires before the form's values are reset.
+form.addEventListener("reset", () => setTimeout(showDuration));
+stop.addEventListener("click", () => void attempt(async () => void (await send("/api/stop", {}))));
+element("result").addEventListener("change", ({ target }) => {
   void attempt(async () => {
     const file = target instanceof HTMLInputElement ? target.files?.[0] : undefined;
     const id = (target as HTMLSelectElement).value;
     const before = file === undefined ? { id } : { name: file.name, text: await file.text() };
-    const after = place("shown").dataset["id"];
-    show("comparison", id === "" ? "" : await ask("/api/compare", { before, after }));
+    const after = element("shown").dataset["id"];
+    show("comparison", id === "" ? "" : await send("/api/compare", { before, after }));
   }, "comparison");
 });
 
 const stream = new EventSource(`/api/events?token=${encodeURIComponent(token)}`);
-stream.addEventListener("view", ({ data }) => see(JSON.parse(data) as View));
+stream.addEventListener("view", ({ data }) => applyView(JSON.parse(data) as View));
 stream.addEventListener("error", () => {
   start.disabled = true;
-  // Another server may have others.
+  // Force a refresh after reconnecting, because a new server may have different results.
   resultsVersion = "";
-  place("connection").textContent =
+  element("connection").textContent =
     stream.readyState === EventSource.CLOSED
       ? "This URL has expired. Open the URL that the server printed most recently."
       : "The connection was lost. Completed results are saved, and this page reconnects when the server restarts.";

@@ -2,10 +2,7 @@ import { copyFileSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { rolldown } from "rolldown";
 
-/**
- * Joins the page in `browser/` of the working directory into the files that its server hands out, so that
- * the page loads nothing from anywhere else.
- */
+/** Bundles `browser/` into the files that the web server serves, so that the page loads no external resources. */
 const source = path.resolve("browser");
 const target = path.resolve("dist", "browser");
 

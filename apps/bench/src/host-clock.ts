@@ -1,6 +1,6 @@
 /**
- * Microseconds on the monotonic clock of the machine. Unlike `performance.now()`, whose origin is
- * the process, its readings can be compared between processes of one machine.
+ * Returns the host's monotonic clock in microseconds. Unlike `performance.now()`, its values are comparable between
+ * processes on one machine.
  */
 export function hostUs(): number {
   const [seconds, nanoseconds] = process.hrtime();

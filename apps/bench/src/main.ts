@@ -6,7 +6,7 @@ import { helpText, listText } from "./cli/help-text.ts";
 import { compareReports } from "./compare/compare-reports.ts";
 import { scenarios } from "./scenarios.ts";
 
-/** The benchmark's command line. Reads the flags, and loads what runs only when something is to run. */
+/** Imports each command's modules lazily, so that `--help` and `--list` start quickly. */
 async function main(args: readonly string[]): Promise<number> {
   const commandLine = parseCommandLine(args);
   switch (commandLine.command) {

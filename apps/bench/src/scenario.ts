@@ -5,80 +5,79 @@ import type { CorePinning } from "./server/core-pinning.ts";
 import type { ServerMeter } from "./server/server-meter.ts";
 import type { ServerUnderTest } from "./server/server-under-test.ts";
 
-/** The knobs of one measurement, as they appear in the JSON: `{ callers: 64 }`. */
+/** The parameters of a measurement, as they appear in the JSON: `{ callers: 64 }`. */
 export type Params = Readonly<Record<string, number>>;
 
-/** What one measured slice yields: metric id to value. A metric that has no answer is left out. */
+/** The values of one slice, by metric id. Metrics without a value are omitted. */
 export type Sample = Readonly<Record<string, number>>;
 
-/** How a metric's numbers are written for a reader. */
+/** Determines how a metric's values are formatted. */
 export type MetricKind = "us" | "ms" | "ns" | "per-second" | "count" | "index" | "kib";
 
-/** One measured quantity. Its id is the key in the JSON and carries the unit. */
+/** A measured quantity. Its id is the key in the JSON and includes the unit. */
 export interface Metric {
   readonly id: string;
   readonly title: string;
   readonly kind: MetricKind;
   /** Whether the report divides it by the strategies of `comparedWith`. */
   readonly compared?: boolean;
-  /** Without this ability of a strategy the metric means nothing; the report writes "no". */
+  /** The feature that the metric requires. The report shows "no" for strategies without it. */
   readonly needs?: keyof Abilities;
-  /** Id of what a sample sets to 1 where its value of this metric is only the least that it can be. */
+  /** The id of a flag that a sample sets to 1 if its value for this metric is only a lower bound. */
   readonly openIn?: string;
 }
 
-/** One table of a scenario: every strategy measured under the same wish, interleaved. */
+/** One parameter set of a scenario. All strategies are measured under it in interleaved rounds. */
 export interface Variant {
   readonly title: string;
   readonly params: Params;
-  /** Where the scenario's own number of rounds would take too long. */
+  /** Overrides the scenario's number of rounds for a slow variant. */
   readonly roundsDefault?: number;
-  /** Whether `--quick` asks it. */
+  /** Whether `--quick` includes this variant. */
   readonly quick?: boolean;
 }
 
-/** What a scenario has to measure one strategy with, for all its slices. */
+/** The resources with which a scenario measures one strategy. */
 export interface Stage {
   readonly strategy: Strategy;
   readonly params: Params;
   readonly target: Target;
-  /** The strategy's servers, to break and mend; none where they are somebody else's. */
+  /** The strategy's servers, for fault injection. Empty for a user's servers. */
   readonly servers: readonly ServerUnderTest[];
-  /** Counts what a piece of work costs them. */
+  /** Measures the servers' commands and CPU time. */
   readonly meter: ServerMeter;
   readonly pinning: CorePinning;
-  /** Starts processes with a client each. They end with `await using`, or else after the last slice. */
+  /** Starts processes with one client each. They stop when the fleet is disposed of, or after the last slice. */
   start(processes: number, options?: Pick<Target, "localHandoffMax">): Promise<Fleet>;
 }
 
-/** A strategy made ready under one variant: processes up, clients connected. */
+/** A strategy that is ready to be measured under one variant. */
 export interface Probe {
   /**
-   * Makes it hot: compiled, connected, its scripts known to the server. Not measured. `rounds` slices
-   * will follow, in proportion to which it may take longer than `seconds`.
+   * Runs unmeasured work so that code is compiled, connections are open and scripts are cached. It may exceed `seconds`
+   * in proportion to `rounds`, the number of slices that follow.
    */
   warmUp?(seconds: number, rounds: number): Promise<unknown>;
   /**
-   * Measures for about `seconds`, or one unit of work where that takes longer. What is undefined or no finite
-   * number, such as a mean over nothing, is no answer.
+   * Measures for about `seconds`, or for one unit of work if that takes longer. Undefined and non-finite values are
+   * omitted from the sample.
    */
   measure(seconds: number): Promise<Readonly<Record<string, number | undefined>>>;
-  /** What all slices measured so far show beside their samples. */
+  /** Returns additional data from all slices measured so far. */
   details?(): Details;
 }
 
 /**
- * One question put to every strategy. Adding one is a file that exports one of these, and a line in
- * `scenarios.ts`. How often it is asked, in which order and what the answers are divided by belongs
- * to `method/`; what it looks like belongs to `report/`.
+ * A workload that is measured for every strategy. To add one, export it from a new file and list it in `scenarios.ts`.
+ * Rounds, ordering and ratios are handled in `method/`, and presentation in `report/`.
  */
 export interface Scenario {
   readonly id: string;
-  /** One line for `--list`. */
+  /** A one-line description for `--list`. */
   readonly about: string;
-  /** Whether a strategy with a server behind it needs that server here. */
+  /** Whether the scenario needs the strategies' servers. */
   readonly usesServer: boolean;
-  /** Whether it kills or stops servers, which only the servers of the run itself may suffer. */
+  /** Whether it kills or pauses servers. Such a scenario never runs on a user's servers. */
   readonly destructive?: boolean;
   /** Whether it needs POSIX signals or commands. Such a scenario is reported as not measured on Windows. */
   readonly needsPosix?: boolean;
@@ -88,9 +87,9 @@ export interface Scenario {
   readonly roundsDefault: number;
   readonly metrics: readonly Metric[];
   readonly variants: readonly Variant[];
-  /** The variant's knobs as this strategy is to be measured, or undefined where it makes no sense. */
+  /** Returns the variant's parameters for a strategy, or undefined if the variant does not apply to it. */
   paramsFor(strategy: Strategy, variant: Variant): Params | undefined;
   open(stage: Stage): Promise<Probe>;
-  /** What runs inside an agent process, beside the lock client; known by the names of the functions. */
+  /** The functions that run in agent processes. They are looked up by function name. */
   readonly work?: readonly Step<never, unknown>[];
 }

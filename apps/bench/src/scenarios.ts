@@ -17,7 +17,7 @@ import { shell } from "./scenarios/shell.ts";
 import { uncontended } from "./scenarios/uncontended.ts";
 import { waiters } from "./scenarios/waiters.ts";
 
-/** Every scenario the benchmark knows, in the order it runs them. */
+/** All scenarios, in the order in which they run. */
 export const scenarios: readonly Scenario[] = [
   uncontended,
   contended,

@@ -1,13 +1,15 @@
 import { browserProgram, ensureServers } from "@holdfast/test-servers";
 import { type Browser, chromium } from "playwright-core";
 
-/** A headless Chromium of this machine. Throws what makes a test "not run" where there is none. */
+/** Launches headless Chromium. If it is unavailable, throws an error that marks the test as not run. */
 export async function openBrowser(): Promise<Browser> {
   const [found] = await ensureServers(["chromium"]);
   const executablePath = browserProgram();
   if (executablePath === undefined || found?.available !== true) {
-    throw new Error(found?.available === false ? found.explanation : "NO CHROMIUM: it went away");
+    throw new Error(
+      found?.available === false ? found.explanation : "NO CHROMIUM: the executable was not found",
+    );
   }
-  // Root has no sandbox of its own, and /dev/shm of a container is small.
+  // The sandbox does not work as root, and /dev/shm is small in containers.
   return chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-dev-shm-usage"] });
 }

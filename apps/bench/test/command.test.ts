@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { BenchProcess } from "./bench-process.ts";
 
-test("--list names every strategy and scenario with a line about it", async () => {
+test("--list describes the strategies, features, scenarios and durations", async () => {
   const bench = new BenchProcess(["--list"]);
   expect(await bench.exitCode()).toBe(0);
   for (const id of ["memory", "redis-ioredis", "raw-node-redis", "async-lock", "uncontended"]) {
@@ -19,14 +19,27 @@ test("--help shows every flag", async () => {
   const bench = new BenchProcess(["--help"]);
   expect(await bench.exitCode()).toBe(0);
   for (const flag of [
-    ...["strategies", "peers", "scenarios", "quick", "seconds", "rounds", "gate", "json"],
-    ...["compare", "html", "from", "url", "destructive", "list", "help"],
+    "strategies",
+    "peers",
+    "scenarios",
+    "quick",
+    "seconds",
+    "rounds",
+    "gate",
+    "json",
+    "compare",
+    "html",
+    "from",
+    "url",
+    "destructive",
+    "list",
+    "help",
   ]) {
     expect(bench.stdout).toContain(`--${flag}`);
   }
 });
 
-test("a flag that does not exist ends with 64 and one line that says what does", async () => {
+test("an unknown flag exits with 64 and a one-line suggestion", async () => {
   const bench = new BenchProcess(["--round", "3"]);
   expect(await bench.exitCode()).toBe(64);
   expect(bench.stderr).toMatch(/^bench: unknown flag --round; did you mean --rounds\?[^\n]*\n$/);

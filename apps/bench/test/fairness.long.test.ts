@@ -1,21 +1,27 @@
 import { expect, test } from "vitest";
 import { measured, medianIn, RUN_MS_MAX } from "./measured.ts";
 
-/** A lease and the times it is handed on inside a process at most, by default. */
+/** One grant from the server, plus the default maximum number of local hand-offs. */
 const LOCAL_TURNS = 17;
 
 test(
-  "a process has its run of turns by default, and none in strict order",
+  "a process has long streaks of acquisitions by default, but not in strict order",
   async () => {
     const results = await measured(
-      ...["--scenarios", "fairness", "--strategies", "redis-ioredis,memory,raw-ioredis"],
-      ...["--seconds", "1", "--rounds", "1"],
+      "--scenarios",
+      "fairness",
+      "--strategies",
+      "redis-ioredis,memory,raw-ioredis",
+      "--seconds",
+      "1",
+      "--rounds",
+      "1",
     );
-    const [asItComes, strict, ...others] = results;
-    if (asItComes === undefined || strict === undefined) throw new Error("a variant is missing");
+    const [byDefault, strict, ...others] = results;
+    if (byDefault === undefined || strict === undefined) throw new Error("a variant is missing");
     expect(others).toEqual([]);
-    expect(strict.params).toEqual({ ...asItComes.params, localHandoffMax: 0 });
-    expect(medianIn(asItComes, "processRunMax")).toBeGreaterThanOrEqual(LOCAL_TURNS);
+    expect(strict.params).toEqual({ ...byDefault.params, localHandoffMax: 0 });
+    expect(medianIn(byDefault, "processRunMax")).toBeGreaterThanOrEqual(LOCAL_TURNS);
     expect(medianIn(strict, "processRunMax")).toBeLessThan(LOCAL_TURNS);
     for (const result of results) {
       const value = (metric: string): number => medianIn(result, metric) ?? Number.NaN;
@@ -24,7 +30,7 @@ test(
       expect(value("turnsMin") * contenders).toBeLessThanOrEqual(turns);
       expect(value("turnsMax") * contenders).toBeGreaterThanOrEqual(turns);
       expect(value("waitMaxMs")).toBeGreaterThan(0);
-      // One round of one second: each turn of each contender is written down.
+      // With one round of one second, the per-contender counts add up to the rate.
       const each = result.details?.turns ?? [];
       expect(each).toHaveLength(contenders);
       expect(each.reduce((sum, count) => sum + count, 0)).toBe(turns);

@@ -16,16 +16,23 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 test(
-  "--gate measures what the targets of the chosen strategies need, and judges them",
+  "--gate measures and checks the targets of the selected strategies",
   async () => {
     const file = join(folder, "gate.json");
     const bench = new BenchProcess([
-      ...["--gate", "--strategies", "memory,async-mutex", "--scenarios", "contended,local"],
-      ...["--rounds", "5", "--json", file],
+      "--gate",
+      "--strategies",
+      "memory,async-mutex",
+      "--scenarios",
+      "contended,local",
+      "--rounds",
+      "5",
+      "--json",
+      file,
     ]);
     const code = await bench.exitCode();
     const { results, gates = [] } = JSON.parse(await readFile(file, "utf8")) as Report;
-    // A peer takes part where pages show it; memory has no target in `local`.
+    // Peers are included in published scenarios, and memory has no target in `local`.
     expect(results.map(({ strategy, scenario }) => [strategy, scenario])).toEqual([
       ["memory", "contended"],
       ["async-mutex", "contended"],
@@ -42,7 +49,7 @@ test(
 );
 
 test(
-  "a gate that measured nothing is shut, and says so",
+  "the gate fails with an explanation if nothing was measured",
   async () => {
     const flags = ["--gate", "--strategies", "redis-ioredis", "--scenarios", "uncontended"];
     const bench = new BenchProcess(flags, { HOLDFAST_SERVERS: "none" });

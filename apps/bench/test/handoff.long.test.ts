@@ -5,11 +5,17 @@ import { measured, medianIn, RUN_MS_MAX } from "./measured.ts";
 const HANDOFFS_PER_SECOND_MAX = 50;
 
 test(
-  "every pass of the lock is to another process, and takes a release and an acquire at least",
+  "hand-offs between processes are measured, and each takes at least a release and an acquire",
   async () => {
     const results = await measured(
-      ...["--scenarios", "handoff", "--strategies", "redis-ioredis,raw-ioredis"],
-      ...["--seconds", "0.5", "--rounds", "2"],
+      "--scenarios",
+      "handoff",
+      "--strategies",
+      "redis-ioredis,raw-ioredis",
+      "--seconds",
+      "0.5",
+      "--rounds",
+      "2",
     );
     // The raw driver cannot wait for another process.
     expect(results.map(({ strategy, params }) => ({ strategy, params }))).toEqual([
@@ -22,7 +28,7 @@ test(
       expect(value("handoffs")).toBeLessThanOrEqual(HANDOFFS_PER_SECOND_MAX);
       expect(value("handoffP50Ms")).toBeGreaterThan(0);
       expect(value("handoffP99Ms")).toBeGreaterThanOrEqual(value("handoffP50Ms"));
-      // A heartbeat a second and process is left out, and there may be none.
+      // Allows for one heartbeat per second and process.
       const heartbeats = (result.params["processes"] ?? 0) * 0.06;
       expect(value("commandsPerHandoff")).toBeGreaterThan(2 - heartbeats);
       expect(value("failures")).toBe(0);

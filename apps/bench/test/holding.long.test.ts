@@ -6,15 +6,15 @@ const TTL_MS = 3_000;
 const LEASES = 1_000;
 /** All leases are renewed in a burst once a second. The watch must be long enough that one burst is a small part. */
 const WATCH_SECONDS = 7;
-/** Leases that are due within a thirtieth of a ttl may be renewed together: ten batches a second. */
+/** Leases due within 1/30 of a TTL may be renewed together, which gives ten batches per second. */
 const BATCHES_MAX = 10;
-/** And a batch has its limit. */
+/** The size of a batch is limited, so many leases need additional batches. */
 const BATCH_LEASES_MIN = 100;
 
-/** The agents run what is built, so their host is taken from there too. */
+/** Imported from dist, because the host spawns the compiled agent. */
 const built = (file: string): string => new URL(`../dist/${file}`, import.meta.url).href;
 
-/** One sample of each strategy, without the other variants of the scenario. */
+/** Takes one sample per strategy, without running the scenario's other variants. */
 async function sampled(...strategyIds: readonly string[]) {
   const { holding } = (await import(
     built("scenarios/holding.js")
@@ -44,13 +44,13 @@ async function sampled(...strategyIds: readonly string[]) {
     }
     return samples;
   } finally {
-    await host.end({ atOnce: true });
+    await host.end({ force: true });
     await servers.stop();
   }
 }
 
 test(
-  "leases are renewed in batches by Holdfast, and one by one by a library with a timer each",
+  "Holdfast renews leases in batches, and redis-semaphore renews them individually",
   async () => {
     const [batched, single] = await sampled("redis-ioredis", "redis-semaphore-tuned");
     expect(batched?.["commandsPerSecond"]).toBeGreaterThan(0);

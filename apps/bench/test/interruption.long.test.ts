@@ -17,7 +17,7 @@ async function waitUntil(what: string, isTrue: () => boolean | Promise<boolean>)
   }
 }
 
-/** Processes whose parent is `pid`, as the kernel lists them. */
+/** Returns the child processes of `pid`. */
 async function childrenOf(pid: number): Promise<readonly number[]> {
   const list = await readFile(`/proc/${pid}/task/${pid}/children`, "utf8");
   return list.split(" ").filter(Boolean).map(Number);
@@ -29,7 +29,7 @@ test.runIf(isLinux).each([
   ["SIGINT", 130],
   ["SIGTERM", 143],
 ] as const)(
-  "%s ends a run with %i, prints what it has and leaves no process behind",
+  "%s ends a run with %i, prints partial results and leaves no process behind",
   async (signal, code) => {
     const bench = new BenchProcess(["--strategies", "raw-ioredis,async-lock", "--rounds", "3"]);
     const pid = bench.child.pid ?? 0;
@@ -41,7 +41,7 @@ test.runIf(isLinux).each([
     expect(await bench.exitCode()).toBe(code);
     expect(bench.stdout).toMatch(/uncontended · 1 caller/);
     expect(bench.stdout).toMatch(/Interrupted: only finished rounds are shown/);
-    await waitUntil("no child left", () =>
+    await waitUntil("all child processes to exit", () =>
       children.every((child) => !existsSync(`/proc/${child}`)),
     );
   },
@@ -54,8 +54,14 @@ test(
     const folder = await mkdtemp(join(tmpdir(), "holdfast-bench-"));
     const file = join(folder, "killed.json");
     const bench = new BenchProcess([
-      ...["--strategies", "memory,async-lock", "--scenarios", "uncontended"],
-      ...["--rounds", "2", "--json", file],
+      "--strategies",
+      "memory,async-lock",
+      "--scenarios",
+      "uncontended",
+      "--rounds",
+      "2",
+      "--json",
+      file,
     ]);
     await waitUntil("the second variant", () => bench.stderr.includes("64 callers"));
     bench.signalGroup("SIGKILL");

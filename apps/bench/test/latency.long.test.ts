@@ -37,8 +37,19 @@ test(
     await using server = await startRedis();
     const run = async (...flags: string[]): Promise<Report> => {
       const bench = new BenchProcess([
-        ...["--strategies", "redis-ioredis,node-redlock-5", "--scenarios", "multiple"],
-        ...["--url", server.url, "--rounds", "3", "--seconds", "0.05", "--json", "-", ...flags],
+        "--strategies",
+        "redis-ioredis,node-redlock-5",
+        "--scenarios",
+        "multiple",
+        "--url",
+        server.url,
+        "--rounds",
+        "3",
+        "--seconds",
+        "0.05",
+        "--json",
+        "-",
+        ...flags,
       ]);
       expect(await bench.exitCode(), bench.stderr).toBe(0);
       return JSON.parse(bench.stdout) as Report;

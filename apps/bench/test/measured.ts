@@ -6,13 +6,13 @@ import type { Result } from "../src/method/outcome.ts";
 import type { Report } from "../src/report/report.ts";
 import { BenchProcess } from "./bench-process.ts";
 
-/** How a gap begins where there is no server; a test that throws it counts as not run. */
+/** Matches the message for a missing server. A test that throws it counts as not run. */
 const NO_SERVER = /^NO [A-Z]+ SERVER\b/;
 
-/** Longest a run of these tests may take. */
+/** The timeout for one benchmark run in these tests. */
 export const RUN_MS_MAX = 60_000;
 
-/** Runs the built program with `args` and gives what it measured. A run that fails, or leaves a gap, fails the test. */
+/** Runs the compiled benchmark and returns its results. Fails the test if the run fails or skips a measurement. */
 export async function measured(...args: readonly string[]): Promise<readonly Result[]> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-bench-"));
   try {
@@ -29,7 +29,7 @@ export async function measured(...args: readonly string[]): Promise<readonly Res
   }
 }
 
-/** The median of a metric, or undefined where the strategy has none. */
+/** Returns the median of a metric, or undefined if the result lacks it. */
 export function medianIn({ metrics }: Result, metric: string): number | undefined {
   return metrics[metric]?.median;
 }

@@ -2,11 +2,15 @@ import { expect, test } from "vitest";
 import { measured, medianIn, RUN_MS_MAX } from "./measured.ts";
 
 test(
-  "a quorum grants every lock with a minority of its servers killed, and hung",
+  "a quorum grants every lock while a minority of its servers is killed or hung",
   async () => {
     const results = await measured(
-      ...["--scenarios", "member-down,member-hung", "--rounds", "1"],
-      ...["--strategies", "redlock,redis-ioredis,raw-quorum"],
+      "--scenarios",
+      "member-down,member-hung",
+      "--rounds",
+      "1",
+      "--strategies",
+      "redlock,redis-ioredis,raw-quorum",
     );
     expect(
       results.map(({ scenario, strategy, params }) => ({ scenario, strategy, params })),

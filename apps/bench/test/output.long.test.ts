@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 test(
-  "--json - is JSON and nothing else, --html a page, --quick says what it is not for, --compare what changed",
+  "--json -, --html, --quick and --compare produce their documented output",
   async () => {
     const quick = ["--quick", "--strategies", "memory", "--scenarios", "package", "--rounds", "1"];
     const page = join(folder, "page.html");
@@ -52,7 +52,7 @@ test(
 );
 
 test(
-  "without flags each table is there, those without a server too, and a line that says what they mean",
+  "the overview prints every table and a summary, even without servers",
   async () => {
     const bench = new BenchProcess([], { HOLDFAST_SERVERS: "none" });
     expect(await bench.exitCode(), bench.stderr).toBe(0);

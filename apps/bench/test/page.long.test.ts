@@ -9,10 +9,17 @@ import { BenchProcess } from "./bench-process.ts";
 import { openBrowser } from "./browser.ts";
 import { firstFigure, published } from "./published.ts";
 
-/** Some of each kind: all of them have axe look at ten thousand cells. */
+/** A representative subset. With all strategies, axe would have to check ten thousand cells. */
 const STRATEGIES = [
-  ...["memory", "async-mutex", "redis-ioredis", "raw-ioredis", "redlock-5", "raw-quorum-5"],
-  ...["verrou", "redis-semaphore-tuned", "node-redlock-5-x5"],
+  "memory",
+  "async-mutex",
+  "redis-ioredis",
+  "raw-ioredis",
+  "redlock-5",
+  "raw-quorum-5",
+  "verrou",
+  "redis-semaphore-tuned",
+  "node-redlock-5-x5",
 ];
 const STEP_MS_MAX = 120_000;
 
@@ -41,7 +48,7 @@ afterAll(async () => {
   if (folder !== undefined) await rm(folder, { recursive: true, force: true });
 });
 
-/** Opens the page, and fails the test for anything it asks of the network or complains about. */
+/** Opens the page, and fails the test on any network request, console message or page error. */
 async function opened(width: number, colorScheme: "light" | "dark"): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width, height: 900 },
@@ -60,7 +67,7 @@ async function opened(width: number, colorScheme: "light" | "dark"): Promise<Pag
 }
 
 test(
-  "the page fits the screen, wide and narrow",
+  "the page does not overflow wide or narrow screens",
   async () => {
     for (const width of [1280, 390]) {
       const page = await opened(width, "light");
@@ -78,10 +85,10 @@ test.each([
   [1280, "light"],
   [390, "dark"],
 ] as const)(
-  "axe has nothing against the page, %i pixels wide and %s",
+  "axe finds no violations at %i pixels in %s mode",
   async (width, colorScheme) => {
     const page = await opened(width, colorScheme);
-    // Folded tables are looked at as well.
+    // Expand the collapsed tables so that axe checks them too.
     await page.locator("details").evaluateAll((all) => {
       for (const one of all) one.setAttribute("open", "");
     });
@@ -96,7 +103,7 @@ test.each([
 );
 
 test(
-  "everything of the page is reached by keyboard, tables that scroll too",
+  "the page and its scrolling tables are keyboard accessible",
   async () => {
     const page = await opened(390, "light");
     await page.keyboard.press("Tab");
@@ -114,7 +121,7 @@ test(
   STEP_MS_MAX,
 );
 
-test("the page begins with what the run found, as a sentence, a chart and a table", async () => {
+test("the page starts with the main result as a sentence, a chart and a table", async () => {
   const page = await opened(390, "light");
   const first = page.getByRole("article").first();
   const sentence = `Holdfast: ${firstFigure}`;

@@ -1,18 +1,22 @@
 import { expect, test } from "vitest";
 import { measured, RUN_MS_MAX } from "./measured.ts";
 
-/** What the other process wrote while the holder stood still. */
+/** The number of writes that the other process makes while the holder is paused. */
 const WRITES = 10;
 const exactly = (value: number): object => ({ median: value, min: value, max: value, rounds: 1 });
 
 test(
-  "a holder that was stopped overwrites what came after it, unless its token is looked at",
+  "a paused holder overwrites later writes unless the store checks fencing tokens",
   async () => {
     const results = await measured(
-      ...["--scenarios", "pause", "--strategies", "redis-ioredis,raw-ioredis,raw-pg,memory"],
-      ...["--rounds", "1"],
+      "--scenarios",
+      "pause",
+      "--strategies",
+      "redis-ioredis,raw-ioredis,raw-pg,memory",
+      "--rounds",
+      "1",
     );
-    // A lock inside one process stops with its process.
+    // The scenario does not apply to in-process locks.
     const [holdfast, raw, session, ...others] = results.map(({ metrics }) => metrics);
     expect(others).toEqual([]);
     expect(holdfast).toMatchObject({
@@ -25,16 +29,16 @@ test(
     expect(raw).toMatchObject({ lostWrites: exactly(WRITES), takeoverMs: { rounds: 1 } });
     expect(raw).not.toHaveProperty("lostWritesFenced");
     expect(raw).not.toHaveProperty("toldMs");
-    // A session is kept while its process is stopped, so nobody else had the lock.
+    // A paused process keeps its session, so the other process never acquired the lock during the pause.
     expect(session).toMatchObject({ lostWrites: exactly(0) });
     expect(session).not.toHaveProperty("takeoverMs");
 
-    const [told, untold, kept] = results.map(({ details }) => details?.pauses?.[0]);
-    expect(told).toMatchObject({ lostWrites: WRITES });
-    expect(told?.takenOverMs).toBeGreaterThan(0);
-    expect(told?.resumedMs).toBeGreaterThan(told?.takenOverMs ?? Number.NaN);
-    expect(told?.toldMs).toBeGreaterThan(told?.resumedMs ?? Number.NaN);
-    expect(untold).toMatchObject({ lostWrites: WRITES, toldMs: null });
+    const [notified, unnotified, kept] = results.map(({ details }) => details?.pauses?.[0]);
+    expect(notified).toMatchObject({ lostWrites: WRITES });
+    expect(notified?.takenOverMs).toBeGreaterThan(0);
+    expect(notified?.resumedMs).toBeGreaterThan(notified?.takenOverMs ?? Number.NaN);
+    expect(notified?.toldMs).toBeGreaterThan(notified?.resumedMs ?? Number.NaN);
+    expect(unnotified).toMatchObject({ lostWrites: WRITES, toldMs: null });
     expect(kept).toMatchObject({ lostWrites: 0, takenOverMs: null, toldMs: null });
   },
   RUN_MS_MAX,

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Report } from "../src/report/report.ts";
 import { BenchProcess } from "./bench-process.ts";
 
-/** A run costs seconds, most of it the start of processes: fewer slices would not make it faster. */
+/** Process startup dominates the duration of a run, so fewer slices would not make it faster. */
 const RUN_MS_MAX = 180_000;
 const ESCAPE = String.fromCharCode(27);
 
@@ -77,7 +77,7 @@ test(
         }),
       }),
     );
-    // The colours of a terminal have no place in a file or a pipe.
+    // Piped output must not contain terminal colour codes.
     expect(bench.stdout).not.toContain(ESCAPE);
     expect(bench.stdout).toMatch(/redis-ioredis ÷ raw-ioredis/);
   },
@@ -90,7 +90,13 @@ test(
     const file = join(folder, "commands.json");
     const strategies = "redis-ioredis,raw-ioredis,redis-node-redis,raw-node-redis";
     const bench = new BenchProcess([
-      ...["--strategies", strategies, "--scenarios", "uncontended", ...short, "--json", file],
+      "--strategies",
+      strategies,
+      "--scenarios",
+      "uncontended",
+      ...short,
+      "--json",
+      file,
     ]);
     expect(await bench.exitCode(), bench.stderr).toBe(0);
     const { results } = await readReport(file);
@@ -113,19 +119,25 @@ test(
 );
 
 test(
-  "over three servers a cycle is two commands to each, summed over them",
+  "a quorum cycle sends two commands to each of three servers",
   async () => {
     const file = join(folder, "quorum.json");
     const strategies = "redlock,raw-quorum";
     const bench = new BenchProcess([
-      ...["--strategies", strategies, "--scenarios", "uncontended", ...short, "--json", file],
+      "--strategies",
+      strategies,
+      "--scenarios",
+      "uncontended",
+      ...short,
+      "--json",
+      file,
     ]);
     expect(await bench.exitCode(), bench.stderr).toBe(0);
     const { results, notMeasured } = await readReport(file);
     expect(notMeasured).toEqual([]);
     const single = results.filter(({ params }) => params["callers"] === 1);
     expect(single.map(({ strategy }) => strategy)).toEqual(["redlock", "raw-quorum"]);
-    // Not exactly: a slice may end before the last server of its last cycle was asked.
+    // Approximate, because a slice can end before its last cycle has reached every server.
     for (const { metrics } of single) expect(metrics["commandsPerCycle"]?.median).toBeCloseTo(6, 0);
     expect(single[0]?.ratios["raw-quorum"]).toMatchObject({ p50Us: spread });
   },
@@ -133,18 +145,18 @@ test(
 );
 
 test(
-  "without servers the memory rows are measured and the redis rows say what to do",
+  "without servers, in-process strategies are measured and Redis is reported as not measured",
   async () => {
     const file = join(folder, "none.json");
     const bench = new BenchProcess(
       [
-        ...[
-          "--strategies",
-          "memory,async-mutex,redis-ioredis",
-          "--scenarios",
-          "uncontended,contended",
-        ],
-        ...[...short, "--json", file],
+        "--strategies",
+        "memory,async-mutex,redis-ioredis",
+        "--scenarios",
+        "uncontended,contended",
+        ...short,
+        "--json",
+        file,
       ],
       { HOLDFAST_SERVERS: "none", CI: "" },
     );

@@ -8,7 +8,7 @@ import type { ServerUnderTest } from "../src/server/server-under-test.ts";
 import { Servers } from "../src/server/servers.ts";
 
 const START_MS_MAX = 180_000;
-/** Every library renews before this has passed, on a busy machine too. */
+/** Long enough for every library to renew in time, even on a busy machine. */
 const RENEWED_TTL_MS = 5_000;
 const ETCD_TTL_MS = 2_000;
 
@@ -65,25 +65,28 @@ async function isStored(strategy: Strategy, name: string): Promise<boolean> {
 
 const onRedis = strategies.filter(({ backend }) => backend === "redis");
 
-/** The strategies of a test, each with its name for the title. */
+/** Returns the matching strategies as `[id, strategy]` rows for `test.each`. */
 function each(wanted: (strategy: Strategy) => boolean): readonly (readonly [string, Strategy])[] {
   return strategies.filter(wanted).map((strategy) => [strategy.id, strategy] as const);
 }
 
-test.each(each(({ waits }) => !waits))("%s refuses a lock that is held", async (id, strategy) => {
-  const client = await connect(strategy);
-  const other = await connect(strategy);
-  const holding = await client.acquire(id);
-  await expect(other.acquire(id)).rejects.toThrow();
-  await expect(client.acquire(id)).rejects.toThrow();
-  await client.release(id, holding);
-  await cycle(other, id);
-  await cycle(client, id);
-});
+test.each(each(({ waits }) => !waits))(
+  "%s rejects an acquire of a held lock",
+  async (id, strategy) => {
+    const client = await connect(strategy);
+    const other = await connect(strategy);
+    const holding = await client.acquire(id);
+    await expect(other.acquire(id)).rejects.toThrow();
+    await expect(client.acquire(id)).rejects.toThrow();
+    await client.release(id, holding);
+    await cycle(other, id);
+    await cycle(client, id);
+  },
+);
 
 test.each(each(({ waits }) => waits))("%s waits for a lock that is held", async (id, strategy) => {
   const client = await connect(strategy);
-  // The locks of a process are those of one client; others are shared by any number.
+  // In-process locks are scoped to one client, whereas other backends are shared between clients.
   const other = strategy.backend === "process" ? client : await connect(strategy);
   const holding = await client.acquire(id);
   const order: string[] = [];
@@ -116,58 +119,67 @@ test.each(each(({ abilities }) => abilities.fencing))(
   },
 );
 
-test.each(each(() => true))("%s has the hooks of what it claims", async (_id, strategy) => {
-  const client = await connect(strategy);
-  expect(client.token !== undefined).toBe(strategy.abilities.fencing);
-  expect(client.onLost !== undefined).toBe(strategy.abilities.lossSignal);
-});
+test.each(each(() => true))(
+  "%s implements the methods for its declared features",
+  async (_id, strategy) => {
+    const client = await connect(strategy);
+    expect(client.token !== undefined).toBe(strategy.abilities.fencing);
+    expect(client.onLost !== undefined).toBe(strategy.abilities.lossSignal);
+  },
+);
 
 test.each(each(({ isPeer }) => isPeer !== true))(
-  "%s is Holdfast or a raw driver: another library says isPeer",
+  "%s is not marked as a peer, so it must be Holdfast or a raw driver",
   (id, { about, waits }) => {
     expect(waits ? about : id).toMatch(/^(?:raw-|Holdfast )/);
   },
 );
 
-test("ids are unique, and every strategy is divided by one that is there", () => {
+test("ids are unique, and every baseline strategy exists", () => {
   const ids = strategies.map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   expect(ids).toEqual(expect.arrayContaining(strategies.flatMap((one) => one.comparedWith)));
 });
 
-test("locks on Redis outlast their ttl where renewal is claimed, and losses are told", async () => {
-  const told = new Set<string>();
+test("Redis strategies renew locks and report losses as their features declare", async () => {
+  const notified = new Set<string>();
   for (const strategy of onRedis) {
     const client = await connect(strategy);
     const holding = await client.acquire(`held:${strategy.id}:`, { ttlMs: RENEWED_TTL_MS });
-    client.onLost?.(holding, () => told.add(strategy.id));
+    client.onLost?.(holding, () => notified.add(strategy.id));
   }
   const unrenewed = onRedis.filter(({ abilities }) => !abilities.renewal);
-  await until("the locks that nobody renews have expired", async () => {
+  await until("the unrenewed locks have expired", async () => {
     const stored = await Promise.all(unrenewed.map((one) => isStored(one, `held:${one.id}:`)));
     return !stored.includes(true);
   });
   const renewed = onRedis.filter(({ abilities }) => abilities.renewal);
   for (const one of renewed) expect(await isStored(one, `held:${one.id}:`), one.id).toBe(true);
-  expect([...told]).toEqual([]);
+  expect([...notified]).toEqual([]);
   for (const url of redisServers().flatMap(({ urls }) => urls)) {
     await using redis = await RespClient.connect(addressOf(url));
     await redis.command("FLUSHALL");
   }
-  const telling = onRedis.filter(({ abilities }) => abilities.lossSignal).map(({ id }) => id);
-  await until("every library that tells has told", () => told.size === telling.length);
-  expect([...told].sort()).toEqual(telling.sort());
+  const signalling = onRedis.filter(({ abilities }) => abilities.lossSignal).map(({ id }) => id);
+  await until(
+    "every library with a loss signal has reported the loss",
+    () => notified.size === signalling.length,
+  );
+  expect([...notified].sort()).toEqual(signalling.sort());
 });
 
-test("etcd3's lock outlasts the ttl of its lease", async () => {
+test("etcd3's lock is renewed beyond its TTL", async () => {
   const strategy = strategies.find(({ id }) => id === "etcd3-lock") as Strategy;
   const client = await connect(strategy);
   const holding = await client.acquire("renewed", { ttlMs: ETCD_TTL_MS });
   const etcd = new Etcd3({ hosts: servers.of(strategy)[0]?.urls[0] ?? "" });
-  // A lease that nobody renews, granted after the lock's own: the server's clock says when both are over.
+  // An unrenewed lease granted after the lock's lease. When it expires, the lock's original TTL has passed too.
   const lease = etcd.lease(ETCD_TTL_MS / 1_000, { autoKeepAlive: false });
   await lease.put("unrenewed").value("");
-  await until("the other lease is over", async () => (await etcd.get("unrenewed")) === null);
+  await until(
+    "the unrenewed lease has expired",
+    async () => (await etcd.get("unrenewed")) === null,
+  );
   expect(await etcd.get("renewed").exists()).toBe(true);
   await client.release("renewed", holding);
   expect(await etcd.get("renewed").exists()).toBe(false);

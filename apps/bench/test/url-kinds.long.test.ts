@@ -21,8 +21,18 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 async function measuredOn(url: string, strategies: string): Promise<Report> {
   const file = join(folder, "given.json");
   const bench = new BenchProcess([
-    ...["--url", url, "--strategies", strategies, "--scenarios", "local"],
-    ...["--seconds", "0.05", "--rounds", "1", "--json", file],
+    "--url",
+    url,
+    "--strategies",
+    strategies,
+    "--scenarios",
+    "local",
+    "--seconds",
+    "0.05",
+    "--rounds",
+    "1",
+    "--json",
+    file,
   ]);
   expect(await bench.exitCode(), bench.stderr).toBe(0);
   const json = await readFile(file, "utf8");
@@ -31,7 +41,7 @@ async function measuredOn(url: string, strategies: string): Promise<Report> {
 }
 
 test(
-  "a given Postgres is measured, and keeps no lock and no table",
+  "a --url PostgreSQL server is measured, and no lock or table remains",
   async () => {
     await using server = await startPostgres();
     const url = new URL(server.url);
@@ -54,7 +64,7 @@ test(
 );
 
 test(
-  "a given etcd is measured, and keeps its own keys alone",
+  "a --url etcd server is measured, and only its existing keys remain",
   async () => {
     await using server = await startEtcd();
     const base64 = (text: string): string => Buffer.from(text).toString("base64");

@@ -7,7 +7,7 @@ import type { Report } from "../src/report/report.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 const RUN_MS_MAX = 180_000;
-/** With what a URL has to encode. */
+/** Contains characters that must be percent-encoded in a URL. */
 const PASSWORD = "s3cret/x:y";
 const FOREIGN = { "holdfast:fence": "41", "bench:0": "theirs", "mutex:orders": "theirs" };
 
@@ -29,7 +29,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-/** Every key of the server with its value. */
+/** Returns all keys on the server with their values. */
 async function contents(): Promise<object> {
   const keys = (await server.command("KEYS", "*")) as readonly string[];
   const entries = keys.map(async (key) => [key, await server.command("GET", key)] as const);
@@ -46,13 +46,20 @@ function expectNoPassword(...texts: readonly string[]): void {
 const short = ["--seconds", "0.05", "--rounds", "1"];
 
 test(
-  "a given server is measured, left as it was, and its password is told to nobody",
+  "a --url server is measured and left unchanged, and its password is never printed",
   async () => {
     const file = join(folder, "given.json");
     const strategies = "redis-ioredis,raw-ioredis,redis-semaphore,redlock";
     const bench = new BenchProcess([
-      ...["--url", server.url, "--strategies", strategies, "--scenarios", "uncontended"],
-      ...[...short, "--json", file],
+      "--url",
+      server.url,
+      "--strategies",
+      strategies,
+      "--scenarios",
+      "uncontended",
+      ...short,
+      "--json",
+      file,
     ]);
     expect(await bench.exitCode(), bench.stderr).toBe(0);
     expect(await contents()).toEqual(FOREIGN);
@@ -63,7 +70,7 @@ test(
       urls: [`redis://${server.host}:${server.port}`],
       failures: [],
     });
-    // At least the counter that the fencing tokens come from.
+    // The fencing counter, at least, must have been removed.
     expect(report.givenServers?.keysRemoved).toBeGreaterThan(0);
     expect(report.notMeasured).toContainEqual(
       expect.objectContaining({
@@ -82,8 +89,14 @@ test(
   "a run that is interrupted removes its keys too",
   async () => {
     const bench = new BenchProcess([
-      ...["--url", server.url, "--strategies", "redis-ioredis,raw-ioredis", "--rounds", "100"],
-      ...["--scenarios", "uncontended"],
+      "--url",
+      server.url,
+      "--strategies",
+      "redis-ioredis,raw-ioredis",
+      "--rounds",
+      "100",
+      "--scenarios",
+      "uncontended",
     ]);
     await until(
       "keys of the run",
@@ -97,7 +110,7 @@ test(
   RUN_MS_MAX,
 );
 
-test("a server that does not answer is named without its password", async () => {
+test("an unreachable server is reported without its password", async () => {
   const port = await freePort();
   const url = `redis://someone:${encodeURIComponent(PASSWORD)}@127.0.0.1:${port}`;
   const bench = new BenchProcess(["--url", url, "--scenarios", "uncontended", ...short]);
@@ -108,7 +121,7 @@ test("a server that does not answer is named without its password", async () => 
   expectNoPassword(bench.stdout, bench.stderr);
 });
 
-test("a server that refuses the password is named, and no more of it", async () => {
+test("an authentication failure is reported without the password", async () => {
   const url = `redis://:wr0ng-one@${server.host}:${server.port}`;
   const bench = new BenchProcess(["--url", url, "--scenarios", "uncontended", ...short]);
   expect(await bench.exitCode()).toBe(69);

@@ -9,17 +9,17 @@ import { openBrowser } from "./browser.ts";
 import { firstFigure } from "./published.ts";
 import { WebProcess } from "./web-process.ts";
 
-/** Longest that anything here may take on a machine that does something else as well. */
+/** A generous timeout for a busy machine. */
 const WAIT_MS_MAX = 60_000;
 const TEST_MS_MAX = 2 * WAIT_MS_MAX;
 const NARROW = { width: 390, height: 844 };
 
-/** Two locks of the process, one variant, as fast as it gets. */
+/** The shortest useful run: two in-process locks and one variant. */
 const SHORT = { scenarios: ["local"], rounds: "2", seconds: "0.02" };
-/** One that nobody waits for. */
+/** A run that lasts until the test stops it. */
 const LONG = { scenarios: ["local", "waiters"], rounds: "1000", seconds: "0.1" };
 
-interface Wish {
+interface Selection {
   readonly scenarios: readonly string[];
   readonly rounds: string;
   readonly seconds: string;
@@ -38,7 +38,7 @@ beforeAll(async () => {
   page = await openPage();
 }, TEST_MS_MAX);
 
-/** What one test left going would be in the way of the next. */
+/** A run left over from one test would block the next test. */
 afterEach(async () => {
   if (await page.getByRole("button", { name: "Stop" }).isVisible()) await stop(page);
 });
@@ -49,7 +49,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 }, TEST_MS_MAX);
 
-/** A tab of its own in a window of its own. */
+/** Opens the page in a new browser context. */
 async function openPage(): Promise<Page> {
   const context = await browser.newContext({ reducedMotion: "reduce" });
   context.setDefaultTimeout(WAIT_MS_MAX);
@@ -63,13 +63,16 @@ function startOf(on: Page): Locator {
   return on.getByRole("button", { name: "Measure on this machine" });
 }
 
-/** Waits until the page says so of the run. */
-function phase(on: Page, words: string): Promise<void> {
-  return on.locator("#phase", { hasText: words }).waitFor();
+/** Waits until the run's status contains the text. */
+function phase(on: Page, text: string): Promise<void> {
+  return on.locator("#phase", { hasText: text }).waitFor();
 }
 
-/** Chooses and starts. */
-async function run(on: Page, { scenarios, rounds, seconds, watch = false }: Wish): Promise<void> {
+/** Fills in the form and starts a run. */
+async function run(
+  on: Page,
+  { scenarios, rounds, seconds, watch = false }: Selection,
+): Promise<void> {
   const fold = on.locator("#choose");
   if ((await fold.getAttribute("open")) === null) await fold.locator("summary").click();
   await on.getByRole("button", { name: "Select none" }).click();
@@ -82,7 +85,7 @@ async function run(on: Page, { scenarios, rounds, seconds, watch = false }: Wish
   await startOf(on).click();
 }
 
-/** The file that a link leads to. */
+/** Clicks a download link and returns the path of the file. */
 async function downloaded(on: Page, link: string): Promise<string> {
   const download = on.waitForEvent("download");
   await on.getByRole("link", { name: link }).click();
@@ -94,49 +97,49 @@ async function stop(on: Page): Promise<void> {
   await phase(on, "Stopped");
 }
 
-test("the page answers before anything was measured here", async () => {
-  const answer = page.getByRole("article").first();
-  await answer.getByText(`Holdfast: ${firstFigure}`).waitFor();
-  await answer.getByRole("img", { name: `Holdfast: ${firstFigure}` }).waitFor();
+test("the page shows the published result before any local run", async () => {
+  const summary = page.getByRole("article").first();
+  await summary.getByText(`Holdfast: ${firstFigure}`).waitFor();
+  await summary.getByRole("img", { name: `Holdfast: ${firstFigure}` }).waitFor();
   expect(await page.locator("#shown").textContent()).toContain("published with Holdfast");
-  // What to measure is chosen already, and out of the way.
+  // The form is collapsed by default.
   expect(await page.getByRole("checkbox").count()).toBe(0);
 });
 
-test("how long a run takes is told of what is chosen", async () => {
-  const told = (words: RegExp) => page.locator("#length", { hasText: words }).waitFor();
-  await told(/^takes \d+ min or more$/);
+test("the estimated duration follows the selection", async () => {
+  const shows = (text: RegExp) => page.locator("#length", { hasText: text }).waitFor();
+  await shows(/^takes \d+ min or more$/);
   const usual = await page.locator("#length").textContent();
   await page.locator("#choose summary").click();
   await page.getByRole("button", { name: "Select none" }).click();
-  await told(/^choose at least one strategy$/);
+  await shows(/^choose at least one strategy$/);
   await page.locator('input[value="memory"]').check();
-  await told(/^choose at least one scenario$/);
+  await shows(/^choose at least one scenario$/);
   await page.locator('input[value="local"]').check();
-  await told(/^takes \d+ s or more$/);
+  await shows(/^takes \d+ s or more$/);
   await page.getByLabel("Added latency").fill("2");
-  await told(/^--latency applies to none/);
+  await shows(/^--latency applies to none/);
   await page.locator('input[value="redis-ioredis"]').check();
-  await told(/^takes \d+ s or more$/);
+  await shows(/^takes \d+ s or more$/);
   await page.getByRole("button", { name: "Defaults" }).click();
   await page.locator("#length", { hasText: usual ?? "" }).waitFor();
   await page.locator("#choose summary").click();
 });
 
-test("a file that is no result is refused where it was chosen", async () => {
+test("uploading an invalid result shows an error in the comparison section", async () => {
   const file = { name: "other.json", mimeType: "application/json", buffer: Buffer.from("{}") };
   await page.getByLabel("or with a file").setInputFiles(file);
   await page.locator("#comparison", { hasText: "other.json is not a benchmark result" }).waitFor();
 });
 
 test(
-  "one button measures the same here, and another one ends it",
+  "the start button starts a run, and the stop button stops it",
   async () => {
     await startOf(page).click();
     await phase(page, "Measuring");
     expect(await startOf(page).isDisabled()).toBe(true);
     await stop(page);
-    // Nothing was finished, so the answers of before are still there.
+    // No round finished, so the published result is still shown.
     await page.getByText(`Holdfast: ${firstFigure}`).first().waitFor();
   },
   TEST_MS_MAX,
@@ -144,7 +147,7 @@ test(
 
 describe("a run on the page", () => {
   test(
-    "goes to its end, and its figures stand there, to be kept and compared",
+    "finishes, and its result can be viewed, downloaded and compared",
     async () => {
       await run(page, SHORT);
       await phase(page, "Measuring");
@@ -159,24 +162,30 @@ describe("a run on the page", () => {
       const report = JSON.parse(await readFile(file, "utf8")) as Report;
       expect(report).toMatchObject({ complete: true, notForGating: true });
       expect(report.flags).toEqual([
-        ...["--strategies", "memory,async-mutex", "--scenarios", "local"],
-        ...["--seconds", "0.02", "--rounds", "2"],
+        "--strategies",
+        "memory,async-mutex",
+        "--scenarios",
+        "local",
+        "--seconds",
+        "0.02",
+        "--rounds",
+        "2",
       ]);
       await page.getByLabel("or with a file").setInputFiles(file);
-      // With itself there is nothing that differs.
+      // A result does not differ from itself.
       await page.locator("#comparison", { hasText: /\b0 of \d+ ratios and counts/ }).waitFor();
     },
     TEST_MS_MAX,
   );
 
   test(
-    "is compared with the one before it",
+    "can be compared with the previous run",
     async () => {
       await run(page, SHORT);
       await phase(page, "Measuring");
       await phase(page, "Finished");
       const older = page.getByLabel("Compare with");
-      // None, the one before it, and the published one.
+      // The options are "none", the previous result and the published result.
       await expect.poll(() => older.getByRole("option").count(), { timeout: WAIT_MS_MAX }).toBe(3);
       await older.selectOption({ index: 1 });
       await page.locator("#comparison", { hasText: /of \d+ ratios and counts/ }).waitFor();
@@ -185,7 +194,7 @@ describe("a run on the page", () => {
   );
 
   test(
-    "is seen by a page that comes later, and after a reload, and is stopped from there",
+    "is visible after a reload and in a second page, which can stop it",
     async () => {
       await run(page, LONG);
       await phase(page, "Measuring: local");
@@ -198,7 +207,7 @@ describe("a run on the page", () => {
       await phase(page, "Stopped");
       expect(await startOf(page).isEnabled()).toBe(true);
       await other.context().close();
-      // A round that was not finished is in nobody's figures.
+      // The unfinished round is discarded.
       await page.getByText("Interrupted: only finished rounds are shown.").waitFor();
     },
     TEST_MS_MAX,
@@ -206,7 +215,7 @@ describe("a run on the page", () => {
 });
 
 test(
-  "what a run does to its locks is seen while it goes on: holder, token, time left, waiters",
+  "lock monitoring shows the holder, token, remaining time and waiters",
   async () => {
     await run(page, { scenarios: ["contended"], rounds: "1000", seconds: "0.3", watch: true });
     const row = page.locator("#locks tbody tr", { hasText: /^bench:memory:\d+memory/ });
@@ -224,47 +233,48 @@ test(
   TEST_MS_MAX,
 );
 
-describe("without a mouse, and for everybody", () => {
+describe("accessibility", () => {
   test(
-    "everything is done by keyboard alone",
+    "a run can be configured, started and stopped with the keyboard",
     async () => {
-      const typist = await openPage();
+      const keyboardPage = await openPage();
       const press = async (key: string, times = 1): Promise<void> => {
-        for (let time = 0; time < times; time += 1) await typist.keyboard.press(key);
+        for (let time = 0; time < times; time += 1) await keyboardPage.keyboard.press(key);
       };
-      const focus = (): Promise<string> => typist.evaluate("document.activeElement.textContent");
+      const focus = (): Promise<string> =>
+        keyboardPage.evaluate("document.activeElement.textContent");
       await press("Tab", 2);
       expect(await focus()).toBe("Choose what to measure");
       await press("Enter");
       await press("Tab", 3);
       expect(await focus()).toBe("Select none");
       await press("Enter");
-      // Past the duration and the latency, to the first scenario.
+      // Tab past the duration and latency fields to the first scenario.
       await press("Tab", 5);
       await press("Space");
       await press("Shift+Tab", 9);
       expect(await focus()).toBe("Measure on this machine");
       await press("Enter");
-      await typist.getByRole("alert").filter({ hasText: "at least one strategy" }).waitFor();
-      await typist.locator('input[value="memory"]').focus();
+      await keyboardPage.getByRole("alert").filter({ hasText: "at least one strategy" }).waitFor();
+      await keyboardPage.locator('input[value="memory"]').focus();
       await press("Space");
-      await typist.getByRole("spinbutton", { name: "Rounds" }).focus();
+      await keyboardPage.getByRole("spinbutton", { name: "Rounds" }).focus();
       await press("ControlOrMeta+A");
-      await typist.keyboard.type("1000");
-      await startOf(typist).focus();
+      await keyboardPage.keyboard.type("1000");
+      await startOf(keyboardPage).focus();
       await press("Enter");
-      await phase(typist, "Measuring");
-      // The button that was pressed can do nothing now, and the next one has the focus.
+      await phase(keyboardPage, "Measuring");
+      // The start button is now disabled, so the focus moves to the stop button.
       await expect.poll(focus).toBe("Stop");
       await press("Enter");
-      await phase(typist, "Stopped");
-      await typist.context().close();
+      await phase(keyboardPage, "Stopped");
+      await keyboardPage.context().close();
     },
     TEST_MS_MAX,
   );
 
   test(
-    "axe finds nothing in light, in dark, wide and narrow, and nothing is wider than the window",
+    "there are no axe violations or overflow in light, dark, wide and narrow layouts",
     async () => {
       await page
         .getByRole("link", { name: /, 2 strategies, local$/ })
@@ -296,7 +306,7 @@ describe("without a mouse, and for everybody", () => {
 });
 
 test(
-  "a name that is markup is shown as the text that it is",
+  "a name that contains HTML is displayed as text",
   async () => {
     const name = '<img src="x" onerror="alert(1)">';
     const place = { strategy: name, scenario: name, variant: name };
@@ -305,7 +315,10 @@ test(
     const report = {
       machine: { cpu: name },
       versions: { [name]: name },
-      ...{ complete: true, notForGating: false, noise: [], cannot: [] },
+      complete: true,
+      notForGating: false,
+      noise: [],
+      cannot: [],
       results: [result],
       notMeasured: [{ ...place, kind: "failed", why: name }],
     };
@@ -326,7 +339,7 @@ describe("a server that is killed during a run", () => {
   });
 
   test(
-    "is missed by its page, which goes on with the next one",
+    "is reported by the page, which reconnects to the next server",
     async () => {
       const own = await openPage();
       await run(own, LONG);

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 const MAIN_FILE = fileURLToPath(new URL("../dist/web/web-main.js", import.meta.url));
 const START_MS_MAX = 30_000;
 
-/** The built server of the page, as a process of its own. */
+/** Runs the compiled web server in a child process. */
 export class WebProcess {
   readonly url: string;
   readonly child: ChildProcess;
@@ -17,7 +17,7 @@ export class WebProcess {
     this.url = url;
   }
 
-  /** Starts it, and waits until it says where it listens. Results are kept in `folder`. */
+  /** Starts the server and waits until it prints its URL. Results are saved in `folder`. */
   static async start(
     folder: string,
     args: readonly string[] = [],
@@ -29,21 +29,21 @@ export class WebProcess {
     });
     const ended = once(child, "close");
     const url = await new Promise<string>((resolve, reject) => {
-      let said = "";
-      const timer = setTimeout(() => reject(new Error(`no address in: ${said}`)), START_MS_MAX);
+      let output = "";
+      const timer = setTimeout(() => reject(new Error(`no address in: ${output}`)), START_MS_MAX);
       child.stdout.on("data", (bytes: Buffer) => {
-        said += bytes.toString();
-        const found = /^Open (\S+)\n/m.exec(said)?.[1];
+        output += bytes.toString();
+        const found = /^Open (\S+)\n/m.exec(output)?.[1];
         if (found === undefined) return;
         clearTimeout(timer);
         resolve(found);
       });
-      child.once("close", () => reject(new Error(`it ended: ${said}`)));
+      child.once("close", () => reject(new Error(`the server exited: ${output}`)));
     });
     return new WebProcess(child, ended, url);
   }
 
-  /** Ends it and gives the exit code; null where the signal left it no choice. */
+  /** Stops the server and returns its exit code, or null if the signal killed it. */
   async end(signal: NodeJS.Signals = "SIGINT"): Promise<number | null> {
     this.child.kill(signal);
     await this.#ended;

@@ -12,7 +12,7 @@ import { WebProcess } from "./web-process.ts";
 const WAIT_MS_MAX = 60_000;
 const TEST_MS_MAX = 2 * WAIT_MS_MAX;
 
-const WISH = {
+const SELECTION = {
   strategies: ["memory"],
   scenarios: ["local"],
   seconds: 0.05,
@@ -37,148 +37,151 @@ afterAll(async () => {
   await rm(folder, { recursive: true });
 }, TEST_MS_MAX);
 
-interface Question {
+interface RequestOptions {
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
 }
 
-interface Answer {
+interface HttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, unknown>>;
   readonly body: string;
 }
 
-/** Not `fetch`, which sends its own Host. */
-async function ask(
+/** Uses `node:http`, because `fetch` does not allow overriding the Host header. */
+async function send(
   path: string,
-  { method = "GET", headers, body }: Question = {},
-): Promise<Answer> {
-  const asked = request(`${origin}${path}`, { method, headers: { ...headers } });
-  asked.end(body === undefined ? undefined : JSON.stringify(body));
+  { method = "GET", headers, body }: RequestOptions = {},
+): Promise<HttpResponse> {
+  const outgoing = request(`${origin}${path}`, { method, headers: { ...headers } });
+  outgoing.end(body === undefined ? undefined : JSON.stringify(body));
   return new Promise((resolve, reject) => {
-    asked.once("error", reject);
-    asked.once("response", async (answer) => {
-      const { statusCode: status = 0, headers: answered } = answer;
-      resolve({ status, headers: answered, body: await text(answer) });
+    outgoing.once("error", reject);
+    outgoing.once("response", async (response) => {
+      const { statusCode: status = 0, headers: responseHeaders } = response;
+      resolve({ status, headers: responseHeaders, body: await text(response) });
     });
   });
 }
 
-/** As the page itself asks. */
-function askAsPage(path: string, question: Question = {}): Promise<Answer> {
+/** Sends a request with the token and origin that the page uses. */
+function sendAsPage(path: string, options: RequestOptions = {}): Promise<HttpResponse> {
   const headers = { authorization: `Bearer ${token}`, origin };
-  return ask(path, { ...question, headers: { ...headers, ...question.headers } });
+  return send(path, { ...options, headers: { ...headers, ...options.headers } });
 }
 
-describe("the door", () => {
+describe("access control", () => {
   const here = "/?token=TOKEN";
   const figures = "/api/results/x.json?token=TOKEN";
   test.each([
     ["no token", { path: "/", headers: {}, status: 401 }],
     ["a wrong token", { path: "/?token=nearly-the-right-one", headers: {}, status: 401 }],
-    ["no token for a figure", { path: "/api/results/x.json", headers: {}, status: 401 }],
-    ["a name that leads here", { path: here, headers: { host: "evil.example" }, status: 403 }],
+    ["no token for a result", { path: "/api/results/x.json", headers: {}, status: 401 }],
+    ["a foreign host name", { path: here, headers: { host: "evil.example" }, status: 403 }],
     [
-      "a name that leads here, for a script",
+      "a foreign host name for an asset",
       { path: "/assets/page.js", headers: { host: "evil.example" }, status: 403 },
     ],
-    ["an address of the network", { path: here, headers: { host: "192.168.1.1" }, status: 403 }],
+    ["a non-loopback address", { path: here, headers: { host: "192.168.1.1" }, status: 403 }],
     [
-      "the page of another site",
+      "a foreign origin",
       { path: figures, headers: { origin: "http://evil.example" }, status: 403 },
     ],
-    ["a page without an origin", { path: figures, headers: { origin: "null" }, status: 403 }],
-  ])("is shut for %s", async (_who, { path, headers, status }) => {
-    const answer = await ask(path.replace("TOKEN", token), { headers });
-    expect(answer.status).toBe(status);
-    expect(answer.body).not.toContain(token);
+    ["a null origin", { path: figures, headers: { origin: "null" }, status: 403 }],
+  ])("rejects a request with %s", async (_who, { path, headers, status }) => {
+    const response = await send(path.replace("TOKEN", token), { headers });
+    expect(response.status).toBe(status);
+    expect(response.body).not.toContain(token);
   });
 
-  test("is shut for a command without an origin, or of another", async () => {
+  test("rejects a POST with a missing or foreign origin, or without a token", async () => {
     const authorization = `Bearer ${token}`;
     for (const headers of [{ authorization }, { authorization, origin: "http://localhost" }]) {
-      expect((await ask("/api/run", { method: "POST", headers, body: WISH })).status).toBe(403);
+      expect((await send("/api/run", { method: "POST", headers, body: SELECTION })).status).toBe(
+        403,
+      );
     }
-    expect((await ask("/api/run", { method: "POST", headers: { origin } })).status).toBe(401);
+    expect((await send("/api/run", { method: "POST", headers: { origin } })).status).toBe(401);
   });
 
-  test("is open for the page, which may load nothing from elsewhere", async () => {
-    const { status, headers, body } = await ask(`/?token=${token}`);
+  test("serves the page with a policy that forbids external resources", async () => {
+    const { status, headers, body } = await send(`/?token=${token}`);
     expect(status).toBe(200);
     expect(headers["content-security-policy"]).toMatch(/^default-src 'none'; script-src 'self';/);
     expect(headers["referrer-policy"]).toBe("no-referrer");
     expect(body).not.toMatch(/(?:src|href)="(?!\/(?!\/)|#|data:,")/);
-    expect((await ask("/assets/page.js")).status).toBe(200);
+    expect((await send("/assets/page.js")).status).toBe(200);
   });
 
   test.each([
     "/assets/web-main.js",
     "/assets/..%2fweb%2fweb-main.js",
     "/api/results/..%2fsession.json",
-  ])("leads to nothing but the page and the results: %s", async (path) => {
-    expect((await askAsPage(path)).status).toBe(404);
+  ])("does not serve the unrelated file %s", async (path) => {
+    expect((await sendAsPage(path)).status).toBe(404);
   });
 });
 
-describe("what the page asks", () => {
+describe("the API", () => {
   test.each([
-    [{ ...WISH, strategies: [] }, "choose at least one strategy"],
-    [{ ...WISH, strategies: ["memroy"] }, 'unknown value "memroy"; did you mean memory?'],
-    [{ ...WISH, scenarios: ["local", 7] }, '--scenarios has the unknown value "7"'],
-    [{ ...WISH, rounds: 0 }, "--rounds takes a whole number from 1 to 1000"],
-    [{ ...WISH, seconds: {} }, "--seconds takes a number"],
+    [{ ...SELECTION, strategies: [] }, "choose at least one strategy"],
+    [{ ...SELECTION, strategies: ["memroy"] }, 'unknown value "memroy"; did you mean memory?'],
+    [{ ...SELECTION, scenarios: ["local", 7] }, '--scenarios has the unknown value "7"'],
+    [{ ...SELECTION, rounds: 0 }, "--rounds takes a whole number from 1 to 1000"],
+    [{ ...SELECTION, seconds: {} }, "--seconds takes a number"],
     [null, "choose something to measure"],
-  ])("is refused with what is wrong: %j", async (body, why) => {
-    const answer = await askAsPage("/api/run", { method: "POST", body });
-    expect(answer.status).toBe(400);
-    expect(JSON.parse(answer.body)).toEqual({ why: expect.stringContaining(why) });
+  ])("rejects the invalid selection %j", async (body, why) => {
+    const response = await sendAsPage("/api/run", { method: "POST", body });
+    expect(response.status).toBe(400);
+    expect(JSON.parse(response.body)).toEqual({ why: expect.stringContaining(why) });
   });
 
-  test("is compared with a file only where that is a result", async () => {
+  test("rejects a comparison with a file that is not a result", async () => {
     const body = { before: { name: "mine.json", text: "{}" }, after: "none" };
-    const answer = await askAsPage("/api/compare", { method: "POST", body });
-    expect(answer.status).toBe(400);
-    expect(answer.body).toContain("mine.json is not a benchmark result");
+    const response = await sendAsPage("/api/compare", { method: "POST", body });
+    expect(response.status).toBe(400);
+    expect(response.body).toContain("mine.json is not a benchmark result");
   });
 
   test(
-    "is measured one run at a time",
+    "allows only one run at a time",
     async () => {
-      const start = (): Promise<Answer> => askAsPage("/api/run", { method: "POST", body: WISH });
+      const start = (): Promise<HttpResponse> =>
+        sendAsPage("/api/run", { method: "POST", body: SELECTION });
       expect((await start()).status).toBe(201);
       expect((await start()).status).toBe(409);
-      const { body } = await askAsPage("/api/stop", { method: "POST" });
+      const { body } = await sendAsPage("/api/stop", { method: "POST" });
       expect((JSON.parse(body) as RunView).phase).toBe("stopped");
       expect((await start()).status).toBe(201);
-      await askAsPage("/api/stop", { method: "POST" });
+      await sendAsPage("/api/stop", { method: "POST" });
     },
     TEST_MS_MAX,
   );
 });
 
 test.runIf(existsSync("/proc/self/task"))(
-  "a run whose process is killed says so, and another one may be started",
+  "a killed run is reported as failed, and another run can start",
   async () => {
-    await askAsPage("/api/run", { method: "POST", body: WISH });
+    await sendAsPage("/api/run", { method: "POST", body: SELECTION });
     const { pid } = server.child;
     const children = await readFile(`/proc/${pid}/task/${pid}/children`, "utf8");
     for (const child of children.split(" ").filter(Boolean)) process.kill(Number(child), "SIGKILL");
-    // The test's own limit bounds this.
-    let told = "";
+    // The test's timeout bounds this loop.
+    let events = "";
     for await (const part of (await fetch(`${origin}/api/events?token=${token}`)).body ?? []) {
-      told += new TextDecoder().decode(part);
-      if (told.includes("Failed")) break;
+      events += new TextDecoder().decode(part);
+      if (events.includes("Failed")) break;
     }
-    expect(told).toContain("the benchmark process exited unexpectedly (SIGKILL)");
-    expect((await askAsPage("/api/run", { method: "POST", body: WISH })).status).toBe(201);
-    await askAsPage("/api/stop", { method: "POST" });
+    expect(events).toContain("the benchmark process exited unexpectedly (SIGKILL)");
+    expect((await sendAsPage("/api/run", { method: "POST", body: SELECTION })).status).toBe(201);
+    await sendAsPage("/api/stop", { method: "POST" });
   },
   TEST_MS_MAX,
 );
 
 test(
-  "Ctrl-C during a run ends it with code 0, keeps what was finished and forgets its token",
+  "Ctrl-C during a run exits with 0, saves partial results and removes the session file",
   async () => {
     const own = await mkdtemp(join(tmpdir(), "holdfast-web-"));
     const short = await WebProcess.start(own);
@@ -189,7 +192,7 @@ test(
       origin: address.origin,
     };
     const scenarios = ["local", "fairness", "waiters"];
-    const body = JSON.stringify({ ...WISH, scenarios, seconds: 0.3, rounds: 5 });
+    const body = JSON.stringify({ ...SELECTION, scenarios, seconds: 0.3, rounds: 5 });
     await fetch(`${address.origin}/api/run`, { method: "POST", headers, body });
     const files = async (): Promise<readonly string[]> =>
       (await readdir(own)).filter((file) => /^\d.*\.json$/.test(file));

@@ -4,23 +4,23 @@ import type { Params, Scenario, Stage } from "../scenario.ts";
 import type { CorePinning } from "../server/core-pinning.ts";
 import { ServerMeter } from "../server/server-meter.ts";
 import type { Servers } from "../server/servers.ts";
-import { Agent, type AgentQuestion } from "./agent.ts";
+import { Agent, type AgentRequest } from "./agent.ts";
 import { Fleet } from "./fleet.ts";
-import { together } from "./watched-client.ts";
+import { mergeLockReports } from "./watched-client.ts";
 
 /**
- * Starts agent processes, moves them to the core under measurement and knows every one that lives, so that an
- * interrupted run leaves none behind.
+ * Starts agent processes and pins them to the measured core. It tracks all running agents, so that an interrupted run
+ * leaves none behind.
  */
 export class AgentHost {
   readonly servers: Servers;
   readonly #pinning: CorePinning;
   readonly #onLocks: ((locks: readonly LockSight[]) => void) | undefined;
   readonly #fleets = new Set<Fleet>();
-  /** What each agent that is watched told last. */
+  /** The latest lock report of each monitored agent. */
   readonly #locks = new Map<Agent, readonly LockSight[]>();
 
-  /** With `onLocks`, agents say which locks are held and waited for; their book-keeping is in the figures. */
+  /** With `onLocks`, agents report their held and awaited locks. This overhead is included in the results. */
   constructor(
     pinning: CorePinning,
     servers: Servers,
@@ -36,24 +36,32 @@ export class AgentHost {
     const target = this.servers.targetOf(strategy);
     const routes = "latencyMs" in params ? this.servers.relay?.routes : undefined;
     return {
-      ...{ strategy, params, servers, target, pinning: this.#pinning },
+      strategy,
+      params,
+      servers,
+      target,
+      pinning: this.#pinning,
       meter: new ServerMeter(servers),
       start: (processes, options) => {
-        const asked = { scenarioId: scenario.id, strategyId: strategy.id };
+        const ids = { scenarioId: scenario.id, strategyId: strategy.id };
         const watch = this.#onLocks !== undefined;
         return this.#start(processes, {
-          ...{ ask: "open", ...asked, target: { ...target, ...options }, routes, watch },
+          kind: "open",
+          ...ids,
+          target: { ...target, ...options },
+          routes,
+          watch,
         });
       },
     };
   }
 
-  async #start(processes: number, question: AgentQuestion): Promise<Fleet> {
+  async #start(processes: number, request: AgentRequest): Promise<Fleet> {
     const agents = Array.from({ length: processes }, () => this.#spawn());
     const fleet = new Fleet(agents);
     this.#fleets.add(fleet);
-    await Promise.all(agents.map((agent) => fleet.ask(agent, question)));
-    // They start on any core, which is sooner.
+    await Promise.all(agents.map((agent) => fleet.send(agent, request)));
+    // Agents start faster unpinned, so they are pinned only now.
     const { core } = this.#pinning;
     if (core !== undefined && !agents.every(({ pid }) => this.#pinning.pin(pid))) {
       throw new Error(`could not pin a benchmark process to core ${core}`);
@@ -61,20 +69,18 @@ export class AgentHost {
     return fleet;
   }
 
-  /** Ends all processes, after a word to each, or at once. */
-  async end({ atOnce = false }: { readonly atOnce?: boolean } = {}): Promise<void> {
+  /** Stops all agents gracefully, or kills them if `force` is set. */
+  async end({ force = false }: { readonly force?: boolean } = {}): Promise<void> {
     const fleets = [...this.#fleets];
     this.#fleets.clear();
-    await Promise.all(
-      fleets.map((fleet) => (atOnce ? fleet.kill() : fleet[Symbol.asyncDispose]())),
-    );
+    await Promise.all(fleets.map((fleet) => (force ? fleet.kill() : fleet[Symbol.asyncDispose]())));
   }
 
   #spawn(): Agent {
     const agent: Agent = new Agent((locks) => {
       if (locks.length === 0) this.#locks.delete(agent);
       else this.#locks.set(agent, locks);
-      this.#onLocks?.(together([...this.#locks.values()].flat()));
+      this.#onLocks?.(mergeLockReports([...this.#locks.values()].flat()));
     });
     return agent;
   }

@@ -3,36 +3,36 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { routeConnections } from "../network/routing.ts";
 import type { Scenario } from "../scenario.ts";
 import { scenarios } from "../scenarios.ts";
-import type { AgentMessage, AgentQuestion } from "./agent.ts";
+import type { AgentMessage, AgentRequest } from "./agent.ts";
 import { watchedClient } from "./watched-client.ts";
 
 /**
- * The child process in which a strategy is measured: one strategy, one client, nothing else, so that
- * neither another library's compiled code nor the progress bar is part of the figure.
+ * The child process in which a strategy is measured. It runs one client of one strategy, so that neither other
+ * libraries nor the progress bar affect the results.
  */
 
 let client: LockClient | undefined;
 let scenario: Scenario | undefined;
 
-/** Ctrl-C reaches the whole process group; the parent decides what an agent does about it. */
+/** Ctrl-C reaches the whole process group, but the parent decides when agents stop. */
 process.on("SIGINT", () => {});
-/** The parent is gone, whatever the reason: an agent has no purpose of its own. */
+/** Exit if the parent process is gone. */
 process.on("disconnect", () => process.exit(0));
-process.on("message", (question: AgentQuestion) => {
-  answer(question).then(
+process.on("message", (request: AgentRequest) => {
+  handle(request).then(
     (value) => send({ value }),
     (error: unknown) => send({ error: error instanceof Error ? error.message : String(error) }),
   );
 });
 
-async function answer(question: AgentQuestion): Promise<unknown> {
-  if (question.ask === "close") return client?.close();
-  if (question.ask === "work") {
-    const step = scenario?.work?.find(({ name }) => name === question.step);
-    if (step === undefined || client === undefined) throw new Error(`no step ${question.step}`);
-    return step(client, question.argument as never);
+async function handle(request: AgentRequest): Promise<unknown> {
+  if (request.kind === "close") return client?.close();
+  if (request.kind === "work") {
+    const step = scenario?.work?.find(({ name }) => name === request.step);
+    if (step === undefined || client === undefined) throw new Error(`no step ${request.step}`);
+    return step(client, request.argument as never);
   }
-  const { scenarioId, strategyId, target, routes, watch } = question;
+  const { scenarioId, strategyId, target, routes, watch } = request;
   if (routes !== undefined) routeConnections(routes);
   const strategy = strategies.find(({ id }) => id === strategyId);
   if (strategy === undefined) throw new Error(`no strategy ${strategyId}`);
@@ -42,7 +42,7 @@ async function answer(question: AgentQuestion): Promise<unknown> {
   return undefined;
 }
 
-/** A client whose lock names all begin with `prefix`. */
+/** Wraps a client so that `prefix` is added to every lock name. */
 function prefixed(unprefixed: LockClient, prefix = ""): LockClient {
   if (prefix === "") return unprefixed;
   const { inspect, using, acquireAll } = unprefixed;

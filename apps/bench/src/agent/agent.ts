@@ -7,47 +7,47 @@ import type { Routes } from "../network/routing.ts";
 
 const AGENT_FILE = fileURLToPath(new URL("./agent-main.js", import.meta.url));
 
-/** What the benchmark asks of an agent, one question at a time. */
-export type AgentQuestion =
+/** A request to an agent. An agent handles one request at a time. */
+export type AgentRequest =
   | {
-      readonly ask: "open";
+      readonly kind: "open";
       readonly scenarioId: string;
       readonly strategyId: string;
       readonly target: Target;
       /** Present if connections go through the latency relay. */
       readonly routes: Routes | undefined;
-      /** Whether to tell of its locks from now on. */
+      /** Whether the agent reports its locks periodically. */
       readonly watch: boolean;
     }
-  /** `step` is the name of a function among the scenario's work. */
-  | { readonly ask: "work"; readonly step: string; readonly argument: unknown }
-  | { readonly ask: "close" };
+  /** `step` is the name of a function in the scenario's `work`. */
+  | { readonly kind: "work"; readonly step: string; readonly argument: unknown }
+  | { readonly kind: "close" };
 
-/** An answer, with an error as text since drivers' errors do not survive the channel; or the locks of now. */
+/** A response or a lock report. Errors are sent as text, because driver errors cannot be serialized. */
 export type AgentMessage =
   | { readonly value?: unknown; readonly error?: string }
   | { readonly locks: readonly LockSight[] };
 
-/** The parent's end of one agent process. */
+/** The parent's handle for an agent process. */
 export class Agent {
   readonly #child: ChildProcess;
   readonly #exited: Promise<void>;
-  #answer: (answer: { readonly value?: unknown; readonly error?: string }) => void = () => {};
+  #settle: (response: { readonly value?: unknown; readonly error?: string }) => void = () => {};
 
   constructor(onLocks: (locks: readonly LockSight[]) => void) {
-    // What the driver of some library deprecates is not for who measures it.
+    // Deprecation warnings from other libraries' drivers would clutter the output.
     this.#child = spawn(process.execPath, ["--no-deprecation", AGENT_FILE], {
       stdio: ["ignore", "inherit", "inherit", "ipc"],
       serialization: "advanced",
     });
     this.#child.on("message", (message: AgentMessage) => {
       if ("locks" in message) onLocks(message.locks);
-      else this.#answer(message);
+      else this.#settle(message);
     });
-    this.#child.on("error", ({ message }) => this.#answer({ error: message }));
+    this.#child.on("error", ({ message }) => this.#settle({ error: message }));
     this.#exited = new Promise((resolve) => {
       this.#child.once("close", (code, signal) => {
-        this.#answer({
+        this.#settle({
           error: `a benchmark process exited unexpectedly (${signal ?? `exit ${code}`})`,
         });
         onLocks([]);
@@ -60,17 +60,19 @@ export class Agent {
     return this.#child.pid;
   }
 
-  /** Asks, and waits for the answer. A question that is still open is given up. */
-  async ask(question: AgentQuestion, milliseconds: number): Promise<unknown> {
-    this.#answer({ error: "superseded by another request" });
-    const answer = new Promise<{ readonly value?: unknown; readonly error?: string }>((resolve) => {
-      this.#answer = resolve;
-      this.#child.send(question, (error) => {
-        if (error !== null) resolve({ error: error.message });
-      });
-    });
-    const message = `a benchmark process did not respond to "${question.ask}" in time`;
-    const { value, error } = await pTimeout(answer, { milliseconds, message });
+  /** Sends a request and waits for the response. A previous request that is still pending rejects. */
+  async send(request: AgentRequest, milliseconds: number): Promise<unknown> {
+    this.#settle({ error: "superseded by another request" });
+    const response = new Promise<{ readonly value?: unknown; readonly error?: string }>(
+      (resolve) => {
+        this.#settle = resolve;
+        this.#child.send(request, (error) => {
+          if (error !== null) resolve({ error: error.message });
+        });
+      },
+    );
+    const message = `a benchmark process did not respond to "${request.kind}" in time`;
+    const { value, error } = await pTimeout(response, { milliseconds, message });
     if (error !== undefined) throw new Error(error);
     return value;
   }
@@ -79,7 +81,7 @@ export class Agent {
     this.#child.kill(signal);
   }
 
-  /** Ends the process at once, whatever it is doing, and resolves when it is gone. */
+  /** Kills the process and resolves when it has exited. */
   async kill(): Promise<void> {
     this.#child.kill("SIGKILL");
     await this.#exited;

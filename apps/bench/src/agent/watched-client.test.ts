@@ -1,16 +1,16 @@
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { memory } from "@holdfast/backends/memory/memory";
 import { expect, test, vi } from "vitest";
-import { together, watchedClient } from "./watched-client.ts";
+import { mergeLockReports, watchedClient } from "./watched-client.ts";
 
-/** What was told last. */
+/** The latest report. */
 let locks: readonly LockSight[] = [];
-const tell = (now: readonly LockSight[]): void => {
+const report = (now: readonly LockSight[]): void => {
   locks = now;
 };
 
-test("who holds and who waits is told while it is so, and no longer", async () => {
-  const client = watchedClient(await memory.open({ urls: [] }), "memory", tell);
+test("holders and waiters are reported until the lock is released", async () => {
+  const client = watchedClient(await memory.open({ urls: [] }), "memory", report);
   const first = await client.acquire("a");
   const second = client.acquire("a");
   const row = { name: "a", strategy: "memory", waiting: 1, holding: 1 };
@@ -22,7 +22,7 @@ test("who holds and who waits is told while it is so, and no longer", async () =
   await client.close();
 });
 
-test("a library that cannot be asked, and works by callback, is watched all the same", async () => {
+test("a callback-based library without inspect() is monitored too", async () => {
   let end: () => void = () => {};
   const busy = new Promise<void>((resolve) => {
     end = resolve;
@@ -35,7 +35,7 @@ test("a library that cannot be asked, and works by callback, is watched all the 
       close: async () => {},
     },
     "mine",
-    tell,
+    report,
   );
   await expect(client.acquire("a")).rejects.toThrow("taken");
   const used = client.using?.("a", () => busy);
@@ -46,9 +46,9 @@ test("a library that cannot be asked, and works by callback, is watched all the 
   await vi.waitFor(() => expect(locks).toEqual([]), 5_000);
 });
 
-test("a lock that several processes want has one row, with all who wait, the most wanted first", () => {
+test("reports are merged into one row per lock, sorted by the number of waiters", () => {
   const state = { held: true, fencingToken: "7" };
-  const rows = together([
+  const rows = mergeLockReports([
     { name: "a", strategy: "redis-ioredis", waiting: 1, holding: 0 },
     { name: "b", strategy: "redis-ioredis", waiting: 2, holding: 1, state },
     { name: "b", strategy: "redis-ioredis", waiting: 3, holding: 0 },

@@ -28,12 +28,12 @@ function idsOf(items: readonly { readonly id: string }[]): readonly string[] {
 }
 
 describe("accepted command lines", () => {
-  test("without flags a run is short", () => {
+  test("no flags select the overview", () => {
     expect(parseCommandLine([])).toEqual({ command: "overview" });
     expect(parseCommandLine(["--"])).toEqual({ command: "overview" });
   });
 
-  test("with --full everything but the peers is measured at each scenario's own length", () => {
+  test("--full measures everything except peers, with each scenario's default duration", () => {
     expect(parseRun("--full")).toEqual({
       strategies: strategies.filter(({ isPeer }) => isPeer !== true),
       scenarios,
@@ -51,18 +51,18 @@ describe("accepted command lines", () => {
     expect(parseRun("--json", "-").scenarios).toEqual(scenarios);
   });
 
-  test("lists pick what is named, in the order of the report", () => {
+  test("lists select the named items in report order", () => {
     const request = parseRun("--strategies", "raw-ioredis,memory", "--scenarios=waiters");
     expect(idsOf(request.strategies)).toEqual(["memory", "raw-ioredis"]);
     expect(idsOf(request.scenarios)).toEqual(["waiters"]);
   });
 
-  test("a list may be given in several flags, with spaces and twice the same", () => {
+  test("a list can span repeated flags and contain spaces and duplicates", () => {
     const request = parseRun("--strategies", "memory, memory", "--strategies", "async-lock");
     expect(idsOf(request.strategies)).toEqual(["memory", "async-lock"]);
   });
 
-  test("peers take part where they are named, or with --peers on the same backends", () => {
+  test("peers are included by name, or by --peers for the selected backends", () => {
     expect(parseRun("--peers").strategies).toEqual(strategies);
     expect(idsOf(parseRun("--strategies", "memory,async-lock").strategies)).toEqual([
       "memory",
@@ -75,19 +75,19 @@ describe("accepted command lines", () => {
     );
   });
 
-  test("--quick asks a few scenarios in three rounds, unless others are wished for", () => {
+  test("--quick defaults to three rounds of the main scenarios", () => {
     const quick = parseRun("--quick");
     expect(quick).toMatchObject({ quick: true, rounds: 3, seconds: 0.2 });
     expect(idsOf(quick.scenarios)).toEqual(["uncontended", "contended", "handoff"]);
     expect(quick.scenarios.map(({ variants }) => variants.length)).toEqual([1, 1, 1]);
-    const wished = parseRun("--quick", "--scenarios", "package", "--rounds", "2");
-    expect(idsOf(wished.scenarios)).toEqual(["package"]);
-    expect(wished.rounds).toBe(2);
+    const overridden = parseRun("--quick", "--scenarios", "package", "--rounds", "2");
+    expect(idsOf(overridden.scenarios)).toEqual(["package"]);
+    expect(overridden.rounds).toBe(2);
     const whole = parseRun("--quick", "--scenarios", "handoff").scenarios;
     expect(whole).toEqual(scenarios.filter(({ id }) => id === "handoff"));
   });
 
-  test("--quick compares one strategy of each kind of server, unless others are wished for", () => {
+  test("--quick defaults to one strategy per kind of server", () => {
     const own = ["memory", "redis-ioredis", "raw-ioredis", "redlock", "raw-quorum"];
     const others = ["postgres", "raw-pg", "etcd", "raw-etcd3"];
     const quick = parseRun("--quick").strategies;
@@ -108,35 +108,35 @@ describe("accepted command lines", () => {
     ]);
   });
 
-  test("a run can be repeated by its flags, without its files and passwords", () => {
-    const wish = ["--quick", "--json", "-", "--strategies=memory,file", "--peers"];
-    expect(parseRun(...wish).flags).toEqual(["--quick", "--strategies", "memory,file", "--peers"]);
+  test("the recorded flags omit output files and passwords", () => {
+    const args = ["--quick", "--json", "-", "--strategies=memory,file", "--peers"];
+    expect(parseRun(...args).flags).toEqual(["--quick", "--strategies", "memory,file", "--peers"]);
     const urls = ["--url", "redis://me:secret@one:1/0?password=other", "--url=redis://:a=b@two:2"];
     const shown = ["--url", "redis://one:1", "--url", "redis://two:2"];
     expect(parseRun(...urls).flags).toEqual(shown);
   });
 
-  test("numbers are read as numbers", () => {
+  test("--seconds and --rounds are parsed as numbers", () => {
     expect(parseRun("--seconds", "0.5", "--rounds", "3")).toMatchObject({
       seconds: 0.5,
       rounds: 3,
     });
   });
 
-  test("a gate may be judged on more than it needs, not on less", () => {
+  test("--gate accepts the minimum number of rounds and slice length", () => {
     expect(parseRun("--gate", "--rounds", "5", "--seconds", "5")).toMatchObject({
       rounds: 5,
       seconds: 5,
     });
   });
 
-  test("the file is made absolute, and - is the standard output", () => {
+  test("--json resolves its path, and - means standard output", () => {
     expect(parseRun("--json", join(tmpdir(), "x.json")).json).toBe(join(tmpdir(), "x.json"));
     expect(parseRun("--json", "42").json).toBe(join(process.cwd(), "42"));
     expect(parseRun("--json", "-", "--gate")).toMatchObject({ json: "-", gate: true });
   });
 
-  test("one result is compared with the run, two with each other without one", () => {
+  test("--compare compares one file with a new run, or two files with each other", () => {
     const empty = { machine: {}, versions: {}, complete: true, notForGating: false, results: [] };
     const file = join(folder, "old.json");
     writeFileSync(file, JSON.stringify(empty));
@@ -154,7 +154,7 @@ describe("accepted command lines", () => {
     );
   });
 
-  test("the page of a result is made without a run, and that of a run beside its results", () => {
+  test("--html renders a saved result with --from, and a new run otherwise", () => {
     const empty = { machine: {}, versions: {}, complete: true, notForGating: false, results: [] };
     const file = join(folder, "from.json");
     const html = join(folder, "page.html");
@@ -180,18 +180,18 @@ describe("accepted command lines", () => {
     );
   });
 
-  test("help goes before list, and both before running", () => {
+  test("--help takes precedence over --list, and --list over a run", () => {
     expect(parseCommandLine(["--list", "--help"])).toEqual({ command: "help" });
     expect(parseCommandLine(["-h"])).toEqual({ command: "help" });
     expect(parseCommandLine(["--list", "--rounds", "2"])).toEqual({ command: "list" });
   });
 
-  test("the separator that some package managers pass on is not an argument", () => {
+  test("a leading -- from the package manager is ignored", () => {
     expect(parseCommandLine(["--", "--list"])).toEqual({ command: "list" });
   });
 });
 
-describe("refused command lines", () => {
+describe("invalid command lines", () => {
   test.each([
     [["--strategis", "memory"], /unknown flag --strategis; did you mean --strategies\? Flags are /],
     [["--zzz"], /unknown flag --zzz; flags are --strategies, --peers, --scenarios/],
@@ -246,7 +246,7 @@ describe("refused command lines", () => {
     [["--json"], /--json takes the path of one file/],
     [["--json", join(tmpdir(), "no", "such", "folder.json")], /its folder does not exist/],
     [["--json", tmpdir()], /is a folder/],
-  ])("%j is refused with what would be accepted", (args, message) => {
+  ])("%j is rejected with a one-line usage error", (args, message) => {
     expect(() => parseCommandLine(args)).toThrow(UsageError);
     expect(() => parseCommandLine(args)).toThrow(message);
     expect(() => parseCommandLine(args)).toThrow(/^[^\n]+$/);

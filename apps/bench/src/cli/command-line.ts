@@ -19,7 +19,6 @@ import { QUICK_ROUNDS, QUICK_SECONDS, quickScenarios, quickStrategies } from "./
 import type { RunRequest } from "./run-command.ts";
 import { readServerUrls, type ServerUrl } from "./server-url.ts";
 
-/** What the user wants. */
 export type CommandLine =
   | { readonly command: "help" }
   | { readonly command: "list" }
@@ -31,9 +30,9 @@ export type CommandLine =
 const SECONDS_MIN = 0.01;
 const SECONDS_MAX = 600;
 const ROUNDS_MAX = 1_000;
-/** Fewer may all have missed what happens now and then. */
+/** Fewer rounds could all miss an intermittent problem. */
 const GATING_ROUNDS_MIN = 5;
-/** What follows a flag, or undefined for one that stands alone. */
+/** The placeholder for each flag's value, or undefined for a boolean flag. */
 const FLAGS = {
   strategies: "<ids>",
   peers: undefined,
@@ -57,19 +56,19 @@ const FLAGS = {
 
 type Flags = FlagValues<keyof typeof FLAGS>;
 
-/** Reads the arguments after the program's name. Throws a {@link UsageError} that names the remedy. */
+/** Parses the command-line arguments. Throws a {@link UsageError} if they are invalid. */
 export function parseCommandLine(args: readonly string[]): CommandLine {
   const flags = readFlags(args, FLAGS);
   if (Object.keys(flags).length === 0) return { command: "overview" };
   if (flags.help === true) return { command: "help" };
   if (flags.list === true) return { command: "list" };
-  if (flags.from !== undefined) return paging(flags);
+  if (flags.from !== undefined) return parseFrom(flags);
   const [before, after] = readReports("compare", flags.compare);
-  if (before !== undefined && after !== undefined) return comparing(flags, { before, after });
+  if (before !== undefined && after !== undefined) return parseCompare(flags, { before, after });
   return { command: "run", request: readRequest(flags, before) };
 }
 
-/** The same for arguments that ask for a run. */
+/** Like {@link parseCommandLine}, but throws unless the arguments describe a run. */
 export function parseRun(args: readonly string[]): RunRequest {
   const commandLine = parseCommandLine(args);
   if (commandLine.command === "run") return commandLine.request;
@@ -87,13 +86,13 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
   const isPublishing = readPublish(flags);
   const seconds = readNumber("seconds", flags.seconds, { min: SECONDS_MIN, max: SECONDS_MAX });
   const rounds = readNumber("rounds", flags.rounds, { min: 1, max: ROUNDS_MAX, isWhole: true });
-  const asked =
+  const selected =
     readIds("scenarios", flags.scenarios, scenarios) ??
     (quick ? quickScenarios(scenarios) : scenarios);
-  if (flags.gate === true) refuseTooLittle(asked, { seconds, rounds });
+  if (flags.gate === true) checkGateEffort(selected, { seconds, rounds });
   const request = {
     strategies: chosenStrategies(flags),
-    scenarios: asked,
+    scenarios: selected,
     seconds: seconds ?? (quick ? QUICK_SECONDS : undefined),
     rounds: rounds ?? (quick ? QUICK_ROUNDS : undefined),
     latencyMs: readLatency(flags.latency),
@@ -145,19 +144,24 @@ function checkLatencyApplies(request: RunRequest): void {
   }
 }
 
-/** Peers take part where they are named, or with `--peers`: all, or those on the backends of the named strategies. */
-function chosenStrategies({ strategies: wish, peers, quick, publish }: Flags): readonly Strategy[] {
-  const named = readIds("strategies", wish, strategies);
+/** Peers are included by name or with `--peers`, which adds the peers of the selected strategies' backends. */
+function chosenStrategies({
+  strategies: input,
+  peers,
+  quick,
+  publish,
+}: Flags): readonly Strategy[] {
+  const named = readIds("strategies", input, strategies);
   if (named === undefined) {
     const known = quick === true ? quickStrategies(strategies) : strategies;
     return known.filter(({ isPeer }) => peers === true || publish === true || isPeer !== true);
   }
-  const isBeside = ({ isPeer, backend }: Strategy): boolean =>
+  const isPeerOfNamed = ({ isPeer, backend }: Strategy): boolean =>
     peers === true && isPeer === true && named.some((other) => other.backend === backend);
-  return strategies.filter((strategy) => named.includes(strategy) || isBeside(strategy));
+  return strategies.filter((strategy) => named.includes(strategy) || isPeerOfNamed(strategy));
 }
 
-/** What makes such a run again: no file to write, nothing to compare with, and no password of a URL. */
+/** Returns the flags that repeat this run, without output files, `--compare` or URL passwords. */
 function repeatFlags({ json, html, compare, url, ...measured }: Flags): readonly string[] {
   const urls = readServerUrls(url).map(({ shown }) => shown);
   return Object.entries({ ...measured, url: urls }).flatMap(([flag, values]) =>
@@ -165,9 +169,9 @@ function repeatFlags({ json, html, compare, url, ...measured }: Flags): readonly
   );
 }
 
-/** A gate is judged on slices as long as the scenarios' own, or longer, and on enough of them. */
-function refuseTooLittle(
-  asked: readonly Scenario[],
+/** Rejects a gate run with too few rounds, or with slices shorter than the scenarios' defaults. */
+function checkGateEffort(
+  selected: readonly Scenario[],
   { seconds, rounds }: Pick<RunRequest, "seconds" | "rounds">,
 ): void {
   if (rounds !== undefined && rounds < GATING_ROUNDS_MIN) {
@@ -175,7 +179,7 @@ function refuseTooLittle(
       `--gate needs --rounds ${GATING_ROUNDS_MIN} or more for a reliable result, not ${rounds}`,
     );
   }
-  const longest = asked.toSorted((a, b) => b.secondsDefault - a.secondsDefault)[0];
+  const longest = selected.toSorted((a, b) => b.secondsDefault - a.secondsDefault)[0];
   if (seconds !== undefined && longest !== undefined && seconds < longest.secondsDefault) {
     throw new UsageError(
       `--gate needs --seconds ${longest.secondsDefault} or more, the slice length of ${longest.id}, not ${seconds}`,
@@ -183,10 +187,7 @@ function refuseTooLittle(
   }
 }
 
-/**
- * Servers that somebody else uses are never killed: there is no way to start them again from here, and
- * a flag should not make it look as if there were.
- */
+/** Rejects `--destructive` with `--url`, because the benchmark cannot restart a user's server. */
 function readUrls(flags: Flags): readonly ServerUrl[] {
   const urls = readServerUrls(flags.url);
   if (urls.length > 0 && flags.destructive === true) {
@@ -197,8 +198,8 @@ function readUrls(flags: Flags): readonly ServerUrl[] {
   return urls;
 }
 
-/** Two files are compared with each other, and nothing is run. */
-function comparing(
+/** Parses `--compare` with two files, which does not run the benchmark. */
+function parseCompare(
   { compare: _files, ...others }: Flags,
   reports: { readonly before: Report; readonly after: Report },
 ): CommandLine {
@@ -209,9 +210,9 @@ function comparing(
   );
 }
 
-/** A page of a result is made, and nothing is run. */
-function paging({ from, html: wish, ...others }: Flags): CommandLine {
-  const html = readOutputFile("html", wish);
+/** Parses `--from`, which renders a saved result without running the benchmark. */
+function parseFrom({ from, html: input, ...others }: Flags): CommandLine {
+  const html = readOutputFile("html", input);
   const [other] = Object.keys(others);
   if (html === undefined || other !== undefined) {
     throw new UsageError(
@@ -225,9 +226,9 @@ function paging({ from, html: wish, ...others }: Flags): CommandLine {
   return { command: "page", report, html };
 }
 
-function readReports(flag: "compare" | "from", wish: unknown): readonly Report[] {
-  if (wish === undefined) return [];
-  const files = readList(wish);
+function readReports(flag: "compare" | "from", input: unknown): readonly Report[] {
+  if (input === undefined) return [];
+  const files = readList(input);
   if (flag === "compare" && (files.length < 1 || files.length > 2)) {
     throw new UsageError("--compare takes one or two result files: old.json or old.json,new.json");
   }

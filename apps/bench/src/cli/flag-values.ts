@@ -1,7 +1,7 @@
 import { readOutputFile, UsageError } from "@holdfast/command-line";
 import { nearestWord } from "@holdfast/config";
 
-/** As a path: the standard output, in place of the tables. */
+/** The path that stands for standard output. */
 export const STDOUT = "-";
 
 const LATENCY_MS_MIN = 0.1;
@@ -20,15 +20,15 @@ export function readLatency(value: unknown): number | undefined {
   );
 }
 
-/** Those of `known` that a list names, in the order of `known`; undefined without a wish. */
+/** Returns the items of `known` that the flag names, in the order of `known`. Undefined if the flag is absent. */
 export function readIds<Item extends { readonly id: string }>(
   flag: string,
-  wish: unknown,
+  input: unknown,
   known: readonly Item[],
 ): readonly Item[] | undefined {
-  if (wish === undefined) return undefined;
+  if (input === undefined) return undefined;
   const ids = known.map(({ id }) => id);
-  const wanted = readList(wish);
+  const wanted = readList(input);
   if (wanted.length === 0) throw new UsageError(`--${flag} takes one or more of ${ids.join(", ")}`);
   for (const id of wanted) {
     if (ids.includes(id)) continue;
@@ -40,18 +40,18 @@ export function readIds<Item extends { readonly id: string }>(
   return known.filter(({ id }) => wanted.includes(id));
 }
 
-/** The words between the commas, of all times that the flag was there. */
-export function readList(wish: unknown): readonly string[] {
-  return [wish]
+/** Splits the comma-separated values of all occurrences of a flag. */
+export function readList(input: unknown): readonly string[] {
+  return [input]
     .flat()
     .flatMap((list) => (typeof list === "boolean" ? [] : String(list).split(",")))
     .map((word) => word.trim())
     .filter((word) => word !== "");
 }
 
-/** A file to write, absolute, or {@link STDOUT}. */
-export function readOutput(flag: string, wish: unknown): string | undefined {
-  if (wish === STDOUT) return STDOUT;
-  if (wish !== true) return readOutputFile(flag, wish);
+/** Returns the absolute path of an output file, or {@link STDOUT}. */
+export function readOutput(flag: string, input: unknown): string | undefined {
+  if (input === STDOUT) return STDOUT;
+  if (input !== true) return readOutputFile(flag, input);
   throw new UsageError(`--${flag} takes the path of one file to write, or ${STDOUT}`);
 }

@@ -4,7 +4,6 @@ import { planItems, sliceSeconds } from "../method/plan.ts";
 import { durationText } from "../report/duration-text.ts";
 import type { Scenario } from "../scenario.ts";
 
-/** What `--help` prints. */
 export const helpText = `Compares Holdfast with other lock libraries, using the raw drivers as a baseline.
 
 Usage: npm run bench             an overview of the backends, in one to two minutes
@@ -48,18 +47,20 @@ benchmark's keys could not be removed from it.
 
 const ABILITIES = Object.keys(NO_ABILITIES) as readonly (keyof Abilities)[];
 
-/** What `--list` prints. */
+/** The output of `--list`. */
 export function listText(strategies: readonly Strategy[], scenarios: readonly Scenario[]): string {
   const peers = strategies.filter(({ isPeer }) => isPeer === true);
   const own = strategies.filter(({ isPeer }) => isPeer !== true);
   const about = (items: readonly { readonly id: string; readonly about: string }[]) =>
     columns(items.map((item) => [item.id, item.about]));
   const abilities = strategies.map((strategy) => [
-    ...[strategy.id, ...ABILITIES.map((name) => (strategy.abilities[name] ? "yes" : "no"))],
+    strategy.id,
+    ...ABILITIES.map((name) => (strategy.abilities[name] ? "yes" : "no")),
   ]);
-  const durations = [...scenarios.map((each) => [each]), scenarios].map((asked) => [
-    ...[asked.length === 1 ? (asked[0]?.id ?? "") : "all", timeOf(asked, own)],
-    timeOf(asked, strategies),
+  const durations = [...scenarios.map((each) => [each]), scenarios].map((selected) => [
+    selected.length === 1 ? (selected[0]?.id ?? "") : "all",
+    timeOf(selected, own),
+    timeOf(selected, strategies),
   ]);
   return [
     `Strategies\n${about(own)}`,
@@ -70,8 +71,8 @@ export function listText(strategies: readonly Strategy[], scenarios: readonly Sc
   ].join("\n");
 }
 
-function timeOf(asked: readonly Scenario[], strategies: readonly Strategy[]): string {
-  const items = planItems(asked, strategies);
+function timeOf(selected: readonly Scenario[], strategies: readonly Strategy[]): string {
+  const items = planItems(selected, strategies);
   const seconds = sliceSeconds({ items, seconds: undefined, rounds: undefined });
   return seconds === 0 ? "varies" : durationText(seconds);
 }

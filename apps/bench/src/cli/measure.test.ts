@@ -12,13 +12,13 @@ function strategy(id: string): Strategy {
     abilities: NO_ABILITIES,
     comparedWith: [],
     waits: true,
-    open: () => Promise.reject(new Error("nothing is opened here")),
+    open: () => Promise.reject(new Error("this test opens no client")),
   };
 }
 
-/** Each strategy breaks in the step that it is named after. */
-const brittle: Scenario = {
-  id: "brittle",
+/** A scenario in which each strategy fails in the step that it is named after. */
+const failing: Scenario = {
+  id: "failing",
   about: "",
   usesServer: false,
   secondsDefault: 0.01,
@@ -31,7 +31,7 @@ const brittle: Scenario = {
   paramsFor: () => ({}),
   open: async ({ strategy: { id } }): Promise<Probe> => {
     const step = (name: string): void => {
-      if (id === name) throw new Error(`broke in ${name}`);
+      if (id === name) throw new Error(`failed in ${name}`);
     };
     step("open");
     return {
@@ -44,25 +44,26 @@ const brittle: Scenario = {
   },
 };
 
-test("what breaks, wherever it breaks, takes nobody else's results along", async () => {
+test("a failure in any step does not affect the results of other strategies", async () => {
   const strategies = ["open", "warm-up", "measure", "none"].map(strategy);
   const parts: Measured[] = [];
-  const nobody = { say() {}, onVariant() {}, onSlice() {}, onSample() {}, stop() {} };
-  const plan = { items: planItems([brittle], strategies), seconds: undefined, rounds: undefined };
+  const silentProgress = { log() {}, onVariant() {}, onSlice() {}, onSample() {}, stop() {} };
+  const plan = { items: planItems([failing], strategies), seconds: undefined, rounds: undefined };
   const outcome = await measure(plan, [], {
-    ...{ signal: new AbortController().signal, progress: nobody },
+    signal: new AbortController().signal,
+    progress: silentProgress,
     onPart: (soFar) => parts.push(soFar),
   });
-  const whole = { strategy: "none", scenario: "brittle", values: { m: [1, 1] } };
+  const whole = { strategy: "none", scenario: "failing", values: { m: [1, 1] } };
   expect(outcome.results).toMatchObject([
     { ...whole, variant: "first" },
     { ...whole, variant: "second" },
   ]);
   const failed = outcome.notMeasured.filter(({ variant }) => variant === "second");
   expect(failed.map(({ strategy, kind, why }) => `${strategy} ${kind}: ${why}`)).toEqual([
-    "open failed: broke in open",
-    "warm-up failed: broke in warm-up",
-    "measure failed: broke in measure",
+    "open failed: failed in open",
+    "warm-up failed: failed in warm-up",
+    "measure failed: failed in measure",
   ]);
   expect(parts.map(({ results }) => results.length)).toEqual([1, 2]);
 });

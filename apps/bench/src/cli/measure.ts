@@ -15,23 +15,22 @@ import { redacted } from "../server/redaction.ts";
 import { Servers } from "../server/servers.ts";
 import type { ServerUrl } from "./server-url.ts";
 
-/** What a run measured, and where. */
+/** The measurements of a run and a description of its environment. */
 export type Measured = Omit<Report, "notForGating" | "flags" | "gates" | "comparison">;
 
-/** What ends a run early, and what is told how far it is. */
+/** The abort signal and progress callbacks of a run. */
 export interface RunControl {
   readonly signal: AbortSignal;
   readonly progress: Progress;
-  /** Told after each variant what was measured so far. */
+  /** Called with the partial results after each variant. */
   readonly onPart: (soFar: Measured) => void;
-  /** Told again and again which locks are held and waited for. To look at them costs, and is in the figures. */
+  /** Called periodically with the held and awaited locks. The monitoring overhead is included in the results. */
   readonly onLocks?: (locks: readonly LockSight[]) => void;
 }
 
 /**
- * Carries out the plan on servers of its own, or on those that were given. Whatever it started has ended
- * by the end, and whatever it wrote to given servers is gone. Throws an `UnreachableError` when a given
- * server does not answer.
+ * Executes the plan on newly started servers, or on those in `urls`. Before it returns, it stops everything it started
+ * and removes its keys from the user's servers. Throws an `UnreachableError` if one of them is unreachable.
  */
 export async function measure(
   plan: Plan,
@@ -45,10 +44,10 @@ export async function measure(
   const users = serverUsers(plan.items).filter(
     (one) => urls.length === 0 || serverCountOf(one) === 0,
   );
-  await servers.start(users, pinning, (text) => progress.say(text));
-  if (servers.note) progress.say(`keys of this run contain ${servers.note.namePrefix}`);
+  await servers.start(users, pinning, (text) => progress.log(text));
+  if (servers.note) progress.log(`keys of this run contain ${servers.note.namePrefix}`);
   const seconds = sliceSeconds(plan);
-  if (seconds > 0) progress.say(`measuring takes at least ${durationText(seconds)}`);
+  if (seconds > 0) progress.log(`measuring takes at least ${durationText(seconds)}`);
   const machine = { ...idleMachine, serverPinned: servers.pinned ?? null };
   const strategies = plan.items.flatMap((item) => item.strategies);
   const versions = describeVersions(servers.versions, strategies);
@@ -56,7 +55,10 @@ export async function measure(
   const secrets = urls.map(({ url }) => url);
   const parts: Outcome[] = [];
   const soFar = (complete: boolean): Measured => ({
-    ...{ startedAt, machine, versions, complete },
+    startedAt,
+    machine,
+    versions,
+    complete,
     results: parts.flatMap(({ results }) => results),
     noise: parts.flatMap(({ noise }) => noise),
     cannot: parts.flatMap(({ cannot }) => cannot),
@@ -68,7 +70,7 @@ export async function measure(
     ...(onLocks && { watched: true }),
   });
   const host = new AgentHost(pinning, servers, onLocks);
-  const end = (): void => void host.end({ atOnce: true });
+  const end = (): void => void host.end({ force: true });
   process.once("exit", end);
   signal.addEventListener("abort", end, { once: true });
   try {
@@ -81,18 +83,18 @@ export async function measure(
       onPart(soFar(false));
     }
   } finally {
-    await host.end({ atOnce: true });
-    await stopped(servers, progress);
+    await host.end({ force: true });
+    await stopServers(servers, progress);
     process.off("exit", end);
   }
   return soFar(!signal.aborted);
 }
 
-/** A server that does not end is worth a line, and not the results. */
-async function stopped(servers: Servers, progress: Progress): Promise<void> {
+/** Only logs a failure to stop a server, so that the results are not lost. */
+async function stopServers(servers: Servers, progress: Progress): Promise<void> {
   try {
     await servers.stop();
   } catch (error) {
-    progress.say(`could not stop a server: ${String(error)}`);
+    progress.log(`could not stop a server: ${String(error)}`);
   }
 }

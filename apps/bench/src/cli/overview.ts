@@ -11,8 +11,8 @@ import { scenarios } from "../scenarios.ts";
 import { type Measured, measure } from "./measure.ts";
 import { QUICK_ROUNDS, QUICK_SECONDS, quickScenarios } from "./quick.ts";
 
-/** What `--quick` asks too, each under a title that explains itself, with the figures that answer it in a word. */
-const WORDS: Readonly<Record<string, readonly [title: string, shown: Record<string, string>]>> = {
+/** The title and the columns that the overview shows for each `--quick` scenario. */
+const TABLES: Readonly<Record<string, readonly [title: string, shown: Record<string, string>]>> = {
   uncontended: ["acquire and release a free lock", { p50Us: "median" }],
   contended: [
     "64 callers compete for one lock, holding it for 1 ms",
@@ -27,8 +27,8 @@ const WORDS: Readonly<Record<string, readonly [title: string, shown: Record<stri
 /** The overview shows no idle commands, and has no time to warm up slow backends fully. */
 const SHORT_WARM_UP = { quietMs: 0, extraWarmUpSlices: 1 };
 
-const questions = quickScenarios(scenarios).map((scenario): Scenario => {
-  const [title = "", shown = {}] = WORDS[scenario.id] ?? [];
+const overviewScenarios = quickScenarios(scenarios).map((scenario): Scenario => {
+  const [title = "", shown = {}] = TABLES[scenario.id] ?? [];
   return {
     ...scenario,
     variants: scenario.variants.map((variant) => ({
@@ -42,29 +42,29 @@ const questions = quickScenarios(scenarios).map((scenario): Scenario => {
   };
 });
 
-/** What a run without flags measures: one plan for whoever starts servers, and for the run. */
+/** The plan of a run without flags. It also determines which servers are installed. */
 export const overviewPlan: Plan = {
   items: planItems(
-    questions,
+    overviewScenarios,
     strategies.filter(({ id }) => backendStrategyIds.includes(id)),
   ),
   seconds: QUICK_SECONDS,
   rounds: QUICK_ROUNDS,
 };
 
-/** Shows each table as soon as it is measured, and says in the end what they mean. Gives the exit code. */
+/** Prints each table as soon as it is measured, followed by a summary. Returns the exit code. */
 export async function overview(): Promise<number> {
   using interruption = new Interruption();
   const progress = await createProgress(process.stderr);
-  progress.say(
+  progress.log(
     "measuring latency, contention and hand-off on each backend; this takes one to two minutes",
   );
-  const left = [...questions];
+  const remaining = [...overviewScenarios];
   const onPart = (soFar: Measured): void => {
-    const question = left.shift();
+    const scenario = remaining.shift();
     progress.stop();
-    if (question === undefined) return;
-    const texts = figureParts([question], soFar).map(partText);
+    if (scenario === undefined) return;
+    const texts = figureParts([scenario], soFar).map(partText);
     for (const text of texts) process.stdout.write(`\n${text}\n`);
   };
   const { signal } = interruption;

@@ -2,13 +2,13 @@ import { mainStrategyIds } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import type { Scenario } from "../scenario.ts";
 
-/** How often, and for how long, `--quick` measures where nothing else is wished for. */
+/** The default number of rounds and slice length of `--quick`. */
 export const QUICK_ROUNDS = 3;
 export const QUICK_SECONDS = 0.2;
 
 const OLD_PEER = /^node-redlock-4/;
 
-/** Those of `known` that a quick run compares where none are named: of each library, its best form on one server. */
+/** The default strategies of `--quick`: the main backends, and each peer's best single-server configuration. */
 export function quickStrategies(known: readonly Strategy[]): readonly Strategy[] {
   const ids = new Set(known.map(({ id }) => id));
   const main = known.filter(({ id }) => mainStrategyIds.includes(id));
@@ -21,7 +21,7 @@ export function quickStrategies(known: readonly Strategy[]): readonly Strategy[]
   });
 }
 
-/** Those of `known` that a quick run asks where none are named, with their quick variants alone. */
+/** The default scenarios of `--quick`, reduced to their quick variants. */
 export function quickScenarios(known: readonly Scenario[]): readonly Scenario[] {
   return known
     .map((scenario) => ({

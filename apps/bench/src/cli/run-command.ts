@@ -3,7 +3,7 @@ import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { Interruption } from "@holdfast/command-line";
 import { compareReports } from "../compare/compare-reports.ts";
 import { gatePlanItems, judge } from "../gates/judge.ts";
-import { isShut } from "../gates/judgement.ts";
+import { hasGateFailed } from "../gates/judgement.ts";
 import { type PlanItem, planItems, withLatency } from "../method/plan.ts";
 import { currentCommit, publishable } from "../publish/publishable.ts";
 import { PUBLISHING_MS_MAX, publishingItemsOf } from "../publish/publishing-plan.ts";
@@ -11,67 +11,66 @@ import { createProgress } from "../report/progress.ts";
 import type { Report } from "../report/report.ts";
 import { reportJson } from "../report/report-json.ts";
 import { reportText } from "../report/report-text.ts";
-import { canSparkle } from "../report/sparkline.ts";
+import { supportsSparklines } from "../report/sparkline.ts";
 import type { Scenario } from "../scenario.ts";
 import { UnreachableError } from "../server/given-servers.ts";
 import { STDOUT } from "./flag-values.ts";
 import { type Measured, measure, type RunControl } from "./measure.ts";
 import type { ServerUrl } from "./server-url.ts";
 
-/** A run as the command line asks for it. */
+/** The options of a run. */
 export interface RunRequest {
   readonly strategies: readonly Strategy[];
   readonly scenarios: readonly Scenario[];
-  /** Override every scenario's own. */
+  /** `seconds` and `rounds` override the scenarios' defaults. */
   readonly seconds: number | undefined;
   readonly rounds: number | undefined;
   /** Added to each round trip between a client and a server. */
   readonly latencyMs: number | undefined;
-  /** Measure what the gates need, and judge them. */
+  /** Measure and check the performance targets. */
   readonly gate: boolean;
   /** Run the plan behind the manual's figures. */
   readonly isPublishing: boolean;
-  /** The user's own servers; none for servers that the run starts. */
+  /** The user's servers. Empty if the run starts its own. */
   readonly urls: readonly ServerUrl[];
-  /** Too short to conclude from, and labelled so. */
+  /** Marks the result as too short to be conclusive. */
   readonly quick: boolean;
-  /** Where to write the results: a path, or `-` for the standard output. */
+  /** The path of the JSON result, or `-` for standard output. */
   readonly json: string | undefined;
-  /** Where to write the page. */
+  /** The path of the HTML report. */
   readonly html: string | undefined;
-  /** The flags that make such a run again, without passwords and without where to write. */
+  /** The flags that repeat this run, without passwords or output files. */
   readonly flags: readonly string[];
   /** An older result to compare the new one with. */
   readonly compareWith: Report | undefined;
 }
 
-/** When a target is missed, or nothing was measured. */
+/** A target was missed, or no target was measured. */
 const GATE_EXIT_CODE = 1;
-/** When a server of the user does not answer, or keeps keys of the run: EX_UNAVAILABLE of sysexits.h. */
+/** A user's server is unreachable, or the run's keys could not be removed. EX_UNAVAILABLE in sysexits.h. */
 const UNAVAILABLE_EXIT_CODE = 69;
 
-/** What ends a run early, and who hears how far it is. */
 interface Control extends Omit<RunControl, "onPart"> {
-  /** Writes what there is so far: whatever ends the run, its finished variants are there. */
+  /** Saves partial results, so that finished variants survive a crash. */
   readonly write: (soFar: Report) => void;
 }
 
-/** Measures, and gives the report. Whatever it started has ended by then. */
-export async function carryOut(
+/** Runs the benchmark and returns the report, after stopping everything that it started. */
+export async function runBenchmark(
   request: RunRequest,
   { write, ...control }: Control,
 ): Promise<Report> {
   const { seconds, rounds, urls, isPublishing } = request;
   const commit = isPublishing ? currentCommit() : undefined;
   const reportOf = (measured: Measured): Report => {
-    const report = concluded({ ...measured, ...(commit && { commit }) }, request);
+    const report = withVerdicts({ ...measured, ...(commit && { commit }) }, request);
     return isPublishing ? publishable(report) : report;
   };
   const onPart = (soFar: Measured): void => {
     try {
       write(reportOf(soFar));
     } catch (error) {
-      control.progress.say(`could not write the partial results: ${String(error)}`);
+      control.progress.log(`could not write the partial results: ${String(error)}`);
     }
   };
   const plan = { items: itemsOf(request), seconds, rounds };
@@ -82,20 +81,20 @@ export async function carryOut(
 function withTimeLimit({ signal, progress }: Omit<Control, "write">): AbortSignal {
   const limit = new AbortController();
   setTimeout(() => {
-    progress.say("the time limit was reached; stopping and keeping the finished rounds");
+    progress.log("the time limit was reached; stopping and keeping the finished rounds");
     limit.abort();
   }, PUBLISHING_MS_MAX).unref();
   return AbortSignal.any([signal, limit.signal]);
 }
 
-/** Measures, prints and writes the results, and gives the exit code. */
+/** Runs the benchmark, prints and saves the results, and returns the exit code. */
 export async function runCommand(request: RunRequest): Promise<number> {
   using interruption = new Interruption();
   const progress = await createProgress(process.stderr);
   const write = (soFar: Report): void => writeJson(soFar, request.json);
   let report: Report;
   try {
-    report = await carryOut(request, { signal: interruption.signal, progress, write });
+    report = await runBenchmark(request, { signal: interruption.signal, progress, write });
   } catch (error) {
     if (!(error instanceof UnreachableError)) throw error;
     console.error(`bench: ${error.message}`);
@@ -111,7 +110,7 @@ export async function runCommand(request: RunRequest): Promise<number> {
   return interruption.exitCode ?? exitCodeOf(report);
 }
 
-/** What is measured of whom; with `--gate`, what the targets need. */
+/** Returns the plan items for a request. With `--gate`, only those that the targets need. */
 export function itemsOf(request: RunRequest): readonly PlanItem[] {
   const { gate, isPublishing, scenarios, strategies, latencyMs } = request;
   if (isPublishing) return publishingItemsOf(scenarios, strategies);
@@ -120,14 +119,14 @@ export function itemsOf(request: RunRequest): readonly PlanItem[] {
 }
 
 function exitCodeOf({ gates: judged, givenServers }: Report): number {
-  if (judged !== undefined && isShut(judged)) return GATE_EXIT_CODE;
+  if (judged !== undefined && hasGateFailed(judged)) return GATE_EXIT_CODE;
   return givenServers === undefined || givenServers.failures.length === 0
     ? 0
     : UNAVAILABLE_EXIT_CODE;
 }
 
-/** Adds what follows from the figures. */
-function concluded(measured: Measured, request: RunRequest): Report {
+/** Adds the target verdicts and the comparison to the measurements. */
+function withVerdicts(measured: Measured, request: RunRequest): Report {
   const { quick, compareWith, flags, gate } = request;
   const report = { ...measured, notForGating: quick, flags };
   return {
@@ -143,19 +142,19 @@ function writeJson(report: Report, json: string | undefined): void {
   if (json !== undefined && json !== STDOUT) writeFileSync(json, reportJson(report));
 }
 
-/** Tables to the standard output and the JSON into its file; or the JSON there and the tables beside. */
+/** Writes the JSON and prints the tables. The tables go to stderr if the JSON goes to stdout. */
 function publish(report: Report, json: string | undefined): void {
   try {
     writeJson(report, json);
   } finally {
     const tables = json === STDOUT ? process.stderr : process.stdout;
-    tables.write(reportText(report, canSparkle(tables)));
+    tables.write(reportText(report, supportsSparklines(tables)));
   }
   if (json === STDOUT) process.stdout.write(reportJson(report));
   else if (json !== undefined) process.stdout.write(`Results written to ${json}\n`);
 }
 
-/** Writes the page of a result. Throws what the file system says against it. */
+/** Writes the HTML report. File system errors are thrown. */
 export async function publishPage(report: Report, html: string): Promise<void> {
   const { reportPage } = await import("../page/report-page.ts");
   writeFileSync(html, reportPage(report));

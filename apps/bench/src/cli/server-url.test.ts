@@ -19,8 +19,8 @@ test.each([
   ["http://u:secret@etcd:2379", /takes no credentials for etcd; remove them from URL 1/],
   ["redis://u:sec%ret-secret@one", /URL 1 contain an invalid escape; write % as %25/],
   [["redis://u:secret@one:1", "redis://v:secret@one:1"], /names redis:\/\/one:1 twice/],
-])("%j is refused, and not repeated", (wish, message) => {
-  expect(() => readServerUrls(wish)).toThrow(UsageError);
-  expect(() => readServerUrls(wish)).toThrow(message);
-  expect(() => readServerUrls(wish)).not.toThrow(/secret/);
+])("%j is rejected without echoing the credentials", (input, message) => {
+  expect(() => readServerUrls(input)).toThrow(UsageError);
+  expect(() => readServerUrls(input)).toThrow(message);
+  expect(() => readServerUrls(input)).not.toThrow(/secret/);
 });

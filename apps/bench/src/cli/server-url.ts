@@ -2,7 +2,7 @@ import { fixtureOf, fixtures } from "@holdfast/backends";
 import type { UserServer } from "@holdfast/backends/bench/bench-profile";
 import { UsageError } from "@holdfast/command-line";
 
-/** A server of the user. `url` may hold a password and goes to drivers only; `shown` goes anywhere. */
+/** A user's server. `url` may contain a password and is passed only to drivers. `shown` is safe to print. */
 export interface ServerUrl {
   readonly backend: string;
   readonly url: string;
@@ -17,17 +17,14 @@ const BACKENDS: Readonly<Record<string, string>> = Object.fromEntries(
   ),
 );
 
-const WANTED = `--url takes ${Object.keys(BACKENDS)
+const EXPECTED = `--url takes ${Object.keys(BACKENDS)
   .map((scheme) => `${scheme}//host:port`)
   .join(", ")}`;
 
-/**
- * The servers of all `--url`. Throws a {@link UsageError} that never repeats what was given, as that
- * may hold a password.
- */
-export function readServerUrls(wish: unknown): readonly ServerUrl[] {
-  if (wish === undefined) return [];
-  const servers = [wish].flat().map((one, index) => readOne(one, index + 1));
+/** Parses all `--url` flags. A {@link UsageError} never echoes the value, which may contain a password. */
+export function readServerUrls(input: unknown): readonly ServerUrl[] {
+  if (input === undefined) return [];
+  const servers = [input].flat().map((one, index) => readOne(one, index + 1));
   const known = new Set<string>();
   for (const { shown } of servers) {
     if (known.has(shown)) throw new UsageError(`--url names ${shown} twice`);
@@ -36,26 +33,26 @@ export function readServerUrls(wish: unknown): readonly ServerUrl[] {
   return servers;
 }
 
-function readOne(wish: unknown, place: number): ServerUrl {
-  if (typeof wish !== "string" || !URL.canParse(wish)) {
-    throw new UsageError(`${WANTED}; value ${place} is not a URL`);
+function readOne(input: unknown, position: number): ServerUrl {
+  if (typeof input !== "string" || !URL.canParse(input)) {
+    throw new UsageError(`${EXPECTED}; value ${position} is not a URL`);
   }
-  const { protocol, host, username, password } = new URL(wish);
+  const { protocol, host, username, password } = new URL(input);
   const backend = BACKENDS[protocol];
   if (backend === undefined || host === "") {
-    throw new UsageError(`${WANTED}; URL ${place} begins with ${protocol}//`);
+    throw new UsageError(`${EXPECTED}; URL ${position} begins with ${protocol}//`);
   }
   if (userServerOf(backend).rejectsCredentials && `${username}${password}` !== "") {
     throw new UsageError(
-      `--url takes no credentials for ${backend}; remove them from URL ${place}`,
+      `--url takes no credentials for ${backend}; remove them from URL ${position}`,
     );
   }
   if (!isDecodable(username) || !isDecodable(password)) {
     throw new UsageError(
-      `--url: the credentials in URL ${place} contain an invalid escape; write % as %25`,
+      `--url: the credentials in URL ${position} contain an invalid escape; write % as %25`,
     );
   }
-  return { backend, url: wish, shown: `${protocol}//${host}` };
+  return { backend, url: input, shown: `${protocol}//${host}` };
 }
 
 /** Returns the functions with which a fixture reaches a user's server. */

@@ -55,7 +55,7 @@ function changes(before: Figures, after: Figures): readonly unknown[] {
 }
 
 describe("a comparison of two runs", () => {
-  test("tells ratios whose spreads have nothing in common", () => {
+  test("reports ratios whose ranges do not overlap", () => {
     expect(changes({ ratio: low }, { ratio: high })).toEqual([
       {
         strategy: "redis-ioredis",
@@ -70,7 +70,7 @@ describe("a comparison of two runs", () => {
     expect(changes({ ratio: low }, { ratio: between })).toEqual([]);
   });
 
-  test("tells nothing of a run compared with itself, and the same both ways", () => {
+  test("is symmetric, and finds no changes between identical runs", () => {
     const rounds = fc.array(fc.double({ min: 0.1, max: 9, noNaN: true }), { minLength: 3 });
     fc.assert(
       fc.property(rounds, rounds, (one, other) => {
@@ -82,20 +82,20 @@ describe("a comparison of two runs", () => {
     );
   });
 
-  test("takes a count at its word after one round, a ratio after three", () => {
+  test("compares counts after one round, but ratios only after three", () => {
     const [two, three] = [spreadOf([2]), spreadOf([3])];
     expect(changes({ commandsPerCycle: two }, { commandsPerCycle: three })).toHaveLength(1);
     expect(changes({ ratio: two }, { ratio: three })).toEqual([]);
   });
 
-  test("leaves out absolute times, other params, and what one of them has not", () => {
+  test("ignores absolute times, different params and results missing from either run", () => {
     expect(changes({ p50Us: low }, { p50Us: high })).toEqual([]);
     expect(changes({ ratio: low }, { ratio: high, callers: 64 })).toEqual([]);
     expect(changes({ ratio: low }, {})).toEqual([]);
     expect(changes({}, { ratio: low })).toEqual([]);
   });
 
-  test("tells no count that hardly differs, and none of much shorter slices", () => {
+  test("ignores small changes in counts, and counts from much shorter slices", () => {
     const counts = (before: number, after: number, ...flags: readonly string[]) => {
       const figures = (count: number): Figures => ({ commandsPerCycle: spreadOf([count]) });
       const pair = { before: report(figures(before)), after: report(figures(after), { flags }) };
@@ -109,7 +109,7 @@ describe("a comparison of two runs", () => {
     expect(counts(2, 3, "--seconds", "0.1").comparedCount).toBe(0);
   });
 
-  test("says why there was nothing to compare", () => {
+  test("explains why nothing could be compared", () => {
     const figures = { commandsPerCycle: low };
     const before = report(figures);
     const [result] = before.results;
@@ -126,22 +126,22 @@ describe("a comparison of two runs", () => {
     expect(differences({ metrics: {} })).toEqual([]);
   });
 
-  test("names the slices that a run was told to take", () => {
+  test("reports differences in slice length and number of rounds", () => {
     const figures = { ratio: low };
-    const told = (...flags: string[]) => report(figures, { flags });
+    const withFlags = (...flags: string[]) => report(figures, { flags });
     const differences = (before: Report, after: Report) =>
       compareReports({ before, after }).differences;
-    expect(differences(told(), told("--seconds", "0.1", "--rounds", "2"))).toEqual([
+    expect(differences(withFlags(), withFlags("--seconds", "0.1", "--rounds", "2"))).toEqual([
       "seconds per slice: default → 0.1",
       "rounds: default → 2",
     ]);
-    expect(differences(told("--quick"), told("--quick", "--rounds", "9"))).toEqual([
+    expect(differences(withFlags("--quick"), withFlags("--quick", "--rounds", "9"))).toEqual([
       "rounds: 3 → 9",
     ]);
-    expect(differences(report(figures), told("--quick"))).toEqual([]);
+    expect(differences(report(figures), withFlags("--quick"))).toEqual([]);
   });
 
-  test("says how machine, versions and length differ", () => {
+  test("reports differences in machine, versions and completeness", () => {
     const before = report({});
     const after = report(
       {},

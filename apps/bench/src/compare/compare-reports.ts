@@ -3,20 +3,25 @@ import type { Machine } from "../report/machine.ts";
 import { metricOf } from "../report/metric-of.ts";
 import type { Change, Comparison, Figure, Report } from "../report/report.ts";
 import type { MetricKind } from "../scenario.ts";
-import { areAlike, effortWords, ownSeconds } from "./slices.ts";
+import { defaultSeconds, effortSettings, haveSimilarSlices } from "./slices.ts";
 
-/** These do not depend on how fast the machine is; all else is compared as a ratio only. */
+/** These kinds do not depend on machine speed. All others are compared only as ratios. */
 const EXACT_KINDS: readonly (MetricKind | undefined)[] = ["count", "index", "kib"];
-/** With fewer rounds than this, two ratios lie apart by chance. */
+/** With fewer rounds, the ranges of two ratios can be disjoint by chance. */
 const RATIO_ROUNDS_MIN = 3;
-/** Counts of slices differ by this share where nothing changed: a slice ends in the middle of something. */
+/** Counts vary by up to this fraction between identical runs, because a slice can end mid-operation. */
 const COUNT_SHARE_MAX = 0.05;
-/** What of a machine matters to its figures; the load before a run is only noise. */
+/** The machine properties that affect results. The load before a run is treated as noise. */
 const TRAITS: readonly (keyof Machine)[] = [
-  ...(["cpu", "cores", "memoryGib", "os", "arch", "serverPinned"] as const),
+  "cpu",
+  "cores",
+  "memoryGib",
+  "os",
+  "arch",
+  "serverPinned",
 ];
 
-/** What two results must have in common, in this order. */
+/** The fields in which two results must match to be comparable, in the order in which they are checked. */
 const COMMON: Readonly<Record<string, (result: Result) => string>> = {
   strategies: ({ strategy }) => strategy,
   scenarios: ({ scenario }) => scenario,
@@ -28,16 +33,14 @@ const COMMON: Readonly<Record<string, (result: Result) => string>> = {
       .join(" "),
 };
 
-/** An older run and a newer one. */
 export interface ReportPair {
   readonly before: Report;
   readonly after: Report;
 }
 
 /**
- * What changed beyond the noise: figures whose spreads, from the smallest round to the largest, have
- * nothing in common. Only ratios and counts that both runs have, under the same params, are looked at, and
- * counts only from slices of like length; absolute times of two runs cannot be compared.
+ * Finds the figures whose ranges across rounds do not overlap between two runs. Only ratios and counts with the same
+ * params are compared, and counts only if the slice lengths are similar. Absolute times are never compared.
  */
 export function compareReports(pair: ReportPair): Comparison {
   const figuresOf = ({ results }: Report) => new Map(results.flatMap(comparableIn));
@@ -46,25 +49,25 @@ export function compareReports(pair: ReportPair): Comparison {
     const before = older.get(key)?.spread;
     const isCount = figure.dividedBy === undefined;
     if (before === undefined) return [];
-    if (isCount && !areAlike(figure.scenario, pair.before, pair.after)) return [];
+    if (isCount && !haveSimilarSlices(figure.scenario, pair.before, pair.after)) return [];
     return [{ ...figure, before, after }];
   });
   return {
     changes: figures.filter(isChanged),
     comparedCount: figures.length,
-    differences: [...(figures.length === 0 ? hindrancesOf(pair) : []), ...differencesOf(pair)],
+    differences: [...(figures.length === 0 ? mismatchOf(pair) : []), ...differencesOf(pair)],
   };
 }
 
 function isChanged({ before, after, scenario, dividedBy }: Change): boolean {
   if (after.min <= before.max && after.max >= before.min) return false;
-  if (dividedBy !== undefined || ownSeconds(scenario) === 0) return true;
+  if (dividedBy !== undefined || defaultSeconds(scenario) === 0) return true;
   const [low, high] = [before.median, after.median].map(Math.abs).toSorted((a, b) => a - b);
   return (high ?? 0) - (low ?? 0) > COUNT_SHARE_MAX * (high ?? 0);
 }
 
-/** What keeps two runs from having any result in common. */
-function hindrancesOf({ before, after }: ReportPair): readonly string[] {
+/** Describes the first field in which two runs have no results in common. */
+function mismatchOf({ before, after }: ReportPair): readonly string[] {
   let [old, now] = [before.results, after.results];
   for (const [what, read] of Object.entries(COMMON)) {
     const [had, has] = [new Set(old.map(read)), new Set(now.map(read))];
@@ -76,7 +79,7 @@ function hindrancesOf({ before, after }: ReportPair): readonly string[] {
   return [];
 }
 
-/** What of a result can be compared with that of another run, each under a key that both have. */
+/** Returns the comparable counts and ratios of a result, each with a key that is stable across runs. */
 function comparableIn({ strategy, scenario, variant, params, metrics, ratios }: Result) {
   const counts = Object.entries(metrics)
     .filter(([metric]) => EXACT_KINDS.includes(metricOf(scenario, metric)?.kind))
@@ -98,10 +101,10 @@ function latencyText({ latency }: Report): string {
 }
 
 function differencesOf({ before, after }: ReportPair): readonly string[] {
-  /** What only one of them used is behind no figure that both have. */
+  /** A value that only one run recorded cannot affect the figures that both have. */
   const change = (what: string, old: unknown, now: unknown): readonly string[] =>
     (old ?? now) === (now ?? old) ? [] : [`${what} ${old} → ${now}`];
-  const [effortBefore, effortAfter] = [effortWords(before), effortWords(after)];
+  const [effortBefore, effortAfter] = [effortSettings(before), effortSettings(after)];
   return [
     ...change("added latency:", latencyText(before), latencyText(after)).map(
       (text) => `${text}; results with different latencies are not compared`,

@@ -35,7 +35,7 @@ function read(text: string): unknown {
   return readReport(file);
 }
 
-test("a whole report is read as it stands", () => {
+test("a valid report is returned unchanged", () => {
   expect(read(JSON.stringify(report))).toEqual(report);
 });
 
@@ -59,7 +59,7 @@ test.each<[RegExp, unknown]>([
     /ratios has an entry without median, min, max and rounds/,
     { ...report, results: [{ ...result, ratios: { raw: { p50Us: {} } } }] },
   ],
-])("%s is said of a file that is no report", (message, value) => {
+])("an invalid report is rejected with %s", (message, value) => {
   expect(() => read(JSON.stringify(value))).toThrow(ReportError);
   expect(() => read(JSON.stringify(value))).toThrow(message);
 });

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import type { Report } from "../report/report.ts";
 
-/** A text that is not a benchmark result. The message names its source and what is wrong with it. */
+/** The input is not a benchmark result. The message names the source and the problem. */
 export class ReportError extends Error {
   override readonly name = "ReportError";
 }
 
-/** Reads what `--json` wrote, now or before. Throws a {@link ReportError}. */
+/** Reads a `--json` result of this or an earlier version. Throws a {@link ReportError}. */
 export function readReport(file: string): Report {
   let text: string;
   try {
@@ -17,7 +17,7 @@ export function readReport(file: string): Report {
   return parseReport(text, file);
 }
 
-/** Reads the text of a result; `source` is what a {@link ReportError} calls it. */
+/** Parses a result. `source` identifies the input in a {@link ReportError}. */
 export function parseReport(text: string, source: string): Report {
   let value: unknown;
   try {
@@ -30,7 +30,7 @@ export function parseReport(text: string, source: string): Report {
   throw new ReportError(`${source} is not a benchmark result: ${problem}; create one with --json`);
 }
 
-/** For each field whether its value is right, and what is said otherwise. */
+/** A validator and an error message for each field. */
 type Shape = Readonly<Record<string, readonly [(value: unknown) => boolean, string]>>;
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
@@ -38,21 +38,27 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
 const isSpread = (value: unknown): boolean =>
   isRecord(value) &&
   ["median", "min", "max", "rounds"].every((field) => Number.isFinite(value[field]));
-const isRecordOf = (isRight: (value: unknown) => boolean) => (value: unknown) =>
-  isRecord(value) && Object.values(value).every(isRight);
+const isRecordOf = (isValid: (value: unknown) => boolean) => (value: unknown) =>
+  isRecord(value) && Object.values(value).every(isValid);
 
 const record = [isRecord, "is not an object"] as const;
 const flag = [(value: unknown) => typeof value === "boolean", "is not a boolean"] as const;
-const word = [(value: unknown) => typeof value === "string", "is not a string"] as const;
+const string = [(value: unknown) => typeof value === "string", "is not a string"] as const;
 const noSpread = "has an entry without median, min, max and rounds";
 
-/** What a comparison could not do without. */
+/** The fields that a comparison requires. */
 const REPORT: Shape = {
-  ...{ machine: record, versions: record, complete: flag, notForGating: flag },
+  machine: record,
+  versions: record,
+  complete: flag,
+  notForGating: flag,
   results: [Array.isArray, "is not an array"],
 };
 const RESULT: Shape = {
-  ...{ strategy: word, scenario: word, variant: word, params: record },
+  strategy: string,
+  scenario: string,
+  variant: string,
+  params: record,
   metrics: [isRecordOf(isSpread), noSpread],
   ratios: [isRecordOf(isRecordOf(isSpread)), noSpread],
 };
@@ -67,6 +73,6 @@ function problemOf(value: unknown): string | undefined {
 
 function problemIn(value: unknown, shape: Shape): string | undefined {
   if (!isRecord(value)) return "expected an object";
-  const wrong = Object.entries(shape).find(([field, [isRight]]) => !isRight(value[field]));
+  const wrong = Object.entries(shape).find(([field, [isValid]]) => !isValid(value[field]));
   return wrong && `${wrong[0]} ${wrong[1][1]}`;
 }

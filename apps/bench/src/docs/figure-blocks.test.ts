@@ -16,7 +16,11 @@ function resultsOf(
   rounds: Record<string, number[]>,
 ): Result[] {
   return Object.entries(rounds).map(([strategy, values]) => ({
-    ...{ strategy, scenario: scenario.id, variant: variant.title, params: {}, ratios: {} },
+    strategy,
+    scenario: scenario.id,
+    variant: variant.title,
+    params: {},
+    ratios: {},
     metrics: { [metric]: spreadOf(values) },
     values: { [metric]: values },
   }));
@@ -64,7 +68,7 @@ test.each([
   [800, 900, "none"],
   [150, 100, "no lead"],
 ])(
-  "%i hand-offs, %i without local hand-off and 200 for a peer give the share %s",
+  "with %i hand-offs (%i without local hand-off) against 200, the share of the lead is %s",
   (usual, strict, share) => {
     const results = [
       ...resultsOf(contention, "switchesPerSecond", { "redis-ioredis": [usual], verrou: [200] }),

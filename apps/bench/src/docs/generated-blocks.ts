@@ -1,10 +1,10 @@
-/** Blocks of a page that a program writes: the name of each to its text. */
+/** The text of each generated block in a page, by block name. */
 export type Blocks = Readonly<Record<string, string>>;
 
 const CLOSING = "<!-- /bench -->";
 const BLOCK = /<!-- bench:(?<name>\w+) -->\n.*?<!-- \/bench -->/gs;
 
-/** The page with its blocks written anew. Throws a `RangeError` for one that nobody writes. */
+/** Replaces the generated blocks in a page. Throws a `RangeError` for an unknown block name. */
 export function withBlocks(page: string, blocks: Blocks): string {
   return page.replaceAll(BLOCK, (_block, name: string) => {
     const text = blocks[name];

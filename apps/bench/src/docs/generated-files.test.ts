@@ -8,13 +8,13 @@ function committed(path: string): string {
 }
 
 test.each(generatedFiles())(
-  "$path is what `npm run bench:readme` makes of the committed result",
+  "$path matches the output of `npm run bench:readme`",
   ({ path, text }) => {
     expect(committed(path)).toBe(text);
   },
 );
 
-test("the committed result is not a rehearsal", () => {
+test("the committed result is not from a quick run", () => {
   expect(JSON.parse(committed("docs/benchmarks/published.json")).notForGating).toBe(false);
 });
 
@@ -25,7 +25,7 @@ test("every figure on the benchmarks page is generated", () => {
   expect(prose.match(/\d[\d.,]*\s?(?:[µnm]?s\b|KiB|%|×|\/s)/g)).toBeNull();
 });
 
-test("a block is written anew and the page around it stays", () => {
+test("replacing a block leaves the rest of the page unchanged", () => {
   const page = "a\n<!-- bench:one -->\n\nold\n\n<!-- /bench -->\nb\n";
   const written = withBlocks(page, { one: "new" });
   expect(written).toBe("a\n<!-- bench:one -->\n\nnew\n\n<!-- /bench -->\nb\n");

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { readReport } from "../compare/read-report.ts";
-import { crowdChart } from "./crowd-chart.ts";
+import { contentionChart } from "./contention-chart.ts";
 import { figureBlocks } from "./figure-blocks.ts";
 import { FIGURES_FILE } from "./figures-file.ts";
 import { withBlocks } from "./generated-blocks.ts";
@@ -25,7 +25,7 @@ export function generatedFiles(): readonly GeneratedFile[] {
     text: withBlocks(readFileSync(new URL(path, ROOT), "utf8"), blocks),
   });
   return [
-    { path: "docs/crowd.svg", text: crowdChart(report) },
+    { path: "docs/crowd.svg", text: contentionChart(report) },
     page("README.md", { ...figures, measured: `${measuredText(report)} ${figures["tally"]}` }),
     page("docs/internals/benchmarks.md", {
       source: sourceText(report, `../benchmarks/${FIGURES_FILE}`),

@@ -25,7 +25,7 @@ const sections = [TARGETS, ...fixtures.flatMap(({ bench }) => bench?.targets ?? 
 const rankOf = (heading: string) => scenarios.findIndex(({ id }) => heading.startsWith(`${id} `));
 const headings = [...new Set(sections.map((section) => section.split("\n")[0] ?? ""))];
 
-/** Every target of the benchmark, a row for each strategy. */
+/** All performance targets, with one row per strategy. */
 export const gates: readonly GateRow[] = headings
   .toSorted((a, b) => rankOf(a) - rankOf(b))
   .flatMap((heading, index) => {
@@ -36,7 +36,11 @@ export const gates: readonly GateRow[] = headings
       part.matchAll(TARGET),
       ([, metric = "", comparison, must, names = ""]) =>
         names.split(" ").map((strategy) => ({
-          ...{ strategy, scenario, variant, metric, must: Number(must) },
+          strategy,
+          scenario,
+          variant,
+          metric,
+          must: Number(must),
           comparison: comparison as Comparison,
           text: `${strategy}, ${scenario} · ${variant}: ${flatTitle(metrics.find(({ id }) => id === metric)?.title ?? metric)}`,
         })),

@@ -4,17 +4,21 @@ import type { Gap, Outcome, Result } from "../method/outcome.ts";
 import { scenarios } from "../scenarios.ts";
 import { gates } from "./gates.ts";
 import { gatePlanItems, judge } from "./judge.ts";
-import { type Comparison, type GateRow, isShut, type Judgement } from "./judgement.ts";
+import { type Comparison, type GateRow, hasGateFailed, type Judgement } from "./judgement.ts";
 
-const place = { strategy: "own", scenario: "s", variant: "v" };
+const key = { strategy: "own", scenario: "s", variant: "v" };
 const row: GateRow = {
-  ...{ ...place, id: "T1.1", text: "own: m" },
-  ...{ metric: "m", comparison: "at most", must: 2 },
+  ...key,
+  id: "T1.1",
+  text: "own: m",
+  metric: "m",
+  comparison: "at most",
+  must: 2,
 };
 const nothing: Outcome = { results: [], noise: [], cannot: [], notMeasured: [] };
 
 function result(...m: readonly (number | null)[]): Result {
-  return { ...place, params: {}, metrics: {}, ratios: {}, values: { m } };
+  return { ...key, params: {}, metrics: {}, ratios: {}, values: { m } };
 }
 
 function judged(change: Partial<GateRow>, found: Partial<Outcome>): Judgement | undefined {
@@ -28,34 +32,35 @@ test.each<[Comparison, readonly (number | null)[], string]>([
   ["at least", [1, 1, 5], "misses"],
   ["exactly", [2, null, 2], "holds"],
   ["exactly", [2, 2, 2, 2, 3], "misses"],
-])("%s 2: rounds of %j say that it %s", (comparison, rounds, verdict) => {
+])("the target '%s 2' with the rounds %j has the verdict '%s'", (comparison, rounds, verdict) => {
   expect(judged({ comparison }, { results: [result(...rounds)] })).toMatchObject({ verdict });
 });
 
-test("what has no figure is not measured and says why; what broke off misses", () => {
-  const gap: Gap = { ...place, kind: "absent", why: "no server" };
+test("a target without a value is not measured, and a failed measurement misses its target", () => {
+  const gap: Gap = { ...key, kind: "absent", why: "no server" };
   expect(judged({}, { results: [result(null)] })).toMatchObject({ verdict: "not measured" });
   expect(judged({}, {})).toMatchObject({ why: "not selected for this run" });
   expect(judged({}, { notMeasured: [gap] })).toMatchObject({ why: "no server" });
   expect(judged({}, { notMeasured: [{ ...gap, kind: "failed", why: "lost" }] })).toMatchObject({
-    ...{ verdict: "misses", why: "the measurement failed: lost" },
+    verdict: "misses",
+    why: "the measurement failed: lost",
   });
 });
 
-test("the gate is shut when a target is missed, or nothing was measured", () => {
+test("the gate fails if a target is missed or nothing was measured", () => {
   const judgement = (verdict: Judgement["verdict"]): Judgement => ({ row, verdict });
-  expect(isShut([judgement("holds"), judgement("not measured")])).toBe(false);
-  expect(isShut([judgement("holds"), judgement("misses")])).toBe(true);
-  expect(isShut([judgement("not measured")])).toBe(true);
+  expect(hasGateFailed([judgement("holds"), judgement("not measured")])).toBe(false);
+  expect(hasGateFailed([judgement("holds"), judgement("misses")])).toBe(true);
+  expect(hasGateFailed([judgement("not measured")])).toBe(true);
 });
 
-test("every target names a strategy, and a variant of a scenario that can measure it", () => {
+test("every target refers to an existing strategy, variant and metric", () => {
   expect(new Set(gates.map(({ id }) => id)).size).toBe(gates.length);
-  const wrong = gates.filter(({ strategy: id, ...asked }) => {
+  const wrong = gates.filter(({ strategy: id, ...target }) => {
     const strategy = strategies.find((one) => one.id === id);
-    const scenario = scenarios.find((one) => one.id === asked.scenario);
-    const variant = scenario?.variants.find(({ title }) => title === asked.variant);
-    const metric = scenario?.metrics.find((one) => one.id === asked.metric);
+    const scenario = scenarios.find((one) => one.id === target.scenario);
+    const variant = scenario?.variants.find(({ title }) => title === target.variant);
+    const metric = scenario?.metrics.find((one) => one.id === target.metric);
     if (strategy === undefined || variant === undefined || metric === undefined) return true;
     const isAble = metric.needs === undefined || strategy.abilities[metric.needs];
     return !isAble || scenario?.paramsFor(strategy, variant) === undefined;
@@ -63,7 +68,7 @@ test("every target names a strategy, and a variant of a scenario that can measur
   expect(wrong).toEqual([]);
 });
 
-test("a gate run has every fault in it, and peers where pages show them", () => {
+test("a gate run includes every fault scenario, and peers only in published scenarios", () => {
   const planned = gatePlanItems(scenarios, strategies);
   const faults = ["crash", "pause", "loss", "member-down", "member-hung"];
   expect(planned.map(({ scenario }) => scenario.id)).toEqual(expect.arrayContaining(faults));

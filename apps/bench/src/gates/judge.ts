@@ -6,10 +6,10 @@ import type { Scenario } from "../scenario.ts";
 import { gates } from "./gates.ts";
 import type { GateRow, Judgement } from "./judgement.ts";
 
-/** Scenarios whose figures pages show: all chosen strategies take part, for a reader to compare. */
+/** These scenarios are published, so a gate run measures all selected strategies in them for comparison. */
 const SHOWN: readonly string[] = ["uncontended", "contended", "handoff", "pause"];
 
-/** Of these scenarios and strategies what the targets need. */
+/** Returns the plan items that are needed to check the targets of these scenarios and strategies. */
 export function gatePlanItems(
   scenarios: readonly Scenario[],
   strategies: readonly Strategy[],
@@ -25,13 +25,13 @@ export function gatePlanItems(
   );
 }
 
-/** Judges every target by what a run found. */
+/** Checks every target against the results of a run. */
 export function judge(found: Outcome, rows: readonly GateRow[] = gates): readonly Judgement[] {
   return rows.map((row) => {
-    const gap = found.notMeasured.find((place) => isAt(place, row));
+    const gap = found.notMeasured.find((key) => isAt(key, row));
     if (gap?.kind === "failed")
       return { row, verdict: "misses", why: `the measurement failed: ${gap.why}` };
-    const values = found.results.find((place) => isAt(place, row))?.values[row.metric] ?? [];
+    const values = found.results.find((key) => isAt(key, row))?.values[row.metric] ?? [];
     const known = values.filter((value) => value !== null);
     if (known.length === 0) {
       return { row, verdict: "not measured", why: gap?.why ?? "not selected for this run" };
@@ -41,7 +41,7 @@ export function judge(found: Outcome, rows: readonly GateRow[] = gates): readonl
   });
 }
 
-/** An exact target holds in every round, the others for the median. */
+/** An exact target must hold in every round. Other targets apply to the median. */
 function isReached(
   { comparison, must }: GateRow,
   { median, min, max }: ReturnType<typeof spreadOf>,

@@ -1,44 +1,42 @@
 import type { ResultKey } from "../method/outcome.ts";
 import type { Spread } from "../method/spread.ts";
 
-/** How a figure is held against its target. */
 export type Comparison = "at most" | "at least" | "exactly";
 
-/** One target of the benchmark, as `gates.ts` has it. */
+/** One performance target from `gates.ts`. */
 export interface GateRow extends ResultKey {
-  /** `T` and the number of its variant there, then its own in that. */
+  /** `T<section>.<row>`, such as `T2.1`. */
   readonly id: string;
-  /** What is asked, for a reader. */
+  /** A description for reports. */
   readonly text: string;
   readonly metric: string;
   readonly comparison: Comparison;
   readonly must: number;
-  /** In older results: what the metric was divided by, and a target that was only wished for. */
+  /** Only in older results: the divisor of the metric, and an optional stricter target. */
   readonly dividedBy?: unknown;
   readonly stretch?: number;
 }
 
-/** `too noisy` is only in older results, which judged ratios of times too. */
+/** `too noisy` occurs only in older results, which also had targets for time ratios. */
 export type Verdict = "holds" | "misses" | "too noisy" | "not measured";
 
-/** A target with what the run says about it. */
+/** A target and its verdict in one run. */
 export interface Judgement {
   readonly row: GateRow;
   readonly verdict: Verdict;
-  /** Why it was not measured, or how it missed other than by its figure. */
+  /** Why the target was not measured, or why the measurement failed. */
   readonly why?: string;
-  /** Over the rounds. */
+  /** The median and range across rounds. */
   readonly measured?: Spread;
-  /** In older results: the strategy that it was divided by. */
+  /** Only in older results: the baseline strategy of a ratio. */
   readonly divisor?: string;
 }
 
-/** Whether nothing was measured that a target could be judged by. */
-export function isBlind(judgements: readonly Judgement[]): boolean {
+export function isNothingMeasured(judgements: readonly Judgement[]): boolean {
   return judgements.every(({ verdict }) => verdict === "not measured");
 }
 
-/** Whether the gate is shut: a target is missed, or not a single one was measured. */
-export function isShut(judgements: readonly Judgement[]): boolean {
-  return isBlind(judgements) || judgements.some(({ verdict }) => verdict === "misses");
+/** The gate fails if a target is missed or no target was measured. */
+export function hasGateFailed(judgements: readonly Judgement[]): boolean {
+  return isNothingMeasured(judgements) || judgements.some(({ verdict }) => verdict === "misses");
 }

@@ -1,20 +1,20 @@
-/** What became of one stop of the holder in `pause`: milliseconds from the stop. */
-export interface PauseCourse {
+/** The timeline of one round of the `pause` scenario, in milliseconds since the holder was paused. */
+export interface PauseTimeline {
   readonly resumedMs: number;
-  /** When the other process had the lock; null where not before the holder went on. */
+  /** When the other process acquired the lock, or null if that did not happen during the pause. */
   readonly takenOverMs: number | null;
-  /** When the holder's library said that the lock was lost; null where it never did. */
+  /** When the holder's library reported the loss, or null if it never did. */
   readonly toldMs: number | null;
-  /** Writes that were taken and are missing in the end. */
+  /** Accepted writes that were later overwritten. */
   readonly lostWrites: number;
 }
 
-/** What the slices of a result show beside its metrics, each where the scenario has it. */
+/** Scenario-specific data in addition to the metrics. */
 export interface Details {
-  /** `us[i]` is what `percents[i]` of the cycles took at most; the median over the rounds. */
+  /** `us[i]` is the latency at percentile `percents[i]`, as the median across rounds. */
   readonly latency?: { readonly percents: readonly number[]; readonly us: readonly number[] };
-  /** Turns of each contender over all rounds; those of one process beside each other. */
+  /** The acquisitions of each contender in all rounds, grouped by process. */
   readonly turns?: readonly number[];
-  /** A course for each round. */
-  readonly pauses?: readonly PauseCourse[];
+  /** One timeline per round. */
+  readonly pauses?: readonly PauseTimeline[];
 }

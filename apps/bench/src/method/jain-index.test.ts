@@ -4,7 +4,7 @@ import { jainIndex } from "./jain-index.ts";
 
 const shares = fc.array(fc.nat({ max: 1000 }), { minLength: 1, maxLength: 64 });
 
-test("the index lies between one n-th and one", () => {
+test("the index is between 1/n and 1", () => {
   fc.assert(
     fc.property(shares, (list) => {
       const index = jainIndex(list);
@@ -14,7 +14,7 @@ test("the index lies between one n-th and one", () => {
   );
 });
 
-test("it does not depend on the order or on how much there is to share", () => {
+test("the index is independent of order and scale", () => {
   fc.assert(
     fc.property(shares, fc.integer({ min: 1, max: 100 }), (list, factor) => {
       expect(jainIndex(list.toReversed())).toBeCloseTo(jainIndex(list));
@@ -23,7 +23,7 @@ test("it does not depend on the order or on how much there is to share", () => {
   );
 });
 
-test("equal shares give one and one winner gives one n-th", () => {
+test("equal shares give 1, and a single winner gives 1/n", () => {
   expect(jainIndex([5, 5, 5, 5])).toBe(1);
   expect(jainIndex([20, 0, 0, 0])).toBe(0.25);
   expect(jainIndex([0, 0])).toBe(1);

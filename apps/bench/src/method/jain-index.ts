@@ -1,7 +1,6 @@
 /**
- * How evenly `shares` are spread: 1 when all are equal, 1/n when one has everything. With no shares
- * at all, or none above zero, nobody was preferred and it is 1.
- * Jain, Chiu, Hawe: A Quantitative Measure of Fairness (DEC-TR-301, 1984).
+ * Jain's fairness index: 1 if all shares are equal (or zero), and 1/n if one share has everything. See Jain, Chiu and
+ * Hawe, A Quantitative Measure of Fairness (DEC-TR-301, 1984).
  */
 export function jainIndex(shares: readonly number[]): number {
   const sum = shares.reduce((total, share) => total + share, 0);

@@ -1,12 +1,12 @@
 import type { Metric } from "../scenario.ts";
 import { quotients, type SampleList } from "./summary.ts";
 
-/** How far the middle values of a ratio may lie apart, with the 1 that they should all be. */
+/** The maximum width of the range that contains the control's ratios and the ideal ratio of 1. */
 const WIDTH_MAX = 0.3;
 
 /**
- * The compared metrics in which a strategy divided by itself gives anything but 1. Of eight rounds the
- * smallest and the largest are left out: the median lies between the others, sure to 93 % by the sign test.
+ * Returns the compared metrics for which two measurements of the same strategy disagree. The lowest and highest eighth
+ * of the rounds are dropped. With eight rounds, the rest is a 93% confidence interval for the median (sign test).
  */
 export function noisyMetrics(
   metrics: readonly Metric[],

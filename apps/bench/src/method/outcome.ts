@@ -2,7 +2,7 @@ import type { Params } from "../scenario.ts";
 import type { Details } from "./details.ts";
 import type { Spreads } from "./summary.ts";
 
-/** Where in a run something belongs. */
+/** Identifies a result within a run. */
 export interface ResultKey {
   readonly strategy: string;
   readonly scenario: string;
@@ -10,11 +10,11 @@ export interface ResultKey {
   readonly variant: string;
 }
 
-export function isAt(place: ResultKey, other: ResultKey): boolean {
+export function isAt(key: ResultKey, other: ResultKey): boolean {
   return (
-    place.strategy === other.strategy &&
-    place.scenario === other.scenario &&
-    place.variant === other.variant
+    key.strategy === other.strategy &&
+    key.scenario === other.scenario &&
+    key.variant === other.variant
   );
 }
 
@@ -22,40 +22,39 @@ export function isAt(place: ResultKey, other: ResultKey): boolean {
 export interface Result extends ResultKey {
   readonly params: Params;
   readonly metrics: Spreads;
-  /** By the strategy that it is divided by. */
+  /** Keyed by the id of the baseline strategy. */
   readonly ratios: Readonly<Record<string, Spreads>>;
-  /** Metric id to its value in each round, null where a round has none. */
+  /** The per-round values of each metric, with null for a round without a value. */
   readonly values: Readonly<Record<string, readonly (number | null)[]>>;
-  /** Absent where the scenario has none, and in results of before there were any. */
+  /** Absent in older results, and if the scenario has no details. */
   readonly details?: Details;
 }
 
-/** The noise of a variant: one strategy measured twice over, divided by itself. Noiseless would be 1. */
+/** A noise measurement: one strategy is measured twice and divided by itself. Without noise, every ratio is 1. */
 export interface Control extends ResultKey {
   readonly ratios: Spreads;
-  /** The metrics whose middle values lie too far apart for the variant's ratios to conclude anything. */
+  /** The metrics that are too noisy for the variant's ratios to be conclusive. */
   readonly tooNoisy: readonly string[];
 }
 
-/** What a strategy is not made for: the whole variant, or some of its metrics. */
-export interface Inability extends ResultKey {
-  /** Absent where it is the whole variant. */
+/** A variant, or some of its metrics, that a strategy does not support. */
+export interface Unsupported extends ResultKey {
+  /** Absent if the whole variant is unsupported. */
   readonly metrics?: readonly string[];
 }
 
-/** What was asked for and has no figures, with the reason and what to do about it. */
+/** A requested measurement that has no result, and the reason. */
 export interface Gap extends ResultKey {
-  /** `absent`: what it needs is not there. `failed`: it took part and broke off. */
+  /** `absent`: a prerequisite, such as a server, is missing. `failed`: the measurement threw an error. */
   readonly kind: "absent" | "failed";
   readonly why: string;
 }
 
-/** What a run found out, as its report has it. */
+/** The measurements of a run, as stored in its report. */
 export interface Outcome {
   readonly results: readonly Result[];
-  /** What each control says about the noise. */
   readonly noise: readonly Control[];
-  /** What the report writes "no" for. */
-  readonly cannot: readonly Inability[];
+  /** Unsupported variants and metrics, which the report shows as "no". */
+  readonly cannot: readonly Unsupported[];
   readonly notMeasured: readonly Gap[];
 }

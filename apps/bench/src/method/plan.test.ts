@@ -11,16 +11,16 @@ function scenarioOf(id: string): Scenario {
 }
 
 function secondsOf(scenario: string, ids: readonly string[], rounds?: number): number {
-  const asked = strategies.filter(({ id }) => ids.includes(id));
-  const items = planItems([scenarioOf(scenario)], asked);
+  const selected = strategies.filter(({ id }) => ids.includes(id));
+  const items = planItems([scenarioOf(scenario)], selected);
   return sliceSeconds({ items, seconds: 2, rounds });
 }
 
-test("slices are those of every strategy that takes part, a warm-up and a control", () => {
+test("the duration includes every applicable strategy, the warm-up and the control", () => {
   // Two variants, (2 + control) × (3 + warm-up) × 2 s.
   expect(secondsOf("uncontended", ["redis-ioredis", "raw-ioredis"], 3)).toBe(48);
-  // One alone has no control, and the scenario's own 8 rounds.
+  // A single strategy has no control, and the scenario defaults to 8 rounds.
   expect(secondsOf("uncontended", ["redis-ioredis"])).toBe(36);
-  // A raw driver cannot wait, so it hands nothing on.
+  // A raw driver cannot wait, so the hand-off scenario does not apply.
   expect(secondsOf("handoff", ["raw-ioredis"])).toBe(0);
 });

@@ -2,7 +2,7 @@ import { serverCountOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import type { Params, Scenario, Variant } from "../scenario.ts";
 
-/** One table to measure: a variant of a scenario, and the strategies that are asked. */
+/** One table of results: a scenario variant and the strategies to measure in it. */
 export interface PlanItem {
   readonly scenario: Scenario;
   readonly variant: Variant;
@@ -15,21 +15,21 @@ export interface PlanItem {
 
 /** How long and how often to measure. */
 export interface Effort {
-  /** Length of a slice. */
+  /** The length of a slice. */
   readonly seconds: number;
   readonly rounds: number;
 }
 
-/** What a run measures, in its order, and how thoroughly. */
+/** The items of a run, in order, and any overrides of their duration. */
 export interface Plan {
   readonly items: readonly PlanItem[];
-  /** Length of a slice, in seconds; overrides every scenario's own. */
+  /** Overrides the scenarios' slice lengths. */
   readonly seconds: number | undefined;
-  /** Overrides every scenario's own. */
+  /** Overrides the scenarios' numbers of rounds. */
   readonly rounds: number | undefined;
 }
 
-/** Asks every variant of every scenario of every strategy. */
+/** Returns an item for every variant of every scenario, each with all strategies. */
 export function planItems(
   scenarios: readonly Scenario[],
   strategies: readonly Strategy[],
@@ -55,7 +55,7 @@ export function paramsOf(item: PlanItem, strategy: Strategy): Params | undefined
   return serverCountOf(strategy) === 0 ? undefined : { ...params, latencyMs };
 }
 
-/** The strategies that are measured on their servers, where they have any. */
+/** Returns the strategies that are measured in scenarios that use servers. */
 export function serverUsers(items: readonly PlanItem[]): readonly Strategy[] {
   return items.flatMap((item) =>
     item.scenario.usesServer
@@ -64,7 +64,7 @@ export function serverUsers(items: readonly PlanItem[]): readonly Strategy[] {
   );
 }
 
-/** The plan's wish for one of its items, or the scenario's own. */
+/** Returns an item's slice length and rounds. The plan overrides the item, which overrides the scenario. */
 export function effortOf(plan: Plan, { scenario, variant, effort }: PlanItem): Effort {
   return {
     seconds: plan.seconds ?? effort?.seconds ?? scenario.secondsDefault,
@@ -73,9 +73,8 @@ export function effortOf(plan: Plan, { scenario, variant, effort }: PlanItem): E
 }
 
 /**
- * What the slices of a plan add up to in seconds, with warm-up and control, where every server can be
- * had. A run takes longer: processes start, queues empty, and some scenarios have no slices but take
- * what they take.
+ * Returns the total seconds of all slices, including warm-up and control, assuming that every server is available. This
+ * is a lower bound: it excludes process startup, queue draining and untimed scenarios.
  */
 export function sliceSeconds(plan: Plan): number {
   return plan.items.reduce((sum, item) => {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Probe } from "../scenario.ts";
-import { type Entrant, runRounds } from "./rounds.ts";
+import { type Participant, runRounds } from "./rounds.ts";
 
-function entrant(strategyId: string, probe: Partial<Probe> = {}): Entrant {
+function participant(strategyId: string, probe: Partial<Probe> = {}): Participant {
   return {
     strategyId,
     samples: [],
@@ -15,11 +15,11 @@ function entrant(strategyId: string, probe: Partial<Probe> = {}): Entrant {
   };
 }
 
-test("every round begins with another strategy, after a warm-up that is not kept", async () => {
+test("each round starts with a different strategy, and the warm-up is discarded", async () => {
   const order: string[] = [];
   const measured: string[] = [];
-  const entrants = ["a", "b", "c"].map((id) => entrant(id));
-  await runRounds(entrants, {
+  const participants = ["a", "b", "c"].map((id) => participant(id));
+  await runRounds(participants, {
     rounds: 3,
     seconds: 0.01,
     signal: new AbortController().signal,
@@ -30,26 +30,26 @@ test("every round begins with another strategy, after a warm-up that is not kept
   });
   expect(measured.join("")).toBe("a1b1c1" + "b1c1a1" + "c1a1b1");
   expect(order.join("")).toBe("abc" + "abc" + "bca" + "cab");
-  expect(entrants.map(({ samples }) => samples.length)).toEqual([3, 3, 3]);
+  expect(participants.map(({ samples }) => samples.length)).toEqual([3, 3, 3]);
 });
 
-test("a strategy that fails falls out and the others go on", async () => {
-  const failing = entrant("a", { measure: () => Promise.reject(new Error("broken")) });
-  const sound = entrant("b");
-  await runRounds([failing, sound], {
+test("a failing strategy is dropped and the others continue", async () => {
+  const failing = participant("a", { measure: () => Promise.reject(new Error("broken")) });
+  const successful = participant("b");
+  await runRounds([failing, successful], {
     rounds: 2,
     seconds: 0.01,
     signal: new AbortController().signal,
     listener: { onSlice: () => {}, onSample: () => {} },
   });
   expect(failing.failure).toBe("broken");
-  expect(sound.samples).toHaveLength(2);
+  expect(successful.samples).toHaveLength(2);
 });
 
-test("an interrupted round is dropped for all", async () => {
+test("an interrupted round is discarded for all strategies", async () => {
   const controller = new AbortController();
-  const first = entrant("a");
-  const second = entrant("b", {
+  const first = participant("a");
+  const second = participant("b", {
     measure: async () => {
       if (first.samples.length === 3) controller.abort();
       return { x: 2 };

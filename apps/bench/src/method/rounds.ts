@@ -1,26 +1,26 @@
 import type { Probe, Sample, Scenario, Variant } from "../scenario.ts";
 import type { Effort } from "./plan.ts";
 
-/** Shortest warm-up: with less, the compiler is still at work in the first rounds. */
+/** After a shorter warm-up, JIT compilation would still affect the first rounds. */
 const WARM_UP_SECONDS_MIN = 0.1;
 
-/** One strategy in an interleaved measurement. Its samples grow round by round. */
-export interface Entrant {
+/** One strategy in an interleaved measurement. It gains one sample per round. */
+export interface Participant {
   readonly strategyId: string;
   readonly probe: Probe;
   readonly samples: Sample[];
-  /** Who is measured a second time here: what is not 1 between the two is noise. */
-  readonly controlOf?: Entrant | undefined;
-  /** Why it fell out, if it did. The others go on. */
+  /** Set for a control, which measures this participant a second time to estimate noise. */
+  readonly controlOf?: Participant | undefined;
+  /** The error that ended its measurement, if any. */
   failure: string | undefined;
 }
 
-/** What the run tells while it goes on. */
+/** Receives the progress of a run. */
 export interface RunListener {
-  /** A variant begins; `slices` measurements will follow, warm-up included. */
+  /** Called when a variant starts. `slices` includes the warm-up. */
   onVariant(scenario: Scenario, variant: Variant, slices: number): void;
   onSlice(strategyId: string): void;
-  /** What a slice yielded, after each but those of the warm-up and of the control. */
+  /** Called after each slice, except for warm-up and control slices. */
   onSample(strategyId: string, sample: Sample): void;
 }
 
@@ -30,44 +30,44 @@ interface RoundsOptions extends Effort {
 }
 
 /**
- * Measures all entrants in turn, round after round. Each round begins with another one, so that none
- * always runs first, or always after the same one. Returns early once the signal aborts; a round that
- * was not finished is dropped for all, since its ratios would have no other half.
+ * Measures all participants once per round. The order rotates, so that no participant always runs first. If the signal
+ * aborts, the unfinished round is discarded for all participants, because its ratios would be incomplete.
  */
 export async function runRounds(
-  entrants: readonly Entrant[],
+  participants: readonly Participant[],
   options: RoundsOptions,
 ): Promise<void> {
   const warmUpSeconds = Math.max(options.seconds, WARM_UP_SECONDS_MIN);
-  await inTurn(entrants, options, async ({ probe }) =>
+  await forEachActive(participants, options, async ({ probe }) =>
     probe.warmUp?.(warmUpSeconds, options.rounds),
   );
   for (let round = 0; round < options.rounds && !options.signal.aborted; round += 1) {
-    await inTurn(rotated(entrants, round), options, async (entrant) => {
-      const sample = answersIn(await entrant.probe.measure(options.seconds));
-      entrant.samples.push(sample);
-      if (entrant.controlOf === undefined) options.listener.onSample(entrant.strategyId, sample);
+    await forEachActive(rotated(participants, round), options, async (participant) => {
+      const sample = finiteValuesIn(await participant.probe.measure(options.seconds));
+      participant.samples.push(sample);
+      if (participant.controlOf === undefined)
+        options.listener.onSample(participant.strategyId, sample);
     });
     if (!options.signal.aborted) continue;
-    for (const { samples } of entrants) samples.length = Math.min(samples.length, round);
+    for (const { samples } of participants) samples.length = Math.min(samples.length, round);
   }
 }
 
-/** Has every entrant do `step`, one after the other. One that fails takes part no longer. */
-async function inTurn(
-  entrants: readonly Entrant[],
+/** Runs `step` for each participant sequentially. A participant that fails is skipped from then on. */
+async function forEachActive(
+  participants: readonly Participant[],
   { signal, listener }: RoundsOptions,
-  step: (entrant: Entrant) => Promise<unknown>,
+  step: (participant: Participant) => Promise<unknown>,
 ): Promise<void> {
-  for (const entrant of entrants) {
+  for (const participant of participants) {
     if (signal.aborted) return;
-    if (entrant.failure !== undefined) continue;
-    listener.onSlice(entrant.strategyId);
+    if (participant.failure !== undefined) continue;
+    listener.onSlice(participant.strategyId);
     try {
-      await step(entrant);
+      await step(participant);
     } catch (error) {
       if (signal.aborted) return;
-      entrant.failure = messageOf(error);
+      participant.failure = messageOf(error);
     }
   }
 }
@@ -77,11 +77,11 @@ function rotated<Item>(items: readonly Item[], by: number): readonly Item[] {
   return [...items.slice(start), ...items.slice(0, start)];
 }
 
-function answersIn(found: Awaited<ReturnType<Probe["measure"]>>): Sample {
-  const answers = Object.entries(found).flatMap(([id, value = Number.NaN]) =>
+function finiteValuesIn(found: Awaited<ReturnType<Probe["measure"]>>): Sample {
+  const finite = Object.entries(found).flatMap(([id, value = Number.NaN]) =>
     Number.isFinite(value) ? [[id, value] as const] : [],
   );
-  return Object.fromEntries(answers);
+  return Object.fromEntries(finite);
 }
 
 export function messageOf(error: unknown): string {

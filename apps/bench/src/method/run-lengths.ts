@@ -1,4 +1,4 @@
-/** How often each stood in a row: 3, 1 and 2 in `a a a b a a`. */
+/** Returns the lengths of the runs of equal values: 3, 1 and 2 for `a a a b a a`. */
 export function runLengths(turns: readonly unknown[]): readonly number[] {
   const lengths: number[] = [];
   for (const [index, turn] of turns.entries()) {

@@ -15,7 +15,7 @@ test("half of the values are at or below the median and half at or above it", ()
   );
 });
 
-test("the median does not depend on the order and leaves its input alone", () => {
+test("the median is independent of order and does not modify its input", () => {
   fc.assert(
     fc.property(values, (list) => {
       const before = [...list];
@@ -25,15 +25,15 @@ test("the median does not depend on the order and leaves its input alone", () =>
   );
 });
 
-test("one wild value among many does not move the median out of the others", () => {
+test("the median ignores an outlier, and averages the middle values of an even count", () => {
   expect(medianOf([1, 2, 1_000_000])).toBe(2);
   expect(medianOf([1, 2, 3, 4])).toBe(2.5);
 });
 
-test("the spread holds the median between its ends", () => {
+test("a spread has the median, minimum, maximum and number of rounds", () => {
   expect(spreadOf([3, 1, 2])).toEqual({ median: 2, min: 1, max: 3, rounds: 3 });
 });
 
-test("no values have no median", () => {
+test("the median of an empty array throws", () => {
   expect(() => medianOf([])).toThrow(RangeError);
 });

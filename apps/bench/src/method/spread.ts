@@ -1,4 +1,4 @@
-/** A figure over all rounds. The median is the answer; the rest says how far to trust it. */
+/** The median and range of a figure across rounds. */
 export interface Spread {
   readonly median: number;
   readonly min: number;
@@ -6,7 +6,7 @@ export interface Spread {
   readonly rounds: number;
 }
 
-/** The middle value, or the mean of the two middle ones. Values must not be empty. */
+/** Returns the median. Throws a `RangeError` if `values` is empty. */
 export function medianOf(values: readonly number[]): number {
   if (values.length === 0) throw new RangeError("values must hold at least one number");
   const sorted = values.toSorted((a, b) => a - b);
@@ -15,7 +15,7 @@ export function medianOf(values: readonly number[]): number {
   return lower + (upper - lower) / 2;
 }
 
-/** Median, smallest and largest of one value per round. Values must not be empty. */
+/** Summarizes one value per round. `values` must not be empty. */
 export function spreadOf(values: readonly number[]): Spread {
   return {
     median: medianOf(values),

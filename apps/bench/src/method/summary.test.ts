@@ -9,13 +9,13 @@ const metrics: readonly Metric[] = [
 ];
 
 test("each round is divided by the same round of the other strategy", () => {
-  // Round two ran on a machine ten times slower: the ratio of medians would say 11/2, each round says 2.
+  // The machine's speed varies between rounds, but the ratio within each round is 2.
   const own = [{ p50Us: 2 }, { p50Us: 40 }, { p50Us: 22 }];
   const other = [{ p50Us: 1 }, { p50Us: 20 }, { p50Us: 11 }];
   expect(ratios(metrics, own, other)["p50Us"]).toEqual({ median: 2, min: 2, max: 2, rounds: 3 });
 });
 
-test("a machine that is slower in some rounds changes no ratio", () => {
+test("ratios are unaffected by a machine that is slower in some rounds", () => {
   const round = fc.record({
     slowness: fc.double({ min: 0.01, max: 100, noNaN: true }),
     otherUs: fc.double({ min: 1, max: 1000, noNaN: true }),
@@ -29,11 +29,11 @@ test("a machine that is slower in some rounds changes no ratio", () => {
   );
 });
 
-test("only metrics that are meant to be compared have ratios", () => {
+test("only metrics marked as compared have ratios", () => {
   expect(ratios(metrics, [{ starved: 1 }], [{ starved: 1 }])).toEqual({});
 });
 
-test("a round without its other half, or divided by nothing, is left out", () => {
+test("a round with a missing or zero divisor is omitted", () => {
   const own = [{ p50Us: 4 }, { p50Us: 6 }, { p50Us: 8 }];
   expect(ratios(metrics, own, [{ p50Us: 2 }, { p50Us: 0 }])["p50Us"]?.rounds).toBe(1);
 });
@@ -52,7 +52,7 @@ const wait: Metric = {
   openIn: "waitOpen",
 };
 
-test("a round in which one of the two is open has no ratio, and the summary says where that was", () => {
+test("a round in which either value is only a lower bound has no ratio, and is flagged in the summary", () => {
   const own = [
     { waitMs: 2, waitOpen: 0 },
     { waitMs: 2, waitOpen: 1 },

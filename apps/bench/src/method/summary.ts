@@ -1,16 +1,13 @@
 import type { Metric, Sample } from "../scenario.ts";
 import { type Spread, spreadOf } from "./spread.ts";
 
-/** Metric id to its spread over the rounds. */
+/** The spread of each metric, by metric id. */
 export type Spreads = Readonly<Record<string, Spread>>;
 
 /** A strategy's samples, one per round, in the order of the rounds. */
 export type SampleList = readonly Sample[];
 
-/**
- * The metrics of one strategy over all its rounds, and what says where they are open. A metric without a
- * single value is left out.
- */
+/** Summarizes a strategy's metrics and their lower-bound flags across rounds. Metrics without values are omitted. */
 export function summarise(metrics: readonly Metric[], samples: SampleList): Spreads {
   const ids = metrics.flatMap(({ id, openIn }) => (openIn === undefined ? [id] : [id, openIn]));
   return spreadsOf(
@@ -22,8 +19,8 @@ export function summarise(metrics: readonly Metric[], samples: SampleList): Spre
 }
 
 /**
- * One strategy divided by another. Each round is divided by itself and the median taken after: what
- * slows the machine down for a while slows both of a round, and so cancels out.
+ * Divides one strategy by another. Ratios are computed per round before taking the median, so that a temporary slowdown
+ * of the machine affects both sides and cancels out.
  */
 export function ratios(metrics: readonly Metric[], own: SampleList, other: SampleList): Spreads {
   return spreadsOf(
@@ -33,10 +30,7 @@ export function ratios(metrics: readonly Metric[], own: SampleList, other: Sampl
   );
 }
 
-/**
- * A metric of each round divided by that of the same round. Rounds without either are left out, and
- * those in which one of the two is open: nobody knows their quotient.
- */
+/** Returns the per-round ratios of a metric. Omits rounds in which either value is missing or only a lower bound. */
 export function quotients(
   { id, openIn }: Pick<Metric, "id" | "openIn">,
   own: SampleList,

@@ -2,9 +2,9 @@ import type { Strategy } from "@holdfast/backends/bench/strategy";
 import type { AgentHost } from "../agent/agent-host.ts";
 import type { Params, Scenario } from "../scenario.ts";
 import { noisyMetrics } from "./noise.ts";
-import type { Control, Gap, Inability, Outcome, Result, ResultKey } from "./outcome.ts";
+import type { Control, Gap, Outcome, Result, ResultKey, Unsupported } from "./outcome.ts";
 import { type Effort, type PlanItem, paramsOf } from "./plan.ts";
-import { type Entrant, messageOf, type RunListener, runRounds } from "./rounds.ts";
+import { messageOf, type Participant, type RunListener, runRounds } from "./rounds.ts";
 import { ratios, summarise } from "./summary.ts";
 
 interface VariantOptions {
@@ -13,14 +13,14 @@ interface VariantOptions {
   readonly listener: RunListener;
 }
 
-/** A strategy that takes part, with the knobs it is measured under. */
-interface Row extends Entrant {
+/** A participating strategy and its parameters. */
+interface Row extends Participant {
   readonly strategy: Strategy;
   readonly params: Params;
   readonly controlOf?: Row | undefined;
 }
 
-/** Measures one variant of one scenario over all strategies that it makes sense for. */
+/** Measures one variant of a scenario for all applicable strategies. */
 export async function measureVariant(
   item: PlanItem,
   effort: Effort,
@@ -28,13 +28,13 @@ export async function measureVariant(
 ): Promise<Outcome> {
   const { scenario, variant, strategies } = item;
   const rows: Row[] = [];
-  const cannot: Inability[] = [];
+  const cannot: Unsupported[] = [];
   const gaps: Gap[] = [];
   const open = async (strategy: Strategy, params: Params, controlOf?: Row): Promise<void> => {
     try {
       const probe = await scenario.open(host.stageOf(scenario, strategy, params));
-      const entrant = { strategyId: strategy.id, probe, samples: [], failure: undefined };
-      rows.push({ ...entrant, strategy, params, controlOf });
+      const participant = { strategyId: strategy.id, probe, samples: [], failure: undefined };
+      rows.push({ ...participant, strategy, params, controlOf });
     } catch (error) {
       if (!signal.aborted) gaps.push(failureOf(item, { strategy, controlOf }, messageOf(error)));
     }
@@ -42,24 +42,24 @@ export async function measureVariant(
   for (const strategy of strategies) {
     if (signal.aborted) break;
     const params = paramsOf(item, strategy);
-    const why = obstacleTo(scenario, strategy, host);
+    const why = unavailableReason(scenario, strategy, host);
     if (params === undefined) cannot.push(keyOf(item, strategy));
     else if (why === undefined) await open(strategy, params);
     else gaps.push({ ...keyOf(item, strategy), kind: "absent", why });
   }
-  const twice = effort.rounds > 1 && !signal.aborted ? yardstickOf(scenario, rows) : undefined;
+  const twice = effort.rounds > 1 && !signal.aborted ? controlFor(scenario, rows) : undefined;
   if (twice !== undefined) await open(twice.strategy, twice.params, twice);
   const slices = rows.length * (effort.rounds + 1);
   if (slices > 0) listener.onVariant(scenario, variant, slices);
   await runRounds(rows, { ...effort, signal, listener });
-  // An abort has ended the processes already.
+  // After an abort, the agents have already been killed.
   if (!signal.aborted) await host.end();
-  const sound = rows.filter(({ failure, samples }) => !failure && samples.length > 0);
-  const measured = sound.filter(({ controlOf }) => controlOf === undefined);
+  const successful = rows.filter(({ failure, samples }) => !failure && samples.length > 0);
+  const measured = successful.filter(({ controlOf }) => controlOf === undefined);
   return {
     results: measured.map((row) => resultOf(item, row, rows)),
-    noise: sound.flatMap((row) => noiseIn(item, row)),
-    cannot: [...cannot, ...measured.flatMap((row) => inabilityOf(item, row))],
+    noise: successful.flatMap((row) => noiseIn(item, row)),
+    cannot: [...cannot, ...measured.flatMap((row) => unsupportedOf(item, row))],
     notMeasured: [
       ...gaps,
       ...rows.flatMap((row) => (row.failure ? [failureOf(item, row, row.failure)] : [])),
@@ -67,7 +67,7 @@ export async function measureVariant(
   };
 }
 
-function obstacleTo(
+function unavailableReason(
   scenario: Scenario,
   strategy: Strategy,
   { servers }: AgentHost,
@@ -76,11 +76,11 @@ function obstacleTo(
   return scenario.usesServer ? servers.missing(strategy, scenario) : undefined;
 }
 
-/** Whom to measure twice, where anything is compared: best a raw driver, or else the first. */
-function yardstickOf({ metrics }: Scenario, rows: readonly Row[]): Row | undefined {
+/** Picks the strategy to measure twice as the noise control, preferring a raw driver. */
+function controlFor({ metrics }: Scenario, rows: readonly Row[]): Row | undefined {
   if (rows.length < 2 || !metrics.some(({ compared }) => compared)) return undefined;
-  const yardsticks = rows.filter(({ strategy }) => strategy.comparedWith.length === 0);
-  return yardsticks.find(({ strategy }) => !strategy.waits) ?? yardsticks[0] ?? rows[0];
+  const baselines = rows.filter(({ strategy }) => strategy.comparedWith.length === 0);
+  return baselines.find(({ strategy }) => !strategy.waits) ?? baselines[0] ?? rows[0];
 }
 
 function keyOf({ scenario, variant }: PlanItem, { id }: Strategy): ResultKey {
@@ -92,8 +92,8 @@ function failureOf(
   { strategy, controlOf }: Pick<Row, "strategy" | "controlOf">,
   why: string,
 ): Gap {
-  const asWhat = controlOf === undefined ? "" : "during the noise measurement: ";
-  return { ...keyOf(item, strategy), kind: "failed", why: `${asWhat}${why}` };
+  const prefix = controlOf === undefined ? "" : "during the noise measurement: ";
+  return { ...keyOf(item, strategy), kind: "failed", why: `${prefix}${why}` };
 }
 
 function resultOf(item: PlanItem, row: Row, rows: readonly Row[]): Result {
@@ -106,7 +106,9 @@ function resultOf(item: PlanItem, row: Row, rows: readonly Row[]): Result {
   const summary = summarise(metrics, samples);
   const details = probe.details?.();
   return {
-    ...{ ...keyOf(item, strategy), params, metrics: summary },
+    ...keyOf(item, strategy),
+    params,
+    metrics: summary,
     ratios: Object.fromEntries(
       others.map((other) => [other.strategyId, ratios(metrics, samples, other.samples)]),
     ),
@@ -117,7 +119,7 @@ function resultOf(item: PlanItem, row: Row, rows: readonly Row[]): Result {
   };
 }
 
-function inabilityOf(item: PlanItem, { strategy }: Row): readonly Inability[] {
+function unsupportedOf(item: PlanItem, { strategy }: Row): readonly Unsupported[] {
   const unable = item.scenario.metrics.filter(({ needs }) => needs && !strategy.abilities[needs]);
   return unable.length === 0
     ? []

@@ -1,37 +1,35 @@
 /** Waits of one slice, in microseconds. */
 export interface Waits {
-  /** From asking to having it. */
+  /** Waits that ended with a grant. */
   readonly ended: readonly number[];
-  /** Without an end: the slice was over first. */
-  readonly cutShort: readonly number[];
+  /** Waits that were still pending at the end of the slice. */
+  readonly censored: readonly number[];
 }
 
-/** How long a share of the waits lasted at most. */
 export interface WaitQuantile {
   readonly waitUs: number;
-  /** Whether that is only the least that it can be, since too many waits that long were cut short. */
+  /** True if the value is only a lower bound, because too many long waits were censored. */
   readonly isOpen: boolean;
 }
 
-/** Rounding of the shares: 99 of 100 waits are 0.99 of them. */
+/** Tolerates floating-point error, so that 99 of 100 waits reach the quantile 0.99. */
 const SHARE_ERROR = 1e-9;
 
 /**
- * The quantile `share` of the waits, 0 to 1, by Kaplan and Meier's estimate (Nonparametric estimation
- * from incomplete observations, 1958): a wait that was cut short counts among those that lasted so long,
- * and not among those that ended then. Where nothing was cut short it is the plain quantile. Without any
- * wait it is 0.
+ * Estimates the quantile `share` (0 to 1) of the waits with the Kaplan-Meier estimator, which accounts for waits that
+ * the end of the slice censored. Without censored waits, this is the ordinary quantile. Returns 0 if there are no
+ * waits.
  */
-export function waitQuantile({ ended, cutShort }: Waits, share: number): WaitQuantile {
+export function waitQuantile({ ended, censored }: Waits, share: number): WaitQuantile {
   const all = [
     ...ended.map((waitUs) => ({ waitUs, hasEnded: true })),
-    ...cutShort.map((waitUs) => ({ waitUs, hasEnded: false })),
+    ...censored.map((waitUs) => ({ waitUs, hasEnded: false })),
   ].sort((a, b) => a.waitUs - b.waitUs || Number(b.hasEnded) - Number(a.hasEnded));
-  let lasting = 1;
+  let survival = 1;
   for (const [index, { waitUs, hasEnded }] of all.entries()) {
     if (!hasEnded) continue;
-    lasting *= 1 - 1 / (all.length - index);
-    if (1 - lasting >= share - SHARE_ERROR) return { waitUs, isOpen: false };
+    survival *= 1 - 1 / (all.length - index);
+    if (1 - survival >= share - SHARE_ERROR) return { waitUs, isOpen: false };
   }
-  return { waitUs: all.at(-1)?.waitUs ?? 0, isOpen: cutShort.length > 0 };
+  return { waitUs: all.at(-1)?.waitUs ?? 0, isOpen: censored.length > 0 };
 }

@@ -1,36 +1,36 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { flatTitle } from "../report/labels.ts";
-import type { Part, Table, Words } from "../report/part.ts";
+import type { Part, StyledText, Table } from "../report/part.ts";
 
-/** A part under a heading of the page. */
+/** Renders a part as a section with a heading. */
 export function sectionOf({ title, content }: Part): Markup {
   const id = title.toLowerCase().replaceAll(/\W+/g, "-");
   return html`<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>
 ${content.map(markupOf)}</section>`;
 }
 
-/** A part that is folded in. */
+/** Renders a part as a collapsed `details` element. */
 export function foldOf({ title, about, content }: Part): Markup {
   return html`<details><summary>${title}</summary>${about && html`<p>${about}</p>`}${content.map(markupOf)}</details>`;
 }
 
-function markupOf(one: Table | Words | string): Markup {
-  return typeof one === "object" && "rows" in one ? tableOf(one) : html`<p>${wordsOf(one)}</p>`;
+function markupOf(one: Table | StyledText | string): Markup {
+  return typeof one === "object" && "rows" in one ? tableOf(one) : html`<p>${textOf(one)}</p>`;
 }
 
-/** A table that scrolls by itself where it is wider than the screen, by keyboard too. */
-export function tableOf({ name, head, rows, isWordy }: Table): Markup {
-  return html`<div class="scrolled" role="region" aria-label="${name}" tabindex="0"><table${isWordy ? html` class="wordy"` : undefined}><thead><tr>${head.map(
+/** Renders a table in a keyboard-focusable container that scrolls horizontally. */
+export function tableOf({ name, head, rows, hasTextColumn }: Table): Markup {
+  return html`<div class="scrolled" role="region" aria-label="${name}" tabindex="0"><table${hasTextColumn ? html` class="wordy"` : undefined}><thead><tr>${head.map(
     (title) => html`<th scope="col">${flatTitle(title)}</th>`,
   )}</tr></thead><tbody>${rows.map(
     ([first = "", ...cells]) =>
-      html`<tr><th scope="row">${wordsOf(first)}</th>${cells.map((cell) => html`<td>${wordsOf(cell)}</td>`)}</tr>`,
+      html`<tr><th scope="row">${textOf(first)}</th>${cells.map((cell) => html`<td>${textOf(cell)}</td>`)}</tr>`,
   )}</tbody></table></div>`;
 }
 
-function wordsOf(words: Words | string): Markup {
-  if (typeof words === "string") return html`${words}`;
-  const { text, tone, more } = words;
-  const said = tone === undefined ? html`${text}` : html`<span class="${tone}">${text}</span>`;
-  return more ? html`${said} <small>${more}</small>` : said;
+function textOf(value: StyledText | string): Markup {
+  if (typeof value === "string") return html`${value}`;
+  const { text, tone, more } = value;
+  const styled = tone === undefined ? html`${text}` : html`<span class="${tone}">${text}</span>`;
+  return more ? html`${styled} <small>${more}</small>` : styled;
 }

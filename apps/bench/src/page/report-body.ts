@@ -1,20 +1,20 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
-import { allAnswers } from "../report/answers.ts";
+import { allFindings } from "../report/findings.ts";
 import type { Report } from "../report/report.ts";
 import { noteParts, tableParts, warningsOf } from "../report/report-parts.ts";
-import { answerSection } from "./answer-section.ts";
+import { findingSection } from "./finding-section.ts";
 import { foldOf, sectionOf } from "./part-markup.ts";
 
 const LEGEND = html`<p class="legend"><span class="own">Holdfast</span> <span class="peer">other libraries (best configuration)</span> <span class="raw">raw drivers (baseline)</span> <span class="range">range across rounds</span></p>`;
 
-/** All that a page says about a run, without the page: its headings begin at the second level. */
+/** Renders the content of a report for embedding in a page. Its headings start at level 2. */
 export function reportBody(report: Report): Markup {
-  const answers = allAnswers(report);
+  const findings = allFindings(report);
   const tables = tableParts(report);
   return html`<div class="report">
 ${warningsOf(report).map((warning) => html`<p class="warning" role="note">${warning}</p>`)}
-${answers.length === 0 ? undefined : LEGEND}
-${answers.map(answerSection)}
+${findings.length === 0 ? undefined : LEGEND}
+${findings.map(findingSection)}
 ${
   tables.length === 0
     ? undefined

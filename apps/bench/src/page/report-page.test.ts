@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import type { Result } from "../method/outcome.ts";
-import { answersOf } from "../report/answers.ts";
-import { crowdQuestion, questions } from "../report/questions.ts";
+import { findingsOf } from "../report/findings.ts";
 import type { Report } from "../report/report.ts";
+import { contentionTopic, topics } from "../report/topics.ts";
 import { reportPage } from "./report-page.ts";
 
 function spread(median: number, min = median, max = median) {
   return { median, min, max, rounds: 3 };
 }
 
-function result(place: Pick<Result, "strategy" | "scenario"> & Partial<Result>): Result {
-  return { variant: "v", params: {}, metrics: {}, ratios: {}, values: {}, ...place };
+function result(key: Pick<Result, "strategy" | "scenario"> & Partial<Result>): Result {
+  return { variant: "v", params: {}, metrics: {}, ratios: {}, values: {}, ...key };
 }
 
 function report(results: readonly Result[], more: Partial<Report> = {}): Report {
@@ -38,7 +38,7 @@ function report(results: readonly Result[], more: Partial<Report> = {}): Report 
 
 const HOSTILE = `<img src=x onerror="alert('x')">`;
 
-test("names from outside are text wherever they stand", () => {
+test("names from a result are HTML-escaped everywhere", () => {
   const page = reportPage(
     report(
       ["uncontended", "contended", "pause", "handoff"].map((scenario) =>
@@ -71,61 +71,77 @@ test("names from outside are text wherever they stand", () => {
   expect(page).toContain("&lt;img src=x");
 });
 
-test("a run without any figure has a page that says so", () => {
+test("the page of an empty run states that nothing was measured", () => {
   const page = reportPage(report([], { complete: false }));
   expect(page).toContain("Nothing was measured.");
   expect(page).toContain("only finished rounds are shown");
 });
 
-/** What the page says to a question, in sentences. */
-function told(scenario: string, results: readonly Result[], more: Partial<Report> = {}) {
-  const question = questions.find((one) => one.scenario === scenario) ?? crowdQuestion;
-  return answersOf(question, report(results, more)).map(({ sentences }) => sentences.join(" "));
+/** Returns the summary sentences for a scenario. */
+function summaries(scenario: string, results: readonly Result[], more: Partial<Report> = {}) {
+  const topic = topics.find((one) => one.scenario === scenario) ?? contentionTopic;
+  return findingsOf(topic, report(results, more)).map(({ sentences }) => sentences.join(" "));
 }
 
 const cycle = (strategy: string, ...[median, min, max]: Parameters<typeof spread>) =>
   result({ strategy, scenario: "uncontended", metrics: { p50Us: spread(median, min, max) } });
 
-test("locks that can take each other's place are compared: Holdfast as it comes with the best library", () => {
+test("the summary compares Holdfast's default strategy with the best library on the same backend", () => {
   const results = [
-    ...[cycle("raw-ioredis", 10), cycle("redis-ioredis", 140), cycle("redis-node-redis", 130)],
-    ...[cycle("verrou", 120), cycle("node-redlock-5", 300)],
-    ...[cycle("redlock", 1), cycle("memory", 1)],
+    cycle("raw-ioredis", 10),
+    cycle("redis-ioredis", 140),
+    cycle("redis-node-redis", 130),
+    cycle("verrou", 120),
+    cycle("node-redlock-5", 300),
+    cycle("redlock", 1),
+    cycle("memory", 1),
   ];
-  expect(told("uncontended", results)).toEqual([
+  expect(summaries("uncontended", results)).toEqual([
     "verrou: 120 µs to acquire and release. Holdfast: 140 µs.",
     "Holdfast: 1.00 µs to acquire and release.",
     "Holdfast: 1.00 µs to acquire and release.",
   ]);
 });
 
-test("what a run cannot tell apart it does not rank", () => {
+test("a difference within the noise is marked as such", () => {
   const close = "The difference is within the noise of this run.";
   const overlapping = [cycle("redis-ioredis", 14, 13, 16), cycle("verrou", 12, 11, 13.5)];
-  expect(told("uncontended", overlapping)[0]).toContain(close);
+  expect(summaries("uncontended", overlapping)[0]).toContain(close);
   const apart = [cycle("redis-ioredis", 14), cycle("verrou", 12)];
-  expect(told("uncontended", apart)[0]).not.toContain(close);
-  const place = { strategy: "raw-ioredis", scenario: "uncontended", variant: "v" };
-  // Divided by itself, a lock was up to a quarter slower.
-  const noise = [{ ...place, ratios: { p50Us: spread(1, 0.8, 1.1) }, tooNoisy: [] }];
-  expect(told("uncontended", apart, { noise })[0]).toContain(close);
+  expect(summaries("uncontended", apart)[0]).not.toContain(close);
+  const key = { strategy: "raw-ioredis", scenario: "uncontended", variant: "v" };
+  // The control shows noise of up to 25%.
+  const noise = [{ ...key, ratios: { p50Us: spread(1, 0.8, 1.1) }, tooNoisy: [] }];
+  expect(summaries("uncontended", apart, { noise })[0]).toContain(close);
 });
 
-test("who starves others is shown with it, however fast", () => {
-  const crowd = (strategy: string, switches: number, starved: number) =>
+test("the summary reports starvation regardless of throughput", () => {
+  const contendedResult = (strategy: string, switches: number, starved: number) =>
     result({
-      ...{ strategy, scenario: "contended", params: { processes: 4, contenders: 16 } },
+      strategy,
+      scenario: "contended",
+      params: { processes: 4, contenders: 16 },
       metrics: { switchesPerSecond: spread(switches), starved: spread(starved) },
     });
-  expect(told("contended", [crowd("redis-ioredis", 760, 0), crowd("verrou", 125, 43)])).toEqual([
+  expect(
+    summaries("contended", [
+      contendedResult("redis-ioredis", 760, 0),
+      contendedResult("verrou", 125, 43),
+    ]),
+  ).toEqual([
     "Holdfast: 760 hand-offs per second, no caller starved. Best other library, verrou: 125, 43 of 64 starved.",
   ]);
-  expect(told("contended", [crowd("redis-ioredis", 400, 0), crowd("verrou", 900, 2.5)])).toEqual([
+  expect(
+    summaries("contended", [
+      contendedResult("redis-ioredis", 400, 0),
+      contendedResult("verrou", 900, 2.5),
+    ]),
+  ).toEqual([
     "verrou: 900 hand-offs per second, about 3 of 64 starved. Holdfast: 400, no caller starved.",
   ]);
 });
 
-test("each answer has a chart that says it, and its figures as a table", () => {
+test("each summary has a labelled chart and a table of figures", () => {
   const page = reportPage(report([cycle("redis-ioredis", 14, 13, 16), cycle("verrou", 120)]));
   const sentence = "Holdfast: 14.0 µs to acquire and release. Best other library, verrou: 120 µs.";
   const chart = page.match(/<svg.*?<\/svg>/s)?.[0] ?? "";

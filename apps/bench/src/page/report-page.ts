@@ -2,12 +2,12 @@ import { counted } from "@holdfast/command-line";
 import { html, Markup } from "@holdfast/command-line/markup";
 import { wholePage } from "@holdfast/command-line/whole-page";
 import type { Report } from "../report/report.ts";
-import { answerStyle } from "./answer-style.ts";
+import { findingStyle } from "./finding-style.ts";
 import { reportBody } from "./report-body.ts";
 
 const SECTIONS = /<section aria-labelledby="([^"]+)"><h2 id="[^"]+">([^<]+)<\/h2>/g;
 
-/** The whole run as one page that needs nothing else: no script, no font, no picture from elsewhere. */
+/** Renders the run as a self-contained HTML page without scripts, fonts or external images. */
 export function reportPage(report: Report): string {
   const body = reportBody(report);
   const links = [...body.toString().matchAll(SECTIONS)].map(
@@ -15,7 +15,7 @@ export function reportPage(report: Report): string {
   );
   return wholePage({
     title: "Locks compared",
-    style: answerStyle,
+    style: findingStyle,
     head: html`<p>${summaryOf(report)}</p>
 <nav aria-label="Sections"><ul>${links}</ul></nav>`,
     main: body,

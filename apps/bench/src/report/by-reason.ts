@@ -1,4 +1,4 @@
-/** Items with the same reason together, so that it is said once. */
+/** Groups items by their `why`, so that each reason is printed once. */
 export function byReason<Item extends { readonly why?: string }>(
   items: readonly Item[],
 ): readonly (readonly [why: string, items: readonly Item[]])[] {

@@ -1,12 +1,12 @@
 import { formatNumber, spreadText } from "./format-number.ts";
 import { flatTitle, variantLabel } from "./labels.ts";
 import { metricOf } from "./metric-of.ts";
-import type { Part, Words } from "./part.ts";
+import type { Part, StyledText } from "./part.ts";
 import type { Change, Comparison } from "./report.ts";
 
-/** What changed between two runs, and how else they differ. */
+/** Lists the figures that changed between two runs, and the differences in their setup. */
 export function comparisonPart({ changes, comparedCount, differences }: Comparison): Part {
-  const count: Words | string =
+  const count: StyledText | string =
     comparedCount === 0
       ? {
           text: "Nothing could be compared: ratios need two strategies and three rounds in both runs, and counts need similar slice lengths.",
@@ -16,27 +16,28 @@ export function comparisonPart({ changes, comparedCount, differences }: Comparis
   const table = {
     name: "What changed",
     head: ["strategy", "metric", "before", "after", "×"],
-    rows: changes.map(wordsOf),
-    isWordy: true,
+    rows: changes.map(cellsOf),
+    hasTextColumn: true,
   };
   return {
     title: "Compared with the older run",
     content: [
       ...(changes.length === 0 ? [] : [table]),
       count,
-      ...differences.map((text): Words => ({ text: `Differs: ${text}`, tone: "doubt" })),
+      ...differences.map((text): StyledText => ({ text: `Differs: ${text}`, tone: "doubt" })),
     ],
   };
 }
 
-function wordsOf(change: Change): readonly string[] {
+function cellsOf(change: Change): readonly string[] {
   const { strategy, scenario, variant, metric, dividedBy, before, after } = change;
   const known = metricOf(scenario, metric);
   const kind = dividedBy === undefined ? (known?.kind ?? "count") : "ratio";
   return [
     dividedBy === undefined ? strategy : `${strategy} ÷ ${dividedBy}`,
     `${scenario} · ${variantLabel(variant)} · ${flatTitle(known?.title ?? metric)}`,
-    ...[spreadText(before, kind), spreadText(after, kind)],
+    spreadText(before, kind),
+    spreadText(after, kind),
     before.median === 0 ? "" : formatNumber(after.median / before.median, "ratio"),
   ];
 }

@@ -1,17 +1,17 @@
 import { strategies } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 
-/** Holdfast's own strategies, other libraries, and the raw drivers as the limit. */
+/** Holdfast, another library, or a raw driver (the baseline). */
 export type Family = "own" | "peer" | "raw";
 
-/** Whose strategy it is. One that is not known any more is somebody else's. */
+/** Returns the family of a strategy. An id that no longer exists counts as another library. */
 export function familyOf(strategyId: string): Family {
   const strategy = strategyOf(strategyId);
   if (strategy === undefined || strategy.isPeer === true) return "peer";
   return strategy.waits ? "own" : "raw";
 }
 
-/** The strategy that a result names; undefined where it is not known any more. */
+/** Returns the strategy with this id, or undefined if it no longer exists. */
 export function strategyOf(strategyId: string): Strategy | undefined {
   return strategies.find(({ id }) => id === strategyId);
 }

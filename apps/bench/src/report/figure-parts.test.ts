@@ -16,7 +16,7 @@ const result: Result = {
   values: { switchesPerSecond: [400, 100, 300] },
 };
 
-test("a terminal sees the rounds of the first figure, a file does not", () => {
+test("a sparkline of the first metric is shown only when enabled", () => {
   const found = { results: [result], noise: [], cannot: [] };
   const text = (sparklines: boolean): string =>
     figureParts(scenarios, found, sparklines).map(partText).join("\n");
@@ -24,7 +24,7 @@ test("a terminal sees the rounds of the first figure, a file does not", () => {
   expect(text(false)).not.toContain("█");
 });
 
-test("a range is shown of several rounds, and of a single one its figure alone", () => {
+test("a range is shown for several rounds, but not for a single round", () => {
   const ratiosOf = (by: Spread): string => {
     const ratios = { "raw-ioredis": { switchesPerSecond: by } };
     const found = { results: [{ ...result, ratios }], noise: [], cannot: [] };

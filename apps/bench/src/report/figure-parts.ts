@@ -3,7 +3,7 @@ import type { Metric, Scenario } from "../scenario.ts";
 import { familyOf } from "./family.ts";
 import { medianText, rangeText, spreadText } from "./format-number.ts";
 import { flatTitle, variantLabel } from "./labels.ts";
-import type { Part, Table, Words } from "./part.ts";
+import type { Part, StyledText, Table } from "./part.ts";
 import { sparkline } from "./sparkline.ts";
 
 type Found = Pick<Outcome, "results" | "noise" | "cannot">;
@@ -11,8 +11,8 @@ type Found = Pick<Outcome, "results" | "noise" | "cannot">;
 const SPARKLINE_ROUNDS_MIN = 3;
 
 /**
- * A part for each variant that was measured: its figures, ratios and noise. With `sparklines` each row ends in its
- * rounds, where there are enough of them to see.
+ * Returns a part with the metrics, ratios and noise of each measured variant. With `sparklines`, rows with enough
+ * rounds end in a sparkline.
  */
 export function figureParts(
   scenarios: readonly Scenario[],
@@ -21,10 +21,10 @@ export function figureParts(
 ): readonly Part[] {
   return scenarios.flatMap(({ id, about, metrics, variants }) => {
     const measured = found.results.filter(({ scenario }) => scenario === id);
-    // An older result may have variants that are no more.
+    // An older result may contain variants that no longer exist.
     const titles = [...variants.map(({ title }) => title), ...measured.map((row) => row.variant)];
     return [...new Set(titles)].flatMap((variant): readonly Part[] => {
-      const isHere = (place: ResultKey) => place.scenario === id && place.variant === variant;
+      const isHere = (key: ResultKey) => key.scenario === id && key.variant === variant;
       const results = measured.filter(isHere);
       const cannot = found.cannot.filter(isHere);
       const title = `${id} · ${variantLabel(variant)}`;
@@ -42,7 +42,7 @@ export function figureParts(
   });
 }
 
-/** Medians over the rounds. Metrics that no row has are left out. */
+/** Tabulates the medians across rounds. Metrics without any value are omitted. */
 function metricTable(
   name: string,
   metrics: readonly Metric[],
@@ -61,7 +61,7 @@ function metricTable(
     results.some(({ values }) => (values[id]?.length ?? 0) >= SPARKLINE_ROUNDS_MIN),
   );
   const last = sparklines && drawn !== undefined ? [drawn] : [];
-  const cellOf = (metric: Metric, row: Result): Words | string => {
+  const cellOf = (metric: Metric, row: Result): StyledText | string => {
     const spread = row.metrics[metric.id];
     if (spread === undefined) return isUnable(metric.id, row.strategy) ? "no" : "–";
     return { text: medianText(metric, row.metrics), more: rangeText(spread, metric.kind) };
@@ -69,11 +69,13 @@ function metricTable(
   return {
     name,
     head: [
-      ...["strategy", ...shown.map(({ title }) => title)],
+      "strategy",
+      ...shown.map(({ title }) => title),
       ...last.map(({ title }) => `${flatTitle(title)}\nby round`),
     ],
     rows: results.map((row) => [
-      ...[nameOf(row.strategy), ...shown.map((metric) => cellOf(metric, row))],
+      nameOf(row.strategy),
+      ...shown.map((metric) => cellOf(metric, row)),
       ...last.map(({ id }) => sparkline(row.values[id] ?? [])),
     ]),
   };
@@ -105,12 +107,12 @@ function ratioTable(
   ];
 }
 
-function nameOf(strategy: string, text: string = strategy): Words {
+function nameOf(strategy: string, text: string = strategy): StyledText {
   return { text, tone: familyOf(strategy) };
 }
 
-/** What the machine makes of no difference at all. */
-function noiseOf(metrics: readonly Metric[], { strategy, ratios, tooNoisy }: Control): Words {
+/** Describes the control's ratios, which show the measurement noise. */
+function noiseOf(metrics: readonly Metric[], { strategy, ratios, tooNoisy }: Control): StyledText {
   const figures = metrics.flatMap(({ id, title }) =>
     ratios[id] === undefined ? [] : [`${flatTitle(title)} ${spreadText(ratios[id], "ratio")}`],
   );

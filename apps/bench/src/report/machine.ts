@@ -1,18 +1,18 @@
 import { readFileSync } from "node:fs";
 import { arch, cpus, loadavg, platform, release, totalmem } from "node:os";
 
-/** Where a run took place. Figures of two machines cannot be compared; their ratios can, with care. */
+/** The machine of a run. Absolute figures are not comparable between machines, but ratios roughly are. */
 export interface Machine {
   readonly cpu: string;
   readonly cores: number;
   readonly memoryGib: number;
   readonly os: string;
   readonly arch: string;
-  /** Load average over the minute before the run: above 0.5 something else was busy. */
+  /** The one-minute load average before the run. A value above 0.5 indicates other activity. */
   readonly loadBefore: number;
-  /** The core that clients and server shared, or null where they ran anywhere. */
+  /** The core that the clients were pinned to, or null if they were not pinned. */
   readonly pinnedCore: number | null;
-  /** Whether the server was on that core too; false in a container. Null without a server. */
+  /** Whether the servers were pinned to the same core. False for containers, and null without servers. */
   readonly serverPinned: boolean | null;
 }
 

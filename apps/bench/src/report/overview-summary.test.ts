@@ -4,11 +4,11 @@ import { overviewSummary } from "./overview-summary.ts";
 
 function result(strategy: string, metric: string, median: number): Result {
   const spread = { median, min: median, max: median, rounds: 1 };
-  const place = { strategy, scenario: "", variant: "" };
-  return { ...place, params: {}, metrics: { [metric]: spread }, ratios: {}, values: {} };
+  const key = { strategy, scenario: "", variant: "" };
+  return { ...key, params: {}, metrics: { [metric]: spread }, ratios: {}, values: {} };
 }
 
-test("the quickest of each place is named, and how soon the next process has the lock", () => {
+test("the summary names the fastest strategy per scope and the range of hand-off times", () => {
   const results = [
     result("memory", "p50Us", 1),
     result("etcd", "p50Us", 3_000),

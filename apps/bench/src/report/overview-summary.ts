@@ -4,7 +4,7 @@ import { formatNumber } from "./format-number.ts";
 
 const SCOPES = ["within one process", "on one host", "across hosts"] as const;
 
-/** What the figures of a run without flags mean, in a line. */
+/** Summarizes the overview's results in one line. */
 export function overviewSummary(results: readonly Result[]): string {
   const free = ranked(results, "p50Us");
   const places = SCOPES.flatMap((scope) => {
@@ -19,7 +19,7 @@ export function overviewSummary(results: readonly Result[]): string {
   return `Summary: acquiring and releasing a free lock takes ${places.join(", ")}${next}.`;
 }
 
-/** The strategies with that metric, the least first. */
+/** Returns the strategies that have the metric, in ascending order of its median. */
 function ranked(results: readonly Result[], metric: string) {
   return results
     .flatMap(({ strategy, metrics }) => {

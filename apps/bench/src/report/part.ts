@@ -1,29 +1,29 @@
 import type { Family } from "./family.ts";
 
-/** Whose something is, or how good it is; each output has its colours. */
+/** A semantic style, which each output format maps to a colour. */
 export type Tone = Family | "holds" | "misses" | "doubt" | "quiet";
 
-/** Some words of a report. */
-export interface Words {
+/** Text with an optional style. */
+export interface StyledText {
   readonly text: string;
   readonly tone?: Tone;
-  /** What a page has room for behind it, and a terminal has not. */
+  /** Additional text that appears only in HTML. */
   readonly more?: string;
 }
 
 export interface Table {
-  /** For who does not see it. */
+  /** The accessible name. */
   readonly name: string;
   readonly head: readonly string[];
-  readonly rows: readonly (readonly (Words | string)[])[];
-  /** Whether the second column has words, and no figures. */
-  readonly isWordy?: boolean;
+  readonly rows: readonly (readonly (StyledText | string)[])[];
+  /** Whether the second column contains text rather than numbers. */
+  readonly hasTextColumn?: boolean;
 }
 
-/** Something that a report says, whatever shows it: tables, and lines between them. */
+/** A section of a report, independent of the output format. */
 export interface Part {
   readonly title: string;
-  /** What a page has room for below the title. */
+  /** A description that appears only in HTML. */
   readonly about?: string;
-  readonly content: readonly (Table | Words | string)[];
+  readonly content: readonly (Table | StyledText | string)[];
 }

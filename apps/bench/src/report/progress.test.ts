@@ -3,7 +3,7 @@ import { expect, test, vi } from "vitest";
 import { contended } from "../scenarios/contended.ts";
 import { createProgress, type Terminal } from "./progress.ts";
 
-/** A terminal as far as a progress bar asks for one. */
+/** A fake terminal with the properties that the progress bar needs. */
 function terminal(): { readonly stream: Terminal; readonly text: () => string } {
   let text = "";
   const stream = new PassThrough().on("data", (bytes: Buffer) => {
@@ -15,7 +15,7 @@ function terminal(): { readonly stream: Terminal; readonly text: () => string } 
   };
 }
 
-test("a terminal sees how far the run is, and the last figure with those before it", async () => {
+test("the progress bar shows the position, the latest value and a sparkline", async () => {
   vi.stubEnv("TERM", "xterm-256color");
   const { stream, text } = terminal();
   const progress = await createProgress(stream);

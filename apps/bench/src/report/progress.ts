@@ -3,21 +3,21 @@ import type { RunListener } from "../method/rounds.ts";
 import type { Metric } from "../scenario.ts";
 import { formatNumber } from "./format-number.ts";
 import { flatTitle, variantLabel } from "./labels.ts";
-import { canSparkle, sparkline } from "./sparkline.ts";
+import { sparkline, supportsSparklines } from "./sparkline.ts";
 
-/** What may be a terminal. */
+/** A stream that may be a TTY. */
 export type Terminal = NodeJS.WritableStream & { readonly isTTY?: boolean };
 
-/** Tells on stderr how far the run is. */
+/** Reports the progress of a run on stderr. */
 export interface Progress extends RunListener {
-  /** Anything that is not a measurement, such as the start of a server. */
-  say(text: string): void;
+  /** Prints a status message, such as the start of a server. */
+  log(text: string): void;
   stop(): void;
 }
 
 /**
- * On a terminal a bar: how far the variant is, who is measured, and the last figure that came in with those of
- * its strategy before it. Otherwise one line per variant.
+ * On a terminal, shows a progress bar with the current strategy, the latest value and a sparkline of earlier values.
+ * Otherwise prints one line per variant.
  */
 export async function createProgress(stream: Terminal): Promise<Progress> {
   const bar = stream.isTTY
@@ -25,14 +25,14 @@ export async function createProgress(stream: Terminal): Promise<Progress> {
     : undefined;
   let metrics: readonly Metric[] = [];
   let begun = 0;
-  /** Of each strategy, in this variant. */
+  /** The values of each strategy in the current variant. */
   const values = new Map<string, readonly number[]>();
-  const say = (text: string): void => void stream.write(`${text}\n`);
+  const log = (text: string): void => void stream.write(`${text}\n`);
   return {
-    say,
+    log,
     onVariant(scenario, variant, slices) {
       const title = `${scenario.id} · ${variantLabel(variant.title)}`;
-      if (bar === undefined) say(`measuring ${title} (${slices} slices)`);
+      if (bar === undefined) log(`measuring ${title} (${slices} slices)`);
       [metrics, begun] = [scenario.metrics, 0];
       values.clear();
       bar?.stop();
@@ -42,14 +42,14 @@ export async function createProgress(stream: Terminal): Promise<Progress> {
       bar?.update(begun, { strategy });
       begun += 1;
     },
-    /** The first metric that the sample has stands for it. */
+    /** Shows the first metric that the sample contains. */
     onSample(strategy, sample) {
       const metric = metrics.find(({ id }) => sample[id] !== undefined);
       const value = metric && sample[metric.id];
       if (metric === undefined || value === undefined) return;
       const soFar = [...(values.get(strategy) ?? []), value];
       values.set(strategy, soFar);
-      const spark = canSparkle(stream) ? ` ${sparkline(soFar)}` : "";
+      const spark = supportsSparklines(stream) ? ` ${sparkline(soFar)}` : "";
       const text = `${flatTitle(metric.title)} ${formatNumber(value, metric.kind)}${spark}`;
       bar?.update({ figure: ` (${strategy}: ${text})` });
     },

@@ -1,13 +1,13 @@
 import type { Report } from "./report.ts";
 
-/** What to type to make a run like this one. */
+/** Returns the command that repeats a run. */
 export function repeatCommand({ flags = [] }: Report): string {
-  // Without flags a run is short and writes no result; it was long when this one was made.
+  // A result without flags dates from when the full run was the default.
   const known = flags.length === 0 ? ["--full"] : flags;
   return ["npm run bench --", ...known.map(quoted)].join(" ");
 }
 
-/** As a shell wants it. */
+/** Quotes an argument for a POSIX shell. */
 function quoted(flag: string): string {
   return /^[\w,./:=@*[\]-]+$/.test(flag) ? flag : `'${flag.replaceAll("'", String.raw`'\''`)}'`;
 }

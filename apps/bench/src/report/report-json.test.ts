@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { reportJson } from "./report-json.ts";
 
-test("what is written is what is read, whatever the values", () => {
+test("any JSON value survives a round trip", () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const report = { results: value };
@@ -11,7 +11,7 @@ test("what is written is what is read, whatever the values", () => {
   );
 });
 
-test("a text that looks like a list is left alone", () => {
+test("a string that looks like an array is unchanged", () => {
   const report = { why: "[ 1, 2 ]\n[\n 1\n]" };
   expect(JSON.parse(reportJson(report))).toEqual(report);
 });

@@ -1,7 +1,7 @@
-/** A list of numbers as `JSON.stringify` indents it. No string of JSON has such a line break in it. */
+/** Matches an indented array of numbers. It cannot match inside a string, where line breaks are escaped. */
 const NUMBER_LIST = /\[\n\s*((?:(?:-?[\d.e+-]+|null),?\s+)+)\]/g;
 
-/** The report as text: indented, with the values of all rounds on one line. */
+/** Serializes a report as indented JSON, with each array of numbers on one line. */
 export function reportJson(report: object): string {
   const text = JSON.stringify(report, undefined, 2);
   const dense = text.replaceAll(

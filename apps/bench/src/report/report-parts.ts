@@ -5,7 +5,7 @@ import { byReason } from "./by-reason.ts";
 import { comparisonPart } from "./comparison-part.ts";
 import { figureParts } from "./figure-parts.ts";
 import { formatNumber } from "./format-number.ts";
-import type { Part, Words } from "./part.ts";
+import type { Part, StyledText } from "./part.ts";
 import { repeatCommand } from "./repeat-command.ts";
 import type { Report } from "./report.ts";
 import { targetPart } from "./target-part.ts";
@@ -19,7 +19,7 @@ export function tableParts(report: Report, sparklines = false): readonly Part[] 
   ];
 }
 
-/** What there is to say about a run beside its figures. */
+/** The parts that follow the tables: missing measurements, the comparison and the environment. */
 export function noteParts(report: Report): readonly Part[] {
   const { notMeasured, comparison } = report;
   return [
@@ -32,18 +32,18 @@ export function noteParts(report: Report): readonly Part[] {
   ];
 }
 
-/** What was asked for and has no figures, with the reason and what to do about it. */
+/** Lists the requested measurements that have no result, grouped by reason. */
 export function gapParts(gaps: readonly Gap[]): readonly Part[] {
   if (gaps.length === 0) return [];
-  const content = byReason(gaps).map(([why, same]): Words => {
+  const content = byReason(gaps).map(([why, same]): StyledText => {
     const strategies = [...new Set(same.map(({ strategy }) => strategy))].join(", ");
-    const asked = [...new Set(same.map(({ scenario }) => scenario))].join(", ");
-    return { text: `${strategies} (${asked}): ${why}`, tone: "doubt" };
+    const scenarioIds = [...new Set(same.map(({ scenario }) => scenario))].join(", ");
+    return { text: `${strategies} (${scenarioIds}): ${why}`, tone: "doubt" };
   });
   return [{ title: "Not measured", content }];
 }
 
-/** What nobody should overlook. */
+/** Returns warnings about the reliability of the results. */
 export function warningsOf(report: Report): readonly string[] {
   const { notForGating, watched, complete, results, machine } = report;
   const rounds = results.flatMap(({ metrics }) => Object.values(metrics).map((one) => one.rounds));
@@ -76,13 +76,13 @@ export function latencyLines({ latency }: Report): readonly string[] {
   ];
 }
 
-function givenLines({ givenServers }: Report): readonly (Words | string)[] {
+function givenLines({ givenServers }: Report): readonly (StyledText | string)[] {
   if (givenServers === undefined) return [];
   const { urls, keysRemoved, failures } = givenServers;
   return [
     `Measured on ${urls.join(", ")}; ${counted(keysRemoved, "key")} of the run removed.`,
     ...failures.map(
-      (failure): Words => ({ text: `Keys were left behind on ${failure}`, tone: "misses" }),
+      (failure): StyledText => ({ text: `Keys were left behind on ${failure}`, tone: "misses" }),
     ),
   ];
 }

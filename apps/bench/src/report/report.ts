@@ -5,52 +5,52 @@ import type { AddedLatency } from "../network/relay.ts";
 import type { Machine } from "./machine.ts";
 import type { Versions } from "./versions.ts";
 
-/** What a run says about the user's own servers. */
+/** The user's servers, and the outcome of removing the run's keys from them. */
 export interface GivenServersNote {
   /** Scheme, host and port of each. */
   readonly urls: readonly string[];
-  /** What every key of the run contained. */
+  /** The prefix that every key of the run contained. */
   readonly namePrefix: string;
   readonly keysRemoved: number;
-  /** Why keys were left behind, a line for each server. */
+  /** One message for each server on which keys remain. */
   readonly failures: readonly string[];
 }
 
-/** Something that two runs can both have measured. */
+/** Identifies a figure that can be compared between runs. */
 export interface Figure extends ResultKey {
   readonly metric: string;
-  /** The strategy that it is divided by; absent for a count. */
+  /** The baseline strategy of a ratio. Absent for a count. */
   readonly dividedBy?: string;
 }
 
-/** A figure that two runs disagree about by more than the noise of either. */
+/** A figure that differs between two runs by more than the noise. */
 export interface Change extends Figure {
   readonly before: Spread;
   readonly after: Spread;
 }
 
-/** What became of an older run's figures in a newer one. */
+/** The result of comparing a run with an older run. */
 export interface Comparison {
   readonly changes: readonly Change[];
-  /** How many figures both runs have, changed or not. */
+  /** The number of figures that were compared. */
   readonly comparedCount: number;
-  /** How the machines, versions and lengths of the two runs differ, a sentence each. */
+  /** Descriptions of the differences in machine, versions and duration. */
   readonly differences: readonly string[];
 }
 
-/** Everything a run found out: what `--json` writes. The types say what each field is. */
+/** The complete result of a run, as written by `--json`. */
 export interface Report extends Outcome {
   readonly machine: Machine;
   readonly versions: Versions;
   /** False when the run was interrupted. */
   readonly complete: boolean;
-  /** True for a `--quick` run: too short to conclude anything from. */
+  /** True for a `--quick` run, which is too short to be conclusive. */
   readonly notForGating: boolean;
-  /** True where locks were looked at during the run, which costs. */
+  /** True if lock monitoring was enabled, which adds overhead. */
   readonly watched?: true;
-  /** When it began, as ISO 8601 has it; absent in results of before it was written down. */
+  /** The start time in ISO 8601 format. Absent in older results. */
   readonly startedAt?: string;
-  /** The flags that make such a run again, without passwords; absent as well. */
+  /** The flags that repeat the run, without passwords. Absent in older results. */
   readonly flags?: readonly string[];
   /** The measured commit. Present with `--publish`. */
   readonly commit?: string;

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { canSparkle, sparkline } from "./sparkline.ts";
+import { sparkline, supportsSparklines } from "./sparkline.ts";
 
-test("a block for each round, the largest the highest", () => {
+test("each value is drawn as a block of proportional height", () => {
   expect(sparkline([0, 4, 8, null, 2])).toBe("▁▅█ ▃");
   expect(sparkline([5, 5])).toBe("██");
   expect(sparkline([0, 0])).toBe("▁▁");
@@ -10,7 +10,7 @@ test("a block for each round, the largest the highest", () => {
   expect(sparkline([])).toBe("");
 });
 
-test("whatever the values, there are as many blocks", () => {
+test("a sparkline has one character per value", () => {
   fc.assert(
     fc.property(
       fc.array(fc.option(fc.float({ noNaN: true, noDefaultInfinity: true }))),
@@ -21,8 +21,8 @@ test("whatever the values, there are as many blocks", () => {
   );
 });
 
-test("a pipe and a plain console get none", () => {
-  expect(canSparkle({ isTTY: false }, "xterm-256color")).toBe(false);
-  expect(canSparkle({ isTTY: true }, "linux")).toBe(false);
-  expect(canSparkle({ isTTY: true }, "xterm-256color")).toBe(true);
+test("sparklines are disabled for pipes and the Linux console", () => {
+  expect(supportsSparklines({ isTTY: false }, "xterm-256color")).toBe(false);
+  expect(supportsSparklines({ isTTY: true }, "linux")).toBe(false);
+  expect(supportsSparklines({ isTTY: true }, "xterm-256color")).toBe(true);
 });

@@ -1,8 +1,8 @@
 const BLOCKS = ["▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"] as const;
 
 /**
- * Values as a row of blocks, from zero, or from the smallest where that is below, to the largest. A gap
- * is a space. It shows whether rounds agree, and no more than that.
+ * Draws values as block characters, scaled from zero (or a negative minimum) to the maximum. A missing value is a
+ * space.
  */
 export function sparkline(values: readonly (number | null)[]): string {
   const known = values.filter((value) => value !== null);
@@ -16,8 +16,8 @@ function blockOf(value: number, low: number, high: number): string {
   return BLOCKS[Math.round(share * (BLOCKS.length - 1))] ?? " ";
 }
 
-/** Whether the stream is a terminal that has such blocks: the console of Linux has some of them only. */
-export function canSparkle(
+/** Returns whether the stream is a terminal that can display block characters. The Linux console lacks some. */
+export function supportsSparklines(
   stream: { readonly isTTY?: boolean },
   terminal: string | undefined = process.env["TERM"],
 ): boolean {

@@ -1,14 +1,14 @@
 import {
   type Comparison,
-  isBlind,
-  isShut,
+  hasGateFailed,
+  isNothingMeasured,
   type Judgement,
   type Verdict,
 } from "../gates/judgement.ts";
 import { byReason } from "./by-reason.ts";
 import { formatNumber, rangeText } from "./format-number.ts";
 import { metricOf } from "./metric-of.ts";
-import type { Part, Tone, Words } from "./part.ts";
+import type { Part, StyledText, Tone } from "./part.ts";
 
 const TONES: Readonly<Record<Verdict, Tone>> = {
   holds: "holds",
@@ -16,7 +16,7 @@ const TONES: Readonly<Record<Verdict, Tone>> = {
   "too noisy": "doubt",
   "not measured": "quiet",
 };
-/** Results store the verdicts; these are the words that readers see. */
+/** Display labels for the verdicts that results store. */
 const LABELS: Readonly<Record<string, string>> = { holds: "met", misses: "missed" };
 const SIGNS: Readonly<Record<Comparison, string>> = {
   "at most": "≤",
@@ -24,7 +24,7 @@ const SIGNS: Readonly<Record<Comparison, string>> = {
   exactly: "=",
 };
 
-/** Every target that a run measured with its verdict, why others have none, and how many of each there are. */
+/** Lists the measured targets with their verdicts, the reasons for unmeasured targets, and the totals. */
 export function targetPart(judgements: readonly Judgement[]): Part {
   const counts = Object.keys(TONES).flatMap((verdict) => {
     const count = judgements.filter((judgement) => judgement.verdict === verdict).length;
@@ -34,13 +34,14 @@ export function targetPart(judgements: readonly Judgement[]): Part {
   const table = {
     name: "Targets",
     head: ["id", "metric", "median", "range", "target", "result"],
-    ...{ rows, isWordy: true },
+    rows,
+    hasTextColumn: true,
   };
   return {
     title: "Performance targets",
     content: [
       ...(rows.length === 0 ? [] : [table]),
-      ...byReason(judgements).map(([why, same]): Words => {
+      ...byReason(judgements).map(([why, same]): StyledText => {
         return { text: `${same.map(({ row }) => row.id).join(", ")}: ${why}`, tone: "quiet" };
       }),
       `${counts.join(" · ")}. ${endOf(judgements)}`,
@@ -54,17 +55,17 @@ function rowOf({ row, verdict, measured, divisor }: Judgement) {
   const kind = dividedBy === undefined ? (metricOf(scenario, metric)?.kind ?? "count") : "ratio";
   return [
     [
-      ...[id, divisor === undefined ? text : `${text} (${divisor})`],
-      ...[formatNumber(measured.median, kind), rangeText(measured, kind)],
-      ...[
-        `${SIGNS[comparison]} ${formatNumber(must, kind)}`,
-        { text: LABELS[verdict] ?? verdict, tone: TONES[verdict] },
-      ],
+      id,
+      divisor === undefined ? text : `${text} (${divisor})`,
+      formatNumber(measured.median, kind),
+      rangeText(measured, kind),
+      `${SIGNS[comparison]} ${formatNumber(must, kind)}`,
+      { text: LABELS[verdict] ?? verdict, tone: TONES[verdict] },
     ],
   ];
 }
 
 function endOf(judgements: readonly Judgement[]): string {
-  if (isBlind(judgements)) return "Nothing was measured, so the gate failed.";
-  return isShut(judgements) ? "The gate failed." : "The gate passed.";
+  if (isNothingMeasured(judgements)) return "Nothing was measured, so the gate failed.";
+  return hasGateFailed(judgements) ? "The gate failed." : "The gate passed.";
 }

@@ -6,7 +6,7 @@ import { backendOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import type { ProgramKind } from "@holdfast/test-servers";
 
-/** Name to version: node, the servers that run, and the packages that are measured or used for it. */
+/** The versions of Node.js, the servers and the packages of a run, by name. */
 export type Versions = Readonly<Record<string, string>>;
 
 /** The name under which a result records a server's version. A Java server is not named after its executable. */
@@ -40,8 +40,8 @@ interface InstalledPackage {
 }
 
 /**
- * Walks up from the entry file to the package's manifest: packages seldom export their own. Its name
- * differs from the one asked for where the application gave it another one.
+ * Finds a package's manifest by walking up from its entry file, because few packages export `package.json`. The
+ * manifest's name differs from `name` if the package is installed under an alias.
  */
 export function findPackage(name: string): InstalledPackage | undefined {
   let entryUrl: string;

@@ -4,7 +4,7 @@ import type { Params, Probe, Scenario, Stage, Variant } from "../scenario.ts";
 import { type ContenderReply, contend } from "./parts/contend.ts";
 import { contention } from "./parts/contention.ts";
 
-/** How a lock that everybody wants is shared: who gets it, how often it changes hands, how long they wait. */
+/** Measures the throughput, fairness and wait times of one heavily contended lock. */
 export const contended: Scenario = {
   id: "contended",
   about:
@@ -33,12 +33,12 @@ export const contended: Scenario = {
   ],
   paramsFor,
   work: [contend],
-  open: openCrowd,
+  open: openContended,
 };
 
 /**
- * A lock inside one process has all contenders there. A raw driver cannot wait, so it runs as one
- * caller alone: no sharing of the lock can be faster than that, which makes it the limit.
+ * An in-process lock runs all contenders in one process. A raw driver cannot wait, so it runs a single caller, which
+ * gives the upper bound for throughput.
  */
 function paramsFor({ waits, backend }: Strategy, { params }: Variant): Params {
   const { processes = 1, contenders = 1, writers } = params;
@@ -52,51 +52,55 @@ function paramsFor({ waits, backend }: Strategy, { params }: Variant): Params {
   };
 }
 
-/** Head start of the request over the slice, so that every process begins at the same moment. */
+/** The delay between the request and the start of a slice, so that all processes start at the same time. */
 const START_DELAY_US = 20_000;
 
-/** Slices in which all contenders of all processes want the same lock. */
-export async function openCrowd({ strategy, params, meter, start }: Stage): Promise<Probe> {
+/** Opens a probe in which all contenders in all processes compete for one lock. */
+export async function openContended({ strategy, params, meter, start }: Stage): Promise<Probe> {
   const { processes = 1, contenders = 1, writers = 0, places, holdMs = 0 } = params;
   const { localHandoffMax } = params;
   const isReadWrite = params["readWrite"] === 1;
   const options = localHandoffMax === undefined ? {} : { localHandoffMax };
   let fleet = await start(processes, options);
-  /** Of each contender, over all measured slices. */
+  /** The acquisitions of each contender in all measured slices. */
   let allTurns: readonly number[] = [];
   const run = async (seconds: number): Promise<readonly ContenderReply[]> => {
     const fromUs = hostUs() + START_DELAY_US;
     const name = `bench:${strategy.id}:${fleet.id}`;
     const untilUs = fromUs + seconds * 1e6;
-    const wish = { name, contenders, writers, places, isReadWrite, holdMs, fromUs, untilUs };
-    return fleet.runAll(contend, wish, seconds * 1000);
+    const request = { name, contenders, writers, places, isReadWrite, holdMs, fromUs, untilUs };
+    return fleet.runAll(contend, request, seconds * 1000);
   };
-  /** Whoever still waits would go on while others are measured, so new processes take over. */
-  const relieve = async (replies: readonly ContenderReply[]): Promise<void> => {
+  /** Replaces the processes if any contender is still waiting, because it would disturb the next measurement. */
+  const replaceIfStuck = async (replies: readonly ContenderReply[]): Promise<void> => {
     if (replies.every(({ abandonedCount }) => abandonedCount === 0)) return;
     await fleet[Symbol.asyncDispose]();
     fleet = await start(processes, options);
   };
   return {
-    warmUp: async (seconds) => relieve(await meter.learn(() => run(seconds))),
+    warmUp: async (seconds) => replaceIfStuck(await meter.learn(() => run(seconds))),
     async measure(seconds) {
       const { value: replies, cost } = await meter.measure(() => run(seconds));
-      await relieve(replies);
+      await replaceIfStuck(replies);
       const { turnCounts, grantCount, sample } = contention({
-        ...{ replies, seconds, contenders, writers, places },
+        replies,
+        seconds,
+        contenders,
+        writers,
+        places,
       });
       allTurns = turnCounts.map((count, index) => count + (allTurns[index] ?? 0));
       const { acquisitionsPerSecond, failures } = sample;
       return {
-        // One caller alone changes hands with nobody, but a perfect queue would make each of its turns a switch.
-        // Fairness and waits say nothing about it.
+        // A single caller has no hand-offs, but with a perfect queue each of its acquisitions would be one. Fairness
+        // and wait times do not apply.
         ...(strategy.waits
           ? sample
           : { switchesPerSecond: acquisitionsPerSecond, acquisitionsPerSecond, failures }),
         commandsPerAcquisition: cost && cost.commands / grantCount,
       };
     },
-    /** Who is alone has nobody to share with. */
+    /** The distribution of acquisitions is meaningless for a single caller. */
     details: () => (allTurns.length > 1 ? { turns: allTurns } : {}),
   };
 }

@@ -2,9 +2,9 @@ import type { Strategy } from "@holdfast/backends/bench/strategy";
 import type { Params, Scenario, Variant } from "../scenario.ts";
 import { contended } from "./contended.ts";
 
-const CROWD: Params = { processes: 4, contenders: 16, holdMs: 1 };
+const CONTENTION: Params = { processes: 4, contenders: 16, holdMs: 1 };
 
-/** How evenly a lock that everybody wants is shared over a longer time, and what strict order changes. */
+/** Measures the fairness of a contended lock over a longer time, with and without strict ordering. */
 export const fairness: Scenario = {
   ...contended,
   id: "fairness",
@@ -23,16 +23,16 @@ export const fairness: Scenario = {
     { id: "failures", title: "failed", kind: "count" },
   ],
   variants: [
-    { title: "as it comes", params: CROWD },
+    { title: "as it comes", params: CONTENTION },
     {
       title: "strict order, no hand-off inside a process",
-      params: { ...CROWD, localHandoffMax: 0 },
+      params: { ...CONTENTION, localHandoffMax: 0 },
     },
   ],
   paramsFor,
 };
 
-/** Strict order is only asked of who would otherwise do something else. */
+/** The strict-order variant applies only to strategies that hand off locally by default. */
 function paramsFor(strategy: Strategy, { params }: Variant): Params | undefined {
   if (!strategy.waits || strategy.backend === "process") return undefined;
   return "localHandoffMax" in params && strategy.handsOffLocally !== true ? undefined : params;

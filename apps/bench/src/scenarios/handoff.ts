@@ -3,17 +3,17 @@ import type { Fleet } from "../agent/fleet.ts";
 import { hostUs } from "../host-clock.ts";
 import type { Scenario } from "../scenario.ts";
 import { Latencies } from "./parts/latencies.ts";
-import { giveBack, take } from "./parts/turns.ts";
+import { releaseHeld, take } from "./parts/lock-steps.ts";
 
-/** How long a warm queue is watched while nothing changes hands. */
+/** How long the idle queue is observed to count its background commands. */
 const QUIET_MS = 1_000;
-/** How long the lock is held: longer than a waiter needs to arrive, and out of step with any poll. */
+/** The hold time is long enough for a waiter to enqueue, and random so that it does not align with polling. */
 const HOLD_MS_MIN = 20;
 const HOLD_MS_SPREAD = 20;
-/** Longest wait for one grant that is worth measuring. */
+/** The maximum wait for one grant. */
 const GRANT_MS_MAX = 20_000;
 
-/** How soon a lock that one process gives back is another's, which has waited for it. */
+/** Measures the time from a release in one process to the grant in a waiting process. */
 export const handoff: Scenario = {
   id: "handoff",
   about: "one process releases a lock and a waiting process acquires it: latency, commands",
@@ -36,11 +36,11 @@ export const handoff: Scenario = {
   ],
   paramsFor: ({ waits, backend }, variant) =>
     waits && backend !== "process" ? variant.params : undefined,
-  work: [take, giveBack],
+  work: [take, releaseHeld],
   async open({ strategy, params: { processes = 2, quietMs = QUIET_MS }, meter, start }) {
     const fleet = await start(processes);
     const name = `bench:handoff:${strategy.id}`;
-    /** Of all processes together, known from the warm-up. */
+    /** The total for all processes, measured during the warm-up. */
     let quietCommandsPerSecond: number | undefined;
     return {
       async warmUp(seconds) {
@@ -64,9 +64,11 @@ export const handoff: Scenario = {
           handoffP99Ms: handoffs.percentileUs(99) / 1000,
           releaseP50Ms: releases.percentileUs(50) / 1000,
           handoffOverRelease: handoffs.percentileUs(50) / releases.percentileUs(50),
-          // With heartbeats: a waiter that is soon served sends none, and to take off what it would have sent flatters.
+          // Includes heartbeats. Subtracting the idle rate would undercount, because short waits send none.
           commandsPerHandoff: cost && cost.commands / handoffCount,
-          ...{ quietCommandsPerSecond, handoffs: handoffCount, failures: relay.failureCount },
+          quietCommandsPerSecond,
+          handoffs: handoffCount,
+          failures: relay.failureCount,
         };
       },
     };
@@ -80,13 +82,13 @@ interface Granted {
 }
 
 /**
- * Passes one lock from process to process. While one holds it, all others wait; the releaser joins
- * them only when the next holder has it, so that every pass is a change of process.
+ * Passes one lock between processes. One process holds it while all others wait. The releaser waits again only after
+ * the next grant, so every hand-off changes the process.
  */
 class Relay {
-  /** From the call of release in one process to the grant in another that waited. */
+  /** The time from the release call in one process to the grant in another. */
   readonly handoffs = new Latencies();
-  /** What the release itself took, as its caller saw it. */
+  /** The duration of the release call. */
   readonly releases = new Latencies();
   handoffCount = 0;
   failureCount = 0;
@@ -100,15 +102,15 @@ class Relay {
     this.#name = name;
   }
 
-  /** Has process 0 hold the lock and the others wait for it. */
+  /** Makes process 0 hold the lock and the others wait for it. */
   async begin(processes: number): Promise<void> {
-    this.#ask(0);
+    this.#enqueue(0);
     await this.#nextHolder();
-    for (let process = 1; process < processes; process += 1) this.#ask(process);
+    for (let process = 1; process < processes; process += 1) this.#enqueue(process);
     await hold();
   }
 
-  /** Passes the lock on for so long, and at least once. Ends as it began: one holds, all others wait. */
+  /** Hands off the lock for `seconds`, and at least once. Afterwards one process holds it and all others wait. */
   async passFor(seconds: number): Promise<void> {
     const untilUs = hostUs() + seconds * 1e6;
     do {
@@ -117,12 +119,12 @@ class Relay {
       this.handoffs.record(grantedUs - calledUs);
       this.releases.record(releasedUs - calledUs);
       this.handoffCount += 1;
-      this.#ask(releaser);
+      this.#enqueue(releaser);
       await hold();
     } while (hostUs() < untilUs);
   }
 
-  /** Lets everyone who waits through, and leaves the lock free. */
+  /** Drains the queue and leaves the lock free. */
   async end(): Promise<void> {
     while (this.#waiting.size > 0) await this.#pass();
     await this.#release();
@@ -133,14 +135,14 @@ class Relay {
   }
 
   #release() {
-    return this.#fleet.at(this.#holder).run(giveBack, this.#name, GRANT_MS_MAX);
+    return this.#fleet.at(this.#holder).run(releaseHeld, this.#name, GRANT_MS_MAX);
   }
 
-  #ask(process: number): void {
+  #enqueue(process: number): void {
     const claim = { name: this.#name, untilUs: hostUs() + GRANT_MS_MAX * 1000 };
     const taken = this.#fleet.at(process).run(take, claim, GRANT_MS_MAX);
     const granted = taken.then((grant) => ({ ...grant, process }));
-    // Whoever waits for it hears of its end; a relay that broke off leaves it unheard.
+    // Avoids an unhandled rejection if the measurement fails before this promise is awaited.
     granted.catch(() => {});
     this.#waiting.set(process, granted);
   }

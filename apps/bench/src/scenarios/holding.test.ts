@@ -2,7 +2,7 @@ import { asyncMutex } from "@holdfast/backends/memory/async-mutex";
 import { expect, test } from "vitest";
 import { free, hold, intrude } from "./holding.ts";
 
-test("what is held cannot be taken, and what was freed can", async () => {
+test("intrude() counts only the names that are not held", async () => {
   const client = await asyncMutex.open({ urls: [] });
   await hold(client, { prefix: "held:", leases: 3, ttlMs: 100, idleMs: 1 });
   expect(await intrude(client, ["held:0", "held:1", "held:2", "free"])).toBe(1);
@@ -10,7 +10,7 @@ test("what is held cannot be taken, and what was freed can", async () => {
   expect(await intrude(client, ["other:0", "other:1"])).toBe(2);
 });
 
-test("memory is that of the leases, to the order of magnitude", async () => {
+test("the reported heap per lease matches the size of a lease", async () => {
   const kibibyteEach = {
     acquire: async () => Array.from({ length: 128 }, (_, index) => index + 0.5),
     release: () => undefined,
@@ -21,17 +21,17 @@ test("memory is that of the leases, to the order of magnitude", async () => {
   expect(reply.heapKibPerLease).toBeLessThan(2);
 });
 
-test("losses are counted as the library tells them", async () => {
-  const tells: (() => void)[] = [];
+test("losses that the library reports are counted", async () => {
+  const listeners: (() => void)[] = [];
   const client = {
     acquire: async () => ({}),
     release: () => undefined,
-    onLost: (_holding: unknown, tell: () => void) => {
-      tells.push(tell);
+    onLost: (_holding: unknown, notify: () => void) => {
+      listeners.push(notify);
     },
     close: async () => {},
   };
   await hold(client, { prefix: "", leases: 5, ttlMs: 1, idleMs: 1 });
-  for (const tell of tells.slice(0, 2)) tell();
+  for (const notify of listeners.slice(0, 2)) notify();
   expect(await free(client)).toBe(2);
 });

@@ -5,26 +5,26 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
 import type { Scenario } from "../scenario.ts";
 
-/** The ttl that a slice is as long as its seconds say for. At a longer one there is as much less to see. */
+/** The TTL at which a slice has its nominal length. Slices grow with the TTL, to cover as many renewals. */
 const TTL_MS_BASE = 3_000;
-const REHEARSE_TTL_MS = 1_000;
+const WARM_UP_TTL_MS = 1_000;
 const IDLE_MS_MAX = 2_000;
-/** Longest an agent may take for a step over all leases, beside the time it is told to watch. */
+/** The timeout for an agent's step over all leases, in addition to its observation time. */
 const STEP_MS_MAX = 60_000;
-/** Of the leases, how many another process tries to take in the end, and for how long. */
+/** How many of the leases a second process tries to acquire at the end, and for how long. */
 const INTRUDED = 20;
 const INTRUDE_MS = 500;
-/** Acquires and releases under way at once. */
+/** The number of concurrent acquires or releases. */
 const CALLERS = 64;
-/** Cycles of the rehearsal: enough for the code to be compiled; and the leases that it keeps over a renewal. */
-const REHEARSE_CYCLES = 1_000;
-const REHEARSE_LEASES = 8;
-/** Longest any of the steps over all leases may take. */
+/** The warm-up runs enough cycles for JIT compilation, and holds a few leases through a renewal. */
+const WARM_UP_CYCLES = 1_000;
+const WARM_UP_LEASES = 8;
+/** The timeout for acquiring or releasing all leases. */
 const ALL_MS_MAX = 30_000;
-/** What one collection releases, such as code that is no longer used, only the next one frees. */
+/** Several collections are needed, because some memory, such as unused code, is freed only by a later one. */
 const COLLECTION_COUNT = 4;
 
-/** What it costs to have very many leases and keep them. */
+/** Measures the cost of holding and renewing many leases. */
 export const holding: Scenario = {
   id: "holding",
   about: "1,000 and 10,000 leases held in one process: commands, CPU above idle, memory, losses",
@@ -48,23 +48,23 @@ export const holding: Scenario = {
   ],
   paramsFor: ({ backend, hasProcessPerLock }, variant) =>
     backend === "process" || hasProcessPerLock ? undefined : variant.params,
-  work: [rehearse, hold, watch, free, intrude],
+  work: [warmUp, hold, watch, free, intrude],
   open: async ({ strategy, params: { leases = 0, ttlMs = 0 }, meter, start }) => ({
-    /** In processes of its own: the memory of one that has held as much before would say nothing. */
+    /** Each sample needs new processes, because an already grown heap would distort the memory figures. */
     async measure(seconds) {
       await using fleet = await start(2);
       const [holder, intruder] = [fleet.at(0), fleet.at(1)];
       const prefix = `bench:holding:${strategy.id}:`;
-      const rehearsal = { prefix: `${prefix}rehearsal:`, ttlMs: REHEARSE_TTL_MS };
-      await meter.learn(() => holder.run(rehearse, rehearsal, STEP_MS_MAX));
+      const warmUpRequest = { prefix: `${prefix}rehearsal:`, ttlMs: WARM_UP_TTL_MS };
+      await meter.learn(() => holder.run(warmUp, warmUpRequest, STEP_MS_MAX));
       const watchMs = (seconds * 1000 * ttlMs) / TTL_MS_BASE;
-      const wish = { prefix, leases, ttlMs, idleMs: Math.min(watchMs, IDLE_MS_MAX) };
-      const held = await holder.run(hold, wish, STEP_MS_MAX);
-      const look = () => holder.run(watch, watchMs, STEP_MS_MAX + watchMs);
-      const kept = strategy.abilities.renewal ? await meter.measure(look) : undefined;
+      const request = { prefix, leases, ttlMs, idleMs: Math.min(watchMs, IDLE_MS_MAX) };
+      const held = await holder.run(hold, request, STEP_MS_MAX);
+      const observe = () => holder.run(watch, watchMs, STEP_MS_MAX + watchMs);
+      const kept = strategy.abilities.renewal ? await meter.measure(observe) : undefined;
       const some = namesOf(prefix, leases).filter((_, index) => index % (leases / INTRUDED) === 0);
       const takenCount = await intruder.run(intrude, some, STEP_MS_MAX);
-      // What it took, and what it waits for, is nobody's business any more.
+      // Kill the process to abandon its pending acquires.
       intruder.signal("SIGKILL");
       return {
         ...held,
@@ -82,20 +82,20 @@ interface Held {
   readonly holding: unknown;
 }
 
-/** What this process holds, and of how many it was told that they are lost. */
+/** The leases that this process holds, and the number of reported losses. */
 let held: readonly Held[] = [];
-let toldCount = 0;
+let lossCount = 0;
 
-/** Acquire, keep over a renewal, release: everything that is measured later runs once. */
-async function rehearse(
+/** Warms up the acquire, renewal and release paths. */
+async function warmUp(
   client: LockClient,
   { prefix, ttlMs }: { readonly prefix: string; readonly ttlMs: number },
 ): Promise<void> {
-  const names = namesOf(prefix, REHEARSE_CYCLES);
+  const names = namesOf(prefix, WARM_UP_CYCLES);
   await forEach(names, async (name) => {
     await client.release(name, await client.acquire(name, { ttlMs }));
   });
-  const kept = await acquireAll(client, names.slice(0, REHEARSE_LEASES), ttlMs);
+  const kept = await acquireAll(client, names.slice(0, WARM_UP_LEASES), ttlMs);
   await sleepMs(ttlMs);
   await releaseAll(client, kept);
 }
@@ -104,16 +104,16 @@ interface HoldRequest {
   readonly prefix: string;
   readonly leases: number;
   readonly ttlMs: number;
-  /** How long to look at the process before the first lease. */
+  /** How long to measure idle CPU usage before the first acquire. */
   readonly idleMs: number;
 }
 
-/** Takes them all, and says what each of them is in memory. */
+/** Acquires all leases, and returns the idle CPU usage and the memory per lease. */
 export async function hold(
   client: LockClient,
   { prefix, leases, ttlMs, idleMs }: HoldRequest,
 ): Promise<Readonly<Record<"idleCpuPercent" | "heapKibPerLease" | "rssKibPerLease", number>>> {
-  // The names are the caller's own, so they are there before memory is looked at.
+  // Allocate the names first, so that they are not counted as the library's memory.
   const names = namesOf(prefix, leases);
   await collectGarbage();
   const before = process.memoryUsage();
@@ -121,10 +121,10 @@ export async function hold(
   held = await acquireAll(client, names, ttlMs);
   await collectGarbage();
   const after = process.memoryUsage();
-  toldCount = 0;
+  lossCount = 0;
   for (const { holding } of held) {
     client.onLost?.(holding, () => {
-      toldCount += 1;
+      lossCount += 1;
     });
   }
   return {
@@ -134,7 +134,7 @@ export async function hold(
   };
 }
 
-/** How much of a processor this process uses meanwhile, in percent. */
+/** Returns this process's CPU usage during the next `watchMs`, in percent. */
 async function watch(_client: LockClient, watchMs: number): Promise<number> {
   const startMs = performance.now();
   const cpuBefore = process.cpuUsage();
@@ -143,13 +143,13 @@ async function watch(_client: LockClient, watchMs: number): Promise<number> {
   return (user + system) / (performance.now() - startMs) / 10;
 }
 
-/** Gives them all back, and says of how many the library had told the loss. */
+/** Releases all leases, and returns the number of losses that the library reported. */
 export async function free(client: LockClient): Promise<number> {
   await releaseAll(client, held);
-  return toldCount;
+  return lossCount;
 }
 
-/** Tries to take what another process holds, and says how many were free. */
+/** Tries to acquire locks that another process should hold, and returns how many were free. */
 export async function intrude(client: LockClient, names: readonly string[]): Promise<number> {
   let takenCount = 0;
   const take = async (name: string): Promise<void> => {
@@ -173,14 +173,14 @@ async function acquireAll(
   return taken;
 }
 
-/** A library may refuse to release what was lost; that is counted elsewhere. */
+/** Ignores errors, because a library may reject the release of a lost lease. Losses are counted separately. */
 async function releaseAll(client: LockClient, holdings: readonly Held[]): Promise<void> {
   await forEach(holdings, async ({ name, holding }) => {
     await Promise.resolve(client.release(name, holding)).catch(() => {});
   }).catch(() => {});
 }
 
-/** Does `step` for every item, {@link CALLERS} at a time. */
+/** Runs `step` for every item, {@link CALLERS} at a time. */
 async function forEach<Item>(
   items: readonly Item[],
   step: (item: Item) => Promise<void>,
@@ -195,14 +195,12 @@ async function forEach<Item>(
   });
 }
 
-/** The names that both the holder and whoever looks at its leases know. */
 function namesOf(prefix: string, count: number): readonly string[] {
   return Array.from({ length: count }, (_, index) => `${prefix}${index}`);
 }
 
-/** Frees what nothing refers to any more, so that what is left can be counted. */
 async function collectGarbage(): Promise<void> {
-  // The flag makes `gc` a global of every context made after it; the agent is started without.
+  // The flag exposes `gc` in contexts created afterwards, so the agent needs no command-line option.
   setFlagsFromString("--expose-gc");
   const gc = runInNewContext("gc") as () => void;
   for (let count = 0; count < COLLECTION_COUNT; count += 1) {

@@ -3,12 +3,12 @@ import pTimeout from "p-timeout";
 import { jainIndex } from "../method/jain-index.ts";
 import type { Scenario } from "../scenario.ts";
 
-/** How long the queue may take to empty after the end of the slice. */
+/** How long the queue may take to drain after the slice ends. */
 const DRAIN_MS_MAX = 3_000;
-/** A contender that has failed so often in a row leaves, so that a fault does not become a busy loop. */
+/** A contender stops after this many consecutive failures, to avoid a busy loop. */
 const FAILURE_COUNT_MAX = 10;
 
-/** How fast a lock goes round inside one process, where no other process wants it. */
+/** Measures contention between callers in a single process. */
 export const local: Scenario = {
   id: "local",
   about: "16 callers in one process compete for one lock: throughput, commands, fairness",
@@ -24,35 +24,35 @@ export const local: Scenario = {
     { id: "failures", title: "failed", kind: "count" },
   ],
   variants: [{ title: "1 process × 16 contenders, 0 ms hold", params: { contenders: 16 } }],
-  /** A raw driver cannot wait, so it runs as one caller alone: the limit without local hand-off. */
+  /** A raw driver cannot wait, so it runs a single caller. That is the upper bound without local hand-off. */
   paramsFor: ({ waits }, { params }) => (waits ? params : { contenders: 1 }),
-  work: [goRound],
+  work: [contendLocally],
   async open({ strategy, params: { contenders = 1 }, meter, start }) {
     let fleet = await start(1);
     const run = (seconds: number): Promise<Round> => {
       const name = `bench:local:${strategy.id}:${fleet.id}`;
-      return fleet.at(0).run(goRound, { name, contenders, seconds }, seconds * 1000);
+      return fleet.at(0).run(contendLocally, { name, contenders, seconds }, seconds * 1000);
     };
-    /** Whoever still waits would go on while others are measured, so a new process takes over. */
-    const relieve = async ({ abandonedCount }: Round): Promise<void> => {
+    /** Replaces the process if any contender is still waiting, because it would disturb the next measurement. */
+    const replaceIfStuck = async ({ abandonedCount }: Round): Promise<void> => {
       if (abandonedCount === 0) return;
       await fleet[Symbol.asyncDispose]();
       fleet = await start(1);
     };
     return {
       async warmUp(seconds) {
-        await relieve(await run(seconds));
-        await relieve(await meter.learn(() => run(seconds)));
+        await replaceIfStuck(await run(seconds));
+        await replaceIfStuck(await meter.learn(() => run(seconds)));
       },
       async measure(seconds) {
         const { value: round, cost } = await meter.measure(() => run(seconds));
-        await relieve(round);
+        await replaceIfStuck(round);
         const { turns, switchCount, lateCount, failureCount: failures } = round;
         const inTime = turns.reduce((sum, count) => sum + count, 0);
         return {
           acquisitionsPerSecond: inTime / seconds,
           failures,
-          // One caller alone changes hands with nobody; for a limit that says nothing.
+          // Hand-offs and fairness do not apply to a single caller.
           ...(strategy.waits && {
             switchesPerSecond: switchCount / seconds,
             jain: jainIndex(turns),
@@ -68,24 +68,24 @@ export const local: Scenario = {
 interface Round {
   /** Acquisitions of each contender within the slice. */
   readonly turns: readonly number[];
-  /** Acquisitions by another contender than the one before. */
+  /** Acquisitions by a different contender than the previous holder. */
   readonly switchCount: number;
-  /** Acquisitions after the end of the slice, while the queue emptied; the server saw them too. */
+  /** Acquisitions while the queue drained after the slice. They are included in the server's command count. */
   readonly lateCount: number;
-  /** Contenders that still waited when the time for that was over too; they have not been stopped. */
+  /** Contenders that were still waiting after the drain timeout. They keep running. */
   readonly abandonedCount: number;
   readonly failureCount: number;
 }
 
-interface Wish {
+interface ContendRequest {
   readonly name: string;
   readonly contenders: number;
   readonly seconds: number;
 }
 
-/** Lets all contenders take turn after turn, with nothing to do in between. It only counts. */
-export async function goRound(client: LockClient, wish: Wish): Promise<Round> {
-  const { name, contenders, seconds } = wish;
+/** Makes all contenders acquire and release the lock repeatedly with no hold time, and counts the acquisitions. */
+export async function contendLocally(client: LockClient, request: ContendRequest): Promise<Round> {
+  const { name, contenders, seconds } = request;
   const untilMs = performance.now() + seconds * 1000;
   const turns = new Array<number>(contenders).fill(0);
   const counts = { switchCount: 0, lateCount: 0, failureCount: 0, abandonedCount: contenders };

@@ -3,12 +3,12 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { hostUs } from "../host-clock.ts";
 import { medianOf } from "../method/spread.ts";
 import type { Scenario } from "../scenario.ts";
-import { acquirePatiently, type Claim } from "./parts/turns.ts";
+import { acquireWithRetry, type WaitRequest } from "./parts/lock-steps.ts";
 
-/** Longest wait for a lock, or for the word that it is lost. */
+/** The maximum wait for a grant or a loss notification. */
 const STEP_MS_MAX = 20_000;
 
-/** How soon a holder knows that the server ended the session that its lock lived on. */
+/** Measures how quickly a holder is notified after the server terminates its session. */
 export const loss: Scenario = {
   id: "loss",
   about: "the server terminates the holder's session: time until the holder is notified",
@@ -20,21 +20,21 @@ export const loss: Scenario = {
   variants: [{ title: "session terminated", params: { losses: 9 } }],
   paramsFor: ({ backend, abilities }, { params }) =>
     backendOf({ backend })?.bench?.endHolders && abilities.lossSignal ? params : undefined,
-  work: [hold, toldOfLoss],
+  work: [hold, lossTime],
   async open({ strategy, params: { losses = 0 }, servers, start }) {
     const holder = (await start(1)).at(0);
-    /** From the order to end the session until the holder was told. */
+    /** Returns the milliseconds from the termination command to the holder's notification. */
     const lose = async (): Promise<number> => {
       const untilUs = hostUs() + STEP_MS_MAX * 1000;
       await holder.run(hold, { name: `bench:loss:${strategy.id}`, untilUs }, STEP_MS_MAX);
-      const told = holder.run(toldOfLoss, undefined, STEP_MS_MAX);
-      told.catch(() => {});
+      const notified = holder.run(lossTime, undefined, STEP_MS_MAX);
+      notified.catch(() => {});
       const orderedUs = await servers[0]?.endHolders();
-      return ((await told) - (orderedUs ?? Number.NaN)) / 1000;
+      return ((await notified) - (orderedUs ?? Number.NaN)) / 1000;
     };
     return {
       warmUp: lose,
-      /** The median of some, each on a session of its own. */
+      /** Each sample is the median of several losses, each on a new session. */
       async measure() {
         const values: number[] = [];
         while (values.length < losses) values.push(await lose());
@@ -44,16 +44,16 @@ export const loss: Scenario = {
   },
 };
 
-/** When this process is told that its holding is lost. */
+/** Resolves with the host time at which the library reports the loss. */
 let lossUs: Promise<number>;
 
-async function hold(client: LockClient, claim: Claim): Promise<void> {
-  const { holding } = await acquirePatiently(client, claim);
+async function hold(client: LockClient, claim: WaitRequest): Promise<void> {
+  const { holding } = await acquireWithRetry(client, claim);
   lossUs = new Promise((resolve) => {
     client.onLost?.(holding, () => resolve(hostUs()));
   });
 }
 
-async function toldOfLoss(): Promise<number> {
+async function lossTime(): Promise<number> {
   return lossUs;
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleepMs } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { acquireMany } from "./member-fault.ts";
 
-test("an acquire that rejects is an attempt that did not succeed, and its name is left alone", async () => {
+test("a rejected acquire counts as a failed attempt, and its name is not reused", async () => {
   const names: string[] = [];
   const client = {
     acquire: async (name: string) => {
@@ -19,7 +19,7 @@ test("an acquire that rejects is an attempt that did not succeed, and its name i
   expect(third).not.toBe(first);
 });
 
-test("one slow acquire among many is in no percentile, but it is the slowest", async () => {
+test("a single slow acquire affects the maximum but not the percentiles", async () => {
   let calls = 0;
   const client = {
     acquire: async () => {
@@ -34,7 +34,7 @@ test("one slow acquire among many is in no percentile, but it is the slowest", a
   expect(reply.maxUs).toBeGreaterThan(50_000);
 });
 
-test("a library that waits for ever is left after the time that the part may take", async () => {
+test("a library that hangs is abandoned after the timeout", async () => {
   const client = {
     acquire: () => new Promise<void>(() => {}),
     release: () => undefined,
@@ -42,6 +42,6 @@ test("a library that waits for ever is left after the time that the part may tak
   };
   const reply = await acquireMany(client, { acquires: 1_000, allMsMax: 900, eachMsMax: 600 });
   expect(reply).toMatchObject({ attempted: 2, succeeded: 0, p50Us: Number.NaN });
-  // One that failed took its time as well.
+  // The duration of a failed acquire counts too.
   expect(reply.maxUs).toBeGreaterThan(50_000);
 });

@@ -5,26 +5,26 @@ import type { ServerFault } from "../server/server-under-test.ts";
 import { Latencies } from "./parts/latencies.ts";
 
 const ACQUIRES = 1_000;
-/** A process of its own for each sample has its code to compile first. */
+/** Each sample runs in a new process, which needs a warm-up for JIT compilation. */
 const WARM_UP_ACQUIRES = 2_000;
-/** Longest any of the three parts takes, and any acquire or release in it: some libraries wait for ever. */
+/** Timeouts for each of the three phases and for each call, because some libraries wait indefinitely. */
 const PART_MS_MAX = 10_000;
 const EACH_MS_MAX = 5_000;
 
-/** Servers that are gone: their connections break at once. */
+/** Killed servers, whose connections fail immediately. */
 export const memberDown: Scenario = memberFault("member-down", "killed", "killed");
 
-/** Servers that stand still: their connections stay open and nothing answers. */
+/** Paused servers, whose connections stay open without responding. */
 export const memberHung: Scenario = memberFault("member-hung", "hung", "paused with SIGSTOP");
 
 /**
- * What a lock over several servers costs while as many of them fail as it tolerates. The fault comes
- * between two acquires of one process, so the time it takes to notice is in the figures.
+ * Measures a quorum lock while the largest tolerated minority of its servers has failed. The fault starts between two
+ * acquires in one process, so the results include the time needed to detect it.
  */
-function memberFault(id: string, fault: ServerFault, words: string): Scenario {
+function memberFault(id: string, fault: ServerFault, description: string): Scenario {
   return {
     id,
-    about: `1,000 acquires of a free lock with a minority of its servers ${words}`,
+    about: `1,000 acquires of a free lock with a minority of its servers ${description}`,
     usesServer: true,
     destructive: true,
     secondsDefault: 0,
@@ -41,18 +41,18 @@ function memberFault(id: string, fault: ServerFault, words: string): Scenario {
       { id: "maxUs", title: "slowest", kind: "us" },
     ],
     variants: [{ title: `a minority ${fault}`, params: {} }],
-    /** As many servers as may fail; a single server may not. Raw drivers queue for a server that is down. */
+    /** Fails the largest minority. Raw drivers are excluded, because they queue commands for a server that is down. */
     paramsFor: ({ abilities, waits, servers = 1 }) =>
       abilities.quorum && waits ? { servers, [fault]: Math.floor((servers - 1) / 2) } : undefined,
     work: [acquireMany],
     open: async ({ params, servers, start }) => ({
-      /** In a process of its own, which knows nothing of the faults before. */
+      /** Each sample uses a new process, which has no state from earlier faults. */
       async measure() {
         const failing = servers.slice(0, params[fault]);
         await using fleet = await start(1);
         const acquire = (acquires: number) => {
-          const wish = { acquires, allMsMax: PART_MS_MAX, eachMsMax: EACH_MS_MAX };
-          return fleet.at(0).run(acquireMany, wish, PART_MS_MAX);
+          const request = { acquires, allMsMax: PART_MS_MAX, eachMsMax: EACH_MS_MAX };
+          return fleet.at(0).run(acquireMany, request, PART_MS_MAX);
         };
         try {
           await acquire(WARM_UP_ACQUIRES);
@@ -60,9 +60,14 @@ function memberFault(id: string, fault: ServerFault, words: string): Scenario {
           await Promise.all(failing.map((server) => server.fail(fault)));
           const { attempted, succeeded, maxUs, p50Us, p99Us } = await acquire(ACQUIRES);
           return {
-            ...{ acquires: attempted, succeededPercent: (succeeded / attempted) * 100 },
-            ...{ healthyP50Us: healthy.p50Us, p50Us, p50Ratio: p50Us / healthy.p50Us },
-            ...{ healthyP99Us: healthy.p99Us, p99Us, p99Ratio: p99Us / healthy.p99Us },
+            acquires: attempted,
+            succeededPercent: (succeeded / attempted) * 100,
+            healthyP50Us: healthy.p50Us,
+            p50Us,
+            p50Ratio: p50Us / healthy.p50Us,
+            healthyP99Us: healthy.p99Us,
+            p99Us,
+            p99Ratio: p99Us / healthy.p99Us,
             maxUs,
           };
         } finally {
@@ -76,19 +81,19 @@ function memberFault(id: string, fault: ServerFault, words: string): Scenario {
 interface Acquired {
   readonly attempted: number;
   readonly succeeded: number;
-  /** Of the acquires that succeeded, their releases left out; not a number when none did. */
+  /** Percentiles of the successful acquires, excluding their releases. NaN if none succeeded. */
   readonly p50Us: number;
   readonly p99Us: number;
-  /** The longest acquire, one that failed included up to its failure. */
+  /** The longest acquire, including failed acquires. */
   readonly maxUs: number;
 }
 
-/** So many uncontended acquires, one after the other, each released again, for `allMsMax` at most. */
+/** Runs sequential uncontended acquire-release cycles for at most `allMsMax`. */
 export async function acquireMany(
   client: LockClient,
-  wish: Readonly<Record<"acquires" | "allMsMax" | "eachMsMax", number>>,
+  request: Readonly<Record<"acquires" | "allMsMax" | "eachMsMax", number>>,
 ): Promise<Acquired> {
-  const { acquires, allMsMax, eachMsMax: milliseconds } = wish;
+  const { acquires, allMsMax, eachMsMax: milliseconds } = request;
   const latencies = new Latencies();
   const untilMs = performance.now() + allMsMax;
   let attempted = 0;
@@ -96,7 +101,7 @@ export async function acquireMany(
   let failures = 0;
   let maxUs = 0;
   while (attempted < acquires && performance.now() < untilMs) {
-    // What failed may still be held for its ttl, so the next one takes another name.
+    // A failed acquire may hold its lock until the TTL expires, so the name changes after each failure.
     const name = `bench:${process.pid}:${failures}`;
     attempted += 1;
     const startMs = performance.now();

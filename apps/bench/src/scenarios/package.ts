@@ -7,7 +7,7 @@ import { gzipSync } from "node:zlib";
 import { findPackage } from "../report/versions.ts";
 import type { Scenario } from "../scenario.ts";
 
-/** What a package adds to an application before it takes a single lock. */
+/** Measures a package's size, dependencies and import time. */
 export const packageScenario: Scenario = {
   id: "package",
   about: "package cost: runtime dependencies, packed size, import time",
@@ -26,13 +26,13 @@ export const packageScenario: Scenario = {
     const found = findPackage(packageName);
     if (found === undefined) throw new Error(`${packageName} is not installed`);
     const { folder, manifest } = found;
-    // One of this repository's own is read as npm would deliver it: packing joins its modules into one file.
+    // Workspace packages are measured in their published form, which is bundled into one file.
     const directory = packageName.startsWith("@holdfast/") && manifest.publishConfig?.directory;
     const packed = directory ? path.join(folder, directory) : folder;
     if (directory) await promisify(exec)("npm run prepack", { cwd: folder });
     const sizes = await sizesOf(packed);
     const entryUrl = directory ? `${pathToFileURL(packed)}/dist/index.js` : found.entryUrl;
-    /** In a fresh process. */
+    /** Times the import in a new process. */
     const importMs = async (url: string): Promise<number> => {
       const { program, args } = pinning.nodeCommand("--input-type=module", "-e", TIMER, url);
       return Number((await promisify(execFile)(program, args)).stdout);
@@ -42,7 +42,7 @@ export const packageScenario: Scenario = {
       async measure() {
         const floorMs = await importMs("data:text/javascript,export%20{}");
         return {
-          /** Direct ones, peers excluded: those are the application's own. */
+          /** Direct dependencies only. Peer dependencies belong to the application. */
           runtimeDependencies: Object.keys(manifest.dependencies ?? {}).length,
           ...sizes,
           importMs: (await importMs(entryUrl)) - floorMs,

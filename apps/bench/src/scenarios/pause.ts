@@ -2,27 +2,27 @@ import { setTimeout as sleepMs } from "node:timers/promises";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
 import { hostUs } from "../host-clock.ts";
-import type { PauseCourse } from "../method/details.ts";
+import type { PauseTimeline } from "../method/details.ts";
 import { routeDirectly } from "../network/routing.ts";
 import type { Scenario } from "../scenario.ts";
+import { acquireWithRetry, type WaitRequest } from "./parts/lock-steps.ts";
 import { openStore, type StoreValues } from "./parts/store.ts";
-import { acquirePatiently, type Claim } from "./parts/turns.ts";
 
 /**
- * Longest wait for the lock of a stopped process, in ttls: some libraries ask again every 10 s only. A
- * lock that lives with its connection is never free.
+ * The maximum wait for a paused holder's lock, in TTLs. Some libraries retry only every 10 s, and a session-based lock
+ * is never freed.
  */
 const TTL_COUNT_MAX = 6;
-/** The holder is stopped while it thinks between its read and its write. */
+/** The holder is paused during this delay between its read and its write. */
 const THINK_MS = 400;
 const STOP_AFTER_MS = 100;
-/** What the other process writes meanwhile. */
+/** The number of writes that the other process makes during the pause. */
 const OTHER_WRITES = 10;
-const REHEARSAL_COUNT = 20;
-/** How often a writer that listens looks whether it was told. */
+const WARM_UP_REQUESTS = 20;
+/** How often the writer checks for a loss notification. */
 const LISTEN_STEP_MS = 1;
 
-/** What a holder that stood still past its ttl does to what the lock protects, and when it is told. */
+/** Measures the writes lost when a holder is paused beyond its TTL, and how soon the holder is notified. */
 export const pause: Scenario = {
   id: "pause",
   about:
@@ -41,17 +41,20 @@ export const pause: Scenario = {
   paramsFor: ({ backend }, variant) => (backend === "process" ? undefined : variant.params),
   work: [write],
   async open({ strategy, params: { ttlMs = 0 }, start }) {
-    const pauses: PauseCourse[] = [];
-    const patienceMs = ttlMs * TTL_COUNT_MAX;
+    const pauses: PauseTimeline[] = [];
+    const timeoutMs = ttlMs * TTL_COUNT_MAX;
     return {
       async measure() {
         await using store = await openStore();
         await using fleet = await start(2);
         const [first, second] = [fleet.at(0), fleet.at(1)];
-        const run = (hand: typeof first, work: Pick<Wish, "thinkMs" | "writes" | "listenMs">) => {
+        const run = (
+          agent: typeof first,
+          work: Pick<WriteRequest, "thinkMs" | "writes" | "listenMs">,
+        ) => {
           const lock = { name: `bench:pause:${strategy.id}`, ttlMs, storeUrl: store.url };
-          const untilUs = hostUs() + patienceMs * 2 * 1000;
-          return hand.run(write, { ...lock, ...work, untilUs }, patienceMs * 2);
+          const untilUs = hostUs() + timeoutMs * 2 * 1000;
+          return agent.run(write, { ...lock, ...work, untilUs }, timeoutMs * 2);
         };
         const holder = run(first, { thinkMs: THINK_MS, writes: 1, listenMs: ttlMs });
         holder.catch(() => {});
@@ -60,10 +63,10 @@ export const pause: Scenario = {
         const stoppedUs = hostUs();
         first.signal("SIGSTOP");
         const other = run(second, { thinkMs: 0, writes: OTHER_WRITES, listenMs: 0 });
-        await pTimeout(other, { milliseconds: patienceMs, fallback: () => undefined });
+        await pTimeout(other, { milliseconds: timeoutMs, fallback: () => undefined });
         const resumedUs = hostUs();
         first.signal("SIGCONT");
-        const { toldUs } = await holder;
+        const { notifiedUs } = await holder;
         const { grantedUs } = await other;
         const sinceStopMs = (us: number): number => (us - stoppedUs) / 1000;
         const takeoverMs = grantedUs < resumedUs ? sinceStopMs(grantedUs) : undefined;
@@ -71,10 +74,10 @@ export const pause: Scenario = {
         pauses.push({
           resumedMs: sinceStopMs(resumedUs),
           takenOverMs: takeoverMs ?? null,
-          toldMs: toldUs === undefined ? null : sinceStopMs(toldUs),
+          toldMs: notifiedUs === undefined ? null : sinceStopMs(notifiedUs),
           lostWrites,
         });
-        const toldMs = toldUs && (toldUs - resumedUs) / 1000;
+        const toldMs = notifiedUs && (notifiedUs - resumedUs) / 1000;
         return { lostWrites, lostWritesFenced, toldMs, takeoverMs };
       },
       details: () => ({ pauses }),
@@ -82,29 +85,29 @@ export const pause: Scenario = {
   },
 };
 
-interface Wish extends Claim {
+interface WriteRequest extends WaitRequest {
   readonly storeUrl: string;
   readonly thinkMs: number;
   readonly writes: number;
-  /** How long after its writes it waits to be told of a loss. */
+  /** How long to wait for a loss notification after the writes. */
   readonly listenMs: number;
 }
 
 /**
- * Takes the lock, reads the store, thinks, and then writes so many times what it read and one more each time. It does
- * not look whether it still has the lock.
+ * Acquires the lock, reads the counters, sleeps, and then writes successive increments. It deliberately does not check
+ * that it still holds the lock.
  */
-async function write(client: LockClient, request: Wish) {
+async function write(client: LockClient, request: WriteRequest) {
   const { name, storeUrl, thinkMs, writes, listenMs } = request;
   routeDirectly(storeUrl);
-  // The first requests of a process take it milliseconds, in which it could not be told of anything.
-  for (let count = 0; count < REHEARSAL_COUNT; count += 1) {
+  // Warm up fetch, whose first calls block the event loop and would delay the loss notification.
+  for (let count = 0; count < WARM_UP_REQUESTS; count += 1) {
     await (await fetch(storeUrl, { method: "POST", body: "{}" })).json();
   }
-  const { holding, grantedUs } = await acquirePatiently(client, request);
-  let toldUs: number | undefined;
+  const { holding, grantedUs } = await acquireWithRetry(client, request);
+  let notifiedUs: number | undefined;
   client.onLost?.(holding, () => {
-    toldUs ??= hostUs();
+    notifiedUs ??= hostUs();
   });
   const found = (await (await fetch(storeUrl)).json()) as StoreValues;
   await sleepMs(thinkMs);
@@ -115,8 +118,8 @@ async function write(client: LockClient, request: Wish) {
     await (await fetch(storeUrl, { method: "PUT", body })).json();
   }
   const untilUs = hostUs() + (client.onLost === undefined ? 0 : listenMs * 1000);
-  while (toldUs === undefined && hostUs() < untilUs) await sleepMs(LISTEN_STEP_MS);
-  // Libraries differ in what they say to the release of a lock that was lost; all of it is right.
+  while (notifiedUs === undefined && hostUs() < untilUs) await sleepMs(LISTEN_STEP_MS);
+  // Libraries may either resolve or reject the release of a lost lock.
   await Promise.resolve(client.release(name, holding)).catch(() => {});
-  return { grantedUs, toldUs };
+  return { grantedUs, notifiedUs };
 }

@@ -1,8 +1,8 @@
 import type { Scenario } from "../scenario.ts";
-import { contended, openCrowd } from "./contended.ts";
+import { contended, openContended } from "./contended.ts";
 import { contend } from "./parts/contend.ts";
 
-/** How a lock with 8 places is shared by many who want one. */
+/** Measures a contended semaphore with 8 permits. */
 export const semaphore: Scenario = {
   id: "semaphore",
   about: "4 processes × 16 callers compete for a semaphore of 8 permits, held for 1 ms",
@@ -26,5 +26,5 @@ export const semaphore: Scenario = {
   paramsFor: (strategy, variant) =>
     strategy.shares === true ? contended.paramsFor(strategy, variant) : undefined,
   work: [contend],
-  open: openCrowd,
+  open: openContended,
 };

@@ -16,10 +16,10 @@ import { adaptersFolder } from "@holdfast/backends";
 import type { Scenario } from "../scenario.ts";
 import { endedChildrenUs } from "../server/process-cpu.ts";
 
-/** So that the ticks in which the system counts are a small part. */
+/** Several runs are averaged, because the OS counts CPU time in coarse ticks. */
 const RUN_COUNT = 5;
 
-/** What it costs to guard a command of the shell. */
+/** Measures the overhead of `holdfast run`. */
 export const shell: Scenario = {
   id: "shell",
   about: "CPU time of “holdfast run NAME -- true” compared with “node -e 0”",
@@ -60,7 +60,7 @@ export const shell: Scenario = {
   },
 };
 
-/** Of one of several runs, one after the other: the processor time of the program and of what it waited for. */
+/** Returns the mean CPU time and wall time of several sequential runs, including their child processes. */
 async function costOf(run: () => Promise<void>) {
   const cpuUs = () => endedChildrenUs(process.pid) ?? Number.NaN;
   const [cpuBeforeUs, beforeMs] = [cpuUs(), performance.now()];
@@ -73,7 +73,7 @@ async function costOf(run: () => Promise<void>) {
 
 let command: string | undefined;
 
-/** The command of a package that is installed beside its drivers, until this process ends. */
+/** Installs the package and its drivers in a temporary folder, and returns the path of its CLI. */
 function installedCommand(): string {
   if (command !== undefined) return command;
   const folder = mkdtempSync(path.join(tmpdir(), "holdfast-installed-"));

@@ -2,20 +2,20 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { medianOf } from "../method/spread.ts";
 import type { Scenario } from "../scenario.ts";
 import { Latencies } from "./parts/latencies.ts";
-import { cycleOf } from "./parts/turns.ts";
+import { cycleOf } from "./parts/lock-steps.ts";
 
-/** So often code has to run until none of it is interpreted any more, or compiled meanwhile. */
+/** The number of cycles after which JIT compilation has finished. */
 const WARM_UP_CYCLES_MIN = 5_000;
-/** Slices added to the warm-up at most, for each that is measured, where it is too slow for that. */
+/** The maximum number of extra warm-up slices per round, for strategies too slow to reach that count. */
 const WARM_UP_EXTRA_PER_ROUND = 2;
-/** Where the distribution of the latencies is read off. */
+/** The percentiles that are stored in the result's details. */
 const LATENCY_PERCENTS: readonly number[] = [1, 5, 10, 25, 50, 75, 90, 95, 99, 99.9, 100];
-/** Most untimed cycles between two timed ones. */
+/** At least one in this many cycles is timed. */
 const STRIDE_MAX = 64;
-/** A timed cycle costs two clock readings; it may take at most about a hundredth of the whole. */
+/** Timing a cycle takes two clock readings. This interval keeps their cost at about 1% of the total. */
 const TIMED_EVERY_US = 15;
 
-/** What a lock costs when nobody else wants it: acquire and release, one name per caller. */
+/** Measures acquire and release of free locks, with a separate name for each caller. */
 export const uncontended: Scenario = {
   id: "uncontended",
   about:
@@ -40,7 +40,7 @@ export const uncontended: Scenario = {
   work: [cycles],
   async open({ params: { callers = 1, latencyMs, extraWarmUpSlices }, meter, start }) {
     const fleet = await start(1);
-    /** One cycle in so many is timed; known from the slice before, and the warm-up is the first. */
+    /** One in `stride` cycles is timed. The value is derived from the previous slice, starting with the warm-up. */
     let stride = 1;
     const latencies: (readonly number[])[] = [];
     const run = async (seconds: number) => {
@@ -83,8 +83,8 @@ export const uncontended: Scenario = {
 };
 
 /**
- * Acquires and releases for `seconds` with `callers` callers, a name each. Cycles that take microseconds are timed
- * only now and then, since the clock would otherwise be a good part of what is measured.
+ * Runs acquire-release cycles for `seconds`, with a separate name for each caller. Very short cycles are sampled,
+ * because reading the clock would otherwise be a significant part of the result.
  */
 async function cycles(
   client: LockClient,

@@ -1,12 +1,12 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import type { Scenario } from "../scenario.ts";
-import { cycleOf } from "./parts/turns.ts";
+import { cycleOf } from "./parts/lock-steps.ts";
 
-/** Slowest hand-off worth waiting for, which bounds a round. */
+/** The expected upper bound for one hand-off, from which the timeout of a round is derived. */
 const HANDOFF_MS_MAX = 0.2;
 const WARM_UP_WAITERS_MAX = 10_000;
 
-/** What a hand-off inside one process costs when very many wait, and whether that grows with them. */
+/** Measures how the cost of an in-process hand-off scales with the number of waiters. */
 export const waiters: Scenario = {
   id: "waiters",
   about: "10,000 and 100,000 waiters for one lock in one process: time to enqueue and to hand off",
@@ -30,7 +30,7 @@ export const waiters: Scenario = {
       return fleet.at(0).run(fillAndDrain, { waiting, seconds }, expectedMs);
     };
     return {
-      /** A short queue compiles the same code as a long one, and some libraries take seconds for that. */
+      /** A short queue warms up the same code, and some libraries take seconds to drain a long queue. */
       warmUp: (seconds) => run(Math.min(count, WARM_UP_WAITERS_MAX), seconds),
       async measure(seconds) {
         const { waiterCount, queueingMs, drainingMs } = await run(count, seconds);
@@ -43,7 +43,7 @@ export const waiters: Scenario = {
   },
 };
 
-/** Queues so many behind one holder and lets them through, for `seconds` or once. */
+/** Queues `waiting` callers behind a holder and drains the queue, repeating for `seconds` (at least once). */
 async function fillAndDrain(
   client: LockClient,
   { waiting, seconds }: Readonly<Record<"waiting" | "seconds", number>>,

@@ -7,32 +7,32 @@ export interface Command {
 }
 
 /**
- * Holds the client and the server of a measurement to one core. On a busy machine the same code
- * varies several times over between runs; sharing one core narrows that to a tenth or so, because
- * a round trip then costs the work of both ends and not the scheduler's mood.
+ * Pins the clients and servers of a measurement to one core. On a busy machine, unpinned results vary severalfold
+ * between runs. Sharing a core reduces that to about 10%, because a round trip then depends on the work at both ends
+ * rather than on scheduling.
  */
 export class CorePinning {
-  /** The core, or undefined where `taskset` is missing or refused: nothing is pinned then. */
+  /** Undefined if `taskset` is missing or fails, in which case nothing is pinned. */
   readonly core: number | undefined;
 
   constructor(core: number | undefined) {
     this.core = core;
   }
 
-  /** Takes the last core this process may use; the others are left to the reporting process. */
+  /** Selects the last core that this process may use, and leaves the others for reporting. */
   static find(): CorePinning {
     const allowed = taskset("-cp", String(process.pid));
     const last = /(\d+)\s*$/.exec(allowed ?? "")?.[1];
     return new CorePinning(last === undefined ? undefined : Number(last));
   }
 
-  /** What to spawn to run a file with this same Node on the core. */
+  /** Returns the command that runs the current Node.js executable on the core. */
   nodeCommand(...args: readonly string[]): Command {
     if (this.core === undefined) return { program: process.execPath, args };
     return { program: "taskset", args: ["-c", String(this.core), process.execPath, ...args] };
   }
 
-  /** Moves a running process, all its threads, to the core. False if that could not be done. */
+  /** Moves all threads of a running process to the core. Returns false on failure. */
   pin(pid: number | undefined): boolean {
     if (this.core === undefined || pid === undefined) return false;
     return taskset("-acp", String(this.core), String(pid)) !== undefined;

@@ -9,14 +9,14 @@ import type { Scenario } from "../scenario.ts";
 import { redacted } from "./redaction.ts";
 import { Servers } from "./servers.ts";
 
-/** A given server that does not answer. The message names it without its password. */
+/** A user's server is unreachable. The message does not contain its password. */
 export class UnreachableError extends Error {
   override readonly name = "UnreachableError";
 }
 
 /**
- * Servers that the user named. The run counts nothing on them, breaks nothing, and takes away what it
- * wrote: every key of it contains the prefix that {@link note} tells.
+ * The servers given with `--url`. The run neither meters them nor injects faults into them, and afterwards removes its
+ * keys, which all contain the prefix in {@link note}.
  */
 export class GivenServers extends Servers {
   override note: GivenServersNote;
@@ -30,7 +30,7 @@ export class GivenServers extends Servers {
     this.note = { urls: shown, namePrefix, keysRemoved: 0, failures: [] };
   }
 
-  /** Looks whether each server answers. Throws an {@link UnreachableError} for the first that does not. */
+  /** Connects to each server. Throws an {@link UnreachableError} for the first that fails. */
   static async reach(urls: readonly ServerUrl[]): Promise<GivenServers> {
     const servers = new GivenServers(urls);
     for (const server of urls) {
@@ -80,7 +80,7 @@ export class GivenServers extends Servers {
     return { urls: urls.slice(0, serverCountOf(strategy)), namePrefix: this.note.namePrefix };
   }
 
-  /** Removes every key of the run, once nobody writes any more. */
+  /** Removes all keys of the run. Call it after the clients have stopped. */
   override async stop(): Promise<void> {
     await super.stop();
     const { namePrefix } = this.note;
@@ -102,7 +102,7 @@ export class GivenServers extends Servers {
   }
 }
 
-/** An error of several attempts says nothing by itself; its code does. */
+/** Falls back to the error code, because an `AggregateError` from several connection attempts has no message. */
 function reasonOf(error: unknown, { url }: ServerUrl): string {
   const { message, code } = error as { readonly message?: string; readonly code?: string };
   return redacted([message, code, "unknown error"].find((text) => text) ?? "", [url]);

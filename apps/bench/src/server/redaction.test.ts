@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { redacted } from "./redaction.ts";
 
-test("no password of a URL is left in a text, encoded or not", () => {
+test("a URL's password is removed in both encoded and decoded form", () => {
   const password = fc.string({ minLength: 1, unit: "grapheme" }).filter((word) => word !== "*");
   fc.assert(
     fc.property(password, fc.string(), (secret, around) => {
@@ -16,11 +16,11 @@ test("no password of a URL is left in a text, encoded or not", () => {
   );
 });
 
-test("a password in the query is one too", () => {
+test("a password in the query string is removed", () => {
   const url = "redis://host:6379?password=secret";
   expect(redacted("AUTH secret failed", [url])).toBe("AUTH *** failed");
 });
 
-test("a text without a password stays as it is", () => {
+test("text without a password is unchanged", () => {
   expect(redacted("connect ECONNREFUSED", ["redis://host:6379"])).toBe("connect ECONNREFUSED");
 });

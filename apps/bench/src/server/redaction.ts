@@ -1,6 +1,6 @@
 const HIDDEN = "***";
 
-/** Takes the passwords of `urls`, as they are written there and decoded, out of a text. */
+/** Removes the URLs and their passwords, both encoded and decoded, from a text. */
 export function redacted(text: string, urls: readonly string[]): string {
   const secrets = urls.flatMap((url) => {
     const { password, searchParams } = new URL(url);

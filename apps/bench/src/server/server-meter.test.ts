@@ -19,20 +19,20 @@ grpc_server_msg_received_total{grpc_method="Txn",grpc_service="etcdserverpb.KV",
 grpc_server_msg_sent_total{grpc_method="Txn",grpc_service="etcdserverpb.KV",grpc_type="unary"} 7
 `;
 
-test("calls and processor time are read, the reader's own command is not", () => {
+test("command counts and CPU time are parsed, excluding the meter's own INFO command", () => {
   const calls = redisCallsFrom(INFO);
   expect(Object.fromEntries(calls)).toEqual({ set: 10, evalsha: 4, "script|load": 1 });
   expect(redisCpuUsFrom(INFO)).toBe(1_750_000);
 });
 
-test("commands that only scripts call are no round trips", () => {
+test("commands called only by scripts do not count as round trips", () => {
   const calls = redisCallsFrom(INFO);
   expect(commandsIn(calls, new Set())).toBe(15);
   expect(commandsIn(calls, new Set(["set"]))).toBe(5);
   expect(commandsIn(calls, new Set(["set", "script"]))).toBe(4);
 });
 
-test("messages that clients sent to etcd are counted by method, large counts too", () => {
+test("etcd messages are counted by method, including counts in exponent notation", () => {
   const calls = etcdCallsFrom(METRICS);
   expect(Object.fromEntries(calls)).toEqual({ LeaseKeepAlive: 3, Txn: 1_200_000 });
 });

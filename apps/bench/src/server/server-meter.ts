@@ -1,14 +1,14 @@
 import type { ServerUnderTest } from "./server-under-test.ts";
 
-/** What a piece of work cost all servers together. */
+/** The total cost of some work on all servers. */
 export interface ServerCost {
-  /** Commands that clients sent. What their scripts called is no round trip and does not count. */
+  /** Commands sent by clients. Commands called from scripts are excluded, because they are not round trips. */
   readonly commands: number;
-  /** Not a number where nobody can tell. */
+  /** NaN if the CPU time is unavailable. */
   readonly cpuUs: number;
 }
 
-/** Reads the servers' own counters around pieces of one strategy's work. */
+/** Measures the cost of a strategy's work from the servers' own counters. */
 export class ServerMeter {
   readonly #servers: readonly ServerUnderTest[];
   #scriptCommands: ReadonlySet<string> = new Set();
@@ -17,7 +17,7 @@ export class ServerMeter {
     this.#servers = servers;
   }
 
-  /** Does `work` and learns from it which of the strategy's commands run inside scripts. */
+  /** Runs `work` and records which of the strategy's commands are called from scripts. */
   async learn<Value>(work: () => Promise<Value>): Promise<Value> {
     const scriptCommandsDuring = this.#servers[0]?.fixture.bench?.scriptCommandsDuring;
     if (scriptCommandsDuring === undefined) return await work();
@@ -27,7 +27,7 @@ export class ServerMeter {
     return value;
   }
 
-  /** Does `work` and says what it cost; nothing where there is no server to ask. */
+  /** Runs `work` and returns its cost. The cost is absent if there are no metered servers. */
   async measure<Value>(
     work: () => Promise<Value>,
   ): Promise<{ readonly value: Value; readonly cost?: ServerCost }> {
@@ -51,13 +51,13 @@ export class ServerMeter {
   }
 }
 
-/** How many commands clients sent; those that only scripts call are left out. */
+/** Sums the commands sent by clients, excluding those that only scripts call. */
 export function commandsIn(
   calls: ReadonlyMap<string, number> | undefined,
   scriptCommands: ReadonlySet<string>,
 ): number {
   if (calls === undefined) return Number.NaN;
-  // A subcommand is counted under "container|subcommand" and seen under its container's name.
+  // Subcommands are counted as "container|subcommand", but `scriptCommands` has only the container name.
   return [...calls].reduce(
     (sum, [name, count]) => sum + (scriptCommands.has(name.split("|")[0] ?? name) ? 0 : count),
     0,

@@ -24,7 +24,7 @@ export class Servers {
   async start(
     strategies: readonly Strategy[],
     pinning: CorePinning,
-    say: (text: string) => void,
+    log: (text: string) => void,
   ): Promise<void> {
     const starts = fixtures.map(async (fixture) => {
       const users = strategies.filter(({ backend }) => backend === fixture.id);
@@ -32,10 +32,10 @@ export class Servers {
       const count = Math.max(...users.map(({ servers = 1 }) => servers));
       try {
         await this.#startBackend(fixture, count, pinning);
-        if (fixture.programs.length > 0) say(`started ${count} × ${fixture.title}`);
+        if (fixture.programs.length > 0) log(`started ${count} × ${fixture.title}`);
       } catch (error) {
         this.#missing.set(fixture.id, lineOf(error));
-        say(`skipping ${fixture.title}: no server is available`);
+        log(`skipping ${fixture.title}: no server is available`);
       }
     });
     await Promise.all(starts);

@@ -1,42 +1,41 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import { isIP } from "node:net";
 
-/** What of a request decides whether it is let in. */
-export interface Knock {
+/** The parts of a request that are used for authorization. */
+export interface GuardedRequest {
   readonly method: string;
   readonly path: string;
   readonly host: string | undefined;
   readonly origin: string | undefined;
-  /** From the header or the address, whichever is there. */
+  /** From the Authorization header or the query string. */
   readonly token: string | undefined;
 }
 
-/** Why a request is not let in. */
 export interface Refusal {
   readonly status: 401 | 403;
   readonly why: string;
 }
 
-/** Scripts and styles: the same for everybody, and in the repository. */
+/** Scripts and styles are public, so they need no token. */
 const OPEN_PATHS = /^\/assets\//;
 const READING = ["GET", "HEAD"];
 
 /**
- * Who may use the server. A page of another site could send its visitors' browsers here: `Host` shows a
- * name that was made to lead to this address, `Origin` shows the page that asks.
+ * Authorizes requests. It checks `Host` against DNS rebinding, `Origin` against cross-site requests, and the access
+ * token.
  */
 export class Guard {
   readonly #token: Buffer;
-  readonly #isWide: boolean;
+  readonly #allowsRemote: boolean;
 
   /** `host` is the address that the server listens on. */
   constructor(token: string, host: string) {
     this.#token = digest(token);
-    this.#isWide = !["127.0.0.1", "::1", "localhost"].includes(host);
+    this.#allowsRemote = !["127.0.0.1", "::1", "localhost"].includes(host);
   }
 
-  /** Undefined for a request that is let in. */
-  refuse({ method, path, host, origin, token }: Knock): Refusal | undefined {
+  /** Returns the reason for rejecting a request, or undefined if the request is allowed. */
+  refuse({ method, path, host, origin, token }: GuardedRequest): Refusal | undefined {
     if (!this.#isKnownHost(host))
       return { status: 403, why: "the Host header does not match this server" };
     const isSame = origin === `http://${host}`;
@@ -51,16 +50,16 @@ export class Guard {
     };
   }
 
-  /** An address is no name that somebody else could let lead here. */
+  /** IP addresses are safe, because DNS rebinding needs a host name. */
   #isKnownHost(host: string | undefined): boolean {
     if (host === undefined || !URL.canParse(`http://${host}`)) return false;
     const name = new URL(`http://${host}`).hostname.replaceAll(/^\[|\]$/g, "");
     if (["127.0.0.1", "::1", "localhost"].includes(name)) return true;
-    return this.#isWide && isIP(name) !== 0;
+    return this.#allowsRemote && isIP(name) !== 0;
   }
 }
 
-/** Of equal length whatever comes in, as the comparison needs it. */
+/** `timingSafeEqual` requires inputs of equal length. */
 function digest(text: string): Buffer {
   return createHash("sha256").update(text).digest();
 }

@@ -1,11 +1,11 @@
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { html, type Markup } from "@holdfast/command-line/markup";
-import { answerChart } from "../page/answer-chart.ts";
+import { findingChart } from "../page/finding-chart.ts";
 import { tableOf } from "../page/part-markup.ts";
-import { answersOf } from "../report/answers.ts";
+import { findingsOf } from "../report/findings.ts";
 import { variantLabel } from "../report/labels.ts";
-import { questions } from "../report/questions.ts";
-import { isGoingOn, type RunView, type VariantView } from "./run-view.ts";
+import { topics } from "../report/topics.ts";
+import { isRunning, type RunView, type VariantView } from "./run-view.ts";
 
 const PHASES: Readonly<Record<RunView["phase"], string>> = {
   running: "Measuring",
@@ -16,27 +16,27 @@ const PHASES: Readonly<Record<RunView["phase"], string>> = {
 };
 const HEAD = ["name", "strategy", "holder", "token", "time left", "waiting", "server's queue"];
 
-/** What a page shows of the run of now, or of the last one. */
+/** Renders the status of the current or most recent run. */
 export function livePart(run: RunView): Markup {
-  const { phase, now, why, said, locks, variantsBegun, variantCount } = run;
-  const isOn = isGoingOn(run);
+  const { phase, now, why, log, locks, variantsBegun, variantCount } = run;
+  const isOn = isRunning(run);
   const place = isOn && now !== undefined ? `${now.scenario}, ${variantLabel(now.variant)}` : why;
   const part = now && variantsBegun - 1 + Math.max(0, now.begun - 1) / now.slices;
   return html`<p id="phase" role="status">${[PHASES[phase], place].filter(Boolean).join(": ")}</p>
 ${isOn ? html`<progress max="${variantCount}" value="${part ?? 0}" aria-label="Progress"></progress>` : undefined}
 ${isOn && now !== undefined ? soFar(now) : undefined}
 ${isOn && locks !== undefined ? lockTable(locks) : undefined}
-${isOn || phase === "failed" ? html`<ul class="said">${said.map((line) => html`<li>${line}</li>`)}</ul>` : undefined}`;
+${isOn || phase === "failed" ? html`<ul class="log">${log.map((line) => html`<li>${line}</li>`)}</ul>` : undefined}`;
 }
 
-/** What the rounds so far yielded. */
+/** Renders a chart of the rounds completed so far. */
 function soFar({ scenario, strategy, results }: VariantView): Markup | undefined {
-  const question = questions.find((one) => one.scenario === scenario);
-  if (question === undefined) return undefined;
-  const answers = answersOf(question, { results, noise: [] });
-  const name = `${question.title}, so far`;
+  const topic = topics.find((one) => one.scenario === scenario);
+  if (topic === undefined) return undefined;
+  const findings = findingsOf(topic, { results, noise: [] });
+  const name = `${topic.title}, so far`;
   return html`<figure><figcaption>${name} <small>now ${strategy}</small></figcaption>${
-    answers.length === 0 ? undefined : answerChart(name, answers)
+    findings.length === 0 ? undefined : findingChart(name, findings)
   }</figure>`;
 }
 
@@ -50,13 +50,17 @@ function cellsOf(sight: LockSight): readonly string[] {
   const { name, strategy, waiting, state } = sight;
   const leftMs = state?.remainingMs;
   return [
-    ...[name, strategy, holderOf(sight), state?.fencingToken ?? "–"],
+    name,
+    strategy,
+    holderOf(sight),
+    state?.fencingToken ?? "–",
     leftMs === undefined ? "–" : `${(leftMs / 1_000).toFixed(1)} s`,
-    ...[String(waiting), String(state?.waiters ?? "–")],
+    String(waiting),
+    String(state?.waiters ?? "–"),
   ];
 }
 
-/** What the strategy says; where it cannot be asked, what the run knows itself. */
+/** Describes the holder from the backend's state, or from the run's own counts if inspection is unsupported. */
 function holderOf({ holding, state }: LockSight): string {
   if (state === undefined) return holding > 0 ? "a benchmark process" : "unknown";
   return state.held ? (state.description ?? "unknown") : "none";

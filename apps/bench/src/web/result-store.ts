@@ -6,39 +6,38 @@ import { ReportError, readReport } from "../compare/read-report.ts";
 import { FIGURES_FILE } from "../docs/figures-file.ts";
 import type { Report } from "../report/report.ts";
 
-/** A result in the folder. */
 export interface StoredResult {
   readonly id: string;
   readonly report: Report;
 }
 
-/** Results that a page lists; older ones stay in the folder. */
+/** Older results stay in the folder but are not listed. */
 const LISTED_COUNT_MAX = 50;
 const RESULT_FILE = /^\d{8}T\d{6}Z-[0-9a-f]{8}\.json$/;
 const RANDOM_BYTES = 4;
-/** The result that the repository's pages are made of: there is always something to show. */
+/** The id of the published result, which the page shows until there is a local result. */
 export const PUBLISHED_ID: string = FIGURES_FILE.replace(".json", "");
 const ROOT = new URL("../../../../", import.meta.url);
 const PUBLISHED_FILE = fileURLToPath(new URL(`docs/benchmarks/${FIGURES_FILE}`, ROOT));
 
-/** A folder with a file for the result of each run. It outlives the server. */
+/** Stores the result of each run as a file in a folder. */
 export class ResultStore {
   readonly #folder: string;
 
-  /** Makes the folder where it is not there. Throws what the file system says against it. */
+  /** Creates the folder if necessary. File system errors are thrown. */
   constructor(folder: string) {
     mkdirSync(folder, { recursive: true });
     this.#folder = folder;
   }
 
-  /** A name for a result that will be, sorted by time, and its file. */
+  /** Returns the id and path for a new result. Ids sort chronologically. */
   newResult(): { readonly id: string; readonly file: string } {
     const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "");
     const id = `${time}-${randomBytes(RANDOM_BYTES).toString("hex")}`;
     return { id, file: join(this.#folder, `${id}.json`) };
   }
 
-  /** The newest results first, and at the end the published one. Files that are no results are left out. */
+  /** Lists the results, newest first, followed by the published result. Invalid files are skipped. */
   list(): readonly StoredResult[] {
     const files = readdirSync(this.#folder).filter((file) => RESULT_FILE.test(file));
     const newest = files.toSorted().toReversed().slice(0, LISTED_COUNT_MAX);
@@ -54,7 +53,7 @@ export class ResultStore {
     });
   }
 
-  /** The result, or undefined where there is none of that name. Throws a `ReportError` where it is broken. */
+  /** Returns the result with this id, or undefined if there is none. Throws a `ReportError` if it is invalid. */
   reportOf(id: string): Report | undefined {
     if (id === PUBLISHED_ID) return readReport(PUBLISHED_FILE);
     const file = join(this.#folder, `${id}.json`);

@@ -1,39 +1,38 @@
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import type { Result } from "../method/outcome.ts";
 
-/** All that a page shows of a run. */
+/** The state of a run that the page displays. */
 export interface RunView {
-  /** Of its result. */
+  /** The id of the run's result. */
   readonly id: string;
-  /** `stopping` ends in one of the last three. */
+  /** `finished`, `stopped` and `failed` are final. */
   readonly phase: "running" | "stopping" | "finished" | "stopped" | "failed";
   readonly variantsBegun: number;
   readonly variantCount: number;
   /** The variant that is being measured; absent before the first. */
   readonly now?: VariantView;
-  /** What it said last, oldest first. */
-  readonly said: readonly string[];
-  /** Present where locks are watched. */
+  /** The most recent log lines, oldest first. */
+  readonly log: readonly string[];
+  /** Present if lock monitoring is enabled. */
   readonly locks?: readonly LockSight[];
-  /** How often the file of results was written. */
+  /** The number of times the result file has been written. */
   readonly written: number;
-  /** Why it failed. */
+  /** The error message of a failed run. */
   readonly why?: string;
 }
 
 export interface VariantView {
   readonly scenario: string;
   readonly variant: string;
-  /** Slices begun, of all: those of the warm-up and the control are among them. */
+  /** The number of slices started, including warm-up and control slices. */
   readonly begun: number;
   readonly slices: number;
-  /** Who is being measured now. */
+  /** The strategy that is being measured. */
   readonly strategy: string;
-  /** What the rounds so far yielded. */
+  /** The results of the rounds so far. */
   readonly results: readonly Result[];
 }
 
-/** Whether a run has not ended yet. */
-export function isGoingOn(run: RunView | undefined): boolean {
+export function isRunning(run: RunView | undefined): boolean {
   return run?.phase === "running" || run?.phase === "stopping";
 }

@@ -7,7 +7,7 @@ import { bodyLimit } from "hono/body-limit";
 import { type SSEStreamingApi, streamSSE } from "hono/streaming";
 import { compareReports } from "../compare/compare-reports.ts";
 import { parseReport, ReportError } from "../compare/read-report.ts";
-import { answerStyle } from "../page/answer-style.ts";
+import { findingStyle } from "../page/finding-style.ts";
 import { sectionOf } from "../page/part-markup.ts";
 import { reportPage } from "../page/report-page.ts";
 import { comparisonPart } from "../report/comparison-part.ts";
@@ -17,22 +17,21 @@ import type { Guard } from "./guard.ts";
 import { livePart } from "./live-part.ts";
 import type { ResultStore } from "./result-store.ts";
 import { lengthOf, type RunManager } from "./run-manager.ts";
-import { isGoingOn } from "./run-view.ts";
+import { isRunning } from "./run-view.ts";
 import { webPage } from "./web-page.ts";
 
-/** What the routes work with. */
 export interface WebParts {
   readonly guard: Guard;
   readonly manager: RunManager;
   readonly store: ResultStore;
 }
 
-/** Largest body of a request: a wish, or a result that is compared. */
+/** Large enough for an uploaded result file. */
 const BODY_BYTES_MAX = 32 * 2 ** 20;
-/** Views that a page is sent in a second at most. */
+/** The minimum interval between updates to a page. */
 const VIEW_PAUSE_MS = 200;
-/** A stream that says nothing for long is cut by whatever is between; and an end is only noticed by writing. */
-const PULSE_MS = 5_000;
+/** A heartbeat keeps proxies from closing an idle stream, and detects pages that have disconnected. */
+const HEARTBEAT_MS = 5_000;
 
 const HEADERS: Readonly<Record<string, string>> = {
   "Content-Security-Policy": [
@@ -47,7 +46,7 @@ const HEADERS: Readonly<Record<string, string>> = {
   "Cache-Control": "no-store",
 };
 
-/** The routes of the page. Everything is guarded. */
+/** Creates the HTTP routes. Every request passes through the guard. */
 export function webApp({ guard, manager, store }: WebParts): Hono {
   const app = new Hono();
   app.use(async (context, next) => {
@@ -73,8 +72,8 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
   app.get("/", (context) => {
     const { token = "", result = "" } = context.req.query();
     const results = store.list();
-    const unfinishedId = isGoingOn(manager.run) ? manager.run?.id : undefined;
-    // Without a wish the newest that has any figures.
+    const unfinishedId = isRunning(manager.run) ? manager.run?.id : undefined;
+    // Default to the newest result that has figures.
     const shown =
       results.find(({ id }) => id === result) ??
       results.find(({ id, report }) => report.results.length > 0 && id !== unfinishedId);
@@ -86,9 +85,9 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
     context.body(built("page.js"), 200, typed("text/javascript")),
   );
   app.get("/assets/page.css", (context) =>
-    context.body(pageStyle + answerStyle + built("page.css"), 200, typed("text/css")),
+    context.body(pageStyle + findingStyle + built("page.css"), 200, typed("text/css")),
   );
-  /** A result as data or as a page, to be kept and not shown here. */
+  /** Downloads a result as JSON or HTML. */
   app.get("/api/results/:file", (context) => {
     const [id = "", kind] = context.req.param("file").split(".");
     const report = store.reportOf(id);
@@ -99,10 +98,10 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
         : [reportPage(report), "text/html"];
     return context.body(text, 200, { ...typed(type), "Content-Disposition": "attachment" });
   });
-  app.get("/api/events", (context) => streamSSE(context, (stream) => tellOf(manager, stream)));
+  app.get("/api/events", (context) => streamSSE(context, (stream) => streamViews(manager, stream)));
   app.post("/api/run", async (context) => {
-    // Two at once would measure each other.
-    if (isGoingOn(manager.run)) {
+    // Concurrent runs would distort each other's results.
+    if (isRunning(manager.run)) {
       return context.json({ why: "a run is in progress; stop it or wait for it to finish" }, 409);
     }
     manager.start(await bodyOf(context));
@@ -113,7 +112,7 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
     await manager.stop();
     return context.json(manager.run);
   });
-  /** The newer result is one of here, the older one too or the text of a file. */
+  /** `after` is the id of a stored result. `before` is a stored result or an uploaded file. */
   app.post("/api/compare", async (context) => {
     const { before, after } = await bodyOf(context);
     const { id, name, text } = Object(before);
@@ -129,7 +128,7 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
   return app;
 }
 
-/** What `scripts/page.mjs` of this package made. */
+/** Reads a file built by `scripts/page.mjs`. */
 function built(name: string): string {
   return readFileSync(new URL(`../browser/${name}`, import.meta.url), "utf8");
 }
@@ -142,16 +141,16 @@ function typed(type: string): Record<string, string> {
   return { "Content-Type": `${type}; charset=utf-8` };
 }
 
-/** Sends what there is to see now and after every change, until the page is gone. */
-async function tellOf(manager: RunManager, stream: SSEStreamingApi): Promise<void> {
+/** Streams the current view and every change until the page disconnects. */
+async function streamViews(manager: RunManager, stream: SSEStreamingApi): Promise<void> {
   while (!stream.aborted) {
-    const pulse = AbortSignal.timeout(PULSE_MS);
-    const change = once(manager, "change", { signal: pulse }).catch(() => {});
+    const heartbeat = AbortSignal.timeout(HEARTBEAT_MS);
+    const change = once(manager, "change", { signal: heartbeat }).catch(() => {});
     const { run } = manager;
     const view = {
-      isGoingOn: isGoingOn(run),
+      isRunning: isRunning(run),
       live: run === undefined ? "" : `${livePart(run)}`,
-      resultsVersion: `${run?.id} ${run?.written} ${isGoingOn(run)}`,
+      resultsVersion: `${run?.id} ${run?.written} ${isRunning(run)}`,
     };
     await stream.writeSSE({ event: "view", data: JSON.stringify(view) });
     await stream.sleep(VIEW_PAUSE_MS);

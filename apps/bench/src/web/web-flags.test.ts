@@ -5,7 +5,7 @@ import { readWebFlags } from "./web-flags.ts";
 
 const TOKEN = { HOLDFAST_BENCH_TOKEN: "long-enough-to-be-a-token" };
 
-test("without a flag it listens on a free port of this machine alone", () => {
+test("the default is a free port on loopback", () => {
   expect(readWebFlags(["--"], {})).toEqual({
     port: undefined,
     host: "127.0.0.1",
@@ -15,7 +15,7 @@ test("without a flag it listens on a free port of this machine alone", () => {
   });
 });
 
-test("with a token of the user's it listens wherever that wants", () => {
+test("--host is accepted with a user-supplied token", () => {
   const args = ["--host", "0.0.0.0", "--port", "8080", "--url", "redis://one", "--url=redis://two"];
   expect(readWebFlags(args, TOKEN)).toMatchObject({
     port: 8080,
@@ -25,7 +25,7 @@ test("with a token of the user's it listens wherever that wants", () => {
   });
 });
 
-test("help is wanted by either flag", () => {
+test("--help and -h request the help text", () => {
   expect(readWebFlags(["--help"], {})).toBeUndefined();
   expect(readWebFlags(["-h"], {})).toBeUndefined();
 });
@@ -39,7 +39,7 @@ test.each([
   [["--prot", "1"], {}, /unknown flag --prot; did you mean --port\?/],
   [["stray"], {}, /unexpected argument "stray"; flags are/],
   [["--url", "mongo://u:secret@one"], {}, /URL 1 begins with mongo/],
-])("%j is refused", (args, env, message) => {
+])("%j is rejected without echoing secrets", (args, env, message) => {
   expect(() => readWebFlags(args, env)).toThrow(UsageError);
   expect(() => readWebFlags(args, env)).toThrow(message);
   expect(() => readWebFlags(args, env)).not.toThrow(/secret/);

@@ -2,32 +2,34 @@ import { resolve } from "node:path";
 import { readFlags, readNumber, UsageError } from "@holdfast/command-line";
 import { readServerUrls } from "../cli/server-url.ts";
 
-/** How the page is to be served. */
+/** The options of the web server. */
 export interface WebRequest {
-  /** Undefined for a free one. */
+  /** Default: any free port. */
   readonly port: number | undefined;
   readonly host: string;
-  /** The user's own, or undefined for a random one. */
+  /** Default: a random token. */
   readonly token: string | undefined;
-  /** Absolute. */
+  /** The absolute path of the results folder. */
   readonly folder: string;
-  /** The user's own servers, checked; none for servers that each run starts. */
+  /** The user's servers, validated. If empty, each run starts its own. */
   readonly urls: readonly string[];
 }
 
 const FLAGS = {
-  ...{ port: "<n>", url: "<url>", results: "<folder>", host: "<address>" },
+  port: "<n>",
+  url: "<url>",
+  results: "<folder>",
+  host: "<address>",
   help: undefined,
 } as const;
 const TOKEN_VARIABLE = "HOLDFAST_BENCH_TOKEN";
 const LOOPBACK = "127.0.0.1";
 const FOLDER = ".holdfast/bench-web";
 const PORT_MAX = 65_535;
-/** A shorter one could be guessed. */
+/** A shorter token could be guessed. */
 const TOKEN_LENGTH_MIN = 16;
 const TOKEN_FORM = /^[\w.~-]+$/;
 
-/** What `--help` prints. */
 export const webHelpText: string = `Serves a web page that shows benchmark results and runs the benchmark on this machine.
 
 Usage: npm run bench:web -- [flags]
@@ -43,7 +45,7 @@ The printed URL contains an access token. Ctrl-C stops the server and saves the 
 of a run in progress.
 `;
 
-/** Reads the arguments and the token. Undefined where help is wanted. Throws a {@link UsageError}. */
+/** Parses the arguments and the token. Returns undefined for `--help`. Throws a {@link UsageError}. */
 export function readWebFlags(
   args: readonly string[],
   env: Readonly<NodeJS.ProcessEnv>,

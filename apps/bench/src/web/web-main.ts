@@ -11,7 +11,7 @@ async function main(args: readonly string[]): Promise<number> {
   return 0;
 }
 
-/** Ctrl-C is how it is meant to end, so that is no failure. */
+/** Ctrl-C is the normal way to stop the server, so it exits with 0. */
 async function serve(request: WebRequest): Promise<number> {
   const { startServer } = await import("./web-server.ts");
   using interruption = new Interruption();

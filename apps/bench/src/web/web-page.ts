@@ -8,27 +8,27 @@ import { groupOf } from "../report/backend-group.ts";
 import { familyOf } from "../report/family.ts";
 import type { Report } from "../report/report.ts";
 import { scenarios } from "../scenarios.ts";
-import { lengthWords } from "./length-words.ts";
+import { estimateText } from "./estimate-text.ts";
 import { PUBLISHED_ID, type StoredResult } from "./result-store.ts";
 
-/** What is measured where nobody chose. A raw driver is no answer to the question which lock to take. */
+/** The default selection. It omits raw drivers, which are baselines rather than usable locks. */
 const usualStrategies = quickStrategies(strategies).filter(({ id }) => familyOf(id) !== "raw");
 const usualScenarios = scenarios.filter(({ variants }) => variants.some(({ quick }) => quick));
 const usualIds = new Set([...usualStrategies, ...usualScenarios].map(({ id }) => id));
 const usualItems = planItems(usualScenarios, usualStrategies);
-const usualLength = lengthWords({ items: usualItems, seconds: undefined, rounds: QUICK_ROUNDS });
-/** So many are named where a result is listed. */
+const usualLength = estimateText({ items: usualItems, seconds: undefined, rounds: QUICK_ROUNDS });
+/** A result's title shows only the number of scenarios if there are more than this. */
 const SCENARIOS_MAX = 3;
 
-/** What the page shows, and how its links get in. */
+/** The results to display, and the access token for the page's links. */
 export interface WebView {
   readonly token: string;
   readonly shown: StoredResult;
-  /** The newest first. */
+  /** Newest first. */
   readonly results: readonly StoredResult[];
 }
 
-/** The page: the answers of a result, and the button that measures them here. */
+/** Renders the page: the controls for a new run, and the selected result. */
 export function webPage(view: WebView): string {
   return `${html`<!doctype html>
 <html lang="en">
@@ -96,7 +96,7 @@ function boxes(
   )}</fieldset>`;
 }
 
-/** What changes with the result. */
+/** Renders the part of the page that depends on the selected result. */
 function resultPart({ token, shown, results }: WebView): Markup {
   const { id, report } = shown;
   const others = results.filter((one) => one.id !== id && one.report.results.length > 0);
@@ -113,14 +113,14 @@ ${reportBody(report)}
 <ul>${others.map((other) => html`<li><a href="/?token=${token}&amp;result=${other.id}">${titleOf(other)}</a></li>`)}</ul></section>`;
 }
 
-/** A result in one line. */
+/** Describes a result in one line. */
 function titleOf({ report }: StoredResult): string {
   const locks = [...new Set(report.results.map(({ strategy }) => strategy))];
-  const asked = [...new Set(report.results.map(({ scenario }) => scenario))];
+  const scenarioIds = [...new Set(report.results.map(({ scenario }) => scenario))];
   return [
     timeOf(report),
     locks.length === 1 ? locks.join() : `${locks.length} strategies`,
-    asked.length > SCENARIOS_MAX ? `${asked.length} scenarios` : asked.join(", "),
+    scenarioIds.length > SCENARIOS_MAX ? `${scenarioIds.length} scenarios` : scenarioIds.join(", "),
     ...(report.latency ? [`${report.latency.requestedMs} ms latency`] : []),
   ]
     .join(", ")

@@ -13,15 +13,14 @@ import type { WebRequest } from "./web-flags.ts";
 
 const TOKEN_BYTES = 24;
 
-/** The page, served. */
 interface WebServer extends AsyncDisposable {
-  /** What a browser has to open; the token is in it. */
+  /** The URL of the page, including the access token. */
   readonly url: string;
-  /** Whether it took the place of one that was killed. */
+  /** Whether the server reuses the port of a server that was killed. */
   readonly isResumed: boolean;
 }
 
-/** Listens. Rejects with what the system says against the port, the address or the folder. */
+/** Starts the server. Rejects with the system error if the port, address or folder is unusable. */
 export async function startServer(request: WebRequest): Promise<WebServer> {
   const { port, host, folder, urls } = request;
   const store = new ResultStore(folder);
@@ -31,20 +30,20 @@ export async function startServer(request: WebRequest): Promise<WebServer> {
   const manager = new RunManager(store, urls);
   const app = webApp({ guard: new Guard(token, host), manager, store });
   const server = createAdaptorServer({ fetch: app.fetch }) as Server;
-  const wished = port ?? left.port ?? 0;
-  await listens(server, wished, host).catch((error: unknown) => {
-    if (port !== undefined || wished === 0) throw error;
-    return listens(server, 0, host);
+  const preferredPort = port ?? left.port ?? 0;
+  await listen(server, preferredPort, host).catch((error: unknown) => {
+    if (port !== undefined || preferredPort === 0) throw error;
+    return listen(server, 0, host);
   });
   const address = server.address() as AddressInfo;
-  // Only the user can read it.
+  // Recreate the file, because the mode applies only on creation and the file contains the token.
   rmSync(sessionFile, { force: true });
   writeFileSync(sessionFile, JSON.stringify({ port: address.port, token }), { mode: 0o600 });
   const shown = address.family === "IPv6" ? `[${address.address}]` : address.address;
   return {
     url: `http://${shown}:${address.port}/?token=${token}`,
     isResumed: left.port === address.port,
-    /** Ends the run that goes on, with what it has, and then every connection. */
+    /** Stops the current run, saving its partial results, and then closes all connections. */
     async [Symbol.asyncDispose]() {
       await manager.stop();
       rmSync(sessionFile, { force: true });
@@ -57,8 +56,8 @@ export async function startServer(request: WebRequest): Promise<WebServer> {
 }
 
 /**
- * The session of a server that was killed: its pages still wait at that port with that token, and the next server takes
- * its place. One that ends by itself leaves none.
+ * Reads the port and token of a killed server, so that its open pages can reconnect. A server that shuts down cleanly
+ * removes the file.
  */
 function sessionIn(file: string): { readonly port?: number; readonly token?: string } {
   try {
@@ -68,6 +67,6 @@ function sessionIn(file: string): { readonly port?: number; readonly token?: str
   }
 }
 
-async function listens(server: Server, port: number, host: string): Promise<void> {
+async function listen(server: Server, port: number, host: string): Promise<void> {
   await once(server.listen(port, host), "listening");
 }

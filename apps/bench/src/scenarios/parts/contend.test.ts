@@ -6,27 +6,27 @@ import { hostUs } from "../../host-clock.ts";
 import { contend } from "./contend.ts";
 
 const SLICE_US = 2_000;
-/** The end of a slice can fall between any two steps; many short slices find most of them. */
+/** A slice can end between any two steps. Many short slices cover most of these cases. */
 const SLICE_COUNT = 50;
 
-test("whatever moment a slice ends at, nobody asked after it and no wait is negative", async () => {
+test("no request starts after the end of a slice, and no wait is negative", async () => {
   const client = await asyncMutex.open({ urls: [] });
   for (let slice = 0; slice < SLICE_COUNT; slice += 1) {
     const fromUs = hostUs();
     const untilUs = fromUs + SLICE_US;
     const request = { name: "bench", contenders: 8, holdMs: 0, fromUs, untilUs };
-    const { tenures, unfinishedWaits, failureCount } = await contend(client, request);
+    const { leases, unfinishedWaits, failureCount } = await contend(client, request);
     expect(failureCount).toBe(0);
     expect(unfinishedWaits.every(({ waitUs }) => waitUs > 0)).toBe(true);
-    for (const { askedUs, grantedUs, releasedUs } of tenures) {
-      expect(askedUs).toBeLessThan(untilUs);
-      expect(askedUs).toBeLessThanOrEqual(grantedUs);
+    for (const { requestedUs, grantedUs, releasedUs } of leases) {
+      expect(requestedUs).toBeLessThan(untilUs);
+      expect(requestedUs).toBeLessThanOrEqual(grantedUs);
       expect(grantedUs).toBeLessThanOrEqual(Math.min(releasedUs, untilUs));
     }
   }
 });
 
-test("an acquire that rejects is a failure and the contender goes on", async () => {
+test("a rejected acquire counts as a failure, and the contender continues", async () => {
   const fromUs = hostUs();
   let calls = 0;
   const client = {
@@ -41,7 +41,7 @@ test("an acquire that rejects is a failure and the contender goes on", async () 
   const request = { name: "bench", contenders: 1, holdMs: 1, fromUs, untilUs };
   const reply = await contend(client, request);
   expect(reply.failureCount).toBe(1);
-  expect(reply.tenures.length).toBeGreaterThan(0);
+  expect(reply.leases.length).toBeGreaterThan(0);
 });
 
 /** Rejects the first `refusals` calls, each after `refusalMs`. */
@@ -59,29 +59,29 @@ function refusing(refusals: number, refusalMs: number): LockClient {
   };
 }
 
-test("a wait goes on through acquires that reject, from the first ask to the grant", async () => {
+test("a wait spans rejected acquires, from the first request to the grant", async () => {
   const fromUs = hostUs();
   const request = { name: "bench", contenders: 1, holdMs: 1, fromUs, untilUs: fromUs + 500_000 };
-  const { tenures, failureCount } = await contend(refusing(2, 30), request);
+  const { leases, failureCount } = await contend(refusing(2, 30), request);
   expect(failureCount).toBe(2);
-  const waitsUs = tenures.map(({ askedUs, grantedUs }) => grantedUs - askedUs);
+  const waitsUs = leases.map(({ requestedUs, grantedUs }) => grantedUs - requestedUs);
   expect(waitsUs[0]).toBeGreaterThan(60_000);
-  // The next wait is one of its own.
+  // The second wait does not include the failures.
   expect(waitsUs[1]).toBeLessThan(60_000);
 });
 
-test("waits of which every acquire rejected last until the end of the slice", async () => {
+test("if every acquire rejects, the wait lasts until the end of the slice", async () => {
   const fromUs = hostUs();
   const request = { name: "bench", contenders: 2, holdMs: 1, fromUs, untilUs: fromUs + 600_000 };
   const never = refusing(Number.POSITIVE_INFINITY, 5);
-  const { tenures, unfinishedWaits, abandonedCount } = await contend(never, request);
-  expect(tenures).toEqual([]);
+  const { leases, unfinishedWaits, abandonedCount } = await contend(never, request);
+  expect(leases).toEqual([]);
   expect(abandonedCount).toBe(0);
   expect(unfinishedWaits).toHaveLength(2);
   for (const { waitUs } of unfinishedWaits) expect(waitUs).toBeGreaterThan(300_000);
 });
 
-test("a contender that is never granted is left behind, with the wait that it had", async () => {
+test("a contender that is never granted the lock is abandoned, and its wait is recorded", async () => {
   let calls = 0;
   const client = {
     acquire: () => {
@@ -95,7 +95,7 @@ test("a contender that is never granted is left behind, with the wait that it ha
   const request = { name: "bench", contenders: 3, holdMs: 1, fromUs, untilUs: fromUs + 300_000 };
   const reply = await contend(client, request);
   expect(reply).toMatchObject({ abandonedCount: 3, lateCount: 0, failureCount: 0 });
-  expect(reply.tenures).toHaveLength(1);
+  expect(reply.leases).toHaveLength(1);
   expect(reply.unfinishedWaits).toHaveLength(3);
   for (const { waitUs } of reply.unfinishedWaits) expect(waitUs).toBeGreaterThan(0);
 });

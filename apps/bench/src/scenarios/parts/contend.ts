@@ -3,54 +3,57 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
 import { hostUs } from "../../host-clock.ts";
 
-/** So many callers of each process that all want the one lock `name`, again and again. */
-interface Wish {
+/** The workload of one process: `contenders` callers repeatedly acquire the lock `name`. */
+interface ContendRequest {
   readonly name: string;
   readonly contenders: number;
-  /** How many of them want all places. */
+  /** The number of contenders that take all permits. */
   readonly writers?: number;
-  /** How many may have the lock at once; absent for a lock that one has alone. */
+  /** The number of permits. Absent for an exclusive lock. */
   readonly places?: number | undefined;
   /** Whether callers other than the writers take read locks instead of permits. */
   readonly isReadWrite?: boolean;
   readonly holdMs: number;
-  /** Host time when to begin, the same in every process of the slice. */
+  /** The host time at which the slice starts, identical in all processes. */
   readonly fromUs: number;
-  /** Host time of the end: nobody asks any more, and what is granted later does not count. */
+  /** The host time at which the slice ends. No requests start after it, and later grants are not counted. */
   readonly untilUs: number;
 }
 
-/** One lease as its holder saw it, in host time. */
-export interface Tenure {
+/** The timestamps of one lease, in host time. */
+export interface LeaseTimes {
   readonly contender: number;
-  /** When it asked first: an acquire that rejected and was called again is one wait. */
-  readonly askedUs: number;
+  /** The time of the first request. Retries after a rejection belong to the same wait. */
+  readonly requestedUs: number;
   readonly grantedUs: number;
   readonly releasedUs: number;
 }
 
 export interface ContenderReply {
-  readonly tenures: readonly Tenure[];
-  /** For each wait without a grant in the slice, how long it had lasted until the end of that. */
+  readonly leases: readonly LeaseTimes[];
+  /** The waits that were still pending at the end of the slice, with their duration until then. */
   readonly unfinishedWaits: readonly { readonly contender: number; readonly waitUs: number }[];
-  /** Contenders that still waited when the time for that was over too; they have not been stopped. */
+  /** Contenders that were still waiting after the drain timeout. They keep running. */
   readonly abandonedCount: number;
-  /** Acquisitions after the end of the slice, while the queue emptied; the server saw them too. */
+  /** Acquisitions while the queue drained after the slice. They are included in the server's command count. */
   readonly lateCount: number;
   readonly failureCount: number;
 }
 
-/** Stops a slice early rather than let a lock without hold time fill the memory. */
-const TENURE_COUNT_MAX = 500_000;
-/** How long the queue may take to empty after the end of the slice. */
+/** Ends a slice early, so that a lock without a hold time cannot exhaust memory. */
+const LEASE_COUNT_MAX = 500_000;
+/** How long the queue may take to drain after the slice ends. */
 const DRAIN_MS_MAX = 3_000;
-/** Pause after an acquire that failed, so that a fault does not become a busy loop. */
+/** The pause after a failed acquire, which avoids a busy loop. */
 const FAILURE_PAUSE_MS = 10;
-/** Of a writer between two turns, or readers would seldom come together. */
+/** A writer pauses between acquisitions, because readers would otherwise rarely overlap. */
 const WRITER_REST_MS = 20;
 
-/** Lets all contenders of one process loose on the lock and reports every lease they had. */
-export async function contend(client: LockClient, request: Wish): Promise<ContenderReply> {
+/** Runs all contenders of one process and returns the timestamps of every lease. */
+export async function contend(
+  client: LockClient,
+  request: ContendRequest,
+): Promise<ContenderReply> {
   const {
     name,
     contenders,
@@ -61,11 +64,11 @@ export async function contend(client: LockClient, request: Wish): Promise<Conten
     fromUs,
     untilUs,
   } = request;
-  const tenures: Tenure[] = [];
+  const leases: LeaseTimes[] = [];
   const counts = { abandonedCount: contenders, lateCount: 0, failureCount: 0 };
-  /** Who waits, and since when; through acquires that rejected, too. */
+  /** The start time of each contender's current wait, which is kept across rejected acquires. */
   const waiting = new Map<number, number>();
-  const takeTurn = async (contender: number, askedUs: number): Promise<void> => {
+  const takeTurn = async (contender: number, requestedUs: number): Promise<void> => {
     const isWriter = contender < writers;
     const share = places && { units: isWriter ? places : 1, atMost: places };
     const holding = await client.acquire(name, share ? { share, isReadWrite } : undefined);
@@ -74,20 +77,20 @@ export async function contend(client: LockClient, request: Wish): Promise<Conten
     else {
       waiting.delete(contender);
       if (holdMs > 0) await sleepMs(holdMs);
-      tenures.push({ contender, askedUs, grantedUs, releasedUs: hostUs() });
+      leases.push({ contender, requestedUs, grantedUs, releasedUs: hostUs() });
     }
     await client.release(name, holding);
     if (isWriter) await sleepMs(WRITER_REST_MS);
   };
   const takeTurns = async (contender: number): Promise<void> => {
-    while (tenures.length < TENURE_COUNT_MAX) {
-      // One reading decides and is noted: between two, the slice may end and the wait be negative.
+    while (leases.length < LEASE_COUNT_MAX) {
+      // Read the clock once. The slice could end between two readings, which would make the wait negative.
       const nowUs = hostUs();
       if (nowUs >= untilUs) break;
-      const askedUs = waiting.get(contender) ?? nowUs;
-      waiting.set(contender, askedUs);
+      const requestedUs = waiting.get(contender) ?? nowUs;
+      waiting.set(contender, requestedUs);
       try {
-        await takeTurn(contender, askedUs);
+        await takeTurn(contender, requestedUs);
       } catch {
         counts.failureCount += 1;
         await sleepMs(FAILURE_PAUSE_MS);
@@ -100,8 +103,8 @@ export async function contend(client: LockClient, request: Wish): Promise<Conten
     milliseconds: (untilUs - hostUs()) / 1000 + DRAIN_MS_MAX,
     fallback: () => [],
   });
-  const unfinishedWaits = Array.from(waiting, ([contender, askedUs]) => {
-    return { contender, waitUs: untilUs - askedUs };
+  const unfinishedWaits = Array.from(waiting, ([contender, requestedUs]) => {
+    return { contender, waitUs: untilUs - requestedUs };
   });
-  return { tenures, unfinishedWaits, ...counts };
+  return { leases, unfinishedWaits, ...counts };
 }

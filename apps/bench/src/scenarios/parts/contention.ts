@@ -2,53 +2,53 @@ import { jainIndex } from "../../method/jain-index.ts";
 import { runLengths } from "../../method/run-lengths.ts";
 import { waitQuantile } from "../../method/wait-quantile.ts";
 import type { Sample } from "../../scenario.ts";
-import type { ContenderReply, Tenure } from "./contend.ts";
+import type { ContenderReply, LeaseTimes } from "./contend.ts";
 
-/** What every process of one slice reported. */
+/** The reports of all processes for one slice. */
 interface Slice {
   readonly replies: readonly ContenderReply[];
   readonly seconds: number;
-  /** In each process, and how many of them are writers. */
+  /** The number of contenders per process, including the writers. */
   readonly contenders: number;
   readonly writers?: number;
-  /** How many may have the lock at once. */
+  /** The number of permits. */
   readonly places?: number | undefined;
 }
 
 interface Contention {
   readonly sample: Sample;
-  /** Turns of each contender, those of one process beside each other. */
+  /** The acquisitions of each contender, grouped by process. */
   readonly turnCounts: readonly number[];
-  /** What the server saw: also grants after the end of the slice. */
+  /** All grants, including those after the end of the slice. */
   readonly grantCount: number;
 }
 
-/** Puts what every process saw on one time line and says how the lock was shared. */
+/** Merges the leases of all processes by time, and computes throughput, fairness and wait times. */
 export function contention(slice: Slice): Contention {
   const { replies, seconds, contenders, writers = 0, places = 1 } = slice;
-  const isWriter = ({ contender }: Pick<Tenure, "contender">): boolean => contender < writers;
-  const isReader = (one: Pick<Tenure, "contender">): boolean => !isWriter(one);
+  const isWriter = ({ contender }: Pick<LeaseTimes, "contender">): boolean => contender < writers;
+  const isReader = (one: Pick<LeaseTimes, "contender">): boolean => !isWriter(one);
   const turns = replies
-    .flatMap(({ tenures }, process) =>
-      tenures.map((one) => ({ ...one, process, units: isWriter(one) ? places : 1 })),
+    .flatMap(({ leases }, process) =>
+      leases.map((one) => ({ ...one, process, units: isWriter(one) ? places : 1 })),
     )
     .sort((a, b) => a.grantedUs - b.grantedUs);
   const holders = turns.map(({ process, contender }) => process * contenders + contender);
   const turnCounts = new Array<number>(replies.length * contenders).fill(0);
   for (const holder of holders) turnCounts[holder] = (turnCounts[holder] ?? 0) + 1;
   const processRuns = runLengths(turns.map(({ process }) => process));
-  const cutShort = replies.flatMap(({ unfinishedWaits }) => unfinishedWaits);
-  /** How long a share of the waits lasted at most, and whether they lasted longer. */
+  const censored = replies.flatMap(({ unfinishedWaits }) => unfinishedWaits);
+  /** Returns a wait quantile, and a flag that is 1 if it is only a lower bound. */
   const waitOf = (id: string, who: typeof isWriter, share: number): Sample => {
-    const ended = turns.filter(who).map(({ askedUs, grantedUs }) => grantedUs - askedUs);
-    const open = cutShort.filter(who).map(({ waitUs }) => waitUs);
-    const { waitUs, isOpen } = waitQuantile({ ended, cutShort: open }, share);
+    const ended = turns.filter(who).map(({ requestedUs, grantedUs }) => grantedUs - requestedUs);
+    const open = censored.filter(who).map(({ waitUs }) => waitUs);
+    const { waitUs, isOpen } = waitQuantile({ ended, censored: open }, share);
     return { [`${id}Ms`]: waitUs / 1000, [`${id}Open`]: Number(isOpen) };
   };
   const sum = (count: "lateCount" | "failureCount"): number =>
     replies.reduce((total, reply) => total + reply[count], 0);
   const sample = {
-    // A lock whose releaser takes it straight back looks fast and serves nobody; true switches tell.
+    // Counts only changes of holder, because a releaser that reacquires immediately looks fast but starves others.
     switchesPerSecond: Math.max(0, runLengths(holders).length - 1) / seconds,
     processSwitchesPerSecond: Math.max(0, processRuns.length - 1) / seconds,
     acquisitionsPerSecond: turns.filter(isReader).length / seconds,
@@ -68,16 +68,16 @@ export function contention(slice: Slice): Contention {
   return { sample, turnCounts, grantCount: turns.length + sum("lateCount") };
 }
 
-/** Grants with which more was held than there are places. More than none is a broken lock. */
+/** Counts the grants that exceeded the lock's capacity. Any overlap means that the lock is broken. */
 function overlapsIn(
-  turns: readonly (Tenure & { readonly units: number })[],
+  turns: readonly (LeaseTimes & { readonly units: number })[],
   places: number,
 ): number {
   const changes = turns.flatMap(({ units, grantedUs, releasedUs }) => [
     { atUs: grantedUs, units },
     { atUs: releasedUs, units: -units },
   ]);
-  // Given back in the same microsecond is given back before.
+  // At equal timestamps, releases sort before grants.
   changes.sort((one, other) => one.atUs - other.atUs || one.units - other.units);
   let held = 0;
   return changes.filter(({ units }) => {

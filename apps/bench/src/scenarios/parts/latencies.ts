@@ -1,6 +1,6 @@
 import { createHistogram, type RecordableHistogram } from "node:perf_hooks";
 
-/** Latencies in constant memory, to three digits. */
+/** A latency histogram with constant memory usage and three significant digits. */
 export class Latencies {
   readonly #nanoseconds: RecordableHistogram = createHistogram();
 
@@ -8,7 +8,7 @@ export class Latencies {
     this.#nanoseconds.record(Math.max(1, Math.round(latencyUs * 1_000)));
   }
 
-  /** The latency that `percent` of the recorded ones do not exceed; not a number when there is none. */
+  /** Returns the latency at a percentile, or NaN if nothing was recorded. */
   percentileUs(percent: number): number {
     const { count } = this.#nanoseconds;
     return count === 0 ? Number.NaN : this.#nanoseconds.percentile(percent) / 1_000;

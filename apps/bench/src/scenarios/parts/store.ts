@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 
-/** What a writer finds in the store, and what it sends back: a value with and one without fencing. */
+/** The store's two counters: one without fencing and one with it. */
 export interface StoreValues {
   readonly plain: number;
   readonly fenced: number;
@@ -11,21 +11,21 @@ export interface StoreValues {
 
 interface Store extends AsyncDisposable {
   readonly url: string;
-  /** The first read. A POST, as writers use it to warm up, is none. */
+  /** Resolves on the first GET. The POST requests that writers use to warm up do not count. */
   readonly read: Promise<unknown>;
-  /** Each write that was taken adds one, so what is missing in the end was overwritten. */
+  /** Each accepted write increments a counter, so any shortfall is the number of lost updates. */
   losses(): Readonly<Record<"lostWrites" | "lostWritesFenced", number>>;
 }
 
 /**
- * The resource that a lock protects: two numbers behind HTTP. One takes every write; the other
- * remembers the largest fencing token and refuses a write with a smaller one, or none.
+ * Starts the resource that the lock protects: an HTTP server with two counters. The plain counter accepts every write.
+ * The fenced counter rejects a write whose token is missing or lower than the highest seen.
  */
 export async function openStore(): Promise<Store> {
   const values = { plain: 0, fenced: 0 };
   const taken = { plain: 0, fenced: 0 };
   let tokenMax = 0n;
-  // A writer that is stopped for long finds its connection as it left it.
+  // Idle connections never time out, so that a paused writer can still use its connection.
   const server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
     if (request.method === "GET") server.emit("read");
     if (request.method === "PUT") {

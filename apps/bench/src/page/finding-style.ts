@@ -1,5 +1,5 @@
-/** How the answers of a page look, beside what all reports have. */
-export const answerStyle = `
+/** Styles for the summary cards, in addition to the shared report styles. */
+export const findingStyle = `
 .legend { display: flex; flex-wrap: wrap; gap: 2px 16px; max-width: none; font-size: .88rem; color: var(--quiet); }
 .legend span::before { content: ""; display: inline-block; width: 12px; height: 12px; margin-right: 6px; border-radius: 2px; }
 .legend .own::before { background: var(--own); }

@@ -2,31 +2,31 @@ import { setTimeout as sleepMs } from "node:timers/promises";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { hostUs } from "../../host-clock.ts";
 
-/** What several scenarios have their processes do with a lock. */
+/** Agent steps that several scenarios share. */
 
-/** Pause after an acquire that rejected: what makes a raw driver wait, and no fault a busy loop. */
+/** The pause before retrying a rejected acquire. This is how a raw driver waits for a lock. */
 const FAILURE_PAUSE_MS = 10;
-/** How long the releaser keeps still: its answer must not take the core from the next holder. */
+/** The releaser delays its response, so that it does not compete with the next holder for the core. */
 const QUIET_MS = 5;
 
-/** A lock that somebody means to wait for. */
-export interface Claim {
+/** A request to wait for a lock. */
+export interface WaitRequest {
   readonly name: string;
   readonly ttlMs?: number;
-  /** Host time until which an acquire that rejects is tried again. */
+  /** The host time until which a rejected acquire is retried. */
   readonly untilUs: number;
 }
 
 interface Grant {
   readonly grantedUs: number;
-  /** Acquires that rejected before this one. */
+  /** The number of rejected acquires before the grant. */
   readonly failureCount: number;
 }
 
-/** Waits until granted. A library that gives up, or cannot wait, is asked again. */
-export async function acquirePatiently(
+/** Waits for a lock, retrying if the library gives up or cannot wait. */
+export async function acquireWithRetry(
   client: LockClient,
-  { name, ttlMs, untilUs }: Claim,
+  { name, ttlMs, untilUs }: WaitRequest,
 ): Promise<Grant & { readonly holding: unknown }> {
   const options = ttlMs === undefined ? {} : { ttlMs };
   for (let failureCount = 0; ; failureCount += 1) {
@@ -40,18 +40,18 @@ export async function acquirePatiently(
   }
 }
 
-/** What this process holds at the moment: one lock. */
+/** The single lock that this process currently holds. */
 let held: unknown;
 
 /** Waits for the lock and keeps it. */
-export async function take(client: LockClient, claim: Claim): Promise<Grant> {
-  const { holding, ...grant } = await acquirePatiently(client, claim);
+export async function take(client: LockClient, claim: WaitRequest): Promise<Grant> {
+  const { holding, ...grant } = await acquireWithRetry(client, claim);
   held = holding;
   return grant;
 }
 
-/** Gives back what {@link take} took; the answer is in host time. */
-export async function giveBack(
+/** Releases the lock acquired by {@link take}, and returns host timestamps. */
+export async function releaseHeld(
   client: LockClient,
   name: string,
 ): Promise<{ readonly calledUs: number; readonly releasedUs: number }> {
@@ -64,7 +64,7 @@ export async function giveBack(
 
 const nothingToDo = async (): Promise<void> => {};
 
-/** Acquire and release with nothing in between, each awaited, as the strategy does it best. */
+/** Returns a function that acquires and immediately releases a lock, using `using` if the client has it. */
 export function cycleOf(client: LockClient): (name: string) => Promise<void> {
   const { using } = client;
   if (using !== undefined) return (name) => using(name, nothingToDo);

@@ -1,0 +1,102 @@
+import { Markup } from "@holdfast/command-line/markup";
+import { axisX, barX, plot, ruleY, type TextOptions, text } from "@observablehq/plot";
+import { parseHTML } from "linkedom";
+import { bestOfEach, type Candidate, type Finding } from "../report/findings.ts";
+
+const { document } = parseHTML("<html></html>");
+/** Labels above the bars. The units are pixels on a narrow screen. */
+const NARROW = { width: 340, marginLeft: 4, marginRight: 24, rowHeight: 35, barTop: 19 };
+/** Labels beside the bars, for wide pages. */
+const WIDE = { width: 720, marginLeft: 172, marginRight: 184, rowHeight: 20, barTop: 3 };
+const AXIS_HEIGHT = 34;
+
+/** Draws a bar for each median, with a thin line for the range across rounds. `name` is the accessible label. */
+export function findingChart(
+  name: string,
+  findings: readonly Finding[],
+  layout: "narrow" | "wide" = "narrow",
+): Markup {
+  // With several backend groups, each group gets a heading.
+  const groups = findings.length > 1 ? findings.map(({ group }) => group) : [];
+  const lines = findings.flatMap(({ group, candidates }) => [
+    ...(groups.includes(group) ? [group.id] : []),
+    ...bestOfEach(candidates).map(({ strategy }) => strategy),
+  ]);
+  const bars = findings.flatMap(({ candidates }) => bestOfEach(candidates));
+  const isWide = layout === "wide";
+  const { rowHeight, barTop, ...size } = isWide ? WIDE : NARROW;
+  const above = { dy: (barTop - rowHeight) / 2 + 1 };
+  const fontSize = 11.5;
+  const label: TextOptions = {
+    frameAnchor: "left",
+    fontSize,
+    fill: "var(--ink)",
+    ...(isWide ? { textAnchor: "end", dx: -8 } : above),
+  };
+  const y = "strategy";
+  const drawn = plot({
+    document,
+    className: "chart",
+    ...size,
+    marginTop: AXIS_HEIGHT,
+    marginBottom: 4,
+    height: AXIS_HEIGHT + 4 + lines.length * rowHeight,
+    x: { domain: [0, Math.max(...bars.map(({ spread }) => spread.max)) || 1], nice: true },
+    y: { axis: null, domain: lines, padding: 0, round: false },
+    marks: [
+      axisX({
+        ticks: 4,
+        anchor: "top",
+        tickFormat: (value: number) => value.toLocaleString("en-US"),
+        label: axisOf(findings[0]),
+        labelAnchor: "left",
+        labelArrow: "none",
+        fontSize: 11,
+        fill: "var(--quiet)",
+        stroke: "var(--quiet)",
+      }),
+      barX(bars, {
+        x: ({ spread }: Candidate) => spread.median,
+        y,
+        insetTop: barTop,
+        insetBottom: 3,
+        fill: ({ family }: Candidate) => `var(--${family})`,
+      }),
+      ruleY(bars, {
+        x1: ({ spread }: Candidate) => spread.min,
+        x2: ({ spread }: Candidate) => spread.max,
+        y,
+        dy: (barTop - 3) / 2,
+        stroke: "var(--ink)",
+        strokeOpacity: 0.75,
+      }),
+      text(bars, { y, text: "strategy", ...label }),
+      text(groups, { y: "id", text: "title", fontWeight: 700, ...label }),
+      text(bars, {
+        y,
+        text: valueText,
+        frameAnchor: "right",
+        fontSize,
+        fill: "var(--quiet)",
+        ...(isWide ? { textAnchor: "start", dx: 8 } : { ...above, dx: size.marginRight }),
+      }),
+    ],
+  });
+  // A content security policy may forbid inline styles.
+  drawn.querySelector("style")?.remove();
+  for (const part of drawn.querySelectorAll("[aria-label]")) part.removeAttribute("aria-label");
+  const attributes = { xmlns: "http://www.w3.org/2000/svg", role: "img", "aria-label": name };
+  for (const [key, value] of Object.entries(attributes)) drawn.setAttribute(key, value);
+  return new Markup(drawn.outerHTML);
+}
+
+function axisOf(finding: Finding | undefined): string {
+  return finding === undefined
+    ? ""
+    : `${finding.unit}, ${finding.topic.better === "less" ? "lower" : "higher"} is better`;
+}
+
+/** Formats a figure and its problem, if any. A lower bound (≥) already implies starvation. */
+export function valueText({ figure, problem }: Candidate): string {
+  return problem === "" || figure.startsWith("≥") ? figure : `${figure} · ${problem}`;
+}

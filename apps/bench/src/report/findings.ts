@@ -1,0 +1,167 @@
+import type { Control, Result } from "../method/outcome.ts";
+import type { Spread } from "../method/spread.ts";
+import type { MetricKind } from "../scenario.ts";
+import { type BackendGroup, groupOf, groupsOf } from "./backend-group.ts";
+import { type Family, familyOf } from "./family.ts";
+import { formatNumber, medianText, rangeText } from "./format-number.ts";
+import { metricOf } from "./metric-of.ts";
+import type { Report } from "./report.ts";
+import { type Topic, topics } from "./topics.ts";
+
+/** One strategy's result for a topic. */
+export interface Candidate {
+  readonly strategy: string;
+  readonly family: Family;
+  readonly spread: Spread;
+  /** The median with its unit. */
+  readonly figure: string;
+  /** The range across rounds. */
+  readonly range: string;
+  /** Describes starvation or failed acquires. Empty if there were none. */
+  readonly problem: string;
+}
+
+/** The results for one topic and variant within a backend group. */
+export interface Finding {
+  readonly topic: Topic;
+  readonly group: BackendGroup;
+  readonly variant: string;
+  /** The axis label. */
+  readonly unit: string;
+  /** Summarizes Holdfast and the best other library, the better result first. */
+  readonly sentences: readonly string[];
+  /** Sorted from best to worst. */
+  readonly candidates: readonly Candidate[];
+}
+
+/** All findings for one backend group. */
+export interface GroupFindings {
+  readonly group: BackendGroup;
+  /** The findings for the first topics that have results. The others are collapsed. */
+  readonly shown: readonly Finding[];
+  readonly more: readonly Finding[];
+}
+
+/** The number of topics that are shown expanded. */
+const SHOWN_COUNT = 3;
+
+/** Returns all findings of a run by backend group. */
+export function allFindings(measured: Pick<Report, "results" | "noise">): readonly GroupFindings[] {
+  const all = topics.flatMap((topic) => findingsOf(topic, measured));
+  return groupsOf(measured).flatMap((group) => {
+    const findings = all.filter((finding) => finding.group.id === group.id);
+    const shown = findings
+      .filter(({ topic }, index) => topic !== findings[index - 1]?.topic)
+      .slice(0, SHOWN_COUNT);
+    const more = findings.filter((finding) => !shown.includes(finding));
+    return findings.length === 0 ? [] : [{ group, shown, more }];
+  });
+}
+
+/** Returns one finding for each backend group and variant that was measured. */
+export function findingsOf(
+  topic: Topic,
+  measured: Pick<Report, "results" | "noise">,
+): readonly Finding[] {
+  const results = measured.results.filter(({ scenario }) => scenario === topic.scenario);
+  const variants = [...new Set(results.map(({ variant }) => variant))];
+  return groupsOf(measured).flatMap((group) =>
+    variants.flatMap((variant) => {
+      const all = results
+        .filter((one) => one.variant === variant && groupOf(one.strategy)?.id === group.id)
+        .flatMap((result) => candidateOf(topic, result));
+      if (all.every(({ family }) => family === "raw")) return [];
+      const control = measured.noise.find(
+        (one) => one.scenario === topic.scenario && one.variant === variant,
+      );
+      const order = topic.better === "less" ? 1 : -1;
+      const candidates = all.toSorted((a, b) => order * (a.spread.median - b.spread.median));
+      // Use Holdfast's default strategy, which is listed first, rather than its fastest.
+      const own = all.find(({ family }) => family === "own");
+      const peer = candidates.find(({ family }) => family === "peer");
+      const compared = candidates.filter((one) => one === own || one === peer);
+      const sentences = sentencesOf(topic, compared, control);
+      // Extract the unit suffix from a formatted number.
+      const sign = formatNumber(100, kindOf(topic)).replace("100", "");
+      const unit = `${sign} ${topic.suffix}`.trim();
+      return [{ topic, group, variant, unit, sentences, candidates }];
+    }),
+  );
+}
+
+/** Keeps all Holdfast and raw strategies, but only the best configuration of each other library. */
+export function bestOfEach(candidates: readonly Candidate[]): readonly Candidate[] {
+  const libraryOf = ({ strategy }: Candidate): string =>
+    strategy.replace(/(?:-x\d+)?(?:-tuned)?$/, "");
+  const libraries = candidates.map(libraryOf);
+  return candidates.filter(
+    (one, index) => one.family !== "peer" || libraries.indexOf(libraryOf(one)) === index,
+  );
+}
+
+function candidateOf(topic: Topic, result: Result): readonly Candidate[] {
+  const { strategy, metrics } = result;
+  const id = topic.metrics.find((one) => metrics[one] !== undefined) ?? "";
+  const spread = metrics[id];
+  if (spread === undefined) return [];
+  const kind = kindOf(topic);
+  const metric = metricOf(topic.scenario, id) ?? { id, title: id, kind };
+  return [
+    {
+      strategy,
+      family: familyOf(strategy),
+      spread,
+      figure: medianText(metric, metrics),
+      range: rangeText(spread, kind),
+      problem: problemOf(result),
+    },
+  ];
+}
+
+function kindOf({ scenario, metrics: [metric = ""] }: Topic): MetricKind {
+  return metricOf(scenario, metric)?.kind ?? "count";
+}
+
+/** Describes callers that never acquired the lock during a slice, or else failed acquires. */
+function problemOf({ metrics, params }: Result): string {
+  const starved = metrics["starved"]?.median ?? 0;
+  const { processes = 1, contenders = 0 } = params;
+  const all = contenders === 0 ? "" : ` of ${processes * contenders}`;
+  const about = Number.isInteger(starved) ? "" : "about ";
+  if (starved > 0) return `${about}${Math.round(starved)}${all} starved`;
+  const failed = 100 - (metrics["succeededPercent"]?.median ?? 100);
+  return failed > 0 ? `${Math.ceil(failed)} % failed` : "";
+}
+
+/** Returns a sentence for each of the two candidates, the better result first. */
+function sentencesOf(
+  topic: Topic,
+  [first, second]: readonly Candidate[],
+  control: Control | undefined,
+): readonly string[] {
+  const { scenario, suffix } = topic;
+  const [metric = ""] = topic.metrics;
+  const noProblem = metricOf(scenario, "starved") === undefined ? "" : "no caller starved";
+  const describe = (figure: string, problem: string): string =>
+    [figure, problem || noProblem].filter(Boolean).join(", ");
+  const nameOf = ({ family, strategy }: Candidate): string =>
+    family === "own" ? "Holdfast" : strategy;
+  if (first === undefined) return [];
+  const best = `${nameOf(first)}: ${describe(`${first.figure} ${suffix}`, first.problem)}.`;
+  if (second === undefined) return [best];
+  const next = first.family === "own" ? "Best other library, " : "";
+  const isExact = kindOf(topic) === "count";
+  const isClose = !isExact && isWithinNoise(first.spread, second.spread, control?.ratios[metric]);
+  return [
+    best,
+    `${next}${nameOf(second)}: ${describe(second.figure, second.problem)}.`,
+    ...(isClose ? ["The difference is within the noise of this run."] : []),
+  ];
+}
+
+/** Returns true if the two ranges overlap, or if the medians differ by no more than the control's noise. */
+function isWithinNoise(one: Spread, other: Spread, noise: Spread | undefined): boolean {
+  const [low, high] = [one, other].toSorted((a, b) => a.median - b.median);
+  if (low === undefined || high === undefined || low.max >= high.min) return true;
+  return noise !== undefined && high.median / low.median <= Math.max(noise.max, 1 / noise.min);
+}
