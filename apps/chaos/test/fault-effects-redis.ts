@@ -16,7 +16,7 @@ type RedisEffect = FaultEffect<Deployment<RedisServer>>;
 /** Creates another client's lock on every member. */
 async function createLock(deployment: ChaosDeployment<Deployment<RedisServer>>): Promise<void> {
   for (const { server } of deployment.members) {
-    await server.command("SET", LOCK_KEY, "somebody", "PX", HOUR_MS);
+    await server.command("SET", LOCK_KEY, "another holder", "PX", HOUR_MS);
   }
 }
 

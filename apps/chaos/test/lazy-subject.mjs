@@ -35,10 +35,10 @@ class LazyClient {
   }
 
   async acquire(request) {
-    const answer = this.#acquire(request);
-    this.#waiting.add(answer.catch(() => {}));
+    const outcome = this.#acquire(request);
+    this.#waiting.add(outcome.catch(() => {}));
     try {
-      return await answer;
+      return await outcome;
     } catch (error) {
       // The connection failed or was closed.
       return { refused: "unknown", detail: String(error) };
