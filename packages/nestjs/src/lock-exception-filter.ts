@@ -1,3 +1,4 @@
+import type { EventEmitter } from "node:events";
 import type { ServerResponse } from "node:http";
 import { LockError, type LockErrorCode } from "@holdfast/core";
 import { type ArgumentsHost, Catch, type ExceptionFilter, Logger } from "@nestjs/common";
@@ -25,17 +26,26 @@ interface Reply extends ServerResponse {
  * Responds to an HTTP request with 409 if its lock is held (`WAIT_TIMEOUT`), and with 503 if locks are unavailable. The
  * body has the error's `code`, but not its message, which can name locks and servers. Other errors are not caught.
  *
+ * The client of a WebSocket gateway receives an `exception` event. Microservices and GraphQL keep their default handling.
+ *
  * @example
  * ```ts
  * app.useGlobalFilters(new LockExceptionFilter());
  * ```
- * @throws {LockError} The caught error, outside an HTTP request.
+ * @throws {LockError} If `catch` is called directly with an error that the filter does not handle.
  */
 export class LockExceptionFilter implements ExceptionFilter<LockError> {
   catch(error: LockError, host: ArgumentsHost): void {
     const response = RESPONSES.get(error.code);
-    if (response === undefined || host.getType() !== "http") throw error;
-    if (response === UNAVAILABLE) new Logger("Holdfast").error(`${error.code}: ${error.message}`);
+    if (response === undefined) throw error;
+    // Rethrowing would leave a microservice's client without a reply, and is an uncaught exception in a gateway.
+    if (host.getType() === "ws") {
+      log(error);
+      const event = { status: "error", message: response.message, code: error.code };
+      host.switchToWs().getClient<Partial<EventEmitter>>().emit?.("exception", event);
+    }
+    if (host.getType() !== "http") return;
+    if (response === UNAVAILABLE) log(error);
     const body = { ...response, code: error.code };
     const reply = host.switchToHttp().getResponse<Reply>();
     const raw = reply.raw ?? reply;
@@ -48,6 +58,10 @@ export class LockExceptionFilter implements ExceptionFilter<LockError> {
       raw.end(JSON.stringify(body));
     }
   }
+}
+
+function log({ code, message }: LockError): void {
+  new Logger("Holdfast").error(`${code}: ${message}`);
 }
 
 /** NestJS selects a filter with `instanceof`, so this class decides which errors it receives. */

@@ -100,6 +100,27 @@ test("a result that would run after the release is rejected", async () => {
   expect(await service.ship("42", () => lastValueFrom(observable))).toMatchObject({ held: true });
 });
 
+test("a transaction decorator commits under the lock only if @Locked is above it", async () => {
+  const locks = createLocks({ provider: memory() });
+  const transactional: MethodDecorator = (_target, _key, descriptor: PropertyDescriptor) => {
+    const method = descriptor.value;
+    descriptor.value = async function (this: unknown) {
+      await method.call(this);
+      return { isHeldAtCommit: (await locks.inspect("a")).held };
+    };
+  };
+  class Payments {
+    async above() {}
+    async below() {}
+  }
+  // The decorator that is written lowest is applied first.
+  decorate(Payments, { above: transactional, below: Locked("a") });
+  decorate(Payments, { above: Locked("a"), below: transactional });
+  const { service } = await startService(Payments, { locks });
+  expect(await service.above()).toEqual({ isHeldAtCommit: true });
+  expect(await service.below()).toEqual({ isHeldAtCommit: false });
+});
+
 test("misuse fails instead of running without a lock", async () => {
   await expect(new Orders().ship("42", () => {})).rejects.toThrow(
     "Orders.ship has no injected locks",
