@@ -108,3 +108,33 @@ test("the methods acquire through a replaced acquire and tryAcquire", async () =
   expect(acquire.mock.calls.map(([name]) => name)).toEqual(["a", "b", "c"]);
   expect(tryAcquire.mock.calls.map(([name]) => name)).toEqual(["d", "e"]);
 });
+
+test("a set keeps its names if the caller reuses the array during the acquisition", async () => {
+  const { locks } = twoClients();
+  const names = ["b", "a"];
+  const pending = locks.acquireAll(names);
+  names.splice(0, 2, "c");
+  await using set = await pending;
+  expect(set.leases.map(({ name }) => name)).toEqual(["b", "a"]);
+});
+
+test.each([5_000, null, ["a"]])("the methods reject %j as their options", async (given) => {
+  const { locks, calls } = twoClients();
+  const [work, options] = [vi.fn(), given as never];
+  for (const call of [
+    () => locks.using("a", work, options),
+    () => locks.tryUsing("a", work, options),
+    () => locks.acquireAll(["a"], options),
+    () => locks.usingAll(["a"], work, options),
+    () => locks.once("a", work, options),
+    () => locks.lead("a", work, options),
+  ]) {
+    await expect(call()).rejects.toThrow(/^options must be an object, not /);
+  }
+  expect(calls).toEqual([]);
+});
+
+test("once without options asks for everyMs", async () => {
+  const { locks } = twoClients();
+  await expect(locks.once("a", vi.fn(), undefined as never)).rejects.toThrow(/^everyMs must be/);
+});

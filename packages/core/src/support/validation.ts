@@ -115,6 +115,13 @@ export function checkSignal(value: unknown, parameter: string): asserts value is
   }
 }
 
+/** For options that are spread or destructured before {@link checkKeys} sees them. */
+export function checkObject(value: unknown, parameter: string): void {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) {
+    throw new TypeError(`${parameter} must be an object, not ${typeName(value)}`);
+  }
+}
+
 /**
  * Rejects unknown keys, so that a misspelled option is not silently ignored.
  *

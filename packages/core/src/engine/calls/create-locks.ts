@@ -10,7 +10,7 @@ import type {
   UsingOptions,
 } from "../../api/locks-options.ts";
 import type { Capabilities, Finding, LockProvider, LockState } from "../../provider/provider.ts";
-import { checkBoolean, checkFunction } from "../../support/validation.ts";
+import { checkBoolean, checkFunction, checkObject } from "../../support/validation.ts";
 import { acquireAll, type LeaseSet, usingAll } from "../composed/acquire-all.ts";
 import { lead } from "../composed/lead.ts";
 import { type OnceOptions, type OnceResult, once } from "../composed/once.ts";
@@ -107,6 +107,7 @@ class ProviderLocks implements LockManager {
     options: UsingOptions = NO_OPTIONS,
   ): Promise<Result> {
     checkFunction(work, "work");
+    checkObject(options, "options");
     if ("reentrant" in options || isContextTracked()) {
       return await this.#usingInContext(name, work, options);
     }
@@ -153,7 +154,10 @@ class ProviderLocks implements LockManager {
   }
 
   acquireAll(names: readonly string[], options?: AcquireOptions): Promise<ManagedLeaseSet> {
-    return acquireAll(this, names, options) as Promise<ManagedLeaseSet>;
+    return callWith(
+      options,
+      (checked) => acquireAll(this, names, checked) as Promise<ManagedLeaseSet>,
+    );
   }
 
   usingAll<Result>(
@@ -161,7 +165,9 @@ class ProviderLocks implements LockManager {
     work: Work<ManagedLeaseSet, Result>,
     options?: UsingOptions,
   ): Promise<Result> {
-    return usingAll(this, names, work as Work<LeaseSet, Result>, options);
+    return callWith(options, (checked) =>
+      usingAll(this, names, work as Work<LeaseSet, Result>, checked),
+    );
   }
 
   once<Result>(
@@ -169,7 +175,7 @@ class ProviderLocks implements LockManager {
     work: Work<ManagedLease, Result>,
     options: OnceOptions,
   ): Promise<OnceResult<Result>> {
-    return once(this, name, work as Work<Lease, Result>, options);
+    return callWith(options, (checked) => once(this, name, work as Work<Lease, Result>, checked));
   }
 
   lead<Result>(
@@ -177,7 +183,7 @@ class ProviderLocks implements LockManager {
     work: Work<ManagedLease, Result>,
     options?: UsingOptions,
   ): Promise<Result> {
-    return lead(this, name, work as Work<Lease, Result>, options);
+    return callWith(options, (checked) => lead(this, name, work as Work<Lease, Result>, checked));
   }
 
   list(options?: ListOptions): AsyncIterable<ListedLock> {
@@ -249,6 +255,19 @@ class ProviderLocks implements LockManager {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
+  }
+}
+
+/** Rejects options such as a bare TTL. The composed functions ignore them, which existing programs may rely on. */
+function callWith<Options extends object, Result>(
+  options: Options | undefined,
+  call: (options: Options) => Promise<Result>,
+): Promise<Result> {
+  try {
+    if (options !== undefined) checkObject(options, "options");
+    return call(options ?? (NO_OPTIONS as Options));
+  } catch (error) {
+    return Promise.reject(error);
   }
 }
 

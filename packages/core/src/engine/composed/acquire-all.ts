@@ -67,9 +67,11 @@ export async function usingAll<Token extends bigint | undefined, Result>(
 
 async function acquireSet<Token extends bigint | undefined>(
   acquisition: SetAcquisition,
-  names: readonly string[],
+  given: readonly string[],
 ): Promise<LeaseSet<Token>> {
-  checkNames(names);
+  checkNames(given);
+  // The caller may reuse its array while the set waits.
+  const names = [...given];
   const held = await acquisition.run(names);
   const assertValid = (): void => {
     for (const lease of leasesToCheck(held.values())) lease.assertValid();
