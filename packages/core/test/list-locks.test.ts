@@ -117,4 +117,6 @@ test("a file record without a name, as earlier versions write it, is listed by i
   expect(await list(locks, options)).toMatchObject([{ name, isHashed: true }]);
   await using prefixed = createLocks({ provider: withPrefix(file({ folder }), "shop/") });
   expect(await list(prefixed, options)).toMatchObject([{ name, isHashed: true }]);
+  await using voting = createLocks({ provider: quorum([file({ folder })], { fencing: false }) });
+  expect(await list(voting, options)).toMatchObject([{ name, isHashed: true }]);
 });

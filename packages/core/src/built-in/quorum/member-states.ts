@@ -1,4 +1,4 @@
-import type { LockHolder, LockProvider, LockState } from "../../provider/provider.ts";
+import type { ListRequest, LockHolder, LockProvider, LockState } from "../../provider/provider.ts";
 import { statesByName } from "../../provider/states-by-name.ts";
 
 /** Reads one member's state of a lock. Returns undefined if the member cannot inspect locks. */
@@ -14,11 +14,11 @@ export function inspectMember(
 /** Reads one member's held locks, by name. */
 export async function listMember(
   provider: LockProvider,
-  prefix: string,
+  request: ListRequest,
 ): Promise<ReadonlyMap<string, LockState>> {
   const [locks, turns] = await Promise.all([
-    statesByName(provider, { prefix }),
-    provider.turns?.list && statesByName(provider.turns, { prefix }),
+    statesByName(provider, request),
+    provider.turns?.list && statesByName(provider.turns, request),
   ]);
   return new Map([...locks].map(([name, lock]) => [name, withWaiters(lock, turns?.get(name))]));
 }

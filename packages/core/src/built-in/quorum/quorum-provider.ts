@@ -9,6 +9,7 @@ import type {
   EnqueueRequest,
   Finding,
   Grant,
+  ListRequest,
   LockProvider,
   LockState,
   Loss,
@@ -209,8 +210,8 @@ export class QuorumProvider implements LockProvider, RoundHost {
     return holding.release;
   }
 
-  list({ prefix }: { readonly prefix: string }): AsyncIterable<LockState> {
-    return listMembers(this, this.#members, prefix);
+  list(request: ListRequest): AsyncIterable<LockState> {
+    return listMembers(this, this.#members, request);
   }
 
   inspect(name: string): Promise<LockState> {

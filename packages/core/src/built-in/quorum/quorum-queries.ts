@@ -1,6 +1,12 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { Vote } from "../../provider/membership.ts";
-import type { BreakTarget, Finding, LockProvider, LockState } from "../../provider/provider.ts";
+import type {
+  BreakTarget,
+  Finding,
+  ListRequest,
+  LockProvider,
+  LockState,
+} from "../../provider/provider.ts";
 import { inspectMember, listMember } from "./member-states.ts";
 import type { QuorumMember } from "./quorum-member.ts";
 import { memberTimeoutMs } from "./quorum-options.ts";
@@ -45,12 +51,12 @@ export async function inspectMembers(
 export async function* listMembers(
   host: RoundHost,
   members: readonly QuorumMember[],
-  prefix: string,
+  request: ListRequest,
 ): AsyncIterable<LockState> {
   const listings = await askMajority(host, members, {
     name: undefined,
     isPaged: true,
-    ask: (provider) => listMember(provider, prefix),
+    ask: (provider) => listMember(provider, request),
   });
   const responsive = listings.map(({ member }) => member);
   let undecided: LockError | undefined;

@@ -209,6 +209,25 @@ describe("a retained turn", () => {
     expect(turn.isOver).toBe(false);
   });
 
+  test("is exchanged for a turn on a better lead that has recovered", async () => {
+    const { clock, turns, leads, members } = await scene(true, true);
+    const { signal } = new AbortController();
+    const [lead, fallback] = [first(leads), first(leads.slice(1))];
+    lead.answer = () => Promise.reject(new LockError("BACKEND_UNAVAILABLE", "no response"));
+    expect(await turns.take(request("failed", { signal }), members)).toBeUndefined();
+    lead.answer = undefined;
+    const retry = async (afterMs: number): Promise<boolean | undefined> => {
+      await clock.advance(afterMs);
+      const taken = await turns.take(request("retry", { signal }), members);
+      if (taken !== undefined) turns.keep(taken.turn, signal);
+      return taken?.isNew;
+    };
+    expect([await retry(2_000), await retry(500)]).toEqual([true, false]);
+    expect([await lead.isHeld(), await fallback.isHeld()]).toEqual([false, true]);
+    expect([await retry(500), await retry(500)]).toEqual([true, false]);
+    expect([await lead.isHeld(), await fallback.isHeld()]).toEqual([true, false]);
+  });
+
   test("is not used by another caller", async () => {
     const { clock, turns, members, turn, lead } = await kept();
     const other = turns.take(request("other"), members);

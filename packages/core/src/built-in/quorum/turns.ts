@@ -25,6 +25,8 @@ export class Turns {
   readonly #kept = new Map<AbortSignal, { readonly turn: Turn; readonly drop: () => void }>();
   /** Leads that did not respond, and the time until which they are skipped. */
   readonly #skippedUntilMs = new Map<QuorumMember, number>();
+  /** The first usable lead at the time when each turn was requested. */
+  readonly #firstChoices = new WeakMap<Turn, QuorumMember | undefined>();
   /** The turns of current lock holders, by holder ID. */
   readonly #held = new Map<string, Turn>();
 
@@ -42,10 +44,12 @@ export class Turns {
     leads: readonly QuorumMember[],
   ): Promise<{ readonly turn: Turn; readonly isNew: boolean } | undefined> {
     const kept = this.#takeKept(request.signal);
-    if (kept !== undefined) {
+    if (kept !== undefined && !this.#hasBetterLead(kept, leads)) {
       kept.keep();
       return { turn: kept, isNew: false };
     }
+    kept?.release();
+    const firstChoice = leads.find((lead) => this.#isUsable(lead));
     for (const lead of leads) {
       // Unresponsive members are sorted last, so no usable lead remains.
       if (lead.isSilent) return undefined;
@@ -55,7 +59,9 @@ export class Turns {
         this.#skip(lead);
         return undefined;
       }
-      if (answer !== undefined) return { turn: answer, isNew: true };
+      if (answer === undefined) continue;
+      this.#firstChoices.set(answer, firstChoice);
+      return { turn: answer, isNew: true };
     }
     return undefined;
   }
@@ -65,7 +71,7 @@ export class Turns {
    * lead order. Returns false if the lead does not respond in time or the request is aborted.
    */
   overtookWriter(request: AcquireRequest, grant: Grant, seats: readonly Seat[]): Promise<boolean> {
-    const lead = seats.find(({ member }) => !member.isSilent && !this.#isSkipped(member));
+    const lead = seats.find(({ member }) => this.#isUsable(member));
     const { name, signal, ttlMs, allowance } = request;
     if (lead === undefined || lead.isGranted || signal?.aborted) return Promise.resolve(false);
     const { clock, elapsed, validityMsMin } = this.#settings;
@@ -130,6 +136,19 @@ export class Turns {
     this.#kept.delete(signal);
     signal.removeEventListener("abort", kept.drop);
     return kept.turn.isOver ? undefined : kept.turn;
+  }
+
+  /**
+   * True if a lead that was passed over for this turn has recovered. The other processes queue there and pass the lock
+   * on without a gap, so a waiter that kept its turn on another member would starve.
+   */
+  #hasBetterLead(turn: Turn, leads: readonly QuorumMember[]): boolean {
+    const usable = leads.filter((lead) => this.#isUsable(lead));
+    return usable.findIndex((lead) => lead === this.#firstChoices.get(turn)) > 0;
+  }
+
+  #isUsable(lead: QuorumMember): boolean {
+    return !lead.isSilent && !this.#isSkipped(lead);
   }
 
   #skip(lead: QuorumMember): void {
