@@ -8,6 +8,8 @@ import { shapeDefect } from "./table-shape.ts";
 
 const STATUS_IN_TRANSACTION = 1;
 const STATUS_AUTOCOMMIT = 2;
+/** The state of a thread that executes an upsert or waits for one of its rows. It has not begun to commit. */
+const UPSERT_STATE = "update";
 /** Overrides the result options of a user-supplied pool. */
 const QUERY_OPTIONS = {
   namedPlaceholders: false,
@@ -80,7 +82,13 @@ export class MysqlConnection implements StoreConnection {
     const threadIds = [...this.#abandoned];
     if (threadIds.length === 0) return false;
     const rows = await this.#send(this.#statements.running(threadIds)).catch(ignoreRejection);
-    if (Array.isArray(rows) && rows.length > 0) return true;
+    const running: readonly TextRow[] = Array.isArray(rows) ? rows : [];
+    // A pooled session waits 50 seconds for a row by default, and one locked row must not stop all other locks.
+    for (const { id, state } of running) {
+      if (state?.toLowerCase() !== UPSERT_STATE) continue;
+      await this.#send(this.#statements.cancel(Number(id))).catch(ignoreRejection);
+    }
+    if (running.length > 0) return true;
     for (const id of threadIds) this.#abandoned.delete(id);
     return false;
   }

@@ -100,9 +100,13 @@ export class Statements {
 
   /** Selects the given threads if they are executing a statement on this table, unless it waits for its dead client. */
   running(threadIds: readonly number[]): Sql {
-    return sql`SELECT id FROM information_schema.processlist
+    return sql`SELECT id AS id, state AS state FROM information_schema.processlist
       WHERE id IN (${list(threadIds)}) AND id <> CONNECTION_ID() AND LOCATE(${this.#table.render(String)}, info)
       AND COALESCE(state, '') NOT IN ('Sending to client', 'Writing to net')`;
+  }
+
+  cancel(threadId: number): Sql {
+    return sql`KILL QUERY ${literal(threadId)}`;
   }
 
   describe(): Sql {

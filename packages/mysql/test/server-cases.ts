@@ -32,6 +32,25 @@ export function testServer(subject: MysqlSubject): void {
     };
   });
 
+  test("G-15 a statement that waits for one locked row does not block a pool's other locks", async () => {
+    const pool = poolWith({});
+    const locks = locksOn(mysql({ pool, commandTimeoutMs: 200, connectTimeoutMs: 400 }));
+    const patient = { waitMs: 15_000, unavailableMs: 15_000 };
+    await locks.using("locked-row", () => undefined, patient);
+    const admin = await pool.getConnection();
+    try {
+      await admin.query("BEGIN");
+      await admin.query("DELETE FROM holdfast_locks WHERE name = 'locked-row'");
+      await expect(locks.tryAcquire("locked-row", { ttlMs: 500 })).rejects.toThrow("TIMEOUT");
+      // The session's own timeout is 50 seconds.
+      const isRecovered = async (): Promise<boolean> =>
+        (await locks.using("other-row", () => subject.blockedCount(), patient)) === 0;
+      await expect.poll(isRecovered, { timeout: 15_000 }).toBe(true);
+    } finally {
+      admin.destroy();
+    }
+  });
+
   test.each(["READ UNCOMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"])(
     "locks exclude at isolation level %s",
     async (level) => {
