@@ -96,6 +96,30 @@ test("without contention no turn is taken", async () => {
   await lease.release();
 });
 
+test.each([
+  [undefined, "granted"],
+  [1_000, "waiting"],
+])(
+  "G-07 behind a process that keeps reacquiring the lock with waitMs %s, a waiter is %s after 2 s",
+  async (waitMs, expected) => {
+    const { clock, locks } = world();
+    const [busy, other] = [locks(), locks()];
+    const options = waitMs === undefined ? {} : { waitMs };
+    let lease = await busy.acquire("a", options);
+    let state = "waiting";
+    void other.using("a", () => (state = "granted"));
+    for (let count = 0; count < 10; count += 1) {
+      await clock.advance(200);
+      await lease.release();
+      const acquiring = busy.acquire("a", options);
+      await clock.advance(0);
+      if (!(await busy.inspect("a")).held) await clock.advance(1_000);
+      lease = await acquiring;
+    }
+    expect(state).toBe(expected);
+  },
+);
+
 test("contenders queue on one member, and only the first contacts the quorum", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a");

@@ -10,6 +10,7 @@ import { AcquireLoop, type AcquireLoopOwner } from "./acquire-loop.ts";
 import type { Acquirer } from "./acquirer.ts";
 import { Overtaking } from "./overtaking.ts";
 import { isFulfilled } from "./speculation.ts";
+import { Streak } from "./streak.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
 import type { Waiter } from "./waiter.ts";
 
@@ -62,12 +63,16 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   #hadFaults = false;
   /** Defined from when a waiter times out or aborts until the queue is served in order again, or is empty. */
   #overtaking: Overtaking | undefined;
+  /** Defined if the backend has a queue that a single attempt can overtake. */
+  readonly #streak: Streak | undefined;
   #isDispatching = false;
   #isPaused = false;
   #onStopped: (() => void) | undefined;
 
   constructor(owner: DispatcherOwner) {
     this.#owner = owner;
+    const { acquirer, settings } = owner.services;
+    this.#streak = acquirer.polls && acquirer.canEnqueue ? new Streak(settings.clock) : undefined;
   }
 
   get name(): string {
@@ -110,6 +115,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
 
   /** Starts and cancels requests to match the queue. Call it after any change to the waiters or the held locks. */
   dispatch(afterRelease = false): void {
+    if (afterRelease) this.#streak?.onRelease();
     // A synchronous provider completes a request inside `start`. The loop below continues, so recursion is not needed.
     if (this.#isDispatching) return;
     this.#isDispatching = true;
@@ -169,7 +175,8 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
    */
   mayJoinQueue(isRetry: boolean): boolean {
     if (this.#hadFaults) return false;
-    return isRetry || this.isContended || this.#overtaking?.prefersNewest === true;
+    if (isRetry || this.isContended || this.#overtaking?.prefersNewest) return true;
+    return this.#streak?.onRequest(this.line.head?.settings.waitMs) === true;
   }
 
   leaseLimitError(): LockError | undefined {
