@@ -29,6 +29,7 @@ export interface Timer {
 /** The longest delay that `setTimeout` accepts. With a longer delay it fires immediately. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
+/** On Cloudflare Workers with an older compatibility date, a timer is a number without `ref` and `unref`. */
 class SystemTimer implements Timer {
   #isKept: boolean;
   #handle: NodeJS.Timeout;
@@ -44,8 +45,8 @@ class SystemTimer implements Timer {
 
   keepAlive(isKept: boolean): boolean {
     this.#isKept = isKept;
-    if (isKept) this.#handle.ref();
-    else this.#handle.unref();
+    if (isKept) this.#handle.ref?.();
+    else this.#handle.unref?.();
     return true;
   }
 
@@ -57,7 +58,7 @@ class SystemTimer implements Timer {
         : setTimeout(() => {
             this.#handle = this.#arm(delayMs - TIMER_MS_MAX, callback);
           }, TIMER_MS_MAX);
-    if (!this.#isKept) handle.unref();
+    if (!this.#isKept) handle.unref?.();
     return handle;
   }
 }

@@ -43,13 +43,14 @@ class Probe {
   #resolve: (() => void) | undefined;
 
   constructor() {
-    this.#immediate.unref();
+    // Cloudflare Workers may not provide `ref` and `unref`.
+    this.#immediate.unref?.();
   }
 
   wait(): Promise<void> {
     this.#finished ??= new Promise((resolve) => {
       this.#resolve = resolve;
-      this.#immediate.ref();
+      this.#immediate.ref?.();
       // Fake timers that were installed before the import never run the immediate, so a thread pool task backs it up.
       process.getBuiltinModule("node:crypto").randomBytes(1, () => this.#finish());
     });
