@@ -15,6 +15,9 @@ catalogs:
     ioredis:
       specifier: 6.0.0
       version: 6.0.0
+    iovalkey:
+      specifier: 0.4.0
+      version: 0.4.0
     mongodb:
       specifier: 7.10.1
       version: 7.10.1
@@ -279,6 +282,9 @@ importers:
       ioredis:
         specifier: 'catalog:'
         version: 6.0.0
+      iovalkey:
+        specifier: 'catalog:'
+        version: 0.4.0
       mongodb:
         specifier: 'catalog:'
         version: 7.10.1
@@ -337,6 +343,9 @@ importers:
       ioredis:
         specifier: 'catalog:'
         version: 6.0.0
+      iovalkey:
+        specifier: 'catalog:'
+        version: 0.4.0
       mongodb:
         specifier: 'catalog:'
         version: 7.10.1
@@ -459,6 +468,9 @@ importers:
 
   packages/postgres:
     devDependencies:
+      '@electric-sql/pglite':
+        specifier: 0.6.4
+        version: 0.6.4
       '@holdfast/conformance':
         specifier: workspace:*
         version: link:../conformance
@@ -480,6 +492,9 @@ importers:
       pg:
         specifier: 'catalog:'
         version: 8.23.1
+      postgres:
+        specifier: 4.3.0
+        version: 4.3.0
     publishDirectory: .package
 
   packages/redis:
@@ -506,7 +521,7 @@ importers:
         specifier: npm:ioredis@^5.9.2
         version: ioredis@5.11.1
       iovalkey:
-        specifier: ^0.4.0
+        specifier: 'catalog:'
         version: 0.4.0
       redis:
         specifier: 'catalog:'
@@ -625,6 +640,9 @@ importers:
       ioredis:
         specifier: 'catalog:'
         version: 6.0.0
+      iovalkey:
+        specifier: 'catalog:'
+        version: 0.4.0
       knex:
         specifier: 3.3.0
         version: 3.3.0(mysql2@3.27.0(@types/node@20.19.43))(pg@8.23.1)
@@ -1178,6 +1196,9 @@ packages:
   '@colors/colors@1.5.0':
     resolution: {integrity: sha512-ooWCrlZP11i8GImSjTHYHLkvFDP48nS4+204nGb1RiX/WXYHmJA2III9/e2DWVabCESdW7hBAEzHRqUn9OUVvQ==}
     engines: {node: '>=0.1.90'}
+
+  '@electric-sql/pglite@0.6.4':
+    resolution: {integrity: sha512-iRuBmkwJ0/vjJ9YQDJC1kk5s1eZI+hiNE9bvLXF7FaO0nvLyYc31l4sek+oDmBkBYz8rJp/XK6gg3SnTdNs0vQ==}
 
   '@emnapi/core@1.11.2':
     resolution: {integrity: sha512-TC8MkTuZUtcTSiFeuC0ksCh9QIJ5+F21MvZ4Wn4ORfYaFJ/0dsiudv5tVkejgwZlwQ39jL9WWDe2lz8x0WglOA==}
@@ -3934,6 +3955,10 @@ packages:
     resolution: {integrity: sha512-9ZhXKM/rw350N1ovuWHbGxnGh/SNJ4cnxHiM0rxE4VN41wsg8P8zWn9hv/buK00RP4WvlOyr/RBDiptyxVbkZQ==}
     engines: {node: '>=0.10.0'}
 
+  postgres@4.3.0:
+    resolution: {integrity: sha512-szNqTXEd4J7oYteLv420B2uDz1dVciUuS15aLjiJUdLma3vRpgxXJgX6cbYiAK8BfLmSwhhdnqe8xgC5Dsuy2w==}
+    engines: {node: '>=18'}
+
   prettier@2.8.8:
     resolution: {integrity: sha512-tdN8qQGvNjw4CHbY+XXk0JgCXn9QiF21a55rBe5LJAU+kDyC4WQn4+awm2Xfk2lQMk5fKup9XgzTZtGkjBdP9Q==}
     engines: {node: '>=10.13.0'}
@@ -5150,6 +5175,8 @@ snapshots:
 
   '@colors/colors@1.5.0':
     optional: true
+
+  '@electric-sql/pglite@0.6.4': {}
 
   '@emnapi/core@1.11.2':
     dependencies:
@@ -7675,6 +7702,8 @@ snapshots:
   postgres-interval@1.2.0:
     dependencies:
       xtend: 4.0.2
+
+  postgres@4.3.0: {}
 
   prettier@2.8.8: {}
 

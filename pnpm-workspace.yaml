@@ -7,6 +7,7 @@ catalog:
   etcd3: 1.1.2
   fast-check: 4.10.2
   ioredis: 6.0.0
+  iovalkey: 0.4.0
   mongodb: 7.10.1
   mysql2: 3.27.0
   node-zookeeper-client: 1.1.3

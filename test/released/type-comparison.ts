@@ -8,7 +8,7 @@ import { type Installations, type Release, SCOPED_PACKAGES } from "./installatio
  * current type. Programs receive all other types, so those must be assignable the other way round.
  */
 const INPUT_TYPES =
-  /(?:Options|Config|Settings|Provider|Client|Backend|Harness|Faults|Runner|Pool|Auth)$|^(?:ConfigInput|LeaseStore|StoreConnection|StoreFault|Row|Limits|Clock|Random|Capabilities|Grant|Refusal|RenewOutcome|Vote|Loss|LockState|Finding|Member|TurnQueue|Ticket)$/;
+  /(?:Options|Config|Settings|Provider|Client|Backend|Harness|Faults|Runner|Pool|Auth|Driver|Transaction)$|^(?:ConfigInput|LeaseStore|StoreConnection|StoreFault|Row|Limits|Clock|Random|Capabilities|Grant|Refusal|RenewOutcome|Vote|Loss|LockState|Finding|Member|TurnQueue|Ticket)$/;
 
 /** Unions that may gain members, and the package that exports each. */
 const OPEN_UNIONS = { LockMode: "core", LockErrorCode: "core", InvariantId: "conformance" };
@@ -99,7 +99,8 @@ function relaxDeclarations(dist: string, side: string, currentFolder: string): v
       const current = `export type ${type} = import(${module}).${type};`;
       text = text.replace(new RegExp(`^export type ${type} = [^;]*;`, "m"), current);
     }
-    // The names of harness faults are an open union too.
+    // The values of the `driver` option and the names of harness faults are open unions too.
+    text = text.replace(/enum: readonly \["ioredis".*\]/, "enum: readonly string[]");
     writeFileSync(file, text.replaceAll("keyof HarnessFaults", "string"));
   }
 }

@@ -41,7 +41,11 @@ test.each<[string, unknown, string]>([
   ["a range", inBackend({ commandTimeoutMs: 5 }), "is 5; expected a whole number from 10 to 60000"],
   ["a fraction", inBackend({ commandTimeoutMs: 10.5 }), "is 10.5; expected a whole number"],
   ["what is no boolean", "redis://a?fencing=yes", 'url.fencing is "yes"; expected true or false'],
-  ["a choice", "redis://a?driver=pg", 'url.driver is "pg"; expected "ioredis" or "redis"'],
+  [
+    "a choice",
+    "redis://a?driver=pg",
+    'url.driver is "pg"; expected "ioredis" or "redis" or "iovalkey"',
+  ],
   ["an option twice", "redis://a?ttlMs=5&ttlMs=6", "url.ttlMs is given twice; remove one"],
   [
     "an option in both places",

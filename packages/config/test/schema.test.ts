@@ -170,7 +170,9 @@ function valueNear(schema: Schema): fc.Arbitrary<unknown> {
 
 test("the types match the option tables", () => {
   expectTypeOf<BackendOptions["ttlMs"]>().toEqualTypeOf<number | undefined>();
-  expectTypeOf<BackendOptions["driver"]>().toEqualTypeOf<"ioredis" | "redis" | undefined>();
+  expectTypeOf<BackendOptions["driver"]>().toEqualTypeOf<
+    "ioredis" | "redis" | "iovalkey" | undefined
+  >();
   expectTypeOf<BackendOptions["limits"]>().toExtend<
     { readonly leasesMax?: number | undefined } | undefined
   >();

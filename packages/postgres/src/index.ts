@@ -11,7 +11,7 @@ export type {
   PostgresUrlOptions,
 } from "./postgres-options.ts";
 export { type PostgresProvider, postgres } from "./postgres-provider.ts";
-export type { PostgresPool, PostgresTableOptions } from "./table/table-options.ts";
+export type { PostgresPool, PostgresQuery, PostgresTableOptions } from "./table/table-options.ts";
 export { postgresTable } from "./table/table-provider.ts";
 export type {
   QueryBuilderTransaction,

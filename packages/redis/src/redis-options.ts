@@ -78,7 +78,7 @@ export interface RedisUrlOptions extends RedisCommonOptions {
   readonly url: string;
   /** Not allowed together with `url`. */
   readonly client?: undefined;
-  /** The driver package to load. Default: `"ioredis"` if it is installed, otherwise `"redis"`. */
+  /** The driver package to load. Default: the first of `"ioredis"`, `"redis"` and `"iovalkey"` that is installed. */
   readonly driver?: RedisDriver;
   /**
    * Options for `tls.connect`, such as `ca`, `cert` and `key`. Requires a `rediss` URL. Default: the Node.js

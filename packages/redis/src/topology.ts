@@ -3,7 +3,7 @@ import { clusterByUrl } from "./cluster/cluster-by-url.ts";
 import { ClusterRunner } from "./cluster/cluster-runner.ts";
 import { suppliedCluster } from "./cluster/supplied-cluster.ts";
 import { type ConnectionSource, OpenedClient, SuppliedClient } from "./driver/connection-source.ts";
-import { type ClientSettings, openDriver } from "./driver/open-driver.ts";
+import { type ClientSettings, DRIVERS, openDriver } from "./driver/open-driver.ts";
 import { parseGroupUrl } from "./driver/parse-group-url.ts";
 import { parseUrl } from "./driver/parse-url.ts";
 import { adaptClient } from "./driver/redis-client.ts";
@@ -76,8 +76,8 @@ function clientSettings(
   { connectTimeoutMs, random }: RedisSettings,
   isTls: boolean,
 ): ClientSettings {
-  if (driver !== undefined && driver !== "ioredis" && driver !== "redis") {
-    throw new TypeError('driver must be "ioredis" or "redis"');
+  if (driver !== undefined && !DRIVERS.includes(driver)) {
+    throw new TypeError('driver must be "ioredis", "redis" or "iovalkey"');
   }
   if (tls !== undefined && !isTls) throw new TypeError("tls needs a url with rediss://");
   return { tls, driver, connectTimeoutMs, random };

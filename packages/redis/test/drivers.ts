@@ -1,5 +1,6 @@
 import { Redis as Ioredis6 } from "ioredis";
 import { Redis as Ioredis5 } from "ioredis5";
+import { Redis as Valkey } from "iovalkey";
 import { createClient as createClient6 } from "redis";
 import { createClient as createClient4 } from "redis4";
 import { createClient as createClient5 } from "redis5";
@@ -67,6 +68,7 @@ export const nodeRedis5: Driver = {
 export const drivers: readonly Driver[] = [
   ioredis6,
   ioredisDriver("ioredis 5", (options) => new Ioredis5(options)),
+  ioredisDriver("iovalkey", (options) => new Valkey(options)),
   nodeRedis6,
   nodeRedis5,
   nodeRedisDriver("redis 4", (options) => createClient4(options)),

@@ -15,7 +15,7 @@ import { type RedisDriver, redis } from "../src/index.ts";
 import { faultOf, giveBack, request, take } from "./requests.ts";
 
 const CANARY = "canary-Pa55:w/rd";
-const drivers: readonly RedisDriver[] = ["ioredis", "redis"];
+const drivers: readonly RedisDriver[] = ["ioredis", "redis", "iovalkey"];
 
 /** Servers in containers share no folder with the test, so they have no Unix socket. */
 const [source] = await ensureServers(["redis"]);

@@ -28,7 +28,7 @@ export const REDIS_SERVER: Omit<BackendKind, "schemes" | "addressesOf"> = {
   name: "redis",
   service: "redis",
   packageName: "@holdfast/redis",
-  drivers: ["ioredis", "redis"],
+  drivers: ["ioredis", "redis", "iovalkey"],
   fields: {
     ...REDIS_SERVER_FIELDS,
     ...REDIS_FIELDS,

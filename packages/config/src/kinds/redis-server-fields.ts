@@ -8,10 +8,11 @@ export const REDIS_SERVER_FIELDS = {
     patternErrorMessage: "without braces or control characters",
     description: "Prefix of every key. Default: `holdfast:`.",
   },
-  /** Driver package. Default: ioredis if it is installed, otherwise redis. */
+  /** Driver package. Default: the first of ioredis, redis and iovalkey that is installed. */
   driver: {
     type: "string",
-    enum: ["ioredis", "redis"],
-    description: "Driver package. Default: ioredis if it is installed, otherwise redis.",
+    enum: ["ioredis", "redis", "iovalkey"],
+    description:
+      "Driver package. Default: the first of ioredis, redis and iovalkey that is installed.",
   },
 } as const;

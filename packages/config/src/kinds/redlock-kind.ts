@@ -27,7 +27,7 @@ export const redlockKind: BackendKind = {
   schemes: ["redlock"],
   service: "redis",
   packageName: "@holdfast/redlock",
-  drivers: ["ioredis", "redis"],
+  drivers: ["ioredis", "redis", "iovalkey"],
   fields: {
     ...REDLOCK_FIELDS,
     ...REDIS_SERVER_FIELDS,

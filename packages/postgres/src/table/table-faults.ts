@@ -23,6 +23,12 @@ const FAULTS: Readonly<Record<string, Omit<StoreFault, "reason">>> = {
   "40P01": CONFLICT,
   "26000": PREPARED,
   "42P05": PREPARED,
+  QUERY_IN_TRANSACTION: {
+    kind: "permanent",
+    text: "query runs inside a transaction, whose rollback would undo a lock; run it on the pool instead",
+  },
+  NO_ROWS: { kind: "permanent", text: "query must resolve with an array of rows or with { rows }" },
+  STILL_RUNNING: { kind: "passing", text: "earlier calls of query have not finished" },
   NOT_REPLICATED: { kind: "unknown", text: "the wait for synchronous replication was cancelled" },
   "42P01": { kind: "passing", text: "the lock table does not exist", recovery: "create-table" },
   PUBLISHED: {

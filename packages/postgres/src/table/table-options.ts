@@ -13,7 +13,14 @@ export interface PostgresPool {
   connect(): Promise<unknown>;
 }
 
-/** The options of `postgresTable()`. Set either `url` or `pool`. */
+/** Runs one statement with `$1`-style parameters, which include arrays, and resolves with its rows as objects. */
+export type PostgresQuery = (
+  text: string,
+  // biome-ignore lint/suspicious/noExplicitAny: each driver has its own parameter type, which `unknown` does not satisfy
+  values: any[],
+) => PromiseLike<readonly unknown[] | { readonly rows: readonly unknown[] }>;
+
+/** The options of `postgresTable()`. Set one of `url`, `pool` and `query`. */
 export interface PostgresTableOptions extends LeaseTableOptions {
   /** A `postgres://` or `postgres+table://` connection string for the primary, or for a pooler in any mode. */
   readonly url?: string | undefined;
@@ -22,6 +29,11 @@ export interface PostgresTableOptions extends LeaseTableOptions {
    * awaited, and never ends the pool.
    */
   readonly pool?: PostgresPool;
+  /**
+   * Runs statements on another driver, such as `(text, values) => sql.unsafe(text, values)` for postgres.js. It must run
+   * them on the primary and outside any transaction.
+   */
+  readonly query?: PostgresQuery;
   /** The name of the table. Default: `"holdfast_locks"`. */
   readonly table?: string;
   /** The schema of the table. `search_path` is ignored, because it can differ between processes. Default: `"public"`. */
@@ -39,6 +51,7 @@ export function checkedTableOptions(given: PostgresTableOptions): CheckedOptions
   checkKeys(given, "postgresTable(options)", [
     "url",
     "pool",
+    "query",
     "table",
     "schema",
     "prepare",
@@ -46,17 +59,19 @@ export function checkedTableOptions(given: PostgresTableOptions): CheckedOptions
     ...LEASE_TABLE_KEYS,
   ]);
   const options = withUrlOptions(given, ["table", "schema", "prefix"]);
-  const { url, pool, tls, table = "holdfast_locks", schema = "public", prepare = false } = options;
+  const { url, pool, query, tls } = options;
+  const { table = "holdfast_locks", schema = "public", prepare = false } = options;
   checkIdentifier(table, "table");
   checkIdentifier(schema, "schema");
   checkBoolean(prepare, "prepare");
-  if ((url === undefined) === (pool === undefined)) {
-    throw new TypeError("postgresTable() requires either url or pool, but not both");
+  if ([url, pool, query].filter((source) => source !== undefined).length !== 1) {
+    throw new TypeError("postgresTable() requires exactly one of url, pool and query");
   }
   if (tls !== undefined && (url === undefined || /[?&]ssl/.test(url))) {
     throw new TypeError("tls requires a url without SSL parameters");
   }
-  if (url === undefined) checkPool(pool);
+  if (query !== undefined) checkQuery(query, prepare);
+  else if (url === undefined) checkPool(pool);
   else if (!/^postgres(ql)?(\+table)?:\/\//.test(url) || parseUrl(url) === undefined) {
     throw new TypeError(
       "url must be postgres://user:password@host:port/database, with special characters percent-encoded",
@@ -65,10 +80,20 @@ export function checkedTableOptions(given: PostgresTableOptions): CheckedOptions
   return { ...options, table, schema };
 }
 
+function checkQuery(query: unknown, prepare: boolean): void {
+  // The `sql` object of postgres.js is a function too, but it takes a template.
+  if (typeof query !== "function" || "unsafe" in query) {
+    throw new TypeError(
+      "query must be a function such as (text, values) => sql.unsafe(text, values)",
+    );
+  }
+  if (prepare) throw new TypeError("prepare does not apply to query; configure the driver instead");
+}
+
 function checkPool(pool: unknown): void {
   const { connect, totalCount, options } = Object(pool);
   if (typeof connect !== "function" || typeof totalCount !== "number") {
-    throw new TypeError("pool must be a pg.Pool; for other clients, pass url");
+    throw new TypeError("pool must be a pg.Pool; for other clients, pass url or query");
   }
   if (options?.max < 2) {
     throw new RangeError(

@@ -1,5 +1,5 @@
 import { LockError } from "@holdfast/core";
-import type { TableClient } from "./table-connection.ts";
+import type { TableClient } from "./pg-session.ts";
 import type { PostgresPool } from "./table-options.ts";
 
 /** The number of connections that the pool could provide without waiting for a release. */

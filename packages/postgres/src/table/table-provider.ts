@@ -3,7 +3,9 @@ import { LockError } from "@holdfast/core";
 import { type LeaseStore, type LeaseTableProvider, leaseTable } from "@holdfast/core/lease-table";
 import { createClient } from "../driver/postgres-client.ts";
 import { invalidConnection } from "../protocol/classify-error.ts";
-import { type TableClient, TableConnection } from "./table-connection.ts";
+import { FunctionSession } from "./function-session.ts";
+import { PgSession, type TableClient } from "./pg-session.ts";
+import { TableConnection } from "./table-connection.ts";
 import { classifyTableError } from "./table-faults.ts";
 import { checkedTableOptions, type PostgresTableOptions } from "./table-options.ts";
 import { borrowClient, unusedCount } from "./table-pool.ts";
@@ -21,7 +23,8 @@ import { tableSql } from "./table-sql.ts";
  */
 export function postgresTable(options: PostgresTableOptions): LeaseTableProvider {
   const checked = checkedTableOptions(options);
-  const { pool, prepare } = checked;
+  const { pool, query, prepare } = checked;
+  const session = query && new FunctionSession(query);
   const sql = tableSql(checked.schema, checked.table);
   const preparedName = prepare
     ? `holdfast_${createHash("sha256").update(sql.writeOne).digest("hex").slice(0, 16)}`
@@ -33,10 +36,11 @@ export function postgresTable(options: PostgresTableOptions): LeaseTableProvider
     ...(pool && { unusedConnectionCount: () => unusedCount(pool) }),
     classify: classifyTableError,
     async connect(signal) {
+      if (session !== undefined) return new TableConnection(await session.verify(), sql, undefined);
       const client = await (pool === undefined
         ? openClient(checked, signal)
         : borrowClient(pool, signal));
-      return new TableConnection(client, sql, preparedName);
+      return new TableConnection(new PgSession(client), sql, preparedName);
     },
   };
   return leaseTable(store, checked);

@@ -1,7 +1,10 @@
-/** Takes the quoted table name, and fails if the table does not exist. A view has the keys of its base table. */
+/**
+ * Takes the quoted table name, and fails if the table does not exist. A view has the keys of its base table.
+ * The column names have no underscore, because a driver may convert them to camel case.
+ */
 export const SHAPE_SQL = `SELECT a.attname AS name, format_type(a.atttypid, NULL) AS type,
   c.relkind = 'v' OR EXISTS (SELECT FROM pg_index i WHERE i.indrelid = c.oid AND i.indisunique AND i.indimmediate
-    AND i.indisvalid AND i.indpred IS NULL AND i.indnkeyatts = 1 AND i.indkey[0] = a.attnum) AS is_key
+    AND i.indisvalid AND i.indpred IS NULL AND i.indnkeyatts = 1 AND i.indkey[0] = a.attnum) AS keyed
   FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid WHERE c.oid = $1::text::regclass`;
 
 /**
@@ -22,7 +25,7 @@ export function shapeDefect(rows: readonly Readonly<Record<string, string>>[]): 
   const columns = new Map(rows.map((row) => [row["name"], row]));
   const missing = COLUMNS.find((name) => !columns.has(name));
   if (missing !== undefined) return `the lock table has no column ${missing}`;
-  if (columns.get("name")?.["is_key"] !== "t") return "the lock table has no unique key on name";
+  if (columns.get("name")?.["keyed"] !== "t") return "the lock table has no unique key on name";
   const narrow = ["stamp", "free_at"].find((name) =>
     NARROW_TYPES.includes(columns.get(name)?.["type"] ?? ""),
   );

@@ -6,12 +6,13 @@ export interface TransactionClient {
   ): Promise<{ readonly rows: readonly Readonly<Record<string, unknown>>[] }>;
 }
 
-/** The transaction object of Prisma, Kysely, Knex or Drizzle, in that order. */
+/** The transaction object of Prisma, Kysely, Knex, Drizzle or postgres.js, in that order. */
 export type QueryBuilderTransaction =
   | { $queryRawUnsafe(sql: string): PromiseLike<unknown> }
   | { executeQuery(query: object): PromiseLike<unknown> }
   | { raw(sql: string): PromiseLike<unknown> }
-  | { execute(sql: string): PromiseLike<unknown> };
+  | { execute(sql: string): PromiseLike<unknown> }
+  | { unsafe(sql: string): PromiseLike<unknown> };
 
 export type Row = Readonly<Record<string, unknown>>;
 
@@ -29,6 +30,7 @@ const ARGUMENTS: Readonly<Record<string, (sql: string) => unknown[]>> = {
   },
   raw: (sql) => [sql],
   execute: (sql) => [sql],
+  unsafe: (sql) => [sql],
 };
 const CAUSE_DEPTH_MAX = 5;
 
@@ -43,7 +45,7 @@ export function runnerOf(client: TransactionClient | QueryBuilderTransaction): R
     };
   }
   throw new TypeError(
-    "client must be a pg client, a Knex, Kysely, Drizzle or Prisma transaction, " +
+    "client must be a pg client, a postgres.js, Knex, Kysely, Drizzle or Prisma transaction, " +
       "or an object whose query(text, values) method resolves with { rows }",
   );
 }

@@ -48,8 +48,8 @@ const LOCK_TIMEOUT = "55P03";
  * Acquires locks that last until your transaction commits or rolls back, then runs `work` and resolves with its
  * result. Changes made in that transaction need no TTL or fencing token.
  *
- * `client` is a `pg` client or a Knex, Kysely, Drizzle or Prisma transaction. You begin and end the transaction.
- * The locks exclude leases of `postgres()` with the same prefix. The names of one call are locked in a fixed
+ * `client` is a `pg` client or a postgres.js, PGlite, Knex, Kysely, Drizzle or Prisma transaction, which you begin and
+ * end. The locks exclude leases of `postgres()` with the same prefix. The names of one call are locked in a fixed
  * order; locking them in separate calls can deadlock.
  *
  * @example

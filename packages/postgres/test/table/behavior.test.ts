@@ -153,7 +153,7 @@ test("the pooler error of advisory locks points to the table", async () => {
 });
 
 test.each([
-  [{}, "either url or pool"],
+  [{}, "exactly one of url, pool and query"],
   [{ pool: new pg.Client() }, "must be a pg.Pool"],
   [{ url: "redis://localhost" }, "url must be"],
   [{ url, table: "x".repeat(64) }, "1 to 63 bytes"],

@@ -34,6 +34,9 @@ interface OpenOptions {
 /** The connection settings that are the same for every server of a deployment. */
 export type ClientSettings = Omit<OpenOptions, "target" | "reconnects" | "isSentinel">;
 
+/** The driver packages, in order of preference. iovalkey is a fork of ioredis with the same interface. */
+export const DRIVERS: readonly RedisDriver[] = ["ioredis", "redis", "iovalkey"];
+
 const RECONNECT_MS_MIN = 20;
 const RECONNECT_MS_MAX = 1_000;
 /** Caps the exponent of the reconnect backoff. */
@@ -59,10 +62,14 @@ export async function loadDriver(
   driver: RedisDriver | undefined,
 ): Promise<(options: OpenOptions) => OwnClient> {
   let firstError: unknown;
-  for (const name of driver ? [driver] : ["ioredis", "redis"]) {
+  for (const name of driver ? [driver] : DRIVERS) {
     try {
       if (name === "ioredis") {
         const module: IoredisModule = { Redis: driverExport(await import("ioredis"), "Redis") };
+        return (options) => openIoredis(module, options);
+      }
+      if (name === "iovalkey") {
+        const module: IoredisModule = { Redis: driverExport(await import("iovalkey"), "Redis") };
         return (options) => openIoredis(module, options);
       }
       const module: NodeRedisModule = {

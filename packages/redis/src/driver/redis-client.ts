@@ -61,7 +61,7 @@ export interface NodeRedisClient extends EventSource {
 export type RedisClient = IoredisClient | NodeRedisClient;
 
 /** The package name of a supported driver. `"redis"` is node-redis. */
-export type RedisDriver = "ioredis" | "redis";
+export type RedisDriver = "ioredis" | "redis" | "iovalkey";
 
 /** A driver-independent view of one client. */
 export interface RedisConnection {
@@ -327,7 +327,8 @@ class NodeRedisConnection extends DriverConnection<NodeRedisClient> implements R
   }
 }
 
-const CLIENT_WANTED = "client must be an ioredis 5 or 6 client, or a node-redis 4, 5 or 6 client";
+const CLIENT_WANTED =
+  "client must be an ioredis 5 or 6 client, an iovalkey client, or a node-redis 4, 5 or 6 client";
 
 /** Adapts a client of either driver. Throws a TypeError for anything else. */
 export function adaptClient(client: unknown): RedisConnection {
