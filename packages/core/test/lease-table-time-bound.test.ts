@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { assert, describe, expect, test } from "vitest";
 import { type AcquireRequest, type Clock, createLocks, systemRandom } from "../src/index.ts";
 import { DatedService } from "./dated-service.ts";
 
@@ -99,6 +99,21 @@ describe("a lease table with a time bound", () => {
       await service.clock.advance(60_000);
       clock.lostMs += 60_000;
     }
+  });
+
+  test("G-04 a client that was frozen while a row was swept gets a higher token", async () => {
+    const service = new DatedService();
+    const clock = freezableClock(service.clock);
+    const frozen = service.open({ clock, retentionMs: 1_000 });
+    await service.run(frozen.ping());
+    await service.clock.advance(10_000);
+    const earlier = await service.run(service.open().tryAcquire(request("job")));
+    await service.clock.advance(10_000);
+    service.rows.clear();
+    clock.lostMs += 20_000;
+    const later = await service.run(frozen.tryAcquire(request("job", { ttlMs: 600_000 })));
+    assert(earlier.granted && later.granted);
+    expect(later.fencingToken).toBeGreaterThan(earlier.fencingToken ?? 0n);
   });
 
   test("a response without a Date header grants nothing", async () => {

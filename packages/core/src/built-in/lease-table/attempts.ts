@@ -7,6 +7,7 @@ import { untilAborted } from "../../time/waits.ts";
 import type { Batcher, Receipt } from "./batcher.ts";
 import { restated, staleReadError } from "./errors.ts";
 import { LeaseTimes } from "./lease-times.ts";
+import type { TableSettings } from "./options.ts";
 import { PollTimer } from "./poll-timer.ts";
 import { type Acquire, EXCLUSIVE, type Operation, UNLIMITED } from "./rules.ts";
 import { dueWaiter, isClockBehind, removeDueWaiters, stallDetector } from "./stalled-queue.ts";
@@ -37,10 +38,10 @@ export class Attempts {
   readonly #lastWrites = new Map<string, Promise<Receipt>>();
   readonly #abandoned = new Tombstones();
 
-  constructor(store: AnyStore, batcher: Batcher, clock: Clock) {
+  constructor(store: AnyStore, batcher: Batcher, { clock, retentionMs }: TableSettings) {
     this.#backend = store.name;
     this.#store = store;
-    this.#times = new LeaseTimes(store.timeBound);
+    this.#times = new LeaseTimes(store.timeBound, retentionMs);
     this.#batcher = batcher;
     this.#clock = clock;
     this.polls = new PollTimer(clock, store.limits?.pollIntervalsMs);
@@ -155,12 +156,18 @@ export class Attempts {
   async #write(request: AcquireRequest, operation: Acquire): Promise<Receipt> {
     const { id } = operation;
     let receipt = await this.#send(request, operation);
-    if (this.#times.needsRepeat(receipt, { id, ttlMs: request.ttlMs }) && !this.#isOver(request)) {
+    const release: Operation = { op: "release", id, us: 0 };
+    const isTokenStale = receipt.ledger.holders.has(id) && this.#times.isTokenStale(receipt);
+    const needsRepeat =
+      isTokenStale || this.#times.needsRepeat(receipt, { id, ttlMs: request.ttlMs });
+    // Repeating the acquire alone would keep the token.
+    if (isTokenStale) receipt = await this.#send(request, release).catch(throwUnknown);
+    if (needsRepeat && !this.#isOver(request)) {
       receipt = await this.#send(request, operation).catch(throwUnknown);
     }
     const holderCountMax = this.#store.limits?.holderCountMax;
     if (holderCountMax && [...receipt.ledger.holders.keys()].indexOf(id) >= holderCountMax) {
-      receipt = await this.#send(request, { op: "release", id, us: 0 }).catch(throwUnknown);
+      receipt = await this.#send(request, release).catch(throwUnknown);
     }
     return receipt;
   }

@@ -8,9 +8,21 @@ const VALID_SHARE_MIN = 0.9;
 /** Converts between TTLs and stored lifetimes. They differ only for a store with a {@link TimeBound}. */
 export class LeaseTimes {
   readonly padMs: number;
+  readonly #retentionMs: number;
 
-  constructor(bound: TimeBound | undefined) {
+  constructor(bound: TimeBound | undefined, retentionMs: number) {
+    this.#retentionMs = retentionMs;
     this.padMs = bound?.padMs ?? 0;
+  }
+
+  /** How long a row must be unused before it is deleted. It exceeds the age of any token that is accepted. */
+  get sweepAfterUs(): number {
+    return (this.#retentionMs + 2 * this.padMs) * 1_000;
+  }
+
+  /** Whether the write's stamp is so old that a deleted row of the same name may have had a higher token. */
+  isTokenStale({ dateMs, view }: Receipt): boolean {
+    return dateMs !== undefined && dateMs - view.stamp / 1_000 > this.#retentionMs + this.padMs;
   }
 
   lifeUs(ttlMs: number): number {

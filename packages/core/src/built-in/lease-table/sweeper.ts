@@ -1,4 +1,5 @@
 import type { Batcher } from "./batcher.ts";
+import { LeaseTimes } from "./lease-times.ts";
 import type { TableSettings } from "./options.ts";
 import { PAGE_ROWS, readPage } from "./pages.ts";
 import type { AnyStore } from "./store.ts";
@@ -41,7 +42,8 @@ export class Sweeper {
   }
 
   async #step(): Promise<void> {
-    const retentionUs = this.#settings.retentionMs * 1_000;
+    const retentionUs = new LeaseTimes(this.#store.timeBound, this.#settings.retentionMs)
+      .sweepAfterUs;
     await this.#batcher.run(async (connection) => {
       if (connection.remove === undefined) return [];
       const isOrdered = "scan" in connection;

@@ -89,13 +89,13 @@ class TableProvider implements FencedProvider {
     this.clock = settings.clock;
     this.capabilities = store.timeBound ? BOUNDED_CAPABILITIES : CAPABILITIES;
     this.#store = store;
-    this.#times = new LeaseTimes(store.timeBound);
+    this.#times = new LeaseTimes(store.timeBound, settings.retentionMs);
     this.#batcher = new Batcher(store, settings, {
       onWritten: (name, newRowCount) => sweeper.onWritten(name, newRowCount),
       onIdle: () => this.#reservation?.check(),
     });
     const sweeper = new Sweeper(store, this.#batcher, settings);
-    this.#attempts = new Attempts(store, this.#batcher, this.clock);
+    this.#attempts = new Attempts(store, this.#batcher, settings);
     if (store.isPooled) {
       this.#reservation = new Reservation(this.clock, {
         hasWaiters: () => this.#attempts.polls.hasWaiters,
