@@ -25,6 +25,8 @@ export interface Facts {
   readonly leftovers: boolean;
   /** The revision of the provider contract that the harness declares. Default: 1. */
   readonly revision?: number;
+  /** Whether one request can renew many leases. Default: true. */
+  readonly batchesRenewals?: boolean;
 }
 
 const OPTIONAL_MEMBERS: readonly OptionalMember[] = [
@@ -48,6 +50,7 @@ export function readFacts(provider: LockProvider, harness: Harness): Facts {
       (Object.keys(faults) as (keyof HarnessFaults)[]).filter((key) => faults[key] !== undefined),
     ),
     revision: harness.revision ?? 1,
+    batchesRenewals: harness.batchesRenewals ?? true,
     child: harness.child !== undefined,
     leftovers: harness.leftovers !== undefined,
   };

@@ -13,9 +13,9 @@ export interface Harness {
 
   /**
    * The revision of the provider contract to check. Cases of later revisions are skipped, so upgrading
-   * the suite adds no requirements until you raise this number. Use 2 for a new provider. Default: 1.
+   * the suite adds no requirements until you raise this number. Use 3 for a new provider. Default: 1.
    */
-  readonly revision?: 1 | 2;
+  readonly revision?: 1 | 2 | 3;
 
   /**
    * Opens a new client of the same backend that shares no state with earlier clients, as if it were
@@ -32,6 +32,12 @@ export interface Harness {
 
   /** The documented time in milliseconds for which a crashed process keeps a lock beyond a short TTL. Default: 0. */
   readonly crashDelayMs?: number;
+
+  /** The documented time in milliseconds by which any lock that is not released can outlast its TTL. Default: 0. */
+  readonly expiryDelayMs?: number;
+
+  /** False if the backend takes one request per renewal, which skips the case with a thousand leases. Default: true. */
+  readonly batchesRenewals?: boolean;
 
   /**
    * Lists the lock data that the backend still stores, such as keys, leases and queue entries. Omit

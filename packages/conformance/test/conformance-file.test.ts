@@ -24,7 +24,7 @@ async function removeAll(): Promise<void> {
 await runConformance({
   harness: {
     name: "file",
-    revision: 2,
+    revision: 3,
     open: async () => file({ folder }),
     faults: { forget: removeAll, deleteOutside: removeAll },
     child: {

@@ -40,7 +40,7 @@ export async function postgresHarness({
       const provider = postgres({ connection, fencing, commandTimeoutMs });
       return namePrefix === undefined ? provider : withPrefix(provider, namePrefix);
     },
-    revision: 2,
+    revision: 3,
     faults: {
       hang: () => server.pause(),
       resume: () => server.resume(),

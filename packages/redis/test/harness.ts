@@ -41,7 +41,7 @@ export async function redisHarness(
       const provider = await openThrough(driver, place, answerMs);
       return namePrefix === undefined ? provider : withPrefix(provider, namePrefix);
     },
-    revision: 2,
+    revision: 3,
     faults: {
       hang: () => {
         // Pausing a container takes long enough for a new client to finish connecting.

@@ -30,7 +30,7 @@ export async function testConformance(
     runner: { describe, test, after: afterAll },
     harness: {
       name,
-      revision: 2,
+      revision: 3,
       open: async ({ answerMs } = {}) =>
         answerMs === undefined
           ? subject.open(subject.urlOf(proxy), options)

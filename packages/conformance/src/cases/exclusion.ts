@@ -110,15 +110,22 @@ export const exclusionCases: readonly ConformanceCase[] = [
       const grant = await context.grant(first, held);
       const validUntilMs = grant.sentAtMs + grant.validMs;
       let request = context.request(name);
-      await eventually(held.ttlMs + EXPIRY_BOUND_MS, "the next holder is granted", async () => {
-        request = context.request(name);
-        const answer = await second.tryAcquire(request);
-        if (answer.granted) {
-          const earlyMs = validUntilMs - nowMs();
-          assert.ok(earlyMs <= held.ttlMs * 0.01 + 2, `granted ${earlyMs} ms before the TTL ended`);
-        }
-        return answer.granted;
-      });
+      await eventually(
+        context.expiryMs(held.ttlMs) + EXPIRY_BOUND_MS,
+        "the next holder is granted",
+        async () => {
+          request = context.request(name);
+          const answer = await second.tryAcquire(request);
+          if (answer.granted) {
+            const earlyMs = validUntilMs - nowMs();
+            assert.ok(
+              earlyMs <= held.ttlMs * 0.01 + 2,
+              `granted ${earlyMs} ms before the TTL ended`,
+            );
+          }
+          return answer.granted;
+        },
+      );
       assert.equal((await context.renew(first, held)).status, "lost");
       assert.equal(await context.release(first, held), "absent");
       await context.refusal(first, context.request(name));
@@ -136,7 +143,7 @@ export const exclusionCases: readonly ConformanceCase[] = [
       const brief = context.request(name, { ttlMs: 250 });
       await context.grant(provider, brief);
       await context.refusal(provider, context.request(name, { ttlMs: 60_000 }));
-      await context.becomesFree(provider, name, brief.ttlMs + EXPIRY_BOUND_MS);
+      await context.becomesFree(provider, name, context.expiryMs(brief.ttlMs) + EXPIRY_BOUND_MS);
       const long = context.request(name, { ttlMs: 4 * brief.ttlMs });
       await context.grant(provider, long);
       await pause(1.5 * brief.ttlMs);

@@ -84,7 +84,7 @@ export const fencingCases: readonly ConformanceCase[] = [
       const name = context.name();
       const vanished = context.request(name, { ttlMs: 100 });
       const { fencingToken } = await context.grant(provider, vanished);
-      await context.becomesFree(provider, name, vanished.ttlMs + 1_000);
+      await context.becomesFree(provider, name, context.expiryMs(vanished.ttlMs) + 1_000);
       assertRising([fencingToken as bigint, await cycle(context, provider, name)]);
     },
   },

@@ -52,7 +52,7 @@ export const handOverCases: readonly ConformanceCase[] = [
       ];
       const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(150) });
       const ticket = lease.detach();
-      await context.becomesFree(other, lease.name, lease.ttlMs + 1_000);
+      await context.becomesFree(other, lease.name, context.expiryMs(lease.ttlMs) + 1_000);
       await rejectsWith("LEASE_LOST", adopter.adopt(ticket));
       await context.becomesFree(other, lease.name, 500);
     },

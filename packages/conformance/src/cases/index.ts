@@ -2,6 +2,7 @@ import type { ConformanceCase } from "../conformance-case.ts";
 import { abortCases } from "./abort.ts";
 import { abortCallCases } from "./abort-calls.ts";
 import { backendQueueCases } from "./backend-queue.ts";
+import { clockCases } from "./clocks.ts";
 import { closeCases } from "./close.ts";
 import { composedCases } from "./composed.ts";
 import { eventCases } from "./events.ts";
@@ -62,4 +63,5 @@ export const cases: readonly ConformanceCase[] = [
   ...closeCases,
   ...eventCases,
   ...processCases,
+  ...clockCases,
 ];

@@ -50,7 +50,7 @@ export const inspectCases: readonly ConformanceCase[] = [
       const provider = await context.open();
       const request = context.request(context.name(), { ttlMs: 100 });
       await context.grant(provider, request);
-      await context.becomesFree(provider, request.name, request.ttlMs + 1_000);
+      await context.becomesFree(provider, request.name, context.expiryMs(request.ttlMs) + 1_000);
       assert.equal((await inspected(provider, request.name)).held, false);
     },
   },

@@ -13,8 +13,8 @@ import { eventually, nowMs, pause } from "../waits.ts";
 const CRASH_BOUND_MS = 1_000;
 const WAIT_MS = 10_000;
 
-function crashBoundMs({ harness }: CaseContext): number {
-  return CRASH_BOUND_MS + (harness.crashDelayMs ?? 0);
+export function crashBoundMs({ harness }: CaseContext): number {
+  return CRASH_BOUND_MS + (harness.crashDelayMs ?? 0) + (harness.expiryDelayMs ?? 0);
 }
 
 /** Creates a file that is removed when the case ends. */

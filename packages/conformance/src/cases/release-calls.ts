@@ -72,7 +72,7 @@ export const releaseCallCases: readonly ConformanceCase[] = [
       const name = context.name();
       const expired = context.request(name, { ttlMs: 100 });
       await context.grant(provider, expired);
-      await context.becomesFree(provider, name, expired.ttlMs + 1_000);
+      await context.becomesFree(provider, name, context.expiryMs(expired.ttlMs) + 1_000);
       const held = context.request(name);
       await context.grant(provider, held);
       assert.equal(await context.release(provider, expired), "absent");

@@ -36,18 +36,20 @@ export const renewalCallCases: readonly ConformanceCase[] = [
   {
     id: "renewal-takes-ttl",
     invariants: ["G-03", "G-08"],
-    title: "a renewal sets the requested TTL, whether longer or shorter",
+    title: "a renewal can lengthen the TTL, and a final renewal can shorten it",
     skip: needs(expiry),
     async run(context) {
       const provider = await context.open();
       const request = context.request(context.name(), { ttlMs: 150 });
       await context.grant(provider, request);
-      const longer = { ...request, ttlMs: context.ttl(4 * request.ttlMs) };
+      const longer = { ...request, ttlMs: context.ttl(20_000) };
       assert.equal((await context.renew(provider, longer)).status, "renewed");
-      await pause(1.5 * request.ttlMs);
+      await pause(context.expiryMs(1.5 * request.ttlMs));
       await context.refusal(provider, context.request(request.name));
-      assert.equal((await context.renew(provider, request)).status, "renewed");
-      await context.becomesFree(provider, request.name, request.ttlMs + 1_000);
+      const { name, holderId, ttlMs } = request;
+      const [outcome] = await provider.renew([{ name, holderId, ttlMs, isFinal: true }]);
+      assert.equal(outcome?.status, "renewed");
+      await context.becomesFree(provider, request.name, context.expiryMs(request.ttlMs) + 1_000);
     },
   },
   {
@@ -62,7 +64,7 @@ export const renewalCallCases: readonly ConformanceCase[] = [
       const foreign = context.request(request.name, { ttlMs: 60_000 });
       assert.equal((await context.renew(other, foreign)).status, "lost");
       assert.equal((await context.renew(provider, foreign)).status, "lost");
-      await context.becomesFree(other, request.name, request.ttlMs + 1_000);
+      await context.becomesFree(other, request.name, context.expiryMs(request.ttlMs) + 1_000);
     },
   },
   {
@@ -103,10 +105,14 @@ export const renewalCallCases: readonly ConformanceCase[] = [
       const request = context.request(context.name(), { ttlMs: 100 });
       await context.grant(provider, request);
       let next = request;
-      await eventually(request.ttlMs + 1_000, "the successor is granted", async () => {
-        next = context.request(request.name);
-        return (await provider.tryAcquire(next)).granted;
-      });
+      await eventually(
+        context.expiryMs(request.ttlMs) + 1_000,
+        "the successor is granted",
+        async () => {
+          next = context.request(request.name);
+          return (await provider.tryAcquire(next)).granted;
+        },
+      );
       assert.equal((await context.renew(provider, request)).status, "lost");
       assert.equal((await context.renew(provider, next)).status, "renewed");
       assert.equal(await context.release(provider, next), "released");
@@ -181,7 +187,7 @@ export const renewalCallCases: readonly ConformanceCase[] = [
       const request = context.request(context.name(), { ttlMs: 1_000, renewable: false });
       const renewed = await locks.acquire(context.name(), { ttlMs: request.ttlMs });
       const { ttlMs } = await context.grant(provider, request);
-      await context.becomesFree(other, request.name, 4 * ttlMs);
+      await context.becomesFree(other, request.name, context.expiryMs(4 * ttlMs));
       await renewed.release();
     },
   },

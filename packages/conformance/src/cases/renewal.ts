@@ -148,7 +148,7 @@ export const renewalCases: readonly ConformanceCase[] = [
       await aborts(4 * ttlMs + 1_000, "the loss", lease.signal);
       assert.ok(nowMs() - startMs >= 1.5 * ttlMs, "held for about maxHoldMs");
       assert.equal(lease.signal.reason.why, "max-hold");
-      await context.becomesFree(other, lease.name, ttlMs + 1_000);
+      await context.becomesFree(other, lease.name, context.expiryMs(ttlMs) + 1_000);
     },
   },
   {
@@ -177,6 +177,8 @@ export const renewalCases: readonly ConformanceCase[] = [
     id: "renewal-batched",
     invariants: ["G-12", "G-03"],
     title: "a thousand leases are renewed in at most ten calls a period",
+    skip: ({ batchesRenewals = true }) =>
+      batchesRenewals ? undefined : "harness declares batchesRenewals: false",
     async run(context) {
       const probe = await context.probe();
       const locks = await context.locks({ provider: probe, unavailableMs: PATIENCE_MS });

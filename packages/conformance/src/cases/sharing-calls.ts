@@ -45,7 +45,7 @@ export const sharingCallCases: readonly ConformanceCase[] = [
       assert.equal((await context.renew(other, staying)).status, "renewed");
       await context.refusal(provider, context.request(name));
       assert.equal(await context.release(other, staying), "released");
-      await context.becomesFree(provider, name, gone.ttlMs + 1_000);
+      await context.becomesFree(provider, name, context.expiryMs(gone.ttlMs) + 1_000);
     },
   },
   {

@@ -9,6 +9,8 @@ export type ChildCommand =
       readonly ttlMs: number;
       readonly waitMs: number;
     }
+  /** Makes a single attempt, and releases the lock if it is granted. */
+  | { readonly do: "try"; readonly name: string }
   /** Reports the state of the lease synchronously. */
   | { readonly do: "check" }
   | { readonly do: "release" }

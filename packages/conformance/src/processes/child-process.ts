@@ -37,13 +37,20 @@ export class LockProcess {
   }
 
   /** Starts a child process, and resolves once the child has opened its client. */
-  static async start(context: CaseContext): Promise<LockProcess> {
+  static async start(
+    context: CaseContext,
+    { wallOffsetMs = 0 }: { readonly wallOffsetMs?: number } = {},
+  ): Promise<LockProcess> {
     const { harness, history } = context;
     const { child } = harness;
     assert.ok(child !== undefined);
     const env = { ...process.env, ...child.env, ...(await history.childEnv()) };
     const forked = fork(fileURLToPath(PROGRAM), [], {
-      env: { ...env, HOLDFAST_CONFORMANCE_MODULE: child.module },
+      env: {
+        ...env,
+        HOLDFAST_CONFORMANCE_MODULE: child.module,
+        HOLDFAST_CONFORMANCE_WALL_OFFSET_MS: String(wallOffsetMs),
+      },
       execArgv: ["--unhandled-rejections=strict"],
       stdio: ["ignore", "ignore", "inherit", "ipc"],
     });

@@ -5,6 +5,7 @@ import type { ChildOpen } from "../harness.ts";
 import { nextTurn } from "../waits.ts";
 import type { ChildAnswer, ChildCommand, ChildLease, ChildRequest } from "./child-command.ts";
 import { LockWitness } from "./lock-witness.ts";
+import { shiftWallClock } from "./shift-wall-clock.ts";
 
 /**
  * A process that acquires locks on command, so that the suite can pause, resume and kill a holder.
@@ -26,6 +27,11 @@ class Child {
         const { name, ttlMs, waitMs } = command;
         this.#lease = await this.#witness.acquire(this.#locks, name, { ttlMs, waitMs });
         return this.#leaseState();
+      }
+      case "try": {
+        const lease = await this.#locks.tryAcquire(command.name);
+        await lease?.release();
+        return { isAborted: false, outcome: lease ? "granted" : "refused" };
       }
       case "adopt":
         this.#lease = await this.#witness.adopt(this.#locks, command.ticket, command.hold);
@@ -118,6 +124,8 @@ function witnessOf(env: NodeJS.ProcessEnv): LockWitness {
 }
 
 async function main(): Promise<void> {
+  const wallOffsetMs = Number(process.env["HOLDFAST_CONFORMANCE_WALL_OFFSET_MS"] ?? 0);
+  if (wallOffsetMs !== 0) shiftWallClock(wallOffsetMs);
   const { open } = (await import(process.env["HOLDFAST_CONFORMANCE_MODULE"] ?? "")) as {
     open: ChildOpen;
   };
