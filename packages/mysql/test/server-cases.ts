@@ -51,6 +51,33 @@ export function testServer(subject: MysqlSubject): void {
     }
   });
 
+  test("a renewal does not share a statement with retries for a locked row", async () => {
+    const provider = mysql({ url, connectTimeoutMs: 6_000 });
+    const locks = locksOn(provider);
+    const options = { ttlMs: 60_000, waitMs: 15_000, unavailableMs: 15_000 };
+    await locks.using("stuck-row", () => undefined, options);
+    const lease = await locks.acquire("renewed-row", options);
+    const admin = await poolWith({}).getConnection();
+    try {
+      await admin.query("BEGIN");
+      await admin.query("DELETE FROM holdfast_locks WHERE name = 'stuck-row'");
+      const request = {
+        name: "stuck-row",
+        ttlMs: 1_000,
+        mode: "exclusive",
+        renewable: true,
+      } as const;
+      const attempt = async (holderId: string) =>
+        await provider.tryAcquire({ ...request, holderId });
+      await expect(attempt("first")).rejects.toThrow("TIMEOUT");
+      const retried = expect(attempt("second")).rejects.toThrow("TIMEOUT");
+      expect(await lease.renew()).toBeGreaterThan(0);
+      await retried;
+    } finally {
+      admin.destroy();
+    }
+  });
+
   test.each(["READ UNCOMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"])(
     "locks exclude at isolation level %s",
     async (level) => {

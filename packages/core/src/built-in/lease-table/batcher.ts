@@ -86,6 +86,8 @@ export class Batcher {
   readonly #reads = new Map<string, Call<Reading>[]>();
   readonly #tasks: Job[] = [];
   readonly #inFlight = new Set<Job>();
+  /** True from a timeout until the next write. */
+  #hasTimedOut = false;
   #isRunning = false;
   #isClosed = false;
 
@@ -168,6 +170,7 @@ export class Batcher {
     if (session === undefined || job === undefined) return;
     await new Promise<void>((resolve) => {
       session.reserve((error) => {
+        this.#hasTimedOut = true;
         rejectAll(job.requests.filter(timesOut), error);
         this.#timeOutQueued(error);
         resolve();
@@ -217,10 +220,11 @@ export class Batcher {
   /** Sorted by name, so that concurrent batches lock rows in the same order and cannot deadlock. */
   #takeWrites(id: string): readonly BatchEntry[] {
     const rowsMax = this.#store.limits?.batchRowsMax ?? WRITE_ROWS_MAX;
-    const names = new Set([
-      ...first(this.#urgent, rowsMax),
-      ...first(this.#writes.keys(), rowsMax),
-    ]);
+    const urgent = first(this.#urgent, rowsMax);
+    // The cause of a timeout may be one locked row, whose retries would block the renewals in their statement.
+    const isIsolated = this.#hasTimedOut && urgent.length > 0;
+    const names = new Set([...urgent, ...(isIsolated ? [] : first(this.#writes.keys(), rowsMax))]);
+    this.#hasTimedOut = false;
     const batch: BatchEntry[] = [];
     let chars = 0;
     for (const name of names) {
