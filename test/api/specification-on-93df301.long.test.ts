@@ -22,6 +22,6 @@ test.each([
   ["lead inherits the default timeout", /^result: lead .* WAIT_TIMEOUT/],
   ["a call overtakes an earlier call of its client", /^fifo:/],
   ["close() releases a lock under a running callback", /^shutdown:/],
-])("the specification finds that %s", (_fault, pattern) => {
+])("the specification detects this defect of the old release: %s", (_fault, pattern) => {
   expect(violations.filter((violation) => pattern.test(violation))).not.toEqual([]);
 });

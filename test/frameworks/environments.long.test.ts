@@ -34,7 +34,7 @@ async function failure(args: string[], variables: Record<string, string>) {
 }
 
 describe("core plus an adapter", { timeout: STEP_MS_MAX }, () => {
-  test("locks in a folder of the project in development, without the production URL", async () => {
+  test("uses file locks in a project folder in development, without the production URL", async () => {
     expect(existsSync(path.join(cwd, ".locks"))).toBe(false);
     const output = await run(["report.cjs"], inEnvironment({ NODE_ENV: "development" }));
     expect(output).toMatch(/^sent with token \d+\n$/);
@@ -65,7 +65,7 @@ describe("core plus an adapter", { timeout: STEP_MS_MAX }, () => {
       }
     });
 
-    test("gives a CommonJS file the test's variables, and explains an ES module", async () => {
+    test("a CommonJS configuration sees the test's environment, and an ES module fails with a remedy", async () => {
       const write = (file: string, text: string) => writeText(path.join(cwd, file), text);
       write("js/holdfast.config.js", "module.exports = { url: process.env.SET_BY_TEST };");
       write("mjs/holdfast.config.mjs", 'export default { url: "memory:" };');

@@ -31,7 +31,7 @@ const PROBES: Record<string, readonly (readonly [string | RegExp, string])[]> = 
   "main.ts": [["await app.listen", "await app.use(probe.countRequest).listen"]],
 };
 
-/** Does what the manual asks of an ES module project. */
+/** Applies the manual's instructions for an ES module project. */
 function convertToEsModules(cwd: string) {
   writeJson(path.join(cwd, "package.json"), { private: true, type: "module" });
   for (const name of readdirSync(path.join(cwd, "src"))) {

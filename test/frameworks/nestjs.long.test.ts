@@ -68,7 +68,7 @@ describe("a CommonJS NestJS project", { timeout: STEP_MS_MAX }, () => {
     );
   });
 
-  test("moves from redlock under load, and overlaps only if it skips the nested stage", async () => {
+  test("migrating from redlock under load has two holders only if the nested stage is skipped", async () => {
     const instances = await startInstances();
     /** Sends 15 requests to each instance, three at a time, and returns the distinct responses. */
     async function holdersWith(...stages: string[]) {

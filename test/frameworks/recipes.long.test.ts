@@ -55,7 +55,7 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
     expect(lines).toEqual(["false", "synced 7"]);
   });
 
-  test("a serverless function leaves no lock held, and gives up at its deadline", async () => {
+  test("a serverless function leaves no lock held, and stops waiting at its deadline", async () => {
     const lines = await linesOf(`import { handler } from "./handler.mjs";
       const invoke = (ms) => handler({ id: 2 }, { getRemainingTimeInMillis: () => ms });
       console.log(await invoke(60_000), (await rival.inspect("orders/2")).held);

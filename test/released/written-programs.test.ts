@@ -142,10 +142,10 @@ test.each(IMPLEMENTATIONS)("the assertions of the released program %s hold", asy
   await expect(run).resolves.toMatchObject({ stderr: "" });
 });
 
-describe("the released provider passes the released case", () => {
+describe("a provider written for an earlier release passes that release's conformance suite", () => {
   const folder = installations.folderOf("core-upgraded");
   const load = (file: string) => import(pathToFileURL(path.join(folder, file)).href);
-  test.each(CASES)("%s", async (id) => {
+  test.each(CASES)("case %s", async (id) => {
     const suite: Suite = await load("node_modules/@holdfast/conformance/dist/index.js");
     const { tableHarness }: Provider = await load("table-provider.js");
     const found = suite.cases.find((each) => each.id === id);

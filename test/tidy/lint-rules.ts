@@ -19,7 +19,7 @@ export function unexplainedRules(text: string): string[] {
   const lines = text.split("\n").map((line) => line.trim());
   return lines
     .filter((line, index) => /: "off",?$/.test(line) && !lines[index - 1]?.startsWith("// "))
-    .map((line) => `biome.jsonc: the line above does not say why ${line}`);
+    .map((line) => `biome.jsonc: the line above does not explain why ${line}`);
 }
 
 /** Checks that the linter's limit on function length is enabled everywhere. */

@@ -94,7 +94,7 @@ describe("the time rule", () => {
     "const text = new Date(wallMs).toISOString();",
     "queueMicrotask(work);",
     "socket.setTimeout(5);",
-  ])("lets pass %s", (text) => {
+  ])("accepts %s", (text) => {
     expect(timeProblems({ path: "packages/core/src/a.ts", text })).toEqual([]);
   });
 

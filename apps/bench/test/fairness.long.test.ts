@@ -5,7 +5,7 @@ import { measured, medianIn, RUN_MS_MAX } from "./measured.ts";
 const LOCAL_TURNS = 17;
 
 test(
-  "a process has long streaks of acquisitions by default, but not in strict order",
+  "one process acquires many times in a row by default, but not with strict ordering",
   async () => {
     const results = await measured(
       "--scenarios",

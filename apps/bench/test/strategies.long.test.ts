@@ -129,7 +129,7 @@ test.each(each(() => true))(
 );
 
 test.each(each(({ isPeer }) => isPeer !== true))(
-  "%s is not marked as a peer, so it must be Holdfast or a raw driver",
+  "the non-peer strategy %s is Holdfast or a raw driver",
   (id, { about, waits }) => {
     expect(waits ? about : id).toMatch(/^(?:raw-|Holdfast )/);
   },

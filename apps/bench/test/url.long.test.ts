@@ -79,7 +79,7 @@ test(
         why: "needs 3 redis servers, but --url names 1",
       }),
     );
-    expect(bench.stdout).toMatch(/Measured on redis:\S+; \d+ keys? of the run removed\./);
+    expect(bench.stdout).toMatch(/Measured on redis:\S+; removed \d+ keys? that the run created\./);
     expectNoPassword(json, bench.stdout, bench.stderr);
   },
   RUN_MS_MAX,

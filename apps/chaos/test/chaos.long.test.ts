@@ -70,7 +70,7 @@ test(
 );
 
 test(
-  "a faulty library is detected, and its first violation is drawn",
+  "a faulty library is detected, and the HTML report has a timeline of its first violation",
   async () => {
     const [json, page] = ["b.json", "b.html"].map((name) => path.join(folder, name)) as [
       string,

@@ -174,7 +174,7 @@ describe.runIf(found?.available)("faults on processes", () => {
   );
 
   test(
-    "worker-clock-shifted shifts the timestamp stored in a lock",
+    "the worker-clock-shifted fault shifts the timestamp stored in a lock",
     async () => {
       await withFleet(
         "worker-clock-shifted",
@@ -196,7 +196,7 @@ describe.runIf(found?.available)("faults on processes", () => {
   );
 
   test(
-    "worker-suspended expires the locks of a process",
+    "the worker-suspended fault expires the locks of a process",
     async () => {
       await withFleet("worker-suspended", async (fleet, prefix) => {
         // Suspend only while a lock is held. Continuous suspends would expire every request before its grant.
@@ -214,7 +214,7 @@ describe.runIf(found?.available)("faults on processes", () => {
   );
 
   test(
-    "acquires-aborted aborts waits that have no timeout",
+    "the acquires-aborted fault ends a worker's long waits by aborting them",
     async () => {
       await withFleet("acquires-aborted", async (fleet, prefix) => {
         const takeAll = NAMES.flatMap((name) => [keyOf(name), "another holder"]);
@@ -234,7 +234,7 @@ describe.runIf(found?.available)("faults on processes", () => {
   );
 
   test(
-    "crowd-gathered starts many acquires of one lock, all of which end",
+    "the crowd-gathered fault starts a burst of acquires for one lock, all of which settle",
     async () => {
       await withFleet("crowd-gathered", async (fleet, prefix) => {
         const [name = ""] = NAMES;

@@ -40,7 +40,7 @@ describe.runIf(isAvailable("redis"))("leftovers on a Redis deployment", () => {
     for (const { server } of deployment.members) await server.command(...args);
   }
 
-  test("locks, queues and foreign keys are leftovers", async () => {
+  test("lock keys, queue keys and unrelated keys are reported", async () => {
     for (const key of ["holdfast:{orders}", "holdfast:{orders}:q", "another"]) {
       await command("SET", key, "left", "PX", 60_000);
       expect(await deployment.leftovers()).toEqual([`key ${key}`]);

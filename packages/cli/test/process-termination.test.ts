@@ -200,7 +200,7 @@ test("terminating npx terminates the command", async () => {
   await hasEnded(worker);
 });
 
-test("a run that another run leaves in the background of an npm script keeps running", async () => {
+test("a background holdfast run keeps running after the npm script that started it exits", async () => {
   const inner = `'${process.execPath}' '${MAIN}' run inner -- sh -c 'echo worker $$; sleep 1.2; echo done'`;
   const env = { ...options().env, npm_lifecycle_script: "holdfast run outer" };
   const left = ["sh", "-c", `new-session ${inner} & read -r line`];

@@ -68,7 +68,7 @@ describe.each(["redis", "etcd"])("over %s", (name) => {
 describe("a ticket", () => {
   const url = () => urls["redis"] ?? "";
 
-  test("G-01 of a lock that was waited for lasts for its ttl", async () => {
+  test("G-01 lasts for its full TTL even if the lock was acquired after a wait", async () => {
     const before = await locks.acquire("queued");
     const waiting = holdfast(
       ["acquire", "queued", "--ttl", "60s", "--wait", "60s", "--ticket", newFile()],

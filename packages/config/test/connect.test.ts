@@ -72,7 +72,7 @@ test("the object forms of quorum and redlock are equivalent to their URLs", asyn
   expect(await listed.tryAcquire(held.name)).toBeUndefined();
 });
 
-test("an unfenced quorum accepts servers that cannot raise a token", async () => {
+test("a quorum without fencing accepts PostgreSQL, etcd and Redis members together", async () => {
   // Keep only the options that a member accepts, which excludes lock options.
   const alone = (url: string) => `${url.split("?")[0]}?commandTimeoutMs=10000`;
   const postgres = backends.urlOf("postgres");

@@ -24,7 +24,7 @@ test.each([
     "mongodb",
     "mongodb://app:pw@localhost:1,localhost:2/db?tls=true&replicaSet=rs0&authSource=admin",
   ],
-])("%s accepts %s", async (name, url) => {
+])("the %s backend accepts the URL %s", async (name, url) => {
   expect((await plan(url)).provider.name).toBe(name);
 });
 

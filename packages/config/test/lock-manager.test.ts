@@ -45,7 +45,7 @@ test("whenIdle times out while any backend is in use", async () => {
   expect(await idle).toBe(false);
 });
 
-test("the method and the function both request the free names of a set together", async () => {
+test("acquireAll requests free locks concurrently, as a method and as a function", async () => {
   const backends = await startBackends(["redis"]);
   onTestFinished(() => backends.stop());
   await using locks = await connectLocks(backends.urlOf("redis"));

@@ -41,7 +41,7 @@ describe("a configuration file as editors save it", () => {
     ],
     ["with last commas", JSON_TEXT.replace(/\n\s*\}/g, ",$&")],
     ["with the line ends of Windows", JSON_TEXT.replaceAll("\n", "\r\n")],
-  ])("works %s", async (_what, bytes) => {
+  ])("loads %s", async (_what, bytes) => {
     expect(await connected(bytes)).toBe("works");
   });
 
@@ -61,10 +61,13 @@ describe("a configuration file as editors save it", () => {
 });
 
 describe("a pasted URL", () => {
-  test.each(["memory:\n", "  memory: ", '"memory:"', "'memory:'\r\n"])("%j works", async (url) => {
-    await using locks = await connectLocks(undefined, { cwd: root, env: { HOLDFAST_URL: url } });
-    expect(await locks.using("a", () => 1)).toBe(1);
-  });
+  test.each(["memory:\n", "  memory: ", '"memory:"', "'memory:'\r\n"])(
+    "HOLDFAST_URL=%j is accepted",
+    async (url) => {
+      await using locks = await connectLocks(undefined, { cwd: root, env: { HOLDFAST_URL: url } });
+      expect(await locks.using("a", () => 1)).toBe(1);
+    },
+  );
 
   test("has the same meaning for the PostgreSQL provider as for other clients", async () => {
     const query =

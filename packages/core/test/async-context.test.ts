@@ -76,7 +76,7 @@ test("no provider method runs in the caller's context", async () => {
   expect([...seen].filter(([, store]) => store !== undefined)).toEqual([]);
 });
 
-test("an abort listener does not enter the reentrant lease of the caller that caused the loss", async () => {
+test("an abort listener cannot re-enter a lock held by the caller that triggered the abort", async () => {
   await using locks = createLocks({ provider: memory() });
   const { signal } = await locks.acquire("lost");
   let entered: Promise<unknown> | undefined;
@@ -91,7 +91,7 @@ test("an abort listener does not enter the reentrant lease of the caller that ca
   expect(result).toMatchObject({ error: { code: "WAIT_TIMEOUT" } });
 });
 
-test("a listener does not run in the context of the caller that finds its lease expired", async () => {
+test("an abort listener does not run in the async context of the caller that detected the expiry", async () => {
   const provider = faultyProvider();
   await using locks = createLocks({ provider });
   const { signal } = await locks.acquire("a", { renew: false, ttlMs: 1_000 });
@@ -101,7 +101,7 @@ test("a listener does not run in the context of the caller that finds its lease 
   expect(stores).toEqual([undefined]);
 });
 
-test("the events of an in-doubt cleanup arrive in the context of the call that left it", async () => {
+test("in-doubt events are published in the async context of the call whose outcome was unknown", async () => {
   const provider = faultyProvider();
   await using locks = createLocks({ provider });
   const stores: unknown[] = [];

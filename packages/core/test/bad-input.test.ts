@@ -154,7 +154,7 @@ test("a ttlMsMax below ten seconds, on the provider or the client, lowers the de
   expect((await long.acquire("c")).ttlMs).toBe(60_000);
 });
 
-test("G-12 a grant beyond leasesMax is released", async () => {
+test("G-12 a grant that would exceed leasesMax is released", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, limits: { leasesMax: 1 } });
   provider.faults.acquire = (_, real) => Promise.resolve(real());

@@ -30,7 +30,7 @@ test("G-04 concurrent switches agree, and tokens rise through every step", async
   expect(tokens.filter((token, index) => token <= (tokens[index - 1] ?? 0n))).toEqual([]);
 });
 
-test("G-01 the old lock is renewed during a long wait for the new one", async () => {
+test("G-01 the lock on the old backend is renewed during a long wait on the new backend", async () => {
   const { clock, old, both, next } = fleet();
   const holder = await next.acquire("a");
   expect(await both.tryAcquire("a")).toBeUndefined();
@@ -42,7 +42,7 @@ test("G-01 the old lock is renewed during a long wait for the new one", async ()
   expect((await waiting).validForMs).toBeGreaterThan(6_000);
 });
 
-test("G-01 an old lock that is lost during the wait is not granted", async () => {
+test("G-01 an acquire is not granted if its lock on the old backend is lost during the wait", async () => {
   const { clock, old, both, next } = fleet();
   const holder = await next.acquire("a");
   const waiting = both.acquire("a", { waitMs: 1_000 }).catch(({ code }) => code);
@@ -70,7 +70,7 @@ test("G-06 a fault on the new backend releases the old lock", async () => {
   expect(await from.inspect?.("a")).toMatchObject({ held: false });
 });
 
-test("tickets and minimum holds cover both backends, and an old ticket is refused intact", async () => {
+test("tickets and minimum holds cover both backends, and a pre-bridge ticket is rejected but stays usable", async () => {
   const { old, both, next } = fleet();
   const ticket = (await both.acquire("a", { minHoldMs: 50_000 })).detach();
   await (await both.adopt(ticket)).release();
@@ -104,7 +104,7 @@ test.each(["from", "to"] as const)(
   },
 );
 
-test("G-01 a new lock that is lost while the switch is read is not granted", async () => {
+test("G-01 an acquire is not granted if its lock on the new backend is lost while the token switch is read", async () => {
   const { clock, to, next } = fleet();
   const inspect = () => after(clock, 100).then(() => ({ name: "switch", held: false }));
   const switchStore = { ...faultyProvider(clock), inspect };
@@ -123,7 +123,7 @@ test("a bridge counts readers only if both backends do", () => {
   expect(bridge({ id: "move", from, to }).capabilities.countsReaders).toBe(false);
 });
 
-test("an acquire retries while the token switch is visible without its description", async () => {
+test("an acquire retries if the token switch record exists but has no description yet", async () => {
   const clock = manualClock();
   const switchStore = faultyProvider(clock);
   const options = { id: "move", from: memory({ clock }), to: memory({ clock }), switchStore };
@@ -139,7 +139,7 @@ test.each([
   { own: 0n, isPassed: true },
   { own: 2n ** 70n, isPassed: true },
 ])(
-  "G-04 a bridge with base $own rejects the new backend's fenceBase",
+  "G-04 a bridge whose own fenceBase is $own rejects the fenceBase meant for the new backend",
   async ({ own, isPassed }) => {
     const { to, open, old } = fleet();
     const tokenOn = (provider: LockProvider, fenceBase: bigint) =>
@@ -159,7 +159,7 @@ test.each([
   },
 );
 
-test("G-04 a second move accepts the fenceBase of the first", async () => {
+test("G-04 a second bridge accepts the fenceBase that the first migration returned", async () => {
   const { clock, to, open } = fleet();
   const fenceBase = await open().switchTokens();
   const provider = bridge({ id: "again", from: to, to: memory({ clock }) });

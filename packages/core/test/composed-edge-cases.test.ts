@@ -28,11 +28,14 @@ describe("several names", () => {
     [["a", 7 as never], {}, /must be a string.*not 7/],
     [["a"], { waitMs: -1 }, /waitMs must be .* from 0/],
     [["a"], { waitMs: "5" as never }, /waitMs must be .*not "5"/],
-  ])("%j with %j are rejected before anything is sent", async (names, options, words) => {
-    const provider = faultyProvider();
-    await expect(acquireAll(createLocks({ provider }), names, options)).rejects.toThrow(words);
-    expect(provider.acquires).toHaveLength(0);
-  });
+  ])(
+    "the names %j with the options %j are rejected before anything is sent",
+    async (names, options, words) => {
+      const provider = faultyProvider();
+      await expect(acquireAll(createLocks({ provider }), names, options)).rejects.toThrow(words);
+      expect(provider.acquires).toHaveLength(0);
+    },
+  );
 
   test("G-02 are not acquired if the first is lost during the wait for the last", async () => {
     const provider = faultyProvider();

@@ -103,7 +103,7 @@ describe("a nested call for the same name", () => {
     expect(await locks.tryAcquire("a")).toBeDefined();
   });
 
-  test("uses the lease from within, unless it has ended", async () => {
+  test("reuses the lease passed to within(), unless that lease has ended", async () => {
     await using locks = createLocks({ provider: memory() });
     const lease = await locks.acquire("a");
     const find = () => locks.using("a", (found) => found, { reentrant: true, waitMs: 50 });

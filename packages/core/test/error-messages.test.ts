@@ -161,7 +161,7 @@ describe("wait errors", () => {
     expect(await error).toMatchObject({ code: "WAIT_TIMEOUT", outcome: "unknown", votes });
   });
 
-  test("only the last waiter's outcome is unknown while the request is in flight", async () => {
+  test("with a request in flight, only the last waiter to time out reports an unknown outcome", async () => {
     const provider = faultyProvider();
     provider.faults.acquire = () => new Promise<never>(() => undefined);
     const locks = createLocks({ provider });
@@ -440,7 +440,7 @@ describe("limit errors", () => {
       "waitersMax",
       'lock "a" was not acquired: 2 calls are already waiting for locks; reduce the load or raise limits.waitersMax',
     ],
-  ])("%s", async (limit, message) => {
+  ])("exceeding %s names that limit in the error", async (limit, message) => {
     const provider = faultyProvider();
     await createLocks({ provider }).acquire("a");
     const locks = createLocks({ provider, limits: { [limit]: 2 } });

@@ -39,7 +39,7 @@ test("every event of a contended call runs in its context and has its lease id",
   }
 });
 
-test("calls that send no request publish an outcome too", async () => {
+test("calls that send no request also publish an outcome event", async () => {
   const { clock, locks } = twoClients();
   const seen = record("wait");
   const work = async (): Promise<void> => {

@@ -66,7 +66,7 @@ test("G-02 waits for a renewal in flight", async () => {
   expect((await locks.inspect("a")).remainingMs).toBe(60_000);
 });
 
-test("G-02 refuses if an earlier request could still shorten the lock", async () => {
+test("G-02 rejects if an earlier request could still arrive and shorten the lock", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   const unanswered = await locks.acquire("a");
@@ -88,7 +88,7 @@ test("an unanswered extension keeps the deadline and can be retried", async () =
   expect(await extend(lease, 60_000)).toBe(58_798);
 });
 
-test("G-02 a quorum does not rely on a member that a late renewal can shorten", async () => {
+test("G-02 a quorum does not count a member on which a delayed renewal could undo the extension", async () => {
   const clock = manualClock();
   const [a, b, c] = [faultyProvider(clock), faultyProvider(clock), faultyProvider(clock)];
   const locks = createLocks({ provider: quorum([a, b, c], { clock, fencing: false }) });
@@ -105,7 +105,7 @@ test("G-02 a quorum does not rely on a member that a late renewal can shorten", 
   expect((await c.inspect?.("a"))?.remainingMs).toBe(60_000);
 });
 
-test("G-02 a bridge refuses if a renewal from its wait could still shorten the old lock", async () => {
+test("G-02 a bridge rejects if a delayed renewal could still shorten the lock on the old backend", async () => {
   const clock = manualClock();
   const [from, to] = [faultyProvider(clock), faultyProvider(clock)];
   const holder = await createLocks({ provider: to }).acquire("a");
@@ -118,7 +118,7 @@ test("G-02 a bridge refuses if a renewal from its wait could still shorten the o
   await expect(extend(await waiting, 60_000)).rejects.toMatchObject({ code: "LIMIT_EXCEEDED" });
 });
 
-test("accepts wrappers, and rejects invalid TTLs, sessions and independent leases", async () => {
+test("accepts a wrapped lease, and rejects invalid TTLs, session-based locks and leases from other code", async () => {
   const lease = await twoClients({ ttlMsMax: 30_000 }).locks.acquire("a");
   await extend({ name: "a", assertValid: () => lease.assertValid() } as Lease, 20_000);
   for (const ttlMs of [0, 30_001]) await expect(extend(lease, ttlMs)).rejects.toThrow(RangeError);

@@ -66,7 +66,7 @@ test.for([
   },
 );
 
-test("an offer does not make a short wait for a free lock time out", async () => {
+test("yielding to other libraries does not make a short wait for a free lock time out", async () => {
   const { clock, open } = mixedFleet();
   const locks = open();
   for (let turn = 0; turn < 4; turn += 1) await locks.using("a", () => undefined);
@@ -75,7 +75,7 @@ test("an offer does not make a short wait for a free lock time out", async () =>
   expect(await result).toBe("done");
 });
 
-test("an offer does not make a caller time out that has already used most of waitMs", async () => {
+test("yielding to other libraries does not time out a caller that has already used most of waitMs", async () => {
   const { clock, open } = mixedFleet();
   const locks = open();
   const turn = () => locks.using("a", () => after(clock, 200), { waitMs: 1_000 });

@@ -78,7 +78,7 @@ test("a lease that is referenced, released or has a listener causes no warning",
   expect(() => kept.assertValid()).toThrow(/gone/);
 });
 
-test("G-02 collecting a lease after its hand-off does not affect the next holder", async () => {
+test("G-02 a lease that was handed off causes no warning, and the next holder's loss does not affect it", async () => {
   const { provider, clock, locks, warned } = scene();
   const first = await locks.acquire("passed");
   await clock.advance(1_500);

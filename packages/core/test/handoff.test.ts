@@ -170,7 +170,7 @@ test("waiters send no request until an adopted lease is released", async () => {
   expect((await waiting).fencingToken).toBe(66n);
 });
 
-test("G-02 an undetected suspend neither hands off an expired lock nor loses the next grant", async () => {
+test("G-02 after a system suspend, an expired lock is not handed off and new grants are valid", async () => {
   const clock = manualClock();
   const locks = createLocks({ provider: memory({ clock }), clock, ttlMs: 10_000 });
   const lease = await locks.acquire("a");

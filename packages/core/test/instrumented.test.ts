@@ -2,7 +2,7 @@ import timers from "node:timers";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { after, twoClients } from "./two-clients.ts";
 
-test("using holds and releases a lease that a replaced acquire has wrapped", async () => {
+test("using() holds and releases the lock if acquire() is replaced by one that wraps the lease", async () => {
   const { clock, locks, other } = twoClients();
   const acquire = locks.acquire.bind(locks);
   vi.spyOn(locks, "acquire").mockImplementation(async (name, options) => {

@@ -78,7 +78,7 @@ describe("a set of free names", () => {
     expect(requested()).toEqual(["app/a", "app/b", "app/c"]);
   });
 
-  test("takes one round trip through a wrapper that declares that it only forwards", async () => {
+  test("takes one round trip through a wrapper registered with forwardSets()", async () => {
     const { locks, roundTripsOf } = distantBackend();
     const wrapper = { acquire: locks.acquire.bind(locks) };
     forwardSets(wrapper, wrapper.acquire, locks);
@@ -131,7 +131,7 @@ describe("a set with a conflict", () => {
     });
   });
 
-  test("finishes its releases before it continues, and speculates only once", async () => {
+  test("releases the later names before it continues, and requests them concurrently only once", async () => {
     const { locks, others, clock, provider, delayed, requested } = distantBackend();
     provider.faults.release = (_, real) => delayed(real, 100);
     await others.acquire("b");
@@ -218,7 +218,7 @@ describe("a set with a conflict", () => {
   });
 });
 
-test("a nested set re-enters all names even if the outer call ends at once", async () => {
+test("a nested usingAll re-enters all locks even if the outer callback returns immediately", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider });
   const reentrant = { reentrant: true };

@@ -141,7 +141,7 @@ describe.each(Object.entries(ROUTES))("the minimum hold of a set acquired %s", (
   });
 });
 
-test("a minimum hold applies exactly if usingAll ran its callback, whenever close is called", async () => {
+test("if close() races with usingAll, the minimum hold applies only when the callback ran", async () => {
   const outcomes = new Set<boolean>();
   for (let microtaskCount = 0; microtaskCount < 60; microtaskCount += 1) {
     const { locks, other } = twoClients();

@@ -67,7 +67,7 @@ async function compete(seed: number, skewMs: number) {
 
 describe("a lease table with a time bound", () => {
   test.each([1, 2, 3])(
-    "G-01 leases do not overlap with skewed front ends, frozen clients and delays (seed %i)",
+    "G-01 leases do not overlap with skewed server clocks, paused clients and delays (seed %i)",
     async (seed) => {
       const { grantCount, overlapCount } = await compete(seed, SKEW_MS);
       expect(grantCount).toBeGreaterThan(8);
@@ -75,11 +75,11 @@ describe("a lease table with a time bound", () => {
     },
   );
 
-  test("leases overlap if the front ends differ by more than skewMs", async () => {
+  test("leases overlap if the servers' clocks differ by more than skewMs", async () => {
     expect((await compete(1, 0)).overlapCount).toBeGreaterThan(0);
   });
 
-  test("G-08 one attempt of a new client succeeds within TTL, padding and one second", async () => {
+  test("G-08 a new client acquires an expired lock in one attempt after the TTL, the padding and one second", async () => {
     const service = new DatedService();
     await service.clock.advance(990);
     await service.run(service.open().tryAcquire(request("job")));
@@ -89,7 +89,7 @@ describe("a lease table with a time bound", () => {
     expect((await service.run(service.open().tryAcquire(request("job")))).granted).toBe(true);
   });
 
-  test("a client that was frozen takes an expired lock in one attempt, with its full TTL", async () => {
+  test("a client that was paused acquires an expired lock in one attempt, with its full TTL", async () => {
     const service = new DatedService();
     const clock = freezableClock(service.clock);
     const provider = service.open({ clock });

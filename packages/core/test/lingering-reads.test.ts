@@ -77,7 +77,7 @@ function scene(options: Partial<LocksOptions> = {}) {
   };
 }
 
-test("readers of a busy name wait for less than one round trip per read, and leave nothing held", async () => {
+test("continuous readers wait less than one round trip per read, and leave nothing held", async () => {
   const { read, network, other } = scene();
   const count = await read(150);
   expect(count).toBeGreaterThan((READERS * 150) / (ROUND_TRIP_MS + 1));
@@ -92,7 +92,7 @@ test("with localHandoffMax: 0, every read takes two round trips", async () => {
   expect(network.requestCount).toBe(2 * count);
 });
 
-test("G-07 a writer in another process gets a busy name within a few round trips", async () => {
+test("G-07 a writer in another process acquires a lock with continuous readers within a few round trips", async () => {
   const { read, clock, other } = scene();
   const waits = [40, 81, 122, 163].map(async (startMs) => {
     await after(clock, startMs);
@@ -103,7 +103,7 @@ test("G-07 a writer in another process gets a busy name within a few round trips
   expect(Math.max(...(await Promise.all(waits)))).toBeLessThanOrEqual(6 * ROUND_TRIP_MS);
 });
 
-test("locks rarely linger if each burst of readers waits for the previous burst", async () => {
+test("releases are rarely delayed if each burst of readers waits for the previous burst", async () => {
   const { clock, network, acquireReaders } = scene();
   const delayed: number[] = [];
   for (let burst = 0; burst < 40; burst += 1) {
@@ -117,7 +117,7 @@ test("locks rarely linger if each burst of readers waits for the previous burst"
   expect(delayed).toEqual([2, 6, 14, 30]);
 });
 
-test("G-09 the release of a lingering lock resolves only after the backend has released it", async () => {
+test("G-09 a delayed release resolves only after the backend has released the lock", async () => {
   const { clock, other, linger } = scene();
   const release = await linger();
   const state = release().then(() => other.inspect("a"));
@@ -125,7 +125,7 @@ test("G-09 the release of a lingering lock resolves only after the backend has r
   expect(await state).toMatchObject({ held: false });
 });
 
-test.each(["a local writer", "close()"])("%s releases lingering locks at once", async (what) => {
+test.each(["a local writer", "close()"])("%s sends delayed releases immediately", async (what) => {
   const { clock, locks, network, linger } = scene();
   const outcomes = (await linger())();
   const done = what === "close()" ? locks.close() : locks.acquire("a");
@@ -136,7 +136,7 @@ test.each(["a local writer", "close()"])("%s releases lingering locks at once", 
   expect(new Set(await outcomes)).toEqual(new Set(["released"]));
 });
 
-test("lingering locks do not refuse a local tryAcquire", async () => {
+test("a delayed release does not make a local tryAcquire fail", async () => {
   const { clock, locks, linger } = scene();
   void (await linger())();
   const writer = locks.tryAcquire("a");
@@ -144,7 +144,7 @@ test("lingering locks do not refuse a local tryAcquire", async () => {
   expect(await writer).toBeDefined();
 });
 
-test("a lock lingers for at most 20 ms if the backend is slow", async () => {
+test("a release is delayed by at most 20 ms if the backend is slow", async () => {
   const { clock, network, linger } = scene();
   const release = await linger();
   network.roundTripMs = 500;
@@ -153,7 +153,7 @@ test("a lock lingers for at most 20 ms if the backend is slow", async () => {
   expect(network.requestCount).toBe(READERS);
 });
 
-test("G-01 a lock that is lost while it lingers is not handed off", async () => {
+test("G-01 a lock that is lost while its release is delayed is not handed off", async () => {
   const { clock, locks, other, linger } = scene();
   const outcomes = (await linger())();
   await other.breakLock("a", { any: true });

@@ -20,7 +20,7 @@ describe("a limit", () => {
     expect(provider.acquires.map(({ name }) => name)).toEqual(["a", "b"]);
   });
 
-  test("on unknown outcomes also rejects callers that would only wait", async () => {
+  test("on unknown outcomes also rejects a caller that would wait locally without a request", async () => {
     const { provider, locks } = setUp({ limits: { inDoubtMax: 1 } });
     await locks.acquire("a");
     provider.faults.acquire = () => Promise.reject(unknownFault());
@@ -87,7 +87,7 @@ test("a lock is not handed off to a waiter with a different renew option", async
   }
 });
 
-test("a waiter that aborts behind an adopted lease has no request in flight", async () => {
+test("a waiter that times out behind an adopted lease reports not-applied", async () => {
   const { provider, locks, clock } = setUp();
   const ticket = (await locks.acquire("a")).detach();
   const other = createLocks({ provider });
@@ -97,7 +97,7 @@ test("a waiter that aborts behind an adopted lease has no request in flight", as
   expect((await waiting).error).toMatchObject({ code: "WAIT_TIMEOUT", outcome: "not-applied" });
 });
 
-test("detach renews a short grant only before maxHoldMs", async () => {
+test("detach renews a grant that is shorter than the TTL, unless maxHoldMs has passed", async () => {
   for (const [heldMs, isRenewed] of [
     [499, true],
     [500, false],

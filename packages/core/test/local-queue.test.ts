@@ -138,7 +138,7 @@ test("granting many readers on a slow synchronous backend lets the event loop ru
   expect((await locks.inspect("a")).units).toBe(200);
 });
 
-test("a wait behind a request that changed its mode times out as held, not as an outage", async () => {
+test("a wait behind queued requests of mixed modes rejects with WAIT_TIMEOUT, not as an outage", async () => {
   const { clock, locks, other } = twoClients();
   await other.acquire("a");
   void settled(locks.acquire("a", { waitMs: 10 }));

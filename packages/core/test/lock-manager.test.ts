@@ -134,7 +134,7 @@ test.each([5_000, null, ["a"]])("the methods reject %j as their options", async 
   expect(calls).toEqual([]);
 });
 
-test("once without options asks for everyMs", async () => {
+test("once() without options reports that everyMs is required", async () => {
   const { locks } = twoClients();
   await expect(locks.once("a", vi.fn(), undefined as never)).rejects.toThrow(/^everyMs must be/);
 });

@@ -95,7 +95,7 @@ describe("a lock request", () => {
     ]);
   });
 
-  test("starts with an attempt again after a refused tryAcquire", async () => {
+  test("starts with a single attempt, not the queue, after a refused tryAcquire", async () => {
     const { provider, asked, locks } = scene();
     const asking = locks();
     provider.faults.acquire = () => HELD;

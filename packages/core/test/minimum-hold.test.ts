@@ -25,15 +25,18 @@ describe.each(["ttl", "session"] as const)("on a backend whose locks end by %s",
   });
 });
 
-test.each([1, 3])("a ticket carries the hold to its adopter, on %i servers", async (count) => {
-  const clock = manualClock();
-  const members = Array.from({ length: count }, () => memory({ clock }));
-  const locks = createLocks({ provider: count === 1 ? memory({ clock }) : quorum(members) });
-  const ticket = (await locks.acquire("a", { minHoldMs: 30_000 })).detach();
-  await clock.advance(2_000);
-  await (await locks.adopt(JSON.parse(JSON.stringify(ticket)))).release();
-  expect((await locks.inspect("a")).remainingMs).toBe(28_000);
-});
+test.each([1, 3])(
+  "the minimum hold still applies after a ticket is adopted, on %i servers",
+  async (count) => {
+    const clock = manualClock();
+    const members = Array.from({ length: count }, () => memory({ clock }));
+    const locks = createLocks({ provider: count === 1 ? memory({ clock }) : quorum(members) });
+    const ticket = (await locks.acquire("a", { minHoldMs: 30_000 })).detach();
+    await clock.advance(2_000);
+    await (await locks.adopt(JSON.parse(JSON.stringify(ticket)))).release();
+    expect((await locks.inspect("a")).remainingMs).toBe(28_000);
+  },
+);
 
 test("G-06 the final renewal is retried, and close waits for it", async () => {
   const provider = faultyProvider();
@@ -135,17 +138,20 @@ test.each([
   ["no other options", {}],
   ["a signal", { signal: new AbortController().signal }],
   ["reentrant", { reentrant: true }],
-])("with %s, a hold applies after close() only if the callback has started", async (_, options) => {
-  const outcomes = new Set<boolean>();
-  for (let microtaskCount = 0; microtaskCount < 12; microtaskCount += 1) {
-    const { locks, other } = two(60_000);
-    const work = vi.fn();
-    const call = locks.using("a", work, options).catch(() => undefined);
-    for (let count = 0; count < microtaskCount; count += 1) await undefined;
-    await Promise.all([locks.close(), call]);
-    const hasRun = work.mock.calls.length > 0;
-    expect((await other.inspect("a")).held).toBe(hasRun);
-    outcomes.add(hasRun);
-  }
-  expect(outcomes.size).toBe(2);
-});
+])(
+  "with %s, the minimum hold applies after close() only if the callback has started",
+  async (_, options) => {
+    const outcomes = new Set<boolean>();
+    for (let microtaskCount = 0; microtaskCount < 12; microtaskCount += 1) {
+      const { locks, other } = two(60_000);
+      const work = vi.fn();
+      const call = locks.using("a", work, options).catch(() => undefined);
+      for (let count = 0; count < microtaskCount; count += 1) await undefined;
+      await Promise.all([locks.close(), call]);
+      const hasRun = work.mock.calls.length > 0;
+      expect((await other.inspect("a")).held).toBe(hasRun);
+      outcomes.add(hasRun);
+    }
+    expect(outcomes.size).toBe(2);
+  },
+);

@@ -35,7 +35,7 @@ describe("a local hand-off", () => {
     expect(await isHandedOn(479, {})).toBe(false);
   });
 
-  test("without renewal costs at most 10 ms and 1% of the TTL", async () => {
+  test("with renew: false is allowed only if at most 10 ms and 1% of the TTL have elapsed", async () => {
     expect(await isHandedOn(10, { renew: false, ttlMs: 60_000 })).toBe(true);
     expect(await isHandedOn(11, { renew: false, ttlMs: 60_000 })).toBe(false);
     expect(await isHandedOn(6, { renew: false, ttlMs: 500 })).toBe(false);
@@ -96,7 +96,7 @@ describe("a local hand-off", () => {
   });
 });
 
-describe("a name", () => {
+describe("a lock", () => {
   test("with a release in flight is requested after the response, in order", async () => {
     const { provider, locks, clock } = setUp();
     const first = await locks.acquire("a");
@@ -173,7 +173,7 @@ describe("a name", () => {
     expect(provider.releases).toHaveLength(0);
   });
 
-  test("that is adopted ends its existing local lease", async () => {
+  test("that is adopted from a ticket ends this process's stale lease on it", async () => {
     const { provider, locks } = setUp();
     const elsewhere = createLocks({ provider, ttlMs: 1_000 });
     const lease = await locks.acquire("a");
@@ -187,7 +187,7 @@ describe("a name", () => {
     expect(await adopted.release()).toBe("released");
   });
 
-  test("returns its new validity on manual renewal, and its ticket is complete", async () => {
+  test("has a lease whose renew() returns the new validity and whose ticket has every field", async () => {
     const { provider, locks, clock } = setUp();
     provider.faults.acquire = (_, real) => ({ ...real(), state: "its own" });
     const lease = await locks.acquire("a", { ttlMs: 1_000 });

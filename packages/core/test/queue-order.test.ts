@@ -56,7 +56,7 @@ describe("G-07 an overloaded process keeps its share of grants", () => {
   });
 });
 
-test("G-07 a grant that the first waiter cannot use goes to the first that can, only once", async () => {
+test("G-07 a grant whose options do not match the first waiter goes to the first matching waiter, but only once", async () => {
   const { clock, other, served, call } = setUp();
   const held = await other.acquire("a");
   void call("timed out", { ttlMs: 5_000, waitMs: 100 });
@@ -68,7 +68,7 @@ test("G-07 a grant that the first waiter cannot use goes to the first that can, 
   expect(served).toEqual(["second", "head", "third"]);
 });
 
-test("G-07 waiters with different options are served in FIFO order if none has left", async () => {
+test("G-07 waiters with different options are served in FIFO order if none has timed out", async () => {
   const { clock, other, served, call } = setUp();
   const held = await other.acquire("a");
   const modes = [{ shared: true }, {}, { ttlMs: 5_000 }, { shared: true }, { atMost: 2 }, {}];
@@ -93,7 +93,7 @@ test.each([
   expect(served).toEqual(expected);
 });
 
-test("G-07 a request for a later writer blocks a reader at the head for a limited time", async () => {
+test("G-07 a pending request for a later writer delays the first waiting reader only for a limited time", async () => {
   const { clock, other, served, call } = setUp();
   await other.acquire("a", { atMost: 9, units: 9 });
   for (const units of [1, 2, 3]) void call("timed out", { atMost: 9, units, waitMs: 100 * units });

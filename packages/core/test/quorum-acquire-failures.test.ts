@@ -97,7 +97,7 @@ describe("a member that responds late", () => {
     expect(host.offsets.serverNowMs()).toBe(5_000);
   });
 
-  test("is released if the round was lost, and keeps the lock if it was won", async () => {
+  test("gets a release if the round failed, and keeps the lock if the round succeeded", async () => {
     for (const others of ["free", "down"] as const) {
       const { clock, run, server, releases } = await answering(others, others, "silent");
       const late = later<typeof FREE>();
@@ -109,7 +109,7 @@ describe("a member that responds late", () => {
     }
   });
 
-  test("is raised before it counts if it grants in round two", async () => {
+  test("has its token raised before its vote counts, if it grants in round two", async () => {
     const { clock, run, server } = await acquireScene();
     const late = later<typeof FREE>();
     server(1).acquire = async () => ({ ...FREE, fencingToken: 9n });
@@ -159,7 +159,7 @@ describe("a member that joins late", () => {
     expect(asked()).toEqual([1, 1, 0]);
   });
 
-  test("receives no request after the round was lost", async () => {
+  test("receives no request after the round has failed", async () => {
     const { clock, run, join, asked } = await acquireScene(3, {}, [2, 3]);
     const answer = run();
     await clock.advance(500);
@@ -168,7 +168,7 @@ describe("a member that joins late", () => {
     expect(asked()).toEqual([1, 0, 0]);
   });
 
-  test("receives no request after the holder has left, and the attempt is abandoned", async () => {
+  test("receives no request after the holder has released, and the attempt is aborted", async () => {
     const { holding, run, join, asked } = await acquireScene(3, {}, [1, 2, 3]);
     const answer = settled(run());
     holding.isReleased = true;
@@ -180,7 +180,7 @@ describe("a member that joins late", () => {
 });
 
 describe("an aborted attempt", () => {
-  test("sends nothing if its holder has already left", async () => {
+  test("sends nothing if the holder has already released", async () => {
     const { holding, run, asked } = await acquireScene();
     holding.isReleased = true;
     expect((await settled(run())).error).toMatchObject({ code: "ABORTED", outcome: "not-applied" });
@@ -205,7 +205,7 @@ describe("an aborted attempt", () => {
     expect((await answer).error).toMatchObject({ code: "ABORTED", outcome: "unknown" });
   });
 
-  test("cannot be won by a late deciding vote after its holder has left", async () => {
+  test("is not granted by a deciding vote that arrives after the holder has released", async () => {
     const { clock, holding, run, server } = await acquireScene();
     const second = later<typeof FREE>();
     server(2).acquire = () => second.promise;
@@ -218,7 +218,7 @@ describe("an aborted attempt", () => {
     expect([holding.isWon, holding.token]).toEqual([false, undefined]);
   });
 
-  test("ends with the next response after its holder has left, and its sent requests are in doubt", async () => {
+  test("rejects with an unknown outcome at the next response after the holder has released", async () => {
     const { holding, run, server } = await acquireScene();
     const first = later<typeof FREE>();
     for (const number of [1, 2, 3]) server(number).acquire = () => first.promise;

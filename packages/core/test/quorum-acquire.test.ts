@@ -31,7 +31,7 @@ describe("a quorum grant", () => {
     expect(await run()).toMatchObject({ sentAtMs: 0, validMs: 10_000 });
   });
 
-  test("is refused if the holder's allowance exceeds the remaining validity", async () => {
+  test("is refused if the drift allowance exceeds the remaining validity", async () => {
     const allowance = { driftMs: 9_950 };
     expect(await (await acquireScene()).run({}, { allowance })).toMatchObject({ granted: false });
     const { run } = await acquireScene();
@@ -48,7 +48,7 @@ describe("a quorum grant", () => {
     expect(servers.flatMap(({ renewals }) => renewals)).toEqual([]);
   });
 
-  test("records the token and marks the holding as won", async () => {
+  test("stores its token and is recorded as won", async () => {
     const { holding, run } = await acquireScene();
     await run();
     expect([holding.token, holding.isWon]).toEqual([7n, true]);
@@ -112,7 +112,7 @@ describe("on a contended name", () => {
     expect(asked()).toEqual([1, 1, 0, 1, 0]);
   });
 
-  test("each lead gets 50 ms, or the member timeout if that is shorter", async () => {
+  test("each lead member has 50 ms to respond, or the member timeout if that is shorter", async () => {
     for (const [options, limitMs] of [
       [{}, 50],
       [{ memberTimeoutMs: 30 }, 30],
@@ -133,7 +133,7 @@ describe("on a contended name", () => {
     }
   });
 
-  test("an unresponsive lead gets the full timeout along with the other members", async () => {
+  test("a slow lead member can still vote within the member timeout, after the others were contacted", async () => {
     const { clock, server, run } = await acquireScene(3, { memberTimeoutMs: 100 });
     const lead = later<typeof FREE>();
     server(1).acquire = () => lead.promise;
@@ -144,7 +144,7 @@ describe("on a contended name", () => {
     expect(await answer).toMatchObject({ granted: true });
   });
 
-  test("a held member is retried after 5, 10, 20 and 40 ms, then counts as a refusal", async () => {
+  test("a member that reports the lock as held is retried after 5, 10, 20 and 40 ms, then counts as a refusal", async () => {
     const { clock, server, run } = await acquireScene();
     const askedAtMs: number[] = [];
     server(2).acquire = async () => {
@@ -199,7 +199,7 @@ describe("on a contended name", () => {
     expect(await answer).toMatchObject({ granted: false });
   });
 
-  test("the turn holder contacts all members at once and retries those being released", async () => {
+  test("a client that has the turn contacts all members at once, and retries those that report the lock as held", async () => {
     const { clock, server, asked, run } = await acquireScene();
     let isFree = false;
     for (const number of [2, 3]) {
@@ -213,7 +213,7 @@ describe("on a contended name", () => {
     expect(await answer).toMatchObject({ granted: true });
   });
 
-  test("no member is retried without a lead or a turn", async () => {
+  test("no member is retried unless a lead member granted or the client has the turn", async () => {
     const { server, asked, run } = await acquireScene();
     for (const number of [2, 3]) server(number).acquire = async () => HELD;
     expect(await run()).toMatchObject({ why: "held" });
@@ -278,7 +278,7 @@ describe("round two", () => {
     }
   });
 
-  test("requests the lease's token for a duplicate of a granted request", async () => {
+  test("raises the members to the existing lease's token if a granted request is repeated", async () => {
     const { holding, servers, run } = await granting(5n, 5n, 5n);
     holding.token = 6n;
     expect(await run()).toMatchObject({ granted: true, fencingToken: 6n });
@@ -286,7 +286,7 @@ describe("round two", () => {
   });
 });
 
-test("a lost attempt is released: normally where granted, in doubt where unknown", async () => {
+test("a failed attempt sends a normal release to members that granted, and an in-doubt release to those that may have", async () => {
   const { clock, server, run, releases } = await acquireScene(5);
   server(1).acquire = async () => FREE;
   server(2).acquire = () => Promise.reject(RESET);

@@ -87,7 +87,7 @@ test("G-06 a request that arrives after its in-doubt release leaves no orphaned 
   expect(await holders(members)).toEqual([]);
 });
 
-test("G-09 leftovers of the previous attempt do not block the next", async () => {
+test("G-09 keys left by the previous attempt do not block the next attempt", async () => {
   const { clock, members, provider } = testQuorum(3);
   for (const member of members.slice(1)) member.behave("down");
   for (const holderId of ["one", "two", "three"]) {
@@ -99,7 +99,7 @@ test("G-09 leftovers of the previous attempt do not block the next", async () =>
   await granted(provider.tryAcquire(attempt("four")));
 });
 
-test("G-09 a late grant after a lost attempt is released", async () => {
+test("G-09 a grant that arrives after the attempt has failed is released", async () => {
   const { clock, members, provider } = testQuorum(5, { memberTimeoutMs: 40 });
   for (const member of members.slice(0, 2)) member.behave("stopped");
   for (const member of members.slice(2)) member.behave("down");
@@ -167,7 +167,7 @@ test("G-10 a release is absent if no majority held the lock, and unknown after a
   expect(await outcome).toBe("unknown");
 });
 
-test("G-10 a second release joins the first, but is resent after an unknown outcome", async () => {
+test("G-10 concurrent releases share one request, and a release after an unknown outcome is sent again", async () => {
   const { clock, members, provider } = testQuorum(3);
   const mine = attempt("mine", { ttlMs: 5_000 });
   await granted(provider.tryAcquire(mine));

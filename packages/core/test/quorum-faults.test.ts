@@ -34,7 +34,7 @@ const FAULTS = [
   {
     fault: "Minority votes are kept, and block the next attempt",
     file: "quorum-cleanup",
-    title: "G-09 leftovers of the previous attempt do not block the next",
+    title: "G-09 keys left by the previous attempt do not block the next attempt",
     patch: "G-09-quorum-keeps-minority-votes",
   },
   {
@@ -77,7 +77,8 @@ const FAULTS = [
   {
     fault: "A renewal ignores elapsed time",
     file: "quorum-renewal",
-    title: "G-01 a slowly renewed lease ends ten seconds after the request, minus the allowance",
+    title:
+      "G-01 after a slow renewal, the lease ends one TTL after the request was sent, minus drift and margin",
     patch: "G-01-quorum-renewal-from-its-answer",
   },
   {

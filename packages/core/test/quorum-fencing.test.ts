@@ -81,7 +81,7 @@ describe("round one", () => {
     }
   });
 
-  test("G-04 the lease carries its token as state", async () => {
+  test("G-04 the grant's state field contains its token", async () => {
     const { provider } = testQuorum(3);
     const { fencingToken, state } = await granted(provider.tryAcquire(attempt("mine")));
     expect(state).toBe(String(fencingToken));
@@ -96,7 +96,7 @@ describe("round two", () => {
     expect(members.map(raisesOf)).toEqual([[fencingToken], [], [fencingToken]]);
   });
 
-  test("G-04 a token exceeds that of a holder that only one member recorded", async () => {
+  test("G-04 the new token exceeds an earlier token that only one member recorded", async () => {
     const { members, provider } = await unevenQuorum(3);
     const past = await lift(at(members, 0));
     at(members, 1).behave("down");

@@ -126,7 +126,7 @@ describe("a quorum request", () => {
     expect(at(members, 0).acquires.at(-1)?.proposal).toBe(10n ** 18n + 1n);
   });
 
-  test("goes to all members after a missing majority, which does not count as contention", async () => {
+  test("goes to all members after a no-quorum failure, which does not count as contention", async () => {
     const { members, provider } = testQuorum();
     for (const member of members.slice(1)) member.behave("down");
     expect(await provider.tryAcquire(mine)).toMatchObject({ why: "no-quorum" });

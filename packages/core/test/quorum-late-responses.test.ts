@@ -36,7 +36,7 @@ describe("a grant that arrives in round two", () => {
     expect(server(3).renewals).toEqual([]);
   });
 
-  test("is left to the next renewal or the release if it is no longer needed", async () => {
+  test("is not raised if the round has already been decided", async () => {
     for (const isWon of [true, false]) {
       const { clock, server, run } = await granting(5n, 9n, undefined);
       const late = later<typeof FREE>();
@@ -53,7 +53,7 @@ describe("a grant that arrives in round two", () => {
 });
 
 describe("a failed second round", () => {
-  test("reports held if other holders caused the failure, regardless of confirmations", async () => {
+  test("reports the lock as held if other holders caused the failure", async () => {
     const { clock, server, run } = await granting(9n, 5n, 5n, undefined, undefined);
     server(4).acquire = async () => HELD;
     for (const number of [2, 3]) {

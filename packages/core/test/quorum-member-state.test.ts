@@ -81,7 +81,7 @@ test("a late refusal does not override a later repair", async () => {
   expect(await holders(members)).toEqual([]);
 });
 
-test("the first vote waits only briefly for a member that does not join", async () => {
+test("the first acquire waits at most 50 ms for a member whose join hangs", async () => {
   const { clock, members, provider } = testQuorum(3);
   at(members, 2).joining = () => new Promise(() => undefined);
   const answer = granted(provider.tryAcquire(attempt("mine")));

@@ -274,7 +274,7 @@ describe("a query", () => {
     }
   });
 
-  test("rejects if too few members respond to rule out another holder", async () => {
+  test("rejects if too few members respond to determine whether the lock is held", async () => {
     const { clock, members, provider } = testQuorum(3, { name: "redlock", memberTimeoutMs: 60 });
     at(members, 2).behave("down");
     await granted(provider.tryAcquire(attempt("mine")));
@@ -431,7 +431,7 @@ describe("options", () => {
     ]);
   });
 
-  test("a low ttlMsMax reduces the proposal slack", async () => {
+  test("proposalSlackMs defaults to at most a quarter of ttlMsMax", async () => {
     const { members, provider } = testQuorum(3, { ttlMsMax: 1_003 });
     await granted(provider.tryAcquire(attempt("mine", { ttlMs: 1_000 })));
     expect(at(members, 0).joins).toMatchObject([{ proposalSlackMs: 250 }]);

@@ -79,7 +79,7 @@ test.each([
   });
 });
 
-test("the state is reported if the unreachable member could not change it", async () => {
+test("inspect returns a result if the unreachable member could not change it", async () => {
   expect(await saying(one, one, undefined).inspect?.("a")).toMatchObject({ held: true });
   expect(await saying(free, free, undefined).inspect?.("a")).toMatchObject({ held: false });
   const five = saying(one, free, free, free, undefined);

@@ -58,7 +58,7 @@ describe("an adopted lease", () => {
   });
 });
 
-test("G-02 losses are counted from the latest renewal", async () => {
+test("G-02 member losses before the latest renewal are not counted", async () => {
   const { members, provider } = testQuorum(3);
   const told: Loss[] = [];
   provider.onLoss((loss) => told.push(loss));

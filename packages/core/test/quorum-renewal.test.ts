@@ -53,7 +53,7 @@ test("G-01 a renewal's validity counts from its request", async () => {
   expect([sentAtMs, validMs]).toEqual([1_000, 10_000]);
 });
 
-test("G-01 a slowly renewed lease ends ten seconds after the request, minus the allowance", async () => {
+test("G-01 after a slow renewal, the lease ends one TTL after the request was sent, minus drift and margin", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 3_000 });
   const locks = createLocks({ provider, ttlMs: 10_000, renew: false });
   const lease = await locks.acquire("a");
@@ -129,7 +129,7 @@ test("G-03 a member is repaired after a majority renewed, and counts from the ne
   expect(await provider.renew([mine])).toMatchObject([{ status: "renewed" }]);
 });
 
-test("G-03 a repair never takes the lock from its successor", async () => {
+test("G-03 a repair never takes the lock from a later holder", async () => {
   const { clock, members, provider } = await held();
   const first = at(members, 0);
   await first.breakLock("a", { incarnation: "any" });

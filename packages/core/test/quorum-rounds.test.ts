@@ -117,7 +117,7 @@ describe("a renewal", () => {
     expect(await provider.renew([CLAIM])).toMatchObject([{ status }]);
   });
 
-  test("accepts a token that a repair increased by one, but no larger token", async () => {
+  test("accepts a member's token that is one above the lease's, as after a repair, but no larger", async () => {
     for (const [more, status] of [
       [1n, "renewed"],
       [2n, "lost"],
@@ -302,7 +302,7 @@ describe("joining the members", () => {
   });
 });
 
-test("a quorum declares session-based locks only if its members have them", () => {
+test("a quorum declares session-based locks only if all its members do", () => {
   const clock = manualClock();
   const member = (endsBy: "session" | "ttl") => {
     const made = faultyMember(clock);

@@ -116,7 +116,7 @@ test("G-01 G-04 for any message order, writers are exclusive and tokens exceed t
   expect(counts.writers).toBeGreaterThan(50);
 });
 
-test("a reader releases its turn on acquiring, and a writer on releasing the lock", async () => {
+test("a reader releases its turn once it acquires the lock, and a writer once it releases the lock", async () => {
   const { members, turnCount, clock } = sharingMembers();
   const provider = quorum(members);
   const { signal } = new AbortController();

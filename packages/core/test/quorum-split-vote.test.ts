@@ -30,7 +30,7 @@ test.each([
   },
 );
 
-test("the caller with the arbiter's vote gets NO_QUORUM if its rivals never release theirs", async () => {
+test("if crashed clients hold two of three members, the caller fails with NO_QUORUM only when it wins the tie-breaking member", async () => {
   const results: unknown[] = [];
   for (const freeIndex of [0, 1, 2]) {
     const { clock, members, provider } = testQuorum(3);

@@ -65,7 +65,7 @@ test("the first attempt joins the members and then takes a turn", async () => {
 });
 
 test.each([true, false])(
-  "a grant is marked immediate only if its turn was immediate: %s",
+  "a grant reports isAtOnce only if its turn was granted without queueing: %s",
   async (isAtOnce) => {
     const { members, enqueueAt, grantTurns } = withTurns();
     grantTurns(isAtOnce);
@@ -75,7 +75,7 @@ test.each([true, false])(
   },
 );
 
-test("a grant under a retained turn is not marked immediate", async () => {
+test("a grant does not report isAtOnce if it reuses the turn of an earlier attempt", async () => {
   const { clock, members, enqueueAt, grantTurns } = withTurns();
   grantTurns(true);
   for (const member of members) await granted(member.inner.tryAcquire(attempt("another")));

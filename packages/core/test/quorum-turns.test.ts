@@ -180,7 +180,7 @@ test.each(["abort", "timeout", "close"])(
   },
 );
 
-test("if a turn expires while its lock is held, the next waiter retries", async () => {
+test("if the holder's turn expires, the next waiter gets the turn and retries the lock", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a");
   const acquiring = settled(locks().acquire("a"));

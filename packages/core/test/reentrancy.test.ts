@@ -61,7 +61,7 @@ test.each([{}, { atMost: 4 }, { atMost: 5, units: 3 }])(
   },
 );
 
-test("a nested once runs once in its period, which outlasts the outer call", async () => {
+test("a nested once() runs its job once per period, and keeps the lock after the outer call ends", async () => {
   const { locks, other } = twoClients();
   const job = async () => (await once(locks, "a", () => 1, { reentrant, everyMs: 50_000 })).ran;
   expect(await locks.using("a", async () => [await job(), await job()], { reentrant })).toEqual([
@@ -118,7 +118,7 @@ describe("hand-written wrappers", () => {
     expect(await within(lease, () => locks.using("a", () => "in", { reentrant }))).toBe("in");
   });
 
-  test("acquireAll applies the default timeout to the set and cancels minimum holds", async () => {
+  test("acquireAll through a wrapper applies the default waitMs to the whole set, and frees its locks on timeout", async () => {
     const { clock, locks, other } = twoClients({ waitMs: 1_000, minHoldMs: 60_000 });
     const wrapper: Pick<Locks, "acquire"> = {
       acquire: async (name, options) => wrapLease(await locks.acquire(name, { ...options })),

@@ -60,7 +60,7 @@ test("a shared lease's ticket is adopted once, and an invalid ticket field is na
   await expect(locks.adopt(wrong)).rejects.toThrow(/ticket.share.units/);
 });
 
-test("a mode that an older provider lacks is rejected with an alternative", async () => {
+test("a lock mode that the provider does not support is rejected, and the error suggests an alternative", async () => {
   const { sharing: _, ...capabilities } = memory().capabilities;
   const provider = Object.assign(memory(), { capabilities });
   await using locks = createLocks({ provider });

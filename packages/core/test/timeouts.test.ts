@@ -66,7 +66,7 @@ describe("unavailableMs", () => {
 
 describe("a response that arrives after the last waiter has left", () => {
   test.each(["held", "no-quorum", "abstaining"] as const)(
-    "is skipped, and the next waiter's request is sent normally: %s",
+    "is ignored, and the next waiter's request is sent normally: %s",
     async (why) => {
       const { provider, clock, locks } = await setUp();
       provider.faults.acquire = () =>
@@ -123,7 +123,7 @@ test("a single attempt is not limited by the wait timeout", async () => {
   expect((await once).error).toBeUndefined();
 });
 
-test("a single attempt is reported as not applied only when that is certain, not when it hangs", async () => {
+test("waitMs: 0 reports not-applied if the backend fails without applying the request", async () => {
   const { locks, fail } = await setUp();
   fail();
   const { error } = await settled(locks.acquire("a", { waitMs: 0 }));

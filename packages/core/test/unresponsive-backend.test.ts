@@ -110,7 +110,7 @@ test("an unavailable quorum lists each reason once", async () => {
   expect(error?.message).toMatch(/\(faulty 1, faulty 2(, faulty 3)?: [^;]+(; faulty 3: [^;]+)?\)/);
 });
 
-test("a missing quorum counts as no response, even in the backend's queue", async () => {
+test("a wait without a quorum rejects with NO_QUORUM, even in the backend's queue", async () => {
   const noQuorum: Refusal = { granted: false, why: "no-quorum" };
   const { provider, endOf } = scene(async () => noQuorum);
   provider.faults.acquire = () => noQuorum;
@@ -158,12 +158,16 @@ describe("a client that was closed before its locks", () => {
     [1, "released"],
     [2, "PROVIDER_CLOSED"],
     [3, "PROVIDER_CLOSED"],
-  ])("ends a release on three members once a majority is closed: %d", async (count, end) => {
-    const { members, provider } = testQuorum(3);
-    await granted(provider.tryAcquire(attempt("mine")));
-    for (let index = 0; index < count; index += 1) at(members, index).faults.release = closedClient;
-    const released = provider.release({ ...attempt("mine"), inDoubt: false });
-    const { value, error } = await settled(Promise.resolve(released));
-    expect(error?.code ?? value).toBe(end);
-  });
+  ])(
+    "makes a release on three members fail only if a majority is closed (%d closed)",
+    async (count, end) => {
+      const { members, provider } = testQuorum(3);
+      await granted(provider.tryAcquire(attempt("mine")));
+      for (let index = 0; index < count; index += 1)
+        at(members, index).faults.release = closedClient;
+      const released = provider.release({ ...attempt("mine"), inDoubt: false });
+      const { value, error } = await settled(Promise.resolve(released));
+      expect(error?.code ?? value).toBe(end);
+    },
+  );
 });

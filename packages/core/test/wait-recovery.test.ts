@@ -71,7 +71,7 @@ describe("a waiter in the backend's queue", () => {
 });
 
 describe("G-12 a limit", () => {
-  test("on cleanups does not end a wait", async () => {
+  test("on unknown outcomes does not reject a caller that is already waiting", async () => {
     const { clock, faults, outage, locks, other } = setUp({ limits: { inDoubtMax: 1 } });
     const held = await other.acquire("a");
     const waiting = settled(locks.acquire("a"));
@@ -98,7 +98,7 @@ describe("G-12 a limit", () => {
     expect((await waiting).error).toBeUndefined();
   });
 
-  test("of the backend rejects a new call, but not a call that is waiting", async () => {
+  test("of the backend rejects a new call, but not a call that is already waiting", async () => {
     const provider = faultyProvider();
     const locks = createLocks({ provider });
     const held = await createLocks({ provider: provider.inner }).acquire("a");
@@ -113,7 +113,7 @@ describe("G-12 a limit", () => {
     expect((await waiting).error).toBeUndefined();
   });
 
-  test("does not end lead", async () => {
+  test("on leases delays lead() instead of ending it", async () => {
     const { clock, locks } = setUp({ limits: { leasesMax: 1 } });
     const last = await locks.acquire("b");
     const leading = settled(lead(locks, "a", () => "led"));

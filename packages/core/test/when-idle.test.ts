@@ -20,8 +20,8 @@ const JOBS: Record<string, Job> = {
   "the function once": (locks, work) => once(locks, "a", work, { everyMs: 60_000 }),
 };
 
-describe.each(Object.entries(JOBS))("%s", (_, start) => {
-  test("counts until its callback ends, which can take another lock meanwhile", async () => {
+describe.each(Object.entries(JOBS))("a call of %s", (_, start) => {
+  test("keeps whenIdle() pending until its callback ends, even if the callback takes another lock", async () => {
     const { locks, clock } = twoClients();
     const work = () => after(clock, 100).then(() => locks.using("c", () => after(clock, 100)));
     const job = start(locks, work);
@@ -33,7 +33,7 @@ describe.each(Object.entries(JOBS))("%s", (_, start) => {
     await job;
   });
 
-  test("counts while its callback runs after the lease was lost", async () => {
+  test("keeps whenIdle() pending while its callback runs after the lease was lost", async () => {
     const { locks, other, clock } = twoClients();
     const job = settled(start(locks, () => after(clock, 30_000)));
     await clock.advance(1);
@@ -111,7 +111,7 @@ test("a listing counts as activity until its loop ends", async () => {
 });
 
 test.each(["ttl", "session"] as const)(
-  "a minimum hold whose work has ended does not count if locks end by %s",
+  "a minimum hold does not delay whenIdle() after the callback has ended, if locks end by %s",
   async (endsBy) => {
     const { locks, other } = twoClients({}, endsBy);
     const job = locks.once("a", () => {}, { everyMs: 50_000 });

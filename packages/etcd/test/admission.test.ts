@@ -66,7 +66,7 @@ test("G-13 entering a large semaphore does not read the keys of its holders", as
   expect(keyCount).toBeLessThan(10);
 });
 
-test("G-13 admission sums the units of other sizes, other limits and the older key format", async () => {
+test("G-13 a semaphore counts the permits of holders with other sizes, other limits and the older key format", async () => {
   const [locks, other] = [open(), open()];
   await raw.put("holdfast/mixed/~older-0.20.100").value("older");
   await other.acquire("mixed", { atMost: 100, units: 9 });

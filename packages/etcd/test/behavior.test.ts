@@ -88,7 +88,7 @@ describe("leases", () => {
     await client.leaseClient.leaseRevoke({ ID });
   });
 
-  test("a key moves to another lease, with its value and its create revision", async () => {
+  test("a key keeps its value and create revision when it is moved to another lease", async () => {
     const contents = new EtcdContents(server);
     const [from, to] = await Promise.all(
       ["0", "0"].map((ID) => client.leaseClient.leaseGrant({ TTL: "10", ID })),

@@ -104,7 +104,7 @@ describe.runIf(isLocal)("three members", () => {
   );
 
   test(
-    "G-06 a paused follower costs one call, and a single member grants nothing",
+    "G-06 a paused follower fails only one call, and a member without a quorum grants nothing",
     async () => {
       const first = await leaderOf(cluster);
       const followers = cluster.members.filter((member) => member !== first);

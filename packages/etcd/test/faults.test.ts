@@ -156,7 +156,7 @@ test("G-09 a waiter that aborts while joining the queue leaves no watcher", asyn
   expect(await giveBack(patient, next)).toBe("released");
 });
 
-test("G-06 a request that arrives after its release finds that its lease has ended", async () => {
+test("G-06 an acquire that arrives after its release takes no lock, because its etcd lease has ended", async () => {
   proxy.hold("to-server");
   const asked = request("a");
   expect(await faultOf(provider.tryAcquire(asked))).toMatchObject({ outcome: "unknown" });
@@ -172,7 +172,7 @@ test("G-06 a request that arrives after its release finds that its lease has end
   expect(await giveBack(direct, next)).toBe("released");
 });
 
-test("G-06 a request that arrives after its release was confirmed is refused", async () => {
+test("G-06 an acquire that arrives after its release was confirmed takes no lock", async () => {
   await until("a lock could be taken and given back", () => isWarm(direct));
   proxy.hold("to-server");
   const asked = request("a");
@@ -270,7 +270,7 @@ test("nothing is sent while the server is down, so the outcome is not-applied", 
   await giveBack(provider, asked);
 });
 
-test("G-02 a keepalive needs a confirming transaction, and a lost lock stays lost", async () => {
+test("G-02 a renewal reports a deleted key as lost, and does not recreate it", async () => {
   const asked = request("a");
   await take(provider, asked);
   await contents.deleteKeysOf("a");

@@ -92,7 +92,7 @@ test("G-06 a grant is discarded if it was released in doubt before the response 
   expect(await asking).toMatchObject({ code: "ABORTED" });
 });
 
-test("G-09 a keepalive that starts after it was abandoned is cancelled", async () => {
+test("G-09 a keepalive stream that opens after its renewal timed out is cancelled", async () => {
   await using hasty = etcd({ client, commandTimeoutMs: 1_000, connectTimeoutMs: 1_000 });
   const asked = request("a", { ttlMs: TTL_MS });
   await take(hasty, asked);
@@ -108,7 +108,7 @@ test("G-09 a keepalive that starts after it was abandoned is cancelled", async (
   expect(await giveBack(hasty, asked)).toBe("released");
 });
 
-test("G-08 another lock on the same lease does not keep an unconfirmed adoption alive", async () => {
+test("G-08 a lock whose adoption failed expires, even while the adopter renews another lock", async () => {
   const asked = request("a", { ttlMs: TTL_MS });
   await take(direct, asked);
   const busy = request("busy", { ttlMs: TTL_MS });

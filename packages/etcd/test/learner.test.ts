@@ -7,7 +7,7 @@ const [found] = await ensureServers(["etcd"]);
 const isLocal = found?.available === true && found.source === "local";
 
 test.runIf(isLocal)(
-  "a learner among the hosts costs one call, and is reported if it is the only host",
+  "a learner among the hosts fails only one call, and is reported if it is the only host",
   async () => {
     await using cluster = await startEtcdCluster(1);
     await using learner = await startEtcdLearner(cluster);

@@ -96,7 +96,7 @@ describe("leases", () => {
     ]);
   });
 
-  test("G-08 another lock on the same lease does not keep an unrenewed holder alive", async () => {
+  test("G-08 a lock that is not renewed expires, even while another lock on the same etcd lease is renewed", async () => {
     const provider = open();
     const [idle, busy] = [request("idle", { ttlMs: 2_000 }), request("busy", { ttlMs: 2_000 })];
     await take(provider, idle);

@@ -3,7 +3,7 @@ import { Etcd3 } from "etcd3";
 import { expect, test } from "vitest";
 import { WatchStream } from "../src/driver/watch-stream.ts";
 
-test("G-07 a waiter that read before the watcher's start revision is notified to read again", async () => {
+test("G-07 a waiter reads again if its last read is older than the watcher's start revision", async () => {
   await using server = await startEtcd();
   const client = new Etcd3({ hosts: server.url });
   const before = (await client.put("key").value("").exec()).header.revision;

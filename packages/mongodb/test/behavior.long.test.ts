@@ -74,7 +74,7 @@ test("a client that its owner has closed is not connected again", async () => {
   await locks.ping();
 });
 
-test("G-14 commands without a response do not keep the sockets of a shared client", async () => {
+test("G-14 timed-out commands do not keep the sockets of a shared client occupied", async () => {
   const proxy = await startFaultProxy({ target: subject.address });
   onTestFinished(() => proxy.close());
   const client = new MongoClient(subject.urlOf(proxy), { maxPoolSize: 2 });

@@ -74,7 +74,7 @@ describe.each([
     expect(await service.refresh(names, work)).toBe("ran");
   });
 
-  test("does not hide a timeout inside the method", async () => {
+  test("does not treat a WAIT_TIMEOUT thrown by the method as a reason to skip", async () => {
     const { service, locks } = await start();
     await using _lease = await locks.acquire("c");
     await expect(
@@ -90,7 +90,7 @@ test("a job runs again after a failure, but not after a success", async () => {
   expect(await service.report(() => 2)).toBeUndefined();
 });
 
-test("a result that would run after the release is rejected", async () => {
+test("a method that returns an Observable or generator is rejected, because it would run after the release", async () => {
   const { service, locks } = await startService(Orders);
   const observable = defer(() => locks.inspect("orders/42"));
   await expect(service.ship("42", () => observable)).rejects.toThrow(

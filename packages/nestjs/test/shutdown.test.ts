@@ -38,7 +38,7 @@ test("work that outlasts the drain is aborted and logged", async () => {
   expect(logger.warn).toHaveBeenCalledWith(expect.stringContaining("orders/42"), "Holdfast");
 });
 
-test("a user's own Locks, which has no whenIdle, lets its holder finish", async () => {
+test("a user-supplied Locks without whenIdle() lets a running method finish", async () => {
   const locks = basicLocks(createLocks({ provider: memory() }));
   const { app, service } = await startService(Orders, { locks });
   const isAborted = await service.ship("42", async () => {

@@ -64,7 +64,7 @@ async function sessions(): Promise<{ readonly waits: number; readonly locks: num
   return { waits, locks };
 }
 
-test("G-06 a wait that is disconnected during its cleanup is not reported as absent", async () => {
+test("G-06 an in-doubt release of a cancelled wait reports unknown, not absent, if the connection breaks", async () => {
   await using holder = providerOf(server);
   await using provider = narrowProvider();
   const held = await take(holder, request("a"));
@@ -86,7 +86,7 @@ test("G-06 a wait that is disconnected during its cleanup is not reported as abs
   await giveBack(holder, held);
 });
 
-test("G-06 a queued attempt whose response was lost is not reported as absent", async () => {
+test("G-06 an in-doubt release does not report absent while the server may still run the attempt", async () => {
   await using holder = providerOf(server);
   await using provider = narrowProvider();
   const held = await take(holder, request("a"));

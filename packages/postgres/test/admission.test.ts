@@ -102,7 +102,7 @@ test("G-07 G-09 a writer keeps blocking new readers between its waits, until it 
   expect(await reader).toBe(true);
 });
 
-test("G-07 a large request that gets a session while its gate closes does not wait for that gate", async () => {
+test("G-07 a request for many permits that gets a session is not blocked by its own gate lock", async () => {
   await using locks = locksOf({ connectionCountMax: 2 });
   await using other = locksOf();
   const busy = await occupyWaiterSession(locks, other);
@@ -137,7 +137,7 @@ test("G-07 readers do not overtake writers that take turns on one session", asyn
   expect(order.filter((step) => step.endsWith("first"))).toEqual(["write first", "read first"]);
 });
 
-test("G-07 the last of 100 requests without a session is polled too", async () => {
+test("G-07 the last of 100 waiters is polled too when no waiter session is free", async () => {
   await using locks = locksOf({ connectionCountMax: 2 });
   await using other = locksOf();
   await using _busy = await occupyWaiterSession(locks, other);

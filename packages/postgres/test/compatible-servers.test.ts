@@ -77,7 +77,7 @@ test("G-04 a server that hides its checkpoints and WAL statistics gets the full 
   expect(fencingToken - (before.fencingToken ?? 0n)).toBeGreaterThanOrEqual(1_048_576n);
 });
 
-test("G-04 if only confirmed WAL survives, no token is issued before confirmation", async () => {
+test("G-04 on a server that keeps only replicated WAL, no token is issued before a standby confirms it", async () => {
   const settings = { synchronous_standby_names: "walproposer", synchronous_commit: "local" };
   await using neon = await startPostgres({ settings });
   await using provider = providerOf(neon, { connectTimeoutMs: 1_000 });

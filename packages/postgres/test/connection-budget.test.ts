@@ -13,7 +13,7 @@ beforeAll(async () => {
 
 afterAll(() => server.stop());
 
-test("G-14 server processes that never end count against twice connectionCountMax", async () => {
+test("G-14 unresponsive server processes are limited to twice connectionCountMax", async () => {
   await using provider = providerOf(server, { connectionCountMax: 2, commandTimeoutMs: 300 });
   await using locks = createLocks({ provider });
   const stopped = new Set<number>();

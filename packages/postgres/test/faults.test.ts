@@ -183,7 +183,7 @@ describe("unknown outcomes", () => {
     await take(other, request("a"));
   });
 
-  test("G-06 locks of a disconnected session are absent only after the server has ended it", async () => {
+  test("G-06 an in-doubt release reports absent only after the server has ended the disconnected session", async () => {
     await using provider = providerOf(proxy, { commandTimeoutMs: 300 });
     const asked = request("a", { ttlMs: 60_000 });
     await take(provider, asked);
@@ -238,7 +238,7 @@ describe("unknown outcomes", () => {
     await giveBack(holder, held);
   });
 
-  test("G-06 a repeated request is granted again, but an abandoned request is not", async () => {
+  test("G-06 a repeated request is granted again with the same token, but not after an in-doubt release", async () => {
     await using provider = providerOf(server);
     const asked = request("a");
     const first = await take(provider, asked);

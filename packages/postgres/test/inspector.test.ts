@@ -88,7 +88,7 @@ test("breaking an unresponsive holder requires force, and the side effects are r
   expect(await operator.breakLock("silent", force)).toBe(false);
 });
 
-test("a response that no holder could have sent is ignored", async () => {
+test("a malformed response from a holder is ignored", async () => {
   await using operator = providerOf(server, { commandTimeoutMs: 300 });
   const stranger = await server.connect();
   await stranger.query("SELECT pg_advisory_lock($1::bigint)", [lockKey("holdfast:", "strange")]);

@@ -23,7 +23,7 @@ async function list(locks: Locks, prefix?: string, includeUnnamed = false): Prom
   return found.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-test("lists a silent session's lock by key, and omits permits and other prefixes", async () => {
+test("lists a lock by its key if the holder does not respond, and omits permit locks and other prefixes", async () => {
   await using operator = open();
   await using holder = open();
   await using stranger = open({ prefix: "other:" });
@@ -46,7 +46,7 @@ test("lists a silent session's lock by key, and omits permits and other prefixes
   expect(await list(operator, "orders/", true)).toMatchObject([{ name: "-4096", isHashed: true }]);
 });
 
-test("truncates holders that exceed a notification, but keeps the name and total", async () => {
+test("lists the name and total permits even if the holders do not fit in one NOTIFY payload", async () => {
   await using operator = open();
   await using holder = open();
   const name = '"'.repeat(255);

@@ -86,7 +86,7 @@ test("G-07 a session that is busy with locks still cancels a wait", async () => 
   await lock.session.close();
 });
 
-test("G-03 a session check still counts if the accompanying statement fails", async () => {
+test("G-03 a liveness check succeeds even if the statement that carries it fails", async () => {
   const lock = await lockSession();
   const busy = lock.query({ text: "SELECT pg_sleep(0.05)", rowMode: "array" });
   const failed = lock.query({ text: "SELECT sqrt(-1)", rowMode: "array" });

@@ -242,7 +242,7 @@ describe("waits", () => {
     ["short", 60_000, 0],
     ["long", 1_000, 300],
   ])(
-    "G-01 a grant after a %s wait counts its validity from a request",
+    "G-01 after a %s wait, validity counts from when a request was sent",
     async (_length, ttlMs, waitedMs) => {
       await using holder = providerOf(server);
       await using provider = providerOf(server);

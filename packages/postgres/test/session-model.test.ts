@@ -131,7 +131,7 @@ class HoldWorld implements World {
   }
 }
 
-test("G-01 a shared session's TTL is safe in every order of raises and responses", async () => {
+test("G-01 a shared session's idle timeout covers its holders in every order of TTL increases and responses", async () => {
   const begin = (...ttls: number[]) => {
     return () => new HoldWorld(9, (world) => [...ttls.map((ms) => world.raise(ms)), world.prove()]);
   };

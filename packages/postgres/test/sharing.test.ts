@@ -106,7 +106,7 @@ test("G-07 a waiter that leaves its group does not affect the others", async () 
   expect(await advisoryLocks(server)).toEqual([]);
 });
 
-test("G-07 a writer without a free session is granted while readers of its process overlap", async () => {
+test("G-07 a writer with no free waiter session is not starved by overlapping readers in its process", async () => {
   await using locks = locksOf({ connectionCountMax: 2 });
   await using other = locksOf();
   const before = await other.acquire("busy");

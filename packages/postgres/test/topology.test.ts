@@ -90,21 +90,24 @@ describe.runIf(pooler?.available)("a pooler", () => {
       "plain",
       waitForLock({ key: "1", way: "alone", sliceMs: 1, minting: "none", hasBlocks: true }),
     ],
-  ])("G-01 that gives a client another session is noticed by a %s statement", async (_, next) => {
-    await using bouncer = await startPgBouncer({ server, poolMode: "transaction" });
-    const settings = postgresSettings({ url: bouncer.url, pooling: "session" });
-    const session = await Session.open(settings, { idleTimeoutMs: 60_000, limitMs: 10_000 });
-    expect((await session.run(tryLocks(["1"], "alone", "none"))).result.rows).toEqual([[""]]);
-    // Another client's transaction takes over the server session.
-    const other = await bouncer.connect();
-    await other.query("BEGIN");
-    const fault = { code: "CONFIG_INVALID", kind: "permanent" };
-    await expect(session.run(next)).rejects.toMatchObject({ fault });
-    expect(session.isEnded).toBe(true);
-    await other.query("ROLLBACK");
-    await other.query("SELECT pg_advisory_unlock_all()");
-    await other.end();
-  });
+  ])(
+    "G-01 that moves a client to another server session is detected by a %s statement",
+    async (_, next) => {
+      await using bouncer = await startPgBouncer({ server, poolMode: "transaction" });
+      const settings = postgresSettings({ url: bouncer.url, pooling: "session" });
+      const session = await Session.open(settings, { idleTimeoutMs: 60_000, limitMs: 10_000 });
+      expect((await session.run(tryLocks(["1"], "alone", "none"))).result.rows).toEqual([[""]]);
+      // Another client's transaction takes over the server session.
+      const other = await bouncer.connect();
+      await other.query("BEGIN");
+      const fault = { code: "CONFIG_INVALID", kind: "permanent" };
+      await expect(session.run(next)).rejects.toMatchObject({ fault });
+      expect(session.isEnded).toBe(true);
+      await other.query("ROLLBACK");
+      await other.query("SELECT pg_advisory_unlock_all()");
+      await other.end();
+    },
+  );
 
   test.each([undefined, "session"] as const)(
     "that is refused keeps its session settings unchanged (pooling: %s)",
@@ -142,7 +145,7 @@ describe.runIf(pooler?.available)("a pooler", () => {
     await Promise.all(clients.map((client) => client.end()));
   });
 
-  test("gets timeouts and synchronous_commit only for Holdfast's own statements", async () => {
+  test("sees timeouts and synchronous_commit changed only for Holdfast's own statements", async () => {
     const defaults = {
       statement_timeout: "30s",
       synchronous_commit: "on",

@@ -107,34 +107,37 @@ test.each([
   ["READ COMMITTED", ["booked", "taken"]],
   ["REPEATABLE READ", ["CONFIG_INVALID", "CONFIG_INVALID"]],
   ["SERIALIZABLE", ["40001", "booked"]],
-])("G-01 one seat is not booked twice in %s", async (level, outcomes) => {
-  await server.query("DROP TABLE IF EXISTS booking");
-  await server.query("CREATE TABLE booking (seat int)");
-  const clients = await Promise.all([server.connect(), server.connect()]);
-  let haveBothAsked = false;
-  const book = async (client: (typeof clients)[number]): Promise<string> => {
-    await client.query(`BEGIN ISOLATION LEVEL ${level}`);
-    try {
-      const outcome = await withTransactionLock(client, "seat/1", async () => {
-        const { rows } = await client.query("SELECT FROM booking WHERE seat = 1");
-        await until("both asked", async () => {
-          haveBothAsked ||= (await advisoryLocks(server)).length === 2;
-          return haveBothAsked;
+])(
+  "G-01 concurrent transactions do not book the same seat twice in %s",
+  async (level, outcomes) => {
+    await server.query("DROP TABLE IF EXISTS booking");
+    await server.query("CREATE TABLE booking (seat int)");
+    const clients = await Promise.all([server.connect(), server.connect()]);
+    let haveBothAsked = false;
+    const book = async (client: (typeof clients)[number]): Promise<string> => {
+      await client.query(`BEGIN ISOLATION LEVEL ${level}`);
+      try {
+        const outcome = await withTransactionLock(client, "seat/1", async () => {
+          const { rows } = await client.query("SELECT FROM booking WHERE seat = 1");
+          await until("both asked", async () => {
+            haveBothAsked ||= (await advisoryLocks(server)).length === 2;
+            return haveBothAsked;
+          });
+          if (rows.length > 0) return "taken";
+          await client.query("INSERT INTO booking VALUES (1)");
+          return "booked";
         });
-        if (rows.length > 0) return "taken";
-        await client.query("INSERT INTO booking VALUES (1)");
-        return "booked";
-      });
-      await client.query("COMMIT");
-      return outcome;
-    } catch (error) {
-      await client.query("ROLLBACK");
-      return String((error as { readonly code?: unknown }).code);
-    }
-  };
-  expect((await Promise.all(clients.map(book))).sort()).toEqual(outcomes);
-  await Promise.all(clients.map((client) => client.end()));
-});
+        await client.query("COMMIT");
+        return outcome;
+      } catch (error) {
+        await client.query("ROLLBACK");
+        return String((error as { readonly code?: unknown }).code);
+      }
+    };
+    expect((await Promise.all(clients.map(book))).sort()).toEqual(outcomes);
+    await Promise.all(clients.map((client) => client.end()));
+  },
+);
 
 test("a call outside a transaction rejects without running the callback", async () => {
   const client = await server.connect();

@@ -2,7 +2,7 @@ import { startPostgres, until } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
 import { providerOf, request, take } from "./requests.ts";
 
-test("G-04 padding is written in small messages, once after a crash, and only for a token", async (context) => {
+test("G-04 WAL padding is written in small messages, once after a crash, and only when a token is needed", async (context) => {
   await using server = await startPostgres({ settings: { wal_level: "logical" } });
   const statistics = await server.query("SELECT FROM pg_views WHERE viewname = 'pg_stat_wal'");
   if (statistics.length === 0) context.skip("needs PostgreSQL 14");

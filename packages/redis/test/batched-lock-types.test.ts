@@ -93,7 +93,7 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
     { kind: "exclusive locks on a quorum member", isMember: true, more: {} },
     { kind: "read locks on a quorum member", isMember: true, more: READ },
   ])("$kind", ({ isMember, more }) => {
-    test("20 acquires take one round trip and three commands, and their releases one of each", async () => {
+    test("20 acquires take one round trip and three commands, and their releases one round trip and one command", async () => {
       const target = await warmedUp(isMember, more);
       const asked = requests(more);
       proxy.hold("to-client");

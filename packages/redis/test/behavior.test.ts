@@ -91,7 +91,7 @@ describe("Redis", () => {
     expect(await server.command("EXISTS", "k")).toBe(0);
   });
 
-  test("a contradictory SET is refused before it writes, but after permissions", async () => {
+  test("SET with both NX and XX is a syntax error and writes nothing", async () => {
     await expect(server.command("SET", "k", "v", "NX", "XX")).rejects.toThrow(/syntax/);
     expect(await server.command("EXISTS", "k")).toBe(0);
   });

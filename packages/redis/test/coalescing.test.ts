@@ -160,7 +160,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     expect((answers[2] as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(50_000);
   });
 
-  test("a fault that rejects every token does not reject releases", async () => {
+  test("an exhausted fencing counter fails the acquires of a batch, but not its releases", async () => {
     const held = await take(provider, request("held"));
     await server.command("SET", "holdfast:fence", String(Number.MAX_SAFE_INTEGER));
     const filled = Promise.allSettled(askFor("fill", SINGLES));

@@ -139,7 +139,7 @@ describe.each(drivers)("faults through $name", (driver) => {
   });
 });
 
-test("G-04 a grant that ioredis resent is in doubt, because another server may have granted it", async () => {
+test("G-04 an acquire that ioredis resent has an unknown outcome, because another server may have granted it", async () => {
   await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
   const { provider } = context;
   // The first request on a connection is too slow to estimate the server's time for a token proposal.

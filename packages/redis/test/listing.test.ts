@@ -60,7 +60,7 @@ test.each(["", "lock:"])(
   },
 );
 
-test("an empty lockPrefix does not list the keys, and thus the holder IDs, of a provider without it", async () => {
+test("with an empty lockPrefix, the internal keys of another provider are not listed, because they contain holder IDs", async () => {
   await using plain = createLocks({ provider: redis({ url: server.url }) });
   await using mixed = createLocks({ provider: redis({ url: server.url, lockPrefix: "" }) });
   await using _lease = await plain.acquire("a", { shared: true });

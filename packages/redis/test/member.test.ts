@@ -49,7 +49,7 @@ async function tokenFor(provider: LockProvider, name: string, proposal?: bigint)
 }
 
 describe("a member's tokens", () => {
-  test("a proposal near the server's time becomes the token; others are clamped to the slack", async () => {
+  test("a proposed token near the server's time is used as is; others are clamped to proposalSlackMs", async () => {
     const { provider } = await join();
     const near = (await nowUs()) + 500_000n;
     expect(await tokenFor(provider, "near", near)).toBe(near);
@@ -60,7 +60,7 @@ describe("a member's tokens", () => {
     expect((await nowUs()) - low).toBeGreaterThan(900_000n);
   });
 
-  test("G-04 a counter from a clock that ran ahead is neither issued nor kept alive", async () => {
+  test("G-04 a member abstains if a counter is too far ahead of its clock, and lets that counter expire", async () => {
     const { provider } = await join();
     const ahead = (await nowUs()) + BigInt(membership.fenceTtlMs) * 1_000n;
     await server.command("SET", "holdfast:{a}:f", String(ahead + 60_000_000n), "PX", "300000");

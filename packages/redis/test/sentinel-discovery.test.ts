@@ -64,7 +64,7 @@ describe.runIf(isLocal)("discovery of the master", () => {
   }
 
   test.each(sentinelClients)(
-    "G-01 the highest config-epoch beats a stale majority, with %s",
+    "G-01 the master with the highest config-epoch is chosen over a stale majority's, with %s",
     async (title, openBy) => {
       const sentinels = [...stale.sentinels.slice(1), ...current.sentinels.slice(0, 1)];
       const { locks, provider } = await openBy({ name: current.name, sentinels, database: 2 });
@@ -77,7 +77,7 @@ describe.runIf(isLocal)("discovery of the master", () => {
     },
   );
 
-  test("G-01 within one epoch the majority beats the fastest sentinel", async () => {
+  test("G-01 within one epoch, the majority's master is chosen over the first reply's", async () => {
     const { name, sentinels } = await monitor("majority", [other, one, one]);
     await using slow = await startFaultProxy({ target: sentinels[1] as RedisServer });
     slow.delay("to-client", 100);
@@ -86,7 +86,7 @@ describe.runIf(isLocal)("discovery of the master", () => {
     expect(await isHeldOn(one, name)).toBe(true);
   });
 
-  test("G-01 a tie grants nothing, nor does an isolated sentinel while the others are down", async () => {
+  test("G-01 no lock is granted if the sentinels are tied, or if only a minority is reachable", async () => {
     const tied = await monitor("tie", [one, other]);
     await using down = await startFaultProxy({ target: one });
     down.refuse();

@@ -33,7 +33,7 @@ test("G-13 inspect reports the units and holders, and breakLock ends them all", 
   expect(await other.inspect("a")).toMatchObject({ held: false });
 });
 
-test("G-07 shared waiters behind a writer are admitted together, although its release grants only one", async () => {
+test("G-07 waiting readers are admitted together, although the writer's release grants the lock to only one", async () => {
   await using locks = locksOf("readers");
   await using other = locksOf("a writer");
   const writer = await other.acquire("b");

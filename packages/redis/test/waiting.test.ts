@@ -114,7 +114,7 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     expect(await server.command("KEYS", `${KEY}*`)).toEqual([]);
   });
 
-  test("a hand-off costs one join and one release, beside heartbeats", async () => {
+  test("a hand-off costs two scripts, an enqueue and a release, apart from heartbeats", async () => {
     const [one, other] = [await provide(driver), await provide(driver)];
     const locks = [one, other].map((provider) => createLocks({ provider, localHandoffMax: 0 }));
     const [left, right] = locks as [(typeof locks)[0], (typeof locks)[0]];
@@ -159,7 +159,7 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     await lease.release();
   });
 
-  test("G-01 a ticket after a hand-off lasts for the TTL, although the grant was shorter", async () => {
+  test("G-01 a ticket for a handed-off lock lasts for the full TTL, although the grant was shorter", async () => {
     const locksOf = async () =>
       createLocks({ provider: await provide(driver), ttlMs: 60_000, localHandoffMax: 0 });
     const [holder, waiter, heir] = [await locksOf(), await locksOf(), await locksOf()];
@@ -417,7 +417,7 @@ describe("with any kind of holder", () => {
   });
 
   test.each([10_000, 1_500])(
-    "waiters that died before the release cost 3 s plus one claim in total, with a TTL of %i ms",
+    "dead waiters delay the next waiter by at most 3 s plus one claim period in total, with a TTL of %i ms",
     async (ttlMs) => {
       const [holder, last] = [await provide(), await provide()];
       const dead = await ioredis6.open(server);

@@ -33,20 +33,23 @@ test("G-07 readers in new processes do not overtake a waiting writer", async () 
   await (await writer).release();
 });
 
-test.each([0, 1, 2])("a vote left on server %i does not make a free lock held", async (index) => {
-  const [first, second] = [newClient(), newClient()];
-  await first.using("stale", async () => {
-    expect(await second.tryAcquire("stale")).toBeUndefined();
-  });
-  await servers.nothingStored("stale");
-  await servers.at(index).command("SET", "holdfast:{stale}", "left over");
-  await second.using("stale", () => {}, { waitMs: 0 });
-  await until("only that vote is left", async () => {
-    return (await servers.stored("stale")).filter(Boolean).length === 1;
-  });
-  await newClient().using("stale", () => {}, { waitMs: 0, shared: true });
-  await servers.at(index).command("DEL", "holdfast:{stale}");
-});
+test.each([0, 1, 2])(
+  "a stale key on server %i does not prevent acquiring a free lock",
+  async (index) => {
+    const [first, second] = [newClient(), newClient()];
+    await first.using("stale", async () => {
+      expect(await second.tryAcquire("stale")).toBeUndefined();
+    });
+    await servers.nothingStored("stale");
+    await servers.at(index).command("SET", "holdfast:{stale}", "left over");
+    await second.using("stale", () => {}, { waitMs: 0 });
+    await until("only that vote is left", async () => {
+      return (await servers.stored("stale")).filter(Boolean).length === 1;
+    });
+    await newClient().using("stale", () => {}, { waitMs: 0, shared: true });
+    await servers.at(index).command("DEL", "holdfast:{stale}");
+  },
+);
 
 test.each([
   ["exclusive", {}],
@@ -59,7 +62,7 @@ test.each([
   expect(performance.now() - startedAtMs).toBeGreaterThan(490);
 });
 
-test("a holder that waited passes its turn on when its minimum hold begins", async () => {
+test("a holder that waited releases its turn in the queue when its minimum hold begins", async () => {
   const first = await newClient().acquire("job");
   const second = newClient().using("job", () => {}, { minHoldMs: 5_000 });
   await until("the second client is waiting", () => isTurnTaken("job"));
@@ -68,7 +71,7 @@ test("a holder that waited passes its turn on when its minimum hold begins", asy
   await until("the turn is free", async () => !(await isTurnTaken("job")), 1_000);
 });
 
-test("a period above the TTL limit names the option that raises the limit", async () => {
+test("once() with everyMs above the maximum TTL rejects with an error that names ttlMsMax", async () => {
   const run = async () => await once(newClient(), "daily", () => {}, { everyMs: 300_000 });
   await expect(run()).rejects.toThrow("ttlMsMax");
 });

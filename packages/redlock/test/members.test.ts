@@ -20,7 +20,7 @@ describe("G-07 an unavailable minority", () => {
   test.each([
     ["killed", () => servers.at(0).kill()],
     ["hung", () => servers.at(0).pause()],
-  ])("%s before the first acquire does not prevent locking", async (_how, harm) => {
+  ])("that is %s before the first acquire does not prevent locking", async (_how, harm) => {
     await harm();
     const locks = servers.locks();
     await expect(locks.using("a", async ({ fencingToken }) => fencingToken)).resolves.toBeTypeOf(
@@ -32,7 +32,7 @@ describe("G-07 an unavailable minority", () => {
   test.each([
     ["killed", () => servers.at(0).kill()],
     ["hung", () => servers.at(0).pause()],
-  ])("%s while a lock is held ends no lease", async (_how, harm) => {
+  ])("that is %s while a lock is held ends no lease", async (_how, harm) => {
     const locks = servers.locks({ ttlMs: 1_500 });
     const lease = await locks.acquire("a");
     await harm();

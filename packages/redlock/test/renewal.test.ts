@@ -72,23 +72,26 @@ describe("G-02 G-03 an unavailable majority", () => {
   test.each([
     ["killed", (index: number) => servers.at(index).kill()],
     ["hung", (index: number) => servers.at(index).pause()],
-  ])("%s keeps the old deadline, at which the loss is reported", async (_how, harm) => {
-    const lease = await servers.locks({ ttlMs: TTL_MS }).acquire("a");
-    for (const index of [1, 2]) await harm(index);
-    // Earlier renewals have completed, and no later renewal can reach a majority.
-    const deadlineMs = performance.now() + lease.validForMs;
-    lease.assertValid();
-    await until("the deadline is near", () => performance.now() > deadlineMs - 300);
-    lease.assertValid();
-    expect(performance.now() + lease.validForMs).toBeLessThan(deadlineMs + 5);
-    const reason = await lossOf(lease);
-    expect(reason).toMatchObject({ code: "LEASE_LOST", why: "expired" });
-    expect(performance.now()).toBeGreaterThan(deadlineMs - 5);
-    expect(performance.now()).toBeLessThan(deadlineMs + 250);
-    expect(() => lease.assertValid()).toThrow(LockError);
-  });
+  ])(
+    "that is %s causes the loss to be reported at the lease's existing deadline",
+    async (_how, harm) => {
+      const lease = await servers.locks({ ttlMs: TTL_MS }).acquire("a");
+      for (const index of [1, 2]) await harm(index);
+      // Earlier renewals have completed, and no later renewal can reach a majority.
+      const deadlineMs = performance.now() + lease.validForMs;
+      lease.assertValid();
+      await until("the deadline is near", () => performance.now() > deadlineMs - 300);
+      lease.assertValid();
+      expect(performance.now() + lease.validForMs).toBeLessThan(deadlineMs + 5);
+      const reason = await lossOf(lease);
+      expect(reason).toMatchObject({ code: "LEASE_LOST", why: "expired" });
+      expect(performance.now()).toBeGreaterThan(deadlineMs - 5);
+      expect(performance.now()).toBeLessThan(deadlineMs + 250);
+      expect(() => lease.assertValid()).toThrow(LockError);
+    },
+  );
 
-  test("for less than the TTL causes no loss", async () => {
+  test("causes no loss if it recovers within the TTL", async () => {
     const lease = await servers.locks({ ttlMs: 3_000 }).acquire("a");
     for (const index of [1, 2]) await servers.at(index).pause();
     const causes: string[] = [];

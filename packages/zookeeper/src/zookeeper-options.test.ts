@@ -25,7 +25,7 @@ test.each([
   [{ acl: "creator" }, "requires credentials"],
   [{ commandTimeoutMs: 0 }, "commandTimeoutMs"],
   [{ tls: {} }, "unknown option"],
-])("rejects %j", (options, message) => {
+])("rejects the options %j", (options, message) => {
   const create = () => settingsOf({ hosts: "a", ...options } as ZookeeperOptions);
   expect(create).toThrow(message);
   expect(create).not.toThrow("secret");

@@ -87,7 +87,7 @@ test.each([
   },
 );
 
-test("kazoo ignores a held lock without extra_lock_patterns", async () => {
+test("kazoo ignores a Holdfast lock unless extra_lock_patterns is set", async () => {
   const foreign = await foreignMutex(KAZOO, []);
   await using _lease = await locksAt(server, { prefix: "locks/orders" }).acquire("42");
   expect(await foreign("try")).toBe("held");

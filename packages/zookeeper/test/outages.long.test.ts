@@ -69,7 +69,7 @@ describe("the size of a session", () => {
     expect(await locks.using("next", () => "granted", QUIET)).toBe("granted");
   });
 
-  test("G-14 creates that may still arrive count against their session", async () => {
+  test("G-14 unanswered create requests count toward the size limit of their session", async () => {
     await using proxy = await startFaultProxy({ target: server });
     const prefix = longPrefix("late");
     await using provider = zookeeper({ hosts: hostOf(proxy), prefix });

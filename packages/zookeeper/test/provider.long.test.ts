@@ -84,7 +84,7 @@ describe("requests", () => {
 });
 
 describe("nodes", () => {
-  test("G-04 the token is the czxid, also among concurrent writes", async () => {
+  test("G-04 the token is derived from the node's czxid, even with concurrent writes", async () => {
     const clients = [locksAt(server), locksAt(server), locksAt(server)];
     await Promise.all(
       clients.flatMap((locks, client) =>
@@ -211,7 +211,7 @@ describe("connections", () => {
     expect(lease.validForMs).toBeGreaterThan(1_000);
   });
 
-  test("G-01 a suspend before an acquire counts against the session", async () => {
+  test("G-01 a system suspend before an acquire reduces the lease's validity", async () => {
     let sleptMs = 0;
     const clock = {
       monotonicMs: () => systemClock.monotonicMs(),

@@ -41,7 +41,7 @@ export function vacanciesOf(
       if (startNs < endNs) vacancies.push({ name, startNs, endNs, after, ending, next });
     };
     for (const block of blocksOf(holds, conditions, facts)) {
-      // The possession for a crashed process's requests in flight starts at the crash, and is not a grant.
+      // A crashed process's pending requests block the lock from the time of the crash, but do not count as a grant.
       const isGrant = block.hold?.granted?.atNs === block.startNs;
       add(block.startNs, isGrant ? block.hold : undefined);
       if (block.endNs > last.endNs) last = block;

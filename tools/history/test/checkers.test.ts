@@ -100,7 +100,7 @@ describe("tokens", () => {
     expect(failedCheckers(two("3", "5 b acquire invoke"))).toEqual([]);
   });
 
-  test("of concurrent requesters give the order of their holds", () => {
+  test("of concurrent acquires must match the order in which the lock was held", () => {
     expect(failedCheckers(two("5", "0.5 b acquire invoke"))).toEqual(["linearizability"]);
   });
 
@@ -182,7 +182,7 @@ describe("only the holder", () => {
     ).toEqual(["ownership"]);
   });
 
-  test("releases, once", () => {
+  test("can release, and only once", () => {
     expect(
       failedCheckers(`${A_HOLDS}
         2 a release invoke
@@ -242,7 +242,7 @@ describe("a free lock", () => {
     expect(failedCheckers(crashed, { crashHandOffMs: 130, endsBy: "session" })).toEqual([]);
   });
 
-  test("a possible request of a dead process does not count as a grant", () => {
+  test("a dead process's possible request does not count as a hand-off", () => {
     const died = `${A_HOLDS}
       10 a release invoke
       11 a release ok
@@ -329,11 +329,11 @@ describe("a FIFO queue", () => {
     expect(failedCheckers(served(3.5), { fair: true })).toEqual([]);
   });
 
-  test("accounts for a waiter that gives up", () => {
+  test("reports a violation if an overtaken waiter later gives up", () => {
     expect(failedCheckers(`${LINE(2)}\n 7 a acquire fail`, { fair: true })).toEqual(["fifo"]);
   });
 
-  test("may be lost in a fault", () => {
+  test("may lose its order during a fault", () => {
     const disturbed = `${LINE(2)}\n 6 x fault ok\n 6 x heal ok\n 7 a acquire ok token=2`;
     expect(failedCheckers(disturbed, { fair: true })).toEqual([]);
   });
@@ -346,7 +346,7 @@ describe("at the end", () => {
     expect(failedCheckers("0 a renew ok")).toEqual(["termination"]);
   });
 
-  test("nothing is left", () => {
+  test("a leftover key is reported as a leak", () => {
     expect(failedCheckers("0 a leftover ok detail=key")).toEqual(["leaks"]);
     expect(failedCheckers("0 x crash ok", { leftovers: ["a key"] })).toEqual(["leaks"]);
   });
@@ -404,7 +404,7 @@ describe("a shared lock", () => {
     expect(failedCheckers(`${reads("a", 0)}${writer}${later}`)).toEqual(["exclusion", "ownership"]);
   });
 
-  test("does not reject a current reader's read, but may reject a later read", () => {
+  test("reports a store that rejects a reader's token while it holds the lock, but not afterwards", () => {
     const read = (atMs: number) => `${READERS}
       ${atMs} a read invoke token=1
       ${atMs + 1} a read fail`;

@@ -6,7 +6,7 @@ import { boundsOf, runScenario } from "./world/run-scenario.ts";
 
 const RUNS = Number(process.env["HOLDFAST_HISTORY_RUNS"] ?? 100);
 
-test("a correct lock passes under all faults", async () => {
+test("no checker reports a violation for a correct lock, under any faults", async () => {
   const property = fc.asyncProperty(fc.nat(), arbitraryScenario, async (seed, scenario) => {
     const history = await runScenario(seed, scenario);
     expect(checkAll(history, boundsOf(scenario))).toEqual([]);

@@ -86,7 +86,7 @@ describe.each([
     const { client } = await ready(IOREDIS_DEFAULTS);
     const sent = await loseReply(client);
     await stage.heal();
-    await stage.until("a copy is answered", () => sent.isSettled);
+    await stage.until("the resent command gets a reply", () => sent.isSettled);
     // The original command already deleted the key.
     expect(await sent.reply).toBe(0);
   });
@@ -112,7 +112,9 @@ describe.each([
     const queueing = stage.open(IOREDIS_DEFAULTS);
     listen(queueing);
     const replies = ["1", "2"].map((value) => send(queueing, "SET", "key", value));
-    await stage.until("both are answered", () => replies.every(({ isSettled }) => isSettled));
+    await stage.until("both commands get a reply", () =>
+      replies.every(({ isSettled }) => isSettled),
+    );
     expect(await stage.ask("GET", "key")).toBe("2");
   });
 
@@ -124,7 +126,7 @@ describe.each([
     await stage.until("the client is offline", () => events.includes("reconnecting"));
     const second = send(client, "SET", "key", "offline");
     await stage.heal();
-    await stage.until("both are answered", () => first.isSettled && second.isSettled);
+    await stage.until("both commands get a reply", () => first.isSettled && second.isSettled);
     expect(await first.reply).toBe(0);
     expect(await stage.ask("GET", "key")).toBe("offline");
   });

@@ -13,7 +13,7 @@ const CASES: readonly (readonly [string, RespReply])[] = [
   ["*2\r\n*1\r\n:1\r\n$1\r\nx\r\n", [[1], "x"]],
 ];
 
-test.each(CASES)("parses %j", (bytes, reply) => {
+test.each(CASES)("parses the reply %j", (bytes, reply) => {
   expect(new RespParser().push(Buffer.from(bytes))).toEqual([reply]);
 });
 

@@ -83,7 +83,7 @@ async function join(
     const { host, port } = node.peerAddress;
     await first?.command("CLUSTER", "MEET", host, port, String(busPort));
   }
-  await until("every node knows the others", async () => {
+  await until("every node has discovered the others", async () => {
     const views = await Promise.all(nodes.map((node) => node.command("CLUSTER", "NODES")));
     return views.every((view) => ids.every((id) => String(view).includes(String(id))));
   });

@@ -34,7 +34,7 @@ export async function startRedisSentinels(
       track(startRedis({ ...all, replicaOf: master })),
     );
     const sentinels = await startAll(SENTINEL_COUNT, () => track(startSentinel(master)));
-    await until("the sentinels know each other and the replicas", async () => {
+    await until("the sentinels have discovered each other and the replicas", async () => {
       const views = await Promise.all(sentinels.map(viewOf));
       return views.every((view) =>
         view.includes(`slaves=${REPLICA_COUNT},sentinels=${SENTINEL_COUNT}`),

@@ -27,7 +27,7 @@ describe.runIf(redisSource)("startRedis", () => {
     expect(server.pid).toBeGreaterThan(1);
   });
 
-  test("a driver connects with the url alone", async () => {
+  test("a driver connects with only the URL", async () => {
     await using server = await startRedis({ password: "p@ss/word" });
     const driver = new Redis(server.url);
     expect(await driver.set("key", "value")).toBe("OK");

@@ -11,6 +11,6 @@ test.each([
   [["--url", "redis://127.0.0.1:1"], []],
   [["--help"], []],
   [["--rounds", "many"], []],
-])("%j needs %j", (args, kinds) => {
+])("the arguments %j need the servers %j", (args, kinds) => {
   expect(neededServers(args)).toEqual(kinds);
 });

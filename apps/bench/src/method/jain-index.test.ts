@@ -4,7 +4,7 @@ import { jainIndex } from "./jain-index.ts";
 
 const shares = fc.array(fc.nat({ max: 1000 }), { minLength: 1, maxLength: 64 });
 
-test("the index is between 1/n and 1", () => {
+test("Jain's fairness index is between 1/n and 1", () => {
   fc.assert(
     fc.property(shares, (list) => {
       const index = jainIndex(list);
@@ -14,7 +14,7 @@ test("the index is between 1/n and 1", () => {
   );
 });
 
-test("the index is independent of order and scale", () => {
+test("Jain's fairness index is independent of order and scale", () => {
   fc.assert(
     fc.property(shares, fc.integer({ min: 1, max: 100 }), (list, factor) => {
       expect(jainIndex(list.toReversed())).toBeCloseTo(jainIndex(list));

@@ -16,7 +16,7 @@ function secondsOf(scenario: string, ids: readonly string[], rounds?: number): n
   return sliceSeconds({ items, seconds: 2, rounds });
 }
 
-test("the duration includes every applicable strategy, the warm-up and the control", () => {
+test("the estimated duration includes every applicable strategy, the warm-up and the control measurement", () => {
   // Two variants, (2 + control) × (3 + warm-up) × 2 s.
   expect(secondsOf("uncontended", ["redis-ioredis", "raw-ioredis"], 3)).toBe(48);
   // A single strategy has no control, and the scenario defaults to 8 rounds.

@@ -47,7 +47,7 @@ export function withLatency(item: PlanItem, latencyMs: number | undefined): Plan
   return { ...item, latencyMs, variant: { ...variant, title } };
 }
 
-/** The parameters with which an item measures a strategy, or undefined if the item does not apply to it. */
+/** The scenario parameters for a strategy, or undefined if this plan item does not apply to the strategy. */
 export function paramsOf(item: PlanItem, strategy: Strategy): Params | undefined {
   const { scenario, variant, latencyMs } = item;
   const params = scenario.paramsFor(strategy, variant);

@@ -7,7 +7,7 @@ test.each([
   [0.5, 50],
   [0.99, 99],
   [1, 100],
-])("without censored waits, quantile %d is the ordinary quantile", (share, waitUs) => {
+])("without unfinished waits, quantile %d is the ordinary quantile", (share, waitUs) => {
   const waits = { ended: hundred.toReversed(), censored: [] };
   expect(waitQuantile(waits, share)).toEqual({ waitUs, isOpen: false });
 });
@@ -31,12 +31,12 @@ test.each([
   expect(waitQuantile(remissions, share)).toEqual({ waitUs, isOpen });
 });
 
-test("short censored waits are not counted as completed waits", () => {
+test("a short unfinished wait is not counted as a completed wait", () => {
   const p99 = waitQuantile({ ended: hundred, censored: [1, 2, 3, 50] }, 0.99);
   expect(p99).toEqual({ waitUs: 100, isOpen: false });
 });
 
-test("a quantile that falls among censored waits is a lower bound", () => {
+test("a quantile that falls among unfinished waits is reported as a lower bound", () => {
   const starved = { ended: hundred, censored: [1_000, 1_000] };
   expect(waitQuantile(starved, 0.5)).toEqual({ waitUs: 51, isOpen: false });
   expect(waitQuantile(starved, 0.99)).toEqual({ waitUs: 1_000, isOpen: true });

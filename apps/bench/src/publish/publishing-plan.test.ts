@@ -19,7 +19,7 @@ test("strategies that are divided by each other are in the same table", () => {
   expect(keys).toEqual([...new Set(keys)]);
 });
 
-test("the slices leave half of the time limit for starting processes and draining queues", () => {
+test("measuring takes under half of the time limit, which leaves time to start processes and drain queues", () => {
   const seconds = sliceSeconds({ items, seconds: undefined, rounds: undefined });
   expect(seconds * 1000).toBeLessThan(PUBLISHING_MS_MAX / 2);
 });

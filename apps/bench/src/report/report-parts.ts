@@ -80,7 +80,7 @@ function givenLines({ givenServers }: Report): readonly (StyledText | string)[] 
   if (givenServers === undefined) return [];
   const { urls, keysRemoved, failures } = givenServers;
   return [
-    `Measured on ${urls.join(", ")}; ${counted(keysRemoved, "key")} of the run removed.`,
+    `Measured on ${urls.join(", ")}; removed ${counted(keysRemoved, "key")} that the run created.`,
     ...failures.map(
       (failure): StyledText => ({ text: `Keys were left behind on ${failure}`, tone: "misses" }),
     ),

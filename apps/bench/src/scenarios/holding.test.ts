@@ -2,7 +2,7 @@ import { asyncMutex } from "@holdfast/backends/memory/async-mutex";
 import { expect, test } from "vitest";
 import { free, hold, intrude } from "./holding.ts";
 
-test("intrude() counts only the names that are not held", async () => {
+test("intrude() counts only the locks that it can acquire", async () => {
   const client = await asyncMutex.open({ urls: [] });
   await hold(client, { prefix: "held:", leases: 3, ttlMs: 100, idleMs: 1 });
   expect(await intrude(client, ["held:0", "held:1", "held:2", "free"])).toBe(1);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { FootprintWatch } from "./footprint-watch.ts";
 
-test("G-14 reports a footprint above the providers' limits, and skips a server that is down", async () => {
+test("G-14 reports more connections or requests than the providers' limits allow, and skips a server that is down", async () => {
   const samples = [
     { connections: 6, requests: 2 },
     new Error("connect ECONNREFUSED"),

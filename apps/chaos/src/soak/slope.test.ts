@@ -12,7 +12,7 @@ describe("the slope of a heap", () => {
     expect(slope.verdict).toBe("leaks");
   });
 
-  test("is flat for a long run without a leak", () => {
+  test("is reported as flat for a long run without a leak", () => {
     const slope = slopeOf(
       samples(1_000_000, (cycles) => 5 * MIB + (((cycles / 50_000) * 17_389) % 50_000)),
     );

@@ -17,7 +17,7 @@ test("a loss found by polling is flagged if the library has a loss signal", () =
   expect(tracked.isLossUnsignalled).toBe(true);
 });
 
-test("a lock that would expire during a suspend is recorded as ended when the suspend begins", () => {
+test("a lock that will expire during a suspend is recorded as lost when the suspend begins", () => {
   const recorder = new MemoryRecorder(() => 0);
   const held = { name: "orders", validForMs: () => 500, release: async () => "ok" as const };
   const tracked = new TrackedHolding(held, IDS, recorder);

@@ -33,7 +33,7 @@ export class WorkerHost {
   /** The controllers of pending acquires that can be aborted. */
   readonly pending: Set<AbortController> = new Set();
   /**
-   * In calm periods, callers avoid operations with uncertain outcomes so that the checkers know when a lock is free.
+   * In calm periods, callers avoid operations with uncertain outcomes so that the checkers can determine when a lock is free.
    */
   isCalm = false;
   /** While true, callers start no new acquires. */

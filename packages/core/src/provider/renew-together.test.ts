@@ -8,7 +8,7 @@ const REQUESTS: readonly RenewRequest[] = ["a", "b", "c", "d", "e"].map((name) =
 
 const lost = ({ name }: RenewRequest): RenewOutcome => ({ status: "lost", why: name });
 
-test("each batch has its own results, in request order", async () => {
+test("each batch of renewals has its own results, in request order", async () => {
   const parts: number[] = [];
   const outcomes = await renewTogether(REQUESTS, 2, async (part) => {
     parts.push(part.length);

@@ -49,7 +49,7 @@ test.each(REPORTS)(
   },
 );
 
-test("G-01 a whole-second uptime overrules a wall clock that was set", () => {
+test("G-01 an uptime in whole seconds is unaffected by changes to the wall clock", () => {
   const { machine, elapsedMs } = setUp(Math.floor);
   machine.setWall(machine.wallMs() + 3_600_000);
   expect(elapsedMs()).toBe(0);
@@ -59,7 +59,7 @@ test("G-01 a whole-second uptime overrules a wall clock that was set", () => {
 });
 
 test.each([-1.5, -0.5, 0, 0.5, 3])(
-  "G-01 the bounds contain the true uptime at %s s from hrtime",
+  "G-01 the reported range contains the true uptime if it is offset from hrtime by %s s",
   (shift) => {
     const { machine, clock } = setUp((seconds) => Math.floor(seconds + shift));
     for (let step = 0; step < 100; step += 1) {
@@ -72,7 +72,7 @@ test.each([-1.5, -0.5, 0, 0.5, 3])(
   },
 );
 
-test("a precise uptime that happens to be a whole second stays precise", () => {
+test("a high-resolution uptime is not treated as rounded when it falls on a whole second", () => {
   const { machine, clock } = setUp((seconds) => seconds, 99_500);
   machine.suspend(500);
   expect(clock.read()).toMatchObject({ earliestMs: 100_000, latestMs: 100_000 });

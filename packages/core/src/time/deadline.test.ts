@@ -21,7 +21,7 @@ test("G-01 a grant that is valid for less than its TTL has an earlier deadline",
   expect(deadlineMs(0, { validMs: 4_000, ttlMs: 10_000 }, byDefault)).toBe(3_918);
 });
 
-test("G-07 a short hand-off grant is usable, however long the TTL", () => {
+test("G-07 a grant that is valid for 3 s is usable even if the TTL is a day", () => {
   expect(deadlineMs(0, { validMs: 3_000, ttlMs: 86_400_000 }, byDefault)).toBe(2_938);
 });
 
@@ -30,6 +30,6 @@ test("G-03 a renewal is due after a third of the granted validity", () => {
   expect(renewalMs(500, 3_000, 3_438)).toBe(1_500);
 });
 
-test("G-03 a renewal is due halfway to an early deadline", () => {
+test("G-03 if the deadline is early, the renewal is due halfway to it", () => {
   expect(renewalMs(500, 3_000, 1_500)).toBe(1_000);
 });

@@ -62,7 +62,7 @@ test("repeated sampling records a suspend once", async () => {
   expect(elapsed.at(999)).toBe(999);
 });
 
-test("the 65th suspend evicts the first", async () => {
+test("at most 64 suspends are recorded, and the oldest is evicted", async () => {
   const { clock, elapsed } = await setUp();
   for (let count = 0; count < 64; count += 1) {
     clock.suspend(100);

@@ -38,7 +38,7 @@ test("G-01 gaps below 50 ms are ignored until they accumulate", () => {
   expect(elapsed.nowSampledMs()).toBe(60);
 });
 
-test("G-01 only readings taken after a suspend was detected include it", async () => {
+test("G-01 a suspend is added only to timestamps taken after it was detected", async () => {
   const clock = manualClock();
   const elapsed = new Elapsed(clock);
   await clock.advance(100);

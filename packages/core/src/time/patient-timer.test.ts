@@ -25,7 +25,7 @@ test("a timer that is less than 5 ms late is not extended", async () => {
   }
 });
 
-test("a late timer is extended by its lateness, up to its delay", async () => {
+test("a timer that fires late is extended by the same amount, up to its original delay", async () => {
   for (const [lateMs, thenMs] of [
     [5, 110],
     [60, 220],

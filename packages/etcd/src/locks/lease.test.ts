@@ -24,14 +24,14 @@ test("a keepalive counts from its request once a transaction of the same term co
   expect(lease.provenAtMs).toBe(4_000);
 });
 
-test("G-01 G-02 a transaction of another term confirms nothing: the leader may have been replaced", () => {
+test("G-01 G-02 a transaction from another Raft term does not confirm a keepalive, because the leader may have changed", () => {
   const lease = granted();
   keptAlive(lease, 4_000, "2");
   confirm(lease, 4_001, "3");
   expect(lease.provenAtMs).toBe(0);
 });
 
-test("G-01 G-02 a transaction that was sent before the keepalive confirms nothing", () => {
+test("G-01 G-02 a transaction that was sent before a keepalive does not confirm it", () => {
   const lease = granted();
   keptAlive(lease, 4_000, "2");
   confirm(lease, 3_999, "2");
@@ -47,7 +47,7 @@ test("an older keepalive does not reduce the confirmed validity", () => {
   expect(lease.provenAtMs).toBe(4_000);
 });
 
-test("a lease is fresh for a sixth of its TTL, and in doubt after the whole TTL", () => {
+test("a lease counts as fresh for a sixth of its TTL, and as possibly expired after the whole TTL", () => {
   const lease = granted();
   expect([lease.isFresh(1_999), lease.isFresh(2_000)]).toEqual([true, false]);
   expect([lease.mayHaveExpired(11_999), lease.mayHaveExpired(12_000)]).toEqual([false, true]);

@@ -23,7 +23,7 @@ const cases: readonly (readonly [message: string, reason: string, outcome: Outco
 ];
 const PERMANENT = new Set(["NOSPACE", "PERMISSION", "AUTH", "NOT_FOUND"]);
 
-test.each(cases)("%s", (message, reason, outcome) => {
+test.each(cases)("classifies the driver error: %s", (message, reason, outcome) => {
   const code = PERMANENT.has(reason) ? "BACKEND_REJECTED" : "BACKEND_UNAVAILABLE";
   const error = faultError("etcd", classifyError(new Error(message)));
   expect(error).toMatchObject({ code, outcome, cause: { code: reason } });

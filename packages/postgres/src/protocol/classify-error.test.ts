@@ -15,7 +15,7 @@ test.each([
   ["XX000", "FATAL", "BACKEND_UNAVAILABLE", /pooler/],
   ["40001", "ERROR", "BACKEND_UNAVAILABLE", /transient error/],
   ["42601", "ERROR", "BACKEND_REJECTED", /rejected the statement/],
-])("SQLSTATE %s (%s) is %s", (code, severity, ...[wanted, words]) => {
+])("SQLSTATE %s (%s) maps to %s", (code, severity, ...[wanted, words]) => {
   const error = faultError("postgres", classifyError(reply(code, severity)));
   expect(error).toMatchObject({ code: wanted, outcome: "not-applied" });
   expect(error.message).toMatch(words);

@@ -29,7 +29,7 @@ describe.each<[string, (options?: object) => Client]>([
   });
 
   test.each([{ keyPrefix: "p:" }, { commandTimeout: 1 }, { enableAutoPipelining: true }])(
-    "builds its own commands with %o",
+    "the fast path for commands is disabled for a client with %o",
     (options) => {
       expect(commandSender(make(options))).toBe(undefined);
     },

@@ -14,7 +14,7 @@ function connectionOf(epoch: number): RedisConnection {
   return { epoch } as RedisConnection;
 }
 
-test("proposals increase and trail the server's clock", () => {
+test("proposed tokens increase and stay behind the server's clock", () => {
   const proposals = new TokenProposals();
   const connection = connectionOf(1);
   expect(proposals.next(connection, 0).text).toBe("");
@@ -42,7 +42,7 @@ test("the server's clock is read on a new connection, after one second and after
   expect(proposals.next(present, 11).text).toBe("");
 });
 
-test("G-04 a proposal from another connection is unsafe, because higher tokens may exist", () => {
+test("G-04 a proposed token is not trusted after the connection changes, because higher tokens may exist", () => {
   const proposals = new TokenProposals();
   const connection = connectionOf(1);
   proposals.recordTime(answerOn(connection), SERVER_MS, 10);

@@ -63,7 +63,7 @@ const seen: readonly (readonly [string, string, "passing" | "permanent" | "unkno
   ];
 
 describe("classifyError", () => {
-  test.each(seen)("%s", (...seenOnce) => {
+  test.each(seen)("classifies the driver error: %s", (...seenOnce) => {
     const [words, reason, kind, unsent] = seenOnce;
     const fault = classifyError(new Error(words));
     expect([fault.reason, fault.kind]).toEqual([reason, kind]);
@@ -96,7 +96,7 @@ describe("classifyError", () => {
     ],
     ["NOPERM No permissions to access a channel", "these channels"],
     ["ERR The user executing the script can't publish to the channel mentioned", "these channels"],
-  ])("%s", (words, what) => {
+  ])("names the missing permission for: %s", (words, what) => {
     const { reason, text } = classifyError(new Error(words));
     expect([reason, text]).toEqual(["NOPERM", expect.stringContaining(`permission for ${what};`)]);
   });

@@ -3,7 +3,7 @@ import type { EnqueueRequest } from "@holdfast/core/provider";
 import { expect, test } from "vitest";
 import { QueueEntry } from "./queue-entry.ts";
 
-test("G-01 a notified grant is valid for its claim time minus the holder's allowance", () => {
+test("G-01 a grant received by Pub/Sub is valid for its claim period minus the drift and margin", () => {
   const nothing = (): void => {};
   for (const [allowance, untilMs] of [
     [{}, 3_038],

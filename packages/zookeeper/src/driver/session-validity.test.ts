@@ -10,17 +10,17 @@ function untilMsAfter(...writes: (readonly [number, number])[]): number {
   return validity.untilMs;
 }
 
-test("G-01 a handshake counts only after a committed write", () => {
+test("G-01 a new session has no validity until a write is committed", () => {
   expect(untilMsAfter()).toBeLessThan(0);
   expect(untilMsAfter([500, 510])).toBe(TIMEOUT_MS);
 });
 
-test("G-01 a write counts after a ping gap and two consecutive writes", () => {
+test("G-01 a write extends the validity only after a ping interval and two further consecutive writes", () => {
   expect(untilMsAfter([500, 600], [2_600, 2_610])).toBe(TIMEOUT_MS);
   expect(untilMsAfter([500, 600], [2_600, 2_610], [2_610, 2_620])).toBe(500 + TIMEOUT_MS);
 });
 
-test("G-01 the ping gap runs from a response to the next request", () => {
+test("G-01 the ping interval is measured from a response to the next request", () => {
   expect(untilMsAfter([500, 600], [2_599, 3_000], [3_000, 3_010])).toBe(TIMEOUT_MS);
 });
 

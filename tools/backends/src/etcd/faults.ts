@@ -30,7 +30,7 @@ export const etcdFaults: readonly Fault<EtcdDeployment>[] = [
       });
     },
   },
-  // After it resumes, the old leader briefly answers keepalives from memory.
+  // After it resumes, the old leader briefly responds to keepalives from memory.
   {
     id: "leader-paused",
     about: "the leader is paused with SIGSTOP, sometimes until another is elected",

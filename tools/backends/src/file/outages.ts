@@ -11,7 +11,7 @@ export const fileOutages: OutageProfile<FileDeployment> = {
     replacementsPerMinute: 0,
     recoveryMs: 1_000,
   },
-  // Open files take the place of connections. Only those of this process are visible.
+  // Open files are counted instead of connections. Only this process's files are visible.
   footprint: async ({ url }) => ({ connections: openFileCount(fileURLToPath(url)), requests: 0 }),
   async prepare(id, { url, disk }) {
     if (id === "blocked") return "file operations are synchronous, so none can be abandoned";

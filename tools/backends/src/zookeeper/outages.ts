@@ -6,7 +6,7 @@ const NOT_APPLICABLE = {
   blocked: "no request blocks another, and a server without a quorum closes its connections",
   revoked: "the server stores no accounts for digest authentication",
   "read-only":
-    "a read-only server refuses clients that did not ask for one, like a proxy without a server",
+    "a read-only server refuses clients that did not request read-only mode, like a proxy without a server",
 };
 
 export const zookeeperOutages: OutageProfile<ZookeeperDeployment> = {

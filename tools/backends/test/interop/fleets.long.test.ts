@@ -88,7 +88,7 @@ describe("the nesting method", { timeout: 180_000 }, () => {
     expect(fleet.overlapCount()).toBe(0);
   });
 
-  test("is needed: a direct swap overlaps", async () => {
+  test("is required, because switching directly from redlock allows two holders", async () => {
     const fleet = await fleetOn("redis", {}, 0);
     await Promise.all([fleet.start("redlock-5"), fleet.start("holdfast")]);
     await expect.poll(fleet.overlapCount, WAIT).toBeGreaterThan(0);

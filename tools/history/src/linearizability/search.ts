@@ -84,7 +84,7 @@ class Search {
     return { result: "unknown" };
   }
 
-  /** The next candidate that is possible and leads to a state that is not known to fail. */
+  /** Applies the next candidate operation that the model allows, skipping states that have already failed. */
   #nextOf(frame: Frame): Frame | undefined {
     while (frame.tried < frame.candidates.length) {
       const index = frame.candidates[frame.tried] as number;

@@ -9,7 +9,7 @@ const UNEQUAL: Partial<Scope> = { fences: [1, 0, 0] };
 const RESTART: Partial<Scope> = { restarts: 1 };
 const DELETION: Partial<Scope> = { renewals: 1, deletions: 1 };
 
-/** Variants that each break one rule, with a scope that is large enough to expose the defect. */
+/** Variants that each break one rule, with bounds that are large enough to expose the defect. */
 export const BROKEN_CASES: readonly ModelCase[] = [
   broken("no-write-back", "the largest token is not written back", [
     { writesBack: false },

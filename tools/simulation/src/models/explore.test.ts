@@ -66,7 +66,7 @@ describe("exploring", () => {
     });
   });
 
-  test("preserves names that normalization permutes", () => {
+  test("a counterexample uses the original member names, although normalization reorders members", () => {
     const rise = (at: 0 | 1): Action => ({
       apply(state) {
         state[at] = (state[at] as number) + 1;

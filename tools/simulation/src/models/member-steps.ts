@@ -63,7 +63,7 @@ export class MemberSteps {
     return true;
   }
 
-  /** SET fence; SET lock PX ttl. */
+  /** SET fence; SET lock PX <TTL>. */
   #take(state: State, [m, a]: Pair, token: number): void {
     const layout = this.#layout;
     state[layout.fence(m)] = token;

@@ -22,7 +22,7 @@ export interface Rules {
   readonly guardOutlastsLeases: boolean;
   /** The restart guard is longer than the amount by which tokens can be ahead of a member's clock. */
   readonly guardOutlastsClocks: boolean;
-  /** An acquire that was sent before a restart gets no vote after it. */
+  /** A restarted member does not grant an acquire that was sent before the restart. */
   readonly votesAreVerified: boolean;
   /** A release in doubt leaves a tombstone. */
   readonly leavesTombstones: boolean;

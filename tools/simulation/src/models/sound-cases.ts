@@ -3,7 +3,7 @@ import { quorumModel } from "./quorum-model.ts";
 import { RULES } from "./rules.ts";
 import { QUIET, type Scope } from "./scope.ts";
 
-/** The correct protocol, with scopes that are small enough for the tests. */
+/** Models of the correct protocol, bounded so that the tests can explore every state. */
 export const SOUND_CASES: readonly ModelCase[] = [
   sound("renewals", "2 clients, clocks behind, 2 renewals each with repairs, 1 restart", {
     proposesAhead: false,

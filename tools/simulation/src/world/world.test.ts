@@ -96,7 +96,7 @@ describe("the clocks of a machine", () => {
     expect(Math.abs(firedMs - 800)).toBeLessThan(TIMER_MS_MAX);
   });
 
-  test("fire timers about when they are due, and never one that was cancelled", async () => {
+  test("fire timers within a small tolerance, and never fire a cancelled timer", async () => {
     const world = new World(1);
     const host = world.addHost("h", TRAITS);
     const late: number[] = [];
@@ -113,7 +113,7 @@ describe("the clocks of a machine", () => {
 });
 
 describe("a machine", () => {
-  test("handles events from a pause one at a time after resuming", async () => {
+  test("handles the events that arrived during a pause one at a time after resuming", async () => {
     const world = new World(1);
     const host = world.addHost("h", TRAITS);
     const seen: number[] = [];
@@ -128,7 +128,7 @@ describe("a machine", () => {
     expect(new Set(seen).size).toBe(3);
   });
 
-  test("observes time passing in a stall, without blocking other processes", async () => {
+  test("that stalls delays its own events, but not those of other machines", async () => {
     const world = new World(1);
     const host = world.addHost("h", TRAITS);
     const seen: string[] = [];

@@ -37,7 +37,7 @@ test("acquisitions from all processes are merged by time before hand-offs are co
   expect(sample["jain"]).toBeCloseTo(16 / (4 * 6));
 });
 
-test("a starved contender's wait lasts for the whole slice", () => {
+test("a starved contender counts as waiting for the whole measurement", () => {
   const replies = [
     reply([lease(0, 10_000)], {
       unfinishedWaits: [{ contender: 1, waitUs: 1_000_000 }],

@@ -48,7 +48,7 @@ onLinux("G-01 a record of a container with its own boot id lasts for its TTL", (
   }
 });
 
-test("G-01 a record of a process that cannot read the uptime expires by its age", () => {
+test("G-01 a record written by a process without access to the uptime expires by its age", () => {
   const record = { ...heldSince(500_000), clockId: "f" };
   expect([9_000, 10_100].map((ageMs) => isHeld(record, DAY_MS, ageMs))).toEqual([true, false]);
 });

@@ -39,7 +39,7 @@ function lockFile(): string {
   return path.join(folder, entries().find((each) => each.split(".").length > 5) ?? "none");
 }
 
-test("G-13 an uncommitted record counts in addition to a holder with the same token", async () => {
+test("G-13 permits in an uncommitted record count toward the limit, even if a holder has the same token", async () => {
   await ask("a", { atMost: 4, units: 3 });
   const held = lockFile();
   copyFileSync(held, held.replace(/\.\w{32}\.3\./, `.${"1".repeat(32)}.1.`));
@@ -61,7 +61,7 @@ test.runIf(process.platform === "linux")(
   },
 );
 
-test("a watch reports each release once and no acquisitions", async () => {
+test("a watch reports each release once, and does not report acquisitions", async () => {
   await ask("a", { atMost: 2, units: 1 });
   const provider = file({ folder, clock });
   let hintCount = 0;

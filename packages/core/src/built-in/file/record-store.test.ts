@@ -42,7 +42,7 @@ describe.each([...new Set([process.platform, "win32" as const])])("the %s protoc
   beforeEach(() => modelPlatform(platform));
 
   test.each([0, 1, 2])(
-    "G-01 a stale listing cannot commit after a grant and %i renewals",
+    "G-01 an acquire based on a stale listing fails after another grant and %i renewals",
     (count) => {
       const seen: number[] = [];
       const late = store.acquire(request("1"), (records) => {
@@ -57,7 +57,7 @@ describe.each([...new Set([process.platform, "win32" as const])])("the %s protoc
   );
 
   test.each(["before", "after"] as const)(
-    "G-01 G-03 a holder survives a concurrent renewal %s its own link",
+    "G-01 G-03 a lock stays held if a concurrent renewal runs %s its own renewal creates the hard link",
     (when) => {
       const token = acquire("1");
       clock.stall(TTL_MS / 2);
@@ -88,7 +88,7 @@ describe.each([...new Set([process.platform, "win32" as const])])("the %s protoc
   });
 
   test.each([-5_000, 5_000])(
-    "G-04 tokens exceed the clock and an existing counter %i ms from it",
+    "G-04 a new token exceeds both the clock and a stored counter that is %i ms from the clock",
     (shiftMs) => {
       const stored = BigInt((clock.wallMs() + shiftMs) * 1_000);
       const counter = path.join(store.folder, "turn");

@@ -26,7 +26,7 @@ function ballot(index = 2): Ballot {
   return new Ballot(seat);
 }
 
-test("a new ballot is unanswered and marked as not waited for", () => {
+test("a member that has not responded yet is reported as 'not waited for'", () => {
   const made = ballot();
   expect([made.member, made.label, made.state, made.isAsked]).toEqual([
     2,
@@ -61,7 +61,7 @@ test.each([
   expect([made.vote(), made.retryAfterMs]).toEqual([vote, 41.2]);
 });
 
-test("an abstention without a duration has no reason text", () => {
+test("an abstention without a duration is reported without a reason", () => {
   const made = ballot();
   made.refused({ granted: false, why: "abstaining" }, 60_000);
   expect(made.vote()).toStrictEqual({ member: "three", answer: "abstaining" });
@@ -84,7 +84,7 @@ test("a fault is reported with its code and message, and any other error as an i
   });
 });
 
-test("a raise confirms only the requested token", () => {
+test("a member's vote is confirmed only if it raised its token to the requested value", () => {
   const renewed = { status: "renewed", sentAtMs: 100, validMs: 800 } as const;
   const made = ballot();
   made.granted(GRANT);
@@ -137,7 +137,7 @@ test("ballots are selected by state, and tokens by value", () => {
   expect([largestToken(all), largestToken([second, first])]).toEqual([11n, 11n]);
 });
 
-test("the time until n holders expire is the nth earliest expiry", () => {
+test("the time until n members are free is the nth earliest expiry", () => {
   const held = [30, undefined, 10, 200].map((retryAfterMs) => {
     const made = ballot();
     made.refused({ granted: false, why: "held", ...(retryAfterMs && { retryAfterMs }) }, 0);

@@ -18,7 +18,7 @@ function made() {
   return { clock, contention: new Contention(new Elapsed(clock)) };
 }
 
-test("a name has a member order until its contention period ends", async () => {
+test("a contended lock has a fixed member order until its contention period ends", async () => {
   const { clock, contention } = made();
   expect(contention.order("a", HEARD)).toBeUndefined();
   contention.seen("a", 100);
@@ -49,7 +49,7 @@ test("10,000 names are tracked, and the next name evicts the oldest", () => {
   expect(known.map((order) => order !== undefined)).toEqual([true, false, true]);
 });
 
-test("the member order is the same for all clients and differs between names", () => {
+test("the member order is the same for all clients and differs between lock names", () => {
   const names = Array.from({ length: 60 }, (_, index) => `name ${index}`);
   const [mine, other] = [made().contention, made().contention];
   const orders = names.map((name) => mine.leads(name, HEARD));

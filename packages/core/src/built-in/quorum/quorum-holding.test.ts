@@ -49,7 +49,7 @@ function holding(holderId: string, endsAtMs: number): QuorumHolding {
   return { name: "a", holderId, seats: [], token: undefined, endsAtMs, ...isNothing };
 }
 
-describe("holds", () => {
+describe("tracked holders", () => {
   test("expired entries are evicted on insertion, oldest first", () => {
     const holdings = new QuorumHoldings();
     for (const [holderId, endsAtMs] of [
@@ -72,8 +72,8 @@ describe("holds", () => {
   });
 });
 
-describe("seats", () => {
-  test("a new seat has no state", () => {
+describe("a holder's state on one member", () => {
+  test("a new entry has no state", () => {
     const { member: _, ...seat } = newSeat(1);
     expect(seat).toEqual({
       open: 1,
@@ -98,7 +98,7 @@ describe("seats", () => {
     expect(seat.isLost).toBe(false);
   });
 
-  test("a refusal overrides an earlier response but not a loss", async () => {
+  test("a refusal replaces an earlier grant, but does not clear a recorded loss", async () => {
     const seat = newSeat();
     const provider = answering(
       () => GRANT,
@@ -163,7 +163,7 @@ describe("seats", () => {
     },
   );
 
-  test("a fault settles the request only if it was certainly not applied", async () => {
+  test("a failed request stays pending unless it was certainly not applied", async () => {
     for (const [fault, open] of [
       [new LockError("BACKEND_UNAVAILABLE", "refused"), 0],
       [new LockError("BACKEND_UNAVAILABLE", "reset", { outcome: "unknown" }), 1],

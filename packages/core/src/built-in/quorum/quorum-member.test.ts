@@ -47,7 +47,7 @@ function scene(options: QuorumOptions = {}) {
   return { clock, provider, member, seat, releases, joins, script, settings };
 }
 
-describe("joining", () => {
+describe("joining a member", () => {
   test("happens once for concurrent callers and returns the member's identity", async () => {
     const { member, joins, settings, provider } = scene();
     expect([member.joined, member.identity, member.isSilent]).toEqual([undefined, "", true]);
@@ -92,15 +92,15 @@ describe("joining", () => {
   });
 });
 
-describe("leaving", () => {
-  test("a seat that cannot hold the lock sends no request", () => {
+describe("releasing on a member", () => {
+  test("no release is sent to a member that cannot hold the lock", () => {
     const { member, seat, releases } = scene();
     expect(member.leave(seat, CLAIM, false)).toBe("absent");
     expect(member.leave(seat, CLAIM, true)).toBe("absent");
     expect(releases).toEqual([]);
   });
 
-  test("a granted seat is released either normally, with its state, or in doubt", async () => {
+  test("a member that granted gets either a normal release with its state, or an in-doubt release", async () => {
     const { member, seat, releases } = scene();
     seat.isGranted = true;
     expect(await member.leave(seat, CLAIM, false)).toBe("released");
@@ -112,7 +112,7 @@ describe("leaving", () => {
     ]);
   });
 
-  test("a seat with a pending request from any process is released in doubt", async () => {
+  test("a member with a pending request from any process gets an in-doubt release", async () => {
     const { member, seat, releases } = scene();
     seat.open = 1;
     expect(await member.leave(seat, CLAIM, false)).toBe("released");
@@ -156,7 +156,7 @@ describe("leaving", () => {
     expect(releases).toEqual([{ ...CLAIM, inDoubt: true }]);
   });
 
-  test("does not wait if the caller's outcome is already unknown", async () => {
+  test("does not wait for a pending response if the release is already in doubt", async () => {
     const { member, seat, releases } = scene();
     seat.open = 1;
     seat.answer = new Promise(() => undefined);
@@ -212,7 +212,7 @@ describe("an acquire that follows a release", () => {
 });
 
 describe("unknown outcomes", () => {
-  test("mark a member as unresponsive, and as full at 128", async () => {
+  test("mark a member as unresponsive, and block new requests to it at 128", async () => {
     const { clock, member, seat, script } = scene();
     await member.join();
     script.release = () => "unknown";

@@ -79,7 +79,7 @@ describe("a quorum release", () => {
     expect(await made.outcome()).toBe("unknown");
   });
 
-  test("in doubt waits for every member", async () => {
+  test("that is in doubt waits for every member's response", async () => {
     const made = round(["released", "released", "later"], true);
     expect(await made.outcome()).toBe("pending");
     made.answer("absent");

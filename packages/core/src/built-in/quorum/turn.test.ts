@@ -41,7 +41,7 @@ test("a turn lasts at most three seconds", () => {
   expect(TURN_MS_MAX).toBe(3_000);
 });
 
-test("a turn is immediate only if its grant is marked as immediate", async () => {
+test("a turn reports isAtOnce only if the member granted it without queueing", async () => {
   expect((await taken(({ isAtOnce: _, ...grant }) => grant)).turn.isAtOnce).toBe(false);
   expect((await taken((grant) => ({ ...grant, isAtOnce: true }))).turn.isAtOnce).toBe(true);
 });

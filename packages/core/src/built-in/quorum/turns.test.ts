@@ -67,7 +67,7 @@ function first<Item>([item]: readonly Item[]): Item {
 }
 
 describe("a turn is taken", () => {
-  test("on the first lead, under a separate identity, for at most three seconds", async () => {
+  test("on the first lead member, under a separate holder ID, for at most three seconds", async () => {
     const { leads, members, turns } = await scene(true, true);
     const taken = await turns.take(request("mine", { description: "a test" }), members);
     expect([taken?.isNew, taken?.turn.isOver]).toEqual([true, false]);
@@ -82,14 +82,14 @@ describe("a turn is taken", () => {
     expect([holderId === "mine", signal.aborted, leads[1]?.asked]).toEqual([false, false, []]);
   });
 
-  test("with the requested shorter TTL, and without a description if none is set", async () => {
+  test("with the lock's TTL if that is shorter, and without a description if none is set", async () => {
     const { leads, members, turns } = await scene(true);
     await turns.take(request("mine", { ttlMs: 700 }), members);
     const asked = first(leads[0]?.asked ?? []);
     expect([asked.ttlMs, "description" in asked]).toEqual([700, false]);
   });
 
-  test("on the next lead if a lead has no queue or refuses", async () => {
+  test("on the next lead member if the first has no queue or refuses", async () => {
     const { leads, members, turns } = await scene(false, true, true);
     const second = first(leads.slice(1));
     second.answer = async () => ({ granted: false, why: "held" });
@@ -107,7 +107,7 @@ describe("a turn is taken", () => {
     expect(await turns.take(request(), [])).toBeUndefined();
   });
 
-  test("on no member once an unresponsive member is reached, so the quorum decides", async () => {
+  test("on no member if an unresponsive member comes first in the order", async () => {
     const { leads, turns, clock } = await scene(true, true);
     const provider = memory({ clock });
     const stranger = new QuorumMember(9, provider, resolveQuorum([provider], {}));
@@ -161,7 +161,7 @@ describe("a failing lead member", () => {
     },
   );
 
-  test("rejects a caller that aborted meanwhile, without a request to the quorum", async () => {
+  test("rejects with ABORTED if the caller aborted meanwhile, and contacts no other member", async () => {
     const { leads, members, turns } = await scene(true, true);
     const controller = new AbortController();
     const lead = first(leads);
@@ -201,7 +201,7 @@ describe("a retained turn", () => {
     expect(getEventListeners(signal, "abort")).toHaveLength(0);
   });
 
-  test("is renewed when it is used late", async () => {
+  test("is renewed if it is reused close to its expiry", async () => {
     const { clock, turns, members, turn, signal } = await kept();
     await clock.advance(2_000);
     await turns.take(request("again", { signal }), members);
@@ -209,7 +209,7 @@ describe("a retained turn", () => {
     expect(turn.isOver).toBe(false);
   });
 
-  test("is exchanged for a turn on a better lead that has recovered", async () => {
+  test("is moved to the preferred lead member once that member recovers", async () => {
     const { clock, turns, leads, members } = await scene(true, true);
     const { signal } = new AbortController();
     const [lead, fallback] = [first(leads), first(leads.slice(1))];

@@ -66,7 +66,7 @@ describe("an unknown outcome", () => {
     expect(tries.map(([atMs]) => atMs)).toEqual([0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100]);
   });
 
-  test("of an ordinary release is tracked from its response and retried as in doubt", async () => {
+  test("of a normal release is tracked once the response arrives, and retried as an in-doubt release", async () => {
     const { clock, tries, reply, inDoubt } = scene();
     reply.give = () => Promise.resolve<ReleaseOutcome>("unknown");
     const outcome = inDoubt.release(request("a", false));

@@ -104,7 +104,7 @@ describe("renewals are sent", () => {
     ]);
   });
 
-  test("an earlier renewal moves the timer forward, and a later renewal keeps its time", async () => {
+  test("on time for each lease, even if a lease that is added later is due earlier", async () => {
     const made = scene();
     made.hold("late", { renewMs: 2_000, deadlineMs: 9_000 });
     made.hold("early", { renewMs: 500, deadlineMs: 9_000 });
@@ -125,7 +125,7 @@ describe("renewals are sent", () => {
     expect(made.sent.at(-1)).toEqual([1_101, "c"]);
   });
 
-  test("without leases that are unrenewed or already have a renewal in flight", async () => {
+  test("in batches that omit leases with renewal disabled or already in flight", async () => {
     const made = scene();
     const held = made.hold("ends", { renewMs: Number.POSITIVE_INFINITY, deadlineMs: 1_050 });
     const asked = made.hold("asked", { renewMs: 5_000, deadlineMs: 3_210 });
@@ -142,7 +142,7 @@ describe("renewals are sent", () => {
     expect(held.ended).toBe(false);
   });
 
-  test("never for a lease past maxHoldMs, batched or on schedule", async () => {
+  test("only until the lease reaches maxHoldMs", async () => {
     const made = scene();
     made.provider.answer = renewing(made);
     const over = made.hold("over", { renewMs: 1_050 });
@@ -157,7 +157,7 @@ describe("renewals are sent", () => {
     expect(made.lost).toEqual([[2_900, "over", "max-hold"]]);
   });
 
-  test("immediately after a local hand-off, if the lease needs renewal and had none", async () => {
+  test("immediately after a local hand-off from a lease with renew: false to a lease that is renewed", async () => {
     const made = scene();
     const holding = made.hold("a", { renewMs: Number.POSITIVE_INFINITY });
     made.renewer.resume(holding);
@@ -212,7 +212,7 @@ describe("a renewal without a response", () => {
     expect(made.sent).toHaveLength(1);
   });
 
-  test("includes a renewal that the provider omitted or threw on", async () => {
+  test("is assumed if the provider throws or returns no outcome", async () => {
     for (const answer of [
       () => {
         throw new LockError("BACKEND_UNAVAILABLE", "thrown");
@@ -346,7 +346,7 @@ describe("lease expiry and removal", () => {
     }
   });
 
-  test("one lease's expiry can end other leases, which are then not renewed in the same tick", async () => {
+  test("leases that an expiry callback removes are not renewed in the same tick", async () => {
     const made = scene();
     const other = made.hold("other", { renewMs: 2_850, deadlineMs: 9_000 });
     made.hold("a", { renewMs: 9_000, deadlineMs: 2_850 }).owner = {
@@ -377,7 +377,7 @@ describe("lease expiry and removal", () => {
     expect(made.sent).toEqual([[1_500, "b"]]);
   });
 
-  test("waits for renewals of leases that were detached", async () => {
+  test("detachRenewalsSettled() waits for the renewals of detached leases", async () => {
     const made = scene();
     let answer: (outcomes: readonly RenewOutcome[]) => void = () => undefined;
     made.provider.answer = () => new Promise((resolve) => (answer = resolve));

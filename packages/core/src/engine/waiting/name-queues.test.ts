@@ -27,7 +27,7 @@ test("about 1,000 idle names are cached, and then evicted together", () => {
   expect(knownCount(queues, 1_025)).toBe(1_024);
 });
 
-test("busy names are kept, along with an equal number of idle names", async () => {
+test("eviction keeps busy queues, and runs again when the number of queues has doubled", async () => {
   const { queues, settings } = made();
   for (let index = 0; index < 1_024; index += 1) {
     await queues.open(`${index}`).join("wait", settings.defaults);
@@ -43,7 +43,7 @@ test("busy names are kept, along with an equal number of idle names", async () =
   queues.renewer.stop();
 });
 
-test("without mutual exclusion, each call has its own queue, tracked until it is idle", async () => {
+test("with the noop provider, each call has its own queue, which is tracked until it is idle", async () => {
   const { queues, settings } = made(noop());
   const [first, second] = [queues.open("a"), queues.open("a")];
   expect(queues.find("a")).toBeUndefined();

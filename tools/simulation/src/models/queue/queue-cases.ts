@@ -4,7 +4,7 @@ import { QUEUE_RULES, type QueueRules, type QueueScope } from "./queue-rules.ts"
 
 const SCOPE: QueueScope = { ticks: 4, copies: 1, doubles: false };
 
-/** The correct queue, with a scope that is small enough for the tests. */
+/** Models of the correct queue, bounded so that the tests can explore every state. */
 export const SOUND_QUEUE_CASES: readonly ModelCase[] = [
   {
     id: "queue",

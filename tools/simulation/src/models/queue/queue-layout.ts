@@ -53,7 +53,10 @@ export const Reply = { none: 0, waiting: 1, granted: 2, absent: 3 } as const;
 export const Release = { none: 0, plain: 1, inDoubt: 2 } as const;
 export const Wrong = { none: 0, ghost: 1, token: 2 } as const;
 
-/** Durations in ticks. A claim is shorter than the TTL, and a queue entry lives as long as a claim. */
+/**
+ * Durations in ticks. A claim is the time that a waiter has to confirm a lock that was handed to it. It is shorter than
+ * the TTL, and as long as the lifetime of a queue entry.
+ */
 export const CLAIM = 2;
 export const TTL = 3;
 export const LIFE = 2;
