@@ -45,7 +45,7 @@ export class TimeBound {
   startRequest(): (dateHeader: string | null | undefined) => number | undefined {
     const sentAtMs = this.#clock.monotonicMs();
     return (dateHeader) => {
-      const dateMs = Date.parse(dateHeader ?? "");
+      const dateMs = new Date(dateHeader ?? "").getTime();
       if (Number.isNaN(dateMs)) return undefined;
       const receivedAtMs = this.#clock.monotonicMs();
       const hasClockMovedBack = this.#lowerMs(sentAtMs) >= dateMs + this.padMs;
