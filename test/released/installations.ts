@@ -101,7 +101,9 @@ function linkDrivers(modules: string): void {
         path.join(folder, "node_modules", driver),
         path.join(modules, driver),
       ];
-      if (existsSync(installed) && !existsSync(link)) symlinkSync(installed, link, "junction");
+      if (!existsSync(installed) || existsSync(link)) continue;
+      mkdirSync(path.dirname(link), { recursive: true });
+      symlinkSync(installed, link, "junction");
     }
   }
 }
