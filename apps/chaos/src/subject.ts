@@ -19,6 +19,8 @@ export interface Subject {
   readonly endsByExit?: boolean;
   /** Whether the limits of G-14 and G-15 in the backend's fixture apply to this library. */
   readonly hasOutageLimits?: boolean;
+  /** For how long it renews locks during a blocked event loop, given the longest TTL. Default: not at all. */
+  readonly blockedMsMax?: (ttlMsMax: number) => number;
   /** Connects one client. Import large dependencies here, so that they load only when needed. */
   open(target: Target): Promise<SubjectClient>;
 }

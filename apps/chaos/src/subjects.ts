@@ -1,6 +1,6 @@
 import type { Subject } from "./subject.ts";
-import { holdfast } from "./subjects/holdfast.ts";
+import { holdfast, holdfastThread } from "./subjects/holdfast.ts";
 import { peers } from "./subjects/peers.ts";
 
 /** Holdfast, followed by the other libraries that `--peer` accepts. */
-export const subjects: readonly Subject[] = [holdfast, ...peers];
+export const subjects: readonly Subject[] = [holdfast, holdfastThread, ...peers];

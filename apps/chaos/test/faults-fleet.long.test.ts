@@ -129,6 +129,7 @@ describe.runIf(found?.available)("faults on processes", () => {
       "worker-terminated",
       "worker-paused",
       "worker-stalled",
+      "worker-blocked",
       "worker-clock-shifted",
       "worker-suspended",
       "acquires-aborted",
@@ -157,6 +158,8 @@ describe.runIf(found?.available)("faults on processes", () => {
   test.each([
     ["worker-paused", 2],
     ["worker-stalled", 1.5],
+    // A lease that expires during the block is recorded, which shortens the gap by up to one TTL.
+    ["worker-blocked", 3],
   ])(
     "%s pauses a process, which then resumes",
     async (id, ttls) => {

@@ -50,6 +50,20 @@ export const workerFaults: readonly Fault[] = [
     },
   },
   {
+    id: "worker-blocked",
+    about:
+      "a worker keeps using its leases in synchronous work for up to four times the longest TTL",
+    side: "fleet",
+    async inflict(scene) {
+      const { fleet, random, ttlMsMax, sleep, note } = scene;
+      const index = anyWorker(scene);
+      const blockMs = Math.round(random.between(0.5, 4) * ttlMsMax);
+      note(`${blockMs} ms`);
+      fleet.block(index, blockMs);
+      await sleep(blockMs);
+    },
+  },
+  {
     id: "worker-clock-shifted",
     about: "a worker's wall clock jumps by up to an hour, and back",
     side: "fleet",

@@ -23,6 +23,7 @@ export const runRules: Readonly<Record<string, string>> = {
   leaks: "data or connections remained after all clients had closed",
   "spurious-loss": "a renewed lock was lost although no fault was active",
   sleep: "a lease was still valid after a suspend that outlasted it",
+  blocked: "a lease was still valid after its process had hung for blockedMsMax plus the TTL",
   untold: "a lease was invalid, but its signal had not aborted",
   footprint:
     "a server had more connections or outstanding requests than the documented limits allow",

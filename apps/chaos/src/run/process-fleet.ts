@@ -153,6 +153,10 @@ export class ProcessFleet implements Fleet {
     this.#send(index, { kind: "stall", ms });
   }
 
+  block(index: number, ms: number): void {
+    this.#send(index, { kind: "block", ms });
+  }
+
   abort(index: number): void {
     this.#send(index, { kind: "abort" });
   }

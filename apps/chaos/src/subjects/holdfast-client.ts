@@ -26,11 +26,16 @@ const CODES_EXPECTED: ReadonlySet<LockErrorCode> = new Set<LockErrorCode>([
   "LIMIT_EXCEEDED",
 ]);
 
-export async function openHoldfast(target: Target): Promise<SubjectClient> {
+export async function openHoldfast(target: Target, blockedMsMax?: number): Promise<SubjectClient> {
   const clock = shiftedClock(target.clock);
   const { chaos } = fixtureOf(target.backend);
   const options = await chaos?.clientOptions?.(target.clientIndex, target.ttlMsMax);
-  const provider = await openProvider(withOptions(target.url, options ?? {}), clock);
+  const url = withOptions(target.url, options ?? {});
+  // The thread accepts only the system clock. Core can still use the shifted clock, whose monotonic time is the same.
+  const provider =
+    blockedMsMax === undefined
+      ? await openProvider(url, clock)
+      : { ...(await openProvider(withOptions(url, { blockedMsMax }))), clock };
   const locks = createLocks({ provider, ttlMsMax: target.ttlMsMax });
   return {
     sharing: provider.capabilities.sharing ?? "none",

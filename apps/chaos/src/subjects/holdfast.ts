@@ -14,3 +14,17 @@ export const holdfast: Subject = {
     return await openHoldfast(target);
   },
 };
+
+/** Shorter than the longest blocks of `worker-blocked`, which therefore count as hangs. */
+const blockedMsMax = (ttlMsMax: number): number => 2 * ttlMsMax;
+
+export const holdfastThread: Subject = {
+  ...holdfast,
+  id: "holdfast-thread",
+  about: "Holdfast with blockedMsMax, which runs the adapter in a worker thread",
+  blockedMsMax,
+  open: async (target) => {
+    const { openHoldfast } = await import("./holdfast-client.ts");
+    return await openHoldfast(target, blockedMsMax(target.ttlMsMax));
+  },
+};

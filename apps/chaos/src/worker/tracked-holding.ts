@@ -57,6 +57,12 @@ export class TrackedHolding {
     return false;
   }
 
+  /** Records the renewals or the loss that the library reports without an event loop. Returns whether it is valid. */
+  checkWhileBlocked(): boolean {
+    this.#check();
+    return !this.isOver && this.holding.isValid?.() !== false;
+  }
+
   /** True if a validity check found the loss before the library's loss signal fired, which is a violation. */
   get isLossUnsignalled(): boolean {
     return this.#isLossUnsignalled;

@@ -5,7 +5,7 @@ import type { WorkerPlan } from "./worker-plan.ts";
 /** From the conductor to a worker. */
 export type WorkerCommand =
   | { readonly kind: "begin"; readonly plan: WorkerPlan }
-  | { readonly kind: "stall"; readonly ms: number }
+  | { readonly kind: "stall" | "block"; readonly ms: number }
   | { readonly kind: "abort" }
   /** Starts or ends a calm period, in which callers avoid operations with uncertain outcomes. */
   | { readonly kind: "calm"; readonly isCalm: boolean }

@@ -30,6 +30,9 @@ type Mutable<Type> = { -readonly [Key in keyof Type]: Type[Key] };
 /** How long to wait for pending calls after closing the clients. The checkers report calls that remain pending. */
 const PENDING_CALLS_MS_MAX = 10_000;
 
+/** How often a blocked worker checks its leases. */
+const BLOCK_CHECK_MS = 20;
+
 const PROBE_TRIES_MAX = 3;
 const PAUSED_SHARE_MAX = 0.2;
 
@@ -90,6 +93,7 @@ export class Worker {
   execute(command: WorkerCommand): void {
     const { host, clock } = this.#parts;
     if (command.kind === "stall") this.#stall(command.ms);
+    else if (command.kind === "block") this.#block(command.ms);
     else if (command.kind === "abort") host.abortPending();
     else if (command.kind === "calm") host.isCalm = command.isCalm;
     else if (command.kind === "idle") host.isIdle = command.isIdle;
@@ -158,14 +162,37 @@ export class Worker {
   }
 
   /** Blocks the event loop, which looks like a pause to other processes. */
-  #stall(ms: number): void {
+  #stall(ms: number, work?: () => void): void {
     const { host, recorder } = this.#parts;
     const { process } = host.plan;
     const who = { process, client: "", hold: "", name: "", phase: "ok" } as const;
     recorder.record({ ...who, operation: "pause", detail: "busy loop" });
     const untilMs = performance.now() + ms;
-    while (performance.now() < untilMs);
+    while (performance.now() < untilMs) work?.();
     recorder.record({ ...who, operation: "resume" });
+  }
+
+  /** Blocks the event loop while checking every lease, so that the history shows what the holder relied on. */
+  #block(ms: number): void {
+    const { host, subject } = this.#parts;
+    const ttlMsMax = Math.max(...host.plan.ttlsMs);
+    const boundMs = subject.blockedMsMax && subject.blockedMsMax(ttlMsMax) + ttlMsMax;
+    const beganAtMs = performance.now();
+    const sleeper = new Int32Array(new SharedArrayBuffer(4));
+    const overdue = new Set<string>();
+    this.#stall(ms, () => {
+      const isOverdue = boundMs !== undefined && performance.now() - beganAtMs > boundMs;
+      for (const tracked of host.open) {
+        if (tracked.checkWhileBlocked() && isOverdue) overdue.add(tracked.ids.hold);
+      }
+      Atomics.wait(sleeper, 0, 0, BLOCK_CHECK_MS);
+    });
+    for (const hold of overdue) {
+      host.reportProblem(
+        "blocked",
+        `${hold} was still valid after its process had hung for ${boundMs} ms`,
+      );
+    }
   }
 
   async #probe(): Promise<void> {

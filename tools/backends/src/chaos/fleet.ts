@@ -25,6 +25,8 @@ export interface Fleet {
   askToClose(index: number): Promise<void>;
   /** Blocks the worker's event loop for `ms`. */
   stall(index: number, ms: number): void;
+  /** Like `stall`, but the synchronous work keeps checking its leases, and relies on those that read as valid. */
+  block(index: number, ms: number): void;
   /** Aborts all pending acquire calls. */
   abort(index: number): void;
   /** An idle worker keeps its clients open but starts no new turns. */
