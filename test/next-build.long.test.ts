@@ -13,6 +13,7 @@ import { snippetsOf } from "./snippets/snippet.ts";
 
 const STEP_MS_MAX = 300_000;
 const GUIDE = "docs/guides/bundling.md";
+const SNIPPETS = snippetsOf(GUIDE, readFileSync(path.join(rootFolder, GUIDE), "utf8"));
 const ROUTE = `import { connectLocks } from "holdfast";
 export async function POST(request) {
   try {
@@ -24,6 +25,7 @@ export async function POST(request) {
     return new Response(error.code + " " + error.message);
   }
 }`;
+const THREAD_ROUTE = ROUTE.replace("|| undefined", "|| undefined, { blockedMsMax: 60_000 }");
 
 /** Each application lacks some of the drivers. `inPlace` backends need its `node_modules`. */
 const applications = [
@@ -39,10 +41,19 @@ const applications = [
   {
     title: "with the guide's settings for etcd",
     drivers: ["redis@6", "etcd3@1"],
-    config: snippetsOf(GUIDE, readFileSync(path.join(rootFolder, GUIDE), "utf8"))[0]?.text ?? "",
+    config: SNIPPETS[0]?.text ?? "",
     route: `import "etcd3";\n${ROUTE}`,
     inPlace: [],
     standalone: ["redis", "etcd"],
+    missing: { url: "postgres://127.0.0.1:1/app", driver: "pg" },
+  },
+  {
+    title: "with the guide's settings for blockedMsMax",
+    drivers: ["ioredis@6"],
+    config: SNIPPETS.at(-1)?.text ?? "",
+    route: `import "holdfast/thread";\n${THREAD_ROUTE}`,
+    inPlace: [],
+    standalone: ["file", "redis"],
     missing: { url: "postgres://127.0.0.1:1/app", driver: "pg" },
   },
 ];

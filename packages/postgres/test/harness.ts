@@ -1,4 +1,4 @@
-import type { Harness } from "@holdfast/conformance";
+import type { Harness, OpenOptions } from "@holdfast/conformance";
 import { withPrefix } from "@holdfast/core";
 import { problemsOf } from "@holdfast/history";
 import { type PostgresServer, startFaultProxy, startPostgres } from "@holdfast/test-servers";
@@ -22,6 +22,9 @@ interface HarnessOptions {
   readonly fencing?: boolean;
 }
 
+/** A harness, with the URL of the client that `open` creates for the same options. */
+type UrlHarness = Omit<Harness, "name"> & { urlOf(options?: OpenOptions): string };
+
 /**
  * A conformance harness for one server. Local clients connect through a proxy that can drop replies. Child
  * processes connect directly. With `namePrefix`, both use a prefixed provider.
@@ -29,7 +32,7 @@ interface HarnessOptions {
 export async function postgresHarness({
   namePrefix,
   fencing = true,
-}: HarnessOptions = {}): Promise<Omit<Harness, "name">> {
+}: HarnessOptions = {}): Promise<UrlHarness> {
   const server = await startPostgres({ settings: { max_connections: "200" } });
   const proxy = await startFaultProxy({ target: server });
   return {
@@ -39,6 +42,10 @@ export async function postgresHarness({
       const commandTimeoutMs = answerMs ?? COMMAND_TIMEOUT_MS;
       const provider = postgres({ connection, fencing, commandTimeoutMs });
       return namePrefix === undefined ? provider : withPrefix(provider, namePrefix);
+    },
+    urlOf: ({ answerMs } = {}) => {
+      const { host, port } = answerMs === undefined ? proxy : server;
+      return `postgres://postgres@${host}:${port}/postgres?commandTimeoutMs=${answerMs ?? COMMAND_TIMEOUT_MS}`;
     },
     revision: 3,
     faults: {

@@ -1,4 +1,4 @@
-import type { Harness, HarnessFaults } from "@holdfast/conformance";
+import type { Harness, HarnessFaults, OpenOptions } from "@holdfast/conformance";
 import { type LockProvider, withPrefix } from "@holdfast/core";
 import { problemsOf } from "@holdfast/history";
 import {
@@ -25,6 +25,9 @@ export const HISTORY_BOUNDS = {
   deliveryMs: 1_000,
 } as const;
 
+/** A harness, with the URL of the client that `open` creates for the same options. */
+type UrlHarness = Omit<Harness, "name"> & { urlOf(options?: OpenOptions): string };
+
 /**
  * A conformance harness for one server. Local clients connect through a proxy that can drop replies. Child
  * processes connect directly. With `namePrefix`, both use a prefixed provider.
@@ -32,7 +35,7 @@ export const HISTORY_BOUNDS = {
 export async function redisHarness(
   driver: Driver,
   namePrefix?: string,
-): Promise<Omit<Harness, "name">> {
+): Promise<UrlHarness> {
   const server = await startRedis();
   const proxy = await startFaultProxy({ target: server });
   return {
@@ -40,6 +43,10 @@ export async function redisHarness(
       const place = answerMs === undefined ? proxy : server;
       const provider = await openThrough(driver, place, answerMs);
       return namePrefix === undefined ? provider : withPrefix(provider, namePrefix);
+    },
+    urlOf: ({ answerMs } = {}) => {
+      const { host, port } = answerMs === undefined ? proxy : server;
+      return `redis://${host}:${port}?commandTimeoutMs=${answerMs ?? COMMAND_TIMEOUT_MS}`;
     },
     revision: 3,
     faults: {

@@ -16,6 +16,8 @@ import {
 // Not imported, because bundlers would try to resolve the argument of `new Worker`.
 const threads = process.getBuiltinModule("node:worker_threads");
 
+/** V8 would let the young generation grow to 48 MB, although requests are small and short-lived. */
+const RESOURCE_LIMITS = { maxYoungGenerationSizeMb: 3 };
 const START_MS_MAX = 30_000;
 /** Limits how long a synchronous call blocks the main thread. The worker normally needs less than a millisecond. */
 const SYNCHRONOUS_MS_MAX = 5_000;
@@ -51,8 +53,8 @@ export class WorkerLink {
     this.#owner = owner;
     this.#port = port1;
     // The program's own flags, such as --eval or --import, are not meant for this worker.
-    const options = { workerData, transferList: [port], execArgv: [], name: "holdfast" };
-    this.#worker = new threads.Worker(file, options);
+    const options = { execArgv: [], name: "holdfast", resourceLimits: RESOURCE_LIMITS };
+    this.#worker = new threads.Worker(file, { ...options, workerData, transferList: [port] });
     this.#worker.on("error", (error) => this.#onExit(this.#describe(error)));
     this.#worker.on("exit", (code) => this.#onExit(`it exited with code ${code}`));
     this.#worker.unref();

@@ -26,7 +26,7 @@ export interface StandbyReport {
 export interface Standby {
   /** Starts to cover a held lock, or replaces its `untilMs`. */
   cover(request: RenewRequest, schedule: StandbySchedule): void;
-  /** Stops covering a lock and discards its reports. */
+  /** Stops covering a lock and discards its reports. The provider's `release` does the same. */
   uncover(holderId: string): void;
   /** Returns the new reports of a covered lock, oldest first, or undefined if there are none. */
   takeReports(holderId: string): readonly StandbyReport[] | undefined;

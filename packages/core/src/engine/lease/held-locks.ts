@@ -295,13 +295,13 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
       const kept = minimumHold.keep(holding);
       return kept.then(() => (holding.ended ? "absent" : this.#releaseOnBackend(holding)));
     }
-    this.#beginRelease(holding);
+    this.#beginRelease(holding, false);
     return minimumHold.expireOnTime(holding).then((outcome) => this.#endRelease(holding, outcome));
   }
 
   #releaseOnBackend(holding: Holding): Promise<ReleaseOutcome> {
     const { releaser, inDoubt } = this.#services;
-    this.#beginRelease(holding);
+    this.#beginRelease(holding, true);
     const request = new NewRelease(holding);
     const reply = releaser.release(request, (response) => {
       const outcome = response === "closed" ? "unknown" : response;
@@ -313,10 +313,10 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     return reply === "released" ? RELEASED : Promise.resolve(reply);
   }
 
-  #beginRelease(holding: Holding): void {
+  #beginRelease(holding: Holding, sendsRelease: boolean): void {
     this.#releasingUnits += unitsOf(holding.share);
     this.settings.activity.begin();
-    this.#remove(holding);
+    this.#remove(holding, sendsRelease);
   }
 
   #endRelease(holding: Holding, outcome: ReleaseOutcome): ReleaseOutcome {
@@ -333,8 +333,8 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     this.#owner.onCapacityChange(afterRelease);
   }
 
-  #remove(holding: Holding): void {
-    this.#services.renewer.remove(holding);
+  #remove(holding: Holding, isReleasing = false): void {
+    this.#services.renewer.remove(holding, isReleasing);
     const { previous, next } = holding;
     if (previous === undefined) this.#first = next;
     else previous.next = next;

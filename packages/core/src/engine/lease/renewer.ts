@@ -53,11 +53,11 @@ export class Renewer {
     this.#schedule(holding);
   }
 
-  /** Stops tracking a holding that was released, lost or detached. */
-  remove(holding: Holding): void {
+  /** Stops tracking a holding that was released, lost or detached. A release request also informs the standby. */
+  remove(holding: Holding, isReleasing = false): void {
     holding.ended = true;
     this.#heap.remove(holding);
-    this.#standby?.uncover(holding.holderId);
+    if (!isReleasing) this.#standby?.uncover(holding.holderId);
   }
 
   /** Lets the provider's standby, if it has one, renew a renewable holding until `untilMs`. */

@@ -1,0 +1,200 @@
+import { execFile } from "node:child_process";
+import { channel } from "node:diagnostics_channel";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { promisify } from "node:util";
+import { manualClock, type RenewedEvent, systemClock } from "@holdfast/core";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { type ConfigInput, type ConnectOptions, connectLocks } from "../src/index.ts";
+import { type Backends, startBackends } from "./backends.ts";
+import { block, blockUntilLost } from "./blocking.ts";
+
+const TTL_MS = 1_500;
+const THREAD = { ttlMs: TTL_MS, blockedMsMax: 60_000 };
+const CRASHING = { ...THREAD, workerFile: new URL("crashing-thread.mjs", import.meta.url) };
+
+const folder = mkdtempSync(path.join(tmpdir(), "holdfast-thread-"));
+const fileUrl = `file://${folder}/locks`;
+let backends: Backends;
+
+beforeAll(async () => {
+  backends = await startBackends(["postgres"]);
+});
+
+afterAll(async () => {
+  rmSync(folder, { recursive: true, force: true });
+  await backends.stop();
+});
+
+async function open(input: ConfigInput, options?: ConnectOptions) {
+  const locks = await connectLocks(input, options);
+  onTestFinished(async () => void (await locks.close()));
+  return locks;
+}
+
+/** Crashes the workers of `CRASHING`, and returns the spy that receives the warning. */
+function crash() {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const requests = new BroadcastChannel("holdfast-test-crash");
+  requests.postMessage("crash");
+  onTestFinished(() => {
+    warn.mockRestore();
+    requests.close();
+  });
+  return warn;
+}
+
+describe("a blocked event loop", () => {
+  test("keeps the leases that are renewed, and no others", async () => {
+    const locks = await open(`memory:?ttlMs=${TTL_MS}&blockedMsMax=60000`);
+    const events: RenewedEvent[] = [];
+    const listener = (event: unknown) => void events.push(event as RenewedEvent);
+    channel("holdfast:renewed").subscribe(listener);
+    onTestFinished(() => void channel("holdfast:renewed").unsubscribe(listener));
+    const unread = await locks.acquire("unread");
+    const unrenewed = await locks.acquire("unrenewed", { renew: false });
+    const capped = await locks.acquire("capped", { maxHoldMs: 100 });
+    const first = await locks.acquire("handed-off");
+    const waiting = locks.acquire("handed-off");
+    await first.release();
+    const second = await waiting;
+
+    blockUntilLost(second, 1.5 * TTL_MS);
+
+    expect(second.validForMs).toBeGreaterThan(0);
+    expect(unrenewed.signal.reason).toMatchObject({ why: "expired" });
+    expect(capped.signal.reason).toMatchObject({ why: "max-hold" });
+    expect(await unread.release()).toBe("released");
+    const names = events.filter(({ byThread }) => byThread).map(({ name }) => name);
+    expect(new Set(names)).toEqual(new Set(["unread", "handed-off"]));
+    expect(await second.extend(10_000)).toBeGreaterThan(TTL_MS);
+  });
+
+  test("G-02 reports a broken lock before its deadline", async () => {
+    const locks = await open(fileUrl, { ...THREAD, ttlMs: 3_000 });
+    const lease = await locks.acquire("broken");
+    const operator = await open(fileUrl);
+    await operator.breakLock("broken", { any: true });
+    blockUntilLost(lease, 10_000);
+    expect(lease.signal.reason).toMatchObject({ why: "not held any more" });
+  });
+
+  test("G-08 loses the lease after blockedMsMax, and says so", async () => {
+    const locks = await open("memory:", { ttlMs: 600, blockedMsMax: 500 });
+    const lease = await locks.acquire("a");
+    expect(blockUntilLost(lease, 10_000)).toBeLessThan(5_000);
+    expect(lease.signal.reason.message).toMatch(/at least \d+ ms; .* up to blockedMsMax$/);
+  });
+
+  test("without the option, the error gives the length of the block and names the option", async () => {
+    const locks = await open("memory:", { ttlMs: 150 });
+    const error = await locks.using("a", () => block(400)).catch((thrown) => thrown);
+    for (const { message } of [error, error.cause]) {
+      const [, ms] = /blocked, .* at least (\d+) ms; .* blockedMsMax/.exec(message) ?? [];
+      expect(Number(ms)).toBeGreaterThanOrEqual(349);
+    }
+    const unrenewed = locks.using("a", () => block(200), { renew: false });
+    await expect(unrenewed).rejects.not.toThrow(/blocked/);
+  });
+});
+
+describe("a worker that crashes", () => {
+  test("is replaced, and the replacement keeps locks that end by TTL", async () => {
+    const locks = await open(fileUrl, { ...CRASHING, ttlMs: 5_000 });
+    const lease = await locks.acquire("kept");
+    const warn = crash();
+    blockUntilLost(lease, 6_000);
+    lease.assertValid();
+    expect(warn).toHaveBeenCalledExactlyOnceWith(
+      "file: the worker thread stopped: uncaught RangeError",
+      expect.objectContaining({ code: "HOLDFAST_THREAD_STOPPED" }),
+    );
+    // A renewal by the previous worker could still shorten the lock.
+    await expect(lease.extend(60_000)).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+    expect(await lease.release()).toBe("released");
+  });
+
+  test("G-02 loses session locks at once, and waiters continue on the replacement", async () => {
+    const url = backends.urlOf("postgres");
+    const locks = await open(url, { ...CRASHING, ttlMs: 30_000 });
+    const rival = await (await open(url)).acquire("awaited");
+    const lease = await locks.acquire("session");
+    const waiting = locks.acquire("awaited");
+    await expect.poll(() => locks.inspect("awaited"), { timeout: 20_000 }).toMatchObject({ waiters: 1 });
+    crash();
+    blockUntilLost(lease, 20_000);
+    expect(lease.signal.reason).toMatchObject({ why: "the worker thread stopped" });
+    await rival.release();
+    expect(await (await waiting).release()).toBe("released");
+  });
+});
+
+describe("configuration", () => {
+  test.each([
+    ["is missing", undefined, /Cannot find module/],
+    ["is another program", "", /exited with code 0/],
+  ])("a worker file that %s gives CONFIG_INVALID with the remedy", async (name, text, reason) => {
+    const workerFile = path.join(folder, `${name}.mjs`);
+    if (text !== undefined) writeFileSync(workerFile, text);
+    const error = await connectLocks("memory:", { ...THREAD, workerFile }).catch((it) => it);
+    expect(error.code).toBe("CONFIG_INVALID");
+    expect(error.message).toMatch(reason);
+    expect(error.message).toMatch(/second entry point .* workerFile/);
+  });
+
+  test("only the backends that set the option use a worker", async () => {
+    const config = {
+      backends: { plain: "memory:", threaded: { url: "memory:", blockedMsMax: 1_000 } },
+    };
+    const locks = await open(config, { backend: "plain", workerFile: path.join(folder, "none") });
+    await locks.ping();
+    await expect(locks.backend("threaded").acquire("a")).rejects.toMatchObject({
+      code: "CONFIG_INVALID",
+    });
+  });
+
+  test.each([
+    [{ blockedMsMax: 0 }, "overrides.blockedMsMax"],
+    [{ blockedMsMax: Number.POSITIVE_INFINITY }, "overrides.blockedMsMax"],
+    [{ workerFile: new URL("data:text/javascript,") }, "overrides.workerFile"],
+    [{ ...THREAD, clock: { ...systemClock } }, "custom clock"],
+  ])("rejects %o", async (options, text) => {
+    await expect(connectLocks(fileUrl, options)).rejects.toMatchObject({
+      code: "CONFIG_INVALID",
+      message: expect.stringContaining(text),
+    });
+  });
+
+  test("memory: accepts the option together with a manual clock", async () => {
+    const clock = manualClock();
+    const locks = await open("memory:", { ...THREAD, clock });
+    const lease = await locks.acquire("a", { renew: false });
+    await clock.advance(TTL_MS);
+    expect(lease.signal.aborted).toBe(true);
+  });
+});
+
+test("lists more locks than fit on one page", async () => {
+  const locks = await open("memory:", { blockedMsMax: 60_000 });
+  const names = Array.from({ length: 250 }, (_, index) => `n${index}`);
+  await Promise.all(names.map((name) => locks.acquire(name)));
+  const listed = [];
+  for await (const { name } of locks.list()) listed.push(name);
+  expect(listed.sort()).toEqual(names.sort());
+});
+
+test("the thread lets a process exit, which frees its file locks unless they were detached", async () => {
+  const program = `
+    import { connectLocks } from "@holdfast/config";
+    const locks = await connectLocks("${fileUrl}?blockedMsMax=60000&ttlMs=60000");
+    await locks.acquire("freed");
+    console.log(JSON.stringify((await locks.acquire("detached")).detach()));`;
+  const args = ["--input-type=module", "-e", program];
+  const cwd = new URL("..", import.meta.url);
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd });
+  const locks = await open(fileUrl);
+  expect(await locks.tryAcquire("freed")).toBeDefined();
+  expect(await locks.tryAcquire("detached")).toBeUndefined();
+  expect(await (await locks.adopt(JSON.parse(stdout))).release()).toBe("released");
+});

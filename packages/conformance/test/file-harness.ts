@@ -1,0 +1,36 @@
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import { file, systemClock } from "@holdfast/core";
+import type { Harness } from "../src/index.ts";
+
+/** A conformance harness for a new folder, with the URL of that folder. */
+export function fileHarness(): Harness & { urlOf(): string } {
+  const folder = mkdtempSync(path.join(tmpdir(), "holdfast-file-"));
+  const removeAll = async (): Promise<void> => {
+    for (const each of readdirSync(folder)) rmSync(path.join(folder, each), { recursive: true });
+  };
+  return {
+    name: "file",
+    revision: 3,
+    open: async () => file({ folder }),
+    urlOf: () => pathToFileURL(folder).href,
+    faults: { forget: removeAll, deleteOutside: removeAll },
+    child: {
+      module: new URL("file-child.mjs", import.meta.url).href,
+      env: { HOLDFAST_TEST_FOLDER: folder },
+    },
+    leftovers: async () => held(folder),
+    close: async () => rmSync(folder, { recursive: true, force: true }),
+  };
+}
+
+/** Returns the locks that have not expired. */
+function held(folder: string): readonly string[] {
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  return files.filter((file) => {
+    const [, endsAtMs] = /\.(\d+)\.\w+$/.exec(file) ?? [];
+    return endsAtMs !== undefined && Number(endsAtMs) > systemClock.bootMs();
+  });
+}

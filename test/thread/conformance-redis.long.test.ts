@@ -1,0 +1,3 @@
+import { runThroughThread } from "./conformance.ts";
+
+await runThroughThread("redis");
