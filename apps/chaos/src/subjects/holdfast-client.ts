@@ -36,6 +36,8 @@ export async function openHoldfast(target: Target, blockedMsMax?: number): Promi
     blockedMsMax === undefined
       ? await openProvider(url, clock)
       : { ...(await openProvider(withOptions(url, { blockedMsMax }))), clock };
+  // Loading a driver can take seconds on a busy machine. In the main thread, that time is recorded as a pause.
+  if (blockedMsMax !== undefined) await provider.ping?.().catch(() => undefined);
   const locks = createLocks({ provider, ttlMsMax: target.ttlMsMax });
   return {
     sharing: provider.capabilities.sharing ?? "none",
