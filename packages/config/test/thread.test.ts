@@ -121,7 +121,9 @@ describe("a worker that crashes", () => {
     const rival = await (await open(url)).acquire("awaited");
     const lease = await locks.acquire("session");
     const waiting = locks.acquire("awaited");
-    await expect.poll(() => locks.inspect("awaited"), { timeout: 20_000 }).toMatchObject({ waiters: 1 });
+    await expect
+      .poll(() => locks.inspect("awaited"), { timeout: 20_000 })
+      .toMatchObject({ waiters: 1 });
     crash();
     blockUntilLost(lease, 20_000);
     expect(lease.signal.reason).toMatchObject({ why: "the worker thread stopped" });

@@ -32,10 +32,7 @@ type UrlHarness = Omit<Harness, "name"> & { urlOf(options?: OpenOptions): string
  * A conformance harness for one server. Local clients connect through a proxy that can drop replies. Child
  * processes connect directly. With `namePrefix`, both use a prefixed provider.
  */
-export async function redisHarness(
-  driver: Driver,
-  namePrefix?: string,
-): Promise<UrlHarness> {
+export async function redisHarness(driver: Driver, namePrefix?: string): Promise<UrlHarness> {
   const server = await startRedis();
   const proxy = await startFaultProxy({ target: server });
   return {
