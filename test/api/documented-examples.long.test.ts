@@ -35,7 +35,7 @@ const calls = [...new Set(["README.md", ...pages].flatMap((page) => read(page).m
 const useBackend = usePackage("current");
 const subjects = backends.map((backend) => ({ backend, subject: useBackend(backend) }));
 
-test("the manual has a call for every lock type", () => {
+test("the manual has an example call for every lock type", () => {
   for (const word of ["shared", "atMost", "reentrant", "minHoldMs", "usingAll", "once", "lead"]) {
     expect(calls.join()).toContain(word);
   }

@@ -119,7 +119,7 @@ describe("the file rules", () => {
   });
 
   test.each(["see /root/a.ts", "cd /home/someone", "../../../../elsewhere/", "TODO: later"])(
-    "rejects the remark %s",
+    "rejects the machine path or personal note %s",
     (text) => {
       expect(remarkProblems({ path: "README.md", text })).toHaveLength(1);
     },

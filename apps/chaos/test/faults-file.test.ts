@@ -57,7 +57,7 @@ test.runIf(skipNote === "").each([
   expect(await refusal()).toBe("");
 });
 
-test(`no server fault applies${skipNote}`, () => {
+test(`the file backend has only disk faults${skipNote}`, () => {
   const here = backendFaults(deployment);
   expect(here.map(({ id }) => id)).toEqual(skipNote === "" ? ["disk-full", "disk-read-only"] : []);
 });

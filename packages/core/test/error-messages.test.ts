@@ -142,7 +142,7 @@ describe("wait errors", () => {
     });
   });
 
-  test("the last fault is the cause, with its votes and its outcome", async () => {
+  test("the error has the last backend fault as its cause, and copies its votes and outcome", async () => {
     const provider = faultyProvider();
     const votes: readonly Vote[] = [{ member: "one", answer: "unknown" }];
     const fault = new LockError("NO_QUORUM", "none", { outcome: "unknown", votes });

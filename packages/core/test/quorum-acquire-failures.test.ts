@@ -139,7 +139,7 @@ describe("a member that responds late", () => {
   });
 });
 
-describe("a member that joins late", () => {
+describe("a member whose handshake completes late", () => {
   test("receives the request during the round or after it was won", async () => {
     const { clock, run, join, asked } = await acquireScene(3, {}, [2, 3]);
     const answer = run();

@@ -80,7 +80,7 @@ describe("a quorum grant", () => {
 });
 
 describe("on a contended name", () => {
-  test("the lead is contacted first, and the other members after it grants", async () => {
+  test("one lead member is contacted first, and the other members after it grants", async () => {
     const { clock, server, asked, run } = await acquireScene();
     const lead = later<typeof FREE>();
     server(2).acquire = () => lead.promise;
@@ -92,7 +92,7 @@ describe("on a contended name", () => {
     expect(asked()).toEqual([1, 1, 1]);
   });
 
-  test("a refusal by the lead ends the attempt", async () => {
+  test("a refusal by the lead member ends the attempt", async () => {
     const { server, asked, run } = await acquireScene();
     server(2).acquire = async () => HELD;
     expect(await run({ order: [1, 0, 2] })).toMatchObject({
@@ -103,7 +103,7 @@ describe("on a contended name", () => {
     expect(asked()).toEqual([0, 1, 0]);
   });
 
-  test("the next member leads if the lead is down or abstains", async () => {
+  test("the next member is contacted first if the lead member is down or abstains", async () => {
     const { server, asked, run } = await acquireScene(5);
     server(2).acquire = () => Promise.reject(REFUSED);
     server(4).acquire = async () => ({ granted: false, why: "abstaining" });
@@ -199,7 +199,7 @@ describe("on a contended name", () => {
     expect(await answer).toMatchObject({ granted: false });
   });
 
-  test("a client that has the turn contacts all members at once, and retries those that report the lock as held", async () => {
+  test("the client at the head of the queue contacts all members at once, and retries those that report the lock as held", async () => {
     const { clock, server, asked, run } = await acquireScene();
     let isFree = false;
     for (const number of [2, 3]) {
@@ -213,7 +213,7 @@ describe("on a contended name", () => {
     expect(await answer).toMatchObject({ granted: true });
   });
 
-  test("no member is retried unless a lead member granted or the client has the turn", async () => {
+  test("no member is retried unless a lead member granted or the client is at the head of the queue", async () => {
     const { server, asked, run } = await acquireScene();
     for (const number of [2, 3]) server(number).acquire = async () => HELD;
     expect(await run()).toMatchObject({ why: "held" });
@@ -254,7 +254,7 @@ describe("round two", () => {
     expect(server(1).renewals.map((request) => "state" in request)).toEqual([false]);
   });
 
-  test("uses the validity that the renewal confirmed for a raised member", async () => {
+  test("uses the validity of the renewal that raised a member's token", async () => {
     const { server, run } = await granting(5n, 9n);
     server(1).renew = async () => raised(9n, { sentAtMs: 0, validMs: 8_000 });
     expect(await run()).toMatchObject({ sentAtMs: 0, validMs: 8_000 });

@@ -132,7 +132,7 @@ test("G-01 validity counts from before the first request, not from a response", 
   expect([sentAtMs, validMs]).toEqual([77, 10_000]);
 });
 
-test("G-01 validity counts from the first request, not from when a slow member joined", async () => {
+test("G-01 validity counts from the first request, not from the end of a slow member's handshake", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 400 });
   at(members, 1).joining = () => new Promise((resolve) => clock.setTimer(300, resolve));
   at(members, 2).joining = () => new Promise((resolve) => clock.setTimer(700, resolve));
@@ -145,7 +145,7 @@ test("G-01 validity counts from the first request, not from when a slow member j
   expect([sentAtMs <= 400, validMs]).toEqual([true, 10_000]);
 });
 
-test("G-12 a hung join delays only the first attempt, by one member timeout", async () => {
+test("G-12 a member whose handshake hangs delays only the first attempt, by one member timeout", async () => {
   const { clock, members, provider } = testQuorum(3);
   at(members, 1).joining = () => new Promise(() => undefined);
   const first = attempt("first");
@@ -211,7 +211,7 @@ test("G-09 a majority grants and keeps the lock even if other members throw", as
   expect(await holders(members)).toEqual([]);
 });
 
-test("a member whose join fails does not vote, and the next attempt retries the join", async () => {
+test("a member whose handshake fails does not vote, and the next attempt retries the handshake", async () => {
   const { members, provider } = testQuorum(3);
   for (const member of members.slice(0, 2)) {
     member.joining = () => Promise.reject(new Error("not yet"));

@@ -217,7 +217,7 @@ test("G-09 an abort before the first request sends nothing", async () => {
   expect(members.flatMap(({ joins, acquires }) => [...joins, ...acquires])).toEqual([]);
 });
 
-test("G-09 an attempt aborted during the join sends no request", async () => {
+test("G-09 an attempt aborted during the member handshake sends no request", async () => {
   const made = testQuorum(3);
   for (const member of made.members) {
     member.joining = () => new Promise((resolve) => made.clock.setTimer(100, resolve));

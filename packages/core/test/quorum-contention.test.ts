@@ -94,7 +94,7 @@ test("retryAfterMs is the time until a majority could be free", async () => {
   expect(await provider.tryAcquire(attempt("mine"))).toMatchObject({ retryAfterMs: 2_000 });
 });
 
-test("every client requests a contended name only from the same lead", async () => {
+test("every client sends its first request for a contended lock to the same member", async () => {
   const made = await contended();
   const lead = await leadOf(made);
   const third = quorum(made.members);
@@ -119,7 +119,7 @@ test("different names have different lead members", async () => {
   await clock.advance(0);
 });
 
-test("after the lead grants, the other members are contacted and retried during a release", async () => {
+test("after the lead member grants, the others are contacted, and retried while the previous holder releases", async () => {
   const made = await contended();
   const { clock, members, provider } = made;
   const lead = await leadOf(made);
@@ -156,7 +156,7 @@ test("G-12 a member that stays held is retried exactly four times", async () => 
 });
 
 test.each(["silent", "down"] as const)(
-  "a lead that is %s is skipped after at most its timeout",
+  "a lead member that is %s is skipped after at most its timeout",
   async (behaviour) => {
     const made = await contended();
     const { clock, members, provider } = made;
@@ -184,7 +184,7 @@ test("a name is requested from all members again when contention ends", async ()
   expect(made.clock.monotonicMs()).toBe(10_000);
 });
 
-test("G-09 an abort during lead selection or member retries leaves nothing held", async () => {
+test("G-09 an abort while a lead member is selected or members are retried leaves nothing held", async () => {
   for (const isLeadFree of [false, true]) {
     const made = await contended();
     const { clock, members, provider } = made;
@@ -240,7 +240,7 @@ test("G-12 G-14 a hung member with many unknown outcomes is skipped until it rec
   expect(await holders(members)).toEqual([1, 2, 3]);
 });
 
-test("an unresponsive member is not chosen as the lead for contended names", async () => {
+test("an unresponsive member is not contacted first for contended locks", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 200 });
   at(members, 0).behave("silent");
   const names = Array.from({ length: 12 }, (_, index) => `name ${index}`);
@@ -257,7 +257,7 @@ test("an unresponsive member is not chosen as the lead for contended names", asy
   expect(clock.monotonicMs()).toBe(startMs);
 });
 
-test("a hung lead delays a free name by at most 50 ms", async () => {
+test("a hung lead member delays the acquisition of a free lock by at most 50 ms", async () => {
   const { clock, members, provider } = testQuorum(3);
   const names = Array.from({ length: 12 }, (_, index) => `name ${index}`);
   for (const name of names) {
@@ -276,7 +276,7 @@ test("a hung lead delays a free name by at most 50 ms", async () => {
   expect(await Promise.all(answers)).toHaveLength(names.length);
 });
 
-test("the lead of a name does not depend on the order in which members are listed", async () => {
+test("a lock's lead member does not depend on the order in which members are listed", async () => {
   const { members } = testQuorum(5);
   const [one, two] = [quorum(members), quorum([...members].reverse())];
   for (let index = 0; index < 20; index += 1) {

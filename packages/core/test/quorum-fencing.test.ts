@@ -52,7 +52,7 @@ describe("round one", () => {
     expect(members.flatMap(({ renewals }) => renewals)).toEqual([]);
   });
 
-  test("G-04 all members receive the same proposal, which increases with each attempt", async () => {
+  test("G-04 all members receive the same proposed token, which increases with each attempt", async () => {
     const { members, provider } = testQuorum(3);
     const proposals: (bigint | undefined)[] = [];
     for (const holderId of ["one", "two", "three"]) {
@@ -133,7 +133,7 @@ describe("round two", () => {
     expect((await tokensAt(members)).slice(0, 3)).toEqual(Array(3).fill(fencingToken));
   });
 
-  test("G-04 a member that returns a different token has not confirmed the raise", async () => {
+  test("G-04 a member that returns a different token has not confirmed the new token", async () => {
     const { members, provider } = await unevenQuorum(3, 2);
     for (const member of members) {
       member.faults.renew = async (_, real) =>
@@ -145,7 +145,7 @@ describe("round two", () => {
     expect(answer).toMatchObject({ granted: false, why: "no-quorum" });
   });
 
-  test("G-04 a lock that another holder acquired between the rounds is not raised", async () => {
+  test("G-04 the token is not raised on a member where another holder acquired the lock between the rounds", async () => {
     const { members, provider } = await unevenQuorum(3, 2);
     for (const member of members) {
       member.faults.renew = async (_, real) => {
@@ -273,7 +273,7 @@ test("G-01 members whose clocks disagree cannot form a majority", async () => {
   expect(findings.map(({ what }) => what).join()).toMatch(/faulty 1: its clock is 3600000 ms/);
 });
 
-test("G-04 proposals follow the members' clocks, not the client's", async () => {
+test("G-04 proposed tokens follow the members' clocks, not the client's", async () => {
   const { clock, members, provider } = testQuorum(3);
   for (const member of members) member.clockOffsetMs = 5_000;
   await granted(provider.tryAcquire(attempt("mine")));

@@ -108,7 +108,7 @@ describe("a holder is tracked", () => {
 });
 
 describe("a quorum request", () => {
-  test("without fencing has no proposal", async () => {
+  test("without fencing proposes no token", async () => {
     const { members } = testQuorum();
     const provider = quorum(members, { fencing: false });
     await granted(provider.tryAcquire(mine));
@@ -145,7 +145,7 @@ describe("a quorum request", () => {
     expect(members.flatMap(({ joins }) => joins)).toEqual([]);
   });
 
-  test("of any kind joins the members only once", async () => {
+  test("of any kind performs each member's handshake only once", async () => {
     const { members, provider } = testQuorum();
     await granted(provider.tryAcquire(mine));
     await provider.renew([CLAIM]);
@@ -155,7 +155,7 @@ describe("a quorum request", () => {
   });
 });
 
-test("renewing an adopted lease waits one second for slow members to join", async () => {
+test("renewing an adopted lease waits one second for the handshakes of slow members", async () => {
   const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 200 });
   await granted(provider.tryAcquire(mine));
   for (const member of members) {

@@ -21,7 +21,7 @@ function reasons(answer: unknown): (string | undefined)[] {
 }
 
 describe("a grant that arrives in round two", () => {
-  test("is neither counted nor raised if its token is higher than the others", async () => {
+  test("is ignored if its token is higher than the others", async () => {
     const { clock, server, run } = await granting(5n, 9n, undefined);
     const late = later<typeof FREE>();
     server(1).renew = SILENT;
@@ -36,7 +36,7 @@ describe("a grant that arrives in round two", () => {
     expect(server(3).renewals).toEqual([]);
   });
 
-  test("is not raised if the round has already been decided", async () => {
+  test("does not have its token raised if the round has already been decided", async () => {
     for (const isWon of [true, false]) {
       const { clock, server, run } = await granting(5n, 9n, undefined);
       const late = later<typeof FREE>();

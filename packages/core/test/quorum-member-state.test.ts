@@ -43,7 +43,7 @@ test("G-01 withPrefix reports a member's current server identity", async () => {
   });
 });
 
-test("a join that returns nothing is a configuration error, with or without fencing", async () => {
+test("a member whose asMember() returns nothing is a configuration error, with or without fencing", async () => {
   const clock = manualClock();
   const members = [1, 2, 3].map((number) => ({
     ...faultyMember(clock, number),
@@ -81,7 +81,7 @@ test("a late refusal does not override a later repair", async () => {
   expect(await holders(members)).toEqual([]);
 });
 
-test("the first acquire waits at most 50 ms for a member whose join hangs", async () => {
+test("the first acquire waits at most 50 ms for a member whose handshake hangs", async () => {
   const { clock, members, provider } = testQuorum(3);
   at(members, 2).joining = () => new Promise(() => undefined);
   const answer = granted(provider.tryAcquire(attempt("mine")));

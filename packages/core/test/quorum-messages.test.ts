@@ -70,7 +70,7 @@ describe("the error of an attempt", () => {
     });
   });
 
-  test("reports members that have no tokens or whose join returns nothing", async () => {
+  test("reports members that have no tokens or whose asMember() returns nothing", async () => {
     for (const [joinedAs, words] of [
       [
         (member: LockProvider) => ({

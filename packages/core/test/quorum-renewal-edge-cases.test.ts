@@ -27,7 +27,7 @@ describe("an adopted lease", () => {
     }
   });
 
-  test("rejoins and renews on members whose join had failed", async () => {
+  test("is renewed on members whose handshake had failed, after a new handshake", async () => {
     const { members, provider } = testQuorum(3);
     await granted(provider.tryAcquire(attempt("mine")));
     const adopting = quorum(members);
@@ -41,7 +41,7 @@ describe("an adopted lease", () => {
     expect(await adopting.renew([CLAIM])).toMatchObject([{ status: "renewed" }]);
   });
 
-  test("is not renewed on a member that joins after the round", async () => {
+  test("is not renewed on a member whose handshake completes after the round", async () => {
     const { clock, members, provider } = testQuorum(3);
     await granted(provider.tryAcquire(attempt("mine")));
     let join: () => void = () => undefined;

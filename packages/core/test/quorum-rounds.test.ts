@@ -157,7 +157,7 @@ describe("a renewal", () => {
     expect(asked).toEqual([raiseFenceTo, raiseFenceTo, raiseFenceTo]);
   });
 
-  test("joins the members if it is the first request", async () => {
+  test("performs the member handshakes if it is the first request", async () => {
     const { members } = await held();
     const adopting = quorum(members);
     for (const { joins } of members) joins.length = 0;
@@ -177,7 +177,7 @@ describe("a repair", () => {
     return { ...made, asked: at(made.members, 0).acquires };
   }
 
-  test("uses the same holder and the lease's token, without a proposal", async () => {
+  test("uses the same holder and the lease's token, and proposes no new token", async () => {
     const { asked, members } = await missing();
     const restore = expect.any(BigInt);
     expect(asked).toEqual([{ ...CLAIM, mode: "exclusive", renewable: true, restore }]);
@@ -242,7 +242,7 @@ describe("clocks", () => {
   });
 });
 
-describe("joining the members", () => {
+describe("the handshake with the members", () => {
   test.each([
     [15_000, {}],
     [2_000, { memberTimeoutMs: 2_000 }],
@@ -279,7 +279,7 @@ describe("joining the members", () => {
     expect(at(members, 0).acquires).toHaveLength(1);
   });
 
-  test("waits 50 ms for the last member once a majority has joined", async () => {
+  test("waits 50 ms for the last member once a majority has responded", async () => {
     const { clock, members, provider } = testQuorum(5);
     for (const [index, member] of members.entries()) {
       const delayMs = [0, 10, 20, 60, 500][index] ?? 0;
@@ -293,7 +293,7 @@ describe("joining the members", () => {
     await answer;
   });
 
-  test("is immediate if all members have joined, and leaves no timer", async () => {
+  test("is skipped once all members have completed it, and leaves no timer", async () => {
     const { clock, provider } = testQuorum(3);
     const { signal } = new AbortController();
     await granted(provider.tryAcquire(attempt("mine", { signal })));

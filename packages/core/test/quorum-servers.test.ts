@@ -169,7 +169,7 @@ describe("invalid responses", () => {
   );
 
   test.each([...RENEWALS, "throws"])(
-    "G-04 a raise that returns %j is not a confirmation",
+    "G-04 a response of %j does not confirm a raised token",
     async (answer) => {
       const { clock, members, provider } = testQuorum(3);
       await granted(provider.tryAcquire(attempt("warm up", { name: "b" })));
@@ -185,7 +185,7 @@ describe("invalid responses", () => {
     },
   );
 
-  test("a member whose join throws synchronously or returns nothing does not vote", async () => {
+  test("a member whose asMember() throws synchronously or returns nothing does not vote", async () => {
     for (const answer of [undefined, "throws"]) {
       const { members, provider } = testQuorum(3);
       at(members, 0).asMember = () => {

@@ -39,7 +39,7 @@ function sharingMembers() {
   return { clock, members, turnCount };
 }
 
-test("a quorum supports read locks if all members support them and have turn queues", () => {
+test("a quorum supports read locks if all members support both read locks and queue turns", () => {
   const { members, clock } = sharingMembers();
   expect(quorum(members).capabilities.sharing).toBe("any");
   const { turns: _, ...withoutTurns } = at(members, 0);
@@ -116,7 +116,7 @@ test("G-01 G-04 for any message order, writers are exclusive and tokens exceed t
   expect(counts.writers).toBeGreaterThan(50);
 });
 
-test("a reader releases its turn once it acquires the lock, and a writer once it releases the lock", async () => {
+test("a reader gives up its queue turn once it acquires the lock, and a writer once it releases the lock", async () => {
   const { members, turnCount, clock } = sharingMembers();
   const provider = quorum(members);
   const { signal } = new AbortController();

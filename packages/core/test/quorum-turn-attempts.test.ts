@@ -44,7 +44,7 @@ function unaborted(): AbortSignal {
   return new AbortController().signal;
 }
 
-test("one member with a queue is enough to take turns", async () => {
+test("waiters queue if at least one member has a queue", async () => {
   const { members, enqueueAt, turnCount } = withTurns([2]);
   const provider = quorum(members);
   await provider.tryAcquire(attempt("first", { name: "b" }));
@@ -52,7 +52,7 @@ test("one member with a queue is enough to take turns", async () => {
   expect(await turnCount()).toBe(1);
 });
 
-test("the first attempt joins the members and then takes a turn", async () => {
+test("the first attempt performs the member handshakes and then joins the queue", async () => {
   const { members, enqueueAt, turnCount } = withTurns();
   const provider = quorum(members);
   await granted(enqueueAt(provider, "mine"));
@@ -65,7 +65,7 @@ test("the first attempt joins the members and then takes a turn", async () => {
 });
 
 test.each([true, false])(
-  "a grant reports isAtOnce only if its turn was granted without queueing: %s",
+  "a grant is reported as uncontended (isAtOnce) only if it did not wait in the queue: %s",
   async (isAtOnce) => {
     const { members, enqueueAt, grantTurns } = withTurns();
     grantTurns(isAtOnce);
@@ -75,7 +75,7 @@ test.each([true, false])(
   },
 );
 
-test("a grant does not report isAtOnce if it reuses the turn of an earlier attempt", async () => {
+test("a grant that follows a refused attempt is not reported as uncontended (isAtOnce)", async () => {
   const { clock, members, enqueueAt, grantTurns } = withTurns();
   grantTurns(true);
   for (const member of members) await granted(member.inner.tryAcquire(attempt("another")));
@@ -88,7 +88,7 @@ test("a grant does not report isAtOnce if it reuses the turn of an earlier attem
   expect((await granted(enqueueAt(provider, "mine", signal))).isAtOnce).toBeUndefined();
 });
 
-test("the turn holder retries members on which another holder is releasing", async () => {
+test("the client at the head of the queue retries members on which another holder is releasing", async () => {
   const { clock, members, enqueueAt } = withTurns();
   for (const member of members.slice(1)) {
     await granted(member.inner.tryAcquire(attempt("another")));
@@ -100,7 +100,7 @@ test("the turn holder retries members on which another holder is releasing", asy
   expect(await answer).toMatchObject({ granted: true });
 });
 
-test("without a turn, a contended name is requested only from the lead", async () => {
+test("without a queue turn, a contended lock is requested only from the lead member", async () => {
   const { members, enqueueAt } = withTurns();
   for (const member of members) {
     await granted(member.inner.tryAcquire(attempt("another")));
@@ -115,7 +115,7 @@ test("without a turn, a contended name is requested only from the lead", async (
   expect(members.flatMap(({ acquires }) => acquires)).toHaveLength(1);
 });
 
-test("a failed attempt releases its turn and reports its fault", async () => {
+test("a failed attempt gives up its queue turn and reports its fault", async () => {
   const { clock, members, enqueueAt, turnCount } = withTurns();
   const fault = new LockError("CONFIG_INVALID", "another n");
   for (const member of members) member.faults.acquire = () => Promise.reject(fault);

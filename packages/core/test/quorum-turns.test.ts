@@ -89,7 +89,7 @@ async function leadAtOf(
 
 const NOBODY = [undefined, undefined, undefined];
 
-test("without contention no turn is taken", async () => {
+test("without contention, an acquire does not use the queue", async () => {
   const { members, locks } = world();
   const lease = await locks().acquire("a");
   expect(await turnsOf(members)).toEqual(NOBODY);
@@ -140,7 +140,7 @@ test("contenders queue on one member, and only the first contacts the quorum", a
   expect(await turnsOf(members)).toEqual(NOBODY);
 });
 
-test("a release passes the turn to the next waiter immediately", async () => {
+test("a release lets the next waiter in the queue proceed immediately", async () => {
   const { clock, members, locks } = world();
   const first = await locks().acquire("a");
   const second = settled(locks().acquire("a"));
@@ -159,7 +159,7 @@ test("a release passes the turn to the next waiter immediately", async () => {
 });
 
 test.each(["abort", "timeout", "close"])(
-  "G-09 a waiter that leaves by %s releases its turn",
+  "G-09 a waiter that leaves by %s gives up its queue turn",
   async (how) => {
     const { clock, members, locks } = world();
     const held = await locks().acquire("a");
@@ -180,7 +180,7 @@ test.each(["abort", "timeout", "close"])(
   },
 );
 
-test("if the holder's turn expires, the next waiter gets the turn and retries the lock", async () => {
+test("if the holder's queue turn expires, the next waiter starts to poll for the lock", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a");
   const acquiring = settled(locks().acquire("a"));
@@ -200,7 +200,7 @@ test("if the holder's turn expires, the next waiter gets the turn and retries th
   await (await leaseOf(next)).release();
 });
 
-test("G-07 G-08 a process that died with the turn or detached its lease delays others by at most 3 s", async () => {
+test("G-07 G-08 a process that died at the head of the queue or detached its lease delays others by at most 3 s", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a", { ttlMs: 60_000 });
   const dead = quorum(members);
@@ -221,7 +221,7 @@ test("G-07 G-08 a process that died with the turn or detached its lease delays o
   await (await leaseOf(after)).release();
 });
 
-test("a client that cannot reach a majority does not keep the turn", async () => {
+test("a client that cannot reach a majority does not block the queue", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a");
   const cut = settled(locks().acquire("a", { waitMs: 60_000 }));
@@ -235,7 +235,7 @@ test("a client that cannot reach a majority does not keep the turn", async () =>
   await (await leaseOf(cut)).release();
 });
 
-test("G-06 an unresponsive lead is skipped, and its possible grant is released", async () => {
+test("G-06 an unresponsive lead member is skipped, and its possible grant is released", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a");
   const probe = settled(locks().acquire("a", { waitMs: 300 }));
@@ -266,7 +266,7 @@ test("waiters poll if no member has a queue", () => {
   expect(quorum(members).enqueue).toBeUndefined();
 });
 
-test("G-07 a wait on an unresponsive lead ends within the lead's timeout and tries the other members", async () => {
+test("G-07 a wait on an unresponsive lead member ends within that member's timeout and tries the others", async () => {
   const { clock, members, locks } = world();
   const held = await locks().acquire("a", { ttlMs: 60_000 });
   const leadAt = await leadAtOf(members, locks());
@@ -283,7 +283,7 @@ test("G-07 a wait on an unresponsive lead ends within the lead's timeout and tri
   void lease.release();
 });
 
-test("a wait for a turn ends after unavailableMs if all members stop responding", async () => {
+test("a wait in the queue ends after unavailableMs if all members stop responding", async () => {
   const { clock, members, locks } = world();
   await locks().acquire("a", { ttlMs: 60_000 });
   await leadAtOf(members, locks());

@@ -43,7 +43,7 @@ describe.each<[string, (locks: Locks, work: Work) => Promise<unknown>]>([
     expect(await other.tryAcquire("a")).toBeDefined();
   });
 
-  test("G-09 close releases after half of timeoutMs and reports it", async () => {
+  test("G-09 close releases the lock after half of timeoutMs and reports it as interrupted", async () => {
     const { clock, locks, other } = await start(60_000);
     const closing = locks.close();
     await clock.advance(2_500);

@@ -13,7 +13,7 @@ function trustOf({ trust }: EtcdServer): { ca: string; cert: string; key: string
   return trust;
 }
 
-test("TLS with client certificates", async () => {
+test("locks work over TLS with client certificates", async () => {
   await using server = await startEtcd({ tls: true });
   const { ca, cert, key } = trustOf(server);
   await using provider = etcd({ hosts: server.url, tls: { ca, cert, key } });

@@ -233,36 +233,32 @@ function problemsIn(history: readonly HistoryEvent[], { isLoss }: Plan): readonl
   return problems.filter(({ checker }) => !isExcused(checker)).map((each) => textReport([each]));
 }
 
-describe.concurrent.each(victims)("G-01 G-04 G-07 G-08 failing party: %s", (victim) => {
-  test.each(steps)(
-    "the hand-off stays safe with a fault at the step: %s",
-    { timeout: 45_000 },
-    async (step) => {
-      const [row, column] = [steps.indexOf(step), victims.indexOf(victim)];
-      const plan = new Plan(step, victim);
-      await using scene = await Scene.open({
-        name: `cell-${row}-${column}`,
-        // Alternate between the drivers.
-        driver: (row + column) % 2 === 0 ? "ioredis" : "redis",
-        persistence: plan.isLoss ? "none" : "always",
-        ttlMs: plan.ttlMs,
-        bystanders,
-        isHarmed: plan.isHarmed,
-        clock,
-      });
-      await scene.holder.acquire();
-      await reach[step](scene);
-      const struckMs = performance.now();
-      const sinceMs = await harm(scene, plan);
-      const granted = plan.candidates(scene).map((actor) => actor.grant.then(() => actor));
-      const successor = await Promise.race(granted);
-      const tookMs = performance.now() - sinceMs;
-      expect(tookMs, `until ${successor.user} has it`).toBeLessThan(plan.boundMs + LATE_MS);
-      if (plan.isLate) await thaw(scene);
-      await comeBack(scene, plan, struckMs);
-      await goRound(scene, plan, successor);
-      await until("nothing is left", async () => (await scene.leftovers()).length === 0, EMPTY_MS);
-      expect(problemsIn(await scene.history(), plan)).toEqual([]);
-    },
-  );
+describe.concurrent.each(victims)("G-01 G-04 G-07 G-08 fault: %s", (victim) => {
+  test.each(steps)("the hand-off is safe at step: %s", { timeout: 45_000 }, async (step) => {
+    const [row, column] = [steps.indexOf(step), victims.indexOf(victim)];
+    const plan = new Plan(step, victim);
+    await using scene = await Scene.open({
+      name: `cell-${row}-${column}`,
+      // Alternate between the drivers.
+      driver: (row + column) % 2 === 0 ? "ioredis" : "redis",
+      persistence: plan.isLoss ? "none" : "always",
+      ttlMs: plan.ttlMs,
+      bystanders,
+      isHarmed: plan.isHarmed,
+      clock,
+    });
+    await scene.holder.acquire();
+    await reach[step](scene);
+    const struckMs = performance.now();
+    const sinceMs = await harm(scene, plan);
+    const granted = plan.candidates(scene).map((actor) => actor.grant.then(() => actor));
+    const successor = await Promise.race(granted);
+    const tookMs = performance.now() - sinceMs;
+    expect(tookMs, `until ${successor.user} has it`).toBeLessThan(plan.boundMs + LATE_MS);
+    if (plan.isLate) await thaw(scene);
+    await comeBack(scene, plan, struckMs);
+    await goRound(scene, plan, successor);
+    await until("nothing is left", async () => (await scene.leftovers()).length === 0, EMPTY_MS);
+    expect(problemsIn(await scene.history(), plan)).toEqual([]);
+  });
 });

@@ -8,6 +8,6 @@ test.each([
   ["redis+sentinel://user:secret@a:1,b:2/main?sentinelPassword=secret", "a:1,b:2/main"],
   ["redis://", "localhost:6379"],
   ["redis+unix:///run/redis%20a.sock?password=secret", "/run/redis a.sock"],
-])("%s is named %s", (url, name) => {
+])("the member at %s is named %s", (url, name) => {
   expect(memberName(url)).toBe(name);
 });

@@ -82,7 +82,7 @@ test("contenders take turns: twelve commands per hand-off on five servers, no st
 });
 
 test.each(["killed", "stopped"])(
-  "a lead that is %s while callers wait on it is skipped",
+  "a lead member that is %s while callers wait on it is skipped",
   async (how) => {
     servers = await Servers.start(3);
     const holder = servers.locks();
@@ -105,7 +105,7 @@ test.each(["killed", "stopped"])(
 );
 
 test.each(["killed", "stopped"])(
-  "a wait for a turn while all servers are %s fails soon after unavailableMs",
+  "a queued wait fails soon after unavailableMs while all servers are %s",
   async (how) => {
     servers = await Servers.start(3);
     const holder = servers.locks();
@@ -133,7 +133,7 @@ async function servedBy(acquiring: Promise<Lease>): Promise<string> {
   return await lease.release();
 }
 
-test("waiters are served even if the lead hangs from the start", async () => {
+test("waiters are served even if the member with the queue hangs from the start", async () => {
   servers = await Servers.start(3);
   const scout = servers.locks();
   const held = await scout.acquire(NAME);

@@ -30,7 +30,7 @@ export interface BackendFixture<Started extends Deployment = Deployment> {
 export interface StartOptions {
   /** Undefined for most tests. Chaos kills servers, so they must not lose acknowledged writes in a crash. */
   readonly purpose?: "bench" | "chaos" | "soak" | "outage";
-  /** The outage that will be prepared on the deployment, if it needs the backend's own commands. */
+  /** The outage that the test will cause, so that the fixture can enable any server commands that it needs. */
   readonly outage?: ServerOutageId | undefined;
   /** Creates an adjustable clock for one server, which enables the clock faults. The caller disposes of it. */
   readonly newClock?: () => ServerClock | undefined;

@@ -56,6 +56,6 @@ test.each([
   ["that was requested before a fault had settled", { atMs: 11_900 }],
   ["that is not renewed", { atMs: 1_000, acquire: "acquire, no timeout, not renewed" }],
   ["that expires after a short TTL", { atMs: 1_000, why: "expired" }],
-])("a lock %s may be lost", (_, loss) => {
+])("the loss of a lock %s is not reported as spurious", (_, loss) => {
   expect(found([...lostHold(loss), ...fault()])).toEqual([]);
 });

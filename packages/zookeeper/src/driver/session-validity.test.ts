@@ -24,7 +24,7 @@ test("G-01 the ping interval is measured from a response to the next request", (
   expect(untilMsAfter([500, 600], [2_599, 3_000], [3_000, 3_010])).toBe(TIMEOUT_MS);
 });
 
-test("G-01 pipelined writes do not confirm each other", () => {
+test("G-01 two pipelined writes do not extend the validity as consecutive writes do", () => {
   expect(untilMsAfter([500, 600], [2_600, 2_610], [2_605, 2_620])).toBe(TIMEOUT_MS);
 });
 

@@ -65,7 +65,7 @@ function folderUrl(target: Target): string {
   return pathToFileURL(requireUrl(target)).href;
 }
 
-/** Lists unexpired holders and unknown files. Each lock's folder also keeps a file named `turn`. */
+/** Lists unexpired holders and unknown files. The token counter, `turn`, is permanent and is not listed. */
 function leftIn(folder: string): readonly string[] {
   return readdirSync(folder).flatMap((entry) => {
     const files = readdirSync(path.join(folder, entry)).filter((file) => file !== "turn");

@@ -50,7 +50,7 @@ export const zookeeperFaults: readonly Fault<ZookeeperDeployment>[] = [
   },
 ];
 
-/** Often lasts longer than a session, and ends when the ensemble has recovered. */
+/** Disrupts the ensemble, often for longer than a session timeout, and resolves when it has recovered. */
 async function disrupt(
   scene: Scene<ZookeeperDeployment>,
   begin: () => unknown,

@@ -131,7 +131,10 @@ export class Holder {
     }
     const overdueNs = hold.host.clock.nowNs - tracked.validUntilNs;
     if (overdueNs >= ROUNDING_NS) {
-      observer.violate("assert-valid", `${hold.id} passed ${overdueNs} ns after its deadline`);
+      observer.violate(
+        "assert-valid",
+        `assertValid() of ${hold.id} succeeded ${overdueNs} ns after its deadline`,
+      );
     }
     observer.asserted(tracked);
     return true;

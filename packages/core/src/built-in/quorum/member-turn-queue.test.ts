@@ -26,7 +26,7 @@ function scene() {
   return { clock, sentAtMs, queue, place };
 }
 
-test("a turn's release is retried until confirmed, which drains the queue", async () => {
+test("the release of a queue turn is retried until the member confirms it", async () => {
   const { clock, sentAtMs, queue, place } = scene();
   place.release(TURN);
   let isDrained = false;

@@ -10,7 +10,7 @@ function made() {
   return { clock, offsets, proposals: new Proposals(clock, offsets) };
 }
 
-test("a proposal is the time in microseconds, and increases if the clock stops or goes back", () => {
+test("a proposed token is the time in microseconds, and increases if the clock stops or goes back", () => {
   const { clock, proposals } = made();
   expect(proposals.next()).toBe(1_000_000_000n);
   expect(proposals.next()).toBe(1_000_000_001n);
@@ -20,7 +20,7 @@ test("a proposal is the time in microseconds, and increases if the clock stops o
   expect(proposals.next()).toBe(2_000_000_000n);
 });
 
-test("a proposal exceeds every observed token", () => {
+test("a proposed token exceeds every observed token", () => {
   const { proposals } = made();
   proposals.seen(7_000_000_000n);
   expect(proposals.next()).toBe(7_000_000_001n);
@@ -28,7 +28,7 @@ test("a proposal exceeds every observed token", () => {
   expect(proposals.next()).toBe(7_000_000_002n);
 });
 
-test("proposals follow the members' clocks instead of the client's after the first sample", () => {
+test("proposed tokens follow the members' clocks instead of the client's after the first sample", () => {
   const { clock, offsets, proposals } = made();
   clock.setWall(999_000_000);
   offsets.record(0, clock.monotonicMs(), 2_000_000);

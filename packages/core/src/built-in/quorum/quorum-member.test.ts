@@ -47,7 +47,7 @@ function scene(options: QuorumOptions = {}) {
   return { clock, provider, member, seat, releases, joins, script, settings };
 }
 
-describe("joining a member", () => {
+describe("a member's handshake (join)", () => {
   test("happens once for concurrent callers and returns the member's identity", async () => {
     const { member, joins, settings, provider } = scene();
     expect([member.joined, member.identity, member.isSilent]).toEqual([undefined, "", true]);

@@ -37,16 +37,16 @@ async function taken(grantOf: (grant: Grant) => Grant = (grant) => grant) {
   return { clock, turn, releases, renewals, answers, isHeld };
 }
 
-test("a turn lasts at most three seconds", () => {
+test("a turn in the lead member's queue lasts at most three seconds", () => {
   expect(TURN_MS_MAX).toBe(3_000);
 });
 
-test("a turn reports isAtOnce only if the member granted it without queueing", async () => {
+test("a queue turn reports isAtOnce only if the member granted it without a wait", async () => {
   expect((await taken(({ isAtOnce: _, ...grant }) => grant)).turn.isAtOnce).toBe(false);
   expect((await taken((grant) => ({ ...grant, isAtOnce: true }))).turn.isAtOnce).toBe(true);
 });
 
-test("a turn expires after its validity, counted from the send time", async () => {
+test("a queue turn expires after its validity, counted from the send time", async () => {
   const { clock, turn } = await taken((grant) => ({ ...grant, validMs: 800 }));
   await clock.advance(799);
   expect(turn.isOver).toBe(false);
@@ -54,7 +54,7 @@ test("a turn expires after its validity, counted from the send time", async () =
   expect(turn.isOver).toBe(true);
 });
 
-test("a granted turn gets exactly one normal release", async () => {
+test("a granted queue turn gets exactly one normal release", async () => {
   const { clock, turn, releases, isHeld } = await taken();
   turn.release();
   expect(turn.isOver).toBe(true);
@@ -64,14 +64,14 @@ test("a granted turn gets exactly one normal release", async () => {
   expect(await isHeld()).toBe(false);
 });
 
-test("an expired turn is not released, because another client may hold it", async () => {
+test("an expired queue turn is not released, because another client may hold it", async () => {
   const { clock, turn, releases } = await taken();
   await clock.advance(1_000);
   turn.release();
   expect(releases).toEqual([]);
 });
 
-test("a turn is renewed when less than half of its TTL remains", async () => {
+test("a queue turn is renewed when less than half of its TTL remains", async () => {
   const { clock, turn, renewals } = await taken();
   await clock.advance(500);
   turn.keep();
@@ -86,7 +86,7 @@ test("a turn is renewed when less than half of its TTL remains", async () => {
   expect(turn.isOver).toBe(true);
 });
 
-test("a turn ends if its renewal reports a loss, and is unchanged by an empty response", async () => {
+test("a queue turn ends if its renewal reports a loss, and is unchanged by an empty response", async () => {
   for (const [outcomes, isOver] of [
     [[{ status: "lost", why: "gone" }], true],
     [[{ status: "unknown", cause: undefined }], false],
@@ -103,7 +103,7 @@ test("a turn ends if its renewal reports a loss, and is unchanged by an empty re
   }
 });
 
-test("a late renewal response does not revive a released turn", async () => {
+test("a late renewal response does not revive a released queue turn", async () => {
   const { clock, turn, answers } = await taken();
   const renewed: RenewOutcome = {
     status: "renewed",

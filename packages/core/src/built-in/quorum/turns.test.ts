@@ -66,7 +66,7 @@ function first<Item>([item]: readonly Item[]): Item {
   return item;
 }
 
-describe("a turn is taken", () => {
+describe("a queue turn is requested", () => {
   test("on the first lead member, under a separate holder ID, for at most three seconds", async () => {
     const { leads, members, turns } = await scene(true, true);
     const taken = await turns.take(request("mine", { description: "a test" }), members);
@@ -182,7 +182,7 @@ describe("a failing lead member", () => {
   });
 });
 
-describe("a retained turn", () => {
+describe("a queue turn that is kept after a refused attempt", () => {
   async function kept() {
     const made = await scene(true);
     const controller = new AbortController();
@@ -273,7 +273,7 @@ describe("a retained turn", () => {
   });
 });
 
-describe("a turn that acquired the lock", () => {
+describe("the queue turn of the lock's holder", () => {
   async function held() {
     const made = await scene(true, true, true);
     const turnsOf = await Promise.all(
