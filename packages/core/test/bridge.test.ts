@@ -179,3 +179,12 @@ test("G-04 a bridge can keep a higher fenceBase once the stored base is replaced
   const lease = await createLocks({ provider: to, fenceBase }).acquire("a");
   expect(lease.fencingToken).toBeGreaterThan(token);
 });
+
+test("G-04 a switch that was set without the fleet's fenceBase does not advise lowering that base", async () => {
+  const { open } = fleet();
+  await open().switchTokens({ fenceBase: 0n });
+  const locks = createLocks({ provider: open(), fenceBase: 2n ** 70n });
+  const error = await locks.acquire("a").catch((reason: unknown) => String(reason));
+  expect(error).toContain("the printed base is too low");
+  expect(error).not.toContain("set fenceBase=0");
+});

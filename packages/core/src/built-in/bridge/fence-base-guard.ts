@@ -38,11 +38,15 @@ export class FenceBaseGuard {
         ? fenceBase === added
         : stored !== undefined && fenceBase >= BigInt(stored) + added;
     if (isDoubled) {
-      const own = stored === "unknown" ? 0 : stored;
+      const own = stored === "unknown" ? 0n : BigInt(stored ?? 0);
+      const keep = `keep it, break lock ${JSON.stringify(this.name)} on the switch store and run switch-tokens again with this fenceBase`;
+      // Any base but the printed one may be the fleet's own, and lowering that would lower its tokens.
       const message =
-        `fenceBase=${fenceBase} is for the new backend alone, and tokens would fall when the bridge is removed; ` +
-        `set fenceBase=${own} on the bridge. If the bridge has already issued tokens with the higher base, keep it, ` +
-        `break lock ${JSON.stringify(this.name)} on the switch store and run switch-tokens again`;
+        fenceBase === own + added
+          ? `fenceBase=${fenceBase} is for the new backend alone, and tokens would fall when the bridge is removed; ` +
+            `set fenceBase=${own} on the bridge. If the bridge has already issued tokens with the higher base, ${keep}`
+          : `switch-tokens ran with fenceBase=${own}, but this bridge has fenceBase=${fenceBase}, ` +
+            `so the printed base is too low and tokens would fall; ${keep}`;
       throw new LockError("CONFIG_INVALID", message, { lockName });
     }
     this.#acceptedBase = fenceBase;
