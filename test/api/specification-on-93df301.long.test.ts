@@ -1,5 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { checkSeeds, firstSeeds } from "./specification/check-seeds.ts";
+import type { Program, Request } from "./specification/program.ts";
+import { runProgram } from "./specification/run.ts";
 import { memoryFixture, usePackage } from "./subject.ts";
 
 /** Shows that the specification can fail: it must find the known faults of a released version. */
@@ -15,7 +17,6 @@ beforeAll(async () => {
 });
 
 test.each([
-  ["a job interrupted by close() blocks its period", /^scheduled job:/],
   ["a nested call runs after the lease was lost", /^reentrancy: .* rejecting with LEASE_LOST$/],
   ["a nested call outlives the lock", /^reentrancy: .* without a valid lease/],
   ["a nested call gets more than its outer call", /^reentrancy: .* rejecting with UNSUPPORTED$/],
@@ -24,4 +25,29 @@ test.each([
   ["close() releases a lock under a running callback", /^shutdown:/],
 ])("the specification detects this defect of the old release: %s", (_fault, pattern) => {
   expect(violations.filter((violation) => pattern.test(violation))).not.toEqual([]);
+});
+
+// Random programs rarely reach this fault, because another rule usually ends them first.
+test("the specification finds that a job interrupted by close() blocks its period", async () => {
+  const request: Request = {
+    method: "once",
+    names: ["a"],
+    mode: {},
+    reentrant: false,
+    waitMs: undefined,
+    hasSignal: false,
+    hasMinimumHold: false,
+    fails: true,
+  };
+  const program: Program = {
+    clients: [{ factory: "createLocks", waitMs: undefined }],
+    steps: [
+      { action: { type: "call", pick: 0, request }, races: false },
+      { action: { type: "close", pick: 0, shutdown: "graceful" }, races: true },
+      { action: { type: "finish", pick: 0 }, races: false },
+    ],
+  };
+  await using operator = await subject.open("createLocks");
+  const run = runProgram(program, { subject, operator, patienceMs: PATIENCE_MS });
+  await expect(run).rejects.toThrow(/^scheduled job:/);
 });
