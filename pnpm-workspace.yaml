@@ -4,6 +4,7 @@ packages:
   - apps/*
   - examples/*
 catalog:
+  "@aws-sdk/client-dynamodb": 3.1189.0
   etcd3: 1.1.2
   fast-check: 4.10.2
   ioredis: 6.0.0
@@ -14,6 +15,7 @@ catalog:
   pg: 8.23.1
   redis: 6.3.1
 ignoredBuiltDependencies:
+  - classic-level
   - cpu-features
   - protobufjs
   - ssh2

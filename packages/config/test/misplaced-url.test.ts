@@ -1,5 +1,6 @@
 import { inspect } from "node:util";
 import { bridge, createLocks, file, memory, noop, quorum } from "@holdfast/core";
+import { dynamodb } from "@holdfast/dynamodb";
 import { etcd } from "@holdfast/etcd";
 import { mongodb } from "@holdfast/mongodb";
 import { mysql } from "@holdfast/mysql";
@@ -41,6 +42,7 @@ const CALLS: readonly (readonly [name: string, call: Call, valid: object])[] = [
   ["postgresTable", postgresTable, { url: "postgres://127.0.0.1:1/shop" }],
   ["mysql", mysql, { url: "mysql://127.0.0.1:1/shop" }],
   ["mongodb", mongodb, { url: "mongodb://127.0.0.1:1/shop" }],
+  ["dynamodb", dynamodb, {}],
   ["etcd", etcd, { hosts: "127.0.0.1:1" }],
   ["zookeeper", zookeeper, { hosts: "127.0.0.1:1" }],
 ];

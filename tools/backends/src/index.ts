@@ -23,6 +23,7 @@ export const fixtures: readonly BackendFixture[] = [
   await import("./mariadb/fixture.ts"),
   await import("./mysql/fixture.ts"),
   await import("./mongodb/fixture.ts"),
+  await import("./dynamodb/fixture.ts"),
   await import("./etcd/fixture.ts"),
   await import("./zookeeper/fixture.ts"),
 ].map(({ fixture }) => fixture);

@@ -35,6 +35,12 @@ export { ServerHandle } from "./server-handle.ts";
 export type { ServerKind } from "./server-kind.ts";
 export { type ServerKindName, serverKinds } from "./server-kinds.ts";
 export type { ServerSource } from "./server-source.ts";
+export {
+  type DynaliteBehavior,
+  DynaliteServer,
+  dynaliteKind,
+  startDynalite,
+} from "./start-dynalite.ts";
 export { startEtcd } from "./start-etcd.ts";
 export { type EtcdClusterOptions, startEtcdCluster } from "./start-etcd-cluster.ts";
 export { startEtcdLearner } from "./start-etcd-learner.ts";

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readFileSync,
   realpathSync,
@@ -87,7 +88,9 @@ function installedCommand(): string {
   for (const driver of Object.keys(peerDependencies)) {
     const installed = path.join(adaptersFolder, "node_modules", driver);
     if (!existsSync(installed)) continue;
-    symlinkSync(realpathSync(installed), path.join(folder, "node_modules", driver), "junction");
+    const link = path.join(folder, "node_modules", driver);
+    mkdirSync(path.dirname(link), { recursive: true });
+    symlinkSync(realpathSync(installed), link, "junction");
   }
   command = path.join(home, "dist", "cli.js");
   return command;

@@ -5,6 +5,7 @@ import { plainUrl } from "../source/normalize-text.ts";
 import type { BackendKind } from "./backend-kind.ts";
 import { type BRIDGE_FIELDS, bridgeKind } from "./bridge-kind.ts";
 import type { COMMAND_FIELDS } from "./command-fields.ts";
+import { type DYNAMODB_FIELDS, dynamodbKind } from "./dynamodb-kind.ts";
 import { type ETCD_FIELDS, etcdKind } from "./etcd-kind.ts";
 import { type FILE_FIELDS, fileKind } from "./file-kind.ts";
 import type { LOCK_PREFIX_FIELDS } from "./lock-prefix-fields.ts";
@@ -39,6 +40,7 @@ export const KINDS: readonly BackendKind[] = [
   postgresTableKind,
   mysqlKind,
   mongodbKind,
+  dynamodbKind,
   etcdKind,
   zookeeperKind,
   quorumKind,
@@ -58,6 +60,7 @@ export interface BackendOptions
     OptionsOf<typeof LEASE_TABLE_FIELDS>,
     OptionsOf<typeof SQL_TABLE_FIELDS>,
     OptionsOf<typeof MONGODB_FIELDS>,
+    OptionsOf<typeof DYNAMODB_FIELDS>,
     OptionsOf<typeof ETCD_FIELDS>,
     OptionsOf<typeof ZOOKEEPER_FIELDS>,
     OptionsOf<typeof QUORUM_FIELDS, string | BackendOptions>,

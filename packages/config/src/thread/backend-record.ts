@@ -7,6 +7,7 @@ import { Secrets } from "../secrets.ts";
 type OptionRecord = { readonly value: unknown } | { readonly texts: readonly string[] };
 
 interface PlanRecord extends Pick<BackendPlan, "scheme" | "url" | "options"> {
+  readonly isBuiltIn: boolean;
   readonly path: string;
   readonly unchecked: readonly (readonly [string, OptionRecord])[];
   readonly members: readonly PlanRecord[];
@@ -31,6 +32,7 @@ function toPlanRecord(plan: BackendPlan): PlanRecord {
     scheme,
     url,
     options,
+    isBuiltIn: plan.kind !== undefined,
     path: configPath.path,
     unchecked: [...unchecked].map(([key, { configPath: _, ...option }]) => [key, option]),
     members: members.map(toPlanRecord),
@@ -38,7 +40,8 @@ function toPlanRecord(plan: BackendPlan): PlanRecord {
 }
 
 /** Restores the fields that `loadBackend` reads. */
-export function fromPlanRecord({ path, unchecked, members, ...plain }: PlanRecord): BackendPlan {
+export function fromPlanRecord(record: PlanRecord): BackendPlan {
+  const { isBuiltIn, path, unchecked, members, ...plain } = record;
   const configPath = new ConfigPath(path, new Secrets());
   const options = unchecked.map(([key, option]): [string, GivenOption] => [
     key,
@@ -46,7 +49,7 @@ export function fromPlanRecord({ path, unchecked, members, ...plain }: PlanRecor
   ]);
   return {
     ...plain,
-    kind: kindOf(plain.scheme),
+    kind: isBuiltIn ? kindOf(plain.scheme) : undefined,
     configPath,
     addresses: [],
     locks: {},

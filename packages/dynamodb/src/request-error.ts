@@ -1,0 +1,72 @@
+import type { StoreFault } from "@holdfast/core/lease-table";
+import { certificateFault, redactedMessage } from "@holdfast/core/provider";
+import type { Operation } from "./dynamodb-client.ts";
+
+export const NOT_FOUND = "ResourceNotFoundException";
+export const CONDITION_FAILED = "ConditionalCheckFailedException";
+export const ITEM_TOO_LARGE = "ITEM_TOO_LARGE";
+
+const THROTTLED = /^(ProvisionedThroughputExceeded|Throttling|RequestLimitExceeded|LimitExceeded)/;
+const BAD_CREDENTIALS = /^(UnrecognizedClient|InvalidSignature|MissingAuthentication|Incomplete)/;
+/** A refreshed token or a finished transaction resolves these. */
+const TRANSIENT = /^(ExpiredToken|TransactionConflict|ResourceInUse|ConditionalCheckFailed)/;
+
+/** A classified failure. It has no `cause`, because the SDK's errors can quote the signed request. */
+export class RequestError extends Error {
+  override readonly name = "RequestError";
+  readonly fault: StoreFault;
+
+  constructor(fault: StoreFault) {
+    super(fault.text);
+    this.fault = fault;
+  }
+}
+
+export function hasReason(error: unknown, reason: string): boolean {
+  return error instanceof RequestError && error.fault.reason === reason;
+}
+
+/** Classifies an error of the SDK. The kind is `passing` for an unrecognized error, even if it may have been applied. */
+export function faultOf(error: unknown, operation: Operation): StoreFault {
+  const { name = "Error", code, message, $metadata } = Object(error);
+  const status: number | undefined = $metadata?.httpStatusCode;
+  const reason = String(status === undefined ? (code ?? name) : name);
+  const fault = (kind: StoreFault["kind"], text: string): StoreFault => ({ kind, reason, text });
+  if (name === "CredentialsProviderError") {
+    return fault("permanent", "the AWS SDK found no credentials; set them in its environment");
+  }
+  if (/^Region is missing/.test(message)) {
+    const text = "no AWS region is set; set the region option or AWS_REGION";
+    return { kind: "permanent", reason: "NO_REGION", text, code: "CONFIG_INVALID" };
+  }
+  if (status === undefined) {
+    return (
+      certificateFault(error) ?? fault("passing", `the request failed: ${redactedMessage(error)}`)
+    );
+  }
+  if (THROTTLED.test(name) || status === 429) {
+    return fault("passing", "DynamoDB throttled the request; check the table's capacity");
+  }
+  if (name === "AccessDeniedException") {
+    const text = `the account may not call dynamodb:${operation}; holdfast schema prints the IAM policy`;
+    return fault("permanent", text);
+  }
+  if (BAD_CREDENTIALS.test(name)) {
+    return fault("permanent", "DynamoDB rejected the credentials; check them and the region");
+  }
+  if (name === "ValidationException" && /item size/i.test(message)) {
+    const text = "the lock's item has reached DynamoDB's limit of 400 KB";
+    return { kind: "passing", reason: ITEM_TOO_LARGE, text };
+  }
+  const isRejected = status >= 400 && status < 500 && !TRANSIENT.test(name);
+  return fault(
+    isRejected ? "permanent" : "passing",
+    `${operation} failed with HTTP status ${status}`,
+  );
+}
+
+/** Classifies any rejection of the store. */
+export function classifyError(error: unknown): StoreFault {
+  if (error instanceof RequestError) return error.fault;
+  return { kind: "unknown", reason: "UNEXPECTED", text: redactedMessage(error) };
+}

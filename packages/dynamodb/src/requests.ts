@@ -1,0 +1,111 @@
+import { setMaxListeners } from "node:events";
+import type { StoreFault, TimeBound } from "@holdfast/core/lease-table";
+import type { Client, Driver, Handler, Operation } from "./dynamodb-client.ts";
+import type { CheckedOptions } from "./dynamodb-options.ts";
+import { faultOf, NOT_FOUND, RequestError } from "./request-error.ts";
+
+/** The codes of errors that occur before any byte of a request is sent. */
+const NOT_SENT = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN)$/;
+
+/** What is known about the latest HTTP exchange of a command. The SDK may make several. */
+interface Exchange {
+  dateMs?: number | undefined;
+  /** Set if the request may have been applied. It describes the failure in case no result follows. */
+  doubt?: StoreFault | undefined;
+}
+
+/** Sends commands for one table, and feeds the time bound. Rejects with a {@link RequestError}. */
+export class Requests {
+  readonly timeBound: TimeBound;
+  readonly #driver: Driver;
+  readonly #options: CheckedOptions;
+  readonly #client: Client;
+  readonly #controller = new AbortController();
+
+  constructor(driver: Driver, options: CheckedOptions, timeBound: TimeBound) {
+    const { client, region, endpoint, credentials } = options;
+    const configuration = Object.entries({ region, endpoint, credentials }).filter(
+      ([, value]) => value !== undefined,
+    );
+    this.timeBound = timeBound;
+    this.#driver = driver;
+    this.#options = options;
+    this.#client =
+      (client as Client | undefined) ?? driver.createClient(Object.fromEntries(configuration));
+    setMaxListeners(0, this.#controller.signal);
+  }
+
+  /** Returns the command's output, and the `Date` of the response in milliseconds. */
+  async send<Output>(
+    operation: Operation,
+    input: object = {},
+  ): Promise<Output & { readonly dateMs: number | undefined }> {
+    const command = this.#driver.createCommand(operation, {
+      TableName: this.#options.table,
+      ...input,
+    });
+    const exchange: Exchange = {};
+    // The lowest priority of the last step runs next to the HTTP handler, once for each of the SDK's attempts.
+    command.middlewareStack.add((next) => this.#observed(next, operation, exchange), {
+      step: "deserialize",
+      priority: "low",
+    });
+    try {
+      const output = await this.#client.send(command, { abortSignal: this.#controller.signal });
+      return { ...(output as Output), dateMs: exchange.dateMs };
+    } catch (error) {
+      const fault = faultOf(error, operation);
+      if (fault.reason === NOT_FOUND) throw this.missingTableError();
+      throw new RequestError(exchange.doubt ?? fault);
+    }
+  }
+
+  missingTableError(): RequestError {
+    const { table, createTable } = this.#options;
+    const text = `the table ${table} does not exist in this region; create it as holdfast schema prints, or set createTable=true`;
+    return new RequestError(
+      createTable
+        ? {
+            kind: "passing",
+            reason: NOT_FOUND,
+            text: `the table ${table} is not ready`,
+            recovery: "create-table",
+          }
+        : { kind: "permanent", reason: NOT_FOUND, text },
+    );
+  }
+
+  /** Aborts all requests, and closes the sockets unless the client is the user's. */
+  destroy(): void {
+    this.#controller.abort();
+    if (this.#options.client === undefined) this.#client.destroy();
+  }
+
+  /**
+   * The SDK may repeat an update that was rejected, but not one that may have been applied. Its first copy could still
+   * arrive after the release and take the lock again. Core handles an unknown outcome with a tombstone.
+   */
+  #observed(next: Handler, operation: Operation, exchange: Exchange): Handler {
+    const isUpdate = operation === "UpdateItem";
+    return async (request) => {
+      if (exchange.doubt !== undefined) throw new RequestError(exchange.doubt);
+      const onResponse = this.timeBound.startRequest();
+      try {
+        const result = await next(request);
+        const { statusCode, headers } = result.response;
+        exchange.dateMs = onResponse(headers["date"]);
+        if (isUpdate && (statusCode < 400 || statusCode >= 500)) {
+          const text = `the response to an update, with HTTP status ${statusCode}, has no result`;
+          exchange.doubt = { kind: "unknown", reason: `HTTP_${statusCode}`, text };
+        }
+        return result;
+      } catch (error) {
+        const fault = faultOf(error, operation);
+        if (isUpdate && fault.kind !== "permanent" && !NOT_SENT.test(fault.reason)) {
+          exchange.doubt = { ...fault, kind: "unknown" };
+        }
+        throw error;
+      }
+    };
+  }
+}

@@ -1,0 +1,28 @@
+import type { DynaliteServer } from "@holdfast/test-servers";
+import type { Deployment } from "../fixture.ts";
+import { largestFootprint, type OutageProfile } from "../outage-profile.ts";
+
+/** The response with which DynamoDB rejects a request. */
+export function rejection(name: string): { readonly status: number; readonly body: object } {
+  return { status: 400, body: { __type: `com.amazonaws.dynamodb.v20120810#${name}` } };
+}
+
+const BEHAVIORS = {
+  blocked: { isBlocked: true },
+  revoked: { replies: { "*": rejection("UnrecognizedClientException") } },
+  // DynamoDB has no read-only mode. Exhausted write capacity has the same effect.
+  "read-only": { replies: { UpdateItem: rejection("ProvisionedThroughputExceededException") } },
+};
+
+export const dynamodbOutages: OutageProfile<Deployment<DynaliteServer>> = {
+  limits: {
+    footprint: { connections: 32, requests: 32 },
+    replacementsPerMinute: 160,
+    recoveryMs: 15_000,
+  },
+  footprint: ({ servers }) => largestFootprint(servers, (server) => server.statistics()),
+  async prepare(id, { servers }) {
+    const server = servers[0] as DynaliteServer;
+    return { begin: () => server.behave(BEHAVIORS[id]), end: () => server.behave() };
+  },
+};
