@@ -32,7 +32,9 @@ async function bundleHandler(): Promise<string> {
   return file;
 }
 
-test("the documented handler runs its job once across twenty cold starts", { timeout: 400_000 }, async () => {
+test("the documented handler runs its job once across twenty cold starts", {
+  timeout: 400_000,
+}, async () => {
   await using deployment = await fixtureOf("dynamodb").start();
   const query = new URL(deployment.url).searchParams;
   const env = {
@@ -41,7 +43,8 @@ test("the documented handler runs its job once across twenty cold starts", { tim
     AWS_ENDPOINT_URL: query.get("endpoint") ?? "",
   };
   // As on Lambda, the process ends without closing the locks.
-  const invoke = `require(process.argv[1]).handler().then(({ ran }) => { console.log(ran); process.exit(); })`;
+  const invoke =
+    "require(process.argv[1]).handler().then(({ ran }) => { console.log(ran); process.exit(); })";
   const bundle = await bundleHandler();
   const start = () => promisify(execFile)(process.execPath, ["-e", invoke, bundle], { env });
   const outputs: string[] = [];

@@ -37,7 +37,9 @@ async function compete(seed: number, skewMs: number) {
   const service = new DatedService();
   const fraction = fractions(seed);
   const nowMs = (): number => service.clock.monotonicMs();
-  service.delayMs = () => (fraction() < 0.03 ? fraction() * 2_500 : 0);
+  const sometimesMs = (chance: number, maxMs: number): number =>
+    fraction() < chance ? Math.ceil(fraction() * maxMs) : 0;
+  service.delayMs = () => sometimesMs(0.03, 2_500);
   const leases: { token: bigint; startMs: number; endMs: number }[] = [];
   const client = async (behindMs: number): Promise<void> => {
     const clock = freezableClock(service.clock);
@@ -53,7 +55,7 @@ async function compete(seed: number, skewMs: number) {
         const [outcome] = fraction() < 0.5 ? await provider.renew([claim]) : [];
         if (outcome?.status === "renewed") lease.endMs = Math.max(lease.endMs, endOf(outcome));
       }
-      const frozenMs = fraction() < 0.05 ? Math.ceil(fraction() * 5_000) : 0;
+      const frozenMs = sometimesMs(0.05, 5_000);
       await service.sleep(frozenMs + 20 + fraction() * 100);
       clock.lostMs += frozenMs;
     }
@@ -146,7 +148,7 @@ describe("a lease table with one request per row", () => {
     for (const name of ["a/2", "b/1", "b/2", "b/3", "a/1"]) {
       await service.run(provider.tryAcquire(request(name)));
     }
-    const listed = [];
+    const listed: unknown[] = [];
     for await (const state of provider.list({ prefix: "a/" })) listed.push(state);
     expect(listed).toMatchObject([
       { name: "a/2", remainingMs: TTL_MS },

@@ -41,22 +41,11 @@ export class Items {
   }
 
   async write(write: RowWrite): Promise<Row> {
-    for (let count = 1; ; count += 1) {
-      try {
-        return await this.#append(write);
-      } catch (error) {
-        const isTooLarge = hasReason(error, ITEM_TOO_LARGE);
-        if (count === APPEND_COUNT_MAX || !(isTooLarge || hasReason(error, CONDITION_FAILED))) {
-          throw error;
-        }
-        const item = await this.#get(write.name);
-        if (item === undefined) continue;
-        if (rowOf(item).body === "") return this.#rowOf(item);
-        if (this.#expiries.size >= EXPIRY_COUNT_MAX) this.#expiries.clear();
-        this.#expiries.set(write.name, Number(item.expiresAt?.N ?? 0));
-        if (isTooLarge) await this.#compact(item);
-      }
+    for (let count = 1; count < APPEND_COUNT_MAX; count += 1) {
+      const row = await this.#append(write).catch((error) => this.#recover(write.name, error));
+      if (row !== undefined) return row;
     }
+    return await this.#append(write);
   }
 
   async list(prefix: string, cursor: string | undefined): Promise<RowPage> {
@@ -102,6 +91,19 @@ export class Items {
     // Awaited, because a serverless function may be frozen as soon as its lock is released.
     if ((item.notes?.L?.length ?? 0) % NOTES_PER_COMPACTION === 0) await this.#compact(item);
     return { ...this.#rowOf(item), dateMs };
+  }
+
+  /** Prepares the repetition of a rejected append. Returns the row instead if this version cannot write to it. */
+  async #recover(name: string, error: unknown): Promise<Row | undefined> {
+    const isTooLarge = hasReason(error, ITEM_TOO_LARGE);
+    if (!isTooLarge && !hasReason(error, CONDITION_FAILED)) throw error;
+    const item = await this.#get(name);
+    if (item === undefined) return undefined;
+    if (rowOf(item).body === "") return this.#rowOf(item);
+    if (this.#expiries.size >= EXPIRY_COUNT_MAX) this.#expiries.clear();
+    this.#expiries.set(name, Number(item.expiresAt?.N ?? 0));
+    if (isTooLarge) await this.#compact(item);
+    return undefined;
   }
 
   /** Whole hours, with at least an hour for the lease, so that nearly all concurrent writers compute the same value. */

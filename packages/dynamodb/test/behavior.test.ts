@@ -186,7 +186,7 @@ describe("items", () => {
     await using _held = await locks.acquire("orders/1");
     await using _other = await locks.acquire("users/1");
     await locks.using("orders/2", () => undefined);
-    const names = [];
+    const names: string[] = [];
     for await (const { name } of locks.list({ prefix: "orders/" })) names.push(name);
     expect(names).toEqual(["orders/1"]);
   });

@@ -59,7 +59,8 @@ function planned(
   const { configPath } = whole;
   const split = splitUrl(standardUrl(whole.text, foreignSchemes, configPath), configPath);
   const builtIn = kindOf(split.scheme);
-  const kind = builtIn?.isReplaceable && foreignSchemes.includes(split.scheme) ? undefined : builtIn;
+  const kind =
+    builtIn?.isReplaceable && foreignSchemes.includes(split.scheme) ? undefined : builtIn;
   if (kind === undefined && !foreignSchemes.includes(split.scheme)) {
     if (/^[\w.-]+:\d{1,5}(?:\/|$)/.test(whole.text)) {
       throw configPath.error(

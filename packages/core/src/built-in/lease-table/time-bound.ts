@@ -45,6 +45,7 @@ export class TimeBound {
   startRequest(): (dateHeader: string | null | undefined) => number | undefined {
     const sentAtMs = this.#clock.monotonicMs();
     return (dateHeader) => {
+      // biome-ignore lint/style/noRestrictedGlobals: this parses a header and reads no clock
       const dateMs = new Date(dateHeader ?? "").getTime();
       if (Number.isNaN(dateMs)) return undefined;
       const receivedAtMs = this.#clock.monotonicMs();
