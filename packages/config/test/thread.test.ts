@@ -4,9 +4,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import { manualClock, type RenewedEvent, systemClock } from "@holdfast/core";
+import type { LeaseTableProvider } from "@holdfast/core/lease-table";
+import { type BridgeProvider, manualClock, type RenewedEvent, systemClock } from "@holdfast/core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { type ConfigInput, type ConnectOptions, connectLocks } from "../src/index.ts";
+import { type ConfigInput, type ConnectOptions, connectLocks, connectProvider } from "../src/index.ts";
 import { type Backends, startBackends } from "./backends.ts";
 import { block, blockUntilLost } from "./blocking.ts";
 
@@ -175,6 +176,15 @@ describe("configuration", () => {
     await clock.advance(TTL_MS);
     expect(lease.signal.aborted).toBe(true);
   });
+});
+
+test("the provider keeps the methods that switch-tokens and schema call", async () => {
+  const bridge = { url: "bridge:", id: "move", from: `${fileUrl}-old`, to: `${fileUrl}-new` };
+  await using bridged = (await connectProvider(bridge, THREAD)).provider as BridgeProvider;
+  expect(await bridged.switchTokens({ fenceBase: 0n })).toBeTypeOf("bigint");
+  const url = backends.urlOf("postgres").replace(/^\w+/, "postgres+table");
+  await using table = (await connectProvider(url, THREAD)).provider as LeaseTableProvider;
+  expect(table.schema?.()).toMatch(/CREATE TABLE/);
 });
 
 test("lists more locks than fit on one page", async () => {

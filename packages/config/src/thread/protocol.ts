@@ -1,4 +1,5 @@
 import type { MessagePort } from "node:worker_threads";
+import type { BridgeProvider } from "@holdfast/core";
 import type {
   AcquireRequest,
   BreakTarget,
@@ -70,6 +71,7 @@ export interface Methods {
   breakLock(name: string, target: BreakTarget): Promise<boolean>;
   ping(): Promise<void>;
   doctor(): Promise<readonly Finding[]>;
+  switchTokens: BridgeProvider["switchTokens"];
   /** Does nothing but deliver the time of the call. */
   syncClock(): void;
   close(): Promise<void>;

@@ -1,4 +1,4 @@
-import { type Clock, LockError } from "@holdfast/core";
+import { type BridgeProvider, type Clock, LockError } from "@holdfast/core";
 import type {
   AcquireRequest,
   BreakTarget,
@@ -41,7 +41,7 @@ interface SharedSignal {
 /** Runs in the worker, and executes the main thread's calls on the real provider. */
 export class ProviderHost implements Methods {
   /** The main thread calls only the optional methods that the provider has. */
-  readonly #provider: Required<LockProvider>;
+  readonly #provider: Required<BridgeProvider>;
   readonly #post: HostContext["post"];
   readonly #mainClock: MainClock;
   readonly #standby: StandbyRenewer;
@@ -53,7 +53,7 @@ export class ProviderHost implements Methods {
 
   constructor(provider: LockProvider, { clock, blockedMsMax, post }: HostContext) {
     const mainClock = new MainClock(clock);
-    this.#provider = provider as Required<LockProvider>;
+    this.#provider = provider as Required<BridgeProvider>;
     this.#post = post;
     this.#mainClock = mainClock;
     this.#standby = new StandbyRenewer({ provider, clock, mainClock, blockedMsMax, notify: post });
@@ -165,6 +165,10 @@ export class ProviderHost implements Methods {
 
   doctor(): Promise<readonly Finding[]> {
     return this.#provider.doctor();
+  }
+
+  switchTokens(options?: Parameters<Methods["switchTokens"]>[0]): Promise<bigint> {
+    return this.#provider.switchTokens(options);
   }
 
   syncClock(): void {

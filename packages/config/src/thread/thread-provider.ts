@@ -1,4 +1,5 @@
-import { LockError } from "@holdfast/core";
+import { type BridgeProvider, LockError } from "@holdfast/core";
+import type { LeaseTableProvider } from "@holdfast/core/lease-table";
 import {
   type AcquireRequest,
   abortedError,
@@ -49,7 +50,11 @@ export function threadProvider(make: ProviderMaker, options: ThreadOptions): Thr
   return { provider, start: () => thread.call("syncClock") };
 }
 
-function forwardingProvider(model: LockProvider, thread: LockThread): LockProvider {
+/** A provider, with the methods of specific backends that the CLI calls. */
+type AnyProvider = LockProvider &
+  Partial<Pick<BridgeProvider, "switchTokens"> & Pick<LeaseTableProvider, "schema">>;
+
+function forwardingProvider(model: AnyProvider, thread: LockThread): AnyProvider {
   const forwarder = new Forwarder(model.name, thread);
   return {
     name: model.name,
@@ -71,6 +76,8 @@ function forwardingProvider(model: LockProvider, thread: LockThread): LockProvid
     ...(model.breakLock && { breakLock: (name, target) => thread.call("breakLock", name, target) }),
     ...(model.ping && { ping: () => thread.call("ping") }),
     ...(model.doctor && { doctor: () => thread.call("doctor") }),
+    ...(model.switchTokens && { switchTokens: (options) => thread.call("switchTokens", options) }),
+    ...(model.schema && { schema: model.schema.bind(model) }),
   };
 }
 
