@@ -1,6 +1,6 @@
 import { renameSync } from "node:fs";
 import path from "node:path";
-import { beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { writeText } from "../../scripts/workspace.mjs";
 import { STEP_MS_MAX, useApplication } from "./application.ts";
 
@@ -34,23 +34,24 @@ const BUILDS = {
   }, (error, stats) => { if (error || stats.hasErrors()) throw error ?? stats.toString("errors-only"); })`,
 };
 
-beforeAll(async () => {
+beforeAll(() => {
   writeText(path.join(cwd, "main.mjs"), PROGRAM);
   writeText(path.join(cwd, "lock-thread.mjs"), 'import "holdfast/thread";');
   writeText(path.join(cwd, "esbuild-esm/package.json"), '{ "type": "module" }');
-  for (const program of Object.values(BUILDS)) await run(["-e", program]);
-}, STEP_MS_MAX);
+});
 
-describe.each(Object.keys(BUILDS))("a bundle by %s", (folder) => {
-  test("finds the thread in node_modules", async () => {
-    expect(await run([`${folder}/main.js`])).toBe("kept\n");
-  });
+test.for(Object.entries(BUILDS))(
+  "a bundle by %s finds the thread in node_modules, or through workerFile",
+  { timeout: STEP_MS_MAX },
+  async ([folder, build]) => {
+    await run(["-e", build]);
+    const main = `${folder}/main.js`;
+    expect(await run([main])).toBe("kept\n");
 
-  test("needs workerFile without node_modules", async () => {
     const [modules, hidden] = [path.join(cwd, "node_modules"), path.join(cwd, "hidden")];
     renameSync(modules, hidden);
     using _restore = { [Symbol.dispose]: () => renameSync(hidden, modules) };
-    expect(await run([`${folder}/main.js`])).toMatch(/^CONFIG_INVALID .* as workerFile/);
-    expect(await run([`${folder}/main.js`, `${folder}/lock-thread.js`])).toBe("kept\n");
-  });
-});
+    expect(await run([main])).toMatch(/^CONFIG_INVALID .* as workerFile/);
+    expect(await run([main, `${folder}/lock-thread.js`])).toBe("kept\n");
+  },
+);
