@@ -1,5 +1,7 @@
 import { LockError, systemClock, systemRandom } from "@holdfast/core";
+import { offeredAdapter } from "@holdfast/core/provider";
 import { loadBackend } from "../open/open-backend.ts";
+import type { BackendPlan } from "../plan/backend-plan.ts";
 import { fromPlanRecord } from "./backend-record.ts";
 import {
   type CallMessage,
@@ -23,7 +25,9 @@ export async function serve(data: StartData): Promise<void> {
       throw new LockError("CONFIG_INVALID", "its file is from another version of Holdfast");
     }
     const context = { ...backend, clock: systemClock, random: systemRandom };
-    const make = await loadBackend(fromPlanRecord(backend.plan), context);
+    const plan = fromPlanRecord(backend.plan);
+    const make = await loadBackend(plan, context);
+    await loadDrivers(plan);
     const host = new ProviderHost(make(), { clock: systemClock, blockedMsMax, post });
     await new Promise((resolve) => process.nextTick(resolve));
     process.on("warning", ({ message, name, code }: NodeJS.ErrnoException) =>
@@ -34,6 +38,14 @@ export async function serve(data: StartData): Promise<void> {
   } catch (error) {
     post(["ending", reasonOf(error)]);
   }
+}
+
+/** Keeps the time to load a driver out of the first call's timeout. That call also reports a failure to load. */
+async function loadDrivers({ kind, options, members }: BackendPlan): Promise<void> {
+  const adapter = offeredAdapter(kind?.packageName ?? "") ?? {};
+  const { loadDriver } = adapter as { loadDriver?(driver: unknown): Promise<unknown> };
+  await loadDriver?.(options["driver"]).catch(() => undefined);
+  for (const member of members) await loadDrivers(member);
 }
 
 /** The message of a driver's error is omitted, because it can contain a holder ID or a password. */
