@@ -4,10 +4,15 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import type { LeaseTableProvider } from "@holdfast/core/lease-table";
 import { type BridgeProvider, manualClock, type RenewedEvent, systemClock } from "@holdfast/core";
+import type { LeaseTableProvider } from "@holdfast/core/lease-table";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { type ConfigInput, type ConnectOptions, connectLocks, connectProvider } from "../src/index.ts";
+import {
+  type ConfigInput,
+  type ConnectOptions,
+  connectLocks,
+  connectProvider,
+} from "../src/index.ts";
 import { type Backends, startBackends } from "./backends.ts";
 import { block, blockUntilLost } from "./blocking.ts";
 
