@@ -18,7 +18,7 @@ export type Handler = (request: unknown) => Promise<{
 }>;
 
 /** The parts of the SDK that this package uses, declared here so that its types do not depend on the SDK. */
-export interface Command {
+interface Command {
   readonly middlewareStack: { add(middleware: (next: Handler) => Handler, options: object): void };
 }
 
