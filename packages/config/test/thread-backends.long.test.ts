@@ -17,7 +17,7 @@ describe.each([...BACKEND_NAMES, "bridge"])("on %s", (name) => {
     const part = (id: string) => backends.urlOf(id).replace(/&?unavailableMs=\d+/, "");
     const input =
       name === "bridge"
-        ? { url: "bridge:", id: "move", from: part("redis"), to: part("postgres") }
+        ? { url: "bridge:", id: "move", from: part("postgres"), to: part("redis") }
         : backends.urlOf(name);
     const options = { cwd: adaptersFolder, ttlMs: TTL_MS };
     await using locks = await connectLocks(input, { ...options, blockedMsMax: 60_000 });
