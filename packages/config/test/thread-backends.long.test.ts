@@ -15,9 +15,11 @@ describe.each([...BACKEND_NAMES, "bridge"])("on %s", (name) => {
     const backends = await startBackends(PARTS[name] ?? [name]);
     await using _servers = { [Symbol.asyncDispose]: backends.stop };
     const part = (id: string) => backends.urlOf(id).replace(/&?unavailableMs=\d+/, "");
+    // The token switch is a lock with a TTL of one year.
+    const to = () => `${part("redis")}&ttlMsMax=31536000000`;
     const input =
       name === "bridge"
-        ? { url: "bridge:", id: "move", from: part("postgres"), to: part("redis") }
+        ? { url: "bridge:", id: "move", from: part("postgres"), to: to() }
         : backends.urlOf(name);
     const options = { cwd: adaptersFolder, ttlMs: TTL_MS };
     await using locks = await connectLocks(input, { ...options, blockedMsMax: 60_000 });
