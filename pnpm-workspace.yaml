@@ -5,6 +5,7 @@ packages:
   - examples/*
 catalog:
   "@aws-sdk/client-dynamodb": 3.1189.0
+  "@kubernetes/client-node": 1.4.0
   etcd3: 1.1.2
   fast-check: 4.10.2
   ioredis: 6.0.0

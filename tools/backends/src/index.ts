@@ -26,6 +26,7 @@ export const fixtures: readonly BackendFixture[] = [
   await import("./dynamodb/fixture.ts"),
   await import("./etcd/fixture.ts"),
   await import("./zookeeper/fixture.ts"),
+  await import("./kubernetes/fixture.ts"),
 ].map(({ fixture }) => fixture);
 
 /** The fixtures that the current test command covers: all of them under `npm run test:all`. */

@@ -45,6 +45,7 @@ export { startEtcd } from "./start-etcd.ts";
 export { type EtcdClusterOptions, startEtcdCluster } from "./start-etcd-cluster.ts";
 export { startEtcdLearner } from "./start-etcd-learner.ts";
 export { startEtcdProxy } from "./start-etcd-proxy.ts";
+export { KubernetesServer, kubernetesKind, startKubernetes } from "./start-kubernetes.ts";
 export {
   type MongodbReplicaSet,
   type MongodbServer,

@@ -8,6 +8,7 @@ import type { COMMAND_FIELDS } from "./command-fields.ts";
 import { type DYNAMODB_FIELDS, dynamodbKind } from "./dynamodb-kind.ts";
 import { type ETCD_FIELDS, etcdKind } from "./etcd-kind.ts";
 import { type FILE_FIELDS, fileKind } from "./file-kind.ts";
+import { type KUBERNETES_FIELDS, kubernetesKind } from "./kubernetes-kind.ts";
 import type { LOCK_PREFIX_FIELDS } from "./lock-prefix-fields.ts";
 import { memoryKind } from "./memory-kind.ts";
 import { type MONGODB_FIELDS, mongodbKind } from "./mongodb-kind.ts";
@@ -43,6 +44,7 @@ export const KINDS: readonly BackendKind[] = [
   dynamodbKind,
   etcdKind,
   zookeeperKind,
+  kubernetesKind,
   quorumKind,
   bridgeKind,
 ];
@@ -63,6 +65,7 @@ export interface BackendOptions
     OptionsOf<typeof DYNAMODB_FIELDS>,
     OptionsOf<typeof ETCD_FIELDS>,
     OptionsOf<typeof ZOOKEEPER_FIELDS>,
+    OptionsOf<typeof KUBERNETES_FIELDS>,
     OptionsOf<typeof QUORUM_FIELDS, string | BackendOptions>,
     OptionsOf<typeof REDIS_SERVER_FIELDS>,
     OptionsOf<typeof FILE_FIELDS>,

@@ -1,0 +1,51 @@
+import type { StoreFault } from "@holdfast/core/lease-table";
+import { certificateFault, redactedMessage } from "@holdfast/core/provider";
+
+/** A response that the caller did not expect. `body` is the API server's `Status` object, if it sent one. */
+export class ApiError extends Error {
+  readonly status: number;
+
+  constructor(status: number, body: unknown) {
+    super(Object(body).message ?? "the response is not from a Kubernetes API server");
+    this.status = status;
+  }
+}
+
+type Meaning = Pick<StoreFault, "kind" | "text" | "code">;
+
+const TOO_LARGE: Meaning = {
+  kind: "permanent",
+  text: "the lock has too many holders and waiters for one Lease",
+  code: "LIMIT_EXCEEDED",
+};
+
+/** The API server sends these statuses only for requests that it has not applied. */
+const MEANINGS: Readonly<Record<number, Meaning>> = {
+  400: { kind: "permanent", text: "the API server rejected the request" },
+  401: {
+    kind: "permanent",
+    text: "authentication failed; check the kubeconfig or the service account",
+  },
+  403: {
+    kind: "permanent",
+    text: "access was denied; apply and bind the Role that holdfast schema prints",
+  },
+  404: { kind: "permanent", text: "check the namespace and the server's address" },
+  410: { kind: "passing", text: "the listing has expired" },
+  413: TOO_LARGE,
+  422: { kind: "permanent", text: "the API server rejected the Lease" },
+  429: { kind: "passing", text: "the API server is limiting requests" },
+};
+
+export function classifyError(error: unknown): StoreFault {
+  if (!(error instanceof ApiError)) {
+    const { code = "CONNECTION" } = Object(error);
+    const text = `the connection failed: ${redactedMessage(error)}`;
+    return certificateFault(error) ?? { kind: "unknown", reason: String(code), text };
+  }
+  const { status, message } = error;
+  const meaning = status === 422 && /too long/i.test(message) ? TOO_LARGE : MEANINGS[status];
+  // A write that timed out on the server may still be committed.
+  const { text, ...rest } = meaning ?? { kind: "unknown", text: "the request failed" };
+  return { ...rest, reason: `HTTP_${status}`, text: `${text} (${redactedMessage(error)})` };
+}

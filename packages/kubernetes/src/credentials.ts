@@ -1,0 +1,69 @@
+import type { RequestOptions } from "node:https";
+import { type Clock, systemClock } from "@holdfast/core";
+import { faultError, redactedMessage } from "@holdfast/core/provider";
+import { configError, loadKubeConfig } from "./kube-config.ts";
+import type { KubernetesClient, KubernetesOptions } from "./kubernetes-options.ts";
+
+/** Resolving credentials reads files and can run a plugin, so requests share the result for this long. */
+const REUSE_MS = 30_000;
+
+/** How to reach the API server. */
+export interface Access {
+  /** The server's URL without a trailing slash. It may have a path. */
+  readonly server: string;
+  /** The TLS settings and the headers. `agent` is set only if the kubeconfig names a proxy. */
+  readonly request: RequestOptions;
+}
+
+/** Resolves the server's address and the credentials with the driver, and follows their rotation. */
+export class Credentials {
+  readonly #options: KubernetesOptions;
+  readonly #clock: Clock;
+  #config: KubernetesClient | undefined;
+  #access: Promise<Access> | undefined;
+  #resolvedAtMs = 0;
+
+  constructor(options: KubernetesOptions) {
+    this.#options = options;
+    this.#clock = options.clock ?? systemClock;
+  }
+
+  get(): Promise<Access> {
+    const nowMs = this.#clock.monotonicMs();
+    if (this.#access === undefined || nowMs - this.#resolvedAtMs >= REUSE_MS) {
+      const access = this.#resolve();
+      access.catch(() => this.discard(access));
+      this.#access = access;
+      this.#resolvedAtMs = nowMs;
+    }
+    return this.#access;
+  }
+
+  /** Makes `get` read the kubeconfig and its token again, unless `access` has already been replaced. */
+  discard(access: Promise<Access>): void {
+    if (this.#access !== access) return;
+    this.#access = undefined;
+    this.#config = undefined;
+  }
+
+  async #resolve(): Promise<Access> {
+    this.#config ??= this.#options.client ?? (await loadKubeConfig(this.#options));
+    const cluster = this.#config.getCurrentCluster();
+    if (!cluster) {
+      throw configError("the kubeconfig has no such context or cluster; check the context option");
+    }
+    const applied: RequestOptions = {};
+    await this.#config.applyToHTTPSOptions(applied).catch((error: unknown) => {
+      // A syntax error quotes the plugin's output, which contains the token.
+      const reason = error instanceof SyntaxError ? "invalid JSON" : redactedMessage(error);
+      const text = `cannot load the credentials: ${reason}`;
+      throw faultError("kubernetes", { kind: "passing", reason: "CREDENTIALS", text });
+    });
+    // The driver's agent opens a connection for every request.
+    const { agent, ...request } = applied;
+    return {
+      server: (this.#options.server ?? cluster.server).replace(/\/+$/, ""),
+      request: cluster.proxyUrl ? applied : request,
+    };
+  }
+}

@@ -1,0 +1,81 @@
+import type { StoredRow, SwapService, VersionedRow } from "@holdfast/core/lease-table";
+import type { ApiClient } from "./api-client.ts";
+import {
+  fromLease,
+  LABEL_SELECTOR,
+  type LeaseObject,
+  leaseNameOf,
+  toLease,
+  type Version,
+} from "./lease-object.ts";
+
+const PAGE_LEASE_COUNT = 500;
+
+interface LeaseList {
+  readonly items: readonly LeaseObject[];
+  readonly metadata: { readonly continue?: string };
+}
+
+export function leasesPath(namespace: string): string {
+  return `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`;
+}
+
+/** Stores one row per Lease. Reads name no `resourceVersion`, so the API server returns the latest version. */
+export class LeaseService implements SwapService<Version> {
+  readonly #client: ApiClient;
+  readonly #path: string;
+
+  constructor(client: ApiClient, namespace: string) {
+    this.#client = client;
+    this.#path = leasesPath(namespace);
+  }
+
+  async get(name: string): Promise<VersionedRow<Version> | undefined> {
+    const { status, body } = await this.#client.send<LeaseObject>({
+      method: "GET",
+      path: this.#pathOf(name),
+      accepted: [404],
+    });
+    return status === 404 ? undefined : { ...fromLease(body), name };
+  }
+
+  async put(
+    name: string,
+    row: StoredRow,
+    expected: Version | undefined,
+  ): ReturnType<SwapService<Version>["put"]> {
+    const lease = toLease(name, row, expected);
+    const { status, body, dateMs } = await this.#client.send<LeaseObject>(
+      expected === undefined
+        ? { method: "POST", path: this.#path, body: lease, accepted: [409] }
+        : { method: "PUT", path: this.#pathOf(name), body: lease, accepted: [404, 409] },
+    );
+    return status < 300 ? { version: fromLease(body).version, dateMs } : undefined;
+  }
+
+  async list(cursor: string | undefined): ReturnType<SwapService<Version>["list"]> {
+    const query = {
+      labelSelector: LABEL_SELECTOR,
+      limit: String(PAGE_LEASE_COUNT),
+      ...(cursor && { continue: cursor }),
+    };
+    const { body } = await this.#client.send<LeaseList>({ method: "GET", path: this.#path, query });
+    return {
+      rows: body.items.map(fromLease).filter(({ name }) => name !== ""),
+      cursor: body.metadata.continue || undefined,
+    };
+  }
+
+  async delete(name: string, expected: Version): Promise<void> {
+    await this.#client.send({
+      method: "DELETE",
+      path: this.#pathOf(name),
+      body: { preconditions: expected },
+      accepted: [404, 409],
+    });
+  }
+
+  #pathOf(name: string): string {
+    return `${this.#path}/${leaseNameOf(name)}`;
+  }
+}

@@ -1,0 +1,17 @@
+/** The verbs that the provider uses on Leases. */
+export const VERBS: readonly string[] = ["get", "list", "create", "update", "delete"];
+
+/** The manifest that `holdfast schema` prints. */
+export function roleManifest(namespace: string): string {
+  return `# Apply this Role, and bind it to the service account of your pods:
+#   kubectl create rolebinding holdfast-locks --namespace ${namespace} --role holdfast-locks --serviceaccount ${namespace}:ACCOUNT
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: holdfast-locks
+  namespace: "${namespace}"
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [${VERBS.join(", ")}]`;
+}
