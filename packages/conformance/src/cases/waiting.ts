@@ -107,7 +107,8 @@ export const waitingCases: readonly ConformanceCase[] = [
       const grant = await context.grant(vanished, request);
       const lease = await locks.acquire(request.name, { waitMs: 10_000 });
       const lateMs = nowMs() - (grant.sentAtMs + grant.validMs);
-      assert.ok(lateMs <= WAKE_BOUND_MS, `granted ${lateMs} ms after the TTL`);
+      const boundMs = WAKE_BOUND_MS + (context.harness.expiryDelayMs ?? 0);
+      assert.ok(lateMs <= boundMs, `granted ${lateMs} ms after the TTL`);
       await lease.release();
     },
   },
