@@ -2,6 +2,7 @@ import { inspect } from "node:util";
 import { bridge, createLocks, file, memory, noop, quorum } from "@holdfast/core";
 import { dynamodb } from "@holdfast/dynamodb";
 import { etcd } from "@holdfast/etcd";
+import { kubernetes } from "@holdfast/kubernetes";
 import { mongodb } from "@holdfast/mongodb";
 import { mysql } from "@holdfast/mysql";
 import { postgres, postgresTable } from "@holdfast/postgres";
@@ -43,6 +44,7 @@ const CALLS: readonly (readonly [name: string, call: Call, valid: object])[] = [
   ["mysql", mysql, { url: "mysql://127.0.0.1:1/shop" }],
   ["mongodb", mongodb, { url: "mongodb://127.0.0.1:1/shop" }],
   ["dynamodb", dynamodb, {}],
+  ["kubernetes", kubernetes, { namespace: "shop" }],
   ["etcd", etcd, { hosts: "127.0.0.1:1" }],
   ["zookeeper", zookeeper, { hosts: "127.0.0.1:1" }],
 ];
