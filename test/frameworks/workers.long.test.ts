@@ -68,7 +68,7 @@ async function startWorker(date: string, url: string, edits: readonly Edit[]) {
     await closed;
   });
   const send = (id: string) => fetch(`http://127.0.0.1:${port}/${id}`);
-  await eventually(() => child.exitCode ?? send("ready"));
+  await eventually(async () => child.exitCode ?? (await send("ready")));
   expect(child.exitCode, output).toBeNull();
   return async (id: string) => {
     const response = await send(id);
