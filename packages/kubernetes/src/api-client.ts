@@ -8,7 +8,7 @@ import type { Access, Credentials } from "./credentials.ts";
 /** `timeout` closes an idle socket before a load balancer does, so that a write does not meet a closed socket. */
 const AGENT_OPTIONS = { keepAlive: true, maxSockets: 8, timeout: 25_000 };
 
-export interface ApiRequest {
+interface ApiRequest {
   readonly method: "GET" | "POST" | "PUT" | "DELETE";
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
@@ -17,7 +17,7 @@ export interface ApiRequest {
   readonly accepted?: readonly number[];
 }
 
-export interface ApiResponse<Body = unknown> {
+interface ApiResponse<Body = unknown> {
   readonly status: number;
   /** Undefined unless the response is a Kubernetes object. */
   readonly body: Body | undefined;

@@ -36,7 +36,7 @@ export interface KubernetesOptions extends LeaseTableOptions {
   readonly skewMs?: number;
 }
 
-export type CheckedOptions = KubernetesOptions & { readonly namespace: string };
+type CheckedOptions = KubernetesOptions & { readonly namespace: string };
 
 const URL_KEYS = ["kubeconfig", "context", "server"] as const;
 const KEYS = ["namespace", "url", "client", "skewMs", ...URL_KEYS, ...LEASE_TABLE_KEYS];

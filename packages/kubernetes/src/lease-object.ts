@@ -78,6 +78,7 @@ function specOf({ body, stamp }: StoredRow): object {
   return {
     holderIdentity: names.join(", "),
     // This field has the `MicroTime` format, which requires six decimals.
+    // biome-ignore lint/style/noRestrictedGlobals: this formats the stamp and reads no clock
     renewTime: new Date(stamp / 1_000).toISOString().replace("Z", "000Z"),
     leaseDurationSeconds: Math.max(1, Math.ceil((untilUs - stamp) / 1e6)),
   };

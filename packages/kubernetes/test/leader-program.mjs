@@ -7,13 +7,13 @@ import { kubernetes } from "@holdfast/kubernetes";
 
 const locks = createLocks({ provider: kubernetes({ namespace: "locks" }) });
 await locks.ping();
-console.log("connected");
+process.stdout.write("connected\n");
 await locks.lead(
   "dispatcher",
   async ({ signal, fencingToken }) => {
-    console.log(`elected ${fencingToken}`);
+    process.stdout.write(`elected ${fencingToken}\n`);
     while (!signal.aborted) await sleep(50);
-    console.log("lost");
+    process.stdout.write("lost\n");
   },
   { ttlMs: Number(process.argv[2]) },
 );

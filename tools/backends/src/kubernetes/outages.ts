@@ -3,8 +3,9 @@ import type { OutageProfile } from "../outage-profile.ts";
 import { type KubernetesDeployment, NAMESPACE, RBAC_PATH, ROLE, USER } from "./deployment.ts";
 
 /** The administrator and the server itself are exempt from flow control, so this level has only the clients' requests. */
-const RUNNING =
-  /^apiserver_flowcontrol_current_(?:executing|inqueue)_requests\{.*priority_level="global-default".*\} (\d+)$/gm;
+const WAITING_AND_EXECUTING = /^global-default,(?:[^,]*,){3} *(\d+), *(\d+),/m;
+/** Unlike `/metrics`, this path responds while etcd is paused. */
+const LEVELS_PATH = "/debug/api_priority_and_fairness/dump_priority_levels";
 
 export const kubernetesOutages: OutageProfile<KubernetesDeployment> = {
   limits: {
@@ -14,8 +15,9 @@ export const kubernetesOutages: OutageProfile<KubernetesDeployment> = {
   },
   async footprint({ api, ownConnectionCount }) {
     const connections = Math.max(0, (socketsOf(api.address)?.open ?? 0) - ownConnectionCount);
-    const counts = [...(await api.send({ path: "/metrics" })).matchAll(RUNNING)];
-    return { connections, requests: counts.reduce((sum, [, count]) => sum + Number(count), 0) };
+    const [, waiting, executing] =
+      WAITING_AND_EXECUTING.exec(await api.send({ path: LEVELS_PATH })) ?? [];
+    return { connections, requests: Number(waiting) + Number(executing) };
   },
   async prepare(id, { api }) {
     const { etcd } = api;
