@@ -123,3 +123,20 @@ describe("G-12 a limit", () => {
     expect(await leading).toEqual({ value: "led" });
   });
 });
+
+test("lead becomes the leader although its waitMs is shorter than a request", async () => {
+  const provider = faultyProvider();
+  const { clock, faults } = provider;
+  faults.acquire = ({ signal, name }, real) =>
+    new Promise((resolve, reject) => {
+      const timer = clock.setTimer(100, () => resolve(real()));
+      signal?.addEventListener("abort", () => {
+        timer.cancel();
+        reject(new LockError("ABORTED", "aborted", { lockName: name, outcome: "unknown" }));
+      });
+    });
+  const results: string[] = [];
+  void createLocks({ provider }).lead("a", () => results.push("led"), { waitMs: 20 });
+  await clock.advance(2_000);
+  expect(results).toEqual(["led"]);
+});

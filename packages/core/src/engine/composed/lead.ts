@@ -14,6 +14,8 @@ import { lossOf, runLocked } from "./run-locked.ts";
 const RETRY_MS_MIN = 50;
 /** Also bounds how late an abort or `close()` is noticed during an outage. */
 const RETRY_MS_MAX = 250;
+/** A wait that is shorter than one request ends as an outage, so a retry with the same wait could fail forever. */
+const RETRY_WAIT_MS_MIN = 1_000;
 /** Outages and overload. */
 const RETRIED_CODES: readonly string[] = ["BACKEND_UNAVAILABLE", "NO_QUORUM", "LIMIT_EXCEEDED"];
 
@@ -39,8 +41,14 @@ export async function lead<Token extends bigint | undefined, Result>(
   if (signal !== undefined) checkSignal(signal, "signal");
   const context: CallContext = { isReentrant: reentrant };
   const acquireOptions: AcquireOptions = withContext({ ...rest, waitMs }, context);
+  const isShortWait = waitMs > 0 && waitMs < RETRY_WAIT_MS_MIN;
+  const retryOptions = isShortWait
+    ? { ...acquireOptions, waitMs: RETRY_WAIT_MS_MIN }
+    : acquireOptions;
+  const acquire = (isRetry: boolean) =>
+    locks.acquire(name, isRetry ? retryOptions : acquireOptions);
   for (;;) {
-    const lease = await retryThroughOutages(() => locks.acquire(name, acquireOptions), context);
+    const lease = await retryThroughOutages(acquire, context);
     let returned: { readonly value: Result } | undefined;
     const term = async (): Promise<Result> => {
       returned = { value: await runWithSignal(lease, signal, work) };
@@ -58,13 +66,13 @@ export async function lead<Token extends bigint | undefined, Result>(
 }
 
 async function retryThroughOutages<Value>(
-  acquire: () => Promise<Value>,
+  acquire: (isRetry: boolean) => Promise<Value>,
   context: CallContext,
 ): Promise<Value> {
   let backoff: Backoff | undefined;
   for (;;) {
     try {
-      return await acquire();
+      return await acquire(backoff !== undefined);
     } catch (error) {
       const code = LockError.is(error) ? error.code : undefined;
       if (code === undefined || !RETRIED_CODES.includes(code)) throw error;
