@@ -99,8 +99,9 @@ function relaxDeclarations(dist: string, side: string, currentFolder: string): v
       const current = `export type ${type} = import(${module}).${type};`;
       text = text.replace(new RegExp(`^export type ${type} = [^;]*;`, "m"), current);
     }
-    // The values of the `driver` option and the names of harness faults are open unions too.
+    // The values of the `driver` and `revision` options and the names of harness faults are open unions too.
     text = text.replace(/enum: readonly \["ioredis".*\]/, "enum: readonly string[]");
+    text = text.replace(/revision\?: 1 \|[ |\d]+;/, "revision?: number;");
     writeFileSync(file, text.replaceAll("keyof HarnessFaults", "string"));
   }
 }

@@ -53,11 +53,6 @@ export class CaseContext {
     return Math.min(rounded, ttlMsMax);
   }
 
-  /** The time after which a lock with this TTL has expired on the backend, in milliseconds. */
-  expiryMs(ttlMs: number): number {
-    return ttlMs + (this.harness.expiryDelayMs ?? 0);
-  }
-
   /** Opens a new client of the backend. */
   async open(options?: OpenOptions): Promise<LockProvider> {
     const provider = await this.harness.open(options);

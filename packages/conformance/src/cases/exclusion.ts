@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { LockProvider } from "@holdfast/core";
 import type { ConformanceCase } from "../conformance-case.ts";
+import { expiryMs } from "../expiry.ts";
 import { expiry, needs } from "../needs.ts";
 import { eventually, nextTurn, nowMs, pause } from "../waits.ts";
 
@@ -111,7 +112,7 @@ export const exclusionCases: readonly ConformanceCase[] = [
       const validUntilMs = grant.sentAtMs + grant.validMs;
       let request = context.request(name);
       await eventually(
-        context.expiryMs(held.ttlMs) + EXPIRY_BOUND_MS,
+        expiryMs(context, held.ttlMs) + EXPIRY_BOUND_MS,
         "the next holder is granted",
         async () => {
           request = context.request(name);
@@ -143,7 +144,7 @@ export const exclusionCases: readonly ConformanceCase[] = [
       const brief = context.request(name, { ttlMs: 250 });
       await context.grant(provider, brief);
       await context.refusal(provider, context.request(name, { ttlMs: 60_000 }));
-      await context.becomesFree(provider, name, context.expiryMs(brief.ttlMs) + EXPIRY_BOUND_MS);
+      await context.becomesFree(provider, name, expiryMs(context, brief.ttlMs) + EXPIRY_BOUND_MS);
       const long = context.request(name, { ttlMs: 4 * brief.ttlMs });
       await context.grant(provider, long);
       await pause(1.5 * brief.ttlMs);

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { Lease, LockProvider, Locks } from "@holdfast/core";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
+import { expiryMs } from "../expiry.ts";
 import { expiry, fencing, harnessFault, member, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
 
@@ -84,7 +85,7 @@ export const fencingCases: readonly ConformanceCase[] = [
       const name = context.name();
       const vanished = context.request(name, { ttlMs: 100 });
       const { fencingToken } = await context.grant(provider, vanished);
-      await context.becomesFree(provider, name, context.expiryMs(vanished.ttlMs) + 1_000);
+      await context.becomesFree(provider, name, expiryMs(context, vanished.ttlMs) + 1_000);
       assertRising([fencingToken as bigint, await cycle(context, provider, name)]);
     },
   },

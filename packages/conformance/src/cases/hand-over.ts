@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Ticket } from "@holdfast/core";
 import type { ConformanceCase } from "../conformance-case.ts";
+import { expiryMs } from "../expiry.ts";
 import { capability, expiry, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
 import { connect, pause } from "../waits.ts";
@@ -52,7 +53,7 @@ export const handOverCases: readonly ConformanceCase[] = [
       ];
       const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(150) });
       const ticket = lease.detach();
-      await context.becomesFree(other, lease.name, context.expiryMs(lease.ttlMs) + 1_000);
+      await context.becomesFree(other, lease.name, expiryMs(context, lease.ttlMs) + 1_000);
       await rejectsWith("LEASE_LOST", adopter.adopt(ticket));
       await context.becomesFree(other, lease.name, 500);
     },

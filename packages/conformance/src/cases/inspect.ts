@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { LockProvider, LockState } from "@holdfast/core";
 import type { ConformanceCase } from "../conformance-case.ts";
+import { expiryMs } from "../expiry.ts";
 import { expiry, fencing, harnessFault, member, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
 import { aborts, settlesWithin } from "../waits.ts";
@@ -50,7 +51,7 @@ export const inspectCases: readonly ConformanceCase[] = [
       const provider = await context.open();
       const request = context.request(context.name(), { ttlMs: 100 });
       await context.grant(provider, request);
-      await context.becomesFree(provider, request.name, context.expiryMs(request.ttlMs) + 1_000);
+      await context.becomesFree(provider, request.name, expiryMs(context, request.ttlMs) + 1_000);
       assert.equal((await inspected(provider, request.name)).held, false);
     },
   },

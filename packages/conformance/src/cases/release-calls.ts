@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { LockProvider } from "@holdfast/core";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
+import { expiryMs } from "../expiry.ts";
 import { expiry, needs } from "../needs.ts";
 
 /**
@@ -72,7 +73,7 @@ export const releaseCallCases: readonly ConformanceCase[] = [
       const name = context.name();
       const expired = context.request(name, { ttlMs: 100 });
       await context.grant(provider, expired);
-      await context.becomesFree(provider, name, context.expiryMs(expired.ttlMs) + 1_000);
+      await context.becomesFree(provider, name, expiryMs(context, expired.ttlMs) + 1_000);
       const held = context.request(name);
       await context.grant(provider, held);
       assert.equal(await context.release(provider, expired), "absent");

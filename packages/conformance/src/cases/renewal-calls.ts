@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { RenewRequest } from "@holdfast/core";
 import type { RawRequest } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
+import { expiryMs } from "../expiry.ts";
 import { expiry, harnessFault, needs, revision } from "../needs.ts";
 import { connect, eventually, nowMs, pause } from "../waits.ts";
 
@@ -44,12 +45,12 @@ export const renewalCallCases: readonly ConformanceCase[] = [
       await context.grant(provider, request);
       const longer = { ...request, ttlMs: context.ttl(20_000) };
       assert.equal((await context.renew(provider, longer)).status, "renewed");
-      await pause(context.expiryMs(1.5 * request.ttlMs));
+      await pause(expiryMs(context, 1.5 * request.ttlMs));
       await context.refusal(provider, context.request(request.name));
       const { name, holderId, ttlMs } = request;
       const [outcome] = await provider.renew([{ name, holderId, ttlMs, isFinal: true }]);
       assert.equal(outcome?.status, "renewed");
-      await context.becomesFree(provider, request.name, context.expiryMs(request.ttlMs) + 1_000);
+      await context.becomesFree(provider, request.name, expiryMs(context, request.ttlMs) + 1_000);
     },
   },
   {
@@ -64,7 +65,7 @@ export const renewalCallCases: readonly ConformanceCase[] = [
       const foreign = context.request(request.name, { ttlMs: 60_000 });
       assert.equal((await context.renew(other, foreign)).status, "lost");
       assert.equal((await context.renew(provider, foreign)).status, "lost");
-      await context.becomesFree(other, request.name, context.expiryMs(request.ttlMs) + 1_000);
+      await context.becomesFree(other, request.name, expiryMs(context, request.ttlMs) + 1_000);
     },
   },
   {
@@ -106,7 +107,7 @@ export const renewalCallCases: readonly ConformanceCase[] = [
       await context.grant(provider, request);
       let next = request;
       await eventually(
-        context.expiryMs(request.ttlMs) + 1_000,
+        expiryMs(context, request.ttlMs) + 1_000,
         "the successor is granted",
         async () => {
           next = context.request(request.name);
@@ -187,7 +188,7 @@ export const renewalCallCases: readonly ConformanceCase[] = [
       const request = context.request(context.name(), { ttlMs: 1_000, renewable: false });
       const renewed = await locks.acquire(context.name(), { ttlMs: request.ttlMs });
       const { ttlMs } = await context.grant(provider, request);
-      await context.becomesFree(other, request.name, context.expiryMs(4 * ttlMs));
+      await context.becomesFree(other, request.name, expiryMs(context, 4 * ttlMs));
       await renewed.release();
     },
   },

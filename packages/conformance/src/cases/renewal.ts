@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Lease, RenewOutcome } from "@holdfast/core";
 import type { ConformanceCase } from "../conformance-case.ts";
+import { expiryMs } from "../expiry.ts";
 import { Gate } from "../gate.ts";
 import { fault, type ProbeCall } from "../probe-provider.ts";
 import { rejectsWith } from "../rejects-with.ts";
@@ -148,7 +149,7 @@ export const renewalCases: readonly ConformanceCase[] = [
       await aborts(4 * ttlMs + 1_000, "the loss", lease.signal);
       assert.ok(nowMs() - startMs >= 1.5 * ttlMs, "held for about maxHoldMs");
       assert.equal(lease.signal.reason.why, "max-hold");
-      await context.becomesFree(other, lease.name, context.expiryMs(ttlMs) + 1_000);
+      await context.becomesFree(other, lease.name, expiryMs(context, ttlMs) + 1_000);
     },
   },
   {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { ConformanceCase } from "../conformance-case.ts";
+import { expiryMs } from "../expiry.ts";
 import { expiry, fencing, needs, sharing } from "../needs.ts";
 
 const READER = { atMost: Number.POSITIVE_INFINITY, units: 1 };
@@ -45,7 +46,7 @@ export const sharingCallCases: readonly ConformanceCase[] = [
       assert.equal((await context.renew(other, staying)).status, "renewed");
       await context.refusal(provider, context.request(name));
       assert.equal(await context.release(other, staying), "released");
-      await context.becomesFree(provider, name, context.expiryMs(gone.ttlMs) + 1_000);
+      await context.becomesFree(provider, name, expiryMs(context, gone.ttlMs) + 1_000);
     },
   },
   {
