@@ -12,6 +12,7 @@ const ONLINE = [
   "test/{frameworks/*,next-build}.long.test.ts",
   "packages/postgres/test/query-builders.long.test.ts",
 ];
+const OUTAGES = ["test/outages/*.test.ts"];
 /** Node 20 parses these certificates at startup, which adds about 50 ms to every process that a test starts. */
 const OFFLINE_ENV = { NODE_EXTRA_CA_CERTS: "" };
 
@@ -25,9 +26,11 @@ const repository = [
   {
     name: "integration",
     include: ["test/**/*.test.ts", ...testsIn("test")],
-    exclude: [...LONG, ...ONLINE, ...unit],
+    exclude: [...LONG, ...ONLINE, ...OUTAGES, ...unit],
     env: OFFLINE_ENV,
   },
+  // These tests mostly wait. A worker fixes its concurrency limit at its first file, so they need their own project.
+  { name: "outages", include: OUTAGES, exclude: LONG, env: OFFLINE_ENV, maxConcurrency: 15 },
   { name: "unit", include: unit, exclude: LONG, env: OFFLINE_ENV },
 ];
 
@@ -51,7 +54,7 @@ export default defineConfig({
     /** The next file finds the sources and drivers loaded, which takes longer than most tests. */
     isolate: false,
     /** More than a machine with two cores has: most tests wait, for a ttl or for a server. */
-    maxWorkers: 5,
+    maxWorkers: 6,
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
     setupFiles: ["open-handles.ts", "adapter-registry.ts"].map((file) =>

@@ -7,8 +7,6 @@ const SLOWEST =
   /^test\/api\/(?:specification\.|lock-types\.long|changing)|^packages\/red\w+\/test\/conformance.*\.long\./;
 /** Files that can take a minute or more. */
 const SLOW = /\.long\.|\/conformance[^/]*$|^test\/(?:api|released)\/|^packages\/cli\/test\//;
-/** These start dozens of servers at once. At the end of their project, they overlap mostly with tests in virtual time. */
-const LAST = /^test\/outages\//;
 
 /**
  * Runs the projects in their configured order, and the files of each project in a fixed pseudorandom order.
@@ -21,10 +19,8 @@ export class FileOrder extends BaseSequencer {
 
   #position({ project, moduleId }: TestSpecification): number {
     const file = relativePath(rootFolder, moduleId);
-    const start = this.ctx.projects.indexOf(project);
-    if (LAST.test(file)) return start + 1;
     const fraction = hash("sha256", file, "buffer").readUInt32BE() / 2 ** 32;
-    return start + fraction * shareOf(file);
+    return this.ctx.projects.indexOf(project) + fraction * shareOf(file);
   }
 }
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { describe, type TestContext, test, vi } from "vitest";
+import { describe, type TestContext, test } from "vitest";
 import { createLocks } from "../../packages/core/dist/index.js";
 import {
   type BackendFixture,
@@ -18,8 +18,6 @@ const SAMPLE_EVERY_MS = 2_000;
 const ONSET_MS = 1_500;
 /** Bounds the steps that no guarantee covers, such as the recovery of the servers themselves. */
 const SETUP_MS_MAX = 60_000;
-/** The tests mostly wait. */
-const CONCURRENT_TEST_COUNT = 20;
 
 /** The state of one test. */
 interface Run extends Setting {
@@ -38,7 +36,6 @@ export interface Target {
 
 /** Defines a test of G-14 and G-15 for every scenario on every target. Each test starts its own servers. */
 export function defineOutageTests(targets: readonly Target[], outageMs: number): void {
-  vi.setConfig({ maxConcurrency: CONCURRENT_TEST_COUNT });
   const timeout = outageMs + 4 * SETUP_MS_MAX;
   describe.concurrent("G-14 G-15 the footprint is bounded and a running process recovers", () => {
     for (const scenario of SCENARIOS) {
