@@ -196,7 +196,7 @@ test("lists more locks than fit on one page", async () => {
   const locks = await open("memory:", { blockedMsMax: 60_000 });
   const names = Array.from({ length: 250 }, (_, index) => `n${index}`);
   await Promise.all(names.map((name) => locks.acquire(name)));
-  const listed = [];
+  const listed: string[] = [];
   for await (const { name } of locks.list()) listed.push(name);
   expect(listed.sort()).toEqual(names.sort());
 });

@@ -143,8 +143,9 @@ export class Turns {
    * on without a gap, so a waiter that kept its turn on another member would starve.
    */
   #hasBetterLead(turn: Turn, leads: readonly QuorumMember[]): boolean {
+    const firstChoice = this.#firstChoices.get(turn);
     const usable = leads.filter((lead) => this.#isUsable(lead));
-    return usable.findIndex((lead) => lead === this.#firstChoices.get(turn)) > 0;
+    return firstChoice !== undefined && usable.indexOf(firstChoice) > 0;
   }
 
   #isUsable(lead: QuorumMember): boolean {

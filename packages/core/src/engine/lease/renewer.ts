@@ -172,8 +172,20 @@ export class Renewer {
 
   #tick(): void {
     const nowMs = this.#settings.elapsed.nowSampledMs();
-    const due: Holding[] = [];
     this.#timerAtMs = Number.POSITIVE_INFINITY;
+    const due = this.#takeDue(nowMs);
+    this.#gatherEarly(due, nowMs);
+    // Abort listeners of an expired lease may have released other leases.
+    const held = due.filter((holding) => !holding.ended);
+    for (const holding of held) holding.owner?.onRenewalDue(holding);
+    if (held.length > 0) this.#send(held);
+    const next = this.#heap.first;
+    if (next !== undefined && this.#timerAtMs > next.wakeAtMs) this.#arm(next.wakeAtMs);
+  }
+
+  /** Handles the deadlines and timeouts that have passed, and returns the holdings to renew. */
+  #takeDue(nowMs: number): Holding[] {
+    const due: Holding[] = [];
     for (let first = this.#heap.first; first !== undefined; first = this.#heap.first) {
       if (first.wakeAtMs > nowMs) break;
       if (this.catchUp(first)) continue;
@@ -183,13 +195,7 @@ export class Renewer {
       else if (nowMs >= first.maxHoldAtMs) this.#stopRenewing(first);
       else due.push(first);
     }
-    this.#gatherEarly(due, nowMs);
-    // Abort listeners of an expired lease may have released other leases.
-    const held = due.filter((holding) => !holding.ended);
-    for (const holding of held) holding.owner?.onRenewalDue(holding);
-    if (held.length > 0) this.#send(held);
-    const next = this.#heap.first;
-    if (next !== undefined && this.#timerAtMs > next.wakeAtMs) this.#arm(next.wakeAtMs);
+    return due;
   }
 
   /** Adds renewals that are due soon to the batch, so that many leases need few requests. */
