@@ -121,7 +121,8 @@ describe("withTransactionLock", () => {
     await expect(outside).rejects.toMatchObject({ code: "CONFIG_INVALID" });
   });
 
-  test.runIf(pglite)("accepts a PGlite transaction", async () => {
+  test("accepts a PGlite transaction", async ({ skip }) => {
+    skip(pglite === undefined, "PGlite runs only in test:all");
     expect(await pglite?.transaction((tx) => withTransactionLock(tx, "a", () => 1))).toBe(1);
   });
 });
