@@ -159,7 +159,8 @@ async function send(
   const isYaml = typeof body === "string";
   const headers = {
     authorization: "Bearer admin",
-    "content-type": isYaml ? "application/yaml" : "application/json",
+    // `/version` rejects YAML with status 415, even without a body.
+    "content-type": isYaml && body !== "" ? "application/yaml" : "application/json",
   };
   const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
