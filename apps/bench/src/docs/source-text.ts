@@ -21,7 +21,7 @@ export function measuredText({ startedAt, commit, versions }: Report): string {
 export function sourceText(report: Report, link: string): string {
   const { machine, versions } = report;
   const software = NAMED.flatMap(([key, name]) =>
-    versions[key] === undefined ? [] : [`${name} ${versions[key]}`],
+    (versions[key] ?? "unknown") === "unknown" ? [] : [`${name} ${versions[key]}`],
   );
   const missing = new Set(
     report.notMeasured.map(({ strategy, scenario }) => `${strategy} (${scenario})`),

@@ -9,9 +9,9 @@ import type { ProgramKind } from "@holdfast/test-servers";
 /** The versions of Node.js, the servers and the packages of a run, by name. */
 export type Versions = Readonly<Record<string, string>>;
 
-/** The name under which a result records a server's version. A Java server is not named after its executable. */
+/** The name under which a result records a server's version. A server that runs on Java or Node.js is not named after it. */
 export function versionKeyOf({ name, binary }: ProgramKind): string {
-  return binary === "java" ? name : binary;
+  return ["java", path.basename(process.execPath)].includes(binary) ? name : binary;
 }
 
 export function describeVersions(servers: Versions, strategies: readonly Strategy[]): Versions {
