@@ -9,7 +9,7 @@ test(
     const results = await measured("--scenarios", "polling", "--strategies", "dynamodb,file");
     expect(results.map(({ strategy }) => strategy)).toEqual(["dynamodb"]);
     for (const result of results) {
-      expect(medianIn(result, "firstCycleCommands")).toBeGreaterThanOrEqual(3);
+      expect(medianIn(result, "firstCycleCommands")).toBe(3);
       expect(medianIn(result, "waitCommandsPerSecond")).toBeGreaterThan(1);
       expect(medianIn(result, "waitCommandsPerSecond")).toBeLessThan(2.5);
       expect(medianIn(result, "takeoverMs")).toBeGreaterThan(TTL_MS);

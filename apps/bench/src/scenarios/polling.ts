@@ -35,19 +35,15 @@ export const polling: Scenario = {
     return {
       /** Clients connect at their first request, so each process is a new client until it is used. */
       async prepare() {
-        prepared = await start(3);
+        prepared = await start(4);
       },
       async measure() {
         await using fleet = prepared;
         const name = `bench:polling:${strategy.id}:${fleet.id}`;
         // The first cycle ever may create the table, which later clients do not repeat.
         await fleet.at(0).run(warmUpCycles, { seconds: 0 }, 0);
-        const { cost } = await meter.measure(async () => {
-          await acquire(fleet.at(1), `${name}:new`, LONG_TTL_MS);
-          await fleet.at(1).run(releaseHeld, `${name}:new`, 0);
-        });
         return {
-          firstCycleCommands: cost?.commands,
+          firstCycleCommands: await firstCycleCommands(fleet, name, meter),
           waitCommandsPerSecond: await waitCommandsPerSecond(fleet, name, meter),
           takeoverMs: await takeoverMs(fleet, name, ttlMs),
         };
@@ -55,6 +51,21 @@ export const polling: Scenario = {
     };
   },
 };
+
+/**
+ * Returns the lower count of two new clients, because one count can include an unrelated request. A Kubernetes API server
+ * renews its own Lease every ten seconds, and a client's first write occasionally starts a sweep.
+ */
+async function firstCycleCommands(fleet: Fleet, name: string, meter: ServerMeter): Promise<number> {
+  const commandsOf = async (process: number): Promise<number> => {
+    const { cost } = await meter.measure(async () => {
+      await acquire(fleet.at(process), `${name}:${process}`, LONG_TTL_MS);
+      await fleet.at(process).run(releaseHeld, `${name}:${process}`, 0);
+    });
+    return cost?.commands ?? Number.NaN;
+  };
+  return Math.min(await commandsOf(1), await commandsOf(3));
+}
 
 async function waitCommandsPerSecond(fleet: Fleet, name: string, meter: ServerMeter) {
   await acquire(fleet.at(0), name, LONG_TTL_MS);

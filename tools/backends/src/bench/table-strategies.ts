@@ -56,10 +56,10 @@ ${contentionTargets(id, 2)}`;
 }
 
 /** The targets of a service that bills or limits requests. A takeover may take the TTL, 2 s of padding and 1 s more. */
-export function serviceTargets(id: string): string {
+export function serviceTargets(id: string, cycleCommandsMax: number): string {
   return `
 uncontended · 1 caller
-  commandsPerCycle        at most 2.4    ${id}
+  commandsPerCycle        at most ${cycleCommandsMax} ${id}
 polling · ttl 2 s
   firstCycleCommands      at most 3      ${id}
   waitCommandsPerSecond   at most 2      ${id}

@@ -51,7 +51,8 @@ export const fixture: BackendFixture<Deployment<DynaliteServer>> = {
       failoverRisk: "no, unless server clocks differ",
       url: "dynamodb://TABLE?region=REGION",
     },
-    targets: serviceTargets(id),
+    // Every third cycle compacts the item. The mean is 2.33 requests, but up to 2.5 in a slice with few cycles.
+    targets: serviceTargets(id, 2.5),
     calls: async (server) => new Map(Object.entries((await server.statistics()).calls)),
   },
   chaos: {

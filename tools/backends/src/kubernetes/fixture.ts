@@ -28,7 +28,7 @@ export const fixture: BackendFixture<KubernetesDeployment> = {
     ],
     packages: ["@kubernetes/client-node"],
     traits: { failoverRisk: "no, unless server clocks differ", url: "kubernetes://NAMESPACE" },
-    targets: serviceTargets(id),
+    targets: serviceTargets(id, 2.1),
     calls: async (server) =>
       server instanceof KubernetesServer ? await server.leaseRequests() : new Map(),
   },
