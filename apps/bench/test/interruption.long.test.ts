@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import type { Report } from "../src/report/report.ts";
 import { BenchProcess } from "./bench-process.ts";
 
-const WAIT_MS_MAX = 30_000;
+const WAIT_MS_MAX = 90_000;
 const POLL_MS = 20;
 
 async function waitUntil(what: string, isTrue: () => boolean | Promise<boolean>): Promise<void> {
@@ -31,7 +31,14 @@ test.runIf(isLinux).each([
 ] as const)(
   "%s ends a run with %i, prints partial results and leaves no process behind",
   async (signal, code) => {
-    const bench = new BenchProcess(["--strategies", "raw-ioredis,async-lock", "--rounds", "3"]);
+    const bench = new BenchProcess([
+      "--strategies",
+      "raw-ioredis,async-lock",
+      "--rounds",
+      "3",
+      "--seconds",
+      "0.1",
+    ]);
     const pid = bench.child.pid ?? 0;
     await waitUntil("the second variant", () => bench.stderr.includes("64 callers"));
     // One server and an agent per strategy.

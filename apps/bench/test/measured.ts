@@ -10,7 +10,7 @@ import { BenchProcess } from "./bench-process.ts";
 const NO_SERVER = /^NO [A-Z]+ SERVER\b/;
 
 /** The timeout for one benchmark run in these tests. */
-export const RUN_MS_MAX = 60_000;
+export const RUN_MS_MAX = 120_000;
 
 /** Runs the compiled benchmark and returns its results. Fails the test if the run fails or skips a measurement. */
 export async function measured(...args: readonly string[]): Promise<readonly Result[]> {

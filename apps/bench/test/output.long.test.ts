@@ -60,7 +60,7 @@ test(
     expect(bench.stderr).not.toMatch(/^start/m);
     expect(bench.stdout).toMatch(/^\nBackends side by side\n/);
     expect(bench.stdout).toMatch(/Local files +│ +[\d.]+ [µm]s │ +[\d.]+ ms │ +[\d,.]+\/s │/);
-    expect(bench.stdout).toMatch(/Local files +│ [\d,]+ ms +│ no +│ no failover +│ file:/);
+    expect(bench.stdout).toMatch(/Local files +│ [\d,.]+ ms +│ no +│ no failover +│ file:/);
     expect(bench.stdout).toMatch(/^No server was available for redis-ioredis, .*kubernetes\.$/m);
   },
   RUN_MS_MAX,

@@ -71,12 +71,19 @@ test(
         params: { processes: 4, contenders: 16, holdMs: 1 },
         metrics: expect.objectContaining({
           switchesPerSecond: spread,
-          jain: spread,
+          tooShort: spread,
           overlaps: { median: 0, min: 0, max: 0, rounds: 2 },
           failures: { median: 0, min: 0, max: 0, rounds: 2 },
         }),
       }),
     );
+    // Fairness is reported for exactly the slices that had enough acquisitions.
+    const contended = report.results.filter(({ params }) => params["contenders"] === 16);
+    expect(contended).toHaveLength(2);
+    for (const { values } of contended) {
+      const hasFairness = [0, 1].map((round) => typeof values["jain"]?.[round] === "number");
+      expect(hasFairness).toEqual(values["tooShort"]?.map((flag) => flag === 0));
+    }
     // Piped output must not contain terminal colour codes.
     expect(bench.stdout).not.toContain(ESCAPE);
     expect(bench.stdout).toMatch(/redis-ioredis ÷ raw-ioredis/);
