@@ -102,7 +102,9 @@ export class AgentHost {
   }
 
   async #start(processes: number, request: AgentRequest & { kind: "open" }): Promise<Fleet> {
-    const reused = this.#idle.get(request.strategyId)?.splice(0, processes) ?? [];
+    const idle = this.#idle.get(request.strategyId)?.splice(0, processes) ?? [];
+    // A closed client can still crash its process, for example with an unhandled error of its driver.
+    const reused = idle.filter(({ isRunning }) => isRunning);
     for (const { pid } of reused) this.#pinning.unpin(pid);
     const agents = Array.from({ length: processes }, (_, index) => reused[index] ?? this.#spawn());
     const fleet = new Fleet(agents);

@@ -48,12 +48,15 @@ test("a library wins with a lower time or a higher rate, on the same servers and
       postgres: [110, 120, 90],
       "pg-mutex-lock": [100, 100, 100],
     }),
-    ...resultsOf(distant(oneCaller), "p50Us", { "redis-ioredis": [4_000], verrou: [5_000] }),
+    ...resultsOf(distant(oneCaller), "p50Us", {
+      "redis-ioredis": [4_000, 4_000],
+      verrou: [5_000, 5_000],
+    }),
     ...resultsOf(contention, "switchesPerSecond", {
-      "redis-ioredis": [800],
-      verrou: [200],
-      etcd: [100],
-      "etcd3-lock": [200],
+      "redis-ioredis": [800, 800],
+      verrou: [200, 200],
+      etcd: [100, 100],
+      "etcd3-lock": [200, 200],
     }),
   ];
   const { peerWins, tally } = figureBlocks({ results });
@@ -62,6 +65,11 @@ test("a library wins with a lower time or a higher rate, on the same servers and
     ["etcd: contended lock", "100/s", "etcd3-lock", "200/s", "0.50"],
   ]);
   expect(tally).toContain("faster in 2 of 5 comparisons, Holdfast in 2, and 1 showed no clear");
+});
+
+test("a table that had time for only one round has no winner", () => {
+  const results = resultsOf(oneCaller, "p50Us", { "redis-ioredis": [100], verrou: [101] });
+  expect(figureBlocks({ results })["tally"]).toContain("Holdfast in 0, and 1 showed no clear");
 });
 
 test.each([

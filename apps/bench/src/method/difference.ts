@@ -12,11 +12,13 @@ export function roundRatio(one: Result, other: Result, metric: string): Spread |
 
 /**
  * The only rule by which reports and the manual call a difference clear: the range of the per-round ratio excludes 1.
- * Without a ratio, the ranges of the two results must not overlap, which implies the same.
+ * Without a ratio, the ranges of the two results must not overlap, which implies the same. One round has no range, so it
+ * never shows a clear difference.
  */
 export function differsClearly(one: Result, other: Result, metric: string): boolean {
   const ratio = roundRatio(one, other, metric);
-  if (ratio !== undefined) return ratio.min > 1 || ratio.max < 1;
+  if (ratio !== undefined && ratio.rounds > 1) return ratio.min > 1 || ratio.max < 1;
   const [a, b] = [one.metrics[metric], other.metrics[metric]];
-  return a !== undefined && b !== undefined && (a.min > b.max || a.max < b.min);
+  if (a === undefined || b === undefined || Math.min(a.rounds, b.rounds) < 2) return false;
+  return a.min > b.max || a.max < b.min;
 }

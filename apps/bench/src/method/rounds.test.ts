@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Probe } from "../scenario.ts";
 import { type Participant, runRounds } from "./rounds.ts";
 
@@ -75,19 +75,24 @@ test("a table whose time is used up still has one whole round", async () => {
   expect(participants.map(({ samples }) => samples.length)).toEqual([1, 1]);
 });
 
-test("concurrent strategies are all prepared before they are measured together", async () => {
+test("concurrent strategies are all prepared, and then measured together with staggered starts", async () => {
   const steps: string[] = [];
+  const startMs = performance.now();
+  const beganMs: number[] = [];
   const participants = ["a", "b"].map((id) =>
     participant(id, {
       prepare: async () => steps.push(`prepare ${id}`),
       measure: async () => {
         steps.push(`begin ${id}`);
-        await new Promise(setImmediate);
+        beganMs.push(performance.now() - startMs);
+        await vi.waitUntil(() => steps.includes("begin b"), 10_000);
         steps.push(`end ${id}`);
         return {};
       },
     }),
   );
   await runRounds(participants, { rounds: 1, seconds: 0, isConcurrent: true, ...unobserved });
-  expect(steps).toEqual(["prepare a", "prepare b", "begin a", "begin b", "end a", "end b"]);
+  expect(steps.slice(0, 4)).toEqual(["prepare a", "prepare b", "begin a", "begin b"]);
+  expect(steps.slice(4).sort()).toEqual(["end a", "end b"]);
+  expect(beganMs[1]).toBeGreaterThan(40);
 });

@@ -1,8 +1,11 @@
+import { setTimeout as sleepMs } from "node:timers/promises";
 import type { Probe, Sample, Scenario, Variant } from "../scenario.ts";
 import type { TimedEffort } from "./time-budget.ts";
 
 /** After a shorter warm-up, JIT compilation would still affect the first rounds. */
 const WARM_UP_SECONDS_MIN = 0.1;
+/** Concurrent strategies start this far apart. Otherwise all would kill a process or send a request at the same moment. */
+const STAGGER_MS = 50;
 
 /** One strategy in an interleaved measurement. It gains one sample per round. */
 export interface Participant {
@@ -67,7 +70,11 @@ async function runRound(
   };
   if (isConcurrent) {
     await forEachActive(participants, signal, prepare);
-    await Promise.all(participants.map((one) => forEachActive([one], signal, measure)));
+    const slices = participants.map(async (participant, index) => {
+      await sleepMs(index * STAGGER_MS);
+      await forEachActive([participant], signal, measure);
+    });
+    await Promise.all(slices);
     return;
   }
   await forEachActive(participants, signal, async (participant) => {

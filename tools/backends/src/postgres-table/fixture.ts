@@ -70,7 +70,8 @@ function tableUrl({ url }: PostgresServer): string {
 
 async function openRaw(url: string): Promise<LockClient<void>> {
   const { default: pg } = await import("pg");
-  const pool = new pg.Pool({ connectionString: url.replace("+table", "") });
+  // By default, the pool would close its connections between the slices of a long round.
+  const pool = new pg.Pool({ connectionString: url.replace("+table", ""), idleTimeoutMillis: 0 });
   return {
     acquire: async (name) => void (await pool.query("INSERT INTO raw_locks VALUES ($1)", [name])),
     release: (name) => pool.query("DELETE FROM raw_locks WHERE name = $1", [name]),
