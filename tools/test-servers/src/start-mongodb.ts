@@ -14,6 +14,9 @@ export const mongodbKind: ServerKind = {
 };
 
 const SET_NAME = "holdfast";
+const CONNECT_TIMEOUT_MS = 15_000;
+/** A probe is repeated, and its server may be down. */
+const PROBE_TIMEOUT_MS = 2_000;
 const ELECTION_SETTINGS = { electionTimeoutMillis: 3_000, heartbeatIntervalMillis: 500 };
 
 /** One member of a replica set. */
@@ -25,7 +28,7 @@ export class MongodbServer extends ServerHandle {
 
   /** Runs an admin command on a new connection. */
   command(command: Document): Promise<Document> {
-    return runCommand(this.address, command);
+    return runCommand(this.address, command, CONNECT_TIMEOUT_MS);
   }
 
   async version(): Promise<string> {
@@ -96,7 +99,8 @@ async function startMember(isLocalOnly: boolean): Promise<MongodbServer> {
       "--setParameter",
       "enableTestCommands=1",
     ],
-    isReady: async (address) => (await runCommand(address, { ping: 1 }))["ok"] === 1,
+    isReady: async (address) =>
+      (await runCommand(address, { ping: 1 }, PROBE_TIMEOUT_MS))["ok"] === 1,
   });
   return new MongodbServer(launched);
 }
@@ -106,7 +110,9 @@ async function primaryOf(members: readonly MongodbServer[]): Promise<MongodbServ
   await until("a member is primary", async () => {
     await sleep(100);
     const replies = await Promise.all(
-      members.map((member) => member.command({ hello: 1 }).catch(() => undefined)),
+      members.map(({ address }) =>
+        runCommand(address, { hello: 1 }, PROBE_TIMEOUT_MS).catch(() => undefined),
+      ),
     );
     primary = members.find((_, at) => replies[at]?.["isWritablePrimary"]);
     return primary !== undefined;
@@ -118,10 +124,14 @@ function directUrl({ host, port }: ServerAddress): string {
   return `mongodb://${host}:${port}/app?directConnection=true`;
 }
 
-async function runCommand(address: ServerAddress, command: Document): Promise<Document> {
+async function runCommand(
+  address: ServerAddress,
+  command: Document,
+  connectTimeoutMs: number,
+): Promise<Document> {
   const { MongoClient } = await import("mongodb");
   const client = new MongoClient(directUrl(address), {
-    serverSelectionTimeoutMS: 2_000,
+    serverSelectionTimeoutMS: connectTimeoutMs,
     socketTimeoutMS: 30_000,
   });
   try {
