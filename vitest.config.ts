@@ -2,6 +2,7 @@ import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { relativePath, rootFolder, workspacePackages } from "./scripts/workspace.mjs";
 import { FileOrder } from "./test/file-order.ts";
+import { LoadLimiter } from "./test/load-limiter.ts";
 import { SummaryReporter } from "./test/summary-reporter.ts";
 
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
@@ -24,7 +25,14 @@ const unit = [...testsIn("src"), "packages/core/test/**/*.test.ts"];
 const repository = [
   // These tests mostly wait. A worker fixes its concurrency limit at its first file, so they need their own project.
   // It is first, because one long file at the end would leave the other workers idle.
-  { name: "outages", include: OUTAGES, exclude: LONG, env: OFFLINE_ENV, maxConcurrency: 15 },
+  {
+    name: "outages",
+    include: OUTAGES,
+    exclude: LONG,
+    env: OFFLINE_ENV,
+    // The long outages also start ZooKeeper, MongoDB and Kubernetes, which need more CPU time.
+    maxConcurrency: isLong ? 7 : 15,
+  },
   { name: "online", include: ONLINE, exclude: LONG },
   {
     name: "integration",
@@ -55,7 +63,7 @@ export default defineConfig({
     /** The next file finds the sources and drivers loaded, which takes longer than most tests. */
     isolate: false,
     /** More than a machine with two cores has: most tests wait, for a ttl or for a server. */
-    maxWorkers: 6,
+    maxWorkers: isLong ? 8 : 6,
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
     setupFiles: ["open-handles.ts", "adapter-registry.ts"].map((file) =>
@@ -66,6 +74,6 @@ export default defineConfig({
     teardownTimeout: 10_000,
     passWithNoTests: true,
     runner: path.join(rootFolder, "test", "no-server-runner.ts"),
-    reporters: ["default", new SummaryReporter()],
+    reporters: ["default", new SummaryReporter(), ...(isLong ? [new LoadLimiter()] : [])],
   },
 });
