@@ -23,6 +23,20 @@ test("G-03 a lease is renewed after every third of its TTL", async () => {
   lease.assertValid();
 });
 
+test("G-14 a renewal that does not advance the deadline is not repeated at once", async () => {
+  const { provider, locks, clock } = setUp();
+  const lease = await locks.acquire("a");
+  // A provider with a shared session reports its last heartbeat, which it sends every 1,500 ms.
+  provider.faults.renew = async () => {
+    await new Promise<void>((resolve) => clock.setTimer(1, resolve));
+    const sentAtMs = Math.floor(clock.monotonicMs() / 1_500) * 1_500;
+    return [{ status: "renewed", sentAtMs, validMs: TTL_MS, fencingToken: undefined }];
+  };
+  await clock.advance(6_000);
+  expect(provider.renewals.length).toBeLessThanOrEqual(10);
+  lease.assertValid();
+});
+
 test("G-03 a thousand leases are renewed in one batch", async () => {
   const { provider, locks, clock } = setUp();
   for (let index = 0; index < 1_000; index += 1) await locks.acquire(`name ${index}`);

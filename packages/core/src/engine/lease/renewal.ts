@@ -8,6 +8,8 @@ import type { Holding } from "./holding.ts";
 export class Renewal {
   readonly holding: Holding;
   readonly ttlMs: number;
+  /** The holding's deadline when the renewal was sent. */
+  readonly previousDeadlineMs: number;
   /** When the renewal times out, in `Elapsed` milliseconds. */
   readonly endsAtMs: number;
   /** Resolves with the remaining validity in milliseconds. */
@@ -18,6 +20,7 @@ export class Renewal {
   constructor(holding: Holding, endsAtMs: number) {
     this.holding = holding;
     this.ttlMs = holding.renewalTtlMs;
+    this.previousDeadlineMs = holding.deadlineMs;
     this.endsAtMs = endsAtMs;
     this.promise = new Promise((resolve, reject) => {
       this.resolve = resolve;

@@ -253,7 +253,10 @@ export class Renewer {
     const failure =
       outcome.status === "unknown" ? renewalUnknown(holding, outcome.cause) : undefined;
     if (failure !== undefined) holding.failure = failure;
-    if (outcome.status === "renewed") this.#extend(holding, outcome);
+    if (outcome.status === "renewed") {
+      this.#extend(holding, outcome);
+      this.#postponeIfUnchanged(renewal, nowMs);
+    }
     if (holding.deadlineMs <= nowMs) this.expire(holding);
     else if (outcome.status === "lost") this.lose(holding, outcome.why);
     else if (outcome.status === "renewed") this.#schedule(holding);
@@ -280,6 +283,15 @@ export class Renewer {
     holding.validMs = outcome.validMs;
     holding.serverToken = outcome.fencingToken ?? holding.serverToken;
     if (holding.renewable) holding.renewAtMs = renewalMs(sentAtMs, outcome.validMs, untilMs);
+  }
+
+  /**
+   * A provider with a shared session can confirm a renewal without advancing the deadline. The renewal would then stay
+   * due and be repeated without a pause.
+   */
+  #postponeIfUnchanged({ holding, previousDeadlineMs }: Renewal, nowMs: number): void {
+    if (holding.deadlineMs > previousDeadlineMs || holding.renewAtMs > nowMs) return;
+    holding.renewAtMs = renewalMs(nowMs, holding.deadlineMs - nowMs, holding.deadlineMs);
   }
 
   /**
