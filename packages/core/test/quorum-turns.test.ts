@@ -175,6 +175,19 @@ test.each([
   },
 );
 
+test("G-14 the first waiter does not poll faster than backoffMsMin", async () => {
+  const { clock, members, locks } = world();
+  const held = await locks().acquire("a");
+  const waiting = locks({ backoffMsMin: 500 });
+  void settled(waiting.acquire("a"));
+  await clock.advance(100);
+  const countBefore = askedCount(members);
+  await clock.advance(1_000);
+  expect(askedCount(members) - countBefore).toBe(2);
+  await waiting.close();
+  await held.release();
+});
+
 test("a release lets the next waiter in the queue proceed immediately", async () => {
   const { clock, members, locks } = world();
   const first = await locks().acquire("a");

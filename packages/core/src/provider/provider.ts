@@ -113,8 +113,10 @@ export interface Refusal extends QuorumRefusal {
    * not voting yet.
    */
   readonly why: "held" | "no-quorum" | "abstaining";
-  /** The longest useful delay before the next attempt in milliseconds, usually the remaining TTL of the holder. */
+  /** The remaining TTL of the current holder in milliseconds, if known. */
   readonly retryAfterMs?: number;
+  /** Limits the backoff before the next attempt, in milliseconds, but not below `backoffMsMin`. Default: no limit. */
+  readonly pollMs?: number;
 }
 
 /**

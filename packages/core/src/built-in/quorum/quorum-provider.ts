@@ -184,8 +184,7 @@ export class QuorumProvider implements LockProvider, RoundHost {
         return answer;
       }
       this.#turns.keep(turn, signal);
-      const { retryAfterMs = Number.POSITIVE_INFINITY } = answer;
-      return { ...answer, retryAfterMs: Math.min(retryAfterMs, this.#turns.pollMs(turn)) };
+      return { ...answer, pollMs: this.#turns.pollMs(turn) };
     } catch (error) {
       turn.release();
       throw error;

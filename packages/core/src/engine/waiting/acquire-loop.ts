@@ -175,7 +175,8 @@ export class AcquireLoop {
     this.#backoff ??= new Backoff(settings.backoffMsMin, settings.backoffMsMax, settings.random);
     if (isFirst) this.#watch();
     if (refusal !== undefined && acquirer.canEnqueue && (isFirst || isRecovery)) return;
-    await this.#sleep(this.#backoff.nextMs(refusal?.retryAfterMs));
+    const pollMs = Math.max(settings.backoffMsMin, refusal?.pollMs ?? Number.POSITIVE_INFINITY);
+    await this.#sleep(Math.min(pollMs, this.#backoff.nextMs(refusal?.retryAfterMs)));
   }
 
   #end(): void {
