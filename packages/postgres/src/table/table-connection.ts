@@ -9,16 +9,28 @@ import { RUNNING_SQL, type TableSql, WRITE_PARAMETERS } from "./table-sql.ts";
 const ALREADY_CREATED = ["23505", "42P07", "42710"];
 /** A younger statement probably belongs to another process, and is not blocked. */
 const AGE_MS_MIN = 250;
+/**
+ * A prepared statement is missing, already exists, or predates a change of a column's type or collation. The server
+ * reports each of these before it executes the statement.
+ */
+const UNUSABLE_STATEMENT = ["26000", "42P05", "0A000"];
+
+/** How a connection prepares its write of one row. */
+export interface PreparedWrite {
+  readonly name: string;
+  /** True if the user did not request it. The connection then stops using the statement once it is unusable. */
+  readonly isOptional: boolean;
+}
 
 export class TableConnection implements StoreConnection {
   readonly #session: TableSession;
   readonly #sql: TableSql;
-  readonly #preparedName: string | undefined;
+  #prepared: PreparedWrite | undefined;
 
-  constructor(session: TableSession, sql: TableSql, preparedName: string | undefined) {
+  constructor(session: TableSession, sql: TableSql, prepared: PreparedWrite | undefined) {
     this.#session = session;
     this.#sql = sql;
-    this.#preparedName = preparedName;
+    this.#prepared = prepared;
   }
 
   get isOpen(): boolean {
@@ -29,9 +41,20 @@ export class TableConnection implements StoreConnection {
     const columns = WRITE_PARAMETERS.map(([field]) => writes.map((write) => write[field]));
     const rows =
       writes.length === 1
-        ? await this.#session.query(this.#sql.writeOne, columns.flat(), this.#preparedName)
+        ? await this.#writeOne(columns.flat())
         : await this.#session.query(this.#sql.writeMany, columns);
     return rows.map(rowOf);
+  }
+
+  async #writeOne(values: readonly unknown[]): Promise<readonly TextRow[]> {
+    try {
+      return await this.#session.query(this.#sql.writeOne, values, this.#prepared?.name);
+    } catch (error) {
+      const isUnusable = UNUSABLE_STATEMENT.includes(Object(error).code);
+      if (!isUnusable || !this.#prepared?.isOptional) throw error;
+      this.#prepared = undefined;
+      throw codedError("UNUSABLE_STATEMENT");
+    }
   }
 
   async read(names: readonly string[]): Promise<readonly Row[]> {

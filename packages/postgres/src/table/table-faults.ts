@@ -23,6 +23,11 @@ const FAULTS: Readonly<Record<string, Omit<StoreFault, "reason">>> = {
   "40P01": CONFLICT,
   "26000": PREPARED,
   "42P05": PREPARED,
+  UNUSABLE_STATEMENT: {
+    kind: "passing",
+    text: "the prepared statement is no longer usable on this connection",
+    recovery: "retry",
+  },
   QUERY_IN_TRANSACTION: {
     kind: "permanent",
     text: "query runs inside a transaction, whose rollback would undo a lock; run it on the pool instead",

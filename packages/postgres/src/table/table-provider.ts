@@ -5,7 +5,7 @@ import { createClient } from "../driver/postgres-client.ts";
 import { invalidConnection } from "../protocol/classify-error.ts";
 import { FunctionSession } from "./function-session.ts";
 import { PgSession, type TableClient } from "./pg-session.ts";
-import { TableConnection } from "./table-connection.ts";
+import { type PreparedWrite, TableConnection } from "./table-connection.ts";
 import { classifyTableError } from "./table-faults.ts";
 import { checkedTableOptions, type PostgresTableOptions } from "./table-options.ts";
 import { borrowClient, unusedCount } from "./table-pool.ts";
@@ -26,9 +26,7 @@ export function postgresTable(options: PostgresTableOptions): LeaseTableProvider
   const { pool, query, prepare, random = systemRandom } = checked;
   const session = query && new FunctionSession(query);
   const sql = tableSql(checked.schema, checked.table);
-  const preparedName = prepare
-    ? `holdfast_${createHash("sha256").update(sql.writeOne).digest("hex").slice(0, 16)}`
-    : undefined;
+  const requested = prepare ? requestedWrite(sql.writeOne) : undefined;
   const store: LeaseStore = {
     name: "postgres-table",
     schema: sql.create,
@@ -39,16 +37,23 @@ export function postgresTable(options: PostgresTableOptions): LeaseTableProvider
       if (session !== undefined) return new TableConnection(await session.verify(), sql, undefined);
       if (pool !== undefined) {
         const borrowed = await borrowClient(pool, signal);
-        return new TableConnection(new PgSession(borrowed), sql, preparedName);
+        return new TableConnection(new PgSession(borrowed), sql, requested);
       }
       const { client, isDirect } = await openClient(checked, signal);
       // The name is unique, because an embedded server such as PGlite gives every connection the same session.
-      const name =
-        prepare === undefined && isDirect ? `holdfast_${random.holderId()}` : preparedName;
-      return new TableConnection(new PgSession(client), sql, name);
+      const prepared =
+        prepare === undefined && isDirect
+          ? { name: `holdfast_${random.holderId()}`, isOptional: true }
+          : requested;
+      return new TableConnection(new PgSession(client), sql, prepared);
     },
   };
   return leaseTable(store, checked);
+}
+
+function requestedWrite(text: string): PreparedWrite {
+  const hash = createHash("sha256").update(text).digest("hex");
+  return { name: `holdfast_${hash.slice(0, 16)}`, isOptional: false };
 }
 
 async function openClient(

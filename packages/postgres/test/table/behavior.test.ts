@@ -57,6 +57,23 @@ test.each([
   expect(query.mock.calls.some(([config]) => Object(config).name)).toBe(isPrepared);
 });
 
+test("G-15 a write succeeds after the name column's collation is changed as doctor advises", async () => {
+  const provider = postgresTable({ url, table: "recollated" });
+  await server.query(provider.schema().replace('COLLATE "C"', ""));
+  const lease = await locksOn(provider).acquire("job");
+  await server.query('ALTER TABLE recollated ALTER name TYPE text COLLATE "C"');
+  expect(await lease.renew()).toBeGreaterThan(0);
+});
+
+test("G-15 a write succeeds after a connection that appeared direct loses its prepared statement", async () => {
+  const connect = vi.spyOn(pg.Client.prototype, "connect");
+  onTestFinished(() => connect.mockRestore());
+  const locks = locksOn(postgresTable({ url }));
+  await locks.using("discarded", () => undefined);
+  await (connect.mock.contexts[0] as pg.Client).query("DISCARD ALL");
+  expect(await locks.tryAcquire("discarded")).toBeDefined();
+});
+
 test("a role without CREATE can lock once an administrator has run schema()", async () => {
   await server.query(
     "CREATE ROLE limited LOGIN; CREATE SCHEMA app; GRANT USAGE ON SCHEMA app TO limited",
