@@ -1,6 +1,6 @@
 import { LockError, manualClock, memory } from "@holdfast/core";
 import type { LockProvider } from "@holdfast/core/provider";
-import { expect, test, vi } from "vitest";
+import { assert, expect, test, vi } from "vitest";
 import { AttemptRunner } from "./attempt-runner.ts";
 import { MainClock } from "./main-clock.ts";
 import { HEARTBEAT_MS } from "./protocol.ts";
@@ -10,10 +10,17 @@ const BLOCKED_MS_MAX = 10_000;
 const claim = { name: "a", holderId: "waiter", ttlMs: TTL_MS };
 const request = { ...claim, mode: "exclusive", renewable: true } as const;
 
+type QueueMethods = Required<Pick<LockProvider, "enqueue" | "inspect">>;
+
+function hasQueue(provider: LockProvider): provider is LockProvider & QueueMethods {
+  return provider.enqueue !== undefined && provider.inspect !== undefined;
+}
+
 /** A runner for a backend on which another holder has the lock. */
 async function setUp() {
   const clock = manualClock();
-  const provider = memory({ clock }) as unknown as Required<LockProvider>;
+  const provider = memory({ clock });
+  assert(hasQueue(provider));
   const mainClock = new MainClock(clock);
   mainClock.observe(0);
   const standby = { onGrant: vi.fn() };

@@ -36,7 +36,7 @@ interface LinkOwner {
   onNotice(notice: Notice): void;
   /** Returns the error for the pending calls. If `wasReady` is false, the worker has executed none of them. */
   onEnd(reason: string, wasReady: boolean): () => Error;
-  /** The thread is gone. Termination has to wait for a system call that blocks the thread. */
+  /** Called when the thread has exited. A blocking system call can delay this until long after `onEnd`. */
   onExit(): void;
 }
 

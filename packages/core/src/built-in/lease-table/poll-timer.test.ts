@@ -1,14 +1,20 @@
 import { expect, test } from "vitest";
 import { manualClock } from "../../time/manual-clock.ts";
 import { PollTimer } from "./poll-timer.ts";
+import { EMPTY_VIEW } from "./row-format.ts";
+import { EXCLUSIVE, Ledger, WAITER_LIFE_US } from "./rules.ts";
 import type { Reading } from "./views.ts";
 
-/** A row that was granted just now, with the waiters `0`, `1` and `2`. */
-const READING = {
-  ledger: { waiters: new Map(["0", "1", "2"].map((id) => [id, {}])) },
-  view: { stamp: 0, state: { holders: [] } },
+const WAITER = { limit: EXCLUSIVE, units: 1, until: WAITER_LIFE_US };
+const STATE = { ...EMPTY_VIEW.state, waiters: ["0", "1", "2"].map((id) => ({ ...WAITER, id })) };
+/** A row that was written just now, with the waiters `0`, `1` and `2`. */
+const READING: Reading = {
+  view: { ...EMPTY_VIEW, state: STATE },
+  ledger: new Ledger(STATE, 0),
   nowUs: 0,
-} as unknown as Reading;
+  clockLagUs: 0,
+  results: undefined,
+};
 
 test.each([
   { position: 0, writeMs: 30, intervalMs: 2 },
