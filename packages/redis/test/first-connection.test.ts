@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import { createLocks } from "@holdfast/core";
+import { createLocks, manualClock } from "@holdfast/core";
 import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { type RedisDriver, redis } from "../src/index.ts";
@@ -165,6 +165,20 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
     const url = `redis://${proxy.host}:${proxy.port}`;
     await using provider = redis({ url, driver, commandTimeoutMs: 100 });
     expect(await take(provider, request(`${name}/slow`))).toMatchObject({ granted: true });
+  });
+
+  test("gives a call that waits for the first reply the connect timeout", async () => {
+    await using proxy = await startFaultProxy({ target: open });
+    proxy.hold("to-client");
+    const clock = manualClock();
+    await using provider = redis({ url: `redis://${proxy.host}:${proxy.port}`, driver, clock });
+    const first = take(provider, request(`${name}/first`));
+    await until("the first reply is held", () => proxy.traffic("to-client").waitingBytes > 0);
+    const both = Promise.allSettled([first, take(provider, request(`${name}/second`))]);
+    // Longer than the default command timeout, and shorter than the default connect timeout.
+    await clock.advance(5_000);
+    proxy.deliver("to-client");
+    expect(await both).toMatchObject([{ value: { granted: true } }, { value: { granted: true } }]);
   });
 
   test("G-15 callers get their locks from a server that is still loading", async () => {

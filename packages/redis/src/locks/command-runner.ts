@@ -110,10 +110,10 @@ export class CommandRunner implements Runner {
   ): Promise<Result> {
     try {
       const result = await this.#sendTrial(await this.ready(call), call);
+      this.#wasConnected = true;
       end(true);
       return result;
     } catch (error) {
-      this.#wasConnected = false;
       end(false);
       if (reasonOf(error) !== "LOADING" || (error as LockError).outcome !== "not-applied")
         throw error;
@@ -228,7 +228,7 @@ export class CommandRunner implements Runner {
     sent: Sent,
   ): void {
     const { script, command, isAsking = false } = message;
-    this.#wasConnected = true;
+    if (!timeoutPolicy.isTrial) this.#wasConnected = true;
     this.#attempt = undefined;
     this.#abandonedCount = 0;
     this.#inFlight += sent.callerCount;
