@@ -11,7 +11,6 @@ import {
   isNoScript,
   isNoScripting,
   type RedisFault,
-  reasonOf,
 } from "../protocol/classify-error.ts";
 import type { RedisSettings } from "../redis-options.ts";
 import { Coalescer } from "./coalescer.ts";
@@ -27,6 +26,7 @@ import {
   SentCommand,
   type TimeoutPolicy,
 } from "./sent-command.ts";
+import { Trial } from "./trial.ts";
 
 type RunnerSettings = Pick<
   RedisSettings,
@@ -68,6 +68,7 @@ export class CommandRunner implements Runner {
   readonly #connecting: TimeLimit;
   readonly #reconnecting: TimeLimit;
   readonly #timeoutPolicy: TimeoutPolicy;
+  readonly #trial: Trial;
   /** Callbacks that reject the calls waiting for a connection. */
   readonly #waiting = new Set<() => void>();
   /** The connection that is being established, and when the first caller began to wait for it. */
@@ -89,7 +90,20 @@ export class CommandRunner implements Runner {
     this.#replies = new TimeLimit(clock, timeoutMs, { ref: false });
     this.#connecting = new TimeLimit(clock, connectTimeoutMs);
     this.#reconnecting = new TimeLimit(clock, timeoutMs);
-    this.#timeoutPolicy = { timeoutMs, timedOut: (connection) => this.#timedOut(connection) };
+    this.#timeoutPolicy = {
+      limit: this.#replies,
+      timedOut: (connection) => this.#timedOut(connection),
+    };
+    this.#trial = new Trial({
+      runner: this,
+      source,
+      clock,
+      limit: this.#connecting,
+      transmit: (sendContext, call, sent) => this.#transmit(sendContext, call, sent),
+      onPassed: () => {
+        this.#wasConnected = true;
+      },
+    });
   }
 
   /** Sends one command, first waiting for a ready connection if necessary. */
@@ -98,42 +112,8 @@ export class CommandRunner implements Runner {
     if (!isAborted) this.#coalescer.flush();
     const { current } = this;
     if (current !== undefined && !isAborted) return this.send(current, call);
-    const endTrial = isAborted ? undefined : this.#source.beginTrial?.();
-    if (endTrial !== undefined) return this.#runAsTrial(call, endTrial);
-    return this.ready(call).then((ready) => this.send(ready, call));
-  }
-
-  /** Runs the first command in place of the driver's handshake. See `QuickStart`. */
-  async #runAsTrial<Result>(
-    call: Call<Result>,
-    end: (hasPassed: boolean) => void,
-  ): Promise<Result> {
-    try {
-      const result = await this.#sendTrial(await this.ready(call), call);
-      this.#wasConnected = true;
-      end(true);
-      return result;
-    } catch (error) {
-      end(false);
-      if (reasonOf(error) !== "LOADING" || (error as LockError).outcome !== "not-applied")
-        throw error;
-      // The ready check of ioredis waits until the server has loaded its data.
-      return await this.run(call);
-    }
-  }
-
-  /** The command is part of connecting: it gets that timeout, and `close` rejects it. */
-  #sendTrial<Result>(connection: RedisConnection, call: Call<Result>): Promise<Result> {
-    const policy = { timeoutMs: this.#connecting.limitMs, isTrial: true, timedOut: () => {} };
-    const sendContext = new SendContext(this.#clock.monotonicMs(), connection, policy);
-    return new Promise((resolve, reject) => {
-      const onClose = (): void =>
-        reject(closedError("redis", { lockName: call.lockName, outcome: "unknown" }));
-      const asked = new PendingCall(call, resolve, reject);
-      const sent = new SentCommand(sendContext, asked, () => this.#waiting.delete(onClose));
-      this.#waiting.add(onClose);
-      this.#transmit(sendContext, call, sent);
-    });
+    const trial = isAborted ? undefined : this.#trial.begin(call);
+    return trial ?? this.ready(call).then((ready) => this.send(ready, call));
   }
 
   /** Like `run`, but under load the call shares a command with other calls. */
@@ -178,6 +158,7 @@ export class CommandRunner implements Runner {
     this.#isClosed = true;
     // Reject them first, so that they get PROVIDER_CLOSED instead of a connection error.
     for (const end of this.#waiting) end();
+    this.#trial.close();
     this.#coalescer.flush();
     this.#source.close();
     if (this.#inFlight === 0) this.#replies.stop();
@@ -232,8 +213,7 @@ export class CommandRunner implements Runner {
     this.#attempt = undefined;
     this.#abandonedCount = 0;
     this.#inFlight += sent.callerCount;
-    const timeLimit = timeoutPolicy.isTrial ? this.#connecting : this.#replies;
-    const limit = timeLimit.start(() => sent.expire(), sentAtMs);
+    const limit = timeoutPolicy.limit.start(() => sent.expire(), sentAtMs);
     let isInFull = false;
     let isExplained = false;
     const answer = (reply: unknown): void => {

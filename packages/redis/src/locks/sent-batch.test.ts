@@ -1,4 +1,5 @@
-import { LockError } from "@holdfast/core";
+import { LockError, systemClock } from "@holdfast/core";
+import { TimeLimit } from "@holdfast/core/provider";
 import { expect, test } from "vitest";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import { textOf } from "../protocol/reply.ts";
@@ -10,7 +11,7 @@ function batchOf(count: number): { batch: SentBatch; told: unknown[]; landed: ()
   const told: unknown[] = [];
   let landedCount = 0;
   const connection = { epoch: 1, clientOptions: {} } as RedisConnection;
-  const sending = { timeoutMs: 1_000, timedOut: () => {} };
+  const sending = { limit: new TimeLimit(systemClock, 1_000), timedOut: () => {} };
   const items = Array.from({ length: count }, (_, at) => {
     const call = { command: [], lockName: `n-${at}`, decode: decoded };
     const landed = () => {

@@ -1,5 +1,5 @@
 import type { LockError, Outcome } from "@holdfast/core";
-import { abortedError, faultError } from "@holdfast/core/provider";
+import { abortedError, faultError, type TimeLimit } from "@holdfast/core/provider";
 import { faultAt, firstFaultAt } from "../driver/connection-fault.ts";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import { classifyError, type RedisFault } from "../protocol/classify-error.ts";
@@ -76,9 +76,9 @@ export class PendingCall<Result> {
   }
 }
 
-/** The runner's command timeout, and the callback that reports a timeout to the runner. */
+/** The time limit for a reply, and the callback that reports a timeout to the runner. */
 export interface TimeoutPolicy {
-  readonly timeoutMs: number;
+  readonly limit: TimeLimit;
   /** Set for the first command on a connection without a handshake, whose errors get the hints for connecting. */
   readonly isTrial?: boolean;
   timedOut(connection: RedisConnection): void;
@@ -176,7 +176,7 @@ export class SentCommand<Result> implements Answer, Sent {
   expire(): void {
     if (this.isSettled) return;
     const { timeoutPolicy } = this.#sendContext;
-    const text = `no reply within ${timeoutPolicy.timeoutMs} ms`;
+    const text = `no reply within ${timeoutPolicy.limit.limitMs} ms`;
     // Notify the runner first, so that a retry does not use a connection that is about to be discarded.
     timeoutPolicy.timedOut(this.connection);
     this.#fault({ kind: "unknown", reason: "TIMEOUT", text, isOfConnection: true });
