@@ -49,11 +49,14 @@ const onePackage = [
   { name: "package", include: ["{src,test}/**/*.test.ts"], exclude: LONG, env: OFFLINE_ENV },
 ];
 
+const limiters = isLong ? [new LoadLimiter()] : [];
+
 export default defineConfig({
   test: {
     projects: (isInPackage ? onePackage : repository).map((project) => ({
       extends: true as const,
       root: isInPackage ? process.cwd() : rootFolder,
+      plugins: limiters.map(({ plugin }) => plugin),
       test: project,
     })),
     sequence: { sequencer: FileOrder },
@@ -74,6 +77,6 @@ export default defineConfig({
     teardownTimeout: 10_000,
     passWithNoTests: true,
     runner: path.join(rootFolder, "test", "no-server-runner.ts"),
-    reporters: ["default", new SummaryReporter(), ...(isLong ? [new LoadLimiter()] : [])],
+    reporters: ["default", new SummaryReporter(), ...limiters],
   },
 });

@@ -1,36 +1,39 @@
 import { cpus } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Reporter } from "vitest/node";
+import type { Plugin } from "vitest/config";
+import type { Reporter, TestModule } from "vitest/node";
 
 /** This many files run at any load, so that the tests also finish on a busy machine. */
-const RUNNING_FILE_COUNT_MIN = 2;
+const RUNNING_FILE_COUNT_MIN = 3;
 const IDLE_CORE_COUNT_MIN = 0.5;
-const SAMPLE_MS = 500;
+const SAMPLE_MS = 1_000;
 
 /**
  * Delays each test file until the machine has spare CPU time. Some long tests only wait, and others start a dozen
  * processes, so any fixed number of workers either wastes time or overloads the machine until requests time out.
- *
- * This is a reporter because a worker awaits `onTestModuleQueued` before it loads a file.
  */
 export class LoadLimiter implements Reporter {
-  #runningCount = 0;
+  /** Delays a file while its worker loads it. Workers do not await a reporter at that point. */
+  readonly plugin: Plugin = {
+    name: "load-limiter",
+    transform: async (_, file) => {
+      if (!file.endsWith(".test.ts")) return;
+      this.#lastAdmission = this.#lastAdmission.then(() => this.#admit(file));
+      await this.#lastAdmission;
+    },
+  };
+  readonly #running = new Set<string>();
   #lastAdmission = Promise.resolve();
 
-  onTestModuleQueued(): Promise<void> {
-    this.#lastAdmission = this.#lastAdmission.then(() => this.#admit());
-    return this.#lastAdmission;
+  onTestModuleEnd({ moduleId }: TestModule): void {
+    this.#running.delete(moduleId);
   }
 
-  onTestModuleEnd(): void {
-    this.#runningCount -= 1;
-  }
-
-  async #admit(): Promise<void> {
-    while (this.#runningCount >= RUNNING_FILE_COUNT_MIN) {
+  async #admit(file: string): Promise<void> {
+    while (this.#running.size >= RUNNING_FILE_COUNT_MIN) {
       if ((await idleCoreCount()) >= IDLE_CORE_COUNT_MIN) break;
     }
-    this.#runningCount += 1;
+    this.#running.add(file);
   }
 }
 
