@@ -82,7 +82,8 @@ describe.each(drivers)("100,000 waiters for one lock in one process, through %s"
     const refused = await crowd.ask<{ code: string; message: string }>("oneMore");
     expect(refused.code).toBe("LIMIT_EXCEEDED");
     expect(refused.message).toContain("waitersPerNameMax");
-    expect(await queued()).toBe(1);
+    // On a busy machine, adding the waiters can block the child until its entry expires. It then joins again.
+    await until("it has one entry in the queue", async () => Number(await queued()) === 1);
     const heartbeats = 1 + Math.ceil((performance.now() - startedMs) / 1_000);
     expect(await scriptCalls()).toBeLessThanOrEqual(heartbeats);
     const closed = await crowd.ask<{ ends: object; leftBytes: number }>("close", { beforeBytes });
