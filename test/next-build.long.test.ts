@@ -41,7 +41,7 @@ const applications = [
   {
     title: "with the guide's settings for etcd",
     drivers: ["redis@6", "etcd3@1"],
-    config: SNIPPETS[0]?.text ?? "",
+    config: guideConfig("etcd3"),
     route: `import "etcd3";\n${ROUTE}`,
     inPlace: [],
     standalone: ["redis", "etcd"],
@@ -50,7 +50,7 @@ const applications = [
   {
     title: "with the guide's settings for blockedMsMax",
     drivers: ["ioredis@6"],
-    config: SNIPPETS.at(-1)?.text ?? "",
+    config: guideConfig("holdfast"),
     route: `import "holdfast/thread";\n${THREAD_ROUTE}`,
     inPlace: [],
     standalone: ["file", "redis"],
@@ -118,6 +118,14 @@ describe.each(applications)("a Next.js application $title", (app) => {
     },
   );
 });
+
+/** Returns the guide's Next.js configuration that leaves a package out of the bundle. */
+function guideConfig(external: string): string {
+  const setting = `serverExternalPackages: ["${external}"]`;
+  const snippet = SNIPPETS.find(({ text }) => text.includes(setting));
+  if (snippet === undefined) throw new Error(`${GUIDE} has no example with ${setting}`);
+  return snippet.text;
+}
 
 async function serve(cwd: string) {
   const port = await freePort();
