@@ -5,6 +5,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { WriteTally } from "../src/resource/fenced-resource.ts";
 import { ChaosProcess } from "./chaos-process.ts";
 
 const BROKEN_SUBJECT = fileURLToPath(new URL("broken-subject.mjs", import.meta.url));
@@ -58,8 +59,11 @@ test(
     expect(result.footprint.connections).toBeGreaterThanOrEqual(8);
     expect(result.counts.shared).toBeGreaterThan(10);
     expect(result.counts.inSets).toBeGreaterThan(0);
-    const written = result.writes.map(({ accepted }: { accepted: number }) => accepted);
-    expect(Math.min(...written)).toBeGreaterThan(0);
+    // The names of sets are used too rarely to be written in every short run.
+    const written = result.writes.flatMap(({ name, accepted }: WriteTally) =>
+      accepted > 0 ? [name] : [],
+    );
+    expect(written).toEqual(expect.arrayContaining(result.names));
     expect(await readFile(page, "utf8")).toContain("No violations or leaks found");
     // The conductor, each worker and the final probe write one file each.
     expect(await readdir(history)).toEqual(
