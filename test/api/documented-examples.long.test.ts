@@ -44,27 +44,37 @@ test("the manual has an example call for every lock type", () => {
 // The examples mostly wait, so all backends run together and report their failures separately.
 test("every documented call holds its lock for the documented time", {
   timeout: RUN_MS_MAX,
-}, async () => {
-  await Promise.all(
+}, async ({ onTestFinished }) => {
+  const owned = (locks: Locks): Locks => {
+    onTestFinished(() => locks.close());
+    return locks;
+  };
+  // Every client connects first, because a call that makes one attempt can time out during that burst.
+  const runs = await Promise.all(
     subjects.map(async ({ backend, subject }) => {
-      await using rival = await subject.open("createLocks");
+      const rival = owned(await subject.open("createLocks"));
       const supported = calls.filter((call) => supports(rival.capabilities, modeOf(call)));
-      await Promise.all(
+      return await Promise.all(
         supported.map(async (call) => {
           // A separate client, so that other locks cannot keep this lock's session alive.
-          await using locks = await subject.open("connectLocks");
-          const minimum = /(?:everyMs|minHoldMs): ([\d_]+)/.exec(call)?.[1];
-          const holdMs = minimum ? Number(minimum.replaceAll("_", "")) : WORK_MS;
-          const { sinceCallMs, sinceGrantMs } = await measureHold(call, {
-            locks,
-            rival,
-            workMs: minimum ? 0 : WORK_MS,
-          });
-          const label = `${call} on ${backend.id}`;
-          expect.soft(sinceCallMs, label).toBeGreaterThan(holdMs - 2);
-          expect.soft(sinceGrantMs, label).toBeLessThan(latestEndMs(rival.capabilities, holdMs));
+          const locks = owned(await subject.open("connectLocks"));
+          return { backend, call, rival, locks };
         }),
       );
+    }),
+  );
+  await Promise.all(
+    runs.flat().map(async ({ backend, call, rival, locks }) => {
+      const minimum = /(?:everyMs|minHoldMs): ([\d_]+)/.exec(call)?.[1];
+      const holdMs = minimum ? Number(minimum.replaceAll("_", "")) : WORK_MS;
+      const { sinceCallMs, sinceGrantMs } = await measureHold(call, {
+        locks,
+        rival,
+        workMs: minimum ? 0 : WORK_MS,
+      });
+      const label = `${call} on ${backend.id}`;
+      expect.soft(sinceCallMs, label).toBeGreaterThan(holdMs - 2);
+      expect.soft(sinceGrantMs, label).toBeLessThan(latestEndMs(rival.capabilities, holdMs));
     }),
   );
 });

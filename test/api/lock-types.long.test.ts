@@ -69,8 +69,6 @@ describe.each(backends)("on $id", (backend) => {
   scenario("the default timeout applies to acquireAll as a whole", async ({ b, name, open }) => {
     const locks = await open({ waitMs: 3_000 });
     const names = [1, 2].map((index) => `${name}/${index}`);
-    // Connect first, so that the timeout ends after a response.
-    await locks.using(name, () => {}, PATIENT);
     const { leases } = await acquireAll(b, names);
     const outcome = outcomeOf(acquireAll(locks, names));
     // A timeout for each name would not expire, because no release is more than 2,500 ms after the previous one.
