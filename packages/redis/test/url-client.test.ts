@@ -151,22 +151,21 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
   });
 
   test("disposing closes the socket, also when it was never used", async () => {
-    const before = await clientCount();
-    const provider = redis({ url: plain.url, driver });
+    // No other test uses this database, so their closing connections are not counted.
+    const provider = redis({ url: `${plain.url}/7`, driver });
     await provider.ping();
-    expect(await clientCount()).toBe(before + 1);
+    expect(await clientCountOn(7)).toBe(1);
     await provider[Symbol.asyncDispose]();
-    await until("the socket is closed", async () => (await clientCount()) === before);
+    await until("the socket is closed", async () => (await clientCountOn(7)) === 0);
     const unused = redis({ url: plain.url, driver });
     await unused[Symbol.asyncDispose]();
     expect(await faultOf(unused.ping())).toMatchObject({ code: "PROVIDER_CLOSED" });
   });
 });
 
-async function clientCount(): Promise<number> {
-  return String(await plain.command("CLIENT", "LIST"))
-    .trim()
-    .split("\n").length;
+async function clientCountOn(database: number): Promise<number> {
+  const clients = String(await plain.command("CLIENT", "LIST")).split("\n");
+  return clients.filter((client) => client.includes(` db=${database} `)).length;
 }
 
 /** Every string that can be reached from an error: messages, stacks, fields, causes. */

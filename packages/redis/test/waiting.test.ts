@@ -117,23 +117,32 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
   test("a hand-off costs two scripts, an enqueue and a release, apart from heartbeats", async () => {
     const [one, other] = [await provide(driver), await provide(driver)];
     const locks = [one, other].map((provider) => createLocks({ provider, localHandoffMax: 0 }));
-    const [left, right] = locks as [(typeof locks)[0], (typeof locks)[0]];
-    const take10 = async (which: typeof left): Promise<void> => {
-      for (let round = 0; round < 10; round += 1) {
-        await which.using("a", () => new Promise((resolve) => setTimeout(resolve, 5)));
-      }
+    const isQueued = async () => (await server.command("ZCARD", `${KEY}:q`)) === 1;
+    const take20 = async (): Promise<void> => {
+      let leftCount = 20;
+      const work = async (): Promise<void> => {
+        leftCount -= 1;
+        if (leftCount > 0) await until("the other client is in the queue", isQueued);
+      };
+      await Promise.all(
+        locks.map(async (each) => {
+          for (let round = 0; round < 10; round += 1) await each.using("a", work);
+        }),
+      );
     };
-    await Promise.all([take10(left), take10(right)]);
+    await take20();
     await server.command("CONFIG", "RESETSTAT");
-    await Promise.all([take10(left), take10(right)]);
+    const startedMs = performance.now();
+    await take20();
+    const heartbeatCountMax = 2 * Math.ceil((performance.now() - startedMs) / 1_000);
     const [evalshaCount = 0, evalCount = 0, publishCount = 0] = await calls(
       "evalsha",
       "eval",
       "publish",
     );
-    // Twenty hand-offs, one or two heartbeats, and the first attempt of each process.
+    // Twenty hand-offs, and the first attempt of each client.
     expect(evalshaCount).toBeGreaterThanOrEqual(40);
-    expect(evalshaCount).toBeLessThanOrEqual(44);
+    expect(evalshaCount).toBeLessThanOrEqual(42 + heartbeatCountMax);
     expect(evalCount).toBe(0);
     expect(publishCount).toBeLessThanOrEqual(20);
     for (const each of locks) await each.close();

@@ -8,7 +8,7 @@ import { Servers } from "./servers.ts";
 const CYCLES = 100;
 /** Some timers are reset on a loaded machine. Without timer sharing, each cycle would set one to six. */
 const TIMERS_MAX = CYCLES / 4;
-/** A shared timer is set again whenever it fires, so the timeouts must outlast a slow run. */
+/** Outlasts a slow run. */
 const TIMEOUT_MS = 10_000;
 const PATIENT = { commandTimeoutMs: TIMEOUT_MS };
 
@@ -38,10 +38,16 @@ test.each([
   let timerCount = 0;
   const clock: Clock = {
     ...systemClock,
-    setTimer: (...timer) => {
+    // Timers that fire are not counted: a shared timer is set again afterwards, more often in a slow run.
+    setTimer: (delayMs, callback, options) => {
       // A delay of zero sends the batch of a lagging member. The system clock needs no timer for that.
-      if (timer[0] > 0) timerCount += 1;
-      return systemClock.setTimer(...timer);
+      if (delayMs === 0) return systemClock.setTimer(delayMs, callback, options);
+      timerCount += 1;
+      const fire = (): void => {
+        timerCount -= 1;
+        callback();
+      };
+      return systemClock.setTimer(delayMs, fire, options);
     },
   };
   await using locks = createLocks({ provider: provide(clock), ttlMs: 3 * TIMEOUT_MS, clock });
