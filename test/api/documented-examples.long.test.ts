@@ -46,7 +46,7 @@ test("every documented call holds its lock for the documented time", {
   timeout: RUN_MS_MAX,
 }, async ({ onTestFinished }) => {
   const owned = (locks: Locks): Locks => {
-    onTestFinished(() => locks.close());
+    onTestFinished(async () => await locks[Symbol.asyncDispose]());
     return locks;
   };
   // Every client connects first, because a call that makes one attempt can time out during that burst.
