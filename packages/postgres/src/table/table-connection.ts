@@ -18,7 +18,7 @@ const UNUSABLE_STATEMENT = ["26000", "42P05", "0A000"];
 /** How a connection prepares its write of one row. */
 export interface PreparedWrite {
   readonly name: string;
-  /** True if the user did not request it. The connection then stops using the statement once it is unusable. */
+  /** True if `prepare` is not set. If the statement becomes unusable, the connection continues without it. */
   readonly isOptional: boolean;
 }
 
