@@ -6,6 +6,12 @@ import pTimeout from "p-timeout";
 import type { Routes } from "../network/routing.ts";
 
 const AGENT_FILE = fileURLToPath(new URL("./agent-main.js", import.meta.url));
+const NODE_FLAGS = [
+  // Deprecation warnings from other libraries' drivers would clutter the output.
+  "--no-deprecation",
+  // An agent is idle between its slices. V8 would then compact the heap, which discards optimized code.
+  "--no-memory-reducer",
+];
 
 /** A request to an agent. An agent handles one request at a time. */
 export type AgentRequest =
@@ -35,8 +41,7 @@ export class Agent {
   #settle: (response: { readonly value?: unknown; readonly error?: string }) => void = () => {};
 
   constructor(onLocks: (locks: readonly LockSight[]) => void) {
-    // Deprecation warnings from other libraries' drivers would clutter the output.
-    this.#child = spawn(process.execPath, ["--no-deprecation", AGENT_FILE], {
+    this.#child = spawn(process.execPath, [...NODE_FLAGS, AGENT_FILE], {
       stdio: ["ignore", "inherit", "inherit", "ipc"],
       serialization: "advanced",
     });

@@ -57,6 +57,11 @@ function paramsFor({ waits, backend }: Strategy, { params }: Variant): Params {
 
 /** The delay between the request and the start of a slice, so that all processes start at the same time. */
 const START_DELAY_US = 20_000;
+/**
+ * Clients close idle connections and watches while other strategies are measured. Before each slice, one caller in each
+ * process contends for this long, so that the slice does not measure reconnecting.
+ */
+const LEAD_IN_SECONDS = 0.03;
 
 /** Opens a probe in which all contenders in all processes compete for one lock. */
 export async function openContended(stage: Stage): Promise<Probe> {
@@ -74,11 +79,14 @@ export async function openContended(stage: Stage): Promise<Probe> {
   let fleet = await startConnected(warmUpSeconds);
   /** The acquisitions of each contender in all measured slices. */
   let allTurns: readonly number[] = [];
-  const run = async (seconds: number): Promise<readonly ContenderReply[]> => {
+  const run = async (
+    seconds: number,
+    callers = { contenders, writers },
+  ): Promise<readonly ContenderReply[]> => {
     const fromUs = hostUs() + START_DELAY_US;
     const name = `bench:${strategy.id}:${fleet.id}`;
     const untilUs = fromUs + seconds * 1e6;
-    const request = { name, contenders, writers, places, isReadWrite, holdMs, fromUs, untilUs };
+    const request = { name, ...callers, places, isReadWrite, holdMs, fromUs, untilUs };
     return fleet.runAll(contend, request, seconds * 1000);
   };
   /** Replaces the processes if any contender is still waiting, because it would disturb the next measurement. */
@@ -89,6 +97,7 @@ export async function openContended(stage: Stage): Promise<Probe> {
   };
   return {
     warmUp: async (seconds) => replaceIfStuck(await meter.learn(() => run(seconds))),
+    prepare: async () => replaceIfStuck(await run(LEAD_IN_SECONDS, { contenders: 1, writers: 0 })),
     async measure(seconds) {
       const { value: replies, cost } = await meter.measure(() => run(seconds));
       await replaceIfStuck(replies);
