@@ -32,15 +32,18 @@ interface Run extends Setting {
 export interface Target {
   readonly fixture: BackendFixture;
   readonly sharesClient?: boolean;
+  /** Default: every scenario. */
+  readonly scenarioIds?: readonly string[];
 }
 
-/** Defines a test of G-14 and G-15 for every scenario on every target. Each test starts its own servers. */
+/** Defines a test of G-14 and G-15 for the scenarios of every target. Each test starts its own servers. */
 export function defineOutageTests(targets: readonly Target[], outageMs: number): void {
   const timeout = outageMs + 4 * SETUP_MS_MAX;
   describe.concurrent("G-14 G-15 the footprint is bounded and a running process recovers", () => {
     for (const scenario of SCENARIOS) {
       for (const target of targets) {
-        const { fixture, sharesClient } = target;
+        const { fixture, sharesClient, scenarioIds } = target;
+        if (scenarioIds?.includes(scenario.id) === false) continue;
         const title = `${fixture.id}${sharesClient ? " on shared clients" : ""}: ${scenario.title}`;
         test(title, { timeout }, async (context) => {
           const run = await start(target, scenario, context);

@@ -1,5 +1,5 @@
 import { DeleteItemCommand, DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
-import type { ConformanceCase, Harness } from "@holdfast/conformance";
+import type { Harness } from "@holdfast/conformance";
 import { tableHarness } from "@holdfast/table-tests";
 import { startDynalite } from "@holdfast/test-servers";
 import { dynamodb } from "../src/index.ts";
@@ -8,11 +8,6 @@ const TableName = "holdfast_locks";
 /** dynalite has one clock. A lock then expires up to one second late, and another second later for a new client. */
 const SKEW_MS = 0;
 const EXPIRY_DELAY_MS = 2_000;
-
-/** Selects the cases that `npm test` runs. The whole suite sends thousands of requests and takes minutes. */
-export function isQuick({ id }: ConformanceCase): boolean {
-  return /^(grant|exclusion|share|names|inspect|break|unknown|min-hold|process-clock)-/.test(id);
-}
 
 export async function startHarness(): Promise<Harness> {
   const server = await startDynalite();

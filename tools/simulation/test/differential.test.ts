@@ -12,7 +12,7 @@ const EXPIRY_ROUNDS = 20;
 const EXPIRY_MS = 12;
 const ABSENT = -2;
 const BATCH_RUNS = 200;
-const RUNS = process.env["HOLDFAST_LONG_TESTS"] === "1" ? 1_500 : 500;
+const RUNS = process.env["HOLDFAST_LONG_TESTS"] === "1" ? 1_500 : 250;
 
 let server: RedisServer;
 

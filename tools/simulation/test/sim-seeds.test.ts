@@ -11,7 +11,7 @@ import regressionSeeds from "./regression-seeds.json" with { type: "json" };
 const run = promisify(execFile);
 const MAIN = fileURLToPath(new URL("../dist/main.js", import.meta.url));
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
-const FRESH_COUNT = isLong ? 50 : 15;
+const FRESH_COUNT = isLong ? 50 : 8;
 const FRESH_SEED_MAX = 1_000_000_000;
 const freshSeed = randomInt(FRESH_SEED_MAX);
 

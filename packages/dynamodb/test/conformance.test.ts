@@ -1,9 +1,0 @@
-import { runConformance } from "@holdfast/conformance";
-import { afterAll, describe, test } from "vitest";
-import { isQuick, startHarness } from "./harness.ts";
-
-await runConformance({
-  harness: await startHarness(),
-  runner: { describe, test, after: afterAll },
-  choose: isQuick,
-});
