@@ -4,6 +4,7 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import { createLocks, file } from "../../packages/core/dist/index.js";
+import { skipNote } from "../../tools/test-servers/dist/index.js";
 import { Workspace } from "./workspace.ts";
 
 const CLI = path.join(import.meta.dirname, "../../packages/cli/dist/main.js");
@@ -61,8 +62,10 @@ describe.runIf(["linux", "darwin"].includes(process.platform))("after its proces
   });
 });
 
-test.runIf(spawnSync("unshare", [...UNSHARE, "true"]).status === 0)(
-  "G-01 a container with its own PID namespace or boot id respects a live lock",
+const canUnshare = spawnSync("unshare", [...UNSHARE, "true"]).status === 0;
+
+test.runIf(canUnshare)(
+  `G-01 a container with its own PID namespace or boot id respects a live lock${skipNote(canUnshare, "unshare")}`,
   async () => {
     const workspace = new Workspace();
     await using locks = locksIn(workspace);
@@ -75,7 +78,9 @@ test.runIf(spawnSync("unshare", [...UNSHARE, "true"]).status === 0)(
   },
 );
 
-describe.runIf(process.geteuid?.() === 0)("after a run as root", () => {
+const isRoot = process.geteuid?.() === 0;
+
+describe.runIf(isRoot)(`after a run as root${skipNote(isRoot, "root")}`, () => {
   test.each([
     { access: "owns the folder", folder: "locks", uid: SERVICE.userId, mode: 0o700 },
     { access: "owns its parent", folder: ".", uid: SERVICE.userId, mode: 0o700 },

@@ -13,6 +13,7 @@ import {
 import { open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { skipNote } from "@holdfast/test-servers";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { connectLocks } from "../src/index.ts";
 
@@ -30,7 +31,9 @@ function project(extension: string, text: string) {
 }
 
 // Only root can give a file to another user.
-describe.runIf(process.geteuid?.() === 0)("another user's configuration file", () => {
+const isRoot = process.geteuid?.() === 0;
+
+describe.runIf(isRoot)(`another user's configuration file${skipNote(isRoot, "root")}`, () => {
   test.each(["mjs", "json"])(
     "is not loaded from a world-writable folder (.%s)",
     async (extension) => {

@@ -1,13 +1,19 @@
-import { ensureServers, startEtcdCluster, startEtcdLearner } from "@holdfast/test-servers";
+import {
+  ensureServers,
+  skipNote,
+  startEtcdCluster,
+  startEtcdLearner,
+} from "@holdfast/test-servers";
 import { expect, test } from "vitest";
 import { etcd } from "../src/index.ts";
 import { faultOf, giveBack, request, take } from "./requests.ts";
 
 const [found] = await ensureServers(["etcd"]);
 const isLocal = found?.available === true && found.source === "local";
+const note = skipNote(isLocal, "a local server");
 
 test.runIf(isLocal)(
-  "a learner among the hosts fails only one call, and is reported if it is the only host",
+  `a learner among the hosts fails only one call, and is reported if it is the only host${note}`,
   async () => {
     await using cluster = await startEtcdCluster(1);
     await using learner = await startEtcdLearner(cluster);

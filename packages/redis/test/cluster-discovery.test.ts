@@ -4,6 +4,7 @@ import {
   freePort,
   type RedisCluster,
   type RedisServer,
+  skipNote,
   startFaultProxy,
   startRedis,
   startRedisCluster,
@@ -18,6 +19,7 @@ import { type RedisOptions, redis } from "../src/index.ts";
 
 const [source] = await ensureServers(["redis"]);
 const isLocal = source?.available === true && source.source === "local";
+const note = skipNote(isLocal, "a local server");
 
 const HOST = "127.0.0.1";
 const ONE_MASTER = { masterCount: 1, args: ["--cluster-announce-ip", HOST] };
@@ -57,7 +59,7 @@ async function nodeRedis(version: 4 | 5 | 6, port: number, options: object = {})
   return client;
 }
 
-describe.runIf(isLocal)("connecting to a Redis Cluster", () => {
+describe.runIf(isLocal)(`connecting to a Redis Cluster${note}`, () => {
   let cluster: RedisCluster;
   let node: RedisServer;
 
@@ -207,7 +209,7 @@ describe.runIf(isLocal)("connecting to a Redis Cluster", () => {
 });
 
 test.runIf(isLocal)(
-  "a failover is followed behind a stable address and without a live seed",
+  `a failover is followed behind a stable address and without a live seed${note}`,
   async () => {
     await using cluster = await startRedisCluster(ONE_MASTER);
     const [master, replica] = cluster.nodes as [RedisServer, RedisServer];
@@ -237,7 +239,7 @@ test.runIf(isLocal)(
 );
 
 test.runIf(isLocal && process.platform === "linux")(
-  "a node announced by IP address may have a certificate for the URL's host name",
+  `a node announced by IP address may have a certificate for the URL's host name${note}`,
   async () => {
     // The test certificate is valid for localhost and 127.0.0.1 only.
     const other = "127.0.0.2";

@@ -3,6 +3,7 @@ import { createLocks, systemRandom } from "@holdfast/core";
 import {
   ensureServers,
   type RedisCluster,
+  skipNote,
   startFaultProxy,
   startRedisCluster,
   until,
@@ -15,8 +16,9 @@ import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
 
 const [source] = await ensureServers(["redis"]);
 const isLocal = source?.available === true && source.source === "local";
+const note = skipNote(isLocal, "a local server");
 
-describe.runIf(isLocal)("locks on a Redis Cluster", () => {
+describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
   let cluster: RedisCluster;
   let url: string;
 

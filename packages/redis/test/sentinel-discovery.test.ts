@@ -2,6 +2,7 @@ import {
   ensureServers,
   type RedisSentinels,
   type RedisServer,
+  skipNote,
   startFaultProxy,
   startRedis,
   startRedisSentinels,
@@ -17,9 +18,10 @@ import { byUrl, type SentinelTarget, sentinelClients } from "./sentinel-clients.
 
 const [source] = await ensureServers(["redis"]);
 const isLocal = source?.available === true && source.source === "local";
+const note = skipNote(isLocal, "a local server");
 const open = byUrl("ioredis");
 
-describe.runIf(isLocal)("discovery of the master", () => {
+describe.runIf(isLocal)(`discovery of the master${note}`, () => {
   /** Both monitor a master of the same name. Only `current` has failed over, so its epoch is higher. */
   let current: RedisSentinels;
   let stale: RedisSentinels;

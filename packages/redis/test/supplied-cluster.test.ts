@@ -1,5 +1,11 @@
 import { createLocks, type LockManager } from "@holdfast/core";
-import { ensureServers, type RedisCluster, startRedisCluster, until } from "@holdfast/test-servers";
+import {
+  ensureServers,
+  type RedisCluster,
+  skipNote,
+  startRedisCluster,
+  until,
+} from "@holdfast/test-servers";
 import { Cluster as Ioredis6 } from "ioredis";
 import { Cluster as Ioredis5 } from "ioredis5";
 import { Redis as Iovalkey, Cluster as IovalkeyCluster } from "iovalkey";
@@ -12,8 +18,9 @@ import { faultOf, request } from "./requests.ts";
 
 const [source] = await ensureServers(["redis"]);
 const isLocal = source?.available === true && source.source === "local";
+const note = skipNote(isLocal, "a local server");
 
-describe.runIf(isLocal)("a user-supplied cluster client", () => {
+describe.runIf(isLocal)(`a user-supplied cluster client${note}`, () => {
   let cluster: RedisCluster;
 
   beforeAll(async () => {

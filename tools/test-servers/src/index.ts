@@ -35,6 +35,7 @@ export { ServerHandle } from "./server-handle.ts";
 export type { ServerKind } from "./server-kind.ts";
 export { type ServerKindName, serverKinds } from "./server-kinds.ts";
 export type { ServerSource } from "./server-source.ts";
+export { skipNote } from "./skip-note.ts";
 export {
   type DynaliteBehavior,
   DynaliteServer,
