@@ -114,12 +114,9 @@ function notSwitched({ name }: LockProvider): LockError {
 }
 
 function checkStore({ name, capabilities, inspect }: LockProvider): void {
-  const { endsBy, ttlMsMax, ttlMsMaxOption } = capabilities;
-  const isPersistent = endsBy === "ttl" && inspect !== undefined;
-  if (isPersistent && ttlMsMax >= RECORD_TTL_MS) return;
-  const raise =
-    isPersistent && ttlMsMaxOption ? `, or set ${ttlMsMaxOption} to ${RECORD_TTL_MS}` : "";
+  const { endsBy, ttlMsMax } = capabilities;
+  if (endsBy === "ttl" && inspect !== undefined && ttlMsMax >= RECORD_TTL_MS) return;
   throw new TypeError(
-    `${name} cannot store the token switch, which is a lock with a TTL of one year; set switchStore to a backend that can${raise}`,
+    `${name} cannot store the token switch, which is a lock with a TTL of one year; set switchStore to a backend that can, such as a lease table, or Redis or etcd with ttlMsMax set to ${RECORD_TTL_MS}`,
   );
 }
