@@ -188,6 +188,19 @@ test("G-14 the first waiter does not poll faster than backoffMsMin", async () =>
   await held.release();
 });
 
+test("G-07 the first waiter keeps its place with a backoff that is longer than a turn", async () => {
+  const { clock, members, locks } = world();
+  const held = await locks().acquire("a");
+  const waiting = locks({ backoffMsMin: 5_000 });
+  void settled(waiting.acquire("a"));
+  for (let second = 0; second < 10; second += 1) {
+    await clock.advance(1_000);
+    expect(await turnsOf(members)).toContain(0);
+  }
+  await waiting.close();
+  await held.release();
+});
+
 test("a release lets the next waiter in the queue proceed immediately", async () => {
   const { clock, members, locks } = world();
   const first = await locks().acquire("a");

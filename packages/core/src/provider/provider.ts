@@ -113,7 +113,7 @@ export interface Refusal extends QuorumRefusal {
    * not voting yet.
    */
   readonly why: "held" | "no-quorum" | "abstaining";
-  /** The remaining TTL of the current holder in milliseconds, if known. */
+  /** The longest useful delay before the next attempt in milliseconds, usually the remaining TTL of the holder. */
   readonly retryAfterMs?: number;
   /** Limits the backoff before the next attempt, in milliseconds, but not below `backoffMsMin`. Default: no limit. */
   readonly pollMs?: number;

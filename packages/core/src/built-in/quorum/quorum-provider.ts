@@ -184,7 +184,9 @@ export class QuorumProvider implements LockProvider, RoundHost {
         return answer;
       }
       this.#turns.keep(turn, signal);
-      return { ...answer, pollMs: this.#turns.pollMs(turn) };
+      // Only the next attempt renews the turn. If it expired, readers could starve a writer.
+      const retryAfterMs = Math.min(answer.retryAfterMs ?? turn.keepEveryMs, turn.keepEveryMs);
+      return { ...answer, retryAfterMs, pollMs: this.#turns.pollMs(turn) };
     } catch (error) {
       turn.release();
       throw error;

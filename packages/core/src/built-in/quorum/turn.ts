@@ -39,6 +39,11 @@ export class Turn {
     return this.#leftMs <= 0;
   }
 
+  /** The longest interval between calls of {@link keep} with which the turn does not expire. */
+  get keepEveryMs(): number {
+    return this.#claim.ttlMs / 3;
+  }
+
   /** Renews the turn in the background once half of its TTL has passed. */
   keep(): void {
     if (this.#leftMs < this.#claim.ttlMs / 2) void this.#renew();
