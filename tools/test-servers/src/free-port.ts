@@ -9,6 +9,23 @@ import { createServer } from "node:net";
 const PORT_MIN = 20_000;
 const PORT_MAX = 32_000;
 const PORT_TRY_COUNT_MAX = 100;
+const START_TRY_COUNT_MAX = 5;
+
+/** A server could not start, because another process took its port. */
+export class PortTakenError extends Error {}
+
+/** Calls `start` with a free port, and again with another port if it throws a {@link PortTakenError}. */
+export async function startOnFreePort<Server>(
+  start: (port: number) => Promise<Server>,
+): Promise<Server> {
+  for (let tryCount = 1; ; tryCount += 1) {
+    try {
+      return await start(await freePort());
+    } catch (cause) {
+      if (!(cause instanceof PortTakenError) || tryCount === START_TRY_COUNT_MAX) throw cause;
+    }
+  }
+}
 
 /**
  * Finds a free loopback port.

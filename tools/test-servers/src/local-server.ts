@@ -5,7 +5,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePath } from "./cache-folder.ts";
 import { dyingWithParent, guardExit } from "./exit-guard.ts";
-import { freePort } from "./free-port.ts";
+import { PortTakenError, startOnFreePort } from "./free-port.ts";
 import type { LaunchPlan, ServerAddress, ServerLocation } from "./launch-plan.ts";
 import type { LaunchedServer, RestartOptions } from "./launched-server.ts";
 import { findProgram } from "./local-binary.ts";
@@ -18,8 +18,6 @@ const HOST = "127.0.0.1";
 /** PostgreSQL's `initdb` can take 30 seconds on a busy machine. */
 const READY_TIMEOUT_MS = 45_000;
 const STOPPED_TIMEOUT_MS = 5_000;
-/** The start is retried on a new port if another process takes the chosen one. */
-const PORT_TRY_COUNT_MAX = 5;
 /** Enough for a stack trace. */
 const CRASH_LOG_CHARS_MAX = 10_000;
 const LOG_TAIL_CHARS_MAX = 2_000;
@@ -28,19 +26,17 @@ const LOG_TAIL_CHARS_MAX = 2_000;
 export async function launchLocalServer(plan: LaunchPlan): Promise<LaunchedServer> {
   const binaryPath = findProgram(plan.kind);
   if (binaryPath === undefined) throw new Error(`No ${plan.kind.binary} on PATH`);
-  for (let tryCount = 1; ; tryCount += 1) {
-    const server = new LocalServer(plan, binaryPath, await freePort());
+  return await startOnFreePort(async (port) => {
+    const server = new LocalServer(plan, binaryPath, port);
     try {
       await server.create();
       return server;
     } catch (cause) {
       await server.stop();
-      if (!(cause instanceof PortTakenError) || tryCount === PORT_TRY_COUNT_MAX) throw cause;
+      throw cause;
     }
-  }
+  });
 }
-
-class PortTakenError extends Error {}
 
 class LocalServer implements LaunchedServer {
   readonly source = "local";

@@ -1,4 +1,4 @@
-import { freePort } from "./free-port.ts";
+import { startOnFreePort } from "./free-port.ts";
 import { RedisCluster } from "./redis-cluster.ts";
 import type { RedisOptions } from "./redis-options.ts";
 import type { RedisServer } from "./redis-server.ts";
@@ -23,7 +23,9 @@ export async function startRedisCluster({
   ...options
 }: RedisClusterOptions = {}): Promise<RedisCluster> {
   const results = await Promise.allSettled(
-    Array.from({ length: isReplicated ? 2 * masterCount : masterCount }, () => startNode(options)),
+    Array.from({ length: isReplicated ? 2 * masterCount : masterCount }, () =>
+      startOnFreePort((busPort) => startNode(options, busPort)),
+    ),
   );
   const nodes = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
   try {
@@ -38,8 +40,7 @@ export async function startRedisCluster({
   }
 }
 
-async function startNode(options: RedisOptions): Promise<RedisServer> {
-  const busPort = await freePort();
+async function startNode(options: RedisOptions, busPort: number): Promise<RedisServer> {
   const { password, args = [] } = options;
   return await startRedis({
     ...options,
