@@ -114,6 +114,8 @@ export const sharingCases: readonly ConformanceCase[] = [
             async () => {
               insideCount += 1;
               mostCount = Math.max(mostCount, insideCount);
+              // On a slow backend, a short hold could end before the next grant arrives.
+              await eventually(TURN_BOUND_MS, "a second caller gets a permit", () => mostCount > 1);
               await pause(5);
               insideCount -= 1;
               turnCount += 1;
@@ -124,7 +126,6 @@ export const sharingCases: readonly ConformanceCase[] = [
       await settlesWithin(6 * TURN_BOUND_MS, "all callers finish", Promise.all(turns));
       assert.equal(turnCount, 18);
       assert.ok(mostCount <= 3, `${mostCount} holders exceeded the limit`);
-      assert.ok(mostCount > 1, "the semaphore never had more than one holder");
     },
   },
   {
