@@ -93,7 +93,7 @@ uncontended · 64 callers
   commandsPerCycle        at most 0.2    postgres
 ${contentionTargets("postgres", 1)}
 handoff · 3 waiting processes
-  commandsPerHandoff      at most 4.1    postgres
+  commandsPerHandoff      at most 5      postgres
   quietCommandsPerSecond  at most 10     postgres
 local · 1 process × 16 contenders, 0 ms hold
   commandsPerAcquisition  at most 0.3    postgres

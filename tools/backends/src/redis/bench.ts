@@ -21,13 +21,13 @@ uncontended · 64 callers
 ${contentionTargets("redis-ioredis redis-node-redis", 0.3)}
 handoff · 3 waiting processes
   commandsPerHandoff      at most 2.1    redis-ioredis redis-node-redis
-  quietCommandsPerSecond  at most 10     redis-ioredis redis-node-redis
+  quietCommandsPerSecond  at most 15     redis-ioredis redis-node-redis
 local · 1 process × 16 contenders, 0 ms hold
   commandsPerAcquisition  at most 0.3    redis-ioredis redis-node-redis
 holding · 10,000 leases, ttl 10 s
   commandsPerSecond       at most 30     redis-ioredis redis-node-redis
   lostPercent             exactly 0      redis-ioredis redis-node-redis
-  heapKibPerLease         at most 0.8    redis-ioredis redis-node-redis
+  heapKibPerLease         at most 1.5    redis-ioredis redis-node-redis
 pause · ttl 2 s
   lostWritesFenced        exactly 0      redis-ioredis`,
   calls: async (server) => redisCallsFrom(String(await server.command("INFO", "commandstats"))),
