@@ -82,6 +82,11 @@ function participant(version: Version): Participant {
   return found;
 }
 
+/** A quorum responds with a majority, so its slowest member can briefly refuse a lock that has just been freed. */
+function acquireFreed(who: Participant, lock: LockPlace) {
+  return who.ask("acquire", { ...lock, waitMs: LATE_MS_MAX });
+}
+
 function pairsOn(backend: Backend, pairs = PAIRS): readonly Pair[] {
   return pairs.filter((pair) => pair.every((version) => supports(version, backend)));
 }
@@ -121,7 +126,7 @@ describe.each(BACKENDS)("over %s", (backend) => {
       expect(await holder.ask("renew", lock)).toBeGreaterThan(0);
       expect(await other.ask("breakLock", lock)).toBe(true);
       await expect(holder.ask("renew", lock)).rejects.toMatchObject({ code: "LEASE_LOST" });
-      expect(await other.ask("tryAcquire", lock)).toBeGreaterThan(token);
+      expect(await acquireFreed(other, lock)).toBeGreaterThan(token);
       expect(await other.ask("release", lock)).toBe("released");
     },
   );
@@ -227,7 +232,7 @@ describe.each(TICKET_BACKENDS)("over %s", (backend) => {
     expect(adopted).toBeGreaterThan(token);
     expect(await holder.ask("tryAcquire", lock)).toBeUndefined();
     expect(await heir.ask("release", lock)).toBe("released");
-    expect(await holder.ask("tryAcquire", lock)).toBeGreaterThan(adopted);
+    expect(await acquireFreed(holder, lock)).toBeGreaterThan(adopted);
     expect(await holder.ask("release", lock)).toBe("released");
   });
 });
@@ -245,9 +250,7 @@ describe.each(SHARERS.filter(([backend]) => TICKET_BACKENDS.some((name) => name 
         const token = await adopter.ask("adopt", { url: lock.url, ticket });
         expect(await holder.ask("tryAcquire", lock)).toBeUndefined();
         expect(await adopter.ask("release", lock)).toBe("released");
-        expect(await holder.ask("acquire", { ...lock, waitMs: LATE_MS_MAX })).toBeGreaterThan(
-          token,
-        );
+        expect(await acquireFreed(holder, lock)).toBeGreaterThan(token);
       },
     );
   },
@@ -271,7 +274,7 @@ test.each(PREFIXED_BACKENDS)("a prefix on %s is the same in all versions", async
     const token = await released.ask("acquire", lock);
     expect(await current.ask("tryAcquire", lock)).toBeUndefined();
     expect(await released.ask("release", lock)).toBe("released");
-    expect(await current.ask("tryAcquire", lock)).toBeGreaterThan(token);
+    expect(await acquireFreed(current, lock)).toBeGreaterThan(token);
     expect(await current.ask("release", lock)).toBe("released");
   }
 });
