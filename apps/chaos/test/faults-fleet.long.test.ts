@@ -222,15 +222,15 @@ describe.runIf(found?.available)("faults on processes", () => {
       await withFleet("acquires-aborted", async (fleet, prefix) => {
         const takeAll = NAMES.flatMap((name) => [keyOf(name), "another holder"]);
         await server().command("MSET", ...takeAll);
-        await until("a long wait was aborted", async () => {
-          const waitsLong = async (): Promise<boolean> => {
-            return longWaits(await eventsOf(prefix, VICTIM), clock.nowNs()).open > 0;
-          };
-          await until("a long wait is pending", waitsLong);
+        const waits = async () => longWaits(await eventsOf(prefix, VICTIM), clock.nowNs());
+        try {
+          // Only some waits have a signal, so one long wait would not be enough.
+          await until("most callers are in a long wait", async () => (await waits()).open >= 10);
           await inflict("acquires-aborted", fleet);
-          return longWaits(await eventsOf(prefix, VICTIM), clock.nowNs()).aborted > 0;
-        });
-        await server().command("DEL", ...NAMES.map(keyOf));
+          await until("a long wait was aborted", async () => (await waits()).aborted > 0);
+        } finally {
+          await server().command("DEL", ...NAMES.map(keyOf));
+        }
       });
     },
     TIMEOUT_MS,
