@@ -189,16 +189,16 @@ test("G-14 the first waiter does not poll faster than backoffMsMin", async () =>
 });
 
 test("G-07 the first waiter keeps its place with a backoff that is longer than a turn", async () => {
-  const { clock, members, locks } = world();
+  const { clock, locks } = world();
   const held = await locks().acquire("a");
-  const waiting = locks({ backoffMsMin: 5_000 });
-  void settled(waiting.acquire("a"));
-  for (let second = 0; second < 10; second += 1) {
-    await clock.advance(1_000);
-    expect(await turnsOf(members)).toContain(0);
-  }
-  await waiting.close();
+  const order: string[] = [];
+  void locks({ backoffMsMin: 5_000 }).using("a", () => order.push("first"));
+  await clock.advance(100);
+  void locks().using("a", () => order.push("second"));
+  await clock.advance(4_400);
   await held.release();
+  await clock.advance(2_000);
+  expect(order).toEqual(["first", "second"]);
 });
 
 test("a release lets the next waiter in the queue proceed immediately", async () => {

@@ -69,7 +69,10 @@ export interface LocksOptions<Provider extends LockProvider = LockProvider> exte
   readonly localHandoffMaxMs?: number;
   /** How long `release` waits for the backend before resolving with `unknown`, in milliseconds. Default: 5,000. */
   readonly releaseTimeoutMs?: number;
-  /** Minimum delay between retries and polling attempts, in milliseconds. Default: 10. */
+  /**
+   * Minimum delay between retries and polling attempts, in milliseconds. The backend can set a shorter delay, such as
+   * the holder's remaining TTL. Default: 10.
+   */
   readonly backoffMsMin?: number;
   /** Maximum delay between retries and polling attempts, in milliseconds. Default: 100, or `backoffMsMin` if higher. */
   readonly backoffMsMax?: number;

@@ -39,14 +39,14 @@ export class Turn {
     return this.#leftMs <= 0;
   }
 
-  /** The longest interval between calls of {@link keep} with which the turn does not expire. */
+  /** The longest delay between attempts. A third of the TTL remains for the attempt and the renewal. */
   get keepEveryMs(): number {
     return this.#claim.ttlMs / 3;
   }
 
-  /** Renews the turn in the background once half of its TTL has passed. */
+  /** Renews the turn in the background once a third of its TTL has passed. */
   keep(): void {
-    if (this.#leftMs < this.#claim.ttlMs / 2) void this.#renew();
+    if (this.#leftMs <= this.#claim.ttlMs - this.keepEveryMs) void this.#renew();
   }
 
   /** Passes the turn to the next waiter. */
