@@ -83,7 +83,8 @@ function participant(version: Version): Participant {
 }
 
 /** A quorum responds with a majority, so its slowest member can briefly refuse a lock that has just been freed. */
-function acquireFreed(who: Participant, lock: LockPlace) {
+function acquireFreed(who: Participant, lock: LockPlace, backend: Backend) {
+  if (backend !== "redlock" && backend !== "quorum") return who.ask("tryAcquire", lock);
   return who.ask("acquire", { ...lock, waitMs: LATE_MS_MAX });
 }
 
@@ -126,7 +127,7 @@ describe.each(BACKENDS)("over %s", (backend) => {
       expect(await holder.ask("renew", lock)).toBeGreaterThan(0);
       expect(await other.ask("breakLock", lock)).toBe(true);
       await expect(holder.ask("renew", lock)).rejects.toMatchObject({ code: "LEASE_LOST" });
-      expect(await acquireFreed(other, lock)).toBeGreaterThan(token);
+      expect(await acquireFreed(other, lock, backend)).toBeGreaterThan(token);
       expect(await other.ask("release", lock)).toBe("released");
     },
   );
@@ -232,7 +233,7 @@ describe.each(TICKET_BACKENDS)("over %s", (backend) => {
     expect(adopted).toBeGreaterThan(token);
     expect(await holder.ask("tryAcquire", lock)).toBeUndefined();
     expect(await heir.ask("release", lock)).toBe("released");
-    expect(await acquireFreed(holder, lock)).toBeGreaterThan(adopted);
+    expect(await acquireFreed(holder, lock, backend)).toBeGreaterThan(adopted);
     expect(await holder.ask("release", lock)).toBe("released");
   });
 });
@@ -250,7 +251,9 @@ describe.each(SHARERS.filter(([backend]) => TICKET_BACKENDS.some((name) => name 
         const token = await adopter.ask("adopt", { url: lock.url, ticket });
         expect(await holder.ask("tryAcquire", lock)).toBeUndefined();
         expect(await adopter.ask("release", lock)).toBe("released");
-        expect(await acquireFreed(holder, lock)).toBeGreaterThan(token);
+        expect(await holder.ask("acquire", { ...lock, waitMs: LATE_MS_MAX })).toBeGreaterThan(
+          token,
+        );
       },
     );
   },
@@ -274,7 +277,7 @@ test.each(PREFIXED_BACKENDS)("a prefix on %s is the same in all versions", async
     const token = await released.ask("acquire", lock);
     expect(await current.ask("tryAcquire", lock)).toBeUndefined();
     expect(await released.ask("release", lock)).toBe("released");
-    expect(await acquireFreed(current, lock)).toBeGreaterThan(token);
+    expect(await acquireFreed(current, lock, backend)).toBeGreaterThan(token);
     expect(await current.ask("release", lock)).toBe("released");
   }
 });
