@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { createLocks } from "@holdfast/core";
 import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { faultOf, providerOf, request, sessionsOn, signal, take } from "./requests.ts";
+import { faultOf, giveBack, providerOf, request, sessionsOn, signal, take } from "./requests.ts";
 
 let server: PostgresServer;
 
@@ -81,6 +81,36 @@ test("G-15 a reconnect continues after the request that started it has timed out
   await lost;
   await using locks = createLocks({ provider });
   expect(await locks.using("after", () => "locked")).toBe("locked");
+});
+
+test("G-15 a slow session is used again once it responds, while its replacement is still connecting", async () => {
+  await using proxy = await startFaultProxy({ target: server });
+  await using provider = providerOf(proxy, { applicationName: "slow", connectTimeoutMs: 60_000 });
+  await provider.ping();
+  const [row] = await server.query(
+    "SELECT pid FROM pg_stat_activity WHERE application_name = 'slow'",
+  );
+  const pid = Number(row?.["pid"]);
+  const isGranted = async (): Promise<boolean> => {
+    const asked = request(crypto.randomUUID());
+    const answer = await provider.tryAcquire(asked).catch(() => undefined);
+    if (answer?.granted) await giveBack(provider, answer);
+    return answer?.granted === true;
+  };
+  // Only a startup message contains this text.
+  proxy.hold("to-server", "application_name");
+  await signal(server, pid, "STOP");
+  try {
+    await until("a replacement is connecting", async () => {
+      await isGranted();
+      return proxy.connections === 2;
+    });
+  } finally {
+    await signal(server, pid, "CONT");
+  }
+  await until("a lock is granted", isGranted);
+  await proxy.heal();
+  await until("the surplus session is closed", () => proxy.connections === 1, 20_000);
 });
 
 test("G-09 closing the provider aborts a connection attempt", async () => {

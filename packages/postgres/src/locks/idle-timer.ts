@@ -15,11 +15,12 @@ const KEEP_WARM_MS = 30_000;
 
 /** Closes a lock session that is unresponsive or unused, and keeps an idle session alive while it is still needed. */
 export class IdleTimer {
+  /** If true, the session is closed at the first check that finds it unused. */
+  isRetired = false;
   readonly #host: IdleHost;
   readonly #clock: Clock;
   readonly #isNeeded: () => boolean;
   #usedAtMs: number;
-  #isRetired = false;
   #timer: Timer | undefined;
 
   /** `isNeeded` returns true while waiters need the session even if it holds no locks. */
@@ -33,11 +34,6 @@ export class IdleTimer {
 
   noteUse(): void {
     this.#usedAtMs = this.#clock.monotonicMs();
-  }
-
-  /** Closes the session at the first check that finds it unused. */
-  retire(): void {
-    this.#isRetired = true;
   }
 
   stop(): void {
@@ -58,7 +54,7 @@ export class IdleTimer {
       return;
     }
     if (!session.isBusy && !hasLocks) {
-      const isCold = this.#isRetired || nowMs - this.#usedAtMs >= KEEP_WARM_MS;
+      const isCold = this.isRetired || nowMs - this.#usedAtMs >= KEEP_WARM_MS;
       if (isCold && !this.#isNeeded()) return void session.close();
       this.#host.prove().catch(() => undefined);
     }

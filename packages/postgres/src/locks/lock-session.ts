@@ -87,9 +87,9 @@ export class LockSession implements LockHost {
     return clock.monotonicMs() - this.session.sentAtMs > commandTimeoutMs;
   }
 
-  /** Marks the session to be closed as soon as its locks are released. */
-  retire(): void {
-    this.#idleTimer.retire();
+  /** A retired session is closed as soon as its locks are released. */
+  setRetired(isRetired: boolean): void {
+    this.#idleTimer.isRetired = isRetired;
   }
 
   try(call: TryCall): void {

@@ -32,8 +32,8 @@ export class LockSessions {
   readonly #countMax: number;
   readonly #byClass = new Map<number, LockSession>();
   readonly #opening = new Map<number, Promise<LockSession>>();
-  /** Unresponsive sessions that may still hold locks, oldest first. */
-  readonly #retired = new Set<LockSession>();
+  /** Replaced sessions and their TTL classes, oldest first. They may still hold locks. */
+  readonly #retired = new Map<LockSession, number>();
   /** The checks for waiters that are in flight, by key. */
   readonly #checks = new Map<string, Promise<boolean>>();
   #isClosed = false;
@@ -70,6 +70,8 @@ export class LockSessions {
     if (ready !== undefined) return ready;
     if (this.#isClosed) throw closedError("postgres");
     this.#prune();
+    const recovered = this.#reinstate(classMs);
+    if (recovered !== undefined) return recovered;
     const opening = this.#opening.get(classMs);
     if (opening !== undefined) return await opening;
     if (this.#mayOpen()) return await this.#open(classMs);
@@ -126,7 +128,7 @@ export class LockSessions {
 
   close(): void {
     this.#isClosed = true;
-    for (const lock of [...this.#byClass.values(), ...this.#retired]) lock.stop();
+    for (const lock of [...this.#byClass.values(), ...this.#retired.keys()]) lock.stop();
   }
 
   #live(): LockSession[] {
@@ -135,14 +137,33 @@ export class LockSessions {
 
   /** Drops ended sessions and retires unresponsive ones, which keep their locks but take no new requests. */
   #prune(): void {
-    for (const old of this.#retired) if (old.session.isEnded) this.#retired.delete(old);
+    for (const old of this.#retired.keys()) if (old.session.isEnded) this.#retired.delete(old);
     for (const [classMs, lock] of this.#byClass) {
-      if (!lock.session.isEnded && !lock.isUnresponsive) continue;
-      this.#byClass.delete(classMs);
-      if (lock.session.isEnded) continue;
-      lock.retire();
-      this.#retired.add(lock);
+      if (lock.session.isEnded || lock.isUnresponsive) this.#retire(classMs);
     }
+  }
+
+  #retire(classMs: number): void {
+    const lock = this.#byClass.get(classMs);
+    this.#byClass.delete(classMs);
+    if (lock === undefined || lock.session.isEnded) return;
+    lock.setRetired(true);
+    this.#retired.set(lock, classMs);
+  }
+
+  /**
+   * Uses a retired session again if it has responded since. When the server or this process is overloaded, a new
+   * session is slower still, so replacing every slow session would prevent recovery.
+   */
+  #reinstate(classMs: number): LockSession | undefined {
+    for (const [lock, retiredClassMs] of this.#retired) {
+      if (retiredClassMs !== classMs || lock.isUnresponsive) continue;
+      this.#retired.delete(lock);
+      lock.setRetired(false);
+      this.#byClass.set(classMs, lock);
+      return lock;
+    }
+    return undefined;
   }
 
   #mayOpen(): boolean {
@@ -167,7 +188,7 @@ export class LockSessions {
 
   /** Frees a connection by destroying the oldest unresponsive session, which loses its locks. False if there is none. */
   #makeRoom(): boolean {
-    for (const lock of this.#retired) {
+    for (const lock of this.#retired.keys()) {
       this.#retired.delete(lock);
       if (lock.session.isEnded) continue;
       lock.session.destroy("silent, and its connection is needed");
@@ -203,6 +224,8 @@ export class LockSessions {
       await session.close();
       throw closedError("postgres");
     }
+    // A session may have been reinstated while this one was opening.
+    this.#retire(classMs);
     this.#byClass.set(classMs, lock);
     return lock;
   }
