@@ -1,4 +1,5 @@
 import { fixtures } from "../../tools/backends/dist/index.js";
+import { defineIdleTests } from "./idle-tests.ts";
 import { defineOutageTests } from "./outage-tests.ts";
 
 /** These backends start several servers per test, and share most of their code with a single Redis server. */
@@ -11,3 +12,5 @@ defineOutageTests(
     .map((fixture) => ({ fixture, ...(MULTI_SERVER_IDS.includes(fixture.id) && { scenarioIds }) })),
   10_000,
 );
+
+defineIdleTests(fixtures.filter(({ suite }) => suite === "test"));

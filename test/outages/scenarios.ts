@@ -92,7 +92,7 @@ async function pausedServers({ deployment: { url, servers } }: Setting): Promise
   };
 }
 
-function slowConnections(setting: Setting): Promise<Outage | string> {
+export function slowConnections(setting: Setting): Promise<Outage | string> {
   // Connections stay slow: a new process copes with them, so a running one must too.
   return balancerOutage(setting, { openingMs: SLOW_OPENING_MS }, {});
 }

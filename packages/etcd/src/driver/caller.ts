@@ -4,6 +4,7 @@ import type { EtcdSettings } from "../etcd-options.ts";
 import { classifyError, type EtcdFault } from "../protocol/classify-error.ts";
 import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
 import { cancelLater } from "./cancel-later.ts";
+import { isDisconnected } from "./channel-state.ts";
 import type { Endpoints } from "./endpoints.ts";
 import { forgetLogin, loginOf } from "./login.ts";
 import { Slots } from "./slots.ts";
@@ -59,6 +60,8 @@ export class Caller {
   readonly #clock: Clock;
   readonly #slots: Slots;
   readonly #pending = new Set<() => void>();
+  readonly #idleMs: number;
+  #usedAtMs = Number.NEGATIVE_INFINITY;
   #wasAnswered = false;
   #isClosed = false;
 
@@ -73,6 +76,7 @@ export class Caller {
     const firstMs = Math.max(timeoutMs, connectTimeoutMs / endpoints.count);
     this.#firstAnswer = new TimeLimit(clock, firstMs, { ref: false });
     this.#answers = new TimeLimit(clock, timeoutMs, { ref: false });
+    this.#idleMs = connectTimeoutMs;
     this.#endpoints = endpoints;
     this.#clock = clock;
     this.#slots = new Slots(clock, timeoutMs);
@@ -122,10 +126,20 @@ export class Caller {
     for (let loginCount = 0; ; loginCount += 1) {
       this.assertOpen(call.lockName);
       const sentAtMs = this.#clock.monotonicMs();
+      this.#noteUse(client, sentAtMs);
       const outcome = await this.#try(call, client);
       if (!("fault" in outcome)) return { response: outcome.response, sentAtMs };
       if (!outcome.fault.isLoginStale || loginCount === LOGIN_COUNT_MAX) return outcome;
     }
+  }
+
+  /**
+   * After a long pause, a call that must connect is treated as the first. A connection that arrives late may be closed
+   * as idle before the next call, so that occasional calls would never succeed.
+   */
+  #noteUse(client: EtcdClient, nowMs: number): void {
+    if (nowMs - this.#usedAtMs >= this.#idleMs && isDisconnected(client)) this.#wasAnswered = false;
+    this.#usedAtMs = nowMs;
   }
 
   assertOpen(lockName?: string): void {

@@ -5,14 +5,10 @@ import type { EtcdSettings } from "../etcd-options.ts";
 import { classifyError } from "../protocol/classify-error.ts";
 import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
 import { cancelLater } from "./cancel-later.ts";
+import { CONNECTING, type HostChannels, hasChannelIn, READY } from "./channel-state.ts";
 
-/** Values of gRPC's `connectivityState`. */
-const CONNECTING = 1;
-const READY = 2;
-
-interface Service {
-  getChannel(): { getConnectivityState(tryToConnect: boolean): number };
-}
+/** TCP keepalive stops a NAT gateway from silently dropping an idle connection. */
+const KEEP_ALIVE_DELAY_MS = 30_000;
 
 interface AuthService {
   authenticate(
@@ -33,10 +29,9 @@ interface Credentials {
 }
 
 /** The private members of etcd3 1.x that manage the channels to one host. */
-interface Host {
+interface Host extends HostChannels {
   channelCredentials: Credentials;
   channelOptions: object;
-  readonly cachedServices: Readonly<Record<string, Service>>;
   getServiceClient(name: "Auth"): AuthService;
   resetAllServices(): void;
   close(): void;
@@ -171,8 +166,7 @@ class HostConnection {
   }
 
   #isIn(state: number): boolean {
-    const services = Object.values(this.#host.cachedServices);
-    return services.some((service) => service.getChannel().getConnectivityState(false) === state);
+    return hasChannelIn(this.#host, state);
   }
 
   /** Makes the host's next channels share a new connection, which opens on the first call. */
@@ -189,7 +183,7 @@ class HostConnection {
         connection.isDestroyed ? Promise.reject(new Error("replaced")) : waitForReady();
       connector.connect = (socket) => {
         if (connection === this.#current) this.#startTimer();
-        connection.add(socket);
+        connection.add(socket.setKeepAlive(true, KEEP_ALIVE_DELAY_MS));
         return connect(socket);
       };
       return connector;

@@ -19,6 +19,8 @@ export class ConnectionBudget {
   readonly #closed = new AbortController();
   #openingCount = 0;
   #wasConnected = false;
+  /** When a session last ended without being closed by this provider. */
+  #brokenAtMs = Number.NEGATIVE_INFINITY;
   /** When the latest connection attempt failed. Undefined if it succeeded. */
   #failedAtMs: number | undefined;
   /** The only connection attempt in progress after a failure. Other requests share its error. */
@@ -36,9 +38,11 @@ export class ConnectionBudget {
     return this.#settings.connectionCountMax - this.#sessions.size - this.#openingCount;
   }
 
-  /** True after the first successful connection. Requests then wait only the command timeout for a session. */
-  get wasConnected(): boolean {
-    return this.#wasConnected;
+  /** True if a session broke, or a reconnect failed, within the last `connectTimeoutMs`. */
+  get hasFailedRecently(): boolean {
+    const { clock, connectTimeoutMs } = this.#settings;
+    const atMs = Math.max(this.#brokenAtMs, this.#failedAtMs ?? Number.NEGATIVE_INFINITY);
+    return this.#wasConnected && clock.monotonicMs() - atMs < connectTimeoutMs;
   }
 
   get sessions(): readonly Session[] {
@@ -82,6 +86,9 @@ export class ConnectionBudget {
       const probesPooler = isPooled && !this.#wasConnected;
       const options = { idleTimeoutMs, limitMs, probesPooler, signal };
       const session = await Session.open(this.#settings, options);
+      session.onEnd(({ reason }) => {
+        if (reason !== "CLOSED") this.#brokenAtMs = clock.monotonicMs();
+      });
       // A pooler limits the server's connections itself, and may have given the process to another client.
       if (!isPooled) this.#abandoned.watch(session);
       if (this.#abandoned.size > 0) await this.#endAbandoned(session);

@@ -97,7 +97,7 @@ export class Attempt implements TryCall {
 
   /**
    * Starts or restarts the command timeout, so that connecting does not use up the time allowed for the
-   * response. The first connection uses `connectTimeoutMs` instead.
+   * response. Except in an outage, only `connectTimeoutMs` limits the wait for a new session.
    */
   #startLimit(): void {
     const { answers } = this.#host;
@@ -119,7 +119,7 @@ export class Attempt implements TryCall {
       ready.try(this);
       return;
     }
-    if (sessions.wasConnected) this.#startLimit();
+    if (sessions.isInOutage) this.#startLimit();
     sessions.get(classMs).then(
       (session) => {
         if (this.isSettled) return;

@@ -49,9 +49,10 @@ export class LockSessions {
     return this.#live().length > 0 || this.#opening.size > 0;
   }
 
-  /** True after the first successful connection. */
-  get wasConnected(): boolean {
-    return this.#host.budget.wasConnected;
+  /** True if the server appears to be failing. Requests then wait only the command timeout for a session. */
+  get isInOutage(): boolean {
+    const sessions = [...this.#byClass.values(), ...this.#retired.keys()];
+    return this.#host.budget.hasFailedRecently || sessions.some((lock) => lock.isUnresponsive);
   }
 
   /** Returns the session of a TTL class if it is usable now. */

@@ -144,6 +144,7 @@ export class ClusterNodes {
     const { clock, commandTimeoutMs, connectTimeoutMs } = this.#settings;
     const seeds = await this.#withTimeout(this.#access.seeds(), connectTimeoutMs);
     const isFirst = this.#map.nodes.size === 0;
+    const isIdle = [...this.#runners.values()].every((runner) => runner.isIdle);
     this.#map = await firstSuccess(this.#byHealth([...this.#map.nodes, ...seeds]), {
       clock,
       staggerMs: isFirst ? 0 : STAGGER_MS,
@@ -151,7 +152,7 @@ export class ClusterNodes {
       // the shorter timeout, its connection attempt continues in the background.
       query: (address) => {
         const map = this.#readMap(address);
-        return isFirst ? map : this.#withTimeout(map, commandTimeoutMs);
+        return isFirst || isIdle ? map : this.#withTimeout(map, commandTimeoutMs);
       },
     });
     this.#suspects.clear();

@@ -48,6 +48,8 @@ const RECONNECT_MS_MAX = 1_000;
 const RECONNECT_DOUBLINGS_MAX = 6;
 /** ioredis would otherwise trust the server's estimate of its loading time, and sleep for up to 10 seconds. */
 const LOADING_POLL_MS = 250;
+/** ioredis 5 leaves TCP keepalive to the system, which waits for hours. A NAT gateway drops idle connections sooner. */
+const KEEP_ALIVE_DELAY_MS = 30_000;
 
 const NODE_REDIS_WITHOUT_HANDSHAKE = {
   RESP: 2,
@@ -109,6 +111,7 @@ function openIoredis({ Redis }: IoredisModule, options: OpenOptions): OwnClient 
     db: target.database,
     ...(target.isTls ? { tls: tlsOptions(options) } : {}),
     connectTimeout: connectTimeoutMs,
+    keepAlive: KEEP_ALIVE_DELAY_MS,
     enableReadyCheck: options.isSentinel !== true,
     maxLoadingRetryTime: LOADING_POLL_MS,
     enableOfflineQueue: false,

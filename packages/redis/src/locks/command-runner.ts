@@ -79,6 +79,10 @@ export class CommandRunner implements Runner {
   #timeoutsInARow = 0;
   #replicaGivenUpMs = Number.NEGATIVE_INFINITY;
   #wasConnected = false;
+  /** When a command was last sent, or a caller last stopped waiting for a connection. */
+  #usedAtMs = Number.NEGATIVE_INFINITY;
+  /** True while callers wait for a connection that was opened after a long pause. */
+  #isResuming = false;
   #isClosed = false;
 
   constructor(source: ConnectionSource, settings: RunnerSettings) {
@@ -146,6 +150,12 @@ export class CommandRunner implements Runner {
     return connection?.isReady && !this.#isClosed ? connection : undefined;
   }
 
+  /** Whether there is no connection, and none has been needed for `connectTimeoutMs`. */
+  get isIdle(): boolean {
+    const pauseMs = this.#clock.monotonicMs() - this.#usedAtMs;
+    return pauseMs >= this.#connecting.limitMs && this.#source.connection === undefined;
+  }
+
   /** Waits for a ready connection. On timeout, rejects with outcome `not-applied`. */
   async ready(purpose: Purpose = {}): Promise<RedisConnection> {
     this.#assertMayStart(purpose);
@@ -210,6 +220,7 @@ export class CommandRunner implements Runner {
   ): void {
     const { script, command, isAsking = false } = message;
     if (!timeoutPolicy.isTrial) this.#wasConnected = true;
+    this.#usedAtMs = sentAtMs;
     this.#attempt = undefined;
     this.#abandonedCount = 0;
     this.#inFlight += sent.callerCount;
@@ -282,6 +293,15 @@ export class CommandRunner implements Runner {
     if (connection === this.#source.connection) this.#source.giveUp();
   }
 
+  /**
+   * Callers fail fast during a reconnect, except after a long pause: a connection that arrives late may be closed as
+   * idle before the next call, so that occasional calls would never succeed.
+   */
+  #connectLimit(): TimeLimit {
+    this.#isResuming ||= this.isIdle;
+    return this.#wasConnected && !this.#isResuming ? this.#reconnecting : this.#connecting;
+  }
+
   /** Opens the connection and waits until it is ready. The time limit includes server discovery. */
   #openReady(purpose: Purpose): Promise<RedisConnection> {
     const { signal } = purpose;
@@ -291,6 +311,8 @@ export class CommandRunner implements Runner {
       let opened: RedisConnection | undefined;
       const settle = (end: () => void): void => {
         isOver = true;
+        this.#usedAtMs = this.#clock.monotonicMs();
+        this.#isResuming = false;
         stop();
         limit.cancel();
         this.#waiting.delete(onClose);
@@ -318,7 +340,7 @@ export class CommandRunner implements Runner {
         }
       };
       const about = this.#wasConnected ? faultAt : firstFaultAt;
-      const connecting = this.#wasConnected ? this.#reconnecting : this.#connecting;
+      const connecting = this.#connectLimit();
       const limit = connecting.start(() => {
         const { destination } = this.#source;
         const to = destination === undefined ? "" : ` to ${destination}`;

@@ -17,7 +17,8 @@ export interface SessionHost {
   readonly store: AnyStore;
   readonly settings: TableSettings;
   readonly limits: Limits;
-  hasConnected: boolean;
+  /** When a statement or connection attempt last ended. Undefined before the first connection. */
+  usedAtMs: number | undefined;
   isTableChecked: boolean;
   /** When a connection was last destroyed during a statement. Undefined once no such statement is running. */
   abandonedAtMs: number | undefined;
@@ -113,6 +114,7 @@ export class Session {
         if (needsTable && reading) return reading.withoutTable;
       } finally {
         this.#isCalling = false;
+        this.#host.usedAtMs = clock.monotonicMs();
       }
     }
   }
@@ -191,16 +193,17 @@ export class Session {
   async #connect(): Promise<AnyConnection> {
     this.#checkOpen();
     const host = this.#host;
-    const { store, limits } = host;
+    const { store, limits, settings, usedAtMs = Number.NEGATIVE_INFINITY } = host;
     const { current } = this.#connector;
     if (current !== undefined) return current;
+    // After a long pause, a connection that arrives late would be closed as idle before the next request can use it.
+    const isIdle = settings.clock.monotonicMs() - usedAtMs >= settings.connectTimeoutMs;
     try {
-      const connection = await this.#connector.connect(
-        host.hasConnected ? limits.command : limits.connect,
-      );
-      host.hasConnected = true;
+      const connection = await this.#connector.connect(isIdle ? limits.connect : limits.command);
+      host.usedAtMs = settings.clock.monotonicMs();
       return connection;
     } catch (cause) {
+      if (host.usedAtMs !== undefined) host.usedAtMs = settings.clock.monotonicMs();
       const error = LockError.is(cause)
         ? cause
         : faultError(store.name, store.classify(cause), { outcome: "not-applied" });

@@ -25,7 +25,7 @@ export class Sessions {
       settings,
       limits,
       onUnreachable,
-      hasConnected: false,
+      usedAtMs: undefined,
       isTableChecked: false,
       abandonedAtMs: undefined,
     };
