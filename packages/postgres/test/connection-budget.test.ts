@@ -113,6 +113,18 @@ test("G-15 a slow session is used again once it responds, while its replacement 
   await until("the surplus session is closed", () => proxy.connections === 1, 20_000);
 });
 
+test("G-14 a session is not replaced because a blocked event loop left its response unread", async () => {
+  await using provider = providerOf(server, { applicationName: "blocked" });
+  await take(provider, request("before"));
+  const sent = take(provider, request("sent"));
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_500);
+  await Promise.all([sent, take(provider, request("after"))]);
+  const sessions = await server.query(
+    "SELECT pid FROM pg_stat_activity WHERE application_name = 'blocked'",
+  );
+  expect(sessions).toHaveLength(1);
+});
+
 test("G-09 closing the provider aborts a connection attempt", async () => {
   await using proxy = await startFaultProxy({ target: server });
   proxy.hold("to-server");

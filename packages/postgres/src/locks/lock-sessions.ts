@@ -1,3 +1,5 @@
+// biome-ignore lint/style/noRestrictedImports: A Clock cannot wait for the next poll for I/O.
+import { setImmediate } from "node:timers/promises";
 import { LockError } from "@holdfast/core";
 import type { TimeLimit } from "@holdfast/core/provider";
 import { closedError, redactedMessage } from "@holdfast/core/provider";
@@ -67,6 +69,10 @@ export class LockSessions {
    * `not-applied`.
    */
   async get(classMs: number): Promise<LockSession> {
+    // After a blocked event loop, the response may be unread in the socket. Two iterations include a poll for I/O.
+    for (let count = 0; count < 2 && this.#byClass.get(classMs)?.isUnresponsive; count += 1) {
+      await setImmediate();
+    }
     const ready = this.ready(classMs);
     if (ready !== undefined) return ready;
     if (this.#isClosed) throw closedError("postgres");
