@@ -13,7 +13,7 @@ function fleet() {
     createLocks({ provider: open() }),
     createLocks({ provider: to }),
   ];
-  return { clock, to, open, old, both, next };
+  return { clock, from, to, open, old, both, next };
 }
 
 test("G-04 concurrent switches agree, and tokens rise through every step", async () => {
@@ -40,6 +40,29 @@ test("G-01 the lock on the old backend is renewed during a long wait on the new 
   expect(await old.tryAcquire("a")).toBeUndefined();
   await holder.release();
   expect((await waiting).validForMs).toBeGreaterThan(6_000);
+});
+
+test("a lease with renew: false starts with its full TTL after a wait on the new backend", async () => {
+  const { clock, both, next } = fleet();
+  const options = { ttlMs: 30_000, renew: false };
+  const { validForMs } = await both.acquire("free", options);
+  const holder = await next.acquire("a");
+  const waiting = both.acquire("a", options);
+  await clock.advance(9_000);
+  await holder.release();
+  expect((await waiting).validForMs).toBe(validForMs);
+});
+
+test("a lease with renew: false needs no renewal if the new backend grants it at once", async () => {
+  const { clock, from, old, both } = fleet();
+  const renew = vi.spyOn(from, "renew");
+  await both.acquire("free", { renew: false });
+  const holder = await old.acquire("a");
+  const waiting = both.acquire("a", { renew: false });
+  await clock.advance(1_000);
+  await holder.release();
+  await waiting;
+  expect(renew).not.toHaveBeenCalled();
 });
 
 test("G-01 an acquire is not granted if its lock on the old backend is lost during the wait", async () => {

@@ -20,11 +20,18 @@ export interface Sides {
   readonly tokenSwitch: TokenSwitch | undefined;
 }
 
+/** How to request the lock from each backend. */
+interface Method {
+  readonly acquireOn: (provider: LockProvider) => Reply<Grant | Refusal>;
+  /** True if `acquireOn` can wait in the backend's queue. */
+  readonly mayWait: boolean;
+}
+
 /** Acquires the lock on the old backend and then on the new one. The fixed order prevents deadlocks between bridges. */
 export async function acquireBoth(
   { from, to, tokenSwitch }: Sides,
   request: AcquireRequest,
-  acquireOn: (provider: LockProvider) => Reply<Grant | Refusal>,
+  { acquireOn, mayWait }: Method,
 ): Promise<Grant | Refusal> {
   const first = await acquireOn(from);
   if (!first.granted) return first;
@@ -40,6 +47,8 @@ export async function acquireBoth(
       first.fencingToken ?? 0n,
       second.fencingToken ?? 0n,
     );
+    // Core does not renew such a lease, so the wait must not use up its TTL on the old backend.
+    if (!request.renewable && mayWait && !second.isAtOnce) await kept.renewLast();
     return pairGrants(await kept.stop(), second, token ?? first.fencingToken);
   } catch (error) {
     if (!LockError.is(error)) throw error;
@@ -52,14 +61,14 @@ export async function acquireBoth(
 }
 
 /**
- * Renews the old backend's grant until the pair is complete. `stop` resolves with its latest validity, or rejects if
- * either backend has reported a loss.
+ * Renews the old backend's grant until the pair is complete. `renewLast` renews it once more, immediately. `stop`
+ * resolves with its latest validity, or rejects if either backend has reported a loss.
  */
 function keepRenewed(
   { from, to }: Pick<Sides, "from" | "to">,
   request: AcquireRequest,
   first: Grant,
-): { stop(): Promise<Grant> } {
+): { renewLast(): Promise<void>; stop(): Promise<Grant> } {
   const clock = from.clock ?? systemClock;
   let grant = first;
   let loss: string | undefined;
@@ -89,11 +98,18 @@ function keepRenewed(
       if (holderId === request.holderId) loss = `${side.name}: ${why}`;
     }),
   );
+  const stopRenewing = (): Promise<void> | undefined => {
+    isStopped = true;
+    timer.cancel();
+    return inFlight;
+  };
   return {
+    async renewLast() {
+      await stopRenewing();
+      if (loss === undefined) await renew();
+    },
     async stop() {
-      isStopped = true;
-      timer.cancel();
-      await inFlight;
+      await stopRenewing();
       for (const watch of lossWatches) watch?.[Symbol.dispose]();
       if (loss === undefined) return grant;
       throw unavailable(request, `was lost during the wait (${loss})`);

@@ -85,16 +85,18 @@ class Bridge implements BridgeProvider {
   }
 
   tryAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
-    return acquireBoth(this.#sides, request, (side) => side.tryAcquire(request));
+    const acquireOn = (side: LockProvider) => side.tryAcquire(request);
+    return acquireBoth(this.#sides, request, { acquireOn, mayWait: false });
   }
 
   enqueue(request: EnqueueRequest): Promise<Grant | Refusal> {
-    return acquireBoth(this.#sides, request, (side) => {
+    const acquireOn = (side: LockProvider) => {
       // Like core, the bridge polls a backend that shares its keys. Redlock's queue does not depend on `lockPrefix`,
       // so a holder of the old lock would otherwise queue behind the processes that wait for it.
       const queued = side.capabilities.foreignHolders ? undefined : side.enqueue?.(request);
       return queued ?? this.#tryAfterDelay(side, request);
-    });
+    };
+    return acquireBoth(this.#sides, request, { acquireOn, mayWait: true });
   }
 
   async renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
