@@ -39,7 +39,7 @@ describe("several names", () => {
 
   test("G-02 are not acquired if the first is lost during the wait for the last", async () => {
     const provider = faultyProvider();
-    const locks = createLocks({ provider, ttlMs: 3_000, renew: false });
+    const locks = createLocks({ provider, ttlMs: 3_000, maxHoldMs: 500 });
     const last = await createLocks({ provider }).acquire("b");
     const asked = settled(acquireAll(locks, ["a", "b"]));
     await provider.clock.advance(4_000);

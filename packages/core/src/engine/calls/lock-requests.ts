@@ -115,7 +115,7 @@ export class LockRequests {
 
   #request(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
     const { kind, isReentrant } = call;
-    const queue = this.admit(name);
+    const queue = this.admit(name, settings.setStage === "waited" && kind !== "timed-try");
     throwIfAborted(name, settings);
     const { share } = settings;
     if (share !== undefined) checkSharing(this.#settings.provider, name, share);
@@ -144,12 +144,19 @@ export class LockRequests {
     }
   }
 
-  /** Returns the queue of the name, if it has one. Such a name has already been validated. */
-  admit(name: string): NameQueue | undefined {
+  /**
+   * Returns the queue of the name, if it has one. Such a name has already been validated.
+   *
+   * Only `leasesMax` applies to the next name of a set that has waited. It also bounds the number of these sets, and
+   * waiting for it could deadlock, because their own leases count towards it.
+   */
+  admit(name: string, isWaitingSet = false): NameQueue | undefined {
     const queue = this.#queues.find(name);
     if (queue === undefined) checkName(name);
     this.#refuseIfClosed(name);
-    const error = this.#queues.limitError(name, queue);
+    const error = isWaitingSet
+      ? this.#queues.leaseLimitError(name)
+      : this.#queues.limitError(name, queue);
     if (error !== undefined) throw error;
     return queue;
   }

@@ -3,18 +3,26 @@ import { LockError } from "../../api/lock-error.ts";
 import type { Locks } from "../../api/locks.ts";
 import type { AcquireOptions } from "../../api/locks-options.ts";
 import { systemClock } from "../../time/clock.ts";
+import { HeldLease } from "../lease/held-lease.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import { type CallContext, withContext } from "../options/call-context.ts";
 import type { NameRequest } from "../waiting/speculation.ts";
 import { leasesToCheck } from "./run-locked.ts";
 import { requestNames } from "./set-requests.ts";
+import { UnrenewedLeases } from "./unrenewed-leases.ts";
 
 /** Maximum number of concurrent requests, so that a large set does not cause timeouts on a backend without batching. */
 const BATCH_SIZE_MAX = 64;
 
 /** A {@link NameRequest} whose promises never reject. */
 interface Request extends Omit<NameRequest, "lease"> {
-  readonly result: Promise<{ readonly lease: Lease } | { readonly error: unknown }>;
+  readonly result: Promise<Acquired | { readonly error: unknown }>;
+}
+
+interface Acquired {
+  readonly lease: Lease;
+  /** Core's lease, unless the call entered an outer lease or an independent implementation served it. */
+  readonly own: HeldLease | undefined;
 }
 
 /**
@@ -31,7 +39,10 @@ export class SetAcquisition {
   readonly #context: CallContext;
   readonly #held = new Map<string, Lease>();
   readonly #systemStartMs = systemClock.monotonicMs();
+  readonly #unrenewed = new UnrenewedLeases();
   #hadConflict = false;
+  /** True if the set has waited for a name while it held a lease of its own. */
+  #hasAged = false;
 
   constructor(locks: Pick<Locks, "acquire">, options: AcquireOptions, isReentrant: boolean) {
     this.#locks = locks;
@@ -49,6 +60,8 @@ export class SetAcquisition {
         const size = this.#hadConflict ? 1 : BATCH_SIZE_MAX;
         await this.#acquireBatch(sorted.slice(held.size, held.size + size));
       }
+      if (this.#hasAged && !this.#unrenewed.isEmpty) await this.#refresh();
+      this.#unrenewed.stop();
       for (const lease of leasesToCheck(held.values())) lease.assertValid();
       return held;
     } catch (error) {
@@ -81,9 +94,41 @@ export class SetAcquisition {
     const requests = requestNames(this.#locks, names, withContext(options, this.#context));
     return requests.map(({ name, lease, isGranted }) => ({
       name,
-      result: resultOf(lease),
+      result: this.#resultOf(lease),
       isGranted,
     }));
+  }
+
+  async #resultOf(promise: Promise<Lease>): Request["result"] {
+    try {
+      const lease = await promise;
+      const core = unwrap(lease);
+      // A lease from a wrapper or a nested call has started its minimum hold, but the caller has no set yet.
+      core?.cancelMinHold();
+      this.#unrenewed.add(core);
+      return { lease, own: core instanceof HeldLease ? core : undefined };
+    } catch (error) {
+      return { error };
+    }
+  }
+
+  #hold(name: string, { lease, own }: Acquired): void {
+    if (own?.followsWait) {
+      this.#hasAged ||= this.#context.setStage !== undefined;
+      this.#context.setStage = "waited";
+    } else if (own !== undefined) {
+      this.#context.setStage ??= "holding";
+    }
+    this.#held.set(name, lease);
+  }
+
+  async #refresh(): Promise<void> {
+    const { signal } = this.#options;
+    await this.#unrenewed.refresh(signal);
+    if (!signal?.aborted) return;
+    const [lockName] = this.#held.keys();
+    const message = `lock ${JSON.stringify(lockName)} was not acquired: the signal was aborted`;
+    throw new LockError("ABORTED", message, { lockName, cause: signal.reason });
   }
 
   /** Records all leases before it throws the first error, so that none is left unreleased. */
@@ -91,7 +136,7 @@ export class SetAcquisition {
     const errors: unknown[] = [];
     const record = async (request: Request): Promise<void> => {
       const result = await request.result;
-      if ("lease" in result) this.#held.set(request.name, result.lease);
+      if ("lease" in result) this.#hold(request.name, result);
       else errors.push(result.error);
     };
     await Promise.all(requests.map(record));
@@ -106,17 +151,6 @@ export class SetAcquisition {
     if (waitMs === undefined) return options;
     const waitedMs = (settings?.clock ?? systemClock).monotonicMs() - startedAtMs;
     return { ...options, waitMs: Math.max(0, Math.ceil(waitMs - waitedMs)) };
-  }
-}
-
-async function resultOf(promise: Promise<Lease>): Request["result"] {
-  try {
-    const lease = await promise;
-    // A lease from a wrapper or a nested call has started its minimum hold, but the caller has no set yet.
-    unwrap(lease)?.cancelMinHold();
-    return { lease };
-  } catch (error) {
-    return { error };
   }
 }
 

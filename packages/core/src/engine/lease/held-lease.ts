@@ -20,6 +20,7 @@ const ABSENT: Promise<ReleaseOutcome> = Promise.resolve("absent");
 export interface LeaseOwner {
   readonly settings: Settings;
   renew(lease: HeldLease): Promise<number>;
+  renewForSet(holding: Holding, isRenewed: boolean): void;
   release(lease: HeldLease): Promise<ReleaseOutcome>;
   detach(lease: HeldLease): Ticket;
   /** Ends a lock whose deadline has passed, which results in a call to {@link HeldLease.markLost}. */
@@ -35,6 +36,8 @@ export class HeldLease implements ManagedLease {
   /** True for a lease of `once`, whose minimum hold does not apply if `close()` interrupts the job. */
   isScheduledJob = false;
   minHoldMs: number | undefined = undefined;
+  /** True if a holder or an outage delayed the call that acquired this lease. */
+  followsWait = false;
   readonly #owner: LeaseOwner;
   readonly #holding: Holding;
   readonly #serverToken: bigint | undefined;
@@ -129,6 +132,11 @@ export class HeldLease implements ManagedLease {
     } catch (error) {
       throw seenByCaller(error);
     }
+  }
+
+  /** Starts or stops the background renewal of a lease with `renew: false` whose set is incomplete. */
+  renewForSet(isRenewed: boolean): void {
+    if (this.#released === undefined) this.#owner.renewForSet(this.#holding, isRenewed);
   }
 
   extend(ttlMs: number): Promise<number> {

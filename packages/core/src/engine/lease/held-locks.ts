@@ -181,7 +181,12 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     return Promise.reject(new LockError("LIMIT_EXCEEDED", message, { lockName }));
   }
 
+  renewForSet(holding: Holding, isRenewed: boolean): void {
+    this.#services.renewer.renewForSet(holding, isRenewed);
+  }
+
   release({ holding, localIndex }: HeldLease): Promise<ReleaseOutcome> {
+    if (holding.isRenewedForSet) this.renewForSet(holding, false);
     this.#closeLease(holding);
     if (this.#owner.handOff(holding, localIndex + 1)) return RELEASED;
     return this.#linger(holding, localIndex + 1) ?? this.#end(holding);
@@ -230,8 +235,8 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     this.#changed(false);
   }
 
-  onRenewalDue({ leaseRef }: Holding): void {
-    leaseRef?.weaken(this.#services.reportedCallSites);
+  onRenewalDue({ leaseRef, renewable }: Holding): void {
+    if (renewable) leaseRef?.weaken(this.#services.reportedCallSites);
   }
 
   /** Aborts every lease. A lock with a running callback stays held until the callback settles. */

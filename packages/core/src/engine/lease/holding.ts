@@ -45,6 +45,8 @@ export class Holding implements Wakeable {
   /** How long the last grant or renewal lasts on the backend. A grant from a queue may last less than the TTL. */
   validMs: number;
   renewable: boolean;
+  /** True while a lock that is not `renewable` is renewed anyway, because its set is incomplete. */
+  isRenewedForSet = false;
   readonly state: string | undefined;
   /** Undefined for an exclusive lock. */
   readonly share: Share | undefined;
@@ -100,6 +102,10 @@ export class Holding implements Wakeable {
     this.acceptedAtMs = times.acceptedAtMs;
     this.deadlineMs = times.deadlineMs;
     this.renewAtMs = times.renewAtMs;
+  }
+
+  get isRenewed(): boolean {
+    return this.renewable || this.isRenewedForSet;
   }
 
   get isExtended(): boolean {

@@ -128,6 +128,17 @@ export class Renewer {
     this.#schedule(holding);
   }
 
+  /** See {@link Holding.isRenewedForSet}. */
+  renewForSet(holding: Holding, isRenewed: boolean): void {
+    if (holding.ended) return;
+    const nowMs = this.#settings.elapsed.nowMs();
+    holding.isRenewedForSet = isRenewed;
+    holding.renewAtMs = isRenewed
+      ? renewalMs(nowMs, holding.deadlineMs - nowMs, holding.deadlineMs)
+      : Number.POSITIVE_INFINITY;
+    this.#schedule(holding);
+  }
+
   /** Ends a holding whose deadline has passed. A lease calls this if it notices the expiry before the timer fires. */
   expire(holding: Holding): void {
     const why = this.#settings.elapsed.nowMs() >= holding.maxHoldAtMs ? "max-hold" : "expired";
@@ -282,7 +293,7 @@ export class Renewer {
     holding.failure = undefined;
     holding.validMs = outcome.validMs;
     holding.serverToken = outcome.fencingToken ?? holding.serverToken;
-    if (holding.renewable) holding.renewAtMs = renewalMs(sentAtMs, outcome.validMs, untilMs);
+    if (holding.isRenewed) holding.renewAtMs = renewalMs(sentAtMs, outcome.validMs, untilMs);
   }
 
   /**
@@ -315,7 +326,7 @@ export class Renewer {
   }
 
   #retryLater(holding: Holding): void {
-    holding.renewAtMs = holding.renewable
+    holding.renewAtMs = holding.isRenewed
       ? this.#settings.elapsed.nowMs() + this.#retryDelayMs(holding)
       : Number.POSITIVE_INFINITY;
     this.#schedule(holding);

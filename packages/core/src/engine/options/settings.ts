@@ -20,7 +20,7 @@ import { deadlineMs, type SafetyAllowance } from "../../time/deadline.ts";
 import { Elapsed } from "../../time/elapsed.ts";
 import { Activity } from "../calls/activity.ts";
 import type { CallTrace } from "../calls/call-trace.ts";
-import { contextOf } from "./call-context.ts";
+import { contextOf, type SetStage } from "./call-context.ts";
 import { resolveShare, SHARE_KEYS } from "./share-options.ts";
 
 /** The upper limit of duration options: one year. */
@@ -68,6 +68,8 @@ export interface AcquireSettings {
   readonly isScheduledJob: boolean;
   /** True for a name of a set, which starts the minimum hold itself. */
   readonly defersMinHold?: boolean;
+  /** Defined for a later name of a set. */
+  readonly setStage?: SetStage | undefined;
   readonly trace?: CallTrace | undefined;
 }
 
@@ -190,6 +192,7 @@ function resolveAcquire(
   if (options.description !== undefined) checkDescription(options.description);
   const { minHoldMs = defaults.minHoldMs } = options;
   if (minHoldMs !== undefined) checkHoldMs(minHoldMs, "minHoldMs", settings.provider.capabilities);
+  const context = contextOf(options);
   return {
     ttlMs: options.ttlMs === undefined ? defaults.ttlMs : roundedTtlMs(settings, options.ttlMs),
     waitMs:
@@ -204,7 +207,8 @@ function resolveAcquire(
     description: options.description ?? defaults.description,
     signal: options.signal,
     share: resolveShare(options, defaults.share),
-    isScheduledJob: contextOf(options)?.isScheduledJob === true,
+    isScheduledJob: context?.isScheduledJob === true,
+    setStage: context?.setStage,
   };
 }
 

@@ -193,6 +193,11 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     return this.#isBehindOthers || this.#isHeldLocally(settings.share);
   }
 
+  /** True if a holder or an outage has delayed this waiter. */
+  hasWaited(waiter: Waiter): boolean {
+    return this.isKnownHeld(waiter) || waiter.unavailableSinceMs !== undefined;
+  }
+
   errorContext(): LockErrorOptions {
     const isInFlight = this.#loops.some((loop) => loop.isInFlight);
     return isInFlight ? { ...this.#errorContext, outcome: "unknown" } : this.#errorContext;
@@ -205,6 +210,8 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   onGrant(holding: Holding): boolean {
     const error = this.leaseLimitError();
     if (error !== undefined) this.#onLimit(error, holding.share);
+    // Read this first, because every recorded response counts as a wait.
+    const hasWaited = this.line.head !== undefined && this.hasWaited(this.line.head);
     this.#recordResponse(undefined, NO_CONTEXT);
     const head = this.line.first();
     if (head === undefined || error !== undefined) return false;
@@ -213,7 +220,9 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     const waiter = head.accepts(holding) ? head : this.#overtaking?.recipientOf(holding, head);
     if (waiter === undefined) return false;
     if (waiter === head) this.onHeadServed();
-    this.line.serve(waiter, this.#owner.held.add(holding, 0, waiter));
+    const lease = this.#owner.held.add(holding, 0, waiter);
+    lease.followsWait = hasWaited;
+    this.line.serve(waiter, lease);
     return true;
   }
 
@@ -288,8 +297,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   /** A limit rejects the calls that have not had to wait, as it does when they start. The other waiters retry. */
   #onLimit(error: LockError, share: Share | undefined): void {
     this.line.rejectEach((waiter) => {
-      const hasWaited = this.isKnownHeld(waiter) || waiter.unavailableSinceMs !== undefined;
-      if (waiter.kind === "wait" && hasWaited) return undefined;
+      if (waiter.kind === "wait" && this.hasWaited(waiter)) return undefined;
       return isSameShare(waiter.settings.share, share) ? copyOf(error) : undefined;
     });
   }

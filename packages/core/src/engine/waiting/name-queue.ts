@@ -136,7 +136,9 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
     if (waiting.hasRequestForEachWaiter) return false;
     if (!this.held.mayHandOff(holding, localIndex)) return false;
     waiting.onHeadServed();
-    waiting.line.serve(next, this.held.handOver(holding, localIndex, next));
+    const lease = this.held.handOver(holding, localIndex, next);
+    lease.followsWait = waiting.hasWaited(next);
+    waiting.line.serve(next, lease);
     if (holding.share !== undefined) waiting.dispatch();
     return true;
   }
