@@ -136,6 +136,52 @@ describe("G-12 a limit", () => {
   });
 });
 
+describe("G-12 a limit of the backend, on a name that was contended", () => {
+  /** The next call for "b" joins the backend's queue without a single attempt. */
+  async function contended() {
+    const faulty = faultyProvider();
+    const { clock, faults, inner } = faulty;
+    const full = () => Promise.reject(new LockError("LIMIT_EXCEEDED", "full"));
+    const state = { isFull: false };
+    faults.acquire = ({ name }, real) => (state.isFull && name === "b" ? full() : real());
+    const enqueue = async (request: EnqueueRequest) => {
+      const answer = await (inner as Required<typeof inner>).enqueue(request);
+      if (!state.isFull) return answer;
+      await inner.release({ ...request, inDoubt: false });
+      return await full();
+    };
+    const provider = { ...faulty, capabilities: inner.capabilities, enqueue };
+    const [locks, other] = [createLocks({ provider }), createLocks({ provider: inner })];
+    const held = await other.acquire("b");
+    const first = locks.using("b", () => undefined);
+    await clock.advance(10);
+    await held.release();
+    await first;
+    return { clock, state, locks, other };
+  }
+
+  test("does not reject a waiter that joined the backend's queue directly", async () => {
+    const { clock, state, locks, other } = await contended();
+    const held = await other.acquire("b");
+    const waiting = settled(locks.acquire("b"));
+    await clock.advance(1_000);
+    state.isFull = true;
+    await held.release();
+    await clock.advance(1_000);
+    state.isFull = false;
+    await clock.advance(200);
+    expect((await waiting).error).toBeUndefined();
+  });
+
+  test("rejects a set whose own leases may fill the limit", async () => {
+    const { clock, state, locks } = await contended();
+    state.isFull = true;
+    const set = settled(locks.acquireAll(["a", "b"]));
+    await clock.advance(1_000);
+    expect((await set).error?.code).toBe("LIMIT_EXCEEDED");
+  });
+});
+
 test("lead becomes the leader although its waitMs is shorter than a request", async () => {
   const provider = faultyProvider();
   const { clock, faults } = provider;

@@ -185,13 +185,15 @@ export class AcquireLoop {
   }
 
   /** Sends one request. A fault is reported to the owner before `next` is called. */
-  #send({ kind, settings, isCancellable }: Waiter, next: (result: Result) => void): void {
+  #send(waiter: Waiter, next: (result: Result) => void): void {
+    const { kind, settings, isCancellable } = waiter;
     const owner = this.#owner;
     const { name, acquirer } = owner;
     if (!isSameShare(settings.share, this.share)) this.cancel();
     this.share = settings.share;
     const isRetry = this.#backoff !== undefined;
     const join = kind === "wait" && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
+    if (join) waiter.admit();
     const signal = join || isCancellable ? this.#signal() : undefined;
     this.#state = join ? "queued" : "attempting";
     const settle = (result: Result): void => {

@@ -297,7 +297,11 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   /** A limit rejects the calls that have not had to wait, as it does when they start. The other waiters retry. */
   #onLimit(error: LockError, share: Share | undefined): void {
     this.line.rejectEach((waiter) => {
-      if (waiter.kind === "wait" && this.hasWaited(waiter)) return undefined;
+      if (waiter.kind === "wait" && (waiter.isAdmitted || this.hasWaited(waiter))) {
+        // The fault resets `isContended`, which may be the only evidence of the wait.
+        waiter.admit();
+        return undefined;
+      }
       return isSameShare(waiter.settings.share, share) ? copyOf(error) : undefined;
     });
   }

@@ -28,6 +28,7 @@ export class Waiter {
   timeoutAtMs: number | undefined = undefined;
   previous: Waiter | undefined = undefined;
   next: Waiter | undefined = undefined;
+  #isAdmitted = false;
   #timer: Timer | undefined;
   #removeAbortListener: (() => void) | undefined;
 
@@ -47,6 +48,19 @@ export class Waiter {
 
   reject(error: LockError): void {
     this.resolve(rejectedForCaller(error));
+  }
+
+  /** True if no limit may end this wait any more. */
+  get isAdmitted(): boolean {
+    return this.#isAdmitted;
+  }
+
+  /**
+   * Records that this call is presumed to be waiting for a holder. A presumption is not enough for a set, which would
+   * wait forever if its own leases fill the limit.
+   */
+  admit(): void {
+    this.#isAdmitted = this.settings.setStage === undefined;
   }
 
   /** True if the wait has a timeout or an abort signal. */
