@@ -163,6 +163,7 @@ export class LockSessions {
    * session is slower still, so replacing every slow session would prevent recovery.
    */
   #reinstate(classMs: number): LockSession | undefined {
+    if (this.#isFull && !this.#opening.has(classMs)) return undefined;
     for (const [lock, retiredClassMs] of this.#retired) {
       if (retiredClassMs !== classMs || lock.isUnresponsive) continue;
       this.#retired.delete(lock);
@@ -173,9 +174,12 @@ export class LockSessions {
     return undefined;
   }
 
+  get #isFull(): boolean {
+    return this.#live().length + this.#opening.size >= this.#countMax;
+  }
+
   #mayOpen(): boolean {
-    const count = this.#live().length + this.#opening.size;
-    return count < this.#countMax && this.#host.budget.left > 0;
+    return !this.#isFull && this.#host.budget.left > 0;
   }
 
   /** Chooses an existing session when no more can be opened: the next longer TTL class, or else the longest. */
@@ -193,15 +197,17 @@ export class LockSessions {
     return await this.get(classMs);
   }
 
-  /** Frees a connection by destroying the oldest unresponsive session, which loses its locks. False if there is none. */
+  /**
+   * Frees a connection by destroying the oldest retired session, preferably one that is still unresponsive. Its locks
+   * are lost. Returns false if there is no such session.
+   */
   #makeRoom(): boolean {
-    for (const lock of this.#retired.keys()) {
-      this.#retired.delete(lock);
-      if (lock.session.isEnded) continue;
-      lock.session.destroy("silent, and its connection is needed");
-      return true;
-    }
-    return false;
+    const open = [...this.#retired.keys()].filter(({ session }) => !session.isEnded);
+    const lock = open.find(({ isUnresponsive }) => isUnresponsive) ?? open[0];
+    if (lock === undefined) return false;
+    this.#retired.delete(lock);
+    lock.session.destroy("silent, and its connection is needed");
+    return true;
   }
 
   async #raise(lock: LockSession, classMs: number): Promise<void> {
