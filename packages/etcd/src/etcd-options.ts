@@ -25,7 +25,7 @@ export interface EtcdCommonOptions {
   /** Timeout of each request in milliseconds, from 10 to 60,000. Default: 2,000. */
   readonly commandTimeoutMs?: number;
   /**
-   * Timeout of the first request, including connecting, in milliseconds, from 10 to 60,000. It is
+   * Timeout of a request that connects a new or idle provider, in milliseconds, from 10 to 60,000. It is
    * divided among the hosts. A refused connection fails immediately. Default: 10,000, or
    * `commandTimeoutMs` if that is larger.
    */

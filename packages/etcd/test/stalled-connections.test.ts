@@ -1,9 +1,9 @@
 import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { type AddressInfo, connect, createServer, Socket } from "node:net";
 import { createLocks } from "@holdfast/core";
 import { type ServerAddress, startEtcd, until } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
-import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type EtcdOptions, etcd } from "../src/index.ts";
 
 const auth = { username: "root", password: "p4ssw0rd" };
@@ -100,4 +100,10 @@ test("G-15 a connection that opens slowly outlasts the calls that time out on it
   );
   await expect.poll(isGranted, POLL).toBe(true);
   expect(gateway.state.acceptedCount).toBe(2);
+});
+
+test("G-15 TCP keepalive starts after 30 seconds, before a gateway drops an idle connection", async () => {
+  using setKeepAlive = vi.spyOn(Socket.prototype, "setKeepAlive");
+  await expect.poll(open({ hosts: plain.url }).isGranted, POLL).toBe(true);
+  expect(setKeepAlive).toHaveBeenCalledWith(true, 30_000);
 });

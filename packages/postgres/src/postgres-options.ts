@@ -25,7 +25,7 @@ export interface PostgresCommonOptions {
    */
   readonly key?: (name: string) => bigint;
   /**
-   * Timeout for each statement, and for a request that waits for a reconnect, in milliseconds (10 to 60,000).
+   * Timeout for each statement, and for a request that reconnects in an outage, in milliseconds (10 to 60,000).
    * It does not limit waiting for a lock. Default: 1,000.
    */
   readonly commandTimeoutMs?: number;

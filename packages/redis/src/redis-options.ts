@@ -27,7 +27,7 @@ export interface RedisCommonOptions {
   readonly lockPrefix?: string;
   /**
    * The timeout for a reply, in milliseconds (10 to 60,000). It also limits how long a command waits for a
-   * reconnect, and applies regardless of the driver's own timeouts. Default: 1,000.
+   * reconnect in an outage, and applies regardless of the driver's own timeouts. Default: 1,000.
    */
   readonly commandTimeoutMs?: number;
   /**

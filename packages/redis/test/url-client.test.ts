@@ -1,4 +1,4 @@
-import { type AddressInfo, createServer, type Socket } from "node:net";
+import { type AddressInfo, createServer, Socket } from "node:net";
 import { createServer as createTlsServer, type TLSSocket } from "node:tls";
 import type { LockError } from "@holdfast/core";
 import {
@@ -10,7 +10,7 @@ import {
   startRedis,
   until,
 } from "@holdfast/test-servers";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { type RedisDriver, redis } from "../src/index.ts";
 import { faultOf, giveBack, request, take } from "./requests.ts";
 
@@ -226,3 +226,12 @@ test.each(drivers)("TLS through %s sends the server name (SNI)", async (driver) 
   expect(new Set(named)).toEqual(new Set(["localhost", false]));
   router.close();
 });
+
+test.each(["ioredis", "iovalkey"] as const)(
+  "G-15 %s starts TCP keepalive after 30 seconds, before a gateway drops an idle connection",
+  async (driver) => {
+    using setKeepAlive = vi.spyOn(Socket.prototype, "setKeepAlive");
+    await cycle(plain.url, { driver });
+    expect(setKeepAlive).toHaveBeenCalledWith(true, 30_000);
+  },
+);

@@ -53,7 +53,7 @@ type Tried<Response> = { readonly response: Response } | Failed;
  * retried.
  */
 export class Caller {
-  /** The first response has a longer timeout, because it includes connecting. */
+  /** The timeout of a response that includes connecting: the first one, and the first after a long pause. */
   readonly #firstAnswer: TimeLimit;
   readonly #answers: TimeLimit;
   readonly #endpoints: Endpoints;
@@ -61,7 +61,13 @@ export class Caller {
   readonly #slots: Slots;
   readonly #pending = new Set<() => void>();
   readonly #idleMs: number;
+  /** When a call last ended. */
   #usedAtMs = Number.NEGATIVE_INFINITY;
+  /**
+   * True while calls wait for a connection after a long pause. With the short timeout, the late connection could be
+   * closed as idle before the next call, so that occasional calls would never succeed.
+   */
+  #isResuming = false;
   #wasAnswered = false;
   #isClosed = false;
 
@@ -94,9 +100,13 @@ export class Caller {
     if (!this.#slots.take() && !(await this.#slots.wait())) {
       throw faultError("etcd", OVERLOADED, call);
     }
+    const isIdle = this.#clock.monotonicMs() - this.#usedAtMs >= this.#idleMs;
+    this.#isResuming ||= isIdle && isDisconnected(client);
     try {
       return await this.#send(call, client);
     } finally {
+      this.#usedAtMs = this.#clock.monotonicMs();
+      this.#isResuming = false;
       this.#slots.free();
     }
   }
@@ -126,20 +136,10 @@ export class Caller {
     for (let loginCount = 0; ; loginCount += 1) {
       this.assertOpen(call.lockName);
       const sentAtMs = this.#clock.monotonicMs();
-      this.#noteUse(client, sentAtMs);
       const outcome = await this.#try(call, client);
       if (!("fault" in outcome)) return { response: outcome.response, sentAtMs };
       if (!outcome.fault.isLoginStale || loginCount === LOGIN_COUNT_MAX) return outcome;
     }
-  }
-
-  /**
-   * After a long pause, a call that must connect is treated as the first. A connection that arrives late may be closed
-   * as idle before the next call, so that occasional calls would never succeed.
-   */
-  #noteUse(client: EtcdClient, nowMs: number): void {
-    if (nowMs - this.#usedAtMs >= this.#idleMs && isDisconnected(client)) this.#wasAnswered = false;
-    this.#usedAtMs = nowMs;
   }
 
   assertOpen(lockName?: string): void {
@@ -158,7 +158,7 @@ export class Caller {
 
   /** Settles on the driver's result, the timeout or `close`, whichever comes first. */
   #try<Response>(call: Call<Response>, client: EtcdClient): Promise<Tried<Response>> {
-    const limits = this.#wasAnswered ? this.#answers : this.#firstAnswer;
+    const limits = this.#wasAnswered && !this.#isResuming ? this.#answers : this.#firstAnswer;
     const { limitMs } = limits;
     return new Promise((resolve) => {
       const cancels: (() => void)[] = [];

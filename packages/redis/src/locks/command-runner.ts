@@ -64,7 +64,7 @@ export class CommandRunner implements Runner {
   readonly #coalescer: Coalescer;
   readonly #replicas: Replicas;
   readonly #replies: TimeLimit;
-  /** Time limits for the first connection and for reconnects. */
+  /** Time limits for connecting. See `#connectLimit`. */
   readonly #connecting: TimeLimit;
   readonly #reconnecting: TimeLimit;
   readonly #timeoutPolicy: TimeoutPolicy;
