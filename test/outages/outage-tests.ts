@@ -16,6 +16,8 @@ const APPLICATION_COUNT = 2;
 const SAMPLE_EVERY_MS = 2_000;
 /** Requests that were under way when an outage began may still succeed. */
 const ONSET_MS = 1_500;
+/** Well below the time for which a provider's blocked statement keeps its connection. */
+const USE_MS_MAX = 3_000;
 /** Bounds the steps that no guarantee covers, such as the recovery of the servers themselves. */
 const SETUP_MS_MAX = 60_000;
 
@@ -94,6 +96,7 @@ async function start(
 /** G-14: runs the outage and compares the largest footprint with the documented limits. */
 async function checkFootprint(run: Run, outageMs: number): Promise<void> {
   const { deployment, profile, outage, applications, scenario, context } = run;
+  const allowsOtherRequests = scenario.serverOutage === "blocked" && !outage.blocksEveryRequest;
   const samples: Sample[] = [await profile.footprint(deployment)];
   await outage.begin();
   const begunAtMs = performance.now();
@@ -101,6 +104,7 @@ async function checkFootprint(run: Run, outageMs: number): Promise<void> {
     while (performance.now() - begunAtMs < outageMs) {
       await sleep(SAMPLE_EVERY_MS);
       samples.push(await (outage.footprint?.() ?? profile.footprint(deployment)));
+      if (allowsOtherRequests) await useClients(run.clients, USE_MS_MAX);
     }
     const served = applications.map((one) => one.callersServedSince(begunAtMs + ONSET_MS));
     if (!scenario.staysUsable) {
@@ -109,7 +113,9 @@ async function checkFootprint(run: Run, outageMs: number): Promise<void> {
   } finally {
     await outage.end();
   }
-  const limits = limitsOf(profile.limits, performance.now() - begunAtMs);
+  // The probe cannot tell the connection for an application's own request from those of its provider.
+  const ownCount = allowsOtherRequests ? run.clients.length : 0;
+  const limits = limitsOf(profile.limits, performance.now() - begunAtMs, ownCount);
   const peakOf = (key: keyof Sample) => Math.max(...samples.map((sample) => sample[key] ?? 0));
   await context.annotate(
     `${peakOf("connections")} connections, ${peakOf("requests")} requests, ${peakOf("abandoned")} abandoned`,
@@ -125,10 +131,11 @@ async function checkFootprint(run: Run, outageMs: number): Promise<void> {
 function limitsOf(
   { footprint, replacementsPerMinute }: OutageLimits,
   outageMs: number,
+  ownConnectionCount: number,
 ): Required<Sample> {
   const replacements = Math.ceil((replacementsPerMinute * outageMs) / 60_000);
   return {
-    connections: APPLICATION_COUNT * footprint.connections,
+    connections: APPLICATION_COUNT * footprint.connections + ownConnectionCount,
     requests: APPLICATION_COUNT * footprint.requests,
     abandoned: APPLICATION_COUNT * (footprint.connections + replacements),
   };
@@ -155,9 +162,22 @@ async function checkRecovery({
     ),
   );
   await context.annotate(`recovered in ${Math.round(performance.now() - possibleAtMs)} ms`);
-  await Promise.all(clients.map((client) => client.use()));
+  await useClients(clients, SETUP_MS_MAX);
   // A name that was held when the outage began may stay locked, for new processes too, until its TTL has passed.
   await untilAllServed(applications, SETUP_MS_MAX);
+}
+
+/** G-14: a request of the application must succeed on every shared client, without a retry. */
+async function useClients(clients: readonly SharedClient[], timeoutMs: number): Promise<void> {
+  const done = new AbortController();
+  const timeout = sleep(timeoutMs, undefined, { signal: done.signal }).then(() => {
+    throw new Error(`not within ${timeoutMs} ms: G-14 the application uses its own client`);
+  });
+  try {
+    await Promise.race([Promise.all(clients.map((client) => client.use())), timeout]);
+  } finally {
+    done.abort();
+  }
 }
 
 async function untilAllServed(

@@ -18,6 +18,7 @@ export type Sample = Footprint & { readonly abandoned?: number };
 /** An outage that is ready to begin. */
 export interface Outage {
   readonly url: string;
+  readonly blocksEveryRequest?: boolean;
   begin(): Promise<unknown>;
   end(): Promise<unknown>;
   /** Replaces the fixture's probe during the outage. */

@@ -32,6 +32,8 @@ export interface ServerOutage {
   readonly url?: string;
   /** Set if the outage affects only new connections. Existing ones are then reset after `begin`. */
   readonly needsReset?: boolean;
+  /** Set if the `blocked` outage also blocks the application's own requests. */
+  readonly blocksEveryRequest?: boolean;
   begin(): Promise<unknown>;
   end(): Promise<unknown>;
   /** Replaces the profile's probe during the outage, for example because some servers are paused. */
@@ -41,7 +43,7 @@ export interface ServerOutage {
 /** A provider on a client that the application owns. Disposing of it closes the client. */
 export interface SharedClient extends AsyncDisposable {
   readonly provider: LockProvider;
-  /** Runs one of the application's own requests on the client. */
+  /** Runs one of the application's own requests on the client. It does not touch the stored locks. */
   use(): Promise<unknown>;
 }
 

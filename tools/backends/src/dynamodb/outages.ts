@@ -1,6 +1,6 @@
 import type { DynaliteServer } from "@holdfast/test-servers";
 import type { Deployment } from "../fixture.ts";
-import { largestFootprint, type OutageProfile } from "../outage-profile.ts";
+import { largestFootprint, type OutageProfile, type SharedClient } from "../outage-profile.ts";
 
 /** The response with which DynamoDB rejects a request. */
 export function rejection(name: string): { readonly status: number; readonly body: object } {
@@ -23,6 +23,27 @@ export const dynamodbOutages: OutageProfile<Deployment<DynaliteServer>> = {
   footprint: ({ servers }) => largestFootprint(servers, (server) => server.statistics()),
   async prepare(id, { servers }) {
     const server = servers[0] as DynaliteServer;
-    return { begin: () => server.behave(BEHAVIORS[id]), end: () => server.behave() };
+    return {
+      blocksEveryRequest: id === "blocked",
+      begin: () => server.behave(BEHAVIORS[id]),
+      end: () => server.behave(),
+    };
   },
+  shareClient,
 };
+
+async function shareClient(url: string): Promise<SharedClient> {
+  const { dynamodb } = await import("@holdfast/dynamodb");
+  const { DynamoDBClient, ListTablesCommand } = await import("@aws-sdk/client-dynamodb");
+  const { username, password, searchParams } = new URL(url);
+  const client = new DynamoDBClient({
+    region: String(searchParams.get("region")),
+    endpoint: String(searchParams.get("endpoint")),
+    credentials: { accessKeyId: username, secretAccessKey: password },
+  });
+  return {
+    provider: dynamodb({ client }),
+    use: () => client.send(new ListTablesCommand()),
+    [Symbol.asyncDispose]: async () => client.destroy(),
+  };
+}

@@ -5,6 +5,7 @@ import {
   type Footprint,
   largestFootprint,
   type OutageProfile,
+  type SharedClient,
   withAccount,
 } from "../outage-profile.ts";
 
@@ -54,7 +55,19 @@ export const mongodbOutages: OutageProfile<Deployment<MongodbServer>> = {
       end: create,
     };
   },
+  shareClient,
 };
+
+async function shareClient(url: string): Promise<SharedClient> {
+  const { mongodb } = await import("@holdfast/mongodb");
+  const { MongoClient } = await import("mongodb");
+  const client = await MongoClient.connect(url);
+  return {
+    provider: mongodb({ client }),
+    use: () => client.db().command({ ping: 1 }),
+    [Symbol.asyncDispose]: () => client.close(),
+  };
+}
 
 async function footprintOn(server: MongodbServer): Promise<Footprint> {
   const { inprog } = await server.command({ currentOp: 1, $all: true });

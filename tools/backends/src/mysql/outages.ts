@@ -7,6 +7,7 @@ import {
   largestFootprint,
   type OutageProfile,
   type ServerOutage,
+  type SharedClient,
   withAccount,
 } from "../outage-profile.ts";
 
@@ -49,7 +50,19 @@ export const mysqlOutages: OutageProfile<Deployment<MysqlServer>> = {
       end: () => server.query("SET GLOBAL read_only = 0"),
     };
   },
+  shareClient,
 };
+
+async function shareClient(url: string): Promise<SharedClient> {
+  const { mysql } = await import("@holdfast/mysql");
+  const { createPool } = await import("mysql2/promise");
+  const pool = createPool(url);
+  return {
+    provider: mysql({ pool }),
+    use: () => pool.query("SELECT 1"),
+    [Symbol.asyncDispose]: () => pool.end(),
+  };
+}
 
 /** On MySQL, holds the table lock of `mysqldump`. On MariaDB, keeps a transaction open that has locked every row. */
 function blocked(server: MysqlServer): ServerOutage {

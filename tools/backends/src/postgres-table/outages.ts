@@ -1,7 +1,13 @@
 import type { PostgresServer } from "@holdfast/test-servers";
 import type { Client } from "pg";
 import type { Deployment } from "../fixture.ts";
-import { ACCOUNT, type OutageProfile, type ServerOutage, withAccount } from "../outage-profile.ts";
+import {
+  ACCOUNT,
+  type OutageProfile,
+  type ServerOutage,
+  type SharedClient,
+  withAccount,
+} from "../outage-profile.ts";
 import { demoted, postgresFootprint, serverOf } from "../postgres/outages.ts";
 
 const { user } = ACCOUNT;
@@ -28,7 +34,24 @@ export const postgresTableOutages: OutageProfile<Deployment<PostgresServer>> = {
       end: () => server.query(`CREATE USER ${user}; GRANT ALL ON holdfast_locks TO ${user}`),
     };
   },
+  shareClient,
 };
+
+async function shareClient(url: string): Promise<SharedClient> {
+  const { postgresTable } = await import("@holdfast/postgres");
+  const { default: pg } = await import("pg");
+  // The probe counts only connections that have an application name.
+  const pool = new pg.Pool({
+    connectionString: url.replace("+table", ""),
+    application_name: "app",
+  });
+  pool.on("error", () => {});
+  return {
+    provider: postgresTable({ pool }),
+    use: () => pool.query("SELECT 1"),
+    [Symbol.asyncDispose]: () => pool.end(),
+  };
+}
 
 /** Keeps a transaction open that has locked the table, as a schema migration does. */
 function openMigration(server: PostgresServer): ServerOutage {

@@ -50,6 +50,7 @@ export async function prepareOn(
 ): Promise<ServerOutage> {
   if (id === "blocked") {
     return {
+      blocksEveryRequest: true,
       begin: () => onAll(servers, "CLIENT", "PAUSE", PAUSE_MS, "WRITE"),
       end: () => onAll(servers, "CLIENT", "UNPAUSE"),
     };
