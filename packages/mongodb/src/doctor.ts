@@ -1,7 +1,7 @@
 import type { Finding } from "@holdfast/core/provider";
 import { type Document, isUnauthorized } from "./mongodb-client.ts";
 
-/** Each check's `when` receives the server's `hello` response and the collection's options. */
+/** Each check's `when` receives the server's `hello` response, the collection's options and the pool's size. */
 const CHECKS: readonly (Finding & { when(facts: Document): boolean })[] = [
   {
     when: ({ isWritablePrimary }) => isWritablePrimary === false,
@@ -33,12 +33,26 @@ const CHECKS: readonly (Finding & { when(facts: Document): boolean })[] = [
     what: "the user cannot list collections, so the lock collection was not checked",
     remedy: "grant the readWrite role on the database",
   },
+  {
+    when: ({ poolSize }) => poolSize === 1,
+    severity: "warning",
+    what: "the client has maxPoolSize 1, so a blocked lock command stops your queries, and a slow query delays renewals",
+    remedy: "set maxPoolSize to at least 2, or pass url instead of client",
+  },
 ];
 
 type RunCommand = (command: object) => Promise<Document>;
 
-export async function findings(collection: string, run: RunCommand): Promise<readonly Finding[]> {
-  const facts = { ...(await run({ hello: 1 })), ...(await collectionOptions(collection, run)) };
+export async function findings(
+  collection: string,
+  run: RunCommand,
+  poolSize: number,
+): Promise<readonly Finding[]> {
+  const facts = {
+    ...(await run({ hello: 1 })),
+    ...(await collectionOptions(collection, run)),
+    poolSize,
+  };
   return CHECKS.filter(({ when }) => when(facts)).map(({ when, ...finding }) => finding);
 }
 

@@ -17,6 +17,8 @@ const CONSISTENCY = {
 interface ConnectionOptions {
   /** Ends a command on the server, including its wait for a majority. Some drivers ignore `timeoutMS`. */
   readonly maxTimeMS: number;
+  /** The size of the pool if the application shares it, otherwise infinity. */
+  readonly poolSize: number;
   /** Called when the connection is destroyed after the server has rejected its user. */
   onUnauthorized(): void;
 }
@@ -29,15 +31,18 @@ export class MongodbConnection implements StoreConnection {
   readonly #collection: Collection;
   readonly #controller = new AbortController();
   readonly #limit: Document;
+  readonly #poolSize: number;
   readonly #onUnauthorized: () => void;
   #isUnauthorized = false;
 
-  constructor(database: Database, name: string, { maxTimeMS, onUnauthorized }: ConnectionOptions) {
+  constructor(database: Database, name: string, options: ConnectionOptions) {
+    const { maxTimeMS, poolSize, onUnauthorized } = options;
     this.#database = database;
     this.#name = name;
     this.#collection = database.collection(name, CONSISTENCY);
     // `timeoutMS` overrides the client's value, and frees the socket in drivers that have no `signal`.
     this.#limit = { maxTimeMS, timeoutMS: maxTimeMS + 3_000, signal: this.#controller.signal };
+    this.#poolSize = poolSize;
     this.#onUnauthorized = onUnauthorized;
   }
 
@@ -93,7 +98,7 @@ export class MongodbConnection implements StoreConnection {
   }
 
   doctor(): Promise<readonly Finding[]> {
-    return findings(this.#name, this.#command);
+    return findings(this.#name, this.#command, this.#poolSize);
   }
 
   close(): void {

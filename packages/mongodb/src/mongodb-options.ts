@@ -16,7 +16,10 @@ export interface MongodbClient {
 export interface MongodbOptions extends LeaseTableOptions {
   /** A `mongodb://` or `mongodb+srv://` connection string. Its write concern and read preference are ignored. */
   readonly url?: string | undefined;
-  /** Your own client, which the provider never closes. Renewals share its connection pool with your queries. */
+  /**
+   * Your own client, which the provider never closes. Renewals share its connection pool with your queries, so
+   * `maxPoolSize` should be at least 2.
+   */
   readonly client?: MongodbClient;
   /** The database that contains the collection. Default: the one in the connection string, otherwise `"test"`. */
   readonly database?: string;

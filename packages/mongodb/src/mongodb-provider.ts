@@ -36,6 +36,7 @@ export function mongodb(options: MongodbOptions): LeaseTableProvider {
       await client.connect();
       return new MongodbConnection(client.db(database), collection, {
         maxTimeMS: serverTimeoutMs(timeouts),
+        poolSize: source.poolSize,
         // The sockets of a dropped user stay unauthorized, even after the user is created again.
         onUnauthorized: () => void source.discard(),
       });

@@ -50,6 +50,29 @@ test("doctor reports a collation that merges names", async () => {
   expect(await findingsOf(mongodb({ url: `${url}&collection=folded` }))).toContain("collation");
 });
 
+test.each([
+  { maxPoolSize: 1, checkoutCount: 1, findings: /^warning: the client has maxPoolSize 1/ },
+  { maxPoolSize: 2, checkoutCount: 1, findings: /^$/ },
+  { maxPoolSize: 3, checkoutCount: 2, findings: /^$/ },
+])(
+  "G-14 blocked writes occupy $checkoutCount of $maxPoolSize sockets, and doctor warns if none is left",
+  async ({ maxPoolSize, checkoutCount, findings }) => {
+    const client = new MongoClient(url, { maxPoolSize });
+    onTestFinished(() => client.close());
+    expect(await findingsOf(mongodb({ client }))).toMatch(findings);
+    const locks = locksOn(mongodb({ client, commandTimeoutMs: 200, connectTimeoutMs: 1_000 }));
+    await until("a lock is granted", () => locks.using("small", () => true).catch(() => false));
+    let usedCount = 0;
+    const counts: number[] = [];
+    client.on("connectionCheckedOut", () => counts.push(++usedCount));
+    client.on("connectionCheckedIn", () => (usedCount -= 1));
+    const unblock = await subject.blockWrites();
+    onTestFinished(async () => void (await unblock()));
+    await expect(locks.acquire(`small/${maxPoolSize}`, { waitMs: 2_000 })).rejects.toThrow();
+    expect(Math.max(...counts)).toBe(checkoutCount);
+  },
+);
+
 test("a capped collection is refused", async () => {
   const client = new MongoClient(url);
   onTestFinished(() => client.close());
