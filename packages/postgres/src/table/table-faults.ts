@@ -33,7 +33,10 @@ const FAULTS: Readonly<Record<string, Omit<StoreFault, "reason">>> = {
     text: "query runs inside a transaction, whose rollback would undo a lock; run it on the pool instead",
   },
   NO_ROWS: { kind: "permanent", text: "query must resolve with an array of rows or with { rows }" },
-  STILL_RUNNING: { kind: "passing", text: "earlier calls of query have not finished" },
+  STILL_RUNNING: {
+    kind: "passing",
+    text: "earlier calls of query have not finished; check the server, and set a timeout in the driver",
+  },
   NOT_REPLICATED: { kind: "unknown", text: "the wait for synchronous replication was cancelled" },
   "42P01": { kind: "passing", text: "the lock table does not exist", recovery: "create-table" },
   PUBLISHED: {

@@ -31,7 +31,8 @@ export interface PostgresTableOptions extends LeaseTableOptions {
   readonly pool?: PostgresPool;
   /**
    * Runs statements on another driver, such as `(text, values) => sql.unsafe(text, values)` for postgres.js. It must run
-   * them on the primary and outside any transaction.
+   * them on the primary and outside any transaction. Up to 4 calls can be unfinished during an outage, so the driver
+   * needs a larger pool and its own timeout.
    */
   readonly query?: PostgresQuery;
   /** The name of the table. Default: `"holdfast_locks"`. */
