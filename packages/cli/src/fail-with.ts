@@ -3,8 +3,7 @@ import { commandText } from "./command-line/command-text.ts";
 import type { CommandLine } from "./command-line/parse-command-line.ts";
 import { asUsageError } from "./command-line/restate-error.ts";
 import { EXIT } from "./exit-code.ts";
-import { printNotice } from "./notice.ts";
-import { textLines } from "./print.ts";
+import { printNotice, printStack } from "./notice.ts";
 import { UsageError } from "./usage-error.ts";
 
 /** How an error is reported. */
@@ -58,9 +57,7 @@ export function failWith(
       isCurrent ? undefined : `${commandText(command, commandLine)} ${purpose}`,
     );
   }
-  if (isDebugging && original instanceof Error) {
-    process.stderr.write(textLines(...`${original.stack}`.split("\n")));
-  }
+  if (isDebugging && original instanceof Error) printStack(original);
   return exitCode;
 }
 

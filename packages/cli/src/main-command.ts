@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { type CommandLine, parseCommandLine } from "./command-line/parse-command-line.ts";
 import { EXIT } from "./exit-code.ts";
 import { failWith } from "./fail-with.ts";
+import { hidePasswordsOf } from "./notice.ts";
 import { print } from "./print.ts";
 import { SelectedBackend } from "./selected-backend.ts";
 
@@ -39,6 +40,7 @@ const VERSION: readonly string[] = ["--version", "-V", "-v", "version"];
 export async function main(args: readonly string[]): Promise<number> {
   process.stdout.on("error", ignoreMissingReader);
   process.stderr.on("error", ignoreMissingReader);
+  hidePasswordsOf(args);
   let commandLine: CommandLine | undefined;
   let backend: SelectedBackend | undefined;
   try {

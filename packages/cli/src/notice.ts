@@ -1,5 +1,13 @@
 import { styleText } from "node:util";
 import { textLines } from "./print.ts";
+import { redactArguments } from "./redact-arguments.ts";
+
+let programArgs: readonly string[] = [];
+
+/** Sets the arguments whose passwords are removed from everything that this module prints. */
+export function hidePasswordsOf(args: readonly string[]): void {
+  programArgs = args;
+}
 
 /** Prints a one-line message and an optional hint to stderr. */
 export function printNotice(message: string, hint?: string): void {
@@ -12,5 +20,11 @@ export function formatNotice(message: string, hint?: string): string {
     process.stderr.isTTY && process.stderr.hasColors()
       ? styleText("bold", "holdfast:")
       : "holdfast:";
-  return `${head} ${textLines(message)}${hint === undefined ? "" : textLines(`  ${hint}`)}`;
+  const lines = hint === undefined ? [message] : [message, `  ${hint}`];
+  return `${head} ${textLines(...lines.map((line) => redactArguments(line, programArgs)))}`;
+}
+
+/** Prints an error's stack trace to stderr. */
+export function printStack({ stack }: Error): void {
+  process.stderr.write(textLines(...redactArguments(`${stack}`, programArgs).split("\n")));
 }

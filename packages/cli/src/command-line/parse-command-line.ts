@@ -22,6 +22,8 @@ const SHORT: Readonly<Record<string, { readonly short: string }>> = {
 /** Command names that users may try in order to list locks. */
 const LISTING: readonly string[] = ["ls", "show", "status"];
 
+const URL_START = /^[a-z][a-z\d+.-]*:[/?]/i;
+
 /** Parses the arguments after the program name. Returns undefined if the general help was requested. */
 export function parseCommandLine(args: readonly string[]): CommandLine | undefined {
   const [name, ...rest] = args;
@@ -100,8 +102,7 @@ function checkShape(spec: CommandSpec, words: readonly string[], command: readon
     throw new UsageError(`${spec.name} needs a ${firstWord(spec)}`, usage);
   if (words.length > spec.wordCount) {
     const stray = JSON.stringify(words[spec.wordCount]);
-    const remedy = spec.takesCommand === true ? "; put the command after --" : "";
-    throw new UsageError(`${spec.name} does not take ${stray}${remedy}`, usage);
+    throw new UsageError(`${spec.name} does not take ${stray}${strayRemedy(spec, words)}`, usage);
   }
   if (spec.takesCommand === true && command.length === 0) {
     throw new UsageError(`${spec.name} needs a command after --`, usage);
@@ -109,6 +110,16 @@ function checkShape(spec: CommandSpec, words: readonly string[], command: readon
   if (spec.takesCommand !== true && command.length > 0) {
     throw new UsageError(`${spec.name} takes no command`, usage);
   }
+}
+
+function strayRemedy(
+  { flags, takesCommand, wordCount }: CommandSpec,
+  words: readonly string[],
+): string {
+  // A URL can also be in the place of the name. Later words may belong to the user's command.
+  const hasUrl = words.slice(0, wordCount + 1).some((word) => URL_START.test(word));
+  if (hasUrl && "url" in flags) return "; put --url before a backend URL";
+  return takesCommand === true ? "; put the command after --" : "";
 }
 
 function firstWord({ usage }: CommandSpec): string {
@@ -134,7 +145,9 @@ function unknownCommand(name: string): UsageError {
 function unknownFlag(spec: CommandSpec, name: string, rawName: string): UsageError {
   const nearest = nearestWord(name, Object.keys(spec.flags));
   const hint = nearest === undefined ? "" : `did you mean --${nearest}? `;
-  return new UsageError(`${spec.name} has no flag ${rawName}`, `${hint}${hintOf(spec)}`);
+  // The name ends at the first "=", which can be inside a password. Redaction would not recognize such a fragment.
+  const shown = rawName.replace(/(?<=[ :]).+/s, "…");
+  return new UsageError(`${spec.name} has no flag ${shown}`, `${hint}${hintOf(spec)}`);
 }
 
 function hintOf({ name }: CommandSpec): string {
