@@ -252,3 +252,15 @@ describe("invalid command lines", () => {
     expect(() => parseCommandLine(args)).toThrow(/^[^\n]+$/);
   });
 });
+
+test.each([
+  [["redis://u:secret@one"]],
+  [["--ur=redis://u:secret@one"]],
+  [["--url redis://u:secret=@one"]],
+  [["--strategies", "redis://u:secret@one"]],
+  [["--rounds=redis://u:secret@one"]],
+  [["--json", "redis://u:secret@one"]],
+  [["--url", "redis://one", "redis://u:secret@two"]],
+])("the misplaced URL in %j is rejected without its password", (args) => {
+  expect(() => parseCommandLine(args)).toThrow(/^argument \d is a URL; put --url before it$/);
+});

@@ -17,7 +17,7 @@ import { scenarios } from "../scenarios.ts";
 import { readIds, readLatency, readList, readOutput } from "./flag-values.ts";
 import { QUICK_ROUNDS, QUICK_SECONDS, quickScenarios, quickStrategies } from "./quick.ts";
 import type { RunRequest } from "./run-command.ts";
-import { readServerUrls, type ServerUrl } from "./server-url.ts";
+import { readServerUrls, refuseMisplacedUrl, type ServerUrl } from "./server-url.ts";
 
 export type CommandLine =
   | { readonly command: "help" }
@@ -58,6 +58,7 @@ type Flags = FlagValues<keyof typeof FLAGS>;
 
 /** Parses the command-line arguments. Throws a {@link UsageError} if they are invalid. */
 export function parseCommandLine(args: readonly string[]): CommandLine {
+  refuseMisplacedUrl(args);
   const flags = readFlags(args, FLAGS);
   if (Object.keys(flags).length === 0) return { command: "overview" };
   if (flags.help === true) return { command: "help" };

@@ -33,6 +33,14 @@ export function readServerUrls(input: unknown): readonly ServerUrl[] {
   return servers;
 }
 
+/** Rejects a URL that is not the value of `--url`, before another error can quote its password. */
+export function refuseMisplacedUrl(args: readonly string[]): void {
+  const isUrlValue = (arg: string, at: number): boolean =>
+    arg.startsWith("--url=") || (args[at - 1] === "--url" && !arg.startsWith("-"));
+  const index = args.findIndex((arg, at) => arg.includes("://") && !isUrlValue(arg, at));
+  if (index !== -1) throw new UsageError(`argument ${index + 1} is a URL; put --url before it`);
+}
+
 function readOne(input: unknown, position: number): ServerUrl {
   if (typeof input !== "string" || !URL.canParse(input)) {
     throw new UsageError(`${EXPECTED}; value ${position} is not a URL`);
