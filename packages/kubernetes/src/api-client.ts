@@ -49,6 +49,25 @@ export class ApiClient {
   /** Resolves with a Kubernetes object whose status is successful or accepted. Otherwise rejects. */
   async send<Body>(request: ApiRequest): Promise<ApiResponse<Body> & { readonly body: Body }> {
     const { credentials } = this.#options;
+    await credentials.refresh();
+    try {
+      return await this.#send(request);
+    } catch (error) {
+      // This includes the abort after a timeout, because the server's old address may be silent.
+      credentials.onFailure();
+      throw error;
+    }
+  }
+
+  /** Ends the running requests and closes the sockets. */
+  destroy(): void {
+    this.#controller.abort();
+    this.#secureAgent.destroy();
+    this.#plainAgent.destroy();
+  }
+
+  async #send<Body>(request: ApiRequest): Promise<ApiResponse<Body> & { readonly body: Body }> {
+    const { credentials } = this.#options;
     const access = credentials.get();
     let response = await this.#exchange(await access, request);
     if (response.status === 401) credentials.discard(access);
@@ -60,13 +79,6 @@ export class ApiClient {
     const isAccepted = status < 300 || request.accepted?.includes(status);
     if (!isAccepted || body === undefined) throw new ApiError(status, body);
     return { status, body: body as Body, dateMs };
-  }
-
-  /** Ends the running requests and closes the sockets. */
-  destroy(): void {
-    this.#controller.abort();
-    this.#secureAgent.destroy();
-    this.#plainAgent.destroy();
   }
 
   /** A starting API server forbids every request until it has loaded the RBAC rules. */

@@ -1,11 +1,14 @@
 import type { RequestOptions } from "node:https";
 import { type Clock, systemClock } from "@holdfast/core";
 import { faultError, redactedMessage } from "@holdfast/core/provider";
-import { configError, loadKubeConfig } from "./kube-config.ts";
-import type { KubernetesClient, KubernetesOptions } from "./kubernetes-options.ts";
+import { ConfigSource } from "./config-source.ts";
+import { configError } from "./kube-config.ts";
+import type { KubernetesOptions } from "./kubernetes-options.ts";
 
 /** Resolving credentials reads files and can run a plugin, so requests share the result for this long. */
 const REUSE_MS = 30_000;
+/** During an outage, the kubeconfig is checked for changes at most this often. */
+const CHECK_INTERVAL_MS = 1_000;
 
 /** How to reach the API server. */
 export interface Access {
@@ -19,13 +22,16 @@ export interface Access {
 export class Credentials {
   readonly #options: KubernetesOptions;
   readonly #clock: Clock;
-  #config: KubernetesClient | undefined;
+  readonly #source: ConfigSource;
   #access: Promise<Access> | undefined;
   #resolvedAtMs = 0;
+  #hasFailed = false;
+  #checkedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: KubernetesOptions) {
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
+    this.#source = new ConfigSource(options);
   }
 
   get(): Promise<Access> {
@@ -43,17 +49,32 @@ export class Credentials {
   discard(access: Promise<Access>): void {
     if (this.#access !== access) return;
     this.#access = undefined;
-    this.#config = undefined;
+    this.#source.discard();
+  }
+
+  /** Records a failed request. The server may have moved, or may have a new certificate authority. */
+  onFailure(): void {
+    this.#hasFailed = true;
+  }
+
+  /** After a failure, makes `get` use the kubeconfig if it has changed. An outage alone therefore runs no plugin. */
+  async refresh(): Promise<void> {
+    if (!this.#hasFailed) return;
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs - this.#checkedAtMs < CHECK_INTERVAL_MS) return;
+    this.#hasFailed = false;
+    this.#checkedAtMs = nowMs;
+    if (await this.#source.reloadIfChanged()) this.#access = undefined;
   }
 
   async #resolve(): Promise<Access> {
-    this.#config ??= this.#options.client ?? (await loadKubeConfig(this.#options));
-    const cluster = this.#config.getCurrentCluster();
+    const config = this.#options.client ?? (await this.#source.get());
+    const cluster = config.getCurrentCluster();
     if (!cluster) {
       throw configError("the kubeconfig has no such context or cluster; check the context option");
     }
     const applied: RequestOptions = {};
-    await this.#config.applyToHTTPSOptions(applied).catch((error: unknown) => {
+    await config.applyToHTTPSOptions(applied).catch((error: unknown) => {
       // A syntax error quotes the plugin's output, which contains the token.
       const reason = error instanceof SyntaxError ? "invalid JSON" : redactedMessage(error);
       const text = `cannot load the credentials: ${reason}`;

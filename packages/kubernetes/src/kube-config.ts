@@ -3,7 +3,14 @@ import { driverError, driverExport, redactedMessage } from "@holdfast/core/provi
 import type { KubernetesClient, KubernetesOptions } from "./kubernetes-options.ts";
 
 /** The members of the driver's `KubeConfig` that this package uses. */
-interface KubeConfig extends KubernetesClient {
+export interface KubeConfig extends KubernetesClient {
+  getCurrentContext(): string;
+  getCurrentCluster():
+    | (NonNullable<ReturnType<KubernetesClient["getCurrentCluster"]>> & {
+        readonly caFile?: string;
+      })
+    | null;
+  getCurrentUser(): { readonly certFile?: string; readonly keyFile?: string } | null;
   loadFromDefault(): void;
   loadFromFile(path: string): void;
   setCurrentContext(name: string): void;
@@ -42,7 +49,7 @@ function driverMajorVersion(): number {
 export async function loadKubeConfig({
   kubeconfig,
   context,
-}: KubernetesOptions): Promise<KubernetesClient> {
+}: KubernetesOptions): Promise<KubeConfig> {
   const config = new (await loadDriver())();
   try {
     if (kubeconfig === undefined) config.loadFromDefault();

@@ -1,0 +1,176 @@
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { createLocks, type Locks, systemClock } from "@holdfast/core";
+import { type Certificate, createCertificate, until } from "@holdfast/test-servers";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { type KubernetesOptions, kubernetes } from "../src/index.ts";
+import { loadDriver } from "../src/kube-config.ts";
+
+const RECOVERY_MS_MAX = 15_000;
+/** A credential plugin that records each run. Its token has no expiry, so the driver does not cache it. */
+const PLUGIN = `require("fs").appendFileSync(process.argv[1], "x"); console.log('{"status":{"token":"t"}}')`;
+
+const [first, second] = await Promise.all([createCertificate(), createCertificate(), loadDriver()]);
+let folder: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(path.join(tmpdir(), "holdfast-kubeconfig-"));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** Starts a stand-in for an API server that has no Leases. `failure` replaces its responses. */
+async function startApi({ certificatePem, keyPem }: Certificate) {
+  const server = createServer({ cert: certificatePem, key: keyPem }, (request, response) => {
+    api.requestCount += 1;
+    if (api.failure === "silence") return;
+    if (api.failure === "reset") return void request.socket.destroy();
+    response.statusCode = api.failure ?? (request.url?.includes("/leases?") ? 200 : 404);
+    response.end('{ "apiVersion": "v1" }');
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const api = {
+    failure: undefined as "silence" | "reset" | number | undefined,
+    requestCount: 0,
+    cluster: {
+      server: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
+      "certificate-authority-data": btoa(certificatePem),
+    },
+    replaceCertificate(next: Certificate): void {
+      server.setSecureContext({ cert: next.certificatePem, key: next.keyPem });
+      server.closeAllConnections();
+    },
+  };
+  onTestFinished(() => {
+    server.close();
+    server.closeAllConnections();
+  });
+  return api;
+}
+
+function writeFile(name: string, text: string): string {
+  writeFileSync(path.join(folder, name), text);
+  return path.join(folder, name);
+}
+
+/** Writes one context for each cluster. The first is the current context. */
+function writeKubeconfig(clusters: Record<string, object>, user: object = { token: "t" }): void {
+  const names = Object.keys(clusters);
+  const config = {
+    "current-context": names[0],
+    clusters: names.map((name) => ({ name, cluster: clusters[name] })),
+    contexts: names.map((name) => ({ name, context: { cluster: name, user: "app" } })),
+    users: [{ name: "app", user }],
+  };
+  writeFile("config", JSON.stringify(config));
+}
+
+async function connect(options: KubernetesOptions = {}): Promise<Locks> {
+  const kubeconfig = path.join(folder, "config");
+  const locks = createLocks({
+    provider: kubernetes({ namespace: "locks", kubeconfig, ...options }),
+  });
+  onTestFinished(async () => void (await locks.close()));
+  await locks.inspect("a");
+  return locks;
+}
+
+function recovers(locks: Locks): Promise<void> {
+  const works = () => locks.inspect("a").then(Boolean, () => false);
+  return until("a request succeeds", works, RECOVERY_MS_MAX);
+}
+
+/** Connects, and returns a function that expects five requests to fail, two seconds apart on the provider's clock. */
+async function connectForOutage(): Promise<{ locks: Locks; fail(code: string): Promise<void> }> {
+  let skippedMs = 0;
+  const clock = Object.create(systemClock, {
+    monotonicMs: { value: () => systemClock.monotonicMs() + skippedMs },
+  });
+  const locks = await connect({ clock, commandTimeoutMs: 10_000 });
+  async function fail(code: string): Promise<void> {
+    for (let count = 0; count < 5; count += 1) {
+      skippedMs += 2_000;
+      await expect(locks.inspect("a")).rejects.toMatchObject({ code });
+    }
+  }
+  return { locks, fail };
+}
+
+test.each(["reset", "silence", 503] as const)(
+  "G-15 the kubeconfig's new server is used after the old one fails with: %s",
+  async (failure) => {
+    const [old, moved] = [await startApi(first), await startApi(second)];
+    writeKubeconfig({ shop: old.cluster });
+    const locks = await connect({ commandTimeoutMs: 500, connectTimeoutMs: 2_000 });
+    old.failure = failure;
+    await expect(locks.inspect("a")).rejects.toThrow();
+    writeKubeconfig({ shop: moved.cluster });
+    await recovers(locks);
+  },
+);
+
+test.each(["inline", "in a file"])("G-15 a new certificate authority %s is used", async (place) => {
+  const api = await startApi(first);
+  function trust({ certificatePem }: Certificate): void {
+    const authority =
+      place === "inline"
+        ? { "certificate-authority-data": btoa(certificatePem) }
+        : { "certificate-authority": writeFile("ca.crt", certificatePem) };
+    writeKubeconfig({ shop: { server: api.cluster.server, ...authority } });
+  }
+  trust(first);
+  const locks = await connect();
+  api.replaceCertificate(second);
+  trust(second);
+  await recovers(locks);
+});
+
+test("G-14 an outage does not run the credential plugin again", async () => {
+  const api = await startApi(first);
+  const runs = writeFile("runs", "");
+  const exec = { command: process.execPath, args: ["-e", PLUGIN, runs] };
+  writeKubeconfig({ shop: api.cluster }, { exec });
+  const { fail } = await connectForOutage();
+  api.failure = "reset";
+  await fail("BACKEND_UNAVAILABLE");
+  expect(readFileSync(runs, "utf8")).toBe("x");
+});
+
+test("an unreadable kubeconfig does not prolong an outage", async () => {
+  const api = await startApi(first);
+  writeKubeconfig({ shop: api.cluster });
+  const { locks, fail } = await connectForOutage();
+  writeFile("config", "clusters: [");
+  api.failure = "reset";
+  await fail("BACKEND_UNAVAILABLE");
+  api.failure = undefined;
+  await locks.inspect("a");
+});
+
+test.each([
+  [401, "BACKEND_REJECTED"],
+  ["reset", "BACKEND_UNAVAILABLE"],
+] as const)("G-01 a new current context is ignored after: %s", async (failure, code) => {
+  const [shop, other] = [await startApi(first), await startApi(second)];
+  writeKubeconfig({ shop: shop.cluster, other: other.cluster });
+  const { locks, fail } = await connectForOutage();
+  writeKubeconfig({ other: other.cluster, shop: shop.cluster });
+  shop.failure = failure;
+  await fail(code);
+  shop.failure = undefined;
+  await locks.inspect("a");
+  expect(other.requestCount).toBe(0);
+});
+
+test("a context that was removed is reported, and not replaced by the current one", async () => {
+  const [shop, other] = [await startApi(first), await startApi(second)];
+  writeKubeconfig({ shop: shop.cluster });
+  const locks = await connect();
+  writeKubeconfig({ other: other.cluster });
+  shop.failure = 401;
+  await expect(locks.inspect("a")).rejects.toThrow('no longer has the context "shop"');
+  expect(other.requestCount).toBe(0);
+});
