@@ -126,7 +126,7 @@ class Ensemble implements ZookeeperProvider {
     for (let start = 0; start < names.length; start += PAGE_SIZE) {
       const page = names.slice(start, start + PAGE_SIZE);
       const states = await this.#query((inspection) =>
-        Promise.all(page.map((name) => inspection.inspect(name))),
+        Promise.all(page.map((name) => inspection.inspectUnchecked(name))),
       );
       yield* states.filter(({ held }) => held);
     }

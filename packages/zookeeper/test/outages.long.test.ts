@@ -141,6 +141,32 @@ test("G-15 a client whose permissions were revoked does not keep its released lo
   expect(await locks.using("job", () => "granted", { ttlMs: 2_000 })).toBe("granted");
 });
 
+test("inspect needs only permission to read the holder's node", async () => {
+  const { default: driver } = await import("node-zookeeper-client" as string);
+  const admin = driver.createClient(hostOf(server));
+  admin.connect();
+  onTestFinished(() => admin.close());
+  const setAcl = (path: string, permissions: number) => {
+    const acl = [new driver.ACL(permissions, driver.Id.ANYONE_ID_UNSAFE)];
+    return new Promise((resolve) => admin.setACL(path, acl, resolve));
+  };
+  const open = () => locksAt(server, { prefix: "readable" });
+  const nodes = async () =>
+    (await server.ephemeralPaths()).filter((p) => p.startsWith("/readable"));
+  const { fencingToken } = await open().acquire("job", QUIET);
+  const [holder = ""] = await nodes();
+  open()
+    .acquire("job", QUIET)
+    .catch(() => undefined);
+  await expect.poll(nodes, { timeout: 10_000 }).toHaveLength(2);
+  for (const path of ["/readable", "/readable/job", ...(await nodes())])
+    await setAcl(path, driver.Permission.READ | driver.Permission.ADMIN);
+  const expected = { held: true, fencingToken, waiters: 1 };
+  expect(await open().inspect("job")).toMatchObject(expected);
+  await setAcl((await nodes()).find((path) => path !== holder) ?? "", driver.Permission.ADMIN);
+  expect(await open().inspect("job")).toMatchObject(expected);
+});
+
 // Other systems have only one loopback address by default.
 describe.runIf(process.platform === "linux")("a name with several addresses", () => {
   async function startBehindName(fail: (socket: Socket) => void): Promise<string> {

@@ -59,3 +59,35 @@ test("G-01 a real holder behind a stale node still excludes other clients", asyn
     code: "WAIT_TIMEOUT",
   });
 });
+
+test.each(MODES)(
+  "breakLock removes the holder of a %s behind a stale node",
+  async (title, mode) => {
+    const name = `stale and broken ${title}`;
+    await createStaleLock(name);
+    const locks = locksAt(follower);
+    expect(await locks.breakLock(name, { any: true })).toBe(false);
+
+    const holder = await locksAt(leader).acquire(name, mode);
+    expect(await locks.breakLock(name, { any: true })).toBe(true);
+    await expect(holder.renew()).rejects.toMatchObject({ code: "LEASE_LOST" });
+  },
+);
+
+test("inspect skips a stale node, so that its incarnation breaks the holder but no waiter", async () => {
+  const name = "stale and inspected";
+  await createStaleLock(name);
+  const locks = locksAt(follower);
+  expect(await locks.inspect(name)).toMatchObject({ held: false, waiters: 0 });
+
+  const { fencingToken } = await locksAt(leader).acquire(name);
+  const waiting = locksAt(leader).acquire(name);
+  await until("the waiter is queued", async () => (await locks.inspect(name)).waiters === 1);
+  const state = await locks.inspect(name);
+  expect(state).toMatchObject({ held: true, fencingToken });
+  const target = { incarnation: state.incarnation ?? "" };
+  expect(await locks.breakLock(name, target)).toBe(true);
+  const next = await waiting;
+  expect(await locks.breakLock(name, target)).toBe(false);
+  await next.renew();
+});
