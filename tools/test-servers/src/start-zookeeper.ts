@@ -15,6 +15,8 @@ const DEBIAN_JAR = "/usr/share/java/zookeeper.jar";
 const VERSION = "3.9.3";
 const POLL_MS = 50;
 const ELECTION_TIMEOUT_MS = 60_000;
+/** The start is retried with new peer ports, because another process can take one of them. */
+const START_TRY_COUNT_MAX = 3;
 
 export const zookeeperKind: ServerKind = {
   name: "zookeeper",
@@ -97,6 +99,17 @@ export function startZookeeper(options: ZookeeperOptions = {}): Promise<Zookeepe
 export async function startZookeeperEnsemble(
   options: ZookeeperOptions = {},
 ): Promise<ZookeeperEnsemble> {
+  for (let tryCount = 1; ; tryCount += 1) {
+    try {
+      return await startEnsemble(options);
+    } catch (error) {
+      // A member binds its peer ports after it starts to respond, so a taken port can also appear as a timeout.
+      if (tryCount === START_TRY_COUNT_MAX) throw error;
+    }
+  }
+}
+
+async function startEnsemble(options: ZookeeperOptions): Promise<ZookeeperEnsemble> {
   const peers = await Promise.all(
     [1, 2, 3].map(async (id) => ({ id, port: await freePort(), electionPort: await freePort() })),
   );

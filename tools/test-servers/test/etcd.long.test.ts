@@ -1,10 +1,13 @@
+import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { describe, expect, test } from "vitest";
+import { createServer } from "node:net";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { requestEtcd } from "../src/etcd-request.ts";
 import {
   type EtcdServer,
   startEtcd,
   startEtcdCluster,
+  startEtcdLearner,
   startFaultProxy,
   until,
 } from "../src/index.ts";
@@ -153,4 +156,19 @@ describe.runIf(etcdSource)("faults of an etcd server", () => {
     await first.restart({ keepData: true });
     expect(await read(first, "key")).toBe("value");
   });
+});
+
+test.runIf(etcdSource === "local")("a learner starts although its peer port is taken", async () => {
+  await using cluster = await startEtcdCluster(1);
+  const first = cluster.members[0] as EtcdServer;
+  const ask = first.ask.bind(first);
+  const rival = createServer((socket) => socket.destroy());
+  onTestFinished(() => void rival.close());
+  vi.spyOn(first, "ask").mockImplementationOnce(async (path, body) => {
+    const { port } = new URL(Object(body).peerURLs[0]);
+    await once(rival.listen(Number(port), "127.0.0.1"), "listening");
+    return await ask(path, body);
+  });
+  await using _learner = await startEtcdLearner(cluster);
+  expect((await ask("/v3/cluster/member/list", {}))["members"]).toHaveLength(2);
 });
