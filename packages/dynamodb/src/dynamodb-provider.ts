@@ -42,6 +42,7 @@ export function dynamodb(options: DynamodbOptions = {}): LeaseTableProvider {
     name: "dynamodb",
     schema: schemaOf(checked.table, checked.createTable === true),
     isPooled: false,
+    connectsOnDemand: true,
     timeBound,
     limits: LIMITS,
     classify: classifyError,

@@ -43,6 +43,7 @@ export function kubernetes(options: KubernetesOptions): LeaseTableProvider {
     name: "kubernetes",
     schema: roleManifest(namespace),
     isPooled: false,
+    connectsOnDemand: true,
     timeBound,
     limits: LIMITS,
     classify: classifyError,

@@ -17,7 +17,7 @@ export interface SessionHost {
   readonly store: AnyStore;
   readonly settings: TableSettings;
   readonly limits: Limits;
-  /** When a statement or connection attempt last ended. Undefined before the first connection. */
+  /** When a statement or connection attempt last ended or timed out. Undefined before the first connection. */
   usedAtMs: number | undefined;
   isTableChecked: boolean;
   /** When a connection was last destroyed during a statement. Undefined once no such statement is running. */
@@ -97,14 +97,17 @@ export class Session {
     let needsTable = false;
     const used = new Set<AnyConnection>();
     for (;;) {
-      const connection = await this.#connect();
+      const { limits, store } = this.#host;
+      const connectLimit = this.#isIdle ? limits.connect : limits.command;
+      const limit = store.connectsOnDemand ? connectLimit : limits.command;
+      const connection = await this.#connect(connectLimit);
       this.#checkOpen();
       this.#isCalling = true;
       try {
         const isReady =
           this.#host.abandonedAtMs === undefined && (reading || this.#host.isTableChecked);
         if (!isReady) await this.#prepare(connection, { isWrite: !reading, needsTable });
-        return await this.#within(this.#host.limits.command, statement(connection));
+        return await this.#within(limit, statement(connection));
       } catch (error) {
         retryUntilMs ??= clock.monotonicMs() + commandTimeoutMs;
         used.add(connection);
@@ -175,8 +178,9 @@ export class Session {
   }
 
   async #awaitOverdue<Result>(response: Promise<Result>, { limitMs }: TimeLimit): Promise<Result> {
-    const { store, limits } = this.#host;
+    const { store, limits, settings } = this.#host;
     const error = timeoutError(store.name, limitMs);
+    this.#host.usedAtMs = settings.clock.monotonicMs();
     if (!this.#isOverdue) this.#onOverdue?.(error);
     this.#isOverdue = true;
     return await limits.connect.within(response, () => {
@@ -190,16 +194,23 @@ export class Session {
     this.#host.abandonedAtMs = this.#host.settings.clock.monotonicMs();
   }
 
-  async #connect(): Promise<AnyConnection> {
+  /**
+   * True for a new provider, and after a long pause. Connecting then gets the long timeout: a connection that arrives
+   * late could be closed as idle before the next request, so that occasional requests would never succeed.
+   */
+  get #isIdle(): boolean {
+    const { settings, usedAtMs = Number.NEGATIVE_INFINITY } = this.#host;
+    return settings.clock.monotonicMs() - usedAtMs >= settings.connectTimeoutMs;
+  }
+
+  async #connect(limit: TimeLimit): Promise<AnyConnection> {
     this.#checkOpen();
     const host = this.#host;
-    const { store, limits, settings, usedAtMs = Number.NEGATIVE_INFINITY } = host;
+    const { store, settings } = host;
     const { current } = this.#connector;
     if (current !== undefined) return current;
-    // After a long pause, a connection that arrives late would be closed as idle before the next request can use it.
-    const isIdle = settings.clock.monotonicMs() - usedAtMs >= settings.connectTimeoutMs;
     try {
-      const connection = await this.#connector.connect(isIdle ? limits.connect : limits.command);
+      const connection = await this.#connector.connect(limit);
       host.usedAtMs = settings.clock.monotonicMs();
       return connection;
     } catch (cause) {

@@ -152,6 +152,11 @@ export interface LeaseStore<Connection extends StoreConnection | ItemConnection 
   /** True if connections come from the user's pool. They are then returned whenever no lock is held or awaited. */
   readonly isPooled: boolean;
   /**
+   * Set this if the driver opens sockets during calls, as an HTTP client does. The first call after a pause of
+   * `connectTimeoutMs` then gets that timeout instead of `commandTimeoutMs`. Default: false.
+   */
+  readonly connectsOnDemand?: boolean;
+  /**
    * Set this if an update cannot read the server's clock, and use `timeBound.nowUs()` wherever the server's time is
    * required. Leases are then stored for `padMs` longer, and the shortest TTL is one second. Default: none.
    */
