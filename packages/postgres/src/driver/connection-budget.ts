@@ -57,6 +57,9 @@ export class ConnectionBudget {
       const isHealthy = this.#failedAtMs === undefined && this.#abandoned.size === 0;
       const session = await (isHealthy ? this.#connect(idleTimeoutMs) : this.#try(idleTimeoutMs));
       this.#sessions.add(session);
+      session.onEnd(({ reason }) => {
+        if (reason !== "CLOSED") this.#brokenAtMs = this.#settings.clock.monotonicMs();
+      });
       return session;
     } finally {
       this.#openingCount -= 1;
@@ -86,9 +89,6 @@ export class ConnectionBudget {
       const probesPooler = isPooled && !this.#wasConnected;
       const options = { idleTimeoutMs, limitMs, probesPooler, signal };
       const session = await Session.open(this.#settings, options);
-      session.onEnd(({ reason }) => {
-        if (reason !== "CLOSED") this.#brokenAtMs = clock.monotonicMs();
-      });
       // A pooler limits the server's connections itself, and may have given the process to another client.
       if (!isPooled) this.#abandoned.watch(session);
       if (this.#abandoned.size > 0) await this.#endAbandoned(session);

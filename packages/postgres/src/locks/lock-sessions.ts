@@ -1,8 +1,6 @@
-// biome-ignore lint/style/noRestrictedImports: A Clock cannot wait for the next poll for I/O.
-import { setImmediate } from "node:timers/promises";
 import { LockError } from "@holdfast/core";
 import type { TimeLimit } from "@holdfast/core/provider";
-import { closedError, redactedMessage } from "@holdfast/core/provider";
+import { atEndOfIteration, closedError, redactedMessage } from "@holdfast/core/provider";
 import type { ConnectionBudget } from "../driver/connection-budget.ts";
 import { inTime, type Session } from "../driver/session.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
@@ -71,7 +69,7 @@ export class LockSessions {
   async get(classMs: number): Promise<LockSession> {
     // After a blocked event loop, the response may be unread in the socket. Two iterations include a poll for I/O.
     for (let count = 0; count < 2 && this.#byClass.get(classMs)?.isUnresponsive; count += 1) {
-      await setImmediate();
+      await new Promise<void>((resolve) => atEndOfIteration(this.#host.settings.clock, resolve));
     }
     const ready = this.ready(classMs);
     if (ready !== undefined) return ready;
