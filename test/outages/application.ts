@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as current from "../../packages/config/dist/index.js";
-import type { Locks } from "../../packages/core/dist/index.js";
+import type { LockManager, Locks } from "../../packages/core/dist/index.js";
 import { adaptersFolder } from "../../tools/backends/dist/index.js";
 
 /** A project with `holdfast` and the drivers installed, to run these tests on another version. */
@@ -18,7 +18,7 @@ const HOLD_MS = 20;
 const PAUSE_MS = 1_000;
 
 /** Connects with default options. */
-export function connect(url: string): Promise<Locks> {
+export function connect(url: string): Promise<LockManager> {
   return connectLocks(url, { cwd: INSTALLATION ?? adaptersFolder });
 }
 

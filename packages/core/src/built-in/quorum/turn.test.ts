@@ -71,9 +71,9 @@ test("an expired queue turn is not released, because another client may hold it"
   expect(releases).toEqual([]);
 });
 
-test("a queue turn is renewed when less than half of its TTL remains", async () => {
+test("a queue turn is renewed once a third of its TTL has passed", async () => {
   const { clock, turn, renewals } = await taken();
-  await clock.advance(500);
+  await clock.advance(333);
   turn.keep();
   expect(renewals).toEqual([]);
   await clock.advance(1);
