@@ -1,5 +1,13 @@
-import { describe, expect, test } from "vitest";
-import { acquireAll, createLocks, type Locks, type LocksOptions, usingAll } from "../src/index.ts";
+import { describe, expect, test, vi } from "vitest";
+import {
+  acquireAll,
+  createLocks,
+  type Locks,
+  type LocksOptions,
+  manualClock,
+  memory,
+  usingAll,
+} from "../src/index.ts";
 import { faultyProvider, refusedConnection, settled, unknownFault } from "./faulty-provider.ts";
 import { after } from "./two-clients.ts";
 
@@ -119,6 +127,30 @@ describe("a waiting set with renew: false", () => {
     expect((await set).value).toBeLessThanOrEqual(FULL_MS - 200);
   });
 
+  test("returns with the previous deadline if the last renewal outlasts waitMs", async () => {
+    const { clock, faults, locks, holdFor } = setUp({ ttlMs: 30_000, renew: false });
+    await holdFor("b", 400);
+    faults.renew = () => new Promise(() => undefined);
+    const startedAtMs = clock.monotonicMs();
+    const ranAfterMs = () => clock.monotonicMs() - startedAtMs;
+    const set = settled(locks.usingAll(["a", "b"], ranAfterMs, { waitMs: 500 }));
+    await clock.advance(20_000);
+    expect((await set).value).toBeCloseTo(500, -1);
+  });
+
+  test("sends no renewal for a free name that was contended earlier", async () => {
+    const provider = memory({ clock: manualClock() });
+    const [locks, other] = [createLocks({ provider, ...UNRENEWED }), createLocks({ provider })];
+    const held = await other.acquire("b");
+    const first = locks.using("b", () => undefined);
+    await vi.waitUntil(async () => (await other.inspect("b")).waiters === 1);
+    await held.release();
+    await first;
+    const renew = vi.spyOn(provider, "renew");
+    await locks.usingAll(["a", "b"], () => undefined);
+    expect(renew).not.toHaveBeenCalled();
+  });
+
   test("does not renew the outer lease of a reentrant call", async () => {
     const { clock, renewals, locks, holdFor } = setUp(UNRENEWED);
     await holdFor("c", 500);
@@ -155,13 +187,13 @@ describe("a waiting set with renew: false", () => {
   test("G-09 does not run its callback after close() during the last renewal", async () => {
     const { clock, faults, releases, locks, holdFor } = setUp(UNRENEWED);
     await holdFor("b", 100);
-    faults.renew = (_, real) => after(clock, 100).then(real);
+    faults.renew = () => new Promise(() => undefined);
     const set = settled(locks.usingAll(["a", "b"], () => "ran"));
     await clock.advance(150);
     const closed = locks.close();
     await clock.advance(100);
     await closed;
-    expect((await set).error).toMatchObject({ why: "closed" });
+    expect((await set).error?.code).toBe("PROVIDER_CLOSED");
     expect(releases.map(({ name }) => name)).toEqual(["a", "b"]);
   });
 });

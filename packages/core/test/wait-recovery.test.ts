@@ -173,6 +173,14 @@ describe("G-12 a limit of the backend, on a name that was contended", () => {
     expect((await waiting).error).toBeUndefined();
   });
 
+  test("rejects a new call for the free lock", async () => {
+    const { clock, state, locks } = await contended();
+    state.isFull = true;
+    const call = settled(locks.acquire("b"));
+    await clock.advance(1_000);
+    expect((await call).error?.code).toBe("LIMIT_EXCEEDED");
+  });
+
   test("rejects a set whose own leases may fill the limit", async () => {
     const { clock, state, locks } = await contended();
     state.isFull = true;

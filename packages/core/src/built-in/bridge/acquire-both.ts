@@ -12,6 +12,8 @@ import { pairGrants } from "./paired-lock.ts";
 import type { TokenSwitch } from "./token-switch.ts";
 
 const RENEW_DELAY_MS_MIN = 5;
+/** A wait for less than this fraction of the TTL is not worth another renewal. */
+const WAIT_FRACTION_MIN = 0.01;
 
 export interface Sides {
   readonly from: LockProvider;
@@ -36,6 +38,8 @@ export async function acquireBoth(
   const first = await acquireOn(from);
   if (!first.granted) return first;
   const kept = keepRenewed({ from, to }, request, first);
+  const clock = from.clock ?? systemClock;
+  const startedAtMs = clock.monotonicMs();
   try {
     const second = await acquireOn(to);
     if (!second.granted) {
@@ -48,7 +52,8 @@ export async function acquireBoth(
       second.fencingToken ?? 0n,
     );
     // Core does not renew such a lease, so the wait must not use up its TTL on the old backend.
-    if (!request.renewable && mayWait && !second.isAtOnce) await kept.renewLast();
+    const hasWaited = clock.monotonicMs() - startedAtMs > request.ttlMs * WAIT_FRACTION_MIN;
+    if (!request.renewable && mayWait && !second.isAtOnce && hasWaited) await kept.renewLast();
     return pairGrants(await kept.stop(), second, token ?? first.fencingToken);
   } catch (error) {
     if (!LockError.is(error)) throw error;

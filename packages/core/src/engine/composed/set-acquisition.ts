@@ -65,6 +65,7 @@ export class SetAcquisition {
       for (const lease of leasesToCheck(held.values())) lease.assertValid();
       return held;
     } catch (error) {
+      this.#unrenewed.stop();
       await Promise.all([...held.values()].map((lease) => lease.release()));
       throw error;
     }
@@ -124,7 +125,7 @@ export class SetAcquisition {
 
   async #refresh(): Promise<void> {
     const { signal } = this.#options;
-    await this.#unrenewed.refresh(signal);
+    await this.#unrenewed.refresh(signal, this.#remainingOptions().waitMs);
     if (!signal?.aborted) return;
     const [lockName] = this.#held.keys();
     const message = `lock ${JSON.stringify(lockName)} was not acquired: the signal was aborted`;

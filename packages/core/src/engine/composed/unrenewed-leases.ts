@@ -13,15 +13,26 @@ export class UnrenewedLeases {
     this.#leases.push(lease);
   }
 
-  /** Renews every lease once, or stops waiting when `signal` aborts. After a failure, the previous deadline applies. */
-  async refresh(signal: AbortSignal | undefined): Promise<void> {
-    if (signal?.aborted) return;
-    let unsubscribe: (() => void) | undefined;
-    await new Promise((resolve) => {
-      unsubscribe = signal && onAbort(signal, () => resolve(undefined));
-      void Promise.allSettled(this.#leases.map((lease) => lease.renew())).then(resolve);
-    });
-    unsubscribe?.();
+  /**
+   * Renews every lease once. After a failure, the previous deadline applies. Stops waiting after `waitMs`, when `signal`
+   * aborts or when a lease is lost, and rejects only if the cause is `close()`.
+   */
+  async refresh(signal: AbortSignal | undefined, waitMs = Number.POSITIVE_INFINITY): Promise<void> {
+    const leases = this.#leases.filter(({ isGivenUp }) => !isGivenUp);
+    const signals = [...leases.map((lease) => lease.signal), ...(signal ? [signal] : [])];
+    const clock = leases[0]?.settings.clock;
+    if (clock !== undefined && !signals.some(({ aborted }) => aborted)) {
+      let end!: () => void;
+      const ended = new Promise<void>((resolve) => {
+        end = resolve;
+      });
+      const subscriptions = signals.map((each) => onAbort(each, end));
+      const timer = Number.isFinite(waitMs) ? clock.setTimer(waitMs, end) : undefined;
+      await Promise.race([ended, Promise.allSettled(leases.map((lease) => lease.renew()))]);
+      timer?.cancel();
+      for (const unsubscribe of subscriptions) unsubscribe();
+    }
+    for (const { loss } of this.#leases) if (loss?.code === "PROVIDER_CLOSED") throw loss;
   }
 
   get isEmpty(): boolean {

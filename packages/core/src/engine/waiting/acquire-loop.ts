@@ -11,6 +11,9 @@ import type { Waiter } from "./waiter.ts";
 
 type Result = Holding | Refusal | "fault" | "cancelled";
 
+/** A queue sends no response until the grant. A request that fails sooner than this may never have entered it. */
+const QUEUED_MS_MIN = 500;
+
 export interface AcquireLoopOwner {
   readonly name: string;
   readonly settings: Settings;
@@ -193,7 +196,8 @@ export class AcquireLoop {
     this.share = settings.share;
     const isRetry = this.#backoff !== undefined;
     const join = kind === "wait" && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
-    if (join) waiter.admit();
+    const { clock } = owner.settings;
+    const joinedAtMs = join ? clock.monotonicMs() : Number.POSITIVE_INFINITY;
     const signal = join || isCancellable ? this.#signal() : undefined;
     this.#state = join ? "queued" : "attempting";
     const settle = (result: Result): void => {
@@ -205,6 +209,7 @@ export class AcquireLoop {
     const fail = (error: LockError): void => {
       this.#state = "idle";
       const isCancelled = signal?.aborted === true;
+      waiter.wasQueued ||= clock.monotonicMs() - joinedAtMs >= QUEUED_MS_MIN;
       if (!isCancelled) owner.onFault(error, settings.share);
       settle(isCancelled ? "cancelled" : "fault");
     };

@@ -211,7 +211,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     const error = this.leaseLimitError();
     if (error !== undefined) this.#onLimit(error, holding.share);
     // Read this first, because every recorded response counts as a wait.
-    const hasWaited = this.line.head !== undefined && this.hasWaited(this.line.head);
+    const hasWaited = this.line.head?.kind === "wait" && this.hasWaited(this.line.head);
     this.#recordResponse(undefined, NO_CONTEXT);
     const head = this.line.first();
     if (head === undefined || error !== undefined) return false;
@@ -297,11 +297,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   /** A limit rejects the calls that have not had to wait, as it does when they start. The other waiters retry. */
   #onLimit(error: LockError, share: Share | undefined): void {
     this.line.rejectEach((waiter) => {
-      if (waiter.kind === "wait" && (waiter.isAdmitted || this.hasWaited(waiter))) {
-        // The fault resets `isContended`, which may be the only evidence of the wait.
-        waiter.admit();
-        return undefined;
-      }
+      if (waiter.kind === "wait" && (waiter.wasQueued || this.hasWaited(waiter))) return undefined;
       return isSameShare(waiter.settings.share, share) ? copyOf(error) : undefined;
     });
   }

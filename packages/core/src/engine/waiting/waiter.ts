@@ -26,9 +26,10 @@ export class Waiter {
   unavailableSinceMs: number | undefined = undefined;
   /** When `waitMs` ends, on the monotonic clock. Undefined without a timeout. */
   timeoutAtMs: number | undefined = undefined;
+  /** True if a request stayed in the backend's queue before it failed, which shows that the lock was held. */
+  wasQueued = false;
   previous: Waiter | undefined = undefined;
   next: Waiter | undefined = undefined;
-  #isAdmitted = false;
   #timer: Timer | undefined;
   #removeAbortListener: (() => void) | undefined;
 
@@ -48,19 +49,6 @@ export class Waiter {
 
   reject(error: LockError): void {
     this.resolve(rejectedForCaller(error));
-  }
-
-  /** True if no limit may end this wait any more. */
-  get isAdmitted(): boolean {
-    return this.#isAdmitted;
-  }
-
-  /**
-   * Records that this call is presumed to be waiting for a holder. A presumption is not enough for a set, which would
-   * wait forever if its own leases fill the limit.
-   */
-  admit(): void {
-    this.#isAdmitted = this.settings.setStage === undefined;
   }
 
   /** True if the wait has a timeout or an abort signal. */
