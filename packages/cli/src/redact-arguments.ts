@@ -1,5 +1,5 @@
 import { redactedMessage } from "@holdfast/core/provider";
-import { shellWord } from "./command-line/command-text.ts";
+import { shellWord } from "./command-line/shell-word.ts";
 
 /** Replaces whitespace during redaction, because `redactedMessage` assumes that a URL ends there. */
 const SPACE = "\ue000";

@@ -19,3 +19,8 @@ test("names are quoted for the shell, and appear only in commands that take a na
   expect(commandText("inspect", line)).toBe(`holdfast inspect 'it'\\''s; ls'`);
   expect(commandText("ping", line)).toBe("holdfast ping");
 });
+
+test("a name that would be redacted is omitted, so that the hint selects no other lock", () => {
+  const line = parseCommandLine(["break", "crawl/https://example.com/p?id=7"]) as CommandLine;
+  expect(commandText("inspect", line)).toBe("holdfast inspect …");
+});

@@ -1,14 +1,15 @@
+import { redactArguments } from "../redact-arguments.ts";
 import { COMMANDS } from "./command-specs.ts";
 import { BACKEND_FLAGS } from "./common-flags.ts";
 import type { CommandLine } from "./parse-command-line.ts";
+import { shellWord } from "./shell-word.ts";
 
-const PLAIN_WORD = /^[\w@%+=:,./-]+$/;
 /** Matches a URL without credentials or a query, either of which can contain a password. */
 const PLAIN_URL = /^[^@?#]*$/;
 
 /**
  * Formats another `holdfast` command for the same lock and backend, ready to paste into a shell. Omits
- * a URL that may contain a password.
+ * a URL or lock name that may contain a password.
  */
 export function commandText(name: string, { words, flags }: CommandLine): string {
   const wordCount = COMMANDS.find((spec) => spec.name === name)?.wordCount;
@@ -18,10 +19,10 @@ export function commandText(name: string, { words, flags }: CommandLine): string
     if (flag === "url" && !PLAIN_URL.test(value)) return ["--url", "…"];
     return value === "" ? [`--${flag}`] : [`--${flag}`, shellWord(value)];
   });
-  return ["holdfast", name, ...words.slice(0, wordCount).map(shellWord), ...typed].join(" ");
+  return ["holdfast", name, ...words.slice(0, wordCount).map(nameWord), ...typed].join(" ");
 }
 
-/** Quotes text for a POSIX shell. */
-export function shellWord(text: string): string {
-  return PLAIN_WORD.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+/** A redacted name would be valid, and would select another lock. */
+function nameWord(name: string): string {
+  return redactArguments(name, [name]) === name ? shellWord(name) : "…";
 }

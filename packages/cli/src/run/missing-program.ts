@@ -1,6 +1,6 @@
 import { lstatSync } from "node:fs";
 import path from "node:path";
-import { shellWord } from "../command-line/command-text.ts";
+import { shellWord } from "../command-line/shell-word.ts";
 import { formatNotice } from "../notice.ts";
 
 /** Returns the message to print if the shell cannot find the program, or undefined if its file exists. */
