@@ -40,8 +40,8 @@ export class ConfigSource {
   }
 
   async #load(): Promise<Loaded> {
-    const config = await loadKubeConfig(this.#options);
-    if (this.#context !== undefined) config.setCurrentContext(this.#context);
+    const kept = this.#context === undefined ? {} : { context: this.#context };
+    const config = await loadKubeConfig({ ...this.#options, ...kept });
     const cluster = config.getCurrentCluster();
     if (cluster) this.#context = config.getCurrentContext();
     else if (this.#context !== undefined) {
