@@ -16,6 +16,8 @@ export interface ClientOptions {
   readonly behindMs?: number;
   readonly limits?: StoreLimits;
   readonly retentionMs?: number;
+  readonly commandTimeoutMs?: number;
+  readonly connectTimeoutMs?: number;
 }
 
 interface Route {
@@ -54,8 +56,8 @@ export class DatedService {
     };
     const classify = () => ({ kind: "passing", reason: "THROTTLED", text: "throttled" }) as const;
     return leaseTable(
-      { ...store, schema: "", isPooled: false, limits, connect, classify },
-      { ...options, clock, commandTimeoutMs: 60_000, connectTimeoutMs: 60_000 },
+      { ...store, schema: "", isPooled: false, connectsOnDemand: true, limits, connect, classify },
+      { commandTimeoutMs: 60_000, connectTimeoutMs: 60_000, ...options, clock },
     ) satisfies LockProvider;
   }
 

@@ -12,6 +12,13 @@ const CONNECTION_COUNT_MAX = 10;
 
 export type Statement<Result> = (connection: AnyConnection) => Promise<Result>;
 
+interface Preparation {
+  readonly isWrite: boolean;
+  readonly needsTable: boolean;
+  /** The timeout of the statement. */
+  readonly limit: TimeLimit;
+}
+
 /** What the sessions of one provider share. */
 export interface SessionHost {
   readonly store: AnyStore;
@@ -97,16 +104,14 @@ export class Session {
     let needsTable = false;
     const used = new Set<AnyConnection>();
     for (;;) {
-      const { limits, store } = this.#host;
-      const connectLimit = this.#isIdle ? limits.connect : limits.command;
-      const limit = store.connectsOnDemand ? connectLimit : limits.command;
-      const connection = await this.#connect(connectLimit);
+      const { connect, command: limit } = this.#limits();
+      const connection = await this.#connect(connect);
       this.#checkOpen();
       this.#isCalling = true;
       try {
         const isReady =
           this.#host.abandonedAtMs === undefined && (reading || this.#host.isTableChecked);
-        if (!isReady) await this.#prepare(connection, { isWrite: !reading, needsTable });
+        if (!isReady) await this.#prepare(connection, { isWrite: !reading, needsTable, limit });
         return await this.#within(limit, statement(connection));
       } catch (error) {
         retryUntilMs ??= clock.monotonicMs() + commandTimeoutMs;
@@ -137,7 +142,7 @@ export class Session {
 
   async #prepare(
     connection: AnyConnection,
-    { isWrite, needsTable }: { readonly isWrite: boolean; readonly needsTable: boolean },
+    { isWrite, needsTable, limit }: Preparation,
   ): Promise<void> {
     const { store, limits } = this.#host;
     await this.#checkAbandoned(connection);
@@ -145,9 +150,9 @@ export class Session {
       await this.#within(limits.connect, connection.createTable());
       this.#checkOpen();
     }
-    if (isWrite && !this.#host.isTableChecked) await this.#checkTable(connection);
+    if (isWrite && !this.#host.isTableChecked) await this.#checkTable(connection, limit);
     // The callers have already received the timeout, so their statement must not be sent.
-    if (this.#isOverdue) throw timeoutError(store.name, limits.command.limitMs);
+    if (this.#isOverdue) throw timeoutError(store.name, limit.limitMs);
   }
 
   /** Some waits have no timeout on the server, so each further statement would occupy another connection there. */
@@ -162,10 +167,9 @@ export class Session {
     if (this.#host.abandonedAtMs === abandonedAtMs) this.#host.abandonedAtMs = undefined;
   }
 
-  async #checkTable(connection: AnyConnection): Promise<void> {
-    const { store, limits } = this.#host;
-    const defect =
-      connection.checkTable && (await this.#within(limits.command, connection.checkTable()));
+  async #checkTable(connection: AnyConnection, limit: TimeLimit): Promise<void> {
+    const { store } = this.#host;
+    const defect = connection.checkTable && (await this.#within(limit, connection.checkTable()));
     this.#checkOpen();
     if (defect !== undefined) throw invalidTableError(store.name, defect);
     this.#host.isTableChecked = true;
@@ -195,12 +199,16 @@ export class Session {
   }
 
   /**
-   * True for a new provider, and after a long pause. Connecting then gets the long timeout: a connection that arrives
-   * late could be closed as idle before the next request, so that occasional requests would never succeed.
+   * The timeouts for the next statement and its connection. Only a new provider, or one that has paused, waits long to
+   * connect: a late connection could be closed as idle before its next request, which would then fail too.
    */
-  get #isIdle(): boolean {
-    const { settings, usedAtMs = Number.NEGATIVE_INFINITY } = this.#host;
-    return settings.clock.monotonicMs() - usedAtMs >= settings.connectTimeoutMs;
+  #limits(): Limits {
+    const { store, settings, limits, usedAtMs = Number.NEGATIVE_INFINITY } = this.#host;
+    const { connect, command } = limits;
+    if (settings.clock.monotonicMs() - usedAtMs < connect.limitMs)
+      return { connect: command, command };
+    const isExtended = store.connectsOnDemand && connect.limitMs > command.limitMs;
+    return isExtended ? { connect, command: connect } : limits;
   }
 
   async #connect(limit: TimeLimit): Promise<AnyConnection> {

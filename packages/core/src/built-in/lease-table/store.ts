@@ -153,7 +153,7 @@ export interface LeaseStore<Connection extends StoreConnection | ItemConnection 
   readonly isPooled: boolean;
   /**
    * Set this if the driver opens sockets during calls, as an HTTP client does. The first call after a pause of
-   * `connectTimeoutMs` then gets that timeout instead of `commandTimeoutMs`. Default: false.
+   * `connectTimeoutMs` then gets that timeout, unless `commandTimeoutMs` is longer. Default: false.
    */
   readonly connectsOnDemand?: boolean;
   /**

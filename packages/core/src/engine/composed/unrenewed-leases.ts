@@ -17,7 +17,10 @@ export class UnrenewedLeases {
    * Renews every lease once. After a failure, the previous deadline applies. Stops waiting after `waitMs`, when `signal`
    * aborts or when a lease is lost, and rejects only if the cause is `close()`.
    */
-  async refresh(signal: AbortSignal | undefined, waitMs = Number.POSITIVE_INFINITY): Promise<void> {
+  async refresh(
+    signal: AbortSignal | undefined,
+    waitMs: number = Number.POSITIVE_INFINITY,
+  ): Promise<void> {
     const leases = this.#leases.filter(({ isGivenUp }) => !isGivenUp);
     const signals = [...leases.map((lease) => lease.signal), ...(signal ? [signal] : [])];
     const clock = leases[0]?.settings.clock;
