@@ -173,12 +173,16 @@ describe("G-12 a limit of the backend, on a name that was contended", () => {
     expect((await waiting).error).toBeUndefined();
   });
 
-  test("rejects a new call for the free lock", async () => {
+  test("rejects new calls for the free lock, also during the backoff of another", async () => {
     const { clock, state, locks } = await contended();
     state.isFull = true;
-    const call = settled(locks.acquire("b"));
+    const codes: unknown[] = [];
+    for (let count = 0; count < 2; count += 1) {
+      void settled(locks.acquire("b")).then(({ error }) => codes.push(error?.code));
+      await clock.advance(1);
+    }
     await clock.advance(1_000);
-    expect((await call).error?.code).toBe("LIMIT_EXCEEDED");
+    expect(codes).toEqual(["LIMIT_EXCEEDED", "LIMIT_EXCEEDED"]);
   });
 
   test("rejects a set whose own leases may fill the limit", async () => {

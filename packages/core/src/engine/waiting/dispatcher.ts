@@ -323,6 +323,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
    * sends no response until the grant.
    */
   get #isBehindOthers(): boolean {
+    if (this.#lastResult === "fault" && !this.#loops[0]?.isQueued) return false;
     return this.isWaitingOnBackend && !this.#hadFaults;
   }
 
