@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, Socket } from "node:net";
-import { createLocks } from "@holdfast/core";
+import { createLocks, systemClock } from "@holdfast/core";
 import { type ServerAddress, startEtcd, until } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -106,4 +106,27 @@ test("G-15 TCP keepalive starts after 30 seconds, before a gateway drops an idle
   using setKeepAlive = vi.spyOn(Socket.prototype, "setKeepAlive");
   await expect.poll(open({ hosts: plain.url }).isGranted, POLL).toBe(true);
   expect(setKeepAlive).toHaveBeenCalledWith(true, 30_000);
+});
+
+test("G-15 only the first call after a pause waits connectTimeoutMs for a silent server", async () => {
+  const gateway = await startGateway(plain);
+  let skippedMs = 0;
+  const monotonicMs = () => systemClock.monotonicMs() + skippedMs;
+  const { locks } = open({
+    hosts: `127.0.0.1:${gateway.port}`,
+    commandTimeoutMs: 500,
+    connectTimeoutMs: 2_000,
+    clock: Object.create(systemClock, { monotonicMs: { value: monotonicMs } }),
+  });
+  const ping = () => locks.ping().then(() => "ok", String);
+  await expect.poll(ping, POLL).toBe("ok");
+  gateway.stall();
+  // The client closes its side once it has seen the end of the connection.
+  for (const socket of gateway.open) socket.end();
+  await until("the connection is closed", () => gateway.open.size === 0);
+  skippedMs = 2_000;
+  const startedAtMs = performance.now();
+  expect(await ping()).not.toBe("ok");
+  expect(performance.now() - startedAtMs).toBeGreaterThan(1_900);
+  expect(await ping()).toContain("no response within 500 ms");
 });

@@ -20,7 +20,7 @@ test("names are quoted for the shell, and appear only in commands that take a na
   expect(commandText("ping", line)).toBe("holdfast ping");
 });
 
-test("a name that would be redacted is omitted, so that the hint selects no other lock", () => {
+test("a name that would be redacted is shown as a placeholder, instead of a similar name", () => {
   const line = parseCommandLine(["break", "crawl/https://example.com/p?id=7"]) as CommandLine;
   expect(commandText("inspect", line)).toBe("holdfast inspect …");
 });
