@@ -87,7 +87,8 @@ class Stage {
     this.#server = new SimulatedRedis({ nowUs: () => clock.wallMs() * 1_000, runId: "run" });
     this.wire = new WatchedWire(this.#server);
     this.#client = new SimulatedClient({ wire: this.wire, clock, resend, offlineQueue: false });
-    this.#provider = redis({ client: this.#client, clock, commandTimeoutMs: TIMEOUT_MS });
+    const timeouts = { commandTimeoutMs: TIMEOUT_MS, connectTimeoutMs: TIMEOUT_MS };
+    this.#provider = redis({ client: this.#client, clock, ...timeouts });
   }
 
   async do(step: Step): Promise<void> {
