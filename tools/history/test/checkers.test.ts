@@ -426,6 +426,30 @@ describe("a shared lock", () => {
     expect(inTurn(80)).toEqual([]);
   });
 
+  test("G-07 counts a writer's turn from the release of its own client's earlier reader", () => {
+    const run = (process: string) =>
+      inOrder(
+        history(`
+          0 ${process}:r acquire invoke ttl=100 units=1
+          1 ${process}:r acquire ok token=1
+          5 p:w acquire invoke ttl=100
+          10 a acquire invoke ttl=100 units=1
+          11 a acquire ok token=1
+          12 a release invoke
+          13 a release ok
+          60 b acquire invoke ttl=100 units=1
+          61 b acquire ok token=1
+          62 b release invoke
+          63 b release ok
+          70 ${process}:r release invoke
+          71 ${process}:r release ok
+          72 p:w acquire ok token=2`),
+      );
+    const bounds = { wakeUpMs: 500, turnMs: 40 };
+    expect(checkAll(run("p"), bounds)).toEqual([]);
+    expect(checkAll(run("other"), bounds).map(({ checker }) => checker)).toEqual(["lost-wake-up"]);
+  });
+
   test("G-07 admits a reader if all holders are readers", () => {
     const late = (share: string) => `${reads("a", 0)}
       10 b acquire invoke ttl=100 ${share}

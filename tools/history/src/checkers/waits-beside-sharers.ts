@@ -32,7 +32,8 @@ export function waitsBesideSharers(
     return holds.flatMap((hold) => {
       const wait = waitOf(hold, conditions);
       const idle = isReader(hold) ? gaps(wait, taken) : [];
-      const passed = gaps(wait, conditions.faults).flatMap((calm) => overtaking(calm, sharing));
+      const excused = merged([...conditions.faults, ...behindOwnSharers(hold, wait, sharing)]);
+      const passed = gaps(wait, excused).flatMap((calm) => overtaking(calm, sharing));
       return [
         ...longer(idle, wakeUpMs).map(found(hold, "for a lock that had only shared holders")),
         ...longer(passed, turnMs).map(found(hold, "while later shared requests overtook it")),
@@ -43,6 +44,19 @@ export function waitsBesideSharers(
 
 function isReader({ share }: Hold): boolean {
   return share?.atMost === Number.POSITIVE_INFINITY;
+}
+
+/** A writer joins the backend's queue only once the earlier shared calls of its own client have released. */
+function behindOwnSharers(
+  { share, requested: own }: Hold,
+  { startNs, endNs }: Interval,
+  sharing: readonly Hold[],
+): readonly Interval[] {
+  if (share !== undefined || own === undefined) return [];
+  return sharing.flatMap(({ requested, finalNs }) => {
+    const isAhead = requested?.client === own.client && requested.atNs < own.atNs;
+    return isAhead && finalNs > startNs && finalNs < endNs ? [{ startNs, endNs: finalNs }] : [];
+  });
 }
 
 /** Returns the interval from the first to the last grant of the shared requests that began during the wait. */
