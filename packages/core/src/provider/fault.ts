@@ -17,6 +17,11 @@ export interface Fault {
   readonly address?: string | undefined;
   /** Overrides the error code. Default: `BACKEND_REJECTED` for a permanent fault, otherwise `BACKEND_UNAVAILABLE`. */
   readonly code?: LockErrorCode | undefined;
+  /**
+   * The delay in milliseconds that the server requested before a retry, as with the `Retry-After` header. Exposed as
+   * `error.cause.retryAfterMs`. Default: core chooses the delay.
+   */
+  readonly retryAfterMs?: number | undefined;
 }
 
 /** The `cause` of the resulting `LockError`. */
@@ -24,11 +29,13 @@ class BackendFault extends Error {
   override readonly name: string = "BackendFault";
   readonly code: string;
   declare readonly address?: string;
+  declare readonly retryAfterMs?: number;
 
-  constructor({ reason, text, address }: Fault) {
+  constructor({ reason, text, address, retryAfterMs }: Fault) {
     super(`${reason}: ${text}`);
     this.code = reason;
     if (address !== undefined) this.address = address;
+    if (retryAfterMs !== undefined) this.retryAfterMs = retryAfterMs;
   }
 }
 

@@ -161,7 +161,10 @@ export interface ReleaseRequest extends Claim {
   readonly state?: string;
 }
 
-/** `released`: the holder had the lock. `absent`: it did not. `unknown`: there was no usable response. */
+/**
+ * `released`: the holder had the lock. `absent`: the lock was gone before this release, which core reports as a loss.
+ * `unknown`: there was no usable response, or the lock may have been removed by an earlier copy of this request.
+ */
 export type ReleaseOutcome = "released" | "absent" | "unknown";
 
 /** The features and limits of a provider. The conformance suite verifies them and uses them to skip cases. */
