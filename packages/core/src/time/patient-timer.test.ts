@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { type ManualClock, manualClock } from "./manual-clock.ts";
 import { startPatientTimer } from "./patient-timer.ts";
 
@@ -16,42 +16,44 @@ async function late(clock: ManualClock, ms: number): Promise<void> {
   await clock.advance(0);
 }
 
-test("a timer that is less than 5 ms late is not extended", async () => {
-  for (const lateMs of [0, 4]) {
-    const { clock, firedAtMs } = started();
-    await late(clock, 100 + lateMs);
-    await clock.advance(1_000);
-    expect(firedAtMs).toEqual([100 + lateMs]);
-  }
-});
-
-test("a timer that fires late is extended by the same amount, up to its original delay", async () => {
-  for (const [lateMs, thenMs] of [
-    [5, 110],
-    [60, 220],
-    [400, 600],
-  ] as const) {
-    const { clock, firedAtMs } = started();
-    await late(clock, 100 + lateMs);
-    expect(firedAtMs).toEqual([]);
-    await clock.advance(1_000);
-    expect(firedAtMs).toEqual([thenMs]);
-  }
-});
-
-test("a timer is extended at most three times", async () => {
+test("a timer fires on time if the event loop is less than 5 ms late", async () => {
   const { clock, firedAtMs } = started();
-  const setTimer = vi.spyOn(clock, "setTimer");
-  for (let times = 1; times <= 4; times += 1) {
-    expect(firedAtMs).toEqual([]);
-    await late(clock, 200);
-  }
-  expect(firedAtMs).toEqual([800]);
-  // One more turn lets the event loop poll for I/O.
-  expect(setTimer.mock.calls.map(([delayMs]) => delayMs)).toEqual([100, 100, 100, 0]);
+  await late(clock, 9);
+  await clock.advance(1_000);
+  expect(firedAtMs).toEqual([100]);
 });
 
-test("a cancelled timer never fires, even during an extension", async () => {
+test("a block counts for one slice, whether it ends before or after the timeout", async () => {
+  for (const blockMs of [1_200, 60_000]) {
+    const { clock, firedAtMs } = started(3_200);
+    await late(clock, blockMs);
+    await clock.advance(10_000);
+    expect(firedAtMs).toEqual([blockMs + 3_200 - 105]);
+  }
+});
+
+test("a timer fires on an event loop that is always late", async () => {
+  for (const [blockMs, expectedMs] of [
+    [10, 2_060],
+    [50, 2_950],
+    [1_200, 36_000],
+  ] as const) {
+    const { clock, firedAtMs } = started(2_000);
+    for (let turn = 0; turn < 300; turn += 1) await late(clock, blockMs);
+    expect(firedAtMs).toEqual([expectedMs]);
+  }
+});
+
+test("a response that arrives during a block in the last slice is read first", async () => {
+  const { clock, timer, firedAtMs } = started();
+  await clock.advance(99);
+  clock.setTimer(2, () => timer.cancel());
+  await late(clock, 200);
+  await clock.advance(1_000);
+  expect(firedAtMs).toEqual([]);
+});
+
+test("a cancelled timer never fires, even after a block", async () => {
   for (const lateMs of [0, 160]) {
     const { clock, timer, firedAtMs } = started();
     await late(clock, lateMs);

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { type Clock, systemClock } from "./clock.ts";
+import { type Clock, systemClock, type Timer } from "./clock.ts";
 import { manualClock } from "./manual-clock.ts";
 import { TimeLimit } from "./time-limit.ts";
 
@@ -44,11 +44,11 @@ test("the timer is cancelled after the last call, or reused with ref: false", as
   const kept = scene({ ref: false });
   kept.start("a").cancel();
   expect(kept.clock.pendingTimers).toBe(1);
-  await kept.clock.advance(90);
+  await kept.clock.advance(3);
   kept.start("b");
   expect(kept.clock.pendingTimers).toBe(1);
   await kept.clock.advance(200);
-  expect([kept.ended, kept.clock.pendingTimers]).toEqual([[["b", 190]], 0]);
+  expect([kept.ended, kept.clock.pendingTimers]).toEqual([[["b", 103]], 0]);
 });
 
 test("a call started by a timeout callback does not delay earlier calls", async () => {
@@ -83,7 +83,32 @@ test("G-06 responses that arrived during a pause are read before a call times ou
   expect(ended).toEqual([]);
   answered.cancel();
   await clock.advance(100);
-  expect(ended).toEqual([["lost", 400]]);
+  expect(ended).toEqual([["lost", 390]]);
+});
+
+test("G-06 every call outlasts twenty blocks, however many blocks preceded it", async () => {
+  const clock = manualClock();
+  const limit = new TimeLimit(clock, 2_000);
+  const onEnd = vi.fn();
+  const calls: Timer[] = [];
+  for (let round = 0; round < 100; round += 1) {
+    calls.push(limit.start(onEnd));
+    clock.stall(1_200);
+    await clock.advance(0);
+    calls[round - 20]?.cancel();
+  }
+  expect(onEnd).not.toHaveBeenCalled();
+  await clock.advance(2_000);
+  expect(onEnd).toHaveBeenCalledTimes(20);
+});
+
+test("a block that precedes a call does not extend its timeout", async () => {
+  const { clock, ended, start } = scene({ ref: false });
+  start("answered").cancel();
+  clock.stall(60_000);
+  start("lost");
+  await clock.advance(1_000);
+  expect(ended).toEqual([["lost", 60_100]]);
 });
 
 test("stop drops pending calls, and later calls time out again", async () => {

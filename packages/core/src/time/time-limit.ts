@@ -1,9 +1,10 @@
 import { withoutAsyncContext } from "./async-context.ts";
 import type { Clock, Timer } from "./clock.ts";
-import { startPatientTimer } from "./patient-timer.ts";
+import { SliceTimer } from "./slice-timer.ts";
 
 /** A node in the linked list of pending calls of a {@link TimeLimit}. */
 class LimitedCall implements Timer {
+  /** In the unblocked time of the {@link SliceTimer}. */
   readonly endsAtMs: number;
   readonly onEnd: () => void;
   previous: LimitedCall | undefined = undefined;
@@ -23,8 +24,8 @@ class LimitedCall implements Timer {
 }
 
 /**
- * Applies one timeout to all calls of a provider. If the event loop was blocked, the timeout is extended so that
- * responses that arrived in time are read first.
+ * Applies one timeout to all calls of a provider. As with `startPatientTimer`, the time for which the event loop is
+ * blocked does not count, and responses that arrived during a block are read first.
  *
  * Calls time out in the order in which they started, so they share one reusable timer. The timer keeps the process
  * alive while calls are pending. Pass `ref: false` if a socket already does that.
@@ -42,31 +43,33 @@ export class TimeLimit {
   /** Pending calls, ordered by deadline. */
   #first: LimitedCall | undefined;
   #last: LimitedCall | undefined;
-  #timer: Timer | undefined;
+  readonly #timer: SliceTimer;
   /** True while no call is pending and the timer does not keep the process alive. */
   #isIdle = false;
   readonly #forget = (call: LimitedCall): void => {
     this.#unlink(call);
     if (!this.#ref || this.#first !== undefined) return;
-    this.#isIdle = this.#timer?.keepAlive?.(false) === true;
-    if (!this.#isIdle) this.#disarm();
+    this.#isIdle = this.#timer.keepAlive(false);
+    if (!this.#isIdle) this.#timer.cancel();
   };
 
   constructor(clock: Clock, limitMs: number, options: { readonly ref?: boolean } = {}) {
     this.#clock = clock;
     this.limitMs = limitMs;
     this.#ref = options.ref ?? true;
+    this.#timer = new SliceTimer(clock, limitMs, (unblockedMs) => this.#end(unblockedMs));
   }
 
   /** Calls `onEnd` when `limitMs` has passed since `nowMs`. Cancel the returned timer when the response arrives. */
   start(onEnd: () => void, nowMs: number = this.#clock.monotonicMs()): Timer {
-    const call = new LimitedCall(nowMs + this.limitMs, onEnd, this.#forget);
+    const endsAtMs = this.#timer.unblockedMs(nowMs) + this.limitMs;
+    const call = new LimitedCall(endsAtMs, onEnd, this.#forget);
     call.previous = this.#last;
     if (this.#last === undefined) this.#first = call;
     else this.#last.next = call;
     this.#last = call;
-    if (this.#timer === undefined) this.#arm(this.limitMs);
-    else if (this.#isIdle) this.#timer.keepAlive?.(true);
+    if (!this.#timer.isSet) this.#arm(endsAtMs);
+    else if (this.#isIdle) this.#timer.keepAlive(true);
     this.#isIdle = false;
     return call;
   }
@@ -90,7 +93,7 @@ export class TimeLimit {
 
   /** Cancels the timer. Pending calls no longer time out. */
   stop(): void {
-    this.#disarm();
+    this.#timer.cancel();
     while (this.#first !== undefined) this.#unlink(this.#first);
   }
 
@@ -106,26 +109,19 @@ export class TimeLimit {
     call.next = undefined;
   }
 
-  #arm(delayMs: number): void {
-    this.#timer = withoutAsyncContext(() =>
-      startPatientTimer(this.#clock, delayMs, () => this.#end(), { ref: this.#ref }),
-    );
+  #arm(endsAtMs: number): void {
+    this.#timer.keepAlive(this.#ref);
+    withoutAsyncContext(() => this.#timer.set(endsAtMs));
   }
 
-  #disarm(): void {
-    this.#isIdle = false;
-    this.#timer?.cancel();
-    this.#timer = undefined;
-  }
-
-  #end(): void {
-    const nowMs = this.#clock.monotonicMs();
-    for (let call = this.#first; call !== undefined && call.endsAtMs <= nowMs; call = this.#first) {
+  #end(unblockedMs: number): void {
+    while (this.#first !== undefined && this.#first.endsAtMs <= unblockedMs) {
+      const call = this.#first;
       this.#unlink(call);
       call.onEnd();
     }
     // An `onEnd` callback may have started a call and armed the timer for that call instead of the oldest.
-    this.#disarm();
-    if (this.#first !== undefined) this.#arm(this.#first.endsAtMs - nowMs);
+    this.#timer.cancel();
+    if (this.#first !== undefined) this.#arm(this.#first.endsAtMs);
   }
 }

@@ -1,0 +1,80 @@
+import type { Clock, Timer } from "./clock.ts";
+
+/**
+ * A timeout is measured in this many slices. A request therefore gets about as many iterations of a loop that blocks
+ * in each, which is enough to connect, authenticate and be answered, and a silent server still times out.
+ */
+const SLICE_COUNT = 32;
+const SLICE_MS_MIN = 5;
+/** A timer that fires at least this late indicates a blocked event loop. */
+const LATE_MS_MIN = 5;
+
+/**
+ * Measures a timeout in unblocked time: monotonic time, less the time for which the event loop was blocked.
+ *
+ * A block shows only as a late timer, so a single timer would miss every block that ends before it is due. This timer
+ * fires after each slice of the timeout and discounts its lateness. A block of any length costs at most one slice.
+ */
+export class SliceTimer implements Timer {
+  readonly #clock: Clock;
+  readonly #sliceMs: number;
+  readonly #onSlice: (unblockedMs: number) => void;
+  #isKept = true;
+  #timer: Timer | undefined;
+  /** The monotonic time from which the pending timer counts as late. */
+  #lateAtMs = Number.POSITIVE_INFINITY;
+  #blockedMs = 0;
+
+  constructor(clock: Clock, timeoutMs: number, onSlice: (unblockedMs: number) => void) {
+    this.#clock = clock;
+    this.#sliceMs = Math.max(SLICE_MS_MIN, timeoutMs / SLICE_COUNT);
+    this.#onSlice = onSlice;
+  }
+
+  get isSet(): boolean {
+    return this.#timer !== undefined;
+  }
+
+  /** Converts the current monotonic time to unblocked time. */
+  unblockedMs(nowMs: number = this.#clock.monotonicMs()): number {
+    return Math.min(nowMs, this.#lateAtMs) - this.#blockedMs;
+  }
+
+  /** Calls `onSlice` after one slice, or at the unblocked time `endsAtMs` if that is sooner. */
+  set(endsAtMs: number): void {
+    const remainingMs = Math.max(0, endsAtMs - this.unblockedMs());
+    this.#start(Math.ceil(Math.min(remainingMs, this.#sliceMs)), (wasLate) => {
+      const unblockedMs = this.unblockedMs();
+      // After a block, timers run before waiting responses are read. One more timer lets the loop poll for I/O.
+      if (wasLate && unblockedMs >= endsAtMs) this.#start(0, () => this.#onSlice(unblockedMs));
+      else this.#onSlice(unblockedMs);
+    });
+  }
+
+  cancel(): void {
+    this.#timer?.cancel();
+    this.#settle();
+  }
+
+  keepAlive(isKept: boolean): boolean {
+    this.#isKept = isKept;
+    return this.#timer?.keepAlive?.(isKept) ?? false;
+  }
+
+  #start(delayMs: number, callback: (wasLate: boolean) => void): void {
+    this.cancel();
+    this.#lateAtMs = this.#clock.monotonicMs() + delayMs + LATE_MS_MIN;
+    const onFired = (): void => callback(this.#settle());
+    this.#timer = this.#clock.setTimer(delayMs, onFired, { ref: this.#isKept });
+  }
+
+  /** Ends the current slice, and returns whether the event loop was blocked at its end. */
+  #settle(): boolean {
+    if (this.#timer === undefined) return false;
+    const lateMs = this.#clock.monotonicMs() - this.#lateAtMs;
+    this.#blockedMs += Math.max(0, lateMs);
+    this.#lateAtMs = Number.POSITIVE_INFINITY;
+    this.#timer = undefined;
+    return lateMs >= 0;
+  }
+}
