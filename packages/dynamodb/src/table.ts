@@ -25,7 +25,10 @@ export interface TableDescription {
   readonly BillingModeSummary?: { readonly BillingMode?: string };
 }
 
-/** A shell script that creates the table, with the IAM policy in comments. The name needs no quoting. */
+/**
+ * A shell script that creates the table, with the IAM policy in comments. The name needs no quoting. The commands are
+ * chained, so that the script never enables Time to Live on an existing table.
+ */
 export function schemaOf(table: string, createsTable: boolean): string {
   const Action = [...ACTIONS, ...(createsTable ? CREATION_ACTIONS : [])].map(
     (each) => `dynamodb:${each}`,
@@ -35,8 +38,8 @@ export function schemaOf(table: string, createsTable: boolean): string {
   return [
     `aws dynamodb create-table --table-name=${table} --billing-mode PAY_PER_REQUEST \\`,
     `  --attribute-definitions AttributeName=${KEY_ATTRIBUTE},AttributeType=S \\`,
-    `  --key-schema AttributeName=${KEY_ATTRIBUTE},KeyType=HASH`,
-    `aws dynamodb wait table-exists --table-name=${table}`,
+    `  --key-schema AttributeName=${KEY_ATTRIBUTE},KeyType=HASH &&`,
+    `aws dynamodb wait table-exists --table-name=${table} &&`,
     `aws dynamodb update-time-to-live --table-name=${table} \\`,
     `  --time-to-live-specification Enabled=true,AttributeName=${TTL_ATTRIBUTE}`,
     "",
@@ -89,6 +92,8 @@ export async function findingsOf(
   requests: Requests,
   table: TableDescription,
 ): Promise<readonly Finding[]> {
+  // Such a table is probably the application's, whose items Time to Live would delete.
+  if (defectOf(table) !== undefined) return [];
   const findings = await timeToLiveFindings(requests);
   if (table.BillingModeSummary?.BillingMode === "PAY_PER_REQUEST") return findings;
   const what = "the table has provisioned capacity, so throttled renewals can lose leases";
@@ -99,7 +104,7 @@ export async function findingsOf(
 }
 
 async function timeToLiveFindings(requests: Requests): Promise<readonly Finding[]> {
-  const remedy = `enable Time to Live on the attribute ${TTL_ATTRIBUTE}, as holdfast schema prints`;
+  const remedy = `if the table stores only locks, enable Time to Live on the attribute ${TTL_ATTRIBUTE}; otherwise use a separate table, because it would delete other items too`;
   try {
     const { TimeToLiveDescription: setting } = await requests.send<{
       TimeToLiveDescription?: { TimeToLiveStatus?: string; AttributeName?: string };

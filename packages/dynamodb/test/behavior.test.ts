@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as sdk from "@aws-sdk/client-dynamodb";
 import {
@@ -250,7 +251,14 @@ describe("the table", () => {
     const body = { Table: { KeySchema, AttributeDefinitions, ...changes } };
     await server.behave({ replies: { DescribeTable: { status: 200, body } } });
     await expect(open().tryAcquire(request("a"))).rejects.toThrow(message);
-    expect((await open().doctor())[0]?.what).toMatch(message);
+    expect(await open().doctor()).toMatchObject([
+      { what: expect.stringMatching(message), remedy: expect.stringMatching(/^use a separate/) },
+    ]);
+  });
+
+  test("the schema does not enable Time to Live if the table already exists", () => {
+    const script = `aws() { echo "$2"; [ "$2" != create-table ]; }\n${open().schema()}`;
+    expect(spawnSync("sh", ["-c", script], { encoding: "utf8" }).stdout).toBe("create-table\n");
   });
 
   test("an endpoint without a Date header is refused", async () => {

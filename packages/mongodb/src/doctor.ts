@@ -25,7 +25,8 @@ const CHECKS: readonly (Finding & { when(facts: Document): boolean })[] = [
     when: ({ collation }) => collation !== undefined,
     severity: "error",
     what: "the lock collection has a collation, so different names can be merged",
-    remedy: "stop all holders and recreate the collection with the output of holdfast schema",
+    remedy:
+      "use a separate collection for locks in every process; holdfast schema prints its definition",
   },
   {
     when: ({ isUnauthorized }) => isUnauthorized === true,

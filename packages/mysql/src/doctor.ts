@@ -32,7 +32,8 @@ const CHECKS: readonly (Finding & { when(fact: Fact): boolean })[] = [
     when: (fact) => !["", "varbinary"].includes(fact("name_type")),
     severity: "error",
     what: "the name column is not compared by bytes, so different names can be merged",
-    remedy: "run ALTER TABLE ... MODIFY name VARBINARY(512) NOT NULL",
+    remedy:
+      "if the table stores only locks, run ALTER TABLE ... MODIFY name VARBINARY(512) NOT NULL",
   },
   {
     when: (fact) => fact("access") === "denied",

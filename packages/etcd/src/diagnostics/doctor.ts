@@ -59,11 +59,13 @@ function versionFindings(version: string): readonly Finding[] {
 function stateFindings({ errors, isLearner, leader }: StatusResponse): readonly Finding[] {
   const findings: Finding[] = [];
   if (errors.some((each) => each.includes("NOSPACE"))) {
-    const remedy = "compact, defragment and disarm the alarm, or raise --quota-backend-bytes";
+    const remedy =
+      "raise --quota-backend-bytes, or compact and defragment, which discards the history of all keys; then disarm the alarm";
     findings.push(error("the database is full (alarm NOSPACE): no lock can be taken", remedy));
   }
   if (errors.some((each) => each.includes("CORRUPT"))) {
-    const remedy = "replace the member whose data differs, then disarm the alarm";
+    const remedy =
+      "back up every member, replace the member whose data differs, then disarm the alarm";
     findings.push(error("a member's data is corrupt (alarm CORRUPT)", remedy));
   }
   if (isLearner) {

@@ -160,7 +160,8 @@ async function persistenceFindings(
       {
         severity: "warning",
         what: "no append-only file: a restart loses every lock, and holders find out only at their next renewal",
-        remedy: "set appendonly yes and appendfsync always if locks must survive a restart",
+        remedy:
+          "if locks must survive a restart, set appendonly yes and appendfsync always; use CONFIG SET first, because a restart with only a changed configuration file can lose all data",
       },
     ];
   }

@@ -86,7 +86,7 @@ export function accessFindings(root: string): readonly Finding[] {
         .find(isDenied);
   if (denied === undefined) return [];
   const what = `the current user cannot write to ${denied}, so locks stored there cannot be acquired`;
-  const remedy = `make this user the owner of ${root} and its contents (chown -R), or use another folder`;
+  const remedy = `use another folder or, if ${root} contains only locks, make this user the owner of it and its contents (chown -R)`;
   return [{ severity: "error", what, remedy }];
 }
 

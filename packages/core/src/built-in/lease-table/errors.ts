@@ -1,8 +1,9 @@
 import { LockError } from "../../api/lock-error.ts";
 import { faultError } from "../../provider/fault.ts";
 
+/** The table may belong to the application, so the remedy must not change or replace it. */
 export const INVALID_TABLE_REMEDY =
-  "stop all holders and recreate it with the output of holdfast schema";
+  "use a separate table for locks in every process; holdfast schema prints its definition";
 
 export function timeoutError(backend: string, limitMs: number): LockError {
   const text = `the server did not respond within ${limitMs} ms`;

@@ -53,6 +53,8 @@ function decode(backend: string, row: Row, noteId?: string): ReturnType<typeof r
   try {
     return replay(row.body, noteId);
   } catch {
-    throw refusal("MALFORMED_ROW", "the row is malformed; stop its holders and delete it");
+    const text =
+      "the row is malformed; if the table stores only locks, stop the lock's holders and delete the row, otherwise use a separate table";
+    throw refusal("MALFORMED_ROW", text);
   }
 }
