@@ -33,6 +33,8 @@ export class DatedService {
   readonly throttled = new Set<string>();
   requestCount = 0;
   hasDate = true;
+  /** Whether a proxy sends every write twice, and returns the second response. */
+  resendsWrites = false;
   pageRows = 2;
   /** The delay of each request and of each response. */
   delayMs = (): number => 0;
@@ -98,7 +100,7 @@ export class DatedService {
           route,
           () => rows.get(name)?.version === expected && rows.set(name, { name, row, version }),
         );
-        return isStored ? { version, dateMs } : undefined;
+        return isStored && !this.resendsWrites ? { version, dateMs } : undefined;
       },
       list: async (cursor) => {
         const start = Number(cursor ?? 0);

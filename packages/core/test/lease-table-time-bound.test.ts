@@ -142,6 +142,17 @@ describe("a lease table with one request per row", () => {
     ]);
   });
 
+  test("a release that a proxy has resent is not reported as absent", async () => {
+    const service = new DatedService();
+    const provider = service.open();
+    const claim = request("job");
+    await service.run(provider.tryAcquire(claim));
+    service.resendsWrites = true;
+    const before = service.requestCount;
+    expect(await service.run(provider.release({ ...claim, inDoubt: false }))).toBe("unknown");
+    expect(service.requestCount - before).toBe(2);
+  });
+
   test("a listing follows the cursor through pages without a match", async () => {
     const service = new DatedService();
     const provider = service.open();

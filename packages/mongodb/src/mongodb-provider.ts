@@ -27,6 +27,7 @@ export function mongodb(options: MongodbOptions): LeaseTableProvider {
     name: "mongodb",
     schema: `db.createCollection(${JSON.stringify(collection)});`,
     isPooled: false,
+    readsBack: true,
     connectsOnDemand: true,
     // The driver does not report how many sockets are in use. The overdue command has one.
     unusedConnectionCount: () => source.poolSize - 1,

@@ -27,6 +27,7 @@ export function mysql(options: MysqlOptions): LeaseTableProvider {
     name: "mysql",
     schema: `${statements.create().render(String)};`,
     isPooled: "pool" in source,
+    readsBack: true,
     ...("pool" in source && { unusedConnectionCount: () => unusedCount(source.pool) }),
     classify: classifyError,
     async connect(signal, timeouts) {

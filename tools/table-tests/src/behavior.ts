@@ -5,6 +5,7 @@ import { startFaultProxy, until } from "@holdfast/test-servers";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { heldNames, locksOn } from "./clients.ts";
 import { testClockStep, testTimeouts } from "./outages.ts";
+import { testReleases } from "./releases.ts";
 import type { SubjectOptions, TableSubject } from "./subject.ts";
 
 const WEEK_MS = 604_800_000;
@@ -26,6 +27,7 @@ export function testBehavior(subject: TableSubject): void {
   describe(`${subject.name}: schema`, () => testSchema(context));
   describe(`${subject.name}: storage`, () => testStorage(context));
   describe(`${subject.name}: statement counts`, () => testCounts(context));
+  describe(`${subject.name}: releases`, () => testReleases(subject));
   describe(`${subject.name}: timeouts`, () => testTimeouts(subject));
   describe(`${subject.name}: after the clock moves back`, () => testClockStep(subject));
   describe(`${subject.name}: lease lifetime`, () => testLifetime(context));

@@ -4,7 +4,7 @@ import { faultError } from "../../provider/fault.ts";
 import { missingDateError, restated, staleReadError } from "./errors.ts";
 import type { TableSettings } from "./options.ts";
 import { EMPTY_VIEW, rowWrite, type View } from "./row-format.ts";
-import { Ledger, type Operation } from "./rules.ts";
+import type { Operation } from "./rules.ts";
 import type { Session, Statement } from "./session.ts";
 import { Sessions } from "./sessions.ts";
 import type { AnyStore, Row, RowFailure, RowWrite } from "./store.ts";
@@ -20,7 +20,7 @@ const READ_ROWS_MAX = 1_000;
  */
 const NOTE_COUNT_MAX = 32;
 /** An operation that has no effect, because no holder has an empty ID. */
-const NO_OPERATION: Operation = { op: "release", id: "", us: 0 };
+export const NO_OPERATION: Operation = { op: "release", id: "", us: 0 };
 const NOTE_ID_LENGTH = 10;
 
 /** The result of a durable operation. */
@@ -29,11 +29,8 @@ export interface Receipt extends Reading {
   readonly sentAtMs: number;
   /** The `Date` of the response, if the store has a time bound. */
   readonly dateMs: number | undefined;
-  /**
-   * Whether a release or break ended a lease. If another client has already compacted the write, this is inferred from
-   * the row's last known state.
-   */
-  readonly hasEndedLease: boolean;
+  /** What the operation returned. Undefined if another client compacted the write before this client read it back. */
+  readonly result: boolean | undefined;
 }
 
 type RowResult = Row | RowFailure;
@@ -106,6 +103,11 @@ export class Batcher {
       await this.#append(name, NO_OPERATION, true).catch(() => undefined);
     }
     return receipt;
+  }
+
+  /** The row as this client last saw it. Other clients may have changed it since. */
+  lastView(name: string): View {
+    return this.#views.get(name);
   }
 
   read(name: string): Promise<Reading> {
@@ -249,16 +251,11 @@ export class Batcher {
     const reading = readingOf(this.#backend, row, sent.noteId);
     const dateMs = this.#store.timeBound && row?.dateMs;
     if (this.#store.timeBound && !Number.isFinite(dateMs)) throw missingDateError(this.#backend);
-    const { stamp } = reading.view;
-    this.#views.set(write.name, reading.view);
-    let { results } = reading;
-    if (results === undefined) {
-      if (stamp <= seen.stamp) throw staleReadError(this.#backend);
-      const operations = calls.map((call) => call.operation);
-      results = new Ledger(seen.state, stamp).apply({ id: sent.noteId, stamp, operations });
-    }
+    const { view, results } = reading;
+    if (results === undefined && view.stamp <= seen.stamp) throw staleReadError(this.#backend);
+    this.#views.set(write.name, view);
     for (const [at, call] of calls.entries()) {
-      call.resolve({ ...reading, ...sent, dateMs, hasEndedLease: results[at] === true });
+      call.resolve({ ...reading, ...sent, dateMs, result: results?.[at] });
     }
   }
 

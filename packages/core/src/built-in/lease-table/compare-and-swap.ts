@@ -75,6 +75,12 @@ export function compareAndSwap<Version>(
         return { ...rowOf(name, row), dateMs: stored.dateMs };
       }
       seen = await get(name);
+      // A proxy that resends a request causes a conflict with its first copy. A second release would find no lease.
+      if (seen?.row.body.includes(change.note)) {
+        const text =
+          "the write was applied but reported as a conflict; disable retries in the proxy";
+        throw faultError(store.name, { kind: "unknown", reason: "RESENT", text });
+      }
     }
     const text = `other clients changed the lock during each of ${SWAP_COUNT_MAX} attempts to write it`;
     throw faultError(store.name, { kind: "passing", reason: "CONTENDED", text });

@@ -157,6 +157,11 @@ export interface LeaseStore<Connection extends StoreConnection | ItemConnection 
    */
   readonly connectsOnDemand?: boolean;
   /**
+   * Set this if `write` does not always return the row. Releasing a lease that this client has not seen then takes one
+   * more write, without which its outcome could be `unknown`. Default: false.
+   */
+  readonly readsBack?: boolean;
+  /**
    * Set this if an update cannot read the server's clock, and use `timeBound.nowUs()` wherever the server's time is
    * required. Leases are then stored for `padMs` longer, and the shortest TTL is one second. Default: none.
    */

@@ -23,7 +23,9 @@ import { staleReadError } from "./errors.ts";
 import { findings, heldLocks, lockState } from "./inspection.ts";
 import { LeaseTimes } from "./lease-times.ts";
 import { type LeaseTableOptions, type TableSettings, tableSettings, YEAR_MS } from "./options.ts";
+import { releaseLease } from "./release.ts";
 import { Reservation } from "./reservation.ts";
+import type { Holder } from "./rules.ts";
 import { isClockBehind, removeDueWaiters } from "./stalled-queue.ts";
 import type { AnyStore, ItemConnection, LeaseStore, StoreConnection } from "./store.ts";
 import { Sweeper } from "./sweeper.ts";
@@ -118,12 +120,12 @@ class TableProvider implements FencedProvider {
   }
 
   async release(request: ReleaseRequest): Promise<ReleaseOutcome> {
-    const { name, holderId, ttlMs, inDoubt } = request;
-    const needsTombstone = inDoubt && (await this.#attempts.abandon(request));
-    const us = needsTombstone ? this.#times.lifeUs(tombstoneMs(ttlMs)) : 0;
+    const { name, holderId, inDoubt } = request;
+    const readsBack = this.#store.readsBack === true;
     try {
-      const receipt = await this.#batcher.write(name, { op: "release", id: entryId(holderId), us });
-      return receipt.hasEndedLease ? "released" : "absent";
+      return await (inDoubt
+        ? this.#cleanUp(request)
+        : releaseLease(this.#batcher, { name, id: entryId(holderId), readsBack }));
     } catch (error) {
       if (LockError.is(error) && error.code === "PROVIDER_CLOSED") throw error;
       return "unknown";
@@ -148,12 +150,15 @@ class TableProvider implements FencedProvider {
 
   async breakLock(name: string, { incarnation }: BreakTarget): Promise<boolean> {
     const reading = await this.#batcher.read(name);
+    const holders = [...reading.ledger.holders.values()];
     const receipt =
-      reading.ledger.holders.size > 0
+      holders.length > 0
         ? await this.#batcher.write(name, { op: "break", token: incarnation })
         : undefined;
     if (isClockBehind(reading)) await removeDueWaiters(this.#batcher, name, receipt ?? reading);
-    return receipt?.hasEndedLease === true;
+    // If the result is lost, the reading is the best evidence.
+    const isTarget = ({ token }: Holder): boolean => ["any", String(token)].includes(incarnation);
+    return receipt?.result ?? holders.some(isTarget);
   }
 
   async ping(): Promise<void> {
@@ -183,6 +188,19 @@ class TableProvider implements FencedProvider {
     const result = await this.#attempts.acquire(request, wait);
     if (result.granted) this.#reservation?.keepFor(request);
     return result;
+  }
+
+  /** Removes what an attempt has left in the row. Core repeats this until it is applied, and infers no loss from it. */
+  async #cleanUp(claim: Claim): Promise<ReleaseOutcome> {
+    const { name, holderId, ttlMs } = claim;
+    const needsTombstone = await this.#attempts.abandon(claim);
+    const us = needsTombstone ? this.#times.lifeUs(tombstoneMs(ttlMs)) : 0;
+    const { result } = await this.#batcher.write(name, {
+      op: "release",
+      id: entryId(holderId),
+      us,
+    });
+    return result ? "released" : "absent";
   }
 
   async #renew(request: RenewRequest): Promise<RenewOutcome> {
