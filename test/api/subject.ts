@@ -10,7 +10,7 @@ import {
   fixtureOf,
   testFixtures,
 } from "../../tools/backends/dist/index.js";
-import { Installations } from "../released/installations.ts";
+import { BUNDLED_RELEASES, Installations, isBundledRelease } from "../released/installations.ts";
 
 /** The exports of the `holdfast` package. */
 export type Api = typeof Core & typeof Config;
@@ -67,9 +67,9 @@ export interface Subject {
  * enclosing suite. `HOLDFAST_API_PACKAGE=93df301` tests that release instead of the current build.
  */
 export function usePackage(version = process.env["HOLDFAST_API_PACKAGE"] ?? "current") {
-  if (version !== "current" && version !== "93df301" && version !== "17b08522") {
+  if (version !== "current" && !isBundledRelease(version)) {
     throw new RangeError(
-      `HOLDFAST_API_PACKAGE must be "current", "93df301" or "17b08522", not "${version}"`,
+      `HOLDFAST_API_PACKAGE must be one of current, ${BUNDLED_RELEASES.join(", ")}, not "${version}"`,
     );
   }
   const installations = new Installations();

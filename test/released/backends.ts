@@ -16,6 +16,8 @@ const INTRODUCED_IN = {
   mysql: "17b08522",
   mongodb: "17b08522",
   zookeeper: "17b08522",
+  dynamodb: "72e5be69",
+  kubernetes: "72e5be69",
 } as const satisfies Record<string, Release>;
 
 export type Backend = keyof typeof INTRODUCED_IN;

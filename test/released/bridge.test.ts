@@ -1,13 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Backends, startBackends } from "../../packages/config/test/backends.ts";
 import { until } from "../../tools/test-servers/dist/index.js";
-import { Installations } from "./installations.ts";
+import { Installations, releasesSince, type Version } from "./installations.ts";
 import { type LockPlace, Participant } from "./participant.ts";
 import { inOrder, violations } from "./turn-log.ts";
 
-/** A move between backends during which some processes run 17b08522 and others the current version. */
-const VERSIONS = ["17b08522", "current"] as const;
-type Version = (typeof VERSIONS)[number];
+/** A move between backends during which some processes run a release and others the current version. */
+const RELEASES = releasesSince("17b08522");
 
 const TURNS_PER_STEP = 5;
 const STEP_MS_MAX = 20_000;
@@ -21,20 +20,27 @@ const MOVES = [
 ];
 
 const installations = new Installations();
-let participants: Record<Version, Participant>;
+const participants = new Map<Version, Participant>();
 let backends: Backends;
 
 beforeAll(async () => {
-  const start = (version: Version) => new Participant(installations.folderOf(version));
-  participants = { "17b08522": start("17b08522"), current: start("current") };
+  for (const version of [...RELEASES, "current"] as const) {
+    participants.set(version, new Participant(installations.folderOf(version)));
+  }
   backends = await startBackends(["redis", "etcd", "postgres", "postgres-table"]);
 });
 
 afterAll(async () => {
-  await Promise.all(Object.values(participants).map((each) => each.close()));
+  await Promise.all([...participants.values()].map((each) => each.close()));
   await backends?.stop();
   installations.remove();
 });
+
+function participantOf(version: Version): Participant {
+  const found = participants.get(version);
+  if (found === undefined) throw new Error(`${version} was not started`);
+  return found;
+}
 
 function bridgeUrl(id: string, { from, to, store }: (typeof MOVES)[number]): string {
   const urlOf = (name: string) => {
@@ -55,8 +61,8 @@ function bridgeUrl(id: string, { from, to, store }: (typeof MOVES)[number]): str
 }
 
 /** Waits until each version has held the lock several more times. */
-async function takeMoreTurns(lock: LockPlace): Promise<void> {
-  for (const participant of Object.values(participants)) {
+async function takeMoreTurns(lock: LockPlace, pair: readonly Participant[]): Promise<void> {
+  for (const participant of pair) {
     const count = async () => (await participant.ask("turns", lock)).length;
     const wanted = (await count()) + TURNS_PER_STEP;
     await until(
@@ -67,15 +73,19 @@ async function takeMoreTurns(lock: LockPlace): Promise<void> {
   }
 }
 
-describe.each(MOVES)("from $from to $to, with the switch on $store", (move) => {
-  test.each(VERSIONS)("G-01 G-04 both versions follow a switch stored by %s", async (writer) => {
-    const id = `${move.store}-${writer}`;
+const CASES = RELEASES.flatMap((release) => MOVES.map((move) => ({ release, ...move })));
+
+describe.each(CASES)("beside $release, from $from to $to, with the switch on $store", (move) => {
+  const versions = [move.release, "current"] as const;
+
+  test.each(versions)("G-01 G-04 both versions follow a switch stored by %s", async (writer) => {
+    const id = `${move.release}-${move.store}-${writer}`;
     const lock = { url: bridgeUrl(id, move), name: id };
-    const { current, "17b08522": released } = participants;
+    const [released, current] = [participantOf(move.release), participantOf("current")];
     await Promise.all([released, current].map((each) => each.ask("beginTurns", lock)));
-    await takeMoreTurns(lock);
-    const fenceBase = await participants[writer].ask("switchTokens", lock);
-    await takeMoreTurns(lock);
+    await takeMoreTurns(lock, [released, current]);
+    const fenceBase = await participantOf(writer).ask("switchTokens", lock);
+    await takeMoreTurns(lock, [released, current]);
     const log = inOrder({
       released: await released.ask("endTurns", lock),
       current: await current.ask("endTurns", lock),

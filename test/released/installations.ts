@@ -20,7 +20,7 @@ import { adapters, cacheFolder, rootFolder } from "../../scripts/workspace.mjs";
 const TARBALLS = fileURLToPath(new URL("packages", import.meta.url));
 
 /** The releases of the `holdfast` package, oldest first. */
-export const BUNDLED_RELEASES = ["93df301", "17b08522"] as const;
+export const BUNDLED_RELEASES = ["93df301", "17b08522", "72e5be69"] as const;
 
 /** Released commits, oldest first. 5415524 is a set of `@holdfast/*` packages. */
 export const RELEASES = ["5415524", ...BUNDLED_RELEASES] as const;
@@ -44,6 +44,11 @@ export const SCOPED_PACKAGES = [
 
 export function isBundledRelease(version: string): version is (typeof BUNDLED_RELEASES)[number] {
   return BUNDLED_RELEASES.some((release) => release === version);
+}
+
+/** Returns `first` and every later release in `npm run test:all`, and otherwise only the newest release. */
+export function releasesSince(first: Release): readonly Release[] {
+  return RELEASES.slice(process.env["HOLDFAST_LONG_TESTS"] === "1" ? RELEASES.indexOf(first) : -1);
 }
 
 /** Installs each version on first use, with the drivers, in a temporary project of its own. */

@@ -6,6 +6,7 @@ import {
   BUNDLED_RELEASES,
   Installations,
   RELEASES,
+  releasesSince,
   VERSIONS,
   type Version,
 } from "./installations.ts";
@@ -45,7 +46,12 @@ const LOCK_PREFIX_BACKENDS = ["redis", "redlock", "etcd"] as const;
 const HAND_OVER_COUNT_MIN = 5;
 /** A waiter that misses the release notification polls only about once a second. */
 const HAND_OVER_MS_MAX = 200;
-const TURNS_MS_MAX = 15_000;
+/** These backends have no release notification. Their waiters poll every 600 and 750 ms. */
+const POLLED_HAND_OVER_MS_MAX: Partial<Record<Backend, number>> = {
+  dynamodb: 1_500,
+  kubernetes: 1_500,
+};
+const TURNS_MS_MAX = 30_000;
 
 /** For the tests that wait for a lock to expire. */
 const SHORT_TTL_MS = 2_000;
@@ -137,8 +143,9 @@ describe.each(BACKENDS)("over %s", (backend) => {
     async (old, current) => {
       const log = await takeTurns(placeOn(backend, `turns of ${old}`), [old, current]);
       expect(violations(log)).toEqual([]);
-      expect(median(handOversMs(log, [old, current]))).toBeLessThan(HAND_OVER_MS_MAX);
-      expect(median(handOversMs(log, [current, old]))).toBeLessThan(HAND_OVER_MS_MAX);
+      const limitMs = POLLED_HAND_OVER_MS_MAX[backend] ?? HAND_OVER_MS_MAX;
+      expect(median(handOversMs(log, [old, current]))).toBeLessThan(limitMs);
+      expect(median(handOversMs(log, [current, old]))).toBeLessThan(limitMs);
     },
   );
 });
@@ -282,14 +289,13 @@ test.each(PREFIXED_BACKENDS)("a prefix on %s is the same in all versions", async
   }
 });
 
-test.each(LOCK_PREFIX_BACKENDS)(
-  "17b08522 and the current version take turns over %s with lockPrefix",
-  async (backend) => {
-    const { url, name } = placeOn(backend, "under lockPrefix");
-    const log = await takeTurns({ url: `${url}&lockPrefix=/jobs/`, name }, ["17b08522", "current"]);
+describe.each(releasesSince("17b08522"))("%s and the current version", (release) => {
+  test.each(LOCK_PREFIX_BACKENDS)("take turns over %s with lockPrefix", async (backend) => {
+    const { url, name } = placeOn(backend, `${release} under lockPrefix`);
+    const log = await takeTurns({ url: `${url}&lockPrefix=/jobs/`, name }, [release, "current"]);
     expect(violations(log)).toEqual([]);
-  },
-);
+  });
+});
 
 test.concurrent.each(RELEASE_PAIRS)(
   "the lock of a killed %s process is available to %s within its TTL, on every backend",

@@ -43,14 +43,18 @@ const ENTRIES: Record<Release, readonly Entry[]> = {
   "93df301": SCOPED_PACKAGES.filter((name) => name !== "cli").map((name) =>
     bundledEntry(name, `dist/types/${name}/index.d.ts`),
   ),
-  "17b08522": [
-    ...PACKAGES_IN_17B08522.map((name) =>
-      bundledEntry(name, `dist/cjs/types/${name}/src/index.d.ts`),
-    ),
+  "17b08522": entriesOf(PACKAGES_IN_17B08522),
+  "72e5be69": entriesOf([...PACKAGES_IN_17B08522, "dynamodb", "kubernetes"]),
+};
+
+/** The entries of these packages and of core's subpaths, in the layout of 17b08522 and later releases. */
+function entriesOf(packages: readonly string[]): readonly Entry[] {
+  return [
+    ...packages.map((name) => bundledEntry(name, `dist/cjs/types/${name}/src/index.d.ts`)),
     bundledEntry("provider", "dist/cjs/types/core/src/provider.d.ts"),
     bundledEntry("lease-table", "dist/cjs/types/core/src/lease-table.d.ts"),
-  ],
-};
+  ];
+}
 
 function bundledEntry(name: string, index: string): Entry {
   const specifier = name === "core" || name === "config" ? "holdfast" : `holdfast/${name}`;
