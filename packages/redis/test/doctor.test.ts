@@ -102,6 +102,8 @@ describe("doctor", () => {
     const [finding] = await provider.doctor();
     const { host, port } = master.peerAddress;
     expect(finding?.remedy).toContain(`connect to the master, ${host}:${port}.`);
+    await replica.command("CONFIG", "SET", "replica-read-only", "no");
+    expect(await diagnose(replica)).toContain("error: the server is a writable replica");
     expect(await diagnose(master)).toContain("warning: 1 replica:");
     await using clustered = await startRedis({ args: ["--cluster-enabled", "yes"] });
     await clustered.command("CLUSTER", "ADDSLOTSRANGE", 0, 16_383);

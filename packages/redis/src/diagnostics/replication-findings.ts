@@ -6,6 +6,13 @@ import { isDenied } from "./permission-findings.ts";
 function replicaOf(info: ReadonlyMap<string, string>): Finding {
   const [host, port] = [info.get("master_host"), info.get("master_port")];
   const master = host === undefined ? "the master" : `the master, ${host}:${port}`;
+  if (info.get("slave_read_only") === "0") {
+    return {
+      severity: "error",
+      what: "the server is a writable replica: it grants locks that its master also grants, so two clients can hold one lock",
+      remedy: `connect to ${master}, and set replica-read-only yes on every server`,
+    };
+  }
   return {
     severity: "error",
     what: "the server is a replica: it refuses writes",
