@@ -19,7 +19,8 @@ export function topologyByUrl(options: RedisUrlOptions, settings: RedisSettings)
   }
   const source = new QuickStart(async () => {
     const open = await loadDriver(client.driver);
-    return (skipsHandshake) => open({ ...client, target, skipsHandshake });
+    const { clock } = settings;
+    return (isTrial) => open({ ...client, target, ownHandshake: { clock, isTrial } });
   });
   return single(source, settings);
 }

@@ -4,6 +4,7 @@ import { createLocks, manualClock } from "@holdfast/core";
 import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { type RedisDriver, redis } from "../src/index.ts";
+import { startRelay } from "./relay.ts";
 import { faultOf, request, take } from "./requests.ts";
 
 /** Each driver version, and the package that replaces the one that a URL would load. */
@@ -17,7 +18,7 @@ const VERSIONS: readonly { name: string; driver: RedisDriver; replacement?: stri
 ];
 /** The other versions run only in `npm run test:all`. */
 const versions = VERSIONS.filter(
-  ({ name }) => process.env["HOLDFAST_LONG_TESTS"] === "1" || /ioredis|node-redis 6/.test(name),
+  ({ name }) => process.env["HOLDFAST_LONG_TESTS"] === "1" || /ioredis|node-redis [56]/.test(name),
 );
 
 /** Long enough for a client to send everything that does not depend on the reply. */
@@ -159,6 +160,18 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
     expect(fault).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
   });
 
+  test("works through a proxy without INFO, HELLO, CLIENT and SCRIPT, also after reconnects", async () => {
+    await using server = await startRedis();
+    await using relay = await startRelay(server, ["INFO", "HELLO", "CLIENT", "SCRIPT"]);
+    await using locks = createLocks({ provider: redis({ url: relay.url, driver }) });
+    const run = (): Promise<string> => locks.using("job", () => "ran", { waitMs: 10_000 });
+    expect(await run()).toBe("ran");
+    relay.closeOpenConnections();
+    expect(await run()).toBe("ran");
+    relay.silenceOpenConnections();
+    expect(await run()).toBe("ran");
+  });
+
   test("waits for the first reply as long as for a connection", async () => {
     await using proxy = await startFaultProxy({ target: open });
     proxy.delay("to-client", 300);
@@ -192,15 +205,11 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
     await until("both clients were rejected", async () => {
       const clients = String(await server.command("CLIENT", "LIST"));
       const errors = String(await server.command("INFO", "errorstats"));
-      const isChecking = (clients.match(/cmd=(info|evalsha)/g)?.length ?? 0) >= 2;
+      const isChecking = (clients.match(/cmd=(ping|evalsha)/g)?.length ?? 0) >= 2;
       return isChecking && /LOADING:count=(?!1\b)/.test(errors);
     });
-    // Only ioredis has a ready check, which makes a single attempt wait for the data.
-    if (driver === "redis") {
-      expect(await attempt).toMatchObject({ outcome: "not-applied", cause: { code: "LOADING" } });
-    }
     await finishLoading();
     expect(await Promise.all(waits)).toEqual(["a", "b"]);
-    if (driver !== "redis") expect(await attempt).toBeUndefined();
+    expect(await attempt).toBeUndefined();
   });
 });

@@ -128,15 +128,6 @@ test("commands that ioredis discards on disconnect are not waited for", async ()
   client.disconnect();
 });
 
-test("a missing script is loaded explicitly, because Redis 7.4 would otherwise evict it", async () => {
-  await using fresh = await startRedis();
-  await using provider = redis({ url: fresh.url });
-  await provider.tryAcquire(request("a"));
-  await until("it was loaded", async () =>
-    String(await fresh.command("INFO", "commandstats")).includes("cmdstat_script|load:calls=1,"),
-  );
-});
-
 test("node-redis works with a default type mapping and command timeout", async () => {
   const typeMapping = { [RESP_TYPES.BLOB_STRING]: Buffer, [RESP_TYPES.NUMBER]: String };
   const mapped = createClient({ url: server.url, commandOptions: { typeMapping, timeout: 1 } });

@@ -6,12 +6,12 @@ import {
   ensureServers,
   type RedisServer,
   serverCapabilities,
-  startFaultProxy,
   startRedis,
   until,
 } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { type RedisDriver, redis } from "../src/index.ts";
+import { startRelay } from "./relay.ts";
 import { faultOf, giveBack, request, take } from "./requests.ts";
 
 const CANARY = "canary-Pa55:w/rd";
@@ -120,23 +120,13 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
     await provider[Symbol.asyncDispose]();
   });
 
-  test("an unresponsive connection is replaced", async () => {
-    await using proxy = await startFaultProxy({ target: plain });
-    const url = `redis://${proxy.host}:${proxy.port}`;
-    const provider = redis({ url, driver, commandTimeoutMs: 200 });
+  test("the command after a timeout on a silent connection uses a new connection", async () => {
+    await using relay = await startRelay(plain);
+    await using provider = redis({ url: relay.url, driver });
     await provider.ping();
-    proxy.hold("to-client");
-    for (let count = 0; count < 3; count += 1) {
-      expect(await faultOf(provider.ping())).toMatchObject({ outcome: "unknown" });
-    }
-    await proxy.heal();
-    await until("it is connected anew", () =>
-      provider.ping().then(
-        () => true,
-        () => false,
-      ),
-    );
-    await provider[Symbol.asyncDispose]();
+    relay.silenceOpenConnections();
+    expect(await faultOf(provider.ping())).toMatchObject({ outcome: "unknown" });
+    await provider.ping();
   });
 
   test("a thousand callers that wait for the connection share its listeners", async () => {

@@ -1,5 +1,5 @@
-import { LockError } from "@holdfast/core";
-import { faultError, sleep, untilAborted } from "@holdfast/core/provider";
+import { LockError, type Timer } from "@holdfast/core";
+import { faultError, sleep, startPatientTimer, untilAborted } from "@holdfast/core/provider";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import type { CommandRunner, Masters, Runner } from "../locks/command-runner.ts";
 import { type Answer, aborted, type Call } from "../locks/sent-command.ts";
@@ -67,16 +67,24 @@ export class ClusterRunner implements Runner {
     if (key === undefined) return await (await this.#anyNode(call)).run(call);
     const slot = slotOf(key);
     const { clock, commandTimeoutMs } = this.#settings;
-    let untilMs: number | undefined;
+    let limit: Timer | undefined;
+    let isOverdue = false;
+    const expire = (): void => {
+      isOverdue = true;
+    };
     let target: Target = { address: await this.#masterOf(slot, call), isAsking: false };
-    for (let hopCount = 1; ; hopCount += 1) {
-      const outcome = await this.#send(target, call);
-      if ("result" in outcome) return outcome.result;
-      if (outcome.kind === "later" && call.duringMigration) return await call.duringMigration();
-      untilMs ??= clock.monotonicMs() + commandTimeoutMs;
-      if (clock.monotonicMs() >= untilMs) throw transientError(call, "MOVED", MIGRATING);
-      if (hopCount > HOPS_AT_ONCE) await this.#pause(call);
-      target = await this.#follow(outcome, slot, call);
+    try {
+      for (let hopCount = 1; ; hopCount += 1) {
+        const outcome = await this.#send(target, call);
+        if ("result" in outcome) return outcome.result;
+        if (outcome.kind === "later" && call.duringMigration) return await call.duringMigration();
+        limit ??= startPatientTimer(clock, commandTimeoutMs, expire, { ref: false });
+        if (isOverdue) throw transientError(call, "MOVED", MIGRATING);
+        if (hopCount > HOPS_AT_ONCE) await this.#pause(call);
+        target = await this.#follow(outcome, slot, call);
+      }
+    } finally {
+      limit?.cancel();
     }
   }
 

@@ -1,20 +1,29 @@
 import { isIP } from "node:net";
 import type { ConnectionOptions } from "node:tls";
-import type { Random } from "@holdfast/core";
+import type { Clock, Random } from "@holdfast/core";
 import { driverError, driverExport, isModuleMissing } from "@holdfast/core/provider";
 import type { RedisUrlOptions } from "../redis-options.ts";
+import { CheckedConnection, LOADING_POLL_MS } from "./checked-connection.ts";
 import { type OwnClient, type OwnedNodeRedis, ownIoredis, ownNodeRedis } from "./own-client.ts";
 import type { RedisTarget } from "./parse-url.ts";
-import type { IoredisClient, RedisClient, RedisDriver } from "./redis-client.ts";
+import {
+  type IoredisClient,
+  NODE_REDIS_TOO_OLD,
+  type RedisClient,
+  type RedisDriver,
+} from "./redis-client.ts";
 
 /** The driver exports that this package uses. */
 interface IoredisModule {
   readonly Redis: (new (options: object) => IoredisClient) & { readonly defaultOptions?: object };
 }
 interface NodeRedisModule {
-  createClient(options: object): NodeRedisTemplate;
+  readonly template: NodeRedisTemplate;
+  /** True since version 6. Version 5 sends HELLO whenever the `RESP` option is set, even to 2. */
+  readonly defaultsToResp3: boolean;
 }
 interface NodeRedisTemplate {
+  readonly isReady?: boolean;
   duplicate(options: object): OwnedNodeRedis;
 }
 
@@ -29,14 +38,17 @@ interface OpenOptions {
   readonly reconnects?: boolean;
   /** Skips the INFO ready check of ioredis, which logs a warning if a restricted user may not run it. */
   readonly isSentinel?: boolean;
-  /** On the first connection, waits only for the login and the database selection. Default: false. */
-  readonly skipsHandshake?: boolean;
+  /**
+   * Reduces the driver's handshake to the login and the database selection, and checks each connection with PING
+   * instead. With `isTrial`, the first connection is not checked. Default: the driver's handshake.
+   */
+  readonly ownHandshake?: { readonly clock: Clock; readonly isTrial: boolean };
 }
 
 /** The connection settings that are the same for every server of a deployment. */
 export type ClientSettings = Omit<
   OpenOptions,
-  "target" | "reconnects" | "isSentinel" | "skipsHandshake"
+  "target" | "reconnects" | "isSentinel" | "ownHandshake"
 >;
 
 /** The driver packages, in order of preference. iovalkey is a fork of ioredis with the same interface. */
@@ -46,22 +58,19 @@ const RECONNECT_MS_MIN = 20;
 const RECONNECT_MS_MAX = 1_000;
 /** Caps the exponent of the reconnect backoff. */
 const RECONNECT_DOUBLINGS_MAX = 6;
-/** ioredis would otherwise trust the server's estimate of its loading time, and sleep for up to 10 seconds. */
-const LOADING_POLL_MS = 250;
 /** ioredis 5 leaves TCP keepalive to the system, which waits for hours. A NAT gateway drops idle connections sooner. */
 const KEEP_ALIVE_DELAY_MS = 30_000;
 
 const NODE_REDIS_WITHOUT_HANDSHAKE = {
-  RESP: 2,
   disableClientInfo: true,
   maintNotifications: "disabled",
 } as const;
 
 /**
- * A client that never connects. `createClient` of node-redis 5 and later builds a class with every command whenever its
+ * For each copy of node-redis, a client that never connects. `createClient` of node-redis 5 and later builds a class with every command whenever its
  * options change, which blocks the event loop on each reconnect of an outage. `duplicate` reuses the class.
  */
-let nodeRedisTemplate: NodeRedisTemplate | undefined;
+const nodeRedisTemplates = new WeakMap<object, NodeRedisTemplate>();
 
 /**
  * Opens a client with the requested or installed driver. Offline queueing and resending are disabled, because a
@@ -80,16 +89,14 @@ export async function loadDriver(
   for (const name of driver ? [driver] : DRIVERS) {
     try {
       if (name === "ioredis") {
-        const module: IoredisModule = { Redis: driverExport(await import("ioredis"), "Redis") };
+        const module: IoredisModule = { Redis: ioredisClassOf(await import("ioredis")) };
         return (options) => openIoredis(module, options);
       }
       if (name === "iovalkey") {
         const module: IoredisModule = { Redis: driverExport(await import("iovalkey"), "Redis") };
         return (options) => openIoredis(module, options);
       }
-      const module: NodeRedisModule = {
-        createClient: driverExport(await import("redis"), "createClient"),
-      };
+      const module = nodeRedisModuleOf(await import("redis"));
       return (options) => openNodeRedis(module, options);
     } catch (cause) {
       if (!isModuleMissing(cause)) throw driverError("redis", name, cause);
@@ -97,6 +104,24 @@ export async function loadDriver(
     }
   }
   throw firstError;
+}
+
+/** Early releases of ioredis 5 have only the default export. */
+function ioredisClassOf(namespace: { readonly default?: unknown }): IoredisModule["Redis"] {
+  const { default: Redis } = namespace;
+  return driverExport(typeof Redis === "function" ? { Redis } : namespace, "Redis");
+}
+
+function nodeRedisModuleOf(namespace: object): NodeRedisModule {
+  const createClient = driverExport<(options: object) => NodeRedisTemplate>(
+    namespace,
+    "createClient",
+  );
+  const template = nodeRedisTemplates.get(createClient) ?? createClient({});
+  nodeRedisTemplates.set(createClient, template);
+  if (template.isReady === undefined) throw new TypeError(NODE_REDIS_TOO_OLD);
+  const { default: commonJs = {} } = { ...namespace } as { readonly default?: object };
+  return { template, defaultsToResp3: "DEFAULT_RESP" in namespace || "DEFAULT_RESP" in commonJs };
 }
 
 function openIoredis({ Redis }: IoredisModule, options: OpenOptions): OwnClient {
@@ -113,16 +138,15 @@ function openIoredis({ Redis }: IoredisModule, options: OpenOptions): OwnClient 
     connectTimeout: connectTimeoutMs,
     keepAlive: KEEP_ALIVE_DELAY_MS,
     enableReadyCheck: options.isSentinel !== true,
+    // ioredis would otherwise trust the server's estimate of its loading time, and sleep for up to 10 seconds.
     maxLoadingRetryTime: LOADING_POLL_MS,
     enableOfflineQueue: false,
     autoResendUnfulfilledCommands: false,
     maxRetriesPerRequest: 0,
     retryStrategy: reconnects ? (attempt: number) => reconnectMs(attempt, random) : null,
-    ...(options.skipsHandshake && ioredisWithoutHandshake(target, Redis.defaultOptions)),
+    ...(options.ownHandshake && ioredisWithoutHandshake(target, Redis.defaultOptions)),
   });
-  if (options.skipsHandshake)
-    restoreWhenReady(client, { enableReadyCheck: true, disableClientInfo: false });
-  return ownIoredis(client);
+  return withHandshake(ownIoredis(client), client, options);
 }
 
 function ioredisWithoutHandshake(target: RedisTarget, defaults: object = {}): object {
@@ -138,10 +162,14 @@ function hasLogin({ username, password }: RedisTarget): boolean {
   return username !== undefined || password !== undefined;
 }
 
-function openNodeRedis({ createClient }: NodeRedisModule, options: OpenOptions): OwnClient {
+function openNodeRedis(
+  { template, defaultsToResp3 }: NodeRedisModule,
+  options: OpenOptions,
+): OwnClient {
   const { target, connectTimeoutMs, random, reconnects = true } = options;
-  nodeRedisTemplate ??= createClient({});
-  const client = nodeRedisTemplate.duplicate({
+  // With a login, the whole handshake shares the login's round trip.
+  const skipsHandshake = options.ownHandshake !== undefined && !hasLogin(target);
+  const client = template.duplicate({
     socket: {
       ...(target.path === undefined
         ? { host: target.host, port: target.port }
@@ -155,16 +183,18 @@ function openNodeRedis({ createClient }: NodeRedisModule, options: OpenOptions):
     ...(target.password === undefined ? {} : { password: target.password }),
     database: target.database,
     disableOfflineQueue: true,
-    // With a login, the whole handshake shares the login's round trip.
-    ...(options.skipsHandshake && !hasLogin(target) && NODE_REDIS_WITHOUT_HANDSHAKE),
+    ...(skipsHandshake && NODE_REDIS_WITHOUT_HANDSHAKE),
+    ...(skipsHandshake && defaultsToResp3 && { RESP: 2 }),
   });
-  if (options.skipsHandshake) restoreWhenReady(client, { disableClientInfo: false });
-  return ownNodeRedis(client);
+  return withHandshake(ownNodeRedis(client), client, options);
 }
 
-/** Both drivers read these options for each connection, so reconnects and duplicates get a handshake again. */
-function restoreWhenReady(client: RedisClient, handshake: object): void {
-  client.on("ready", () => Object.assign(Reflect.get(client, "options"), handshake));
+function withHandshake(own: OwnClient, client: RedisClient, options: OpenOptions): OwnClient {
+  const { ownHandshake } = options;
+  if (ownHandshake === undefined) return own;
+  const connection = new CheckedConnection(own.connection, ownHandshake);
+  client.on("ready", () => connection.onConnected());
+  return { ...own, connection };
 }
 
 /** Adds the SNI server name, which managed services use for routing. SNI does not allow IP addresses. */

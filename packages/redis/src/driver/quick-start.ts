@@ -2,12 +2,12 @@ import { type ConnectionSource, OpenedClient } from "./connection-source.ts";
 import type { OwnClient } from "./own-client.ts";
 import type { RedisConnection } from "./redis-client.ts";
 
-/** Loads the driver, and returns a function that opens a client with or without the optional handshake. */
-type Loader = () => Promise<(skipsHandshake: boolean) => OwnClient>;
+/** Loads the driver, and returns a function that opens a client for a trial or with a ready check. */
+type Loader = () => Promise<(isTrial: boolean) => OwnClient>;
 
 /**
- * A client whose first connection skips the driver's handshake. The first command is a trial that takes its place:
- * other commands wait for its reply, and if it fails, the connection is replaced by one with a handshake. At most one
+ * A client whose first connection skips the ready check. The first command is a trial that takes its place:
+ * other commands wait for its reply, and if it fails, the connection is replaced by one that is checked. At most one
  * command therefore reaches a server that is stopped, is loading or requires a password.
  */
 export class QuickStart implements ConnectionSource {

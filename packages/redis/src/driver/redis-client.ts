@@ -344,6 +344,9 @@ class NodeRedisConnection extends DriverConnection<NodeRedisClient> implements R
 const CLIENT_WANTED =
   "client must be an ioredis 5 or 6 client, an iovalkey client, or a node-redis 4, 5 or 6 client";
 
+/** Earlier releases do not expose whether the client is connected. */
+export const NODE_REDIS_TOO_OLD = "node-redis must be version 4.1.1 or later";
+
 /** Adapts a client of either driver. Throws a TypeError for anything else. */
 export function adaptClient(client: unknown): RedisConnection {
   const known = sharedConnections.get(client as object);
@@ -375,6 +378,9 @@ function connectionOf(client: unknown): RedisConnection {
       );
     }
     return new NodeRedisConnection(client as NodeRedisClient);
+  }
+  if (typeof seen["commandsExecutor"] === "function" && typeof seen["isOpen"] === "boolean") {
+    throw new TypeError(`${NODE_REDIS_TOO_OLD}; run npm install redis@4`);
   }
   throw new TypeError(`${CLIENT_WANTED}; this object is neither`);
 }

@@ -43,8 +43,6 @@ type Message = Pick<Call<unknown>, "command" | "script" | "isAsking">;
 const IN_FLIGHT_MAX = 65_536;
 /** Allows the next command on a cluster node that is still importing the key's slot. */
 const ASKING = ["asking"];
-/** Consecutive timeouts after which a connection that Holdfast owns is replaced. */
-const TIMEOUTS_IN_A_ROW_MAX = 3;
 
 /**
  * The minimum interval between reconnects caused by READONLY, because the address may permanently point to a
@@ -76,7 +74,7 @@ export class CommandRunner implements Runner {
   /** Consecutive connection attempts that were abandoned as too slow. */
   #abandonedCount = 0;
   #inFlight = 0;
-  #timeoutsInARow = 0;
+  #replyCount = 0;
   #replicaGivenUpMs = Number.NEGATIVE_INFINITY;
   #wasConnected = false;
   /** When a command was last sent, or a caller last stopped waiting for a connection. */
@@ -94,10 +92,7 @@ export class CommandRunner implements Runner {
     this.#replies = new TimeLimit(clock, timeoutMs, { ref: false });
     this.#connecting = new TimeLimit(clock, connectTimeoutMs);
     this.#reconnecting = new TimeLimit(clock, timeoutMs);
-    this.#timeoutPolicy = {
-      limit: this.#replies,
-      timedOut: (connection) => this.#timedOut(connection),
-    };
+    this.#timeoutPolicy = { limit: this.#replies };
     this.#trial = new Trial({
       runner: this,
       source,
@@ -224,7 +219,14 @@ export class CommandRunner implements Runner {
     this.#attempt = undefined;
     this.#abandonedCount = 0;
     this.#inFlight += sent.callerCount;
-    const limit = timeoutPolicy.limit.start(() => sent.expire(), sentAtMs);
+    const replyCount = this.#replyCount;
+    const expire = (): void => {
+      // Discard a silent connection first, so that a retry does not use it. A trial does that by itself.
+      const isSilent = replyCount === this.#replyCount && !timeoutPolicy.isTrial;
+      if (isSilent && connection === this.#source.connection) this.#source.giveUp();
+      sent.expire();
+    };
+    const limit = timeoutPolicy.limit.start(expire, sentAtMs);
     let isInFull = false;
     let isExplained = false;
     const answer = (reply: unknown): void => {
@@ -246,10 +248,8 @@ export class CommandRunner implements Runner {
         sent.fail(error);
         return;
       }
-      // The script is not cached, so resend it with EVAL. Redis 7.4 and later evict scripts that only EVAL has
-      // cached, so also try SCRIPT LOAD, which some users may not run.
+      // EVAL runs and caches the script. SCRIPT LOAD is avoided, because some proxies close the connection on it.
       isInFull = true;
-      connection.send(["script", "load", script.text]).catch(() => {});
       if (isAsking) connection.send(ASKING).catch(() => {});
       this.#replicas.ask(connection, ["eval", script.text, ...command.slice(2)], asked);
     };
@@ -260,7 +260,7 @@ export class CommandRunner implements Runner {
 
   #replied({ callerCount }: Sent): void {
     this.#inFlight -= callerCount;
-    this.#timeoutsInARow = 0;
+    this.#replyCount += 1;
     if (this.#isClosed && this.#inFlight === 0) this.#replies.stop();
   }
 
@@ -284,13 +284,6 @@ export class CommandRunner implements Runner {
     if (this.#clock.monotonicMs() - this.#attempt.sinceMs < limitMs) return;
     this.#abandonedCount += 1;
     this.#source.giveUp();
-  }
-
-  #timedOut(connection: RedisConnection): void {
-    this.#timeoutsInARow += 1;
-    if (this.#timeoutsInARow < TIMEOUTS_IN_A_ROW_MAX) return;
-    this.#timeoutsInARow = 0;
-    if (connection === this.#source.connection) this.#source.giveUp();
   }
 
   /**

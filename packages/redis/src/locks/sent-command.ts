@@ -76,12 +76,11 @@ export class PendingCall<Result> {
   }
 }
 
-/** The time limit for a reply, and the callback that reports a timeout to the runner. */
+/** The time limit for a reply. */
 export interface TimeoutPolicy {
   readonly limit: TimeLimit;
   /** Set for the first command on a connection without a handshake, whose errors get the hints for connecting. */
   readonly isTrial?: boolean;
-  timedOut(connection: RedisConnection): void;
 }
 
 /** When and on which connection a command was sent. Shared by all calls in a batch. */
@@ -177,8 +176,6 @@ export class SentCommand<Result> implements Answer, Sent {
     if (this.isSettled) return;
     const { timeoutPolicy } = this.#sendContext;
     const text = `no reply within ${timeoutPolicy.limit.limitMs} ms`;
-    // Notify the runner first, so that a retry does not use a connection that is about to be discarded.
-    timeoutPolicy.timedOut(this.connection);
     this.#fault({ kind: "unknown", reason: "TIMEOUT", text, isOfConnection: true });
   }
 

@@ -51,14 +51,14 @@ export class Trial {
       end(false);
       if (reasonOf(error) !== "LOADING" || (error as LockError).outcome !== "not-applied")
         throw error;
-      // The ready check of ioredis waits until the server has loaded its data.
+      // The next connection waits until the server has loaded its data.
       return await runner.run(call);
     }
   }
 
   #send<Result>(connection: RedisConnection, call: Call<Result>): Promise<Result> {
     const { clock, limit, transmit } = this.#parts;
-    const policy = { limit, isTrial: true, timedOut: () => {} };
+    const policy = { limit, isTrial: true };
     const sendContext = new SendContext(clock.monotonicMs(), connection, policy);
     return new Promise((resolve, reject) => {
       this.#onClose = () =>

@@ -1,4 +1,4 @@
-import { LockError } from "@holdfast/core";
+import type { LockError } from "@holdfast/core";
 import { faultError } from "@holdfast/core/provider";
 import { OpenedClient } from "../driver/connection-source.ts";
 import type { OwnClient } from "../driver/own-client.ts";
@@ -75,17 +75,9 @@ export class SentinelLink {
     this.#runner.close();
   }
 
-  async #query<Value>(subcommand: string, decode: (reply: unknown) => Value): Promise<Value> {
+  #query<Value>(subcommand: string, decode: (reply: unknown) => Value): Promise<Value> {
     const command = ["SENTINEL", subcommand, this.#options.masterName];
-    const connection = await this.#runner.ready();
-    try {
-      return await this.#runner.send(connection, { command, decode: ({ reply }) => decode(reply) });
-    } catch (error) {
-      // A firewall may have dropped the idle connection silently. The next query must not use it again.
-      const isUnanswered = LockError.is(error) && error.outcome === "unknown";
-      if (isUnanswered && connection === this.#source.connection) this.#source.giveUp();
-      throw error;
-    }
+    return this.#runner.run({ command, decode: ({ reply }) => decode(reply) });
   }
 
   /** Subscribes unless a subscription is open. It closes together with the query connection. */

@@ -101,9 +101,6 @@ export class SimulatedRedis {
         return this.#info();
       case "PING":
         return "PONG";
-      case "script":
-        this.#load(operand(command, 2));
-        return "loaded";
       case "SCRIPT":
         return this.#script(operand(command, 1));
       case "FLUSHALL":

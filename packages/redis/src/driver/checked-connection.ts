@@ -1,0 +1,130 @@
+import type { Clock } from "@holdfast/core";
+import { sleep } from "@holdfast/core/provider";
+import { classifyError, NO_COMMAND } from "../protocol/classify-error.ts";
+import type { ReplyHandlers } from "./ioredis-command.ts";
+import type { RedisConnection } from "./redis-client.ts";
+import type { Subscription, SubscriptionHandlers } from "./subscription.ts";
+
+/** The interval between checks of a server that is loading its data. */
+export const LOADING_POLL_MS = 250;
+
+/** Errors for PING that still prove a responsive server. Lock commands then get their own replies. */
+const RESPONSIVE: ReadonlySet<string> = new Set(["NOPERM", NO_COMMAND, "MASTERDOWN"]);
+
+interface CheckOptions {
+  readonly clock: Clock;
+  /** The first connection needs no check, because its first command takes the place of one. */
+  readonly isTrial: boolean;
+}
+
+/**
+ * A connection that is ready only after the server has replied to PING, so that no lock command reaches a server that is
+ * stopped or loading. The drivers' own checks use INFO, HELLO and CLIENT, which the first connection does not need. A
+ * server or proxy without those commands would work only until the first reconnect.
+ */
+export class CheckedConnection implements RedisConnection {
+  readonly driver: RedisConnection["driver"];
+  readonly keyPrefix: string;
+  readonly #inner: RedisConnection;
+  readonly #clock: Clock;
+  #skipsNextCheck: boolean;
+  #checkedEpoch = 0;
+  #pending: { readonly epoch: number; readonly result: Promise<void> } | undefined;
+
+  constructor(inner: RedisConnection, { clock, isTrial }: CheckOptions) {
+    this.driver = inner.driver;
+    this.keyPrefix = inner.keyPrefix;
+    this.#inner = inner;
+    this.#clock = clock;
+    this.#skipsNextCheck = isTrial;
+  }
+
+  get isReady(): boolean {
+    return this.#checkedEpoch === this.epoch && this.#inner.isReady;
+  }
+
+  get isEnded(): boolean {
+    return this.#inner.isEnded;
+  }
+
+  get epoch(): number {
+    return this.#inner.epoch;
+  }
+
+  get mayUseWrongDatabase(): boolean {
+    return this.#inner.mayUseWrongDatabase;
+  }
+
+  get clientOptions(): RedisConnection["clientOptions"] {
+    return this.#inner.clientOptions;
+  }
+
+  send(command: string[]): Promise<unknown> {
+    return this.#inner.send(command);
+  }
+
+  ask(command: string[], handlers: ReplyHandlers): void {
+    this.#inner.ask(command, handlers);
+  }
+
+  subscribe(channels: readonly string[], handlers: SubscriptionHandlers): Subscription {
+    return this.#inner.subscribe(channels, handlers);
+  }
+
+  detach(): boolean {
+    return this.#inner.detach();
+  }
+
+  /** Call this whenever the driver has connected. The check then costs an idle process no round trip later. */
+  onConnected(): void {
+    if (this.#skipsNextCheck) this.#checkedEpoch = this.epoch;
+    this.#skipsNextCheck = false;
+    this.#check().catch(() => {});
+  }
+
+  onceReady(done: (error?: unknown) => void): () => void {
+    let isWanted = true;
+    let stop = (): void => {};
+    const finish = (error?: unknown): void => {
+      if (isWanted) done(error);
+    };
+    const check = (): void => void this.#check().then(() => finish(), finish);
+    if (this.#inner.isReady) check();
+    else stop = this.#inner.onceReady((error) => (error === undefined ? check() : finish(error)));
+    return () => {
+      isWanted = false;
+      stop();
+    };
+  }
+
+  /** Concurrent callers share one check. After a failure, the next caller starts another. */
+  #check(): Promise<void> {
+    const { epoch } = this;
+    if (this.#checkedEpoch === epoch) return Promise.resolve();
+    if (this.#pending?.epoch === epoch) return this.#pending.result;
+    const result = this.#untilLoaded(epoch).finally(() => {
+      if (this.#pending?.epoch === epoch) this.#pending = undefined;
+    });
+    this.#pending = { epoch, result };
+    return result;
+  }
+
+  async #untilLoaded(epoch: number): Promise<void> {
+    while (await this.#isLoading()) {
+      await sleep(this.#clock, LOADING_POLL_MS, { ref: false });
+      if (epoch !== this.epoch) throw new Error("closed before it was ready");
+    }
+    this.#checkedEpoch = epoch;
+  }
+
+  async #isLoading(): Promise<boolean> {
+    try {
+      await this.#inner.send(["PING"]);
+      return false;
+    } catch (error) {
+      const { reason } = classifyError(error);
+      if (reason !== "LOADING" && !RESPONSIVE.has(reason)) throw error;
+      return reason === "LOADING";
+    }
+  }
+}

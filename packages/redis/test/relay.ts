@@ -1,0 +1,47 @@
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import type { RedisServer } from "@holdfast/test-servers";
+
+interface Relay extends AsyncDisposable {
+  readonly url: string;
+  /** Discards all further requests on the current connections, like a gateway that has forgotten them. */
+  silenceOpenConnections(): void;
+  closeOpenConnections(): void;
+}
+
+/** Starts a proxy that closes a connection when it receives one of the `unsupported` commands, as twemproxy does. */
+export async function startRelay(
+  { host, port }: RedisServer,
+  unsupported: readonly string[] = [],
+): Promise<Relay> {
+  const clients: Socket[] = [];
+  const silenced = new Set<Socket>();
+  const isUnsupported = (data: Buffer): boolean =>
+    unsupported.some((name) => `${data}`.toUpperCase().includes(`\r\n${name}\r\n`));
+  const relay = createServer((client) => {
+    const server = connect({ host, port });
+    clients.push(client);
+    client.on("error", () => {}).on("close", () => server.destroy());
+    server.on("error", () => {}).on("close", () => client.destroy());
+    server.pipe(client);
+    client.on("data", (data: Buffer) => {
+      if (isUnsupported(data)) client.destroy();
+      else if (!silenced.has(client)) server.write(data);
+    });
+  });
+  await once(relay.listen(0, "127.0.0.1"), "listening");
+  const closeOpenConnections = (): void => {
+    for (const client of clients) client.destroy();
+  };
+  return {
+    url: `redis://127.0.0.1:${(relay.address() as AddressInfo).port}`,
+    silenceOpenConnections() {
+      for (const client of clients) silenced.add(client);
+    },
+    closeOpenConnections,
+    async [Symbol.asyncDispose]() {
+      closeOpenConnections();
+      await once(relay.close(), "close");
+    },
+  };
+}
