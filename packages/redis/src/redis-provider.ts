@@ -176,8 +176,14 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     const own = isDoubtful ? this.#releaseInDoubt : this.#releaseConfirmed;
     const released = share ? this.#sharing.release(request, isDoubtful) : own.call(this, request);
     return released.catch((error: unknown) =>
-      !isDoubtful && isLockOfOtherType(this.#keyspace, error) ? "absent" : this.#noOutcome(error),
+      !isDoubtful && this.#provesTaken(error) ? "absent" : this.#noOutcome(error),
     );
+  }
+
+  /** Whether another library had the lock before this release. After a resend, the first copy may have freed it. */
+  #provesTaken(error: unknown): boolean {
+    const isOnlyCopy = LockError.is(error) && error.outcome === "not-applied";
+    return isOnlyCopy && isLockOfOtherType(this.#keyspace, error);
   }
 
   /**

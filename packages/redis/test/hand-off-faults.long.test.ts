@@ -19,10 +19,10 @@ const LATE_MS = 1_000;
 const TTL_MS = 2_000;
 /** A TTL long enough to distinguish the expiry of a claim from the expiry of the lock. */
 const LONG_TTL_MS = 6_000;
-const CLAIM_MS_MAX = 3_000;
+const SHORT_CLAIM_MS = 3_000;
 const BACK_MS = 2_000;
 /** An idle queue and any claim granted from it expire within this time. */
-const EMPTY_MS = 12_000 + CLAIM_MS_MAX + LATE_MS;
+const EMPTY_MS = 12_000 + SHORT_CLAIM_MS + LATE_MS;
 /** Each case has its own bound for the hand-off. These bounds cover the rest of the history. */
 const HISTORY_BOUNDS = {
   noticeMs: LATE_MS,
@@ -116,7 +116,7 @@ class Plan {
   get boundMs(): number {
     const boundsMs: Readonly<Record<Bound, number>> = {
       "at once": 0,
-      "claim + 0.1 s": CLAIM_MS_MAX + 100,
+      "claim + 0.1 s": SHORT_CLAIM_MS + 100,
       "ttl + 0.1 s": this.ttlMs + 100,
       "back + 2 s": BACK_MS,
     };

@@ -27,8 +27,8 @@ export type Victim = (typeof victims)[number];
 /**
  * The time within which a live waiter gets the lock, counted from the later of the fault and the release.
  * - `at once`: the notification is in flight or delivered, so the fault has no effect.
- * - `claim + 0.1 s`: the server granted the lock to a dead waiter, for a claim of min(TTL, 3 s).
- * - `ttl + 0.1 s`: the lock was held, or claimed and renewed, for the full TTL.
+ * - `claim + 0.1 s`: the server granted the lock to a waiter whose connection had closed, for a claim of 3 s.
+ * - `ttl + 0.1 s`: the lock was held or claimed for the full TTL.
  * - `back + 2 s`: counted from when Redis recovers. Clients reconnect, and a heartbeat finds any missed grant.
  */
 export type Bound = "at once" | "claim + 0.1 s" | "ttl + 0.1 s" | "back + 2 s";
@@ -45,5 +45,6 @@ export function boundOf(step: Step, victim: Victim): Bound {
   if (victim.startsWith("holder")) {
     return isFrom("released, the message on its way", step) ? "at once" : "ttl + 0.1 s";
   }
-  return isFrom("first renewal sent", step) ? "ttl + 0.1 s" : "claim + 0.1 s";
+  const isGoneAtRelease = victim === "first waiter killed" && !isFrom("release sent", step);
+  return isGoneAtRelease ? "claim + 0.1 s" : "ttl + 0.1 s";
 }

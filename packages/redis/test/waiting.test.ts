@@ -86,6 +86,12 @@ async function calls(...commands: string[]): Promise<number[]> {
   });
 }
 
+function untilListening(count: number): Promise<void> {
+  return until("the other subscribers have left", async () => {
+    return ((await server.command("PUBSUB", "CHANNELS")) as unknown[]).length === count;
+  });
+}
+
 async function channelOf(holderId: string): Promise<string> {
   const entry = String(await server.command("HGET", `${KEY}:w`, holderId));
   return entry.slice(entry.indexOf(" ", entry.indexOf(" ") + 1) + 1, entry.indexOf("\n"));
@@ -104,8 +110,9 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     await server.command("CONFIG", "RESETSTAT");
     expect(await giveBack(holder, held)).toBe("released");
     const grant = await granted(one.answer);
-    expect(await calls("publish", "subscribe")).toEqual([1, 0]);
-    expect(grant).toMatchObject({ holderId: one.asked.holderId, ttlMs: 10_000, validMs: 3_000 });
+    // One message checks that the waiter is still connected, and one announces the grant.
+    expect(await calls("publish", "subscribe")).toEqual([2, 0]);
+    expect(grant).toMatchObject({ holderId: one.asked.holderId, ttlMs: 10_000, validMs: 10_000 });
     expect(grant.fencingToken).toBeGreaterThan(held.fencingToken as bigint);
     const [renewed] = await first.renew([grant]);
     expect(renewed).toMatchObject({ status: "renewed", validMs: 10_000 });
@@ -144,7 +151,7 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     expect(evalshaCount).toBeGreaterThanOrEqual(40);
     expect(evalshaCount).toBeLessThanOrEqual(42 + heartbeatCountMax);
     expect(evalCount).toBe(0);
-    expect(publishCount).toBeLessThanOrEqual(20);
+    expect(publishCount).toBeLessThanOrEqual(40);
     for (const each of locks) await each.close();
   });
 
@@ -307,6 +314,36 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
 });
 
 describe("grant messages", () => {
+  test.for([
+    { kind: "an exclusive lock", options: {} },
+    { kind: "a read lock", options: { shared: true } },
+    { kind: "a permit", options: { atMost: 2 } },
+  ] as const)("$kind starts with the default TTL without a confirmation", async ({ options }) => {
+    const holder = await provide();
+    const waiter = await provide();
+    const renew = vi.spyOn(waiter, "renew");
+    await using locks = createLocks({ provider: waiter });
+    const held = await take(holder, request("a"));
+    const waiting = locks.acquire("a", options);
+    await until("it is in the queue", async () => (await holder.inspect("a")).waiters === 1);
+    await giveBack(holder, held);
+    await using lease = await waiting;
+    expect(lease.validForMs).toBeGreaterThan(5_000);
+    expect(Number(await server.command("PTTL", KEY))).toBeGreaterThan(5_000);
+    expect(renew).not.toHaveBeenCalled();
+  });
+
+  test("G-01 a grant is valid only for the claim that its message states", async () => {
+    const [holder, waiter] = [await provide(), await provide()];
+    const held = await take(holder, request("a"));
+    const { asked, answer } = await wait(waiter);
+    await waiter.ping();
+    // A subscriber on another cluster node is not counted, but receives the message with the shortened claim.
+    const message = `${asked.holderId} ${(held.fencingToken as bigint) + 1n} 3000`;
+    await server.command("PUBLISH", await channelOf(asked.holderId), message);
+    expect(await answer).toMatchObject({ granted: true, ttlMs: 10_000, validMs: 3_000 });
+  });
+
   test("G-01 a message older than the last confirmation of the queue entry is ignored", async () => {
     const [holder, waiter] = [await provide(), await provide()];
     const held = await take(holder, request("a"));
@@ -410,7 +447,7 @@ describe("with any kind of holder", () => {
     expect(performance.now() - deletedMs).toBeLessThan(1_000 + LATE_MS);
   });
 
-  test("a dead waiter delays the next by at most its entry's lifetime plus its claim time", async () => {
+  test("a waiter whose connection has closed delays the next by at most 3 s", async () => {
     const [holder, second] = [await provide(), await provide()];
     const dead = await ioredis6.open(server);
     const ghost = redis({ client: dead.client }) as AnyRedis;
@@ -419,6 +456,7 @@ describe("with any kind of holder", () => {
     const { answer } = await wait(second);
     await ghost[Symbol.asyncDispose]();
     await dead[Symbol.asyncDispose]();
+    await untilListening(1);
     await giveBack(holder, held);
     const releasedMs = performance.now();
     await granted(answer);
@@ -436,6 +474,7 @@ describe("with any kind of holder", () => {
       const { answer } = await wait(last);
       for (const ghost of ghosts) await ghost[Symbol.asyncDispose]();
       await dead[Symbol.asyncDispose]();
+      await untilListening(1);
       await giveBack(holder, held);
       const releasedMs = performance.now();
       await granted(answer);
@@ -486,6 +525,19 @@ describe("with any kind of holder", () => {
     const { answer } = await wait(waiter);
     await server.command("DEL", `${KEY}:q`, `${KEY}:w`);
     expect(await answer).toMatchObject({ granted: false, why: "held" });
+  });
+
+  test("a blocked event loop does not end the wait", async () => {
+    const [holder, waiter] = [await provide(), await provide()];
+    const held = await take(holder, request("a"));
+    const { asked, answer } = await wait(waiter);
+    const entry = () => server.command("HGET", `${KEY}:w`, asked.holderId);
+    const joined = await entry();
+    await waiter.ping();
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_200);
+    await until("a heartbeat has arrived", async () => (await entry()) !== joined);
+    await giveBack(holder, held);
+    expect(await answer).toMatchObject({ granted: true });
   });
 
   test("an unresponsive server ends the wait with an unknown outcome", async () => {

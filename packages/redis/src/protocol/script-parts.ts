@@ -9,6 +9,9 @@ export const RELEASED = 2;
 /** The maximum number of expired queue entries removed per call: about 0.5 ms of server time. */
 const PUMP_ENTRIES_MAX = 64;
 
+/** The claim of a waiter that has to confirm its grant. Version 0.2 assumes this much, so it must not be lowered. */
+export const SHORT_CLAIM_MS = 3_000;
+
 /** Reads the server's clock in microseconds. As a lower bound, it keeps tokens increasing after the counter is lost. */
 export const NOW_US: string = `
 local time = call('TIME')
@@ -73,6 +76,19 @@ end
 call('SET', fence, token, 'PX', ARGV[6])`;
 
 /**
+ * Shortens `claim` if no client listens on `inbox`, because the waiter has probably died. A live waiter extends the
+ * claim with its next heartbeat.
+ *
+ * The grant message must state the final claim, since it can still reach a subscriber on a replica or another cluster
+ * node. An empty message therefore counts the subscribers first. PUBSUB NUMSUB would need another ACL permission.
+ */
+export const LIMIT_CLAIM: string = `
+if tonumber(claim) > ${SHORT_CLAIM_MS} then
+  local listeners = redis.pcall('PUBLISH', inbox, '')
+  if listeners == 0 or type(listeners) == 'table' then claim = '${SHORT_CLAIM_MS}' end
+end`;
+
+/**
  * Defines `pump`, which grants a free lock to the first live waiter and notifies its process. It returns nil or an
  * error reply, and requires the locals `call`, `lock`, `fence`, `queue` and `waiters`.
  *
@@ -91,6 +107,7 @@ local function pump()
     if lives then
       local last = call('GET', fence)
       ${MINT.trim()}
+      ${LIMIT_CLAIM.trim()}
       local since = string.format('%0${SINCE_DIGITS}.0f', math.floor(nowUs / 1000))
       local value = id .. ':' .. token .. ':' .. since .. ':' .. about
       if not call('SET', lock, value, 'NX', 'PX', claim) then return end

@@ -172,6 +172,7 @@ return {marker, string.format('%.0f', math.max(0, untilUs - nowUs))}`);
 
 /**
  * Releases the lock and grants it to the first waiter. Returns RELEASED, or '0' if this holder did not have it.
+ * In that case an empty write makes a replica reject the script instead of reporting its stale data.
  *
  * KEYS: lock fence queue waiters. ARGV: "holderId:".
  */
@@ -179,7 +180,8 @@ export const RELEASE: Script = script(`
 local lock, fence, queue, waiters = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local value, holder = redis.call('GET', lock), ARGV[1]
 local mine = value and string.sub(value, 1, #holder) == holder
-if mine then redis.call('DEL', lock) elseif value then return '0' end
+if mine then redis.call('DEL', lock) else redis.call('ZREM', queue, '') end
+if value and not mine then return '0' end
 ${PASS_ON}
 return mine and ${RELEASED} or '0'`);
 

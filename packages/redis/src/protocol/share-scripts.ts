@@ -1,5 +1,5 @@
 import { type Script, script } from "./script.ts";
-import { each, MEMBER_TOKEN, MINT, NOW_US, SINCE_DIGITS } from "./script-parts.ts";
+import { each, LIMIT_CLAIM, MEMBER_TOKEN, MINT, NOW_US, SINCE_DIGITS } from "./script-parts.ts";
 
 /**
  * Lua helpers for shared locks and semaphores. The lock key holds the first holder's "~:token:since:description"
@@ -86,6 +86,7 @@ local function pump()
       if value and not (atMost and hasRoom(value, tonumber(atMost), units)) then return end
       local token = mint()
       if type(token) == 'table' then return token end
+      ${LIMIT_CLAIM.trim()}
       local rest = ':' .. token .. ':' .. string.format('%0${SINCE_DIGITS}.0f', nowMs) .. ':' .. about
       if atMost then
         if not enter(value, id, tonumber(units), tonumber(claim), rest) then return end
@@ -150,7 +151,8 @@ describe(KEYS[7], ARGV[3], ttlMs + ARGV[8])
 return '=' .. (call('GET', fence) or '0') .. ' ' .. left(value) .. ' ' .. call('ZRANK', queue, id)`);
 
 /**
- * Releases permits and admits waiters. Returns '1' if the holder had permits, otherwise '0'.
+ * Releases permits and admits waiters. Returns '1' if the holder had permits, otherwise '0'. The script always
+ * writes, so that a replica rejects it instead of reporting its stale data.
  *
  * KEYS: as for SHARE. ARGV: holderId units, then tombstoneMs if the acquire is in doubt.
  */
@@ -172,7 +174,7 @@ elseif isShared(value) then
     call('DEL', lock, crowd)
   end
 end
-redis.pcall('DEL', KEYS[7])
+call('DEL', KEYS[7])
 if ARGV[3] then
   redis.pcall('ZREM', queue, id)
   redis.pcall('HDEL', waiters, id)

@@ -1,4 +1,5 @@
 import type { Clock, Timer } from "@holdfast/core";
+import { startPatientTimer } from "@holdfast/core/provider";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import type { Subscription } from "../driver/subscription.ts";
 
@@ -105,7 +106,7 @@ export class Inbox {
       this.#drop();
       if (isNeeded()) void this.ready()?.then(onResubscribe);
     };
-    this.#overdue ??= clock.setTimer(delayMs, replace, { ref: false });
+    this.#overdue ??= startPatientTimer(clock, delayMs, replace, { ref: false });
   }
 
   #onMessage(text: string): void {
@@ -147,7 +148,7 @@ export class Inbox {
         timer.cancel();
         resolve();
       };
-      const timer = clock.setTimer(timeoutMs, stopWaiting);
+      const timer = startPatientTimer(clock, timeoutMs, stopWaiting);
       this.#stopWaiting = stopWaiting;
       const settle = (refusal: unknown): void => {
         this.refusal = refusal;

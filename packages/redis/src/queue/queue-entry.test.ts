@@ -15,6 +15,7 @@ test("G-01 a grant received by Pub/Sub is valid for its claim period minus the d
     const request: EnqueueRequest = { ...asked, mode: "exclusive", renewable: true, allowance };
     const place = new QueueEntry(request, { resolve: nothing, reject: nothing }, nothing);
     place.confirm({ kind: "waiting", stamp: 1n, remainingMs: 0, rank: 0 }, 100, 110);
-    expect([place.validUntilMs(1n), place.validUntilMs(2n)]).toEqual([undefined, untilMs]);
+    const deadlines = [1n, 2n].map((token) => place.validUntilMs({ token, claimMs: 3_000 }));
+    expect(deadlines).toEqual([undefined, untilMs]);
   }
 });

@@ -1,12 +1,13 @@
 import type { LockError } from "@holdfast/core";
 import { deadlineMs, type EnqueueRequest, type Grant, type Refusal } from "@holdfast/core/provider";
+import { SHORT_CLAIM_MS } from "../protocol/script-parts.ts";
 import type { GrantMessage, QueuedReply } from "./wait-reply.ts";
 
-/** The maximum initial TTL of a lock that is granted to a waiter, which may have died. */
-const CLAIM_MS_MAX = 3_000;
+/** The maximum initial TTL of a lock that is granted to a waiter, which may have died. Equals the default TTL. */
+const CLAIM_MS_MAX = 10_000;
 /** A waiter is considered dead after this long without a heartbeat. */
 export const LIVE_MS = 3_000;
-/** Heartbeats per claim period. A grant's validity counts from the last heartbeat, so it must be recent. */
+/** Heartbeats per short claim. A grant's validity counts from the last heartbeat, so it must be recent. */
 const BEATS_PER_CLAIM = 3;
 /** The first waiter polls this long after the lock expires. Each later waiter adds `RANK_DELAY_MS`. */
 const HEAD_DELAY_MS = 5;
@@ -27,7 +28,6 @@ export interface Settlers {
 /** The local state of one entry in a server-side queue, including its heartbeat schedule. */
 export class QueueEntry {
   readonly request: EnqueueRequest;
-  readonly claimMs: number;
   readonly periodMs: number;
   /** In the `joining` phase, the join command handles an abort. */
   phase: "opening" | "joining" | "waiting" | "over" = "opening";
@@ -45,7 +45,7 @@ export class QueueEntry {
   /** When the next heartbeat is due. */
   dueAtMs: number = Number.POSITIVE_INFINITY;
   /** When the entry expires on the server unless another heartbeat succeeds. */
-  #diesAtMs: number = Number.POSITIVE_INFINITY;
+  #expiresAtMs: number = Number.POSITIVE_INFINITY;
   /** When the latest heartbeat or the join was sent. */
   #sentAtMs = 0;
   #basis: Basis | undefined;
@@ -54,8 +54,7 @@ export class QueueEntry {
 
   constructor(request: EnqueueRequest, end: Settlers, onAbort: () => void) {
     this.request = request;
-    this.claimMs = Math.min(request.ttlMs, CLAIM_MS_MAX);
-    this.periodMs = this.claimMs / BEATS_PER_CLAIM;
+    this.periodMs = Math.min(request.ttlMs, SHORT_CLAIM_MS) / BEATS_PER_CLAIM;
     this.#end = end;
     this.#onAbort = onAbort;
     request.signal.addEventListener("abort", onAbort);
@@ -65,13 +64,13 @@ export class QueueEntry {
     return this.#basis;
   }
 
-  get diesAtMs(): number {
-    return this.#diesAtMs;
+  get expiresAtMs(): number {
+    return this.#expiresAtMs;
   }
 
-  /** When the entry next needs a heartbeat or expires. */
+  /** When the entry next needs a heartbeat. */
   get wakeAtMs(): number {
-    return this.isBeating ? this.#diesAtMs : Math.min(this.dueAtMs, this.#diesAtMs);
+    return this.isBeating ? Number.POSITIVE_INFINITY : this.dueAtMs;
   }
 
   /** Whether the entry is queued on the server and has no heartbeat in flight. */
@@ -96,7 +95,7 @@ export class QueueEntry {
   confirm({ stamp, remainingMs, rank }: QueuedReply, sentAtMs: number, nowMs: number): void {
     this.#basis = { sentAtMs, stamp };
     this.#sentAtMs = sentAtMs;
-    this.#diesAtMs = sentAtMs + LIVE_MS;
+    this.#expiresAtMs = sentAtMs + LIVE_MS;
     const beatAtMs = sentAtMs + this.periodMs;
     // PTTL is -1 if the lock never expires, and -2 if it is free but expired entries are still ahead of this one.
     const isEndless = remainingMs === -1;
@@ -109,11 +108,11 @@ export class QueueEntry {
    * Returns the deadline of a grant received by message. The server made the grant after the last confirmed
    * request, with a TTL of `claimMs`. Returns undefined if the message may predate that request.
    */
-  validUntilMs(token: bigint): number | undefined {
+  validUntilMs({ token, claimMs }: Pick<GrantMessage, "token" | "claimMs">): number | undefined {
     const basis = this.#basis;
     if (basis === undefined || token <= basis.stamp) return undefined;
-    const { claimMs, request } = this;
-    return deadlineMs(basis.sentAtMs, { validMs: claimMs, ttlMs: claimMs }, request.allowance);
+    const { allowance } = this.request;
+    return deadlineMs(basis.sentAtMs, { validMs: claimMs, ttlMs: claimMs }, allowance);
   }
 
   resolve(answer: Grant | Refusal): void {
@@ -130,4 +129,12 @@ export class QueueEntry {
     this.request.signal.removeEventListener("abort", this.#onAbort);
     return true;
   }
+}
+
+/**
+ * Returns the initial TTL that an entry requests. The full TTL lets the caller start without a round trip. A grant
+ * that is confirmed anyway starts with a short claim, which limits the delay if its waiter has died.
+ */
+export function claimMsOf(ttlMs: number, willConfirm: boolean): number {
+  return willConfirm || ttlMs > CLAIM_MS_MAX ? Math.min(ttlMs, SHORT_CLAIM_MS) : ttlMs;
 }

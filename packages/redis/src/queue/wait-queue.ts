@@ -15,7 +15,7 @@ import { listOf } from "../protocol/reply.ts";
 import { evalsha } from "../protocol/scripts.ts";
 import type { Inbox } from "./inbox.ts";
 import { Inboxes } from "./inboxes.ts";
-import { LIVE_MS, QueueEntry } from "./queue-entry.ts";
+import { claimMsOf, LIVE_MS, QueueEntry } from "./queue-entry.ts";
 import { type GrantMessage, grantMessage, type WaitReply, waitReply } from "./wait-reply.ts";
 
 /** The parts of a provider that the wait queue uses. */
@@ -120,7 +120,8 @@ export class WaitQueue {
       if (opening !== undefined) await opening;
       if (entry.phase === "over") return;
       entry.phase = "joining";
-      const waitArgs = [entry.claimMs, entry.channel, LIVE_MS, KEEP_MS].map(String);
+      const claimMs = claimMsOf(request.ttlMs, this.#alwaysConfirms(request));
+      const waitArgs = [claimMs, entry.channel, LIVE_MS, KEEP_MS].map(String);
       await runner.run({
         script: scripts.joinQueue,
         command: evalsha(scripts.joinQueue, ...joinOperands(request), ...waitArgs),
@@ -131,6 +132,10 @@ export class WaitQueue {
     } catch (error) {
       this.#reject(entry, error as LockError);
     }
+  }
+
+  #alwaysConfirms({ renewable }: EnqueueRequest): boolean {
+    return !renewable || this.#parts.needsConfirmation;
   }
 
   /** Assigns the entry to an inbox. Returns undefined if that inbox is already subscribed. */
@@ -171,6 +176,7 @@ export class WaitQueue {
         break;
       case "waiting":
         if (answer.isEpochKept) entry.confirm(reply, answer.sentAtMs, clock.monotonicMs());
+        else this.#rejectIfExpired(entry);
         break;
       case "refused":
         this.#faulted(entry, new Error(reply.text));
@@ -181,9 +187,14 @@ export class WaitQueue {
   /** Handles one item's error. A transient error is retried by the next heartbeat. */
   #faulted(entry: QueueEntry, error: Error): void {
     const fault = classifyError(error);
-    if (fault.kind !== "permanent") return;
     const { name: lockName } = entry.request;
-    this.#reject(entry, faultError("redis", fault, { lockName, outcome: "unknown" }));
+    if (fault.kind !== "permanent") this.#rejectIfExpired(entry);
+    else this.#reject(entry, faultError("redis", fault, { lockName, outcome: "unknown" }));
+  }
+
+  /** Called only after a failed heartbeat. Elapsed time alone may be due to a blocked event loop. */
+  #rejectIfExpired(entry: QueueEntry): void {
+    if (this.#parts.clock.monotonicMs() >= entry.expiresAtMs) this.#reject(entry, expired(entry));
   }
 
   #grant(
@@ -205,13 +216,14 @@ export class WaitQueue {
   }
 
   /** Accepts a grant message only if it is newer than the last confirmed request and the grant is still valid. */
-  #acceptMessage(entry: QueueEntry, { token, isShared }: GrantMessage, sentAtMs: number): void {
-    const { clock, fencing, needsConfirmation } = this.#parts;
-    const validUntilMs = entry.validUntilMs(token);
+  #acceptMessage(entry: QueueEntry, message: GrantMessage, sentAtMs: number): void {
+    const { clock, fencing } = this.#parts;
+    const { token, claimMs: validMs, isShared } = message;
+    const validUntilMs = entry.validUntilMs(message);
     if (validUntilMs === undefined || entry.phase !== "waiting") return;
-    const { name, holderId, ttlMs, renewable } = entry.request;
+    const { name, holderId, ttlMs } = entry.request;
     // The outcome of a heartbeat in flight must be known first: a late copy would undo an extension of the lease.
-    const mustConfirm = !renewable || needsConfirmation || entry.isBeating;
+    const mustConfirm = this.#alwaysConfirms(entry.request) || entry.isBeating;
     if (mustConfirm || clock.monotonicMs() >= validUntilMs) {
       // A heartbeat confirms the grant and extends it to the full TTL.
       entry.isUrgent = true;
@@ -219,7 +231,6 @@ export class WaitQueue {
       return;
     }
     const fencingToken = fencing ? token : undefined;
-    const validMs = entry.claimMs;
     const grant = {
       granted: true,
       name,
@@ -295,11 +306,7 @@ export class WaitQueue {
     this.#timer = undefined;
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     const nowMs = this.#parts.clock.monotonicMs();
-    const soon: QueueEntry[] = [];
-    for (const entry of this.#entries.values()) {
-      if (nowMs >= entry.diesAtMs) this.#reject(entry, expired(entry));
-      else if (entry.mayBeat(nowMs)) soon.push(entry);
-    }
+    const soon = [...this.#entries.values()].filter((entry) => entry.mayBeat(nowMs));
     if (soon.some(({ dueAtMs }) => dueAtMs <= nowMs)) this.#beatAll(soon);
     let firstAtMs = Number.POSITIVE_INFINITY;
     for (const { wakeAtMs } of this.#entries.values()) firstAtMs = Math.min(firstAtMs, wakeAtMs);
@@ -346,7 +353,11 @@ export class WaitQueue {
     for (const entry of entries) {
       entry.isBeating = false;
       entry.mayRepeat ||= error.outcome === "unknown";
-      if (entry.phase !== "waiting" || error.code === "BACKEND_UNAVAILABLE") continue;
+      if (entry.phase !== "waiting") continue;
+      if (error.code === "BACKEND_UNAVAILABLE") {
+        this.#rejectIfExpired(entry);
+        continue;
+      }
       const { name: lockName } = entry.request;
       const { code, message, cause } = error;
       this.#reject(entry, new LockError(code, message, { lockName, cause, outcome: "unknown" }));

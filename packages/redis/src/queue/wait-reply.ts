@@ -51,14 +51,21 @@ export function waitReply(reply: unknown): WaitReply {
 export interface GrantMessage {
   readonly holderId: string;
   readonly token: bigint;
+  /** The TTL with which the server granted the lock. It can be shorter than the entry requested. */
+  readonly claimMs: number;
   readonly isShared: boolean;
 }
 
-const MESSAGE = /^([\w-]+) (\d+) \d+( ~)?$/;
+const MESSAGE = /^([\w-]+) (\d+) (\d+)( ~)?$/;
 
 /** Parses a grant message. Returns undefined for any other message. */
 export function grantMessage(text: string): GrantMessage | undefined {
-  const [, holderId, token, shared] = MESSAGE.exec(text) ?? [];
+  const [, holderId, token, claimMs, shared] = MESSAGE.exec(text) ?? [];
   if (holderId === undefined || token === undefined) return undefined;
-  return { holderId, token: BigInt(token), isShared: shared !== undefined };
+  return {
+    holderId,
+    token: BigInt(token),
+    claimMs: Number(claimMs),
+    isShared: shared !== undefined,
+  };
 }

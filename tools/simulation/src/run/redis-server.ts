@@ -68,7 +68,7 @@ export class RedisServer implements Server {
       runId: this.#nextRunId(),
       onPublish: (channel, text) => {
         world.trace.add(name, `publishes to ${channel}: ${text}`);
-        this.auditor.granted(text.split(" ", 1)[0] ?? "");
+        if (text !== "") this.auditor.granted(text.split(" ", 1)[0] ?? "");
       },
     });
     const random = world.random(`messages of ${name}`);

@@ -1,0 +1,63 @@
+import { createLocks, type Lease } from "@holdfast/core";
+import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { redis } from "../src/index.ts";
+import { ioredis6, slowTestDrivers } from "./drivers.ts";
+import { giveBack, request, take } from "./requests.ts";
+
+let server: RedisServer;
+
+beforeAll(async () => {
+  server = await startRedis();
+});
+
+afterAll(async () => {
+  await server.stop();
+});
+
+describe.each(slowTestDrivers)("a release through $name", (driver) => {
+  test.each(["exclusive", "shared"] as const)(
+    "of a deleted %s lock is absent, also in a batch",
+    async (mode) => {
+      const shared = mode === "shared";
+      await using own = await driver.open(server);
+      await using locks = createLocks({ provider: redis({ client: own.client }) });
+      const leases: Lease[] = [];
+      for (const name of "abcdef") leases.push(await locks.acquire(name, { shared }));
+      await server.command("DEL", "holdfast:{a}", "holdfast:{e}");
+      const outcomes = await Promise.all(leases.map((lease) => lease.release()));
+      expect(outcomes.map((outcome) => outcome === "released")).toEqual(
+        [..."abcdef"].map((name) => !"ae".includes(name)),
+      );
+      expect(outcomes).not.toContain("unknown");
+    },
+  );
+});
+
+test.for([
+  { successor: "no holder", lockPrefix: undefined, key: "holdfast:{resent}" },
+  { successor: "a lock of another type", lockPrefix: "other:", key: "other:resent" },
+])("a release that ioredis resent is unknown if it finds $successor", async (given) => {
+  const { lockPrefix, key } = given;
+  await using proxy = await startFaultProxy({ target: server });
+  await using own = await ioredis6.open(proxy);
+  const options = { commandTimeoutMs: 30_000, ...(lockPrefix && { lockPrefix }) };
+  await using provider = redis({ client: own.client, ...options });
+  // Cache the script, so that the first copy is applied.
+  await giveBack(provider, await take(provider, request("resent")));
+  const grant = await take(provider, request("resent"));
+  proxy.drop("to-client");
+  const outcome = giveBack(provider, grant);
+  await until("the first copy is applied", async () => (await server.command("EXISTS", key)) === 0);
+  if (lockPrefix !== undefined) await server.command("HSET", key, "holder", "1");
+  await proxy.heal();
+  expect(await outcome).toBe("unknown");
+});
+
+test("a release on a replica that lacks the lock is unknown", async () => {
+  await using replica = await startRedis({ replicaOf: server });
+  await using provider = redis({ url: replica.url });
+  const release = { ...request("stale"), inDoubt: false };
+  expect(await provider.release(release)).toBe("unknown");
+  expect(await provider.release({ ...release, share: { atMost: 2, units: 1 } })).toBe("unknown");
+});
