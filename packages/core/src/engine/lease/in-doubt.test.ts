@@ -75,7 +75,8 @@ describe("an unknown outcome", () => {
     expect(inDoubt.unknownCount).toBe(1);
     reply.give = () => "absent";
     await clock.advance(10);
-    expect(await outcome).toBe("absent");
+    // The first attempt may have released the lock.
+    expect(await outcome).toBe("unknown");
     expect(tries).toEqual([
       [0, false],
       [10, true],

@@ -160,7 +160,8 @@ export class InDoubt {
       this.#unknownCount -= 1;
       this.#publish(entry, outcome === "unknown" ? "given-up" : "settled");
     }
-    entry.settled(outcome);
+    // A repeat also finds the lock absent if an earlier attempt released it.
+    entry.settled(outcome === "absent" && entry.backoff !== undefined ? "unknown" : outcome);
     this.#notifyIfDrained();
   }
 
