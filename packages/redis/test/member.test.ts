@@ -293,6 +293,26 @@ describe("a member that may have lost its data abstains", () => {
     await until("it votes again", async () => (await answerOf(provider)) === "granted");
   });
 
+  test("G-01 after a server with a long uptime and its own marker took its place", async () => {
+    const guarded = { ...membership, restartGuardMs: GUARD_MS };
+    await using spare = await startRedis();
+    await using relay = await startRelay(server);
+    const direct = redis({ url: spare.url });
+    const relayed = redis({ url: `redis://127.0.0.1:${relay.port}` });
+    opened.push(direct, relayed);
+    const [{ provider: ofSpare }, { provider }] = await Promise.all([
+      direct.asMember(guarded),
+      relayed.asMember(guarded),
+    ]);
+    await until("the spare's uptime covers the guard", async () => {
+      const info = String(await spare.command("INFO", "server"));
+      return Number(/uptime_in_seconds:(\d+)/.exec(info)?.[1]) > GUARD_MS / 1_000 + 1;
+    });
+    expect([await answerOf(ofSpare), await answerOf(provider)]).toEqual(["granted", "granted"]);
+    relay.leadTo(spare);
+    expect(await answerOf(provider)).toBe("abstaining");
+  });
+
   test("doctor reports the abstention until the member votes again", async () => {
     const { provider } = await join({ restartGuardMs: GUARD_MS });
     const abstains = async () =>

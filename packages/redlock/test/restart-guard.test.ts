@@ -100,6 +100,20 @@ describe("servers that were just started", () => {
     await lease.release();
   });
 
+  test("vote at once for a client that was idle during their restart and its guard", async () => {
+    const locks = servers.locks({ provider: servers.provider(guarded), ...patient });
+    await locks.using("before", () => {}, { waitMs: 20_000 });
+    await Promise.all(servers.all.map((server) => server.restart({ keepData: true })));
+    for (const server of servers.all) {
+      const isPastGuard = async (): Promise<boolean> => {
+        const info = String(await server.command("INFO", "server"));
+        return (Number(/uptime_in_seconds:(\d+)/.exec(info)?.[1]) - 1) * 1_000 > GUARD_MS;
+      };
+      await until("the guard has passed", isPastGuard, 20_000);
+    }
+    expect(await locks.using("after", () => "granted", { waitMs: 0 })).toBe("granted");
+  }, 60_000);
+
   test("vote immediately if the guard is disabled", async () => {
     const provider = servers.provider({ ...guarded, restartGuardMs: 0 });
     const locks = servers.locks({ provider, ...patient });

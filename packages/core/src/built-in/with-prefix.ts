@@ -85,6 +85,7 @@ export function withPrefix<Provider extends LockProvider>(
             return member.identity;
           },
           provider: inner,
+          readiness: member.readiness,
         };
       },
     }),

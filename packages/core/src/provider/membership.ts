@@ -79,6 +79,11 @@ export interface Membership {
 export interface Member {
   readonly identity: string;
   readonly provider: LockProvider;
+  /**
+   * For a member that needs extra round trips before its first vote after a pause or a reconnect. The quorum calls
+   * `prepare` while `isReady` returns false, and does not count that time against the timeout of the vote.
+   */
+  readonly readiness?: { isReady(): boolean; prepare(): Promise<void> } | undefined;
 }
 
 /**

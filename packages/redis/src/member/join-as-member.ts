@@ -24,6 +24,10 @@ export async function joinAsMember(membership: Membership, parts: JoinParts): Pr
       return guard.runId;
     },
     provider: member,
+    readiness: {
+      isReady: () => guard.present !== undefined,
+      prepare: async () => void (await guard.verified()),
+    },
   };
 }
 

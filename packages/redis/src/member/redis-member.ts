@@ -63,7 +63,6 @@ export class RedisMember implements LockProvider {
   tryAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
     if (request.mode !== "exclusive") return Promise.reject(unsupported(request));
     const { guard } = this.#parts;
-    if (request.share !== undefined) guard.share();
     const verification = guard.present;
     if (verification === undefined || guard.abstainMs > 0) return this.#verifyAndAcquire(request);
     // If the marker has changed, the request was not applied. Verify again, then vote or abstain.
@@ -108,7 +107,6 @@ export class RedisMember implements LockProvider {
   async #renewShared(request: RenewRequest): Promise<RenewOutcome> {
     const { runner, guard } = this.#parts;
     const { name, ttlMs, raiseFenceTo } = request;
-    guard.share();
     try {
       const verification = guard.present ?? (await guard.verified());
       const asked = { ...request, mode: "exclusive", renewable: true } as const;
@@ -119,7 +117,7 @@ export class RedisMember implements LockProvider {
         command,
         lockName: name,
         decode: (answer) => {
-          const isVerified = guard.covers(verification, answer) && textOf(answer.reply) !== "~";
+          const isVerified = guard.accept(verification, answer) && textOf(answer.reply) !== "~";
           if (!isVerified) throw unverified(name);
           const outcome = renewReply(answer.reply, answer.sentAtMs, ttlMs);
           if (outcome.status !== "renewed" || raiseFenceTo === undefined) return outcome;
@@ -141,7 +139,7 @@ export class RedisMember implements LockProvider {
         keyspace,
         fence: { key: (lock) => nameFenceKey(keyspace.stem(lock)), ttlMs: membership.fenceTtlMs },
         check: (answer) => {
-          if (!guard.covers(verification, answer)) throw unverified(undefined);
+          if (!guard.accept(verification, answer)) throw unverified(undefined);
         },
       });
     } catch (cause) {

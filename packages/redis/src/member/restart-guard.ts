@@ -24,7 +24,7 @@ export interface Verification {
   readonly runId: string;
   /** A variant of ACQUIRE_AS_MEMBER that only this server has cached. Call it with EVALSHA only. */
   readonly acquire: Script;
-  /** The same for SHARE_AS_MEMBER, which is loaded on the first shared request. */
+  /** The same for SHARE_AS_MEMBER. */
   readonly share: Script;
   /** The same for BATCH_AS_MEMBER, with the marker that every acquire must find unchanged. */
   readonly votes: BatchHeader;
@@ -48,14 +48,18 @@ const MARKER_FRESH_SHARE = 0.25;
  * Prevents a member that may have lost data from voting. This is a client-side form of Redlock's "delayed
  * restarts" (https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/).
  *
- * A member abstains for `restartGuardMs` after the server starts, its `run_id` changes or its marker key
+ * A member abstains for `restartGuardMs` after the server starts, another server replaces it or its marker key
  * disappears. All three are checked on each new connection. Each acquire also checks the marker, because FLUSHALL
  * closes no connections. If a proxy swaps the server behind an open connection, the new server lacks the
  * server-specific acquire script (Redis 7 and later). The marker stores the `run_id` for clients that never saw
  * the previous server. Acquires and renewals keep it from expiring.
  *
- * One case is undetectable: the server lost all data, its clock was set forward after startup so that its uptime
- * looks long, and none of its current clients used it before.
+ * A restart loses only locks that were granted before it, so the guard counts from the start of the server, however
+ * late a client notices. A new client has only the uptime to go by. A client that knew the previous server also checks
+ * it: an uptime that reaches back before that server's last response shows a replacement or a clock jump instead.
+ *
+ * One case is undetectable: an empty server reports a long uptime, because it replaced the member or its clock was set
+ * forward, and none of its current clients used the previous server within that uptime.
  */
 export class RestartGuard {
   readonly #parts: GuardParts;
@@ -64,9 +68,10 @@ export class RestartGuard {
   #abstainUntilMs: number = Number.NEGATIVE_INFINITY;
   /** The send time of this client's last marker refresh. */
   #markerKeptMs: number = Number.NEGATIVE_INFINITY;
+  /** The send time of the last request that a verified server answered. */
+  #answeredMs: number = Number.NEGATIVE_INFINITY;
   #runId = "";
   #marker = "";
-  #isShared = false;
 
   constructor(parts: GuardParts) {
     this.#parts = parts;
@@ -105,20 +110,19 @@ export class RestartGuard {
     return await this.#verifying;
   }
 
-  /** Ensures that verification also loads the script for shared locks. */
-  share(): void {
-    if (!this.#isShared) this.invalidate();
-    this.#isShared = true;
-  }
-
   /** Forces a new verification before the next vote. */
   invalidate(): void {
     this.#verification = undefined;
   }
 
-  /** A vote counts only if both the request and the reply used the verified connection. */
-  covers(verification: Verification, { connection, epoch, isEpochKept }: Answer): boolean {
-    return isEpochKept && connection === verification.connection && epoch === verification.epoch;
+  /** Records a reply and returns whether it counts: both the request and the reply must use the verified connection. */
+  accept(verification: Verification, answer: Answer): boolean {
+    const { connection, epoch, isEpochKept, sentAtMs } = answer;
+    if (!isEpochKept || connection !== verification.connection || epoch !== verification.epoch) {
+      return false;
+    }
+    this.#answeredMs = Math.max(this.#answeredMs, sentAtMs);
+    return true;
   }
 
   async #verify(): Promise<Verification> {
@@ -130,14 +134,17 @@ export class RestartGuard {
     if (runId === "") throw withoutRunId();
     // Redis subtracts two times that are truncated to seconds, so the uptime can be 1 second too high.
     const uptimeMs = Math.max(0, Number(info.get("uptime_in_seconds") ?? 0) - 1) * 1_000;
+    const change = this.#changeOf(runId, uptimeMs);
+    // After a restart the marker is expected to be gone, and reporting that would start the guard again.
+    const isMarkerExpected = change !== "restarted" && this.#isYounger(MARKER_TRUSTED_SHARE);
     const acquire = scriptOfServer(ACQUIRE_AS_MEMBER, runId);
     const share = scriptOfServer(SHARE_AS_MEMBER, runId);
     const batch = scriptOfServer(BATCH_AS_MEMBER, runId);
     const [{ marker, abstainMs, answer }] = await Promise.all([
-      this.#join(runId),
+      this.#join(runId, isMarkerExpected ? this.#marker : ""),
       this.#loadScript(acquire, 4),
       this.#loadScript(batch, 1),
-      this.#isShared ? this.#loadScript(share, 6) : undefined,
+      this.#loadScript(share, 6),
     ]);
     const header = (slackUs: string): BatchHeader => ({
       sha: batch.sha,
@@ -147,10 +154,9 @@ export class RestartGuard {
     });
     const votes = header(String(membership.proposalSlackMs * 1_000));
     const verification = { connection, epoch, runId, acquire, share, votes, repairs: header("") };
-    if (!this.covers(verification, answer)) throw unverified(undefined);
+    if (!this.accept(verification, answer)) throw unverified(undefined);
     const guardMs = membership.restartGuardMs;
-    const hasChanged = this.#runId !== "" && this.#runId !== runId;
-    const bootMs = hasChanged ? guardMs : guardMs - uptimeMs;
+    const bootMs = change === "replaced" ? guardMs : guardMs - uptimeMs;
     const untilMs = clock.monotonicMs() + Math.max(abstainMs, bootMs);
     this.#abstainUntilMs = Math.max(this.#abstainUntilMs, untilMs);
     this.#runId = runId;
@@ -158,6 +164,13 @@ export class RestartGuard {
     this.#markerKeptMs = answer.sentAtMs;
     this.#verification = verification;
     return verification;
+  }
+
+  /** Compares a server with the last verified one. A restarted server cannot be older than that one's last response. */
+  #changeOf(runId: string, uptimeMs: number): "none" | "restarted" | "replaced" {
+    if (this.#runId === "" || this.#runId === runId) return "none";
+    const silentMs = this.#parts.clock.monotonicMs() - this.#answeredMs;
+    return uptimeMs <= silentMs ? "restarted" : "replaced";
   }
 
   /** Whether the marker was refreshed within this fraction of its TTL. */
@@ -174,11 +187,13 @@ export class RestartGuard {
     await runner.run({ command, decode: () => undefined });
   }
 
-  async #join(runId: string): Promise<{ marker: string; abstainMs: number; answer: Answer }> {
+  async #join(
+    runId: string,
+    known: string,
+  ): Promise<{ marker: string; abstainMs: number; answer: Answer }> {
     const { runner, markerKey, membership } = this.#parts;
     const { fingerprint, restartGuardMs, fenceTtlMs } = membership;
     const guardUs = String(restartGuardMs * 1_000);
-    const known = this.#isYounger(MARKER_TRUSTED_SHARE) ? this.#marker : "";
     const fenceTtl = String(fenceTtlMs);
     return await runner.run({
       script: JOIN,

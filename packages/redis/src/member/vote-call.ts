@@ -88,7 +88,7 @@ export class VoteCall implements LockCall<Grant | Refusal | undefined> {
   decode(answer: Answer): Grant | Refusal | undefined {
     const { guard } = this.#parts;
     const request = this.#request;
-    if (!guard.covers(this.#verification, answer)) throw unverified(request.name);
+    if (!guard.accept(this.#verification, answer)) throw unverified(request.name);
     const reply = acquireReply(answer.reply);
     switch (reply.kind) {
       case "granted":

@@ -54,6 +54,7 @@ export class AcquireRound {
   readonly #startedAtMs: number;
   readonly #isLed: boolean;
   readonly #breaksTies: boolean;
+  readonly #onAsked: RoundOptions["onAsked"];
   #tieBreaker: TieBreaker | undefined;
   #resolve!: (answer: Answer) => void;
   #reject!: (error: LockError) => void;
@@ -72,7 +73,7 @@ export class AcquireRound {
   constructor(
     host: RoundHost,
     request: AcquireRequest,
-    { holding, order, isLed = order !== undefined, proposal, breaksTies }: RoundOptions,
+    { holding, order, isLed = order !== undefined, proposal, breaksTies, onAsked }: RoundOptions,
   ) {
     this.#host = host;
     this.#request = forMembers(request, proposal);
@@ -82,6 +83,7 @@ export class AcquireRound {
     this.#ballots = holding.seats.map((seat) => new Ballot(seat));
     this.#isLed = isLed;
     this.#breaksTies = breaksTies;
+    this.#onAsked = onAsked;
     this.#leads = order?.flatMap((index) => this.#ballots[index] ?? []);
   }
 
@@ -157,6 +159,7 @@ export class AcquireRound {
       (answer) => this.#answered(ballot, answer),
       (error: unknown) => this.#faulted(ballot, error),
     );
+    this.#onAsked?.(ballot.seat);
   }
 
   /** Counts a member's response. `requestVote` has already recorded it in the seat. */

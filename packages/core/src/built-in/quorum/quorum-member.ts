@@ -1,6 +1,7 @@
 import { LockError } from "../../api/lock-error.ts";
 import { InDoubt } from "../../engine/lease/in-doubt.ts";
 import { Releaser } from "../../engine/lease/releaser.ts";
+import type { Member } from "../../provider/membership.ts";
 import type { Claim, LockProvider, ReleaseOutcome, Reply } from "../../provider/provider.ts";
 import { MemberLimits } from "./member-limits.ts";
 import { MemberTurnQueue } from "./member-turn-queue.ts";
@@ -25,11 +26,7 @@ interface DeferredRelease {
 }
 
 /** A member that has joined the quorum. */
-export interface Joined {
-  readonly provider: LockProvider;
-  /** Identifies the server, so that duplicate members can be detected. */
-  readonly identity: string;
-}
+export type Joined = Member;
 
 /**
  * Wraps a provider as a quorum member. The member joins on first use, and again on each use until
@@ -85,9 +82,21 @@ export class QuorumMember {
     return this.#joined === undefined || this.#inDoubt.unknownCount > 0;
   }
 
+  /** False if an attempt should wait for {@link prepare}. During an outage, only the first attempt waits. */
+  get isReady(): boolean {
+    const joined = this.#joined;
+    return joined !== undefined && (this.isSilent || joined.readiness?.isReady() !== false);
+  }
+
   /** True if the user closed the member's client before closing the provider. */
   get isClosed(): boolean {
     return this.#inDoubt.isClosed;
+  }
+
+  /** Joins, or does the work that must precede the next vote. */
+  async prepare(): Promise<void> {
+    if (this.#joined === undefined) await this.join();
+    else if (!this.isReady) await this.#joined.readiness?.prepare();
   }
 
   /** Joins if necessary. Rejects if the member has too many unknown outcomes. */

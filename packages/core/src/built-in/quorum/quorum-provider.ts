@@ -19,13 +19,20 @@ import type {
   RenewOutcome,
   RenewRequest,
 } from "../../provider/provider.ts";
-import type { Clock, Timer } from "../../time/clock.ts";
+import type { Clock } from "../../time/clock.ts";
 import { AcquireRound } from "./acquire-round.ts";
 import { ClockOffsets } from "./clock-offsets.ts";
 import { Contention } from "./contention.ts";
 import { MemberLimits } from "./member-limits.ts";
+import { Preparation } from "./preparation.ts";
 import { Proposals } from "./proposals.ts";
-import { claimOf, newSeats, type QuorumHolding, QuorumHoldings } from "./quorum-holding.ts";
+import {
+  claimOf,
+  newSeats,
+  type QuorumHolding,
+  QuorumHoldings,
+  type Seat,
+} from "./quorum-holding.ts";
 import { QuorumLosses } from "./quorum-losses.ts";
 import { QuorumMember } from "./quorum-member.ts";
 import type { QuorumSettings } from "./quorum-options.ts";
@@ -44,12 +51,6 @@ import { Turns } from "./turns.ts";
 
 /** How long disposal waits for outstanding releases. */
 const DRAIN_MS = 1_000;
-/** How long an attempt waits for members to join. */
-const JOIN_MS = 1_000;
-/** The first attempt waits longer, because it must load the driver and connect. */
-const FIRST_JOIN_MS = 15_000;
-/** How long an attempt waits for the remaining members after a majority has joined. */
-const LAST_JOIN_MS = 50;
 const TOKEN = /^\d{1,20}$/;
 
 /**
@@ -75,7 +76,7 @@ export class QuorumProvider implements LockProvider, RoundHost {
   readonly #turns: Turns;
   readonly #holdings = new QuorumHoldings();
   readonly #losses: QuorumLosses;
-  #hasTriedJoining = false;
+  readonly #preparation: Preparation;
   #closing: Promise<void> | undefined;
 
   constructor(providers: readonly LockProvider[], settings: QuorumSettings) {
@@ -91,6 +92,7 @@ export class QuorumProvider implements LockProvider, RoundHost {
     this.contention = new Contention(elapsed);
     this.#proposals = new Proposals(clock, this.offsets);
     this.#turns = new Turns(settings);
+    this.#preparation = new Preparation(this, this.#members);
     this.#losses = new QuorumLosses(this.#members, this.#holdings, this.majority);
     if (providers.some((provider) => provider.onLoss !== undefined)) {
       this.onLoss = (listener) => this.#losses.add(listener);
@@ -134,10 +136,12 @@ export class QuorumProvider implements LockProvider, RoundHost {
     const holding = this.#holdings.get(holderId) ?? newHolding(request, newSeats(this.#members, 0));
     this.#keep(holding, 2 * ttlMs);
     const proposal = this.settings.fencing ? this.#proposals.next() : undefined;
-    if (!this.#isJoined) await this.#joinMembers(signal);
+    if (!this.#preparation.isReady) await this.#preparation.run(signal);
     const order = this.#leadOrder(request, kind);
     const isLed = kind === "new-turn" || order !== undefined;
-    const options = { holding, proposal, order, isLed, breaksTies: kind === "single" };
+    const onAsked =
+      kind === "waiting" ? (seat: Seat) => this.#turns.watchVote(seat, ttlMs) : undefined;
+    const options = { holding, proposal, order, isLed, breaksTies: kind === "single", onAsked };
     const answer = await new AcquireRound(this, request, options).run();
     if (!answer.granted) {
       if (!holding.isWon) this.#holdings.delete(holderId);
@@ -163,7 +167,7 @@ export class QuorumProvider implements LockProvider, RoundHost {
   async #askInTurn(request: EnqueueRequest): Promise<Grant | Refusal> {
     const { name, holderId, signal } = request;
     this.#assertOpen(name);
-    if (!this.#isJoined) await this.#joinMembers(signal);
+    if (!this.#preparation.isReady) await this.#preparation.run(signal);
     const leads = this.contention.leads(name, this.#members);
     const taken = await this.#turns.take(
       request,
@@ -198,7 +202,8 @@ export class QuorumProvider implements LockProvider, RoundHost {
     if (this.#closing !== undefined) {
       return requests.map(() => ({ status: "unknown", cause: closedError(this.name) }));
     }
-    if (!this.#isJoined) await this.#joinMembers(undefined);
+    // A renewal waits only for joining: core retries it, and a short lease has no time to spare.
+    if (!this.#preparation.isJoined) await this.#preparation.run(undefined);
     const leases = requests.map((request) => ({ request, holding: this.#holdingOf(request) }));
     // No release follows a final renewal, so the turn has to pass to the next waiter here.
     for (const { holderId, isFinal } of requests) if (isFinal) this.#turns.released(holderId);
@@ -238,50 +243,6 @@ export class QuorumProvider implements LockProvider, RoundHost {
   [Symbol.asyncDispose](): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
-  }
-
-  /** True if a majority of the members has joined. */
-  get #isJoined(): boolean {
-    let joinedCount = 0;
-    for (const { joined } of this.#members) if (joined !== undefined) joinedCount += 1;
-    return joinedCount >= this.majority;
-  }
-
-  get #joinTimeoutMs(): number {
-    if (this.#hasTriedJoining) return JOIN_MS;
-    // An explicit member timeout also applies to the first connection.
-    const { memberTimeoutMs = FIRST_JOIN_MS } = this.settings;
-    return Math.max(JOIN_MS, memberTimeoutMs);
-  }
-
-  /**
-   * Waits until all members have joined or failed, or briefly after a majority has joined. Joining
-   * first keeps connection time out of the lease's validity and detects duplicate servers before
-   * they vote.
-   */
-  #joinMembers(signal: AbortSignal | undefined): Promise<void> {
-    return new Promise((resolve) => {
-      let pendingCount = this.#members.length;
-      const leave = (): void => {
-        timer.cancel();
-        graceTimer?.cancel();
-        signal?.removeEventListener("abort", leave);
-        resolve();
-      };
-      const end = (): void => {
-        this.#hasTriedJoining = true;
-        leave();
-      };
-      const timer = this.clock.setTimer(this.#joinTimeoutMs, end);
-      let graceTimer: Timer | undefined;
-      signal?.addEventListener("abort", leave);
-      const settle = (): void => {
-        pendingCount -= 1;
-        if (pendingCount === 0) end();
-        else if (this.#isJoined) graceTimer ??= this.clock.setTimer(LAST_JOIN_MS, end);
-      };
-      for (const member of this.#members) member.join().then(settle, settle);
-    });
   }
 
   async #release(holding: QuorumHolding, request: ReleaseRequest): Promise<ReleaseOutcome> {

@@ -1,6 +1,6 @@
 import type { ClockOffsets } from "./clock-offsets.ts";
 import type { MemberLimits } from "./member-limits.ts";
-import type { QuorumHolding } from "./quorum-holding.ts";
+import type { QuorumHolding, Seat } from "./quorum-holding.ts";
 import type { QuorumSettings } from "./quorum-options.ts";
 
 /** The quorum state that rounds and queries share. */
@@ -23,4 +23,6 @@ export interface RoundOptions {
   readonly isLed?: boolean;
   /** Whether to resolve a split vote. A queued waiter does not need to, because it retries. */
   readonly breaksTies: boolean;
+  /** Called after each request for a member's vote. */
+  readonly onAsked?: ((seat: Seat) => void) | undefined;
 }

@@ -12,6 +12,13 @@ const POLL_MS_MIN = 10;
 /** The poll interval as a fraction of the time already waited, so that a long wait slows to the usual backoff. */
 const POLL_FRACTION = 1 / 40;
 
+interface Origin {
+  /** The member that granted the turn. */
+  readonly lead: QuorumMember;
+  /** The first usable lead at the time when the turn was requested. */
+  readonly firstChoice: QuorumMember | undefined;
+}
+
 /**
  * Serializes the attempts of waiting processes. Simultaneous attempts would split the vote, and
  * queues on several members could deadlock. Waiters therefore queue on one member, the lead, and
@@ -29,8 +36,7 @@ export class Turns {
   readonly #kept = new Map<AbortSignal, { readonly turn: Turn; readonly drop: () => void }>();
   /** Leads that did not respond, and the time until which they are skipped. */
   readonly #skippedUntilMs = new Map<QuorumMember, number>();
-  /** The first usable lead at the time when each turn was requested. */
-  readonly #firstChoices = new WeakMap<Turn, QuorumMember | undefined>();
+  readonly #origins = new WeakMap<Turn, Origin>();
   /** The turns of current lock holders, by holder ID. */
   readonly #held = new Map<string, Turn>();
 
@@ -64,7 +70,7 @@ export class Turns {
         return undefined;
       }
       if (answer === undefined) continue;
-      this.#firstChoices.set(answer, firstChoice);
+      this.#origins.set(answer, { lead, firstChoice });
       return { turn: answer, isNew: true };
     }
     return undefined;
@@ -72,7 +78,8 @@ export class Turns {
 
   /**
    * Returns true if a reader was granted the lock although a writer has the turn. `seats` are in
-   * lead order. Returns false if the lead does not respond in time or the request is aborted.
+   * lead order. A lead that does not respond in time is skipped, because the writer skips it too.
+   * Returns false if the request is aborted.
    */
   overtookWriter(request: AcquireRequest, grant: Grant, seats: readonly Seat[]): Promise<boolean> {
     const lead = seats.find(({ member }) => this.#isUsable(member));
@@ -83,7 +90,7 @@ export class Turns {
     const spareMs = Math.max(0, untilMs - elapsed.nowMs()) / 2;
     const limitMs = Math.min(memberTimeoutMs(this.#settings, ttlMs), spareMs);
     return new Promise((resolve) => {
-      const settle = (isWaiting: boolean): void => {
+      const settle = (isWaiting: boolean | Promise<boolean>): void => {
         timer.cancel();
         signal?.removeEventListener("abort", skip);
         resolve(isWaiting);
@@ -91,11 +98,24 @@ export class Turns {
       const skip = (): void => settle(false);
       const timer = startPatientTimer(clock, limitMs, () => {
         this.#skip(lead.member);
-        skip();
+        settle(this.overtookWriter(request, grant, seats.slice(seats.indexOf(lead) + 1)));
       });
       signal?.addEventListener("abort", skip);
       isWriterWaiting(lead, name).then(settle, skip);
     });
+  }
+
+  /**
+   * Skips a member if the vote that a waiter has just requested exceeds the member timeout. Readers do not wait longer
+   * for a lead, so a writer's turn on that member would not stop them.
+   */
+  watchVote({ member, answer }: Seat, ttlMs: number): void {
+    if (member.turnQueue === undefined) return;
+    const limitMs = memberTimeoutMs(this.#settings, ttlMs);
+    const skip = (): void => this.#skip(member);
+    const timer = startPatientTimer(this.#settings.clock, limitMs, skip, { ref: false });
+    const cancel = (): void => timer.cancel();
+    answer?.then(cancel, cancel);
   }
 
   /**
@@ -152,12 +172,13 @@ export class Turns {
   }
 
   /**
-   * True if a lead that was passed over for this turn has recovered. The other processes queue there and pass the lock
-   * on without a gap, so a waiter that kept its turn on another member would starve.
+   * True if the turn's lead is now skipped, or a lead that was passed over has recovered. The other processes follow
+   * the better lead and pass the lock on without a gap, so a waiter that kept its turn on another member would starve.
    */
   #hasBetterLead(turn: Turn, leads: readonly QuorumMember[]): boolean {
-    const firstChoice = this.#firstChoices.get(turn);
-    const usable = leads.filter((lead) => this.#isUsable(lead));
+    const { lead, firstChoice } = this.#origins.get(turn) as Origin;
+    const usable = leads.filter((each) => this.#isUsable(each));
+    if (this.#isSkipped(lead)) return usable.length > 0;
     return firstChoice !== undefined && usable.indexOf(firstChoice) > 0;
   }
 

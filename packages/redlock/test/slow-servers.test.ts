@@ -1,0 +1,71 @@
+import { createLocks, type LockProvider, type Locks, systemClock } from "@holdfast/core";
+import { type FaultProxy, startFaultProxy, until } from "@holdfast/test-servers";
+import { afterAll, afterEach, beforeEach, expect, test } from "vitest";
+import { redlock } from "../src/index.ts";
+import { request, take } from "./requests.ts";
+import { driverTimersGone, Servers } from "./servers.ts";
+
+let servers: Servers;
+let proxies: readonly FaultProxy[];
+
+beforeEach(async () => {
+  servers = await Servers.start(3);
+  proxies = await Promise.all(servers.all.map((target) => startFaultProxy({ target })));
+  servers.defer(() => Promise.all(proxies.map((proxy) => proxy.close())));
+});
+
+afterEach(() => servers.close());
+afterAll(driverTimersGone);
+
+/** Opens a provider with the default member timeout, which is 500 ms for the default TTL. */
+function open(clock = systemClock): LockProvider {
+  const urls = proxies.map(({ port }) => `redis://127.0.0.1:${port}`);
+  const provider: LockProvider = redlock({ urls, restartGuardMs: 0, clock });
+  servers.defer(() => provider[Symbol.asyncDispose]());
+  return provider;
+}
+
+async function newClient(): Promise<Locks> {
+  const locks = createLocks({ provider: open() });
+  servers.defer(() => locks.close({ timeoutMs: 100 }));
+  await locks.using("warm-up", () => {}, { shared: true });
+  return locks;
+}
+
+/** The index of a server on which a waiter has the turn, or -1. */
+async function leadOf(name: string, exceptIndex?: number): Promise<number> {
+  const replies = servers.all.map((server) => server.command("EXISTS", `holdfast:turn:{${name}}`));
+  return (await Promise.all(replies)).findIndex((reply, at) => reply === 1 && at !== exceptIndex);
+}
+
+test("servers that are 200 ms away vote on the first request after a pause, and on the first read lock", async () => {
+  let pausedMs = 0;
+  const provider = open({
+    ...systemClock,
+    monotonicMs: () => systemClock.monotonicMs() + pausedMs,
+  });
+  await take(provider, request("before"));
+  for (const proxy of proxies) proxy.delay("to-client", 200);
+  await take(provider, {
+    ...request("read"),
+    share: { atMost: Number.POSITIVE_INFINITY, units: 1 },
+  });
+  pausedMs = 300_000;
+  await take(provider, request("after"));
+});
+
+test("G-07 readers do not overtake a writer whose lead responds after the member timeout", async () => {
+  const [holder, writer, reader] = await Promise.all([newClient(), newClient(), newClient()]);
+  const held = await holder.acquire("document", { shared: true });
+  const writing = writer.acquire("document");
+  let lead = -1;
+  await until("the writer has the turn", async () => {
+    lead = await leadOf("document");
+    return lead >= 0;
+  });
+  proxies[lead]?.delay("to-client", 1_000);
+  await until("the writer has moved its turn", async () => (await leadOf("document", lead)) >= 0);
+  expect(await reader.tryAcquire("document", { shared: true }).catch(() => {})).toBeUndefined();
+  await held.release();
+  await (await writing).release();
+});
