@@ -237,7 +237,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
         // The lock was lost without notice, so the other locks on this session cannot be trusted.
         if (!had) host.session.destroy("a lock was no longer held when it was released");
       },
-      (error: StatementFault) => this.table.end(lock, error.fault.isEnd ? "absent" : "unknown"),
+      (error: StatementFault) => this.table.end(lock, releaseOutcomeOf(error.fault)),
     );
   }
 
@@ -350,7 +350,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
     const lost = this.table.grantedOn(session);
     for (const lock of lost) {
       const wasHeld = lock.state === "held";
-      this.table.end(lock, fault.isEnd ? "absent" : "unknown");
+      this.table.end(lock, releaseOutcomeOf(fault));
       if (wasHeld && !this.#isClosed) this.#notify(lock, fault.text);
     }
   }
@@ -358,6 +358,14 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
   #notify({ name, holderId }: HeldLock, why: string): void {
     for (const listener of [...this.#lossListeners]) listener({ name, holderId, why });
   }
+}
+
+/**
+ * The outcome of a release whose session failed. `absent` reports a loss, so it requires that the server ended the
+ * session before the unlock arrived. A broken or closed connection may have held the lock until then.
+ */
+function releaseOutcomeOf({ isEnd, wasExecuting, reason }: PostgresFault): ReleaseOutcome {
+  return isEnd && !wasExecuting && reason !== "CLOSED" ? "absent" : "unknown";
 }
 
 function capabilitiesOf({

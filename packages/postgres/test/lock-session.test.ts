@@ -1,3 +1,4 @@
+import { TimeLimit } from "@holdfast/core/provider";
 import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Session } from "../src/driver/session.ts";
@@ -24,6 +25,7 @@ async function lockSession(): Promise<LockSession> {
   const session = await Session.open(settings, { idleTimeoutMs: 1_000, limitMs: 10_000 });
   return new LockSession(session, settings, {
     validMs: 1_000,
+    answers: new TimeLimit(settings.clock, settings.commandTimeoutMs),
     isNeeded: () => true,
     isOpen: async () => true,
   });

@@ -1,4 +1,5 @@
 import { manualClock } from "@holdfast/core";
+import { TimeLimit } from "@holdfast/core/provider";
 import { expect, test } from "vitest";
 import type { Answer } from "../src/driver/session.ts";
 import { LockSession } from "../src/locks/lock-session.ts";
@@ -33,7 +34,8 @@ class HoldWorld implements World {
       cancelled: () => CANCELLED,
     });
     const settings = postgresSettings({ url: "postgres://localhost", clock: manualClock() });
-    const host = { validMs: 1_000, isNeeded: () => true, isOpen: async () => true };
+    const answers = new TimeLimit(settings.clock, settings.commandTimeoutMs);
+    const host = { validMs: 1_000, answers, isNeeded: () => true, isOpen: async () => true };
     this.lock = new LockSession(this.model.session, settings, host);
     this.#calls = calls(this);
   }

@@ -39,8 +39,11 @@ export interface PostgresClient {
   on(event: "error", listener: (error: unknown) => void): unknown;
   on(event: "end", listener: () => void): unknown;
   on(event: "notification", listener: (notification: PostgresNotification) => void): unknown;
-  /** Exposes the socket. Destroying it is the only way to close an unresponsive connection. */
-  readonly connection: { readonly stream: { destroy(): unknown } };
+  readonly connection: {
+    /** Destroying the socket is the only way to close an unresponsive connection. */
+    readonly stream: { destroy(): unknown };
+    on(event: "bindComplete", listener: () => void): unknown;
+  };
 }
 
 /** Connection parameters, as for `pg.Client`. To use a connection string, set the `url` option instead. */

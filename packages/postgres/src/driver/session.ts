@@ -75,6 +75,8 @@ export class Session {
   readonly facts: SessionFacts;
   readonly #pending: Pending[] = [];
   #current: Pending | undefined;
+  /** The server has acknowledged the parameters of the current statement. */
+  #isExecuting = false;
   /** WAL padding that has not been written yet. */
   #padding: PostgresStatement | undefined;
   #fault: PostgresFault | undefined;
@@ -91,6 +93,9 @@ export class Session {
     this.#padding = facts.padding;
     this.#sentAtMs = this.#clock.monotonicMs();
     this.#provenAtMs = this.#sentAtMs;
+    client.connection.on("bindComplete", () => {
+      this.#isExecuting = true;
+    });
   }
 
   /**
@@ -201,6 +206,7 @@ export class Session {
 
   #send(pending: Pending): void {
     this.#current = pending;
+    this.#isExecuting = false;
     this.#sentAtMs = this.#clock.monotonicMs();
     const { statement } = pending;
     const run = (): void =>
@@ -240,7 +246,7 @@ export class Session {
   }
 
   #failed(pending: Pending, error: unknown): void {
-    const fault = classifyError(error);
+    const fault = { ...classifyError(error), wasExecuting: this.#isExecuting };
     if (fault.isAnswer && fault.code !== "CONFIG_INVALID") {
       this.#provenAtMs = this.#sentAtMs;
       this.#next(pending);

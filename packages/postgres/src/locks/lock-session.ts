@@ -1,3 +1,4 @@
+import type { TimeLimit } from "@holdfast/core/provider";
 import { type Answer, type Session, StatementFault } from "../driver/session.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
 import type { PostgresFault } from "../protocol/classify-error.ts";
@@ -31,6 +32,8 @@ interface Waiting<Value> {
 interface SessionHost {
   /** The idle timeout that the session was opened with. */
   readonly validMs: number;
+  /** The command timeout. */
+  readonly answers: TimeLimit;
   /** Whether waiters need the session even if it holds no locks. */
   isNeeded(): boolean;
   /**
@@ -50,13 +53,14 @@ const UNLOCK_TRY_COUNT_MAX = 3;
  */
 export class LockSession implements LockHost {
   readonly session: Session;
-  readonly #settings: PostgresSettings;
+  readonly #answers: TimeLimit;
   readonly #shared: SharedAdmission;
   readonly #idleTimer: IdleTimer;
   #validMs: number;
   #raised: Promise<void> = Promise.resolve();
   #heldCount = 0;
   #isBusy = false;
+  #isOverdue = false;
   #isQueryNext = true;
   readonly #tries: TryCall[] = [];
   readonly #unlocks: UnlockCall[] = [];
@@ -65,7 +69,7 @@ export class LockSession implements LockHost {
 
   constructor(session: Session, settings: PostgresSettings, host: SessionHost) {
     this.session = session;
-    this.#settings = settings;
+    this.#answers = host.answers;
     this.#validMs = host.validMs;
     this.#shared = new SharedAdmission(this, (wanted) => host.isOpen(wanted, this));
     this.#idleTimer = new IdleTimer(this, settings.clock, () => host.isNeeded());
@@ -82,9 +86,7 @@ export class LockSession implements LockHost {
 
   /** True if the current statement has had no response for longer than the command timeout. */
   get isUnresponsive(): boolean {
-    if (!this.session.isBusy) return false;
-    const { clock, commandTimeoutMs } = this.#settings;
-    return clock.monotonicMs() - this.session.sentAtMs > commandTimeoutMs;
+    return this.#isOverdue;
   }
 
   /** A retired session is closed as soon as its locks are released. */
@@ -181,15 +183,24 @@ export class LockSession implements LockHost {
     const proofs = this.#proofs;
     this.#proofs = [];
     this.#isBusy = true;
+    // Unlike the clock, the limit does not count time in which the event loop was blocked.
+    const limit = this.#answers.start(() => {
+      this.#isOverdue = true;
+    });
+    const finish = (): void => {
+      limit.cancel();
+      this.#isBusy = false;
+      this.#isOverdue = false;
+    };
     this.session.run(statement).then(
       (answer) => {
-        this.#isBusy = false;
+        finish();
         for (const proof of proofs) proof.resolve(answer.sentAtMs);
         onAnswer(answer);
         this.#pump();
       },
       (error: StatementFault) => {
-        this.#isBusy = false;
+        finish();
         // An error response also restarts the idle timeout.
         for (const proof of proofs) {
           if (error.fault.isAnswer) proof.resolve(this.session.provenAtMs);

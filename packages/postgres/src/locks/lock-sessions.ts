@@ -1,6 +1,6 @@
 import { LockError } from "@holdfast/core";
 import type { TimeLimit } from "@holdfast/core/provider";
-import { atEndOfIteration, closedError, redactedMessage } from "@holdfast/core/provider";
+import { closedError, redactedMessage } from "@holdfast/core/provider";
 import type { ConnectionBudget } from "../driver/connection-budget.ts";
 import { inTime, type Session } from "../driver/session.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
@@ -67,10 +67,6 @@ export class LockSessions {
    * `not-applied`.
    */
   async get(classMs: number): Promise<LockSession> {
-    // After a blocked event loop, the response may be unread in the socket. Two iterations include a poll for I/O.
-    for (let count = 0; count < 2 && this.#byClass.get(classMs)?.isUnresponsive; count += 1) {
-      await new Promise<void>((resolve) => atEndOfIteration(this.#host.settings.clock, resolve));
-    }
     const ready = this.ready(classMs);
     if (ready !== undefined) return ready;
     if (this.#isClosed) throw closedError("postgres");
@@ -224,11 +220,16 @@ export class LockSessions {
   }
 
   async #opened(classMs: number): Promise<LockSession> {
-    const { budget, settings, isNeeded, opened } = this.#host;
+    const { budget, settings, answers, isNeeded, opened } = this.#host;
     const session = await budget.open(classMs);
     const isOpen = (wanted: Wanted, sharer: LockSession): Promise<boolean> =>
       this.#isOpenCoalesced(wanted, sharer);
-    const lock = new LockSession(session, settings, { validMs: classMs, isNeeded, isOpen });
+    const lock = new LockSession(session, settings, {
+      validMs: classMs,
+      answers,
+      isNeeded,
+      isOpen,
+    });
     opened(session, () => lock.validMs);
     if (this.#isClosed) {
       lock.stop();

@@ -60,7 +60,8 @@ export class LockTable {
     lock.state = "held";
     lock.host = host;
     lock.fencingToken = fencingToken;
-    this.#enter(lock);
+    // An unwanted grant is released at once, and must not replace the claim of a later request.
+    if (!lock.isUnwanted) this.#enter(lock);
   }
 
   end(lock: HeldLock, outcome: ReleaseOutcome): void {

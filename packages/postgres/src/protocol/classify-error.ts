@@ -8,6 +8,8 @@ export interface PostgresFault extends Fault {
   readonly isAnswer?: boolean;
   /** True if the server reported the end of the session, so its locks are released. */
   readonly isEnd?: boolean;
+  /** True if the server had begun to execute the statement, so the session was alive when the statement arrived. */
+  readonly wasExecuting?: boolean;
 }
 
 const SHARED = describeProblem(SHARED_SESSIONS);

@@ -150,14 +150,19 @@ export class WaiterSession implements LockHost {
     this.#holderCount -= 1;
     if (this.#holderCount > 0) return true;
     const unlock = permits === undefined ? unlocks([{ key, way }]) : leaveAll(key);
-    const unlocking = this.#retryIfCancelled(() => this.session.run(unlock));
+    let tryCount = 0;
+    const unlocking = this.#retryIfCancelled(() => {
+      tryCount += 1;
+      return this.session.run(unlock);
+    });
     const { result } = await unlocking.catch((error: unknown) => {
       this.session.destroy("a lock could not be released");
       throw error;
     });
     this.idleSinceMs = this.#host.clock.monotonicMs();
     this.#host.freed(this);
-    return result.rows[0]?.[0] === TRUE;
+    // A missing lock proves nothing on a retry, because the interrupted attempt may have unlocked it.
+    return tryCount > 1 || result.rows[0]?.[0] === TRUE;
   }
 
   async prove(): Promise<number> {

@@ -1,0 +1,54 @@
+import { createLocks } from "@holdfast/core";
+import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { advisoryLocks } from "./harness.ts";
+import { faultOf, giveBack, providerOf, request, sessionsOn, signal, take } from "./requests.ts";
+
+let server: PostgresServer;
+
+beforeAll(async () => {
+  server = await startPostgres();
+});
+
+afterAll(() => server.stop());
+
+test("G-15 a request that was lost on a dead idle session does not make the lock appear held", async () => {
+  await using provider = providerOf(server);
+  await giveBack(provider, await take(provider, request("warm")));
+  const [pid = 0] = await sessionsOn(server);
+  await signal(server, pid, "STOP");
+  onTestFinished(() => signal(server, pid, "CONT"));
+  const lost = request("job");
+  expect(await faultOf(provider.tryAcquire(lost))).toMatchObject({ outcome: "unknown" });
+  expect(await provider.release({ ...lost, inDoubt: true })).toBe("unknown");
+  expect(await provider.tryAcquire(request("job"))).toMatchObject({ granted: true });
+});
+
+test("G-11 the late grant of an abandoned request leaves the next holder's lock exclusive", async () => {
+  await using provider = providerOf(server);
+  await giveBack(provider, await take(provider, request("warm")));
+  const controller = new AbortController();
+  const abandoned = faultOf(provider.tryAcquire(request("late", { signal: controller.signal })));
+  controller.abort();
+  const grant = await take(provider, request("late"));
+  expect(await abandoned).toMatchObject({ outcome: "unknown" });
+  expect(await provider.tryAcquire(request("late"))).toMatchObject({ granted: false });
+  expect(await giveBack(provider, grant)).toBe("released");
+  expect(await advisoryLocks(server)).toEqual([]);
+});
+
+test("G-14 repeated blocks of the event loop neither fail calls nor replace the session", async () => {
+  await using locks = createLocks({ provider: providerOf(server, { applicationName: "blocked" }) });
+  await locks.using("warm", () => undefined);
+  const calls: Promise<{ readonly ran: boolean }>[] = [];
+  for (let round = 0; round < 6; round += 1) {
+    await new Promise(setImmediate);
+    calls.push(locks.tryUsing(`job/${round}`, () => undefined));
+    // Lets the request reach the socket.
+    for (let turn = 0; turn < 100; turn += 1) await undefined;
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_200);
+  }
+  for (const result of await Promise.all(calls)) expect(result.ran).toBe(true);
+  const text = "SELECT FROM pg_stat_activity WHERE application_name = 'blocked'";
+  expect(await server.query(text)).toHaveLength(1);
+}, 30_000);
