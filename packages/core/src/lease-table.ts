@@ -11,6 +11,7 @@ export {
   serverTimeoutMs,
   withUrlOptions,
 } from "./built-in/lease-table/options.ts";
+export { parseRetryAfter } from "./built-in/lease-table/retry-after.ts";
 export { appendedBody, ROW_FORMAT } from "./built-in/lease-table/row-format.ts";
 export type {
   ItemConnection,

@@ -1,12 +1,19 @@
+import type { Finding } from "../../provider/provider.ts";
 import type { Batcher } from "./batcher.ts";
 import { LeaseTimes } from "./lease-times.ts";
 import type { TableSettings } from "./options.ts";
-import { PAGE_ROWS, readPage } from "./pages.ts";
+import { NO_PAGE, PAGE_ROWS, readPage } from "./pages.ts";
 import type { AnyConnection, AnyStore } from "./store.ts";
 
 /** The number of inserted rows that triggers a sweep of one page. Rows are swept four times as fast as they are added. */
 const NEW_ROWS_PER_STEP = PAGE_ROWS / 4;
 const INTERVAL_MS_MAX = 60_000;
+/** The cursor of an unordered listing can become invalid, so the sweep restarts after this many failures in a row. */
+const FAILURE_COUNT_MAX = 3;
+/** A row is overdue once the sweep has missed it for `retentionMs`, and for at least this long. */
+const OVERDUE_US_MIN = 3_600_000_000;
+const REPORTED_ROWS_MIN = 1_000;
+const CHECKED_PAGES_MAX = 200;
 
 /** Deletes unused rows, one page at a time. Only writes trigger it, so an idle provider lets the database suspend. */
 export class Sweeper {
@@ -18,6 +25,7 @@ export class Sweeper {
   #sweptAtMs: number;
   #startName: string | undefined;
   #cursor: string | undefined;
+  #failureCount = 0;
 
   constructor(store: AnyStore, batcher: Batcher, settings: TableSettings) {
     this.#store = store;
@@ -43,6 +51,40 @@ export class Sweeper {
     this.#step().catch(() => undefined);
   }
 
+  /**
+   * Reports a sweep that has fallen behind. Every process starts an unordered listing at its first page, so short-lived
+   * processes do not reach the later pages.
+   */
+  async findings(): Promise<readonly Finding[]> {
+    // The store's own findings cover a listing that is denied.
+    const count = await this.#countOverdueRows().catch(() => 0);
+    if (count < REPORTED_ROWS_MIN) return [];
+    return [
+      {
+        severity: "warning",
+        what: `at least ${count} unused locks are still stored long after retentionMs, so the sweep does not keep up`,
+        remedy:
+          "keep a process running that takes a lock at least once a minute, or use fewer lock names",
+      },
+    ];
+  }
+
+  async #countOverdueRows(): Promise<number> {
+    const overdueUs = this.#retentionUs + Math.max(this.#retentionUs, OVERDUE_US_MIN);
+    let count = 0;
+    let from: string | undefined;
+    for (let page = 0; page < CHECKED_PAGES_MAX && count < REPORTED_ROWS_MIN; page += 1) {
+      const { rows, cursor } = await this.#batcher.run(async (connection) => {
+        const isSweptFromStart = !("scan" in connection) && connection.remove !== undefined;
+        return isSweptFromStart ? await readPage(connection, "", from) : NO_PAGE;
+      }, NO_PAGE);
+      count += rows.filter(({ idleUs }) => idleUs > overdueUs).length;
+      if (cursor === undefined) break;
+      from = cursor;
+    }
+    return count;
+  }
+
   /** Deletes in batches, because a store that needs requests for each row would delay renewals for a whole page. */
   async #step(): Promise<void> {
     const rowsMax = this.#store.limits?.batchRowsMax ?? PAGE_ROWS;
@@ -63,9 +105,12 @@ export class Sweeper {
     if (connection.remove === undefined) return [];
     const isOrdered = "scan" in connection;
     const from = this.#cursor ?? (isOrdered ? this.#startName : undefined);
-    // The cursor of an unordered listing can expire, so a failed step must not keep it.
-    if (!isOrdered) this.#cursor = undefined;
-    const { rows, cursor } = await readPage(connection, "", from);
+    const { rows, cursor } = await readPage(connection, "", from).catch((error: unknown) => {
+      this.#failureCount += 1;
+      if (!isOrdered && this.#failureCount >= FAILURE_COUNT_MAX) this.#cursor = undefined;
+      throw error;
+    });
+    this.#failureCount = 0;
     this.#cursor = cursor;
     this.#startName = "";
     return rows.filter(({ idleUs }) => idleUs > this.#retentionUs).map(({ name }) => name);

@@ -82,6 +82,7 @@ class TableProvider implements FencedProvider {
   readonly #store: AnyStore;
   readonly #times: LeaseTimes;
   readonly #batcher: Batcher;
+  readonly #sweeper: Sweeper;
   readonly #attempts: Attempts;
   readonly #reservation: Reservation | undefined;
   #closing: Promise<void> | undefined;
@@ -93,10 +94,10 @@ class TableProvider implements FencedProvider {
     this.#store = store;
     this.#times = new LeaseTimes(store.timeBound, settings.retentionMs);
     this.#batcher = new Batcher(store, settings, {
-      onWritten: (name, newRowCount) => sweeper.onWritten(name, newRowCount),
+      onWritten: (name, newRowCount) => this.#sweeper.onWritten(name, newRowCount),
       onIdle: () => this.#reservation?.check(),
     });
-    const sweeper = new Sweeper(store, this.#batcher, settings);
+    this.#sweeper = new Sweeper(store, this.#batcher, settings);
     this.#attempts = new Attempts(store, this.#batcher, settings);
     if (store.isPooled) {
       this.#reservation = new Reservation(this.clock, {
@@ -168,8 +169,8 @@ class TableProvider implements FencedProvider {
     );
   }
 
-  doctor(): Promise<readonly Finding[]> {
-    return this.#batcher.run(findings, []);
+  async doctor(): Promise<readonly Finding[]> {
+    return [...(await this.#batcher.run(findings, [])), ...(await this.#sweeper.findings())];
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -22,6 +22,8 @@ export interface TimeBoundOptions {
   readonly skewMs?: number;
   /** The time source. Pass the same object to `leaseTable`. Default: the system clock. */
   readonly clock?: Clock;
+  /** The provider's name. If set, the first `Date` that contradicts `skewMs` emits a process warning. Default: none. */
+  readonly name?: string;
 }
 
 /** A lower bound of a service's time, derived from the `Date` headers of its responses. */
@@ -29,13 +31,16 @@ export class TimeBound {
   /** How much longer than its TTL a lease is stored, in milliseconds. */
   readonly padMs: number;
   readonly #clock: Clock;
+  /** Undefined once the warning has been emitted. */
+  #nameToWarn: string | undefined;
   #best: { readonly dateMs: number; readonly receivedAtMs: number } | undefined;
 
   /** @throws `TypeError` or `RangeError` if `skewMs` is invalid. */
-  constructor({ skewMs = 1_000, clock = systemClock }: TimeBoundOptions = {}) {
+  constructor({ skewMs = 1_000, clock = systemClock, name }: TimeBoundOptions = {}) {
     checkInteger(skewMs, "skewMs", { min: 0, max: 60_000 });
     this.padMs = DATE_RESOLUTION_MS + skewMs;
     this.#clock = clock;
+    this.#nameToWarn = name;
   }
 
   /**
@@ -50,6 +55,7 @@ export class TimeBound {
       if (Number.isNaN(dateMs)) return undefined;
       const receivedAtMs = this.#clock.monotonicMs();
       const hasClockMovedBack = this.#lowerMs(sentAtMs) >= dateMs + this.padMs;
+      if (hasClockMovedBack) this.#warnOfSkew(this.#lowerMs(sentAtMs) - dateMs);
       if (hasClockMovedBack || dateMs > this.#lowerMs(receivedAtMs)) {
         this.#best = { dateMs, receivedAtMs };
       }
@@ -65,6 +71,15 @@ export class TimeBound {
   nowUs(): number {
     if (this.#best === undefined) throw new Error("the server's responses have no Date header");
     return Math.floor(this.#lowerMs(this.#clock.monotonicMs()) * 1_000);
+  }
+
+  #warnOfSkew(behindMs: number): void {
+    if (this.#nameToWarn === undefined) return;
+    const message =
+      `${this.#nameToWarn}: a response's Date is about ${Math.round(behindMs / 1_000)} s behind an earlier response. ` +
+      "Clocks that differ by more than skewMs can cause two holders; synchronize the servers' clocks, or raise skewMs";
+    this.#nameToWarn = undefined;
+    process.emitWarning(message, { type: "HoldfastWarning", code: "HOLDFAST_CLOCK_SKEW" });
   }
 
   #lowerMs(atMs: number): number {
