@@ -16,6 +16,13 @@ test("a dynamodb URL selects its table, with the URL's or the SDK's credentials"
   expect(Object(provider).schema()).toContain("table/Other.Locks");
 });
 
+test("a dynamodb URL accepts a table's ARN", async () => {
+  const arn = "arn:aws-cn:dynamodb:cn-north-1:123456789012:table/locks";
+  const url = `dynamodb://${arn}?endpoint=http://127.0.0.1:1`;
+  await using provider = (await connectProvider(url, { cwd })).provider;
+  expect(Object(provider).schema()).toContain(`"Resource": "${arn}"`);
+});
+
 test.each([
   ["dynamodb://localhost:1/locks", /expected dynamodb:\/\/TABLE/],
   ["dynamodb://key:hunter2/@locks", /expected dynamodb:\/\/TABLE/],

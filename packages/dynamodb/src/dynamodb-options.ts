@@ -1,5 +1,6 @@
 import { LEASE_TABLE_KEYS, type LeaseTableOptions } from "@holdfast/core/lease-table";
 import { checkKeys } from "@holdfast/core/provider";
+import { parseTableArn } from "./table-arn.ts";
 
 /** A `DynamoDBClient` of `@aws-sdk/client-dynamodb`. */
 export interface DynamodbClient {
@@ -8,11 +9,11 @@ export interface DynamodbClient {
 
 /** The options of `dynamodb()`. Without `client`, the provider creates a client from the SDK's configuration. */
 export interface DynamodbOptions extends LeaseTableOptions {
-  /** The name of the table. Default: `"holdfast_locks"`. */
+  /** The name or ARN of the table. Default: `"holdfast_locks"`. */
   readonly table?: string;
   /** Your own client, which the provider never destroys. It excludes `region`, `endpoint` and `credentials`. */
   readonly client?: DynamodbClient;
-  /** The AWS region. Default: the SDK's, such as `AWS_REGION`. */
+  /** The AWS region. Default: the region in the table's ARN, or the SDK's, such as `AWS_REGION`. */
   readonly region?: string;
   /** An `http://` or `https://` URL that replaces the region's endpoint. Default: the SDK's. */
   readonly endpoint?: string;
@@ -38,13 +39,20 @@ export function checkedOptions(options: DynamodbOptions): CheckedOptions {
   checkKeys(options, "dynamodb(options)", KEYS);
   const { table = "holdfast_locks", client, createTable = false } = options;
   if (typeof table !== "string") throw new TypeError("table must be a string");
-  if (!/^[\w.-]{3,255}$/.test(table)) {
-    throw new RangeError("table must be 3 to 255 letters, digits, underscores, hyphens or dots");
+  const arn = parseTableArn(table);
+  if (arn === undefined && !/^[\w.-]{3,255}$/.test(table)) {
+    throw new RangeError(
+      "table must be a table's ARN, or 3 to 255 letters, digits, underscores, hyphens or dots",
+    );
   }
   if (typeof createTable !== "boolean") throw new TypeError("createTable must be true or false");
   if (client === undefined) checkClientOptions(options);
   else checkClient(client, options);
-  return { ...options, table };
+  if (arn === undefined || client !== undefined) return { ...options, table };
+  if ((options.region ?? arn.region) !== arn.region) {
+    throw new TypeError("region differs from the region in the table's ARN; omit region");
+  }
+  return { ...options, table, region: arn.region };
 }
 
 function checkClient(client: DynamodbClient, options: DynamodbOptions): void {

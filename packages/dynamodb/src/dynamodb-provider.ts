@@ -7,6 +7,7 @@ import {
   type StoreLimits,
   TimeBound,
 } from "@holdfast/core/lease-table";
+import { CredentialSource } from "./credential-source.ts";
 import { loadDriver } from "./dynamodb-client.ts";
 import { DynamodbConnection } from "./dynamodb-connection.ts";
 import { checkedOptions, type DynamodbOptions } from "./dynamodb-options.ts";
@@ -36,7 +37,8 @@ const LIMITS: StoreLimits = {
  */
 export function dynamodb(options: DynamodbOptions = {}): LeaseTableProvider {
   const checked = checkedOptions(options);
-  const timeBound = new TimeBound(checked);
+  const timeBound = new TimeBound({ ...checked, name: "dynamodb" });
+  const credentials = new CredentialSource();
   const spare = new SpareConnection<DynamodbConnection>(checked.clock ?? systemClock);
   const store: LeaseStore<ItemConnection> = {
     name: "dynamodb",
@@ -52,7 +54,7 @@ export function dynamodb(options: DynamodbOptions = {}): LeaseTableProvider {
       if (kept !== undefined) return kept;
       const driver = await loadDriver();
       signal.throwIfAborted();
-      const requests = new Requests(driver, checked, timeBound);
+      const requests = new Requests(driver, checked, { timeBound, credentials });
       const connection = new DynamodbConnection(requests, checked, spare);
       const destroy = (): void => connection.destroy();
       signal.addEventListener("abort", destroy);

@@ -8,8 +8,9 @@ export const ITEM_TOO_LARGE = "ITEM_TOO_LARGE";
 
 const THROTTLED = /^(ProvisionedThroughputExceeded|Throttling|RequestLimitExceeded|LimitExceeded)/;
 const BAD_CREDENTIALS = /^(UnrecognizedClient|InvalidSignature|MissingAuthentication|Incomplete)/;
-/** A refreshed token or a finished transaction resolves these. */
-const TRANSIENT = /^(ExpiredToken|TransactionConflict|ResourceInUse|ConditionalCheckFailed)/;
+/** A refreshed token, a recovered identity provider or a finished transaction resolves these. */
+const TRANSIENT =
+  /^(ExpiredToken|IDPCommunication|TransactionConflict|ResourceInUse|ConditionalCheckFailed)/;
 
 /** A classified failure. It has no `cause`, because the SDK's errors can quote the signed request. */
 export class RequestError extends Error {
@@ -32,9 +33,6 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
   const status: number | undefined = $metadata?.httpStatusCode;
   const reason = String(status === undefined ? (code ?? name) : name);
   const fault = (kind: StoreFault["kind"], text: string): StoreFault => ({ kind, reason, text });
-  if (name === "CredentialsProviderError") {
-    return fault("permanent", "the AWS SDK found no credentials; set them in its environment");
-  }
   if (/^Region is missing/.test(message)) {
     const text = "no AWS region is set; set the region option or AWS_REGION";
     return { kind: "permanent", reason: "NO_REGION", text, code: "CONFIG_INVALID" };

@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { type Clock, systemClock } from "@holdfast/core";
-import type { StoreFault, TimeBound } from "@holdfast/core/lease-table";
+import { parseRetryAfter, type StoreFault, type TimeBound } from "@holdfast/core/lease-table";
+import type { CredentialSource } from "./credential-source.ts";
 import type { Client, Driver, Handler, Operation } from "./dynamodb-client.ts";
 import type { CheckedOptions } from "./dynamodb-options.ts";
 import { faultOf, NOT_FOUND, RequestError } from "./request-error.ts";
@@ -13,8 +14,15 @@ const IDLE_MS = 15_000;
 /** What is known about the latest HTTP exchange of a command. The SDK may make several. */
 interface Exchange {
   dateMs?: number | undefined;
+  retryAfterMs?: number | undefined;
   /** Set if the request may have been applied. It describes the failure in case no result follows. */
   doubt?: StoreFault | undefined;
+}
+
+/** What the connections of one provider share. */
+interface Shared {
+  readonly timeBound: TimeBound;
+  readonly credentials: CredentialSource;
 }
 
 /** Sends commands for one table, and feeds the time bound. Rejects with a {@link RequestError}. */
@@ -23,16 +31,18 @@ export class Requests {
   readonly #driver: Driver;
   readonly #options: CheckedOptions;
   readonly #client: Client;
+  readonly #credentials: CredentialSource;
   readonly #controller = new AbortController();
   readonly #clock: Clock;
   #respondedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(driver: Driver, options: CheckedOptions, timeBound: TimeBound) {
+  constructor(driver: Driver, options: CheckedOptions, shared: Shared) {
     const { client, region, endpoint, credentials } = options;
     const configuration = Object.entries({ region, endpoint, credentials }).filter(
       ([, value]) => value !== undefined,
     );
-    this.timeBound = timeBound;
+    this.timeBound = shared.timeBound;
+    this.#credentials = shared.credentials;
     this.#driver = driver;
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
@@ -65,9 +75,9 @@ export class Requests {
       const output = await this.#client.send(command, { abortSignal: this.#controller.signal });
       return { ...(output as Output), dateMs: exchange.dateMs };
     } catch (error) {
-      const fault = faultOf(error, operation);
+      const fault = this.#credentials.faultOf(error) ?? faultOf(error, operation);
       if (fault.reason === NOT_FOUND) throw this.missingTableError();
-      throw new RequestError(exchange.doubt ?? fault);
+      throw new RequestError({ ...(exchange.doubt ?? fault), retryAfterMs: exchange.retryAfterMs });
     }
   }
 
@@ -100,6 +110,7 @@ export class Requests {
     const isUpdate = operation === "UpdateItem";
     return async (request) => {
       if (exchange.doubt !== undefined) throw new RequestError(exchange.doubt);
+      this.#credentials.onSigned();
       const onResponse = this.timeBound.startRequest();
       try {
         const result = await next(request);
@@ -108,12 +119,15 @@ export class Requests {
         // A proxy's error page has the proxy's time.
         const isFromService = statusCode < 300 || headers["x-amzn-requestid"] !== undefined;
         exchange.dateMs = isFromService ? onResponse(headers["date"]) : undefined;
+        exchange.retryAfterMs = parseRetryAfter(headers["retry-after"]);
         if (isUpdate && (statusCode < 400 || statusCode >= 500)) {
           const text = `the response to an update, with HTTP status ${statusCode}, has no result`;
           exchange.doubt = { kind: "unknown", reason: `HTTP_${statusCode}`, text };
         }
         return result;
       } catch (error) {
+        // The other idle sockets are probably broken too.
+        this.#respondedAtMs = Number.NEGATIVE_INFINITY;
         const fault = faultOf(error, operation);
         if (isUpdate && fault.kind !== "permanent" && !NOT_SENT.test(fault.reason)) {
           exchange.doubt = { ...fault, kind: "unknown" };

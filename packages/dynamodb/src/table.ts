@@ -2,6 +2,7 @@ import type { Clock, Finding } from "@holdfast/core";
 import { KEY_ATTRIBUTE, TTL_ATTRIBUTE } from "./item-format.ts";
 import { classifyError, hasReason, NOT_FOUND } from "./request-error.ts";
 import type { Requests } from "./requests.ts";
+import { parseTableArn } from "./table-arn.ts";
 
 const CREATION_POLL_MS = 250;
 const DEFINITION = {
@@ -33,14 +34,17 @@ export function schemaOf(table: string, createsTable: boolean): string {
   const Action = [...ACTIONS, ...(createsTable ? CREATION_ACTIONS : [])].map(
     (each) => `dynamodb:${each}`,
   );
-  const Statement = [{ Effect: "Allow", Action, Resource: `arn:aws:dynamodb:*:*:table/${table}` }];
+  const arn = parseTableArn(table);
+  const Resource = arn ? table : `arn:aws:dynamodb:*:*:table/${table}`;
+  const target = arn ? `--table-name=${arn.name} --region=${arn.region}` : `--table-name=${table}`;
+  const Statement = [{ Effect: "Allow", Action, Resource }];
   const policy = JSON.stringify({ Version: "2012-10-17", Statement }, undefined, 2);
   return [
-    `aws dynamodb create-table --table-name=${table} --billing-mode PAY_PER_REQUEST \\`,
+    `aws dynamodb create-table ${target} --billing-mode PAY_PER_REQUEST \\`,
     `  --attribute-definitions AttributeName=${KEY_ATTRIBUTE},AttributeType=S \\`,
     `  --key-schema AttributeName=${KEY_ATTRIBUTE},KeyType=HASH &&`,
-    `aws dynamodb wait table-exists --table-name=${table} &&`,
-    `aws dynamodb update-time-to-live --table-name=${table} \\`,
+    `aws dynamodb wait table-exists ${target} &&`,
+    `aws dynamodb update-time-to-live ${target} \\`,
     `  --time-to-live-specification Enabled=true,AttributeName=${TTL_ATTRIBUTE}`,
     "",
     "# The application's IAM policy:",

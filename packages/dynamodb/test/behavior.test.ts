@@ -9,10 +9,11 @@ import {
   systemRandom,
 } from "@holdfast/core";
 import { startDynalite, startFaultProxy, until } from "@holdfast/test-servers";
-import { afterAll, afterEach, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type DynamodbOptions, dynamodb } from "../src/index.ts";
 
 const TableName = "holdfast_locks";
+const ARN = `arn:aws:dynamodb:eu-west-1:123456789012:table/${TableName}`;
 const DAY_MS = 86_400_000;
 const server = await startDynalite();
 const client = new sdk.DynamoDBClient(server.clientOptions());
@@ -99,6 +100,41 @@ describe("the SDK's retries", () => {
     const attempt = () =>
       expect(provider.tryAcquire(request("failed"))).rejects.toMatchObject({ outcome: "unknown" });
     expect(await countRequests(attempt)).toBe(1);
+  });
+
+  test.each([["ThrottlingException", 429]])(
+    "tryUsing and once run their callback once after one %s",
+    async (name, status) => {
+      const locks = createLocks({ provider: open() });
+      const job = vi.fn();
+      const calls = [
+        () => locks.tryUsing(`try/${name}`, job),
+        () => locks.once(`once/${name}`, job, { everyMs: 60_000 }),
+      ];
+      for (const call of calls) {
+        await server.behave({ replies: { UpdateItem: { ...rejection(name, status), count: 1 } } });
+        expect(await call()).toMatchObject({ ran: true });
+      }
+      expect(job).toHaveBeenCalledTimes(2);
+    },
+  );
+
+  test.each([429, 500])("a release that meets one status %i is not a loss", async (status) => {
+    const locks = createLocks({ provider: open() });
+    const UpdateItem = { ...rejection("ThrottlingException", status), count: 1 };
+    await locks.using(`release/${status}`, () => server.behave({ replies: { UpdateItem } }));
+    await until("it is released", async () => !(await locks.inspect(`release/${status}`)).held);
+  });
+
+  test("an error has the delay of Retry-After", async () => {
+    const client = new sdk.DynamoDBClient({ ...server.clientOptions(), maxAttempts: 1 });
+    onTestFinished(() => client.destroy());
+    await using locks = createLocks({ provider: dynamodb({ client }) });
+    const UpdateItem = { ...rejection("Throttling", 429), headers: { "retry-after": "8" } };
+    await server.behave({ replies: { UpdateItem } });
+    await expect(locks.tryAcquire("delayed")).rejects.toMatchObject({
+      cause: { retryAfterMs: 8_000 },
+    });
   });
 
   test("G-11 an update whose response is lost is not repeated", async () => {
@@ -294,8 +330,27 @@ describe("options", () => {
     expect(await locks.using("shared", () => "done")).toBe("done");
   });
 
+  test("a table's ARN is sent as its name, and is the resource of the policy", async () => {
+    const client = new sdk.DynamoDBClient(server.clientOptions());
+    onTestFinished(() => client.destroy());
+    const sent = new Set<unknown>();
+    // dynalite accepts only names.
+    client.middlewareStack.add((next) => (command) => {
+      sent.add(Object(command.input).TableName);
+      return next({ ...command, input: { ...command.input, TableName } });
+    });
+    const provider = dynamodb({ client, table: ARN });
+    await using locks = createLocks({ provider });
+    await locks.using("arn", () => undefined);
+    expect([...sent]).toEqual([ARN]);
+    expect(provider.schema()).toContain(`"Resource": "${ARN}"`);
+    expect(provider.schema()).toContain(`--table-name=${TableName} --region=eu-west-1`);
+  });
+
   test.each<[object, RegExp]>([
     [{ table: "a b" }, /^table/],
+    [{ table: `${ARN}/index/names` }, /^table/],
+    [{ table: ARN, region: "us-east-1" }, /^region differs/],
     [{ endpoint: "localhost:8000" }, /^endpoint/],
     [{ endpoint: "daxs://localhost" }, /DAX/],
     [{ client: new (class DaxDocument {})() }, /DAX/],

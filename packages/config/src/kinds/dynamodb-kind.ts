@@ -33,9 +33,10 @@ export const DYNAMODB_FIELDS = {
   },
 } as const;
 
-const PARTS = /^dynamodb:(?:\/\/(?:([^:@/]+):([^:@/]+)@)?([\w.-]{3,255})?\/?)?$/i;
+const PARTS =
+  /^dynamodb:(?:\/\/(?:([^:@/]+):([^:@/]+)@)?((?:arn:aws[\w:-]+:table\/)?[\w.-]{3,255})?\/?)?$/i;
 
-/** A DynamoDB table: `dynamodb://TABLE?region=eu-west-1`, optionally with `KEY:SECRET@` before the table. */
+/** A DynamoDB table, by name or ARN: `dynamodb://TABLE?region=eu-west-1`, optionally with `KEY:SECRET@` before the table. */
 export const dynamodbKind: BackendKind = {
   name: "dynamodb",
   schemes: ["dynamodb"],
