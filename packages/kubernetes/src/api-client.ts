@@ -1,7 +1,7 @@
 import { setMaxListeners } from "node:events";
 import http, { type IncomingMessage } from "node:http";
 import https from "node:https";
-import type { TimeBound } from "@holdfast/core/lease-table";
+import { parseRetryAfter, type TimeBound } from "@holdfast/core/lease-table";
 import { ApiError } from "./api-error.ts";
 import type { Access, Credentials } from "./credentials.ts";
 
@@ -22,6 +22,10 @@ interface ApiResponse<Body = unknown> {
   /** Undefined unless the response is a Kubernetes object. */
   readonly body: Body | undefined;
   readonly dateMs: number | undefined;
+}
+
+interface Exchange extends ApiResponse {
+  readonly retryAfterMs: number | undefined;
 }
 
 interface ClientOptions {
@@ -55,6 +59,8 @@ export class ApiClient {
     } catch (error) {
       // This includes the abort after a timeout, because the server's old address may be silent.
       credentials.onFailure();
+      // The cause of a broken socket, such as a restarted load balancer, has probably broken the idle ones too.
+      if (!(error instanceof ApiError)) this.#closeIdleSockets();
       throw error;
     }
   }
@@ -75,10 +81,21 @@ export class ApiClient {
     if (response.status === 401 || response.status === 403) {
       response = await this.#exchange(await credentials.get(), request);
     }
-    const { status, body, dateMs } = response;
+    const { status, body, dateMs, retryAfterMs } = response;
     const isAccepted = status < 300 || request.accepted?.includes(status);
-    if (!isAccepted || body === undefined) throw new ApiError(status, body);
+    if (!isAccepted || body === undefined) {
+      const { hasAuthenticated } = credentials;
+      throw new ApiError(status, body, { retryAfterMs, hasAuthenticated });
+    }
+    // An anonymous request is also forbidden.
+    if (status !== 403) credentials.hasAuthenticated = true;
     return { status, body: body as Body, dateMs };
+  }
+
+  #closeIdleSockets(): void {
+    for (const { freeSockets } of [this.#secureAgent, this.#plainAgent]) {
+      for (const socket of Object.values(freeSockets).flat()) socket?.destroy();
+    }
   }
 
   /** A starting API server forbids every request until it has loaded the RBAC rules. */
@@ -89,7 +106,7 @@ export class ApiClient {
     throw new ApiError(503, { message });
   }
 
-  async #exchange(access: Access, { method, path, query, body }: ApiRequest): Promise<ApiResponse> {
+  async #exchange(access: Access, { method, path, query, body }: ApiRequest): Promise<Exchange> {
     const { timeBound, serverTimeoutMs } = this.#options;
     const { signal } = this.#controller;
     signal.throwIfAborted();
@@ -107,15 +124,22 @@ export class ApiClient {
     const agent = isPlain ? this.#plainAgent : this.#secureAgent;
     const onDate = timeBound.startRequest();
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      (isPlain ? http : https)
-        .request(url, { agent, ...access.request, method, headers, signal }, resolve)
-        .on("error", reject)
-        .end(text);
+      const options = { agent, ...access.request, method, headers, signal };
+      const request = (isPlain ? http : https).request(url, options, (response) => {
+        // An API server that EKS has removed keeps its connections open, and returns 401 on them.
+        if (response.statusCode === 401) {
+          request.shouldKeepAlive = false;
+          this.#closeIdleSockets();
+        }
+        resolve(response);
+      });
+      request.on("error", reject).end(text);
     });
     const object = kubernetesObject(Buffer.concat(await response.toArray()).toString());
     // A load balancer's error page has the load balancer's time.
     const dateMs = object && onDate(response.headers.date);
-    return { status: response.statusCode ?? 0, body: object, dateMs };
+    const retryAfterMs = parseRetryAfter(response.headers["retry-after"]);
+    return { status: response.statusCode ?? 0, body: object, dateMs, retryAfterMs };
   }
 }
 

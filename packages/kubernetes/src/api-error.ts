@@ -1,13 +1,21 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
 import { certificateFault, redactedMessage } from "@holdfast/core/provider";
 
+interface Details {
+  readonly retryAfterMs?: number | undefined;
+  /** Whether the API server has accepted this provider's credentials before. */
+  readonly hasAuthenticated?: boolean;
+}
+
 /** A response that the caller did not expect. `body` is the API server's `Status` object, if it sent one. */
 export class ApiError extends Error {
   readonly status: number;
+  readonly details: Details;
 
-  constructor(status: number, body: unknown) {
+  constructor(status: number, body: unknown, details: Details = {}) {
     super(Object(body).message ?? "the response is not from a Kubernetes API server");
     this.status = status;
+    this.details = details;
   }
 }
 
@@ -17,6 +25,17 @@ const TOO_LARGE: Meaning = {
   kind: "permanent",
   text: "the lock has too many holders and waiters for one Lease",
   code: "LIMIT_EXCEEDED",
+};
+
+/** The API server also returns 401 while its authenticator is unavailable, and on EKS while it is being replaced. */
+const AUTHENTICATION_INTERRUPTED: Meaning = {
+  kind: "passing",
+  text: "authentication failed after it had worked; check the cluster's authenticator, and whether the credentials were revoked",
+};
+
+const ANONYMOUS: Meaning = {
+  kind: "permanent",
+  text: "the request had no credentials; set a token, a client certificate or an exec plugin in the kubeconfig",
 };
 
 /** The API server sends these statuses only for requests that it has not applied. */
@@ -43,9 +62,19 @@ export function classifyError(error: unknown): StoreFault {
     const text = `the connection failed: ${redactedMessage(error)}`;
     return certificateFault(error) ?? { kind: "unknown", reason: String(code), text };
   }
-  const { status, message } = error;
-  const meaning = status === 422 && /too long/i.test(message) ? TOO_LARGE : MEANINGS[status];
   // A write that timed out on the server may still be committed.
-  const { text, ...rest } = meaning ?? { kind: "unknown", text: "the request failed" };
-  return { ...rest, reason: `HTTP_${status}`, text: `${text} (${redactedMessage(error)})` };
+  const { text, ...rest } = meaningOf(error) ?? { kind: "unknown", text: "the request failed" };
+  return {
+    ...rest,
+    reason: `HTTP_${error.status}`,
+    text: `${text} (${redactedMessage(error)})`,
+    retryAfterMs: error.details.retryAfterMs,
+  };
+}
+
+function meaningOf({ status, message, details }: ApiError): Meaning | undefined {
+  if (status === 401 && details.hasAuthenticated) return AUTHENTICATION_INTERRUPTED;
+  if (status === 403 && message.includes('"system:anonymous"')) return ANONYMOUS;
+  if (status === 422 && /too long/i.test(message)) return TOO_LARGE;
+  return MEANINGS[status];
 }

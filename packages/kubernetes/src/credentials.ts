@@ -9,6 +9,8 @@ import type { KubernetesOptions } from "./kubernetes-options.ts";
 const REUSE_MS = 30_000;
 /** During an outage, the kubeconfig is checked for changes at most this often. */
 const CHECK_INTERVAL_MS = 1_000;
+/** The error codes of a plugin that cannot be started, and of a certificate or token that cannot be read. */
+const MISSING_FILE = /^(ENOENT|EACCES|ENOTDIR|EISDIR)$/;
 
 /** How to reach the API server. */
 export interface Access {
@@ -20,6 +22,8 @@ export interface Access {
 
 /** Resolves the server's address and the credentials with the driver, and follows their rotation. */
 export class Credentials {
+  /** True once the API server has accepted the credentials. Later failures to authenticate count as an outage. */
+  hasAuthenticated = false;
   readonly #options: KubernetesOptions;
   readonly #clock: Clock;
   readonly #source: ConfigSource;
@@ -78,6 +82,9 @@ export class Credentials {
       // A syntax error quotes the plugin's output, which contains the token.
       const reason = error instanceof SyntaxError ? "invalid JSON" : redactedMessage(error);
       const text = `cannot load the credentials: ${reason}`;
+      if (MISSING_FILE.test(Object(error).code) && !this.hasAuthenticated) {
+        throw configError(`${text}; check the exec plugin and the files that the kubeconfig names`);
+      }
       throw faultError("kubernetes", { kind: "passing", reason: "CREDENTIALS", text });
     });
     // The driver's agent opens a connection for every request.

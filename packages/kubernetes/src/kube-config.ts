@@ -1,6 +1,7 @@
 import { LockError } from "@holdfast/core";
 import { driverError, driverExport, redactedMessage } from "@holdfast/core/provider";
 import type { KubernetesClient, KubernetesOptions } from "./kubernetes-options.ts";
+import { type LoadYaml, tokenFromFile } from "./token-file.ts";
 
 /** The members of the driver's `KubeConfig` that this package uses. */
 export interface KubeConfig extends KubernetesClient {
@@ -10,17 +11,27 @@ export interface KubeConfig extends KubernetesClient {
         readonly caFile?: string;
       })
     | null;
-  getCurrentUser(): { readonly certFile?: string; readonly keyFile?: string } | null;
+  getCurrentUser(): {
+    readonly name: string;
+    readonly certFile?: string;
+    readonly keyFile?: string;
+    token?: string;
+  } | null;
   loadFromDefault(): void;
   loadFromFile(path: string): void;
   setCurrentContext(name: string): void;
+}
+
+interface Driver {
+  readonly KubeConfig: new () => KubeConfig;
+  readonly loadYaml: LoadYaml;
 }
 
 /** What `loadFromDefault` selects if it finds no configuration. */
 const FALLBACK_SERVER = "http://localhost:8080";
 
 /** Rejects with `CONFIG_INVALID` if the driver cannot be loaded. */
-export async function loadDriver(): Promise<new () => KubeConfig> {
+export async function loadDriver(): Promise<Driver> {
   // Importing this version would also end the process with an uncaught exception.
   if (Number.parseInt(process.versions.node, 10) < 22 && driverMajorVersion() >= 2) {
     throw configError(
@@ -28,7 +39,11 @@ export async function loadDriver(): Promise<new () => KubeConfig> {
     );
   }
   try {
-    return driverExport(await import("@kubernetes/client-node"), "KubeConfig");
+    const driver = await import("@kubernetes/client-node");
+    return {
+      KubeConfig: driverExport(driver, "KubeConfig"),
+      loadYaml: driverExport(driver, "loadYaml"),
+    };
   } catch (cause) {
     throw driverError("kubernetes", "@kubernetes/client-node", cause);
   }
@@ -50,16 +65,20 @@ export async function loadKubeConfig({
   kubeconfig,
   context,
 }: KubernetesOptions): Promise<KubeConfig> {
-  const config = new (await loadDriver())();
+  const driver = await loadDriver();
+  const config = new driver.KubeConfig();
   try {
     if (kubeconfig === undefined) config.loadFromDefault();
     else config.loadFromFile(kubeconfig);
+    if (context !== undefined) config.setCurrentContext(context);
+    const user = config.getCurrentUser();
+    const token = user && tokenFromFile(user.name, kubeconfig, driver.loadYaml);
+    if (token) user.token = token;
   } catch (error) {
     // The further lines of a YAML error quote the file, which contains credentials.
     const [reason] = String(Object(error).message).split("\n");
     throw configError(`cannot read the kubeconfig: ${redactedMessage(new Error(reason))}`);
   }
-  if (context !== undefined) config.setCurrentContext(context);
   const cluster = config.getCurrentCluster();
   if (cluster?.server === FALLBACK_SERVER && !cluster.skipTLSVerify) {
     throw configError(

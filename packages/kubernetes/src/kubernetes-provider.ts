@@ -37,7 +37,7 @@ const LIMITS: StoreLimits = {
 export function kubernetes(options: KubernetesOptions): LeaseTableProvider {
   const checked = checkedOptions(options);
   const { namespace } = checked;
-  const timeBound = new TimeBound(checked);
+  const timeBound = new TimeBound({ ...checked, name: "kubernetes" });
   const credentials = new Credentials(checked);
   const store: LeaseStore<ItemConnection> = {
     name: "kubernetes",

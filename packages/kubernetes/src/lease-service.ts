@@ -1,5 +1,6 @@
 import type { StoredRow, SwapService, VersionedRow } from "@holdfast/core/lease-table";
 import type { ApiClient } from "./api-client.ts";
+import { ApiError } from "./api-error.ts";
 import { configError } from "./kube-config.ts";
 import {
   fromLease,
@@ -84,7 +85,15 @@ export class LeaseService implements SwapService<Version> {
       limit: String(PAGE_LEASE_COUNT),
       ...(cursor && { continue: cursor }),
     };
-    const { body } = await this.#client.send<LeaseList>({ method: "GET", path: this.#path, query });
+    const request = { method: "GET", path: this.#path, query } as const;
+    let response = await this.#client.send<LeaseList>({ ...request, accepted: [410] });
+    if (response.status === 410) {
+      // A cursor expires when etcd is compacted, every 5 minutes. The response has one that continues at the same Lease.
+      const next = response.body.metadata?.continue;
+      if (!next) throw new ApiError(410, response.body);
+      response = await this.#client.send({ ...request, query: { ...query, continue: next } });
+    }
+    const { body } = response;
     return { rows: rowsOf(body.items), cursor: body.metadata.continue || undefined };
   }
 

@@ -159,6 +159,11 @@ describe("credentials", () => {
     expect(error.message).not.toContain("s3cret");
   });
 
+  test("a user without credentials is not advised to bind the Role", async () => {
+    const locks = locksOn({ kubeconfig: writeKubeconfig("anonymous", api.kubeconfig({})) });
+    await expect(locks.acquire("a")).rejects.toThrow("the request had no credentials");
+  });
+
   test("an invalid kubeconfig is not quoted, and an unknown context is reported", async () => {
     const kubeconfig = writeKubeconfig("invalid", "token: s3cret\n  users: [");
     const error = await locksOn({ kubeconfig })

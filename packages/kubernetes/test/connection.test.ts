@@ -1,12 +1,13 @@
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createLocks, type Locks, systemClock } from "@holdfast/core";
 import { type Certificate, createCertificate, until } from "@holdfast/test-servers";
-import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type KubernetesOptions, kubernetes } from "../src/index.ts";
 import { loadDriver } from "../src/kube-config.ts";
 
@@ -26,6 +27,9 @@ afterEach(() => rmSync(folder, { recursive: true }));
 async function startApi({ certificatePem, keyPem }: Certificate) {
   const server = createServer({ cert: certificatePem, key: keyPem }, (request, response) => {
     api.requestCount += 1;
+    api.authorization = request.headers.authorization;
+    api.onRequest(request, response);
+    if (response.writableEnded) return;
     if (api.failure === "silence") return;
     if (api.failure === "reset") return void request.socket.destroy();
     response.statusCode = api.failure ?? (request.url?.includes("/leases?") ? 200 : 404);
@@ -35,6 +39,9 @@ async function startApi({ certificatePem, keyPem }: Certificate) {
   const api = {
     failure: undefined as "silence" | "reset" | number | undefined,
     requestCount: 0,
+    authorization: undefined as string | undefined,
+    /** May end the response itself. */
+    onRequest: (_request: IncomingMessage, _response: ServerResponse): unknown => undefined,
     cluster: {
       server: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
       "certificate-authority-data": btoa(certificatePem),
@@ -60,6 +67,8 @@ function writeFile(name: string, text: string): string {
 function writeKubeconfig(clusters: Record<string, object>, user: object = { token: "t" }): void {
   const names = Object.keys(clusters);
   const config = {
+    apiVersion: "v1",
+    kind: "Config",
     "current-context": names[0],
     clusters: names.map((name) => ({ name, cluster: clusters[name] })),
     contexts: names.map((name) => ({ name, context: { cluster: name, user: "app" } })),
@@ -68,12 +77,17 @@ function writeKubeconfig(clusters: Record<string, object>, user: object = { toke
   writeFile("config", JSON.stringify(config));
 }
 
-async function connect(options: KubernetesOptions = {}): Promise<Locks> {
+function open(options: KubernetesOptions = {}): Locks {
   const kubeconfig = path.join(folder, "config");
   const locks = createLocks({
     provider: kubernetes({ namespace: "locks", kubeconfig, ...options }),
   });
   onTestFinished(async () => void (await locks.close()));
+  return locks;
+}
+
+async function connect(options: KubernetesOptions = {}): Promise<Locks> {
+  const locks = open(options);
   await locks.inspect("a");
   return locks;
 }
@@ -151,7 +165,7 @@ test("an unreadable kubeconfig does not prolong an outage", async () => {
 });
 
 test.each([
-  [401, "BACKEND_REJECTED"],
+  [401, "BACKEND_UNAVAILABLE"],
   ["reset", "BACKEND_UNAVAILABLE"],
 ] as const)("G-01 a new current context is ignored after: %s", async (failure, code) => {
   const [shop, other] = [await startApi(first), await startApi(second)];
@@ -173,4 +187,99 @@ test("a context that was removed is reported, and not replaced by the current on
   shop.failure = 401;
   await expect(locks.inspect("a")).rejects.toThrow('no longer has the context "shop"');
   expect(other.requestCount).toBe(0);
+});
+
+test("status 401 ends an election only if the credentials have never worked", async () => {
+  const api = await startApi(first);
+  writeKubeconfig({ shop: api.cluster });
+  const running = await connect();
+  api.failure = 401;
+  await expect(open().lead("a", () => undefined)).rejects.toMatchObject({
+    code: "BACKEND_REJECTED",
+  });
+  const controller = new AbortController();
+  const election = running.lead("a", () => undefined, { signal: controller.signal });
+  const countBefore = api.requestCount;
+  await Promise.race([election, until("it retries", () => api.requestCount > countBefore + 4)]);
+  controller.abort();
+  await election.catch(() => undefined);
+  api.failure = undefined;
+  await running.inspect("a");
+});
+
+test.each([401, "reset"] as const)(
+  "connections that all fail with %s cost at most one request",
+  async (failure) => {
+    const api = await startApi(first);
+    writeKubeconfig({ shop: api.cluster });
+    const locks = await connect();
+    const stale = new Set<object>();
+    api.onRequest = ({ socket }) => stale.add(socket);
+    await Promise.all(["a", "b", "c", "d"].map((name) => locks.inspect(name)));
+    expect(stale.size).toBeGreaterThan(2);
+    api.onRequest = ({ socket }) => {
+      api.failure = stale.has(socket) ? failure : undefined;
+    };
+    await locks.inspect("a").catch(() => undefined);
+    await locks.inspect("a");
+  },
+);
+
+test("an error has the delay of Retry-After", async () => {
+  const api = await startApi(first);
+  writeKubeconfig({ shop: api.cluster });
+  const locks = await connect();
+  api.onRequest = (_, response) => response.writeHead(429, { "retry-after": "8" }).end();
+  await expect(locks.tryAcquire("a")).rejects.toMatchObject({
+    code: "BACKEND_UNAVAILABLE",
+    cause: { retryAfterMs: 8_000 },
+  });
+});
+
+test("G-15 a tokenFile is used, and is read again when its token is rejected", async () => {
+  const api = await startApi(first);
+  writeFile("token", "old\n");
+  writeKubeconfig({ shop: api.cluster }, { tokenFile: "token" });
+  const locks = await connect();
+  expect(api.authorization).toBe("Bearer old");
+  writeFile("token", "new\n");
+  api.onRequest = () => {
+    api.failure = api.authorization === "Bearer new" ? undefined : 401;
+  };
+  await locks.inspect("a");
+});
+
+test.each([
+  { exec: { command: "./missing-plugin" } },
+  { tokenFile: "missing-token" },
+  { "client-certificate": "missing-certificate" },
+])("an election fails at once with the user %j", async (user) => {
+  writeKubeconfig({ shop: (await startApi(first)).cluster }, user);
+  await expect(open().lead("a", () => undefined)).rejects.toMatchObject({
+    code: "CONFIG_INVALID",
+    message: expect.stringContaining("missing-"),
+  });
+});
+
+test("a plugin that fails counts as an outage", async () => {
+  const exec = { command: process.execPath, args: ["-e", "process.exit(1)"] };
+  writeKubeconfig({ shop: (await startApi(first)).cluster }, { exec });
+  await expect(connect()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+});
+
+test("API servers whose clocks differ by more than skewMs cause one warning", async () => {
+  const emitWarning = vi.spyOn(process, "emitWarning").mockReturnValue();
+  onTestFinished(() => emitWarning.mockRestore());
+  const api = await startApi(first);
+  writeKubeconfig({ shop: api.cluster });
+  let behindMs = 0;
+  api.onRequest = (_, response) =>
+    response.setHeader("date", new Date(Date.now() - behindMs).toUTCString());
+  const locks = await connect();
+  for (behindMs of [1_000, 0, 1_000]) await locks.inspect("a");
+  expect(emitWarning).not.toHaveBeenCalled();
+  for (behindMs of [0, 10_000, 0, 10_000]) await locks.inspect("a");
+  expect(emitWarning.mock.calls).toMatchObject([
+    [expect.any(String), { code: "HOLDFAST_CLOCK_SKEW" }],
+  ]);
 });
