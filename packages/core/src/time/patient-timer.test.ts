@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { systemClock } from "./clock.ts";
 import { type ManualClock, manualClock } from "./manual-clock.ts";
 import { startPatientTimer } from "./patient-timer.ts";
 
@@ -51,6 +52,15 @@ test("a response that arrives during a block in the last slice is read first", a
   await late(clock, 200);
   await clock.advance(1_000);
   expect(firedAtMs).toEqual([]);
+});
+
+test("a timer fires under fake timers that leave the clock alone", async () => {
+  const timers = manualClock();
+  const clock = { ...systemClock, monotonicMs: () => 0, setTimer: timers.setTimer.bind(timers) };
+  const callback = vi.fn();
+  startPatientTimer(clock, 2_000, callback);
+  await timers.advance(2_000);
+  expect(callback).toHaveBeenCalledOnce();
 });
 
 test("a cancelled timer never fires, even after a block", async () => {

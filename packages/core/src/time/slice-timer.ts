@@ -8,6 +8,8 @@ const SLICE_COUNT = 32;
 const SLICE_MS_MIN = 5;
 /** A timer that fires at least this late indicates a blocked event loop. */
 const LATE_MS_MIN = 5;
+/** A real timer fires at most this early, because of rounding. */
+const EARLY_MS_MAX = 2;
 
 /**
  * Measures a timeout in unblocked time: monotonic time, less the time for which the event loop was blocked.
@@ -63,8 +65,14 @@ export class SliceTimer implements Timer {
 
   #start(delayMs: number, callback: (wasLate: boolean) => void): void {
     this.cancel();
-    this.#lateAtMs = this.#clock.monotonicMs() + delayMs + LATE_MS_MIN;
-    const onFired = (): void => callback(this.#settle());
+    const dueAtMs = this.#clock.monotonicMs() + delayMs;
+    this.#lateAtMs = dueAtMs + LATE_MS_MIN;
+    const onFired = (): void => {
+      // Fake timers can replace `setTimeout` without the clock. The slice has then passed although the clock has not.
+      const earlyMs = dueAtMs - this.#clock.monotonicMs();
+      if (earlyMs > EARLY_MS_MAX) this.#blockedMs -= earlyMs;
+      callback(this.#settle());
+    };
     this.#timer = this.#clock.setTimer(delayMs, onFired, { ref: this.#isKept });
   }
 
