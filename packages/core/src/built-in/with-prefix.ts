@@ -1,14 +1,23 @@
 import type { AcquireRequest, Grant, LockProvider, Refusal } from "../provider/provider.ts";
 import { checkName } from "../support/validation.ts";
+import type { BridgeProvider } from "./bridge/bridge-provider.ts";
 
 type Enqueue = NonNullable<LockProvider["enqueue"]>;
 type Queries = Pick<LockProvider, "inspect" | "list">;
+
+/** The methods of specific providers. They take no lock name. */
+interface OwnMethods extends Partial<Pick<BridgeProvider, "switchTokens">> {
+  schema?(): string;
+}
 
 const PREFIX_BYTES_MAX = 64;
 
 /**
  * Wraps a provider so that `prefix` is prepended to every lock name. End each prefix with a separator, so that no
  * prefix begins with another. Disposing the result disposes the wrapped provider.
+ *
+ * The result has the members of `LockProvider`, a lease table's `schema` and a bridge's `switchTokens`. Other methods of
+ * a custom provider are not forwarded, because they could bypass the prefix.
  *
  * @example
  * ```ts
@@ -36,7 +45,8 @@ export function withPrefix<Provider extends LockProvider>(
     };
   };
   const { enqueue, watch, onLoss, turns, asMember, breakLock, ping, doctor, standby } = provider;
-  const wrapped: LockProvider = {
+  const { schema, switchTokens } = provider as OwnMethods;
+  const wrapped: LockProvider & OwnMethods = {
     name: provider.name,
     capabilities: provider.capabilities,
     ...(provider.clock && { clock: provider.clock }),
@@ -95,6 +105,8 @@ export function withPrefix<Provider extends LockProvider>(
     }),
     ...(ping && { ping: () => ping.call(provider) }),
     ...(doctor && { doctor: () => doctor.call(provider) }),
+    ...(schema && { schema: schema.bind(provider) }),
+    ...(switchTokens && { switchTokens: switchTokens.bind(provider) }),
   };
   return wrapped as Provider;
 }
