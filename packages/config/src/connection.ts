@@ -127,13 +127,14 @@ export class Connection {
     const make = await loadBackend(plan, context);
     const { blockedMsMax } = this.#settingsOf(plan);
     if (typeof blockedMsMax !== "number") return make;
+    const isInProcess = IN_PROCESS_SCHEMES.includes(plan.scheme);
     if (context.clock !== systemClock) {
       // Only the custom clock moves the time of these locks, so a block cannot make them expire.
-      if (IN_PROCESS_SCHEMES.includes(plan.scheme)) return make;
+      if (isInProcess) return make;
       throw plan.configPath.wrap("blockedMsMax cannot be used with a custom clock; remove one");
     }
     const { threadProvider } = await import("./thread/thread-provider.ts");
-    const options = { plan, context, blockedMsMax, workerFile: this.#workerFile };
+    const options = { plan, context, blockedMsMax, workerFile: this.#workerFile, isInProcess };
     if (name !== this.name) return () => threadProvider(make, options).provider;
     const { provider, start } = threadProvider(make, options);
     await start();

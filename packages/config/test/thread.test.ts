@@ -3,6 +3,7 @@ import { channel } from "node:diagnostics_channel";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { promisify } from "node:util";
 import { type BridgeProvider, manualClock, type RenewedEvent, systemClock } from "@holdfast/core";
 import type { LeaseTableProvider } from "@holdfast/core/lease-table";
@@ -76,6 +77,17 @@ describe("a blocked event loop", () => {
     const names = events.filter(({ byThread }) => byThread).map(({ name }) => name);
     expect(new Set(names)).toEqual(new Set(["unread", "handed-off"]));
     expect(await second.extend(10_000)).toBeGreaterThan(TTL_MS);
+  });
+
+  test("restarts blockedMsMax when the loop runs between two blocks without firing a timer", async () => {
+    const locks = await open(fileUrl, { ttlMs: TTL_MS, blockedMsMax: 2_700 });
+    const lease = await locks.acquire("two-steps");
+    // Continues in a later I/O callback, as a job does after a query.
+    await locks.ping();
+    block(2_500);
+    await setImmediate();
+    block(2_500);
+    expect(lease.signal.reason).toBeUndefined();
   });
 
   test("G-02 reports a broken lock before its deadline", async () => {
@@ -159,7 +171,66 @@ describe("a worker that crashes", () => {
   });
 });
 
+describe("fake timers", () => {
+  function useFakeTimers(): void {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+  }
+
+  test.each([3_600_000, 300])(
+    "G-02 a clock that was %i ms ahead does not extend later leases",
+    async (aheadMs) => {
+      const locks = await open(fileUrl, THREAD);
+      const realNow = performance.now.bind(performance);
+      const now = vi.spyOn(performance, "now").mockImplementation(() => realNow() + aheadMs);
+      await locks.ping().finally(() => now.mockRestore());
+      // The clock passes the last time that the worker saw, unless it was an hour ahead.
+      block(400);
+      await using lease = await locks.acquire("after-fake-timers");
+      expect(lease.validForMs).toBeGreaterThan(0);
+      expect(lease.validForMs).toBeLessThan(TTL_MS);
+    },
+  );
+
+  test.each(["before", "after"])(
+    "memory: follows timers that are faked %s it connects",
+    async (when) => {
+      if (when === "before") useFakeTimers();
+      const locks = await open("memory:", { blockedMsMax: 60_000 });
+      if (when === "after") useFakeTimers();
+      const runJob = async () =>
+        (await locks.once("job", () => undefined, { everyMs: 60_000 })).ran;
+      const renewed = await locks.acquire("renewed");
+      const unrenewed = await locks.acquire("unrenewed", { renew: false });
+      expect([await runJob(), await runJob()]).toEqual([true, false]);
+
+      await vi.advanceTimersByTimeAsync(120_000);
+
+      expect([renewed.signal.aborted, unrenewed.signal.aborted]).toEqual([false, true]);
+      expect(await locks.inspect("renewed")).toMatchObject({ held: true });
+      expect(await runJob()).toBe(true);
+      expect(await renewed.release()).toBe("released");
+      vi.useRealTimers();
+      await locks.using("blocking", () => block(1.5 * TTL_MS), { ttlMs: TTL_MS });
+    },
+  );
+});
+
 describe("configuration", () => {
+  test("a preload in NODE_OPTIONS runs only in the main thread", async () => {
+    const preload = path.join(folder, "main only.cjs");
+    writeFileSync(preload, `require("node:assert")(require("node:worker_threads").isMainThread);`);
+    const NODE_OPTIONS = `--use-openssl-ca --require ${JSON.stringify(preload)}`;
+    const program = `
+      import { connectLocks } from "@holdfast/config";
+      const locks = await connectLocks("memory:?blockedMsMax=1000");
+      await locks.using("a", () => console.log(process.env.NODE_OPTIONS));`;
+    const args = ["--input-type=module", "-e", program];
+    const env = { ...process.env, NODE_OPTIONS };
+    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env });
+    expect(stdout.trim()).toBe(NODE_OPTIONS);
+  });
+
   test.each([
     ["is missing", undefined, /Cannot find module/],
     ["is another program", "", /exited with code 0/],

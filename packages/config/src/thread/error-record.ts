@@ -9,6 +9,8 @@ export interface ErrorRecord {
   readonly message: string;
   readonly code: string | number | undefined;
   readonly cause: ErrorRecord | undefined;
+  /** The fields of a backend's fault, which is the cause of a `LockError`. */
+  readonly fault: { readonly address?: string; readonly retryAfterMs?: number };
   /** Present for a `LockError`. */
   readonly details?: Pick<LockErrorOptions, "lockName" | "outcome" | "why" | "votes">;
 }
@@ -16,12 +18,16 @@ export interface ErrorRecord {
 /** Returns undefined for a value that is not an error. */
 export function toErrorRecord(error: unknown, depth = 0): ErrorRecord | undefined {
   if (!(error instanceof Error) || depth >= DEPTH_MAX) return undefined;
-  const code: unknown = Reflect.get(error, "code");
+  const { code, address, retryAfterMs } = error as Error & Record<string, unknown>;
   const record = {
     name: error.name,
     message: error.message,
     code: typeof code === "string" || typeof code === "number" ? code : undefined,
     cause: toErrorRecord(error.cause, depth + 1),
+    fault: {
+      ...(typeof address === "string" && { address }),
+      ...(typeof retryAfterMs === "number" && { retryAfterMs }),
+    },
   };
   if (!LockError.is(error)) return record;
   const { lockName, outcome, why, votes } = error;
@@ -31,9 +37,13 @@ export function toErrorRecord(error: unknown, depth = 0): ErrorRecord | undefine
 export function fromErrorRecord(record: ErrorRecord | undefined): Error {
   if (record === undefined)
     return new Error("the provider failed with a value that is not an error");
-  const { name, message, code, details } = record;
+  const { name, message, code, fault, details } = record;
   const options = record.cause && { cause: fromErrorRecord(record.cause) };
   if (details) return new LockError(code as LockErrorCode, message, { ...details, ...options });
   const Class = [TypeError, RangeError].find((each) => each.name === name) ?? Error;
-  return Object.assign(new Class(message, options), { name }, code !== undefined && { code });
+  return Object.assign(
+    new Class(message, options),
+    { name, ...fault },
+    code !== undefined && { code },
+  );
 }

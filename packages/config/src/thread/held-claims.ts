@@ -27,6 +27,10 @@ export class HeldClaims {
   readonly #claims = new Map<string, HeldClaim>();
   readonly #lossListeners = new Set<(loss: Loss) => void>();
 
+  get size(): number {
+    return this.#claims.size;
+  }
+
   /** A loss can arrive before core has opened the lease, so the record starts with the grant. */
   add(request: RenewRequest): HeldClaim {
     const claim = { request, coverage: undefined, reports: undefined, lossWhy: undefined };
@@ -61,6 +65,13 @@ export class HeldClaims {
     for (const { holderId } of requests) {
       const claim = this.#claims.get(holderId);
       if (claim?.coverage !== undefined) claim.coverage = { ...claim.coverage, heardAtMs };
+    }
+  }
+
+  /** Records that the event loop runs. */
+  onRunning(heardAtMs: number): void {
+    for (const claim of this.#claims.values()) {
+      if (claim.coverage !== undefined) claim.coverage = { ...claim.coverage, heardAtMs };
     }
   }
 

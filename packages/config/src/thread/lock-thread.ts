@@ -10,6 +10,7 @@ import {
 } from "@holdfast/core/provider";
 import type { ConfigPath } from "../config-path.ts";
 import { HeldClaims } from "./held-claims.ts";
+import { LoopWatch } from "./loop-watch.ts";
 import type { Methods, Notice, StartData } from "./protocol.ts";
 import { WORKER_REMEDY } from "./worker-file.ts";
 import { type PendingCall, type Result, WorkerLink } from "./worker-link.ts";
@@ -35,6 +36,13 @@ export class LockThread implements Standby {
   readonly #settings: ThreadSettings;
   /** True if locks live in the worker or on its connections, so that they end with it. */
   readonly #locksEndWithWorker: boolean;
+  readonly #loopWatch = new LoopWatch({
+    isNeeded: () => this.claims.size > 0 && !this.#isClosed,
+    onRunning: (nowMs) => {
+      this.claims.onRunning(nowMs);
+      this.#link?.send("onRunning");
+    },
+  });
   #link: WorkerLink | undefined;
   #threadCount = 0;
   #hasStarted = false;
@@ -75,6 +83,7 @@ export class LockThread implements Standby {
   cover(request: RenewRequest, schedule: StandbySchedule): void {
     const coverage = this.claims.cover(request, schedule);
     if (coverage === undefined) return;
+    this.#loopWatch.start();
     if (this.#link === undefined) this.#resume();
     else this.#link.send("cover", request, coverage);
   }
@@ -142,6 +151,7 @@ export class LockThread implements Standby {
     if (notice[0] === "renewals") {
       const [, atMs, isStandby, renewals] = notice;
       for (const renewal of renewals) this.claims.onRenewal(renewal, atMs, isStandby);
+      if (isStandby) this.#loopWatch.start();
     } else if (notice[0] === "loss") {
       const [, atMs, holderId, why] = notice;
       this.claims.lose(holderId, why, atMs);

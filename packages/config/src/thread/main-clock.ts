@@ -24,6 +24,11 @@ export class MainClock {
     this.#offsetMs = Math.max(this.#offsetMs, postedAtMs - this.#own.monotonicMs());
   }
 
+  /** Discards the estimates from all but the latest message. */
+  reset(): void {
+    this.#offsetMs = this.#heardAtMs - this.#own.monotonicMs();
+  }
+
   nowMs(): number {
     return this.convert(this.#own.monotonicMs());
   }

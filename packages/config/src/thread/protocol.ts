@@ -23,7 +23,7 @@ import type { ErrorRecord } from "./error-record.ts";
  */
 
 /** Raise it with every change to this file, because a bundled worker file can come from another version. */
-export const PROTOCOL_VERSION = 2;
+export const PROTOCOL_VERSION = 3;
 
 /** While a call is pending, the main thread calls `syncClock` this often, so that each thread can detect a hang of the other. */
 export const HEARTBEAT_MS = 1_000;
@@ -77,6 +77,10 @@ export interface Methods {
   switchTokens: BridgeProvider["switchTokens"];
   /** Does nothing but deliver the time of the call. */
   syncClock(): void;
+  /** The main thread's clock has fallen behind, so the times of earlier calls no longer apply. */
+  resetClock(): void;
+  /** The main thread's event loop runs, which restarts `blockedMsMax` for every lock. */
+  onRunning(): void;
   close(): Promise<void>;
 }
 

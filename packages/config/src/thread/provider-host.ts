@@ -168,6 +168,14 @@ export class ProviderHost implements Methods {
     // `receive` has already observed the time.
   }
 
+  resetClock(): void {
+    this.#mainClock.reset();
+  }
+
+  onRunning(): void {
+    this.#standby.onRunning(this.#mainClock.heardAtMs);
+  }
+
   async close(): Promise<void> {
     this.#standby.stop();
     await this.#provider[Symbol.asyncDispose]();

@@ -29,7 +29,7 @@ interface TrackedLock {
 
 /**
  * Runs in the worker, and renews a covered lock when core's own renewal is overdue. It stops `blockedMsMax` after the
- * main thread's last message about that lock, so that a hung process loses its locks.
+ * main thread last showed that its event loop runs, so that a hung process loses its locks.
  */
 export class StandbyRenewer {
   readonly #context: StandbyContext;
@@ -96,6 +96,16 @@ export class StandbyRenewer {
     const conflicts = requests.flatMap((request) => this.#sender.conflictsWith(request));
     if (conflicts.length > 0) await Promise.all(conflicts);
     return await this.#send(requests, false);
+  }
+
+  /** Restarts `blockedMsMax` for every covered lock. */
+  onRunning(postedAtMs: number): void {
+    const nowMs = this.#context.mainClock.nowMs();
+    for (const lock of this.#locks.values()) {
+      if (lock.heardAtMs === Number.NEGATIVE_INFINITY) continue;
+      lock.heardAtMs = postedAtMs;
+      this.#arm(this.#wakeAtMs(lock, nowMs));
+    }
   }
 
   stop(): void {

@@ -15,6 +15,7 @@ import {
 import type { OpenContext, ProviderMaker } from "../open/open-backend.ts";
 import type { BackendPlan } from "../plan/backend-plan.ts";
 import { toBackendRecord } from "./backend-record.ts";
+import { localUnderFakeTimers } from "./fake-timers.ts";
 import { toOutcome } from "./held-claims.ts";
 import { LockThread, startError } from "./lock-thread.ts";
 import { PAGE_LENGTH } from "./protocol.ts";
@@ -25,6 +26,8 @@ interface ThreadOptions {
   readonly context: OpenContext;
   readonly blockedMsMax: number;
   readonly workerFile: string | URL | undefined;
+  /** True for a backend whose locks exist only in the provider. */
+  readonly isInProcess: boolean;
 }
 
 /** A provider whose worker has not necessarily started. */
@@ -36,7 +39,7 @@ export interface ThreadedProvider {
 
 /** Returns a provider that forwards each request to the provider of `make`, which runs in a worker thread. */
 export function threadProvider(make: ProviderMaker, options: ThreadOptions): ThreadedProvider {
-  const { plan, context, blockedMsMax, workerFile } = options;
+  const { plan, context, blockedMsMax, workerFile, isInProcess } = options;
   const { configPath } = plan;
   const file = findWorkerFile(workerFile, context.folder);
   if (file === undefined) throw startError(configPath, "its file was not found");
@@ -45,7 +48,8 @@ export function threadProvider(make: ProviderMaker, options: ThreadOptions): Thr
   const backend = toBackendRecord(plan, context);
   const settings = { file, backend, blockedMsMax, configPath };
   const thread = new LockThread(model.name, model.capabilities, settings);
-  const provider = forwardingProvider(model, thread);
+  const threaded = forwardingProvider(model, thread);
+  const provider = isInProcess ? localUnderFakeTimers(threaded, make()) : threaded;
   void model[Symbol.asyncDispose]();
   return { provider, start: () => thread.call("syncClock") };
 }
@@ -54,7 +58,7 @@ export function threadProvider(make: ProviderMaker, options: ThreadOptions): Thr
 type AnyProvider = LockProvider &
   Partial<Pick<BridgeProvider, "switchTokens"> & Pick<LeaseTableProvider, "schema">>;
 
-function forwardingProvider(model: AnyProvider, thread: LockThread): AnyProvider {
+export function forwardingProvider(model: AnyProvider, thread: LockThread): AnyProvider {
   const forwarder = new Forwarder(model.name, thread);
   return {
     name: model.name,

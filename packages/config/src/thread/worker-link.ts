@@ -2,6 +2,7 @@ import type { MessagePort, Worker } from "node:worker_threads";
 import { systemClock, type Timer } from "@holdfast/core";
 import { startPatientTimer, withoutAsyncContext } from "@holdfast/core/provider";
 import { fromErrorRecord } from "./error-record.ts";
+import { hidingPreloads } from "./preloads.ts";
 import {
   type CallMessage,
   FAILED,
@@ -23,6 +24,8 @@ const RESOURCE_LIMITS = { maxYoungGenerationSizeMb: 3 };
 const RESPONSE_MS_MAX = 30_000;
 /** Limits how long a synchronous call blocks the main thread. The worker normally needs less than a millisecond. */
 const SYNCHRONOUS_MS_MAX = 5_000;
+/** If the clock falls this far behind the uptime of the process, fake timers have stopped it or were removed. */
+const CLOCK_LAG_MS_MAX = 10;
 
 export type Result<Method extends keyof Methods> = Awaited<ReturnType<Methods[Method]>>;
 
@@ -50,6 +53,8 @@ export class WorkerLink {
   #timer: Timer | undefined;
   #state: "starting" | "ready" | "ended" = "starting";
   #lastId = 0;
+  /** The furthest that the clock has been ahead of the uptime since the last `resetClock`. */
+  #clockLeadMs = Number.NEGATIVE_INFINITY;
 
   /** Throws if the runtime cannot create a worker. */
   constructor(file: string, data: Pick<StartData, "backend" | "blockedMsMax">, owner: LinkOwner) {
@@ -59,7 +64,9 @@ export class WorkerLink {
     this.#port = port1;
     // The program's own flags, such as --eval or --import, are not meant for this worker.
     const options = { execArgv: [], name: "holdfast", resourceLimits: RESOURCE_LIMITS };
-    this.#worker = new threads.Worker(file, { ...options, workerData, transferList: [port] });
+    this.#worker = hidingPreloads(
+      () => new threads.Worker(file, { ...options, workerData, transferList: [port] }),
+    );
     this.#worker.on("error", (error) => this.#onExit(this.#describe(error)));
     this.#worker.on("exit", (code) => {
       owner.onExit();
@@ -147,8 +154,17 @@ export class WorkerLink {
   }
 
   #post(method: keyof Methods, id: number, args: readonly unknown[]): void {
-    const message: CallMessage = [method, id, systemClock.monotonicMs(), ...args];
-    this.#port.postMessage(message);
+    const nowMs = systemClock.monotonicMs();
+    this.#checkClock(nowMs);
+    this.#port.postMessage([method, id, nowMs, ...args] satisfies CallMessage);
+  }
+
+  /** The worker cannot tell a clock that fell behind from a delayed message. Fake timers leave the uptime alone. */
+  #checkClock(nowMs: number): void {
+    const leadMs = nowMs - process.uptime() * 1_000;
+    const hasFallenBehind = leadMs < this.#clockLeadMs - CLOCK_LAG_MS_MAX;
+    if (hasFallenBehind) this.#port.postMessage(["resetClock", 0, nowMs] satisfies CallMessage);
+    this.#clockLeadMs = hasFallenBehind ? leadMs : Math.max(this.#clockLeadMs, leadMs);
   }
 
   #receive(message: WorkerMessage): void {
