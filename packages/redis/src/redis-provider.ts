@@ -22,12 +22,12 @@ import {
 import { examine } from "./diagnostics/doctor.ts";
 import { inspectOtherType } from "./diagnostics/foreign-lock.ts";
 import { listHeld } from "./diagnostics/listing.ts";
-import type { Runner } from "./locks/command-runner.ts";
 import { CommandRunner } from "./locks/command-runner.ts";
 import { DOUBTFUL, unsupported, valueTail } from "./locks/grant.ts";
 import { AcquireCall, type AcquireParts, ReleaseCall } from "./locks/lock-call.ts";
 import { breakReply, releaseReply } from "./locks/release-reply.ts";
 import { renewAll, renewByMode } from "./locks/renewal.ts";
+import type { Runner } from "./locks/runner.ts";
 import { type Proposal, TokenProposals } from "./locks/token-proposals.ts";
 import { joinAsMember } from "./member/join-as-member.ts";
 import { type Keyspace, permitsKey, queueKey, tombstoneKey } from "./protocol/keyspace.ts";

@@ -1,8 +1,9 @@
 import { LockError, type Timer } from "@holdfast/core";
 import { faultError, sleep, startPatientTimer, untilAborted } from "@holdfast/core/provider";
 import type { RedisConnection } from "../driver/redis-client.ts";
-import type { CommandRunner, Masters, Runner } from "../locks/command-runner.ts";
-import { type Answer, aborted, type Call } from "../locks/sent-command.ts";
+import type { CommandRunner } from "../locks/command-runner.ts";
+import type { Masters, Runner } from "../locks/runner.ts";
+import { type Answer, aborted, type Call, type Purpose } from "../locks/sent-command.ts";
 import type { RedisSettings } from "../redis-options.ts";
 import type { ClusterAccess } from "./cluster-access.ts";
 import { ClusterNodes } from "./cluster-nodes.ts";
@@ -14,8 +15,6 @@ const NO_CLIENT =
   "the client is closed, was never opened, or found no cluster; for a single server use createClient()";
 
 const MIGRATING = "the lock's slot is being migrated; retry when resharding has finished";
-
-type Purpose = Pick<Call<unknown>, "lockName" | "signal">;
 
 /** The node that receives a command next. */
 interface Target {

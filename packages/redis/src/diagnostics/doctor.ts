@@ -1,6 +1,7 @@
 import type { Finding } from "@holdfast/core/provider";
 import type { RedisConnection } from "../driver/redis-client.ts";
-import type { CommandRunner, Runner } from "../locks/command-runner.ts";
+import type { CommandRunner } from "../locks/command-runner.ts";
+import type { Runner } from "../locks/runner.ts";
 import type { Answer } from "../locks/sent-command.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { listOf, textOf } from "../protocol/reply.ts";

@@ -1,5 +1,5 @@
 import type { LockState } from "@holdfast/core/provider";
-import type { Runner } from "../locks/command-runner.ts";
+import type { Runner } from "../locks/runner.ts";
 import { OTHER_TYPE } from "../protocol/lock-scripts.ts";
 import { remainingOf } from "../protocol/reply.ts";
 import { evalsha, script } from "../protocol/script.ts";

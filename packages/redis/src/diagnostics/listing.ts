@@ -1,5 +1,6 @@
 import type { LockState } from "@holdfast/core/provider";
-import type { CommandRunner, Runner } from "../locks/command-runner.ts";
+import type { CommandRunner } from "../locks/command-runner.ts";
+import type { Runner } from "../locks/runner.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { listOf, textOf } from "../protocol/reply.ts";
 import { aclPattern } from "./acl-line.ts";

@@ -4,7 +4,7 @@ import type { Keyspace } from "../protocol/keyspace.ts";
 import { isLockOfOtherType } from "../protocol/other-type.ts";
 import { listOf, renewReply } from "../protocol/reply.ts";
 import { evalsha, RENEW, RENEW_AND_RAISE } from "../protocol/scripts.ts";
-import type { Runner } from "./command-runner.ts";
+import type { Runner } from "./runner.ts";
 import type { Answer } from "./sent-command.ts";
 
 /** The parts of a provider that renewal uses. */

@@ -23,6 +23,9 @@ export interface Call<Result> {
   decode(answer: Answer): Result;
 }
 
+/** The call that needs a connection. Errors include its lock name, and its signal cancels the wait. */
+export type Purpose = Pick<Call<unknown>, "lockName" | "signal">;
+
 /** A reply, with the send time and connection needed to compute validity and to verify a quorum vote. */
 export interface Answer {
   readonly reply: unknown;
@@ -200,9 +203,6 @@ export class SentCommand<Result> implements Answer, Sent {
 }
 
 /** The error for a call whose signal was aborted. */
-export function aborted(
-  { signal, lockName }: Pick<Call<unknown>, "signal" | "lockName">,
-  outcome: Outcome,
-): LockError {
+export function aborted({ signal, lockName }: Purpose, outcome: Outcome): LockError {
   return abortedError("redis", { lockName, signal, outcome });
 }

@@ -3,7 +3,7 @@ import { closedError, type TimeLimit } from "@holdfast/core/provider";
 import type { ConnectionSource } from "../driver/connection-source.ts";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import { reasonOf } from "../protocol/classify-error.ts";
-import type { Runner } from "./command-runner.ts";
+import type { Runner } from "./runner.ts";
 import { type Call, PendingCall, SendContext, type Sent, SentCommand } from "./sent-command.ts";
 
 interface TrialParts {

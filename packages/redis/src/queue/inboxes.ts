@@ -1,4 +1,4 @@
-import type { Runner } from "../locks/command-runner.ts";
+import type { Runner } from "../locks/runner.ts";
 import { Inbox, type InboxParts } from "./inbox.ts";
 
 interface InboxesParts extends Omit<InboxParts, "connect"> {

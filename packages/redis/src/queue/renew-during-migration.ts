@@ -1,5 +1,5 @@
 import type { Claim, RenewOutcome } from "@holdfast/core/provider";
-import type { Runner } from "../locks/command-runner.ts";
+import type { Runner } from "../locks/runner.ts";
 import { permitsKey } from "../protocol/keyspace.ts";
 import { EXTEND_LOCK, RENEW_PERMITS } from "../protocol/migration-scripts.ts";
 import { renewReply } from "../protocol/reply.ts";

@@ -12,10 +12,10 @@ import {
   type Share,
   tombstoneMs,
 } from "@holdfast/core/provider";
-import type { Runner } from "../locks/command-runner.ts";
 import { doubtfulRefusal, RedisGrant, refusalOf, tombstoned, valueTail } from "../locks/grant.ts";
 import { releaseReply } from "../locks/release-reply.ts";
 import { markIfResent } from "../locks/renewal.ts";
+import type { Runner } from "../locks/runner.ts";
 import {
   detailsKey,
   type Keyspace,

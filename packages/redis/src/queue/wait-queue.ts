@@ -6,8 +6,8 @@ import {
   type Grant,
   type Refusal,
 } from "@holdfast/core/provider";
-import type { Runner } from "../locks/command-runner.ts";
 import { RedisGrant, refusalOf, tombstoned } from "../locks/grant.ts";
+import type { Runner } from "../locks/runner.ts";
 import { type Answer, aborted } from "../locks/sent-command.ts";
 import { classifyError } from "../protocol/classify-error.ts";
 import type { LockScripts } from "../protocol/lock-scripts.ts";

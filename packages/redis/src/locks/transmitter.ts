@@ -1,0 +1,148 @@
+import { type Clock, LockError } from "@holdfast/core";
+import { TimeLimit } from "@holdfast/core/provider";
+import type { ConnectionSource } from "../driver/connection-source.ts";
+import { ReplyHandlers } from "../driver/ioredis-command.ts";
+import type { RedisConnection } from "../driver/redis-client.ts";
+import { isFromReplica, isNoScript, isNoScripting } from "../protocol/classify-error.ts";
+import type { RedisSettings } from "../redis-options.ts";
+import { Replicas } from "./replicas.ts";
+import {
+  type Call,
+  type Purpose,
+  SendContext,
+  type Sent,
+  type TimeoutPolicy,
+} from "./sent-command.ts";
+
+type TransmitterSettings = Pick<RedisSettings, "clock" | "commandTimeoutMs" | "replicas">;
+
+/** The parts of a call that are sent to the server. */
+export type Message = Pick<Call<unknown>, "command" | "script" | "isAsking">;
+
+/** The maximum number of calls pending in the driver, including calls that have already timed out. */
+const IN_FLIGHT_MAX = 65_536;
+/** Allows the next command on a cluster node that is still importing the key's slot. */
+const ASKING = ["asking"];
+
+/**
+ * The minimum interval between reconnects caused by READONLY, because the address may permanently point to a
+ * replica.
+ */
+const REPLICA_GIVEN_UP_MS = 1_000;
+
+/**
+ * Writes commands to a ready connection and tracks them until their reply or timeout. Resends a script that the server
+ * has not cached, and discards a connection that is silent or leads to a replica.
+ */
+export class Transmitter {
+  readonly #source: ConnectionSource;
+  readonly #clock: Clock;
+  readonly #replicas: Replicas;
+  readonly #replies: TimeLimit;
+  readonly #timeoutPolicy: TimeoutPolicy;
+  #inFlight = 0;
+  #replyCount = 0;
+  #replicaGivenUpMs = Number.NEGATIVE_INFINITY;
+  #isClosed = false;
+
+  constructor(source: ConnectionSource, settings: TransmitterSettings) {
+    const { clock, commandTimeoutMs } = settings;
+    this.#source = source;
+    this.#clock = clock;
+    this.#replicas = new Replicas(settings);
+    this.#replies = new TimeLimit(clock, commandTimeoutMs, { ref: false });
+    this.#timeoutPolicy = { limit: this.#replies };
+  }
+
+  /** Whether another command fits within the in-flight limit. */
+  get hasRoom(): boolean {
+    return this.#inFlight < IN_FLIGHT_MAX;
+  }
+
+  /** Stops the timer once no command is in flight. */
+  close(): void {
+    this.#isClosed = true;
+    if (this.#inFlight === 0) this.#replies.stop();
+  }
+
+  /** Returns the context for a command that is sent now, with the command timeout. */
+  sendContext(connection: RedisConnection): SendContext {
+    return new SendContext(this.#clock.monotonicMs(), connection, this.#timeoutPolicy);
+  }
+
+  transmit(
+    { connection, sentAtMs, timeoutPolicy }: SendContext,
+    message: Message,
+    sent: Sent,
+  ): void {
+    const { script, command, isAsking = false } = message;
+    this.#inFlight += sent.callerCount;
+    const replyCount = this.#replyCount;
+    const expire = (): void => {
+      // Discard a silent connection first, so that a retry does not use it. A trial does that by itself.
+      const isSilent = replyCount === this.#replyCount && !timeoutPolicy.isTrial;
+      if (isSilent && connection === this.#source.connection) this.#source.giveUp();
+      sent.expire();
+    };
+    const limit = timeoutPolicy.limit.start(expire, sentAtMs);
+    let isInFull = false;
+    let isExplained = false;
+    const answer = (reply: unknown): void => {
+      limit.cancel();
+      this.#replied(sent);
+      if (isFromReplica(reply)) this.#demoted(connection);
+      sent.answer(reply);
+    };
+    const fail = (error: unknown): void => {
+      if (!isExplained && isNoScripting(error)) {
+        isExplained = true;
+        void detectSentinel(connection, error).then(fail);
+        return;
+      }
+      if (isInFull || script === undefined || sent.isSettled || !isNoScript(error)) {
+        limit.cancel();
+        this.#replied(sent);
+        if (isFromReplica(error)) this.#demoted(connection);
+        sent.fail(error);
+        return;
+      }
+      // EVAL runs and caches the script. SCRIPT LOAD is avoided, because some proxies close the connection on it.
+      isInFull = true;
+      if (isAsking) connection.send(ASKING).catch(() => {});
+      this.#replicas.ask(connection, ["eval", script.text, ...command.slice(2)], asked);
+    };
+    const asked = new ReplyHandlers(answer, fail);
+    if (isAsking) connection.send(ASKING).catch(() => {});
+    this.#replicas.ask(connection, command, asked);
+  }
+
+  #replied({ callerCount }: Sent): void {
+    this.#inFlight -= callerCount;
+    this.#replyCount += 1;
+    if (this.#isClosed && this.#inFlight === 0) this.#replies.stop();
+  }
+
+  /** After a failover behind a single address, only a new connection reaches the new master. */
+  #demoted(connection: RedisConnection): void {
+    const nowMs = this.#clock.monotonicMs();
+    if (connection !== this.#source.connection) return;
+    if (nowMs - this.#replicaGivenUpMs < REPLICA_GIVEN_UP_MS) return;
+    this.#replicaGivenUpMs = nowMs;
+    this.#source.giveUp();
+  }
+}
+
+/** A sentinel rejects EVAL as an unknown command. ROLE identifies it, which allows a clearer error. */
+async function detectSentinel(connection: RedisConnection, error: unknown): Promise<unknown> {
+  const role = await connection.send(["ROLE"]).catch(() => undefined);
+  const isSentinel = Array.isArray(role) && String(role[0]) === "sentinel";
+  return isSentinel ? new Error("SENTINEL keeps no locks") : error;
+}
+
+export function tooMany({ lockName }: Purpose): LockError {
+  return new LockError(
+    "LIMIT_EXCEEDED",
+    `redis: ${IN_FLIGHT_MAX} commands are awaiting replies, so this command was not sent; reduce concurrency or check the server's latency`,
+    { lockName },
+  );
+}
