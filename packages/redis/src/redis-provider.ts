@@ -253,7 +253,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
       script,
       command: evalsha(script, "4", ...this.#keyspace.keysOf(name), incarnation),
       lockName: name,
-      decode: (answer) => breakReply(answer, name),
+      decode: (response) => breakReply(response, name),
     });
   }
 

@@ -39,12 +39,12 @@ function requests(more: Partial<AcquireRequest> = {}): AcquireRequest[] {
   return Array.from({ length: COUNT }, (_, at) => request(`n-${at}`, more));
 }
 
-function acquireEach(target: LockProvider, asked: readonly AcquireRequest[]) {
-  return Promise.all(asked.map((each) => target.tryAcquire(each)));
+function acquireEach(target: LockProvider, lockRequest: readonly AcquireRequest[]) {
+  return Promise.all(lockRequest.map((each) => target.tryAcquire(each)));
 }
 
-function releaseEach(target: LockProvider, asked: readonly AcquireRequest[]) {
-  return Promise.all(asked.map((each) => target.release({ ...each, inDoubt: false })));
+function releaseEach(target: LockProvider, lockRequest: readonly AcquireRequest[]) {
+  return Promise.all(lockRequest.map((each) => target.release({ ...each, inDoubt: false })));
 }
 
 async function lockCount(): Promise<number> {
@@ -63,11 +63,11 @@ async function warmedUp(
 ): Promise<LockProvider> {
   await provider.ping();
   const target = isMember ? (await provider.asMember(MEMBERSHIP)).provider : provider;
-  const asked = requests(more);
-  await acquireEach(target, asked);
-  await releaseEach(target, asked);
+  const lockRequest = requests(more);
+  await acquireEach(target, lockRequest);
+  await releaseEach(target, lockRequest);
   // A lone release caches its own script and ends the burst.
-  await releaseEach(target, asked.slice(0, 1));
+  await releaseEach(target, lockRequest.slice(0, 1));
   await server.command("CONFIG", "RESETSTAT");
   return target;
 }
@@ -95,16 +95,18 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
   ])("$kind", ({ isMember, more }) => {
     test("20 acquires take one round trip and three commands, and their releases one round trip and one command", async () => {
       const target = await warmedUp(isMember, more);
-      const asked = requests(more);
+      const lockRequest = requests(more);
       proxy.hold("to-client");
-      const answers = acquireEach(target, asked);
+      const responses = acquireEach(target, lockRequest);
       await until("all are held before any reply", async () => (await lockCount()) === COUNT);
       proxy.deliver("to-client");
-      expect(await answers).toMatchObject(asked.map(({ name }) => ({ granted: true, name })));
+      expect(await responses).toMatchObject(
+        lockRequest.map(({ name }) => ({ granted: true, name })),
+      );
       expect(await commandCount()).toBe(COMMANDS);
 
       proxy.hold("to-client");
-      const outcomes = releaseEach(target, asked);
+      const outcomes = releaseEach(target, lockRequest);
       await until("all are free before any reply", async () => (await lockCount()) === 0);
       proxy.deliver("to-client");
       expect(new Set(await outcomes)).toEqual(new Set(["released"]));
@@ -117,8 +119,14 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
       await target.release({ ...late, inDoubt: true });
       await target.tryAcquire(request("held"));
       const bad = request("bad", { ...more, ttlMs: Number.NaN });
-      const asked = [...requests(more), late, request("held", more), bad, request("free", more)];
-      const results = await Promise.allSettled(asked.map((each) => target.tryAcquire(each)));
+      const lockRequest = [
+        ...requests(more),
+        late,
+        request("held", more),
+        bad,
+        request("free", more),
+      ];
+      const results = await Promise.allSettled(lockRequest.map((each) => target.tryAcquire(each)));
       expect(results.slice(COUNT)).toMatchObject([
         { reason: { code: "ABORTED", lockName: "late" } },
         { value: { granted: false, why: "held" } },
@@ -130,9 +138,9 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
     test("G-06 an in-doubt release does not overtake a buffered acquire", async () => {
       const target = await warmedUp(isMember, more);
       const last = request("last", more);
-      const answers = acquireEach(target, [...requests(more), last]);
+      const responses = acquireEach(target, [...requests(more), last]);
       expect(await target.release({ ...last, inDoubt: true })).toBe("released");
-      await answers;
+      await responses;
       expect(await server.command("EXISTS", "holdfast:{last}")).toBe(0);
     });
   });
@@ -140,9 +148,9 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
   test("G-01 a batch grants only the permits that fit, in order and with rising tokens", async () => {
     const more = { share: { atMost: 16, units: 2 } };
     await warmedUp(false, more);
-    const answers = await acquireEach(provider, requests({ ...more, name: "pool" }));
-    expect(answers.map(({ granted }) => granted)).toEqual(answers.map((_, at) => at < 8));
-    const tokens = answers.slice(0, 8).map((grant) => Number((grant as Grant).fencingToken));
+    const responses = await acquireEach(provider, requests({ ...more, name: "pool" }));
+    expect(responses.map(({ granted }) => granted)).toEqual(responses.map((_, at) => at < 8));
+    const tokens = responses.slice(0, 8).map((grant) => Number((grant as Grant).fencingToken));
     expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
   });
 
@@ -168,11 +176,11 @@ describe.each(["ioredis", "redis"] as const)("batches through %s", (driver) => {
     const member = await warmedUp(true);
     await server.command("FLUSHALL");
     proxy.hold("to-client");
-    const answers = acquireEach(member, requests());
+    const responses = acquireEach(member, requests());
     await until("the batch has run", async () => (await commandCount()) === COMMANDS);
     expect(await lockCount()).toBe(0);
     proxy.deliver("to-client");
-    await answers;
+    await responses;
   });
 
   test("G-01 a member without the batch script is verified again before it votes", async () => {

@@ -39,7 +39,7 @@ async function openThrough(driver: Driver): Promise<void> {
   provider = redis({ client: opened.client, commandTimeoutMs: COMMAND_TIMEOUT_MS });
   await until("it is connected", () => isConnected(provider));
   const warm = await Promise.all(askFor("warm", SINGLES + 2));
-  for (const answer of warm) await giveBack(provider, answer as Grant);
+  for (const response of warm) await giveBack(provider, response as Grant);
   await server.command("CONFIG", "RESETSTAT");
 }
 
@@ -48,8 +48,8 @@ function abortable(): { readonly signal: AbortSignal; abort(): void } {
   return { signal: controller.signal, abort: () => controller.abort(new Error("enough")) };
 }
 
-function isConnected(asked: AnyRedis): Promise<boolean> {
-  return asked.ping().then(
+function isConnected(lockRequest: AnyRedis): Promise<boolean> {
+  return lockRequest.ping().then(
     () => true,
     () => false,
   );
@@ -95,12 +95,12 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
   afterEach(close);
 
   test("the first of 64 are sent individually, and the rest in one command", async () => {
-    const answers = await Promise.all(askFor("n", 64));
+    const responses = await Promise.all(askFor("n", 64));
     expect(await commandCount()).toBe(SINGLES + 1);
-    const tokens = answers.map((answer) => (answer as Grant).fencingToken);
+    const tokens = responses.map((response) => (response as Grant).fencingToken);
     expect(new Set(tokens).size).toBe(64);
     const released = await Promise.all(
-      answers.map((answer) => giveBack(provider, answer as Grant)),
+      responses.map((response) => giveBack(provider, response as Grant)),
     );
     expect(new Set(released)).toEqual(new Set(["released"]));
     expect(await commandCount()).toBeLessThanOrEqual(2 * (SINGLES + 1));
@@ -108,12 +108,12 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
   });
 
   test("each lock is stored with its own holder and TTL", async () => {
-    const asked = [5_000, 50_000, 500_000].map((ttlMs, at) => request(`t-${at}`, { ttlMs }));
+    const lockRequest = [5_000, 50_000, 500_000].map((ttlMs, at) => request(`t-${at}`, { ttlMs }));
     const [, grants] = await Promise.all([
       fill(),
-      Promise.all(asked.map((each) => take(provider, each))),
+      Promise.all(lockRequest.map((each) => take(provider, each))),
     ]);
-    for (const [at, { name, holderId, ttlMs }] of asked.entries()) {
+    for (const [at, { name, holderId, ttlMs }] of lockRequest.entries()) {
       expect(grants[at]).toMatchObject({ name, holderId, ttlMs, validMs: ttlMs });
       const value = String(await server.command("GET", `holdfast:{${name}}`));
       expect(value.startsWith(`${holderId}:${grants[at]?.fencingToken}:`)).toBe(true);
@@ -131,7 +131,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     await server.command("HSET", "holdfast:{hash}", "field", "value");
     await server.command("CONFIG", "RESETSTAT");
     const filled = fill();
-    const answers = await Promise.all([
+    const responses = await Promise.all([
       provider.tryAcquire(request("free")),
       faultOf(provider.tryAcquire(request("bad"))),
       provider.tryAcquire(request("held")),
@@ -145,7 +145,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     await filled;
     expect(await commandCount()).toBe(SINGLES + 1);
     const rejected = { code: "BACKEND_REJECTED", outcome: "not-applied", lockName: "bad" };
-    expect(answers).toMatchObject([
+    expect(responses).toMatchObject([
       { granted: true, name: "free" },
       rejected,
       { granted: false, why: "held" },
@@ -156,8 +156,8 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
       { granted: false, why: "held" },
       "released",
     ]);
-    expect(String(answers[1])).toContain("WRONGTYPE");
-    expect((answers[2] as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(50_000);
+    expect(String(responses[1])).toContain("WRONGTYPE");
+    expect((responses[2] as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(50_000);
   });
 
   test("an exhausted fencing counter fails the acquires of a batch, but not its releases", async () => {
@@ -188,8 +188,8 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
   });
 
   test("a full batch is sent immediately", async () => {
-    const answers = await Promise.all(askFor("n", SINGLES + 2 * BATCH_ITEMS + 50));
-    expect(answers.every(({ granted }) => granted)).toBe(true);
+    const responses = await Promise.all(askFor("n", SINGLES + 2 * BATCH_ITEMS + 50));
+    expect(responses.every(({ granted }) => granted)).toBe(true);
     expect(await commandCount()).toBe(SINGLES + 3);
   });
 
@@ -224,10 +224,14 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
   test("aborting a shared signal cancels all queued calls", async () => {
     const { signal, abort } = abortable();
     proxy.hold("to-server");
-    const asked = Array.from({ length: SINGLES + 3 }, (_, at) => request(`n-${at}`, { signal }));
-    const answers = asked.map((each) => faultOf(provider.tryAcquire(each)));
+    const lockRequest = Array.from({ length: SINGLES + 3 }, (_, at) =>
+      request(`n-${at}`, { signal }),
+    );
+    const responses = lockRequest.map((each) => faultOf(provider.tryAcquire(each)));
     abort();
-    const outcomes = (await Promise.all(answers)).map(({ code, outcome }) => `${code} ${outcome}`);
+    const outcomes = (await Promise.all(responses)).map(
+      ({ code, outcome }) => `${code} ${outcome}`,
+    );
     const sent = Array.from({ length: SINGLES }, () => "ABORTED unknown");
     expect(outcomes).toEqual([...sent, ...Array.from({ length: 3 }, () => "ABORTED not-applied")]);
     proxy.deliver("to-server");
@@ -238,8 +242,10 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
 
   test("the abort listener is removed after the reply", async () => {
     const { signal } = new AbortController();
-    const asked = Array.from({ length: SINGLES + 3 }, (_, at) => request(`n-${at}`, { signal }));
-    await Promise.all(asked.map((each) => provider.tryAcquire(each)));
+    const lockRequest = Array.from({ length: SINGLES + 3 }, (_, at) =>
+      request(`n-${at}`, { signal }),
+    );
+    await Promise.all(lockRequest.map((each) => provider.tryAcquire(each)));
     expect(getEventListeners(signal, "abort")).toHaveLength(0);
   });
 
@@ -259,10 +265,10 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
 
   test("a flushed script cache causes no error", async () => {
     await server.command("SCRIPT", "FLUSH");
-    const answers = await Promise.all([...(await fill()), ...askFor("n", 10)]);
+    const responses = await Promise.all([...(await fill()), ...askFor("n", 10)]);
     await server.command("SCRIPT", "FLUSH");
     const released = await Promise.all(
-      answers.map((answer) => giveBack(provider, answer as Grant)),
+      responses.map((response) => giveBack(provider, response as Grant)),
     );
     expect(new Set(released)).toEqual(new Set(["released"]));
   });
@@ -333,7 +339,7 @@ describe.each(drivers)("a server crash during a batch, through $name", (driver) 
     await until("it is connected", () => isConnected(doomed));
     await giveBack(doomed, await take(doomed, request("warm")));
     path.hold("to-client");
-    const ask = (asked: AcquireRequest) => faultOf(doomed.tryAcquire(asked));
+    const ask = (lockRequest: AcquireRequest) => faultOf(doomed.tryAcquire(lockRequest));
     const sent = Array.from({ length: SINGLES + BATCH_ITEMS }, (_, at) => ask(request(`s-${at}`)));
     await until("the singles were done", async () => {
       return (await mortal.command("EXISTS", "holdfast:{s-1}")) === 1;
@@ -382,12 +388,14 @@ describe("other kinds of providers", () => {
       fenceTtlMs: 600_000,
     };
     const { provider: member } = await provider.asMember(membership);
-    const asked = Array.from({ length: 20 }, (_, at) => request(`n-${at}`));
+    const lockRequest = Array.from({ length: 20 }, (_, at) => request(`n-${at}`));
     await member.tryAcquire(request("warm"));
     await server.command("CONFIG", "RESETSTAT");
-    const votes = await Promise.all(asked.map((each) => member.tryAcquire(each)));
+    const votes = await Promise.all(lockRequest.map((each) => member.tryAcquire(each)));
     for (const vote of votes) expect(vote).toMatchObject({ granted: true });
-    const released = Promise.all(asked.map((each) => member.release({ ...each, inDoubt: false })));
+    const released = Promise.all(
+      lockRequest.map((each) => member.release({ ...each, inDoubt: false })),
+    );
     expect(await member.tryAcquire(request("n-19"))).toMatchObject({ granted: true });
     expect(new Set(await released)).toEqual(new Set(["released"]));
     expect(await commandCount()).toBeLessThanOrEqual(2 * (SINGLES + 1) + 1);

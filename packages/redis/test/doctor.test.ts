@@ -46,13 +46,13 @@ describe("doctor", () => {
 
   test("reports options that resend after errors or change keys", async () => {
     await using server = await startRedis({ persistence: "always" });
-    const answering = (answer: number) => (error: Error) =>
-      error.message.startsWith("READONLY") && answer;
-    const resending = { ...SAFE_IOREDIS, reconnectOnError: answering(2), keyPrefix: "x:" };
+    const replying = (response: number) => (error: Error) =>
+      error.message.startsWith("READONLY") && response;
+    const resending = { ...SAFE_IOREDIS, reconnectOnError: replying(2), keyPrefix: "x:" };
     const words = await diagnose(server, ioredis6, resending);
     expect(words).toContain("reconnectOnError");
     expect(words).toContain("warning: the client prefixes");
-    const connecting = { ...SAFE_IOREDIS, reconnectOnError: answering(1) };
+    const connecting = { ...SAFE_IOREDIS, reconnectOnError: replying(1) };
     expect(await diagnose(server, ioredis6, connecting)).toBe("");
     const prefixing = { disableOfflineQueue: true, keyPrefix: "x:" };
     expect(await diagnose(server, nodeRedis6, prefixing)).toContain("warning: the client prefixes");

@@ -33,9 +33,9 @@ describe.each(drivers)("error replies through $name", (driver) => {
     await using opened = await driver.open(server, clientOptions);
     const provider = redis({ client: opened.client, commandTimeoutMs: 500 });
     await prepare(server, provider);
-    const asked = request("a");
-    const error = await faultOf(provider.tryAcquire(asked));
-    expect(everythingIn(error)).not.toContain(asked.holderId);
+    const lockRequest = request("a");
+    const error = await faultOf(provider.tryAcquire(lockRequest));
+    expect(everythingIn(error)).not.toContain(lockRequest.holderId);
     await provider[Symbol.asyncDispose]();
     return error;
   }

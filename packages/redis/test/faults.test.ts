@@ -46,13 +46,13 @@ describe.each(drivers)("faults through $name", (driver) => {
     await using context = await throughProxy(driver);
     const { provider } = context;
     proxy.drop("to-client");
-    const asked = request("a");
+    const lockRequest = request("a");
     const startedAtMs = performance.now();
-    const error = await faultOf(provider.tryAcquire(asked));
+    const error = await faultOf(provider.tryAcquire(lockRequest));
     expect(performance.now() - startedAtMs).toBeLessThan(COMMAND_TIMEOUT_MS * 3);
     expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown", lockName: "a" });
-    expect(await provider.release({ ...asked, inDoubt: true })).toBe("unknown");
-    expect((await provider.renew([asked]))[0]).toMatchObject({ status: "unknown" });
+    expect(await provider.release({ ...lockRequest, inDoubt: true })).toBe("unknown");
+    expect((await provider.renew([lockRequest]))[0]).toMatchObject({ status: "unknown" });
     await until("the release took effect", async () => {
       return (await server.command("EXISTS", "holdfast:{a}")) === 0;
     });
@@ -63,9 +63,11 @@ describe.each(drivers)("faults through $name", (driver) => {
     await using other = await driver.open(server);
     const releasing = redis({ client: other.client });
     proxy.hold("to-server");
-    const asked = request("a", { ttlMs: 60_000 });
-    expect(await faultOf(context.provider.tryAcquire(asked))).toMatchObject({ outcome: "unknown" });
-    expect(await releasing.release({ ...asked, inDoubt: true })).toBe("absent");
+    const lockRequest = request("a", { ttlMs: 60_000 });
+    expect(await faultOf(context.provider.tryAcquire(lockRequest))).toMatchObject({
+      outcome: "unknown",
+    });
+    expect(await releasing.release({ ...lockRequest, inDoubt: true })).toBe("absent");
     await server.command("CONFIG", "RESETSTAT");
     proxy.deliver("to-server");
     await until("the late request arrived", async () => {
@@ -80,12 +82,12 @@ describe.each(drivers)("faults through $name", (driver) => {
     await using context = await throughProxy(driver);
     const { provider } = context;
     await server.pause();
-    const asked = request("a", { ttlMs: 60_000 });
-    expect(await faultOf(provider.tryAcquire(asked))).toMatchObject({ outcome: "unknown" });
-    expect(await provider.release({ ...asked, inDoubt: true })).toBe("unknown");
+    const lockRequest = request("a", { ttlMs: 60_000 });
+    expect(await faultOf(provider.tryAcquire(lockRequest))).toMatchObject({ outcome: "unknown" });
+    expect(await provider.release({ ...lockRequest, inDoubt: true })).toBe("unknown");
     await server.resume();
-    await until("the release was answered", async () => {
-      return (await provider.release({ ...asked, inDoubt: true })) !== "unknown";
+    await until("the server has replied to the release", async () => {
+      return (await provider.release({ ...lockRequest, inDoubt: true })) !== "unknown";
     });
     expect(await server.command("EXISTS", "holdfast:{a}")).toBe(0);
   });
@@ -122,13 +124,15 @@ describe.each(drivers)("faults through $name", (driver) => {
     const { provider } = context;
     // Break the connection after the request reaches the server, but before the reply arrives.
     proxy.hold("to-client");
-    const asked = request("a", { ttlMs: 60_000 });
-    const answer = Promise.resolve(provider.tryAcquire(asked)).catch((error: unknown) => error);
+    const lockRequest = request("a", { ttlMs: 60_000 });
+    const response = Promise.resolve(provider.tryAcquire(lockRequest)).catch(
+      (error: unknown) => error,
+    );
     await until("the reply is on its way", () => proxy.traffic("to-client").waitingBytes > 0);
     const token = String(await server.command("GET", "holdfast:fence"));
     proxy.reset();
     await proxy.heal();
-    const settled = await answer;
+    const settled = await response;
     if (settled instanceof Error) {
       expect(settled).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
     } else {
@@ -146,14 +150,14 @@ test("G-04 an acquire that ioredis resent has an unknown outcome, because anothe
   await giveBack(provider, await take(provider, request("warm")));
   // Drop the reply, so that only the resent command gets a response.
   proxy.drop("to-client");
-  const asked = request("a", { ttlMs: 60_000 });
-  const answer = faultOf(provider.tryAcquire(asked));
+  const lockRequest = request("a", { ttlMs: 60_000 });
+  const response = faultOf(provider.tryAcquire(lockRequest));
   await until("the reply was lost", () => proxy.traffic("to-client").lostBytes > 0);
   // Healing resets every connection that has dropped data.
   await proxy.heal();
-  expect(await answer).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
-  expect(await provider.release({ ...asked, inDoubt: true })).toBe("released");
-  expect(await server.command("EXISTS", `holdfast:{a}:t:${asked.holderId}`)).toBe(1);
+  expect(await response).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
+  expect(await provider.release({ ...lockRequest, inDoubt: true })).toBe("released");
+  expect(await server.command("EXISTS", `holdfast:{a}:t:${lockRequest.holderId}`)).toBe(1);
 });
 
 test("core releases the lock in doubt, so a duplicate request finds a tombstone", async () => {
@@ -175,12 +179,12 @@ test("G-06 if the driver's resent copy is refused, a tombstone blocks the origin
   await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
   const { provider } = context;
   await server.command("SET", "holdfast:{a}", "another:1:1700000000000:", "PX", 60_000);
-  const asked = request("a");
+  const lockRequest = request("a");
   proxy.drop("to-client");
-  const answer = faultOf(Promise.resolve(provider.tryAcquire(asked)));
+  const response = faultOf(Promise.resolve(provider.tryAcquire(lockRequest)));
   await until("the reply was lost", () => proxy.traffic("to-client").lostBytes > 0);
   await proxy.heal();
-  expect(await answer).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
+  expect(await response).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
 });
 
 describe("a command that the driver sends again after it took effect", () => {
@@ -188,10 +192,10 @@ describe("a command that the driver sends again after it took effect", () => {
   async function sentTwice<Result>(send: () => PromiseLike<Result>): Promise<Result> {
     const lostBytes = proxy.traffic("to-client").lostBytes;
     proxy.drop("to-client");
-    const answer = Promise.resolve(send());
+    const response = Promise.resolve(send());
     await until("the reply was lost", () => proxy.traffic("to-client").lostBytes > lostBytes);
     await proxy.heal();
-    return await answer;
+    return await response;
   }
 
   test("a release that finds nothing is unknown until it is retried", async () => {

@@ -48,15 +48,15 @@ async function startCountingRelay({ host, port }: RedisServer) {
   const relay = createServer((client) => {
     const server = connect({ host, port });
     sockets.push(client, server);
-    let isAnswered = true;
+    let hasReplied = true;
     const held: Buffer[] = [];
     const deliver = (): void => {
-      isAnswered = true;
+      hasReplied = true;
       client.write(Buffer.concat(held.splice(0)));
     };
     client.on("data", (data) => {
-      if (isAnswered) roundTripCount += 1;
-      isAnswered = false;
+      if (hasReplied) roundTripCount += 1;
+      hasReplied = false;
       server.write(data);
     });
     server.on("data", (data: Buffer) => {
@@ -155,7 +155,10 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
     await provider.ping();
     proxy.hold("to-client");
     proxy.reset();
-    await until("the handshake is answered", () => proxy.traffic("to-client").waitingBytes > 0);
+    await until(
+      "the server has replied to the handshake",
+      () => proxy.traffic("to-client").waitingBytes > 0,
+    );
     const fault = await faultOf(provider.tryAcquire(request("unsent")));
     expect(fault).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
   });

@@ -23,7 +23,7 @@ export interface UserOptions {
   readonly file: string;
 }
 
-export type Asked = "acquire" | "release" | "check" | "close";
+export type Requested = "acquire" | "release" | "check" | "close";
 
 interface Pending {
   readonly resolve: (told: Told) => void;
@@ -66,7 +66,7 @@ export class HandOffProcess {
       stdio: ["ignore", "ignore", "inherit", "ipc"],
     });
     const started = new HandOffProcess(forked);
-    await started.#answer(0);
+    await started.#response(0);
     return started;
   }
 
@@ -75,7 +75,7 @@ export class HandOffProcess {
   }
 
   /** Sends a command. Rejects with the error code as the message, or when the child exits. */
-  ask(user: string, command: Asked): Promise<Told> {
+  ask(user: string, command: Requested): Promise<Told> {
     return this.#send({ user, command });
   }
 
@@ -93,12 +93,12 @@ export class HandOffProcess {
 
   #send(request: object): Promise<Told> {
     this.#number += 1;
-    const answer = this.#answer(this.#number);
+    const response = this.#response(this.#number);
     this.#process.send({ number: this.#number, ...request });
-    return answer;
+    return response;
   }
 
-  #answer(number: number): Promise<Told> {
+  #response(number: number): Promise<Told> {
     return new Promise((resolve, reject) => this.#pending.set(number, { resolve, reject }));
   }
 }

@@ -16,7 +16,7 @@ import {
   until,
 } from "@holdfast/test-servers";
 import * as scripts from "../src/protocol/scripts.ts";
-import { type Asked, HandOffProcess, type Told } from "./hand-off-process.ts";
+import { HandOffProcess, type Requested, type Told } from "./hand-off-process.ts";
 
 interface SceneOptions {
   /** The lock name. */
@@ -64,10 +64,10 @@ export class Actor {
     return this.grant;
   }
 
-  ask(command: Asked): Promise<Told> {
-    const answer = this.process.ask(this.user, command);
-    answer.catch(() => {});
-    return answer;
+  ask(command: Requested): Promise<Told> {
+    const response = this.process.ask(this.user, command);
+    response.catch(() => {});
+    return response;
   }
 
   stop(): void {

@@ -13,12 +13,12 @@ export const reach: Readonly<Record<Step, (scene: Scene) => Promise<void>>> = {
     void first.acquire();
     await isHeld(first, "to-server");
   },
-  "join answered, the answer on its way": async (scene) => {
+  "join executed, the response on its way": async (scene) => {
     const { first } = scene;
     first.proxy.hold("to-server", JOIN_QUEUE.sha);
     void first.acquire();
     await isHeld(first, "to-server");
-    await answerHeld(first);
+    await replyToHeld(first);
     await scene.isQueued(1);
   },
   "both wait": bothWait,
@@ -43,11 +43,11 @@ export const reach: Readonly<Record<Step, (scene: Scene) => Promise<void>>> = {
     await claimed(scene);
     await isHeld(scene.first, "to-server");
   },
-  "first renewal made, its answer on its way": async (scene) => {
+  "first renewal made, its response on its way": async (scene) => {
     scene.first.proxy.hold("to-server", RENEW.sha);
     await claimed(scene);
     await isHeld(scene.first, "to-server");
-    await answerHeld(scene.first);
+    await replyToHeld(scene.first);
   },
 };
 
@@ -68,7 +68,7 @@ async function released(scene: Scene): Promise<void> {
   await bothWait(scene);
   await releaseHeld(scene);
   scene.first.proxy.hold("to-client", MESSAGE);
-  await answerHeld(scene.holder);
+  await replyToHeld(scene.holder);
   await isHeld(scene.first, "to-client");
 }
 
@@ -79,7 +79,7 @@ async function releaseHeld({ holder }: Scene): Promise<void> {
 }
 
 /** Forwards the delayed command and delays its reply. */
-async function answerHeld(actor: Actor): Promise<void> {
+async function replyToHeld(actor: Actor): Promise<void> {
   actor.proxy.hold("to-client");
   actor.proxy.deliver("to-server");
   await isHeld(actor, "to-client");

@@ -1,14 +1,14 @@
 /** The steps of a hand-off at which a fault can be injected, in order. */
 export const steps = [
   "join sent",
-  "join answered, the answer on its way",
+  "join executed, the response on its way",
   "both wait",
   "release sent",
   "released, the message on its way",
   "message delivered, the waiter has not run",
   "claim running, nothing renewed",
   "first renewal sent",
-  "first renewal made, its answer on its way",
+  "first renewal made, its response on its way",
 ] as const;
 export type Step = (typeof steps)[number];
 

@@ -58,11 +58,11 @@ describe("the canonical pattern, by a raw client", () => {
   });
 
   test("a foreign lock cannot be released or renewed, whatever its value", async () => {
-    const asked = request("a");
-    for (const value of ["somebody", asked.holderId, `x${asked.holderId}:1:2:`]) {
+    const lockRequest = request("a");
+    for (const value of ["somebody", lockRequest.holderId, `x${lockRequest.holderId}:1:2:`]) {
       await server.command("SET", KEY, value, "PX", 5_000);
-      expect(await provider.release({ ...asked, inDoubt: false })).toBe("absent");
-      expect((await provider.renew([asked]))[0]).toEqual({ status: "lost", why: "taken" });
+      expect(await provider.release({ ...lockRequest, inDoubt: false })).toBe("absent");
+      expect((await provider.renew([lockRequest]))[0]).toEqual({ status: "lost", why: "taken" });
       expect(await server.command("GET", KEY)).toBe(value);
     }
   });

@@ -44,9 +44,9 @@ class Crowd implements AsyncDisposable {
   }
 
   async ask<Told>(command: string, options: object = {}): Promise<Told> {
-    const answer = once(this.#process, "message");
+    const response = once(this.#process, "message");
     this.#process.send({ command, ...options });
-    const [told] = await answer;
+    const [told] = await response;
     return told as Told;
   }
 

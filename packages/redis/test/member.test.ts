@@ -41,11 +41,11 @@ async function nowUs(): Promise<bigint> {
 
 /** Returns the token that is granted for a proposal. */
 async function tokenFor(provider: LockProvider, name: string, proposal?: bigint): Promise<bigint> {
-  const asked = request(name, proposal === undefined ? {} : { proposal });
-  const answer = await provider.tryAcquire(asked);
-  if (!answer.granted) throw new Error(`refused: ${answer.why}`);
-  await provider.release({ ...asked, inDoubt: false });
-  return answer.fencingToken ?? 0n;
+  const lockRequest = request(name, proposal === undefined ? {} : { proposal });
+  const response = await provider.tryAcquire(lockRequest);
+  if (!response.granted) throw new Error(`refused: ${response.why}`);
+  await provider.release({ ...lockRequest, inDoubt: false });
+  return response.fencingToken ?? 0n;
 }
 
 describe("a member's tokens", () => {
@@ -64,11 +64,11 @@ describe("a member's tokens", () => {
     const { provider } = await join();
     const ahead = (await nowUs()) + BigInt(membership.fenceTtlMs) * 1_000n;
     await server.command("SET", "holdfast:{a}:f", String(ahead + 60_000_000n), "PX", "300000");
-    const answer = await provider.tryAcquire(request("a"));
-    expect(answer).toMatchObject({ granted: false, why: "abstaining" });
-    if (answer.granted) throw new Error("granted");
-    expect(answer.retryAfterMs).toBeGreaterThan(290_000);
-    expect(answer.retryAfterMs).toBeLessThanOrEqual(300_000);
+    const response = await provider.tryAcquire(request("a"));
+    expect(response).toMatchObject({ granted: false, why: "abstaining" });
+    if (response.granted) throw new Error("granted");
+    expect(response.retryAfterMs).toBeGreaterThan(290_000);
+    expect(response.retryAfterMs).toBeLessThanOrEqual(300_000);
     expect(await server.command("PTTL", "holdfast:{a}:f")).toBeLessThanOrEqual(300_000);
     expect(await server.command("EXISTS", "holdfast:{a}")).toBe(0);
     expect(await tokenFor(provider, "b")).toBeLessThan(ahead);
@@ -87,11 +87,11 @@ describe("a member's tokens", () => {
 
   test("a raise is not clamped, updates lock and counter, and never lowers them", async () => {
     const { provider } = await join();
-    const asked = request("a");
-    const answer = await provider.tryAcquire(asked);
-    if (!answer.granted) throw new Error("refused");
-    const raiseFenceTo = (answer.fencingToken ?? 0n) + 300_000_000n;
-    const { name, holderId, ttlMs } = asked;
+    const lockRequest = request("a");
+    const response = await provider.tryAcquire(lockRequest);
+    if (!response.granted) throw new Error("refused");
+    const raiseFenceTo = (response.fencingToken ?? 0n) + 300_000_000n;
+    const { name, holderId, ttlMs } = lockRequest;
     const claim = { name, holderId, ttlMs };
     const before = await provider.inspect?.("a");
     expect((await provider.renew([{ ...claim, raiseFenceTo }]))[0]).toMatchObject({
@@ -141,22 +141,23 @@ describe("shared locks on a member", () => {
     await turns.release({ ...turn, inDoubt: false });
     await turns.enqueue({ ...turn, share, signal: new AbortController().signal });
     expect(await provider.tryAcquire(later)).toMatchObject({ granted: true });
-    for (const asked of [reader, later]) {
-      expect(await provider.release({ ...asked, inDoubt: false })).toBe("released");
+    for (const lockRequest of [reader, later]) {
+      expect(await provider.release({ ...lockRequest, inDoubt: false })).toBe("released");
     }
   });
 
   test("G-04 a raise sets the counter above every reader, and returns the requested token", async () => {
     const { provider } = await join();
     const [first, second] = [request("a", { share }), request("a", { share })];
-    const answer = await provider.tryAcquire(first);
+    const response = await provider.tryAcquire(first);
     await provider.tryAcquire(second);
-    const raiseFenceTo = ((answer.granted && answer.fencingToken) || 0n) + 300_000_000n;
+    const raiseFenceTo = ((response.granted && response.fencingToken) || 0n) + 300_000_000n;
     for (const token of [raiseFenceTo, raiseFenceTo - 5n]) {
       const [outcome] = await provider.renew([{ ...first, raiseFenceTo: token }]);
       expect(outcome).toMatchObject({ status: "renewed", fencingToken: token });
     }
-    for (const asked of [first, second]) await provider.release({ ...asked, inDoubt: false });
+    for (const lockRequest of [first, second])
+      await provider.release({ ...lockRequest, inDoubt: false });
     expect(await tokenFor(provider, "a")).toBe(raiseFenceTo + 1n);
   });
 });
@@ -166,14 +167,14 @@ describe("a member's marker", () => {
     const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + passedMs };
     let passedMs = 0;
     const { provider } = await join({}, { clock });
-    const asked = request("a");
-    await provider.tryAcquire(asked);
+    const lockRequest = request("a");
+    await provider.tryAcquire(lockRequest);
     await server.command("PEXPIRE", "holdfast:member", "300000");
-    const { name, holderId, ttlMs } = asked;
+    const { name, holderId, ttlMs } = lockRequest;
     const use = async () =>
       verb === "renews"
         ? await provider.renew([{ name, holderId, ttlMs }])
-        : await provider.tryAcquire(asked);
+        : await provider.tryAcquire(lockRequest);
     await use();
     expect(Number(await server.command("PTTL", "holdfast:member"))).toBeLessThanOrEqual(300_000);
     passedMs = membership.fenceTtlMs / 4;
@@ -217,12 +218,12 @@ describe("a member's identity", () => {
 describe("a member that may have lost its data abstains", () => {
   const GUARD_MS = 2_000;
 
-  async function answerOf(provider: LockProvider): Promise<string> {
-    const asked = request("a", { ttlMs: 1_000 });
+  async function responseOf(provider: LockProvider): Promise<string> {
+    const lockRequest = request("a", { ttlMs: 1_000 });
     try {
-      const answer = await provider.tryAcquire(asked);
-      if (!answer.granted) return answer.why;
-      await provider.release({ ...asked, inDoubt: false });
+      const response = await provider.tryAcquire(lockRequest);
+      if (!response.granted) return response.why;
+      await provider.release({ ...lockRequest, inDoubt: false });
       return "granted";
     } catch {
       return "fault";
@@ -231,40 +232,40 @@ describe("a member that may have lost its data abstains", () => {
 
   test("after a start, until the guard has passed", async () => {
     const { provider } = await join({ restartGuardMs: GUARD_MS });
-    expect(await answerOf(provider)).toBe("abstaining");
-    await until("the guard has passed", async () => (await answerOf(provider)) === "granted");
+    expect(await responseOf(provider)).toBe("abstaining");
+    await until("the guard has passed", async () => (await responseOf(provider)) === "granted");
   });
 
   test.each([true, false])("after a restart (keeping its data: %s)", async (keepData) => {
     const { provider } = await join({ restartGuardMs: GUARD_MS });
-    await until("it votes", async () => (await answerOf(provider)) === "granted");
+    await until("it votes", async () => (await responseOf(provider)) === "granted");
     await server.restart({ keepData });
     let abstained = false;
     await until("it votes again", async () => {
-      const answer = await answerOf(provider);
-      if (answer === "abstaining") abstained = true;
-      return answer === "granted";
+      const response = await responseOf(provider);
+      if (response === "abstaining") abstained = true;
+      return response === "granted";
     });
     expect(abstained).toBe(true);
   });
 
   test("after FLUSHALL, for clients that saw it before and for those that did not", async () => {
     const { provider } = await join({ restartGuardMs: GUARD_MS });
-    await until("it votes", async () => (await answerOf(provider)) === "granted");
+    await until("it votes", async () => (await responseOf(provider)) === "granted");
     await server.command("FLUSHALL");
     const refusal = await provider.tryAcquire(request("a"));
     expect(refusal).toMatchObject({ granted: false, why: "abstaining" });
     // The refusal includes a retry delay, so that waiters do not poll needlessly.
     expect(refusal).toHaveProperty("retryAfterMs");
-    expect(await answerOf(provider)).toBe("abstaining");
+    expect(await responseOf(provider)).toBe("abstaining");
     const fresh = await join({ restartGuardMs: GUARD_MS });
-    expect(await answerOf(fresh.provider)).toBe("abstaining");
-    await until("it votes again", async () => (await answerOf(provider)) === "granted");
+    expect(await responseOf(fresh.provider)).toBe("abstaining");
+    await until("it votes again", async () => (await responseOf(provider)) === "granted");
   });
 
   test("G-01 after a failover to a replica that has the marker, for clients that never saw it before", async () => {
     const { provider } = await join({ restartGuardMs: GUARD_MS });
-    await until("it votes", async () => (await answerOf(provider)) === "granted");
+    await until("it votes", async () => (await responseOf(provider)) === "granted");
     // A replica has its primary's marker. Only the run_id differs.
     const marker = String(await server.command("GET", "holdfast:member"));
     const runId = /run_id:(\w+)/.exec(String(await server.command("INFO", "server")))?.[1] ?? "?";
@@ -272,9 +273,9 @@ describe("a member that may have lost its data abstains", () => {
     const primary = marker.replace(runId, "f".repeat(40));
     await server.command("SET", "holdfast:member", primary, "PX", "600000");
     const fresh = await join({ restartGuardMs: GUARD_MS });
-    expect(await answerOf(fresh.provider)).toBe("abstaining");
-    expect(await answerOf(provider)).toBe("abstaining");
-    await until("it votes again", async () => (await answerOf(provider)) === "granted");
+    expect(await responseOf(fresh.provider)).toBe("abstaining");
+    expect(await responseOf(provider)).toBe("abstaining");
+    await until("it votes again", async () => (await responseOf(provider)) === "granted");
   });
 
   test("G-01 after its replica took its place behind a proxy that keeps connections", async () => {
@@ -283,14 +284,14 @@ describe("a member that may have lost its data abstains", () => {
     const member = redis({ url: `redis://127.0.0.1:${relay.port}` });
     opened.push(member);
     const { provider } = await member.asMember({ ...membership, restartGuardMs: GUARD_MS });
-    await until("it votes", async () => (await answerOf(provider)) === "granted");
+    await until("it votes", async () => (await responseOf(provider)) === "granted");
     await until("the replica has the marker", async () => {
       return (await replica.command("EXISTS", "holdfast:member")) === 1;
     });
     await replica.command("REPLICAOF", "NO", "ONE");
     relay.leadTo(replica);
-    expect(await answerOf(provider)).toBe("abstaining");
-    await until("it votes again", async () => (await answerOf(provider)) === "granted");
+    expect(await responseOf(provider)).toBe("abstaining");
+    await until("it votes again", async () => (await responseOf(provider)) === "granted");
   });
 
   test("G-01 after a server with a long uptime and its own marker took its place", async () => {
@@ -308,9 +309,9 @@ describe("a member that may have lost its data abstains", () => {
       const info = String(await spare.command("INFO", "server"));
       return Number(/uptime_in_seconds:(\d+)/.exec(info)?.[1]) > GUARD_MS / 1_000 + 1;
     });
-    expect([await answerOf(ofSpare), await answerOf(provider)]).toEqual(["granted", "granted"]);
+    expect([await responseOf(ofSpare), await responseOf(provider)]).toEqual(["granted", "granted"]);
     relay.leadTo(spare);
-    expect(await answerOf(provider)).toBe("abstaining");
+    expect(await responseOf(provider)).toBe("abstaining");
   });
 
   test("doctor reports the abstention until the member votes again", async () => {
@@ -318,15 +319,15 @@ describe("a member that may have lost its data abstains", () => {
     const abstains = async () =>
       (await provider.doctor?.())?.some(({ what }) => what.includes("it abstains for another"));
     expect(await abstains()).toBe(true);
-    await until("it votes", async () => (await answerOf(provider)) === "granted");
+    await until("it votes", async () => (await responseOf(provider)) === "granted");
     expect(await abstains()).toBe(false);
   });
 
   test("unless the restart guard is disabled", async () => {
     const { provider } = await join({ restartGuardMs: 0 });
-    expect(await answerOf(provider)).toBe("granted");
+    expect(await responseOf(provider)).toBe("granted");
     await server.command("FLUSHALL");
-    expect(await answerOf(provider)).toBe("granted");
+    expect(await responseOf(provider)).toBe("granted");
   });
 });
 

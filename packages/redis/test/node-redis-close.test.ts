@@ -36,7 +36,7 @@ afterEach(async () => {
 });
 
 /** Accepts every handshake command, then drops the connection at the first PING. */
-function answerAllButPings(): void {
+function replyExceptToPings(): void {
   server.once("connection", (socket: Socket) => {
     socket.on("data", (bytes) => {
       const text = bytes.toString();
@@ -82,7 +82,7 @@ describe.each(versions)("G-09 a client of node-redis %s", (_version, create) => 
 
   test("leaves no socket if a ping fails late during a reconnect", async () => {
     const { client, end } = open({ pingInterval: 1 });
-    answerAllButPings();
+    replyExceptToPings();
     // The PING on the dropped connection fails while the client reconnects.
     client.on("reconnecting", () => client.on("error", end));
     await until("the server has seen the next", async () => sockets.length > 1);

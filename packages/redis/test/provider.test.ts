@@ -68,10 +68,10 @@ describe.each(drivers)("one server through $name", (driver) => {
   });
 
   test("a duplicate of a granted request gets the same token and a fresh TTL", async () => {
-    const asked = request("a", { ttlMs: 60_000 });
-    const grant = await take(provider, asked);
+    const lockRequest = request("a", { ttlMs: 60_000 });
+    const grant = await take(provider, lockRequest);
     await server.command("PEXPIRE", "holdfast:{a}", 500);
-    const copy = await take(provider, asked);
+    const copy = await take(provider, lockRequest);
     expect(copy.fencingToken).toBe(grant.fencingToken);
     expect(Number(await server.command("PTTL", "holdfast:{a}"))).toBeGreaterThan(59_000);
   });
@@ -160,11 +160,11 @@ describe.each(drivers)("one server through $name", (driver) => {
   });
 
   test("a tombstoned holder is refused, so a late request leaves no orphaned lock", async () => {
-    const asked = request("a");
-    expect(await provider.release({ ...asked, inDoubt: true })).toBe("absent");
-    const tombstone = `holdfast:{a}:t:${asked.holderId}`;
+    const lockRequest = request("a");
+    expect(await provider.release({ ...lockRequest, inDoubt: true })).toBe("absent");
+    const tombstone = `holdfast:{a}:t:${lockRequest.holderId}`;
     expect(Number(await server.command("PTTL", tombstone))).toBeGreaterThan(59_000);
-    const error = await faultOf(provider.tryAcquire(asked));
+    const error = await faultOf(provider.tryAcquire(lockRequest));
     expect(error).toMatchObject({ code: "ABORTED", outcome: "not-applied" });
     expect(await server.command("EXISTS", "holdfast:{a}")).toBe(0);
   });
@@ -229,12 +229,12 @@ describe.each(drivers)("one server through $name", (driver) => {
   test("without fencing, locks are exclusive but have no token or counter", async () => {
     const unfenced = redis({ client: opened.client, fencing: false });
     expect(unfenced.capabilities.fencing).toBe("none");
-    const asked = request("a");
-    const grant = await take(unfenced, asked);
+    const lockRequest = request("a");
+    const grant = await take(unfenced, lockRequest);
     expect(grant.fencingToken).toBeUndefined();
     expect((await unfenced.renew([grant]))[0]).toMatchObject({ fencingToken: undefined });
     expect(await provider.tryAcquire(request("a"))).toMatchObject({ granted: false });
-    expect(await take(unfenced, asked)).toMatchObject({ granted: true });
+    expect(await take(unfenced, lockRequest)).toMatchObject({ granted: true });
     expect(await giveBack(unfenced, grant)).toBe("released");
     expect(await server.command("KEYS", "*")).toEqual([]);
     await unfenced[Symbol.asyncDispose]();

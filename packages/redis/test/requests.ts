@@ -18,11 +18,11 @@ export function request(name: string, more: Partial<AcquireRequest> = {}): Acqui
 /** Takes a lock that is expected to be free. */
 export async function take(
   provider: Pick<AnyRedis, "tryAcquire">,
-  asked: AcquireRequest,
+  lockRequest: AcquireRequest,
 ): Promise<Grant> {
-  const answer: Grant | Refusal = await provider.tryAcquire(asked);
-  if (!answer.granted) throw new Error(`refused: ${answer.why}`);
-  return answer;
+  const response: Grant | Refusal = await provider.tryAcquire(lockRequest);
+  if (!response.granted) throw new Error(`refused: ${response.why}`);
+  return response;
 }
 
 /** Releases a grant. */

@@ -17,8 +17,8 @@ export async function outliveFailovers(
   watched: RedisSentinels,
   optionsOf: () => RedisOptions,
 ): Promise<void> {
-  const asked = [optionsOf(), optionsOf()];
-  const everybody: readonly Locks[] = asked.map((options) =>
+  const lockRequest = [optionsOf(), optionsOf()];
+  const everybody: readonly Locks[] = lockRequest.map((options) =>
     createLocks({ provider: redis(options), ttlMs: 2_000 }),
   );
   const load = new Load(everybody, ["a", "b", "c"]);
@@ -32,6 +32,6 @@ export async function outliveFailovers(
   await load.goesOn();
   await load.end();
   for (const locks of everybody) await locks.close();
-  const isKept = asked.every(({ replicas = 0 }) => replicas > 0);
+  const isKept = lockRequest.every(({ replicas = 0 }) => replicas > 0);
   expect(load.problems.filter((problem) => isKept || problem.includes("after"))).toEqual([]);
 }

@@ -135,11 +135,11 @@ test("node-redis works with a default type mapping and command timeout", async (
   await Promise.all([mapped.connect(), plain.connect()]);
   for (const client of [mapped, plain.withTypeMapping(typeMapping)]) {
     await using provider = redis({ client });
-    const asked = { ...request("mapped"), description: "somebody" };
-    const grant = await provider.tryAcquire(asked);
+    const lockRequest = { ...request("mapped"), description: "somebody" };
+    const grant = await provider.tryAcquire(lockRequest);
     expect(grant.granted).toBe(true);
     expect(await provider.inspect?.("mapped")).toMatchObject({ description: "somebody" });
-    expect(await provider.release({ ...asked, inDoubt: false })).toBe("released");
+    expect(await provider.release({ ...lockRequest, inDoubt: false })).toBe("released");
   }
   mapped.destroy();
   plain.destroy();
@@ -157,9 +157,9 @@ test("ioredis with numbers returned as strings works standalone and in a quorum"
   const member = await provider.asMember(membership);
   for (const one of [provider, member.provider]) {
     for (const proposal of [undefined, BigInt(Date.now()) * 1_000n]) {
-      const asked = request("text", proposal === undefined ? {} : { proposal });
-      expect((await one.tryAcquire(asked)).granted).toBe(true);
-      expect(await one.release({ ...asked, inDoubt: false })).toBe("released");
+      const lockRequest = request("text", proposal === undefined ? {} : { proposal });
+      expect((await one.tryAcquire(lockRequest)).granted).toBe(true);
+      expect(await one.release({ ...lockRequest, inDoubt: false })).toBe("released");
     }
   }
   await provider[Symbol.asyncDispose]();

@@ -192,7 +192,7 @@ describe.each(ways)("waiting through $name", (way) => {
     await until("the join is sent", () => proxy.traffic("to-server").waitingBytes > 0);
     proxy.drop("to-client");
     proxy.deliver("to-server");
-    await until("its answer is lost", () => proxy.traffic("to-client").lostBytes > lostBytes);
+    await until("its response is lost", () => proxy.traffic("to-client").lostBytes > lostBytes);
     await proxy.heal();
     expect(await handOff(held, granted)).toBeLessThan(RECONNECT_MS + LATE_MS);
     await (await granted).release();

@@ -63,18 +63,21 @@ async function provide(driver = ioredis6, options: object = {}, { at = server, .
 async function wait(
   provider: AnyRedis,
   more: Partial<EnqueueRequest> = {},
-): Promise<{ asked: EnqueueRequest; answer: Promise<Grant | Refusal> }> {
-  const asked = { signal: new AbortController().signal, ...request("a", more) } as EnqueueRequest;
-  const answer = provider.enqueue(asked);
-  answer.catch(() => {});
+): Promise<{ lockRequest: EnqueueRequest; response: Promise<Grant | Refusal> }> {
+  const lockRequest = {
+    signal: new AbortController().signal,
+    ...request("a", more),
+  } as EnqueueRequest;
+  const response = provider.enqueue(lockRequest);
+  response.catch(() => {});
   await until("it is in the queue", async () => {
-    return (await server.command("ZSCORE", `${KEY}:q`, asked.holderId)) !== null;
+    return (await server.command("ZSCORE", `${KEY}:q`, lockRequest.holderId)) !== null;
   });
-  return { asked, answer };
+  return { lockRequest, response };
 }
 
-async function granted(answer: Promise<Grant | Refusal>): Promise<Grant> {
-  const grant = await answer;
+async function granted(response: Promise<Grant | Refusal>): Promise<Grant> {
+  const grant = await response;
   if (!grant.granted) throw new Error(`refused: ${grant.why}`);
   return grant;
 }
@@ -109,15 +112,19 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     expect((await holder.inspect("a")).waiters).toBe(2);
     await server.command("CONFIG", "RESETSTAT");
     expect(await giveBack(holder, held)).toBe("released");
-    const grant = await granted(one.answer);
+    const grant = await granted(one.response);
     // One message checks that the waiter is still connected, and one announces the grant.
     expect(await calls("publish", "subscribe")).toEqual([2, 0]);
-    expect(grant).toMatchObject({ holderId: one.asked.holderId, ttlMs: 10_000, validMs: 10_000 });
+    expect(grant).toMatchObject({
+      holderId: one.lockRequest.holderId,
+      ttlMs: 10_000,
+      validMs: 10_000,
+    });
     expect(grant.fencingToken).toBeGreaterThan(held.fencingToken as bigint);
     const [renewed] = await first.renew([grant]);
     expect(renewed).toMatchObject({ status: "renewed", validMs: 10_000 });
     await giveBack(first, grant);
-    await giveBack(second, await granted(two.answer));
+    await giveBack(second, await granted(two.response));
     expect(await server.command("KEYS", `${KEY}*`)).toEqual([]);
   });
 
@@ -198,15 +205,17 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const names = ["a", "b"];
     const held = await Promise.all(names.map((name) => take(holder, request(name))));
     const { signal } = new AbortController();
-    const asked = names.map((name) => request(name));
-    const answers = asked.map((each) => waiter.enqueue({ ...each, signal }));
+    const lockRequest = names.map((name) => request(name));
+    const responses = lockRequest.map((each) => waiter.enqueue({ ...each, signal }));
     await until("both are in their queues", async () => {
       const counts = names.map((name) => server.command("ZCARD", `holdfast:{${name}}:q`));
       return (await Promise.all(counts)).every((count) => count === 1);
     });
     const signs = () =>
       Promise.all(
-        asked.map(({ name, holderId }) => server.command("HGET", `holdfast:{${name}}:w`, holderId)),
+        lockRequest.map(({ name, holderId }) =>
+          server.command("HGET", `holdfast:{${name}}:w`, holderId),
+        ),
       );
     const joined = await signs();
     await server.command("CONFIG", "RESETSTAT");
@@ -218,15 +227,15 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     expect(evalshaCount).toBe(1);
     expect(evalCount).toBeLessThanOrEqual(1);
     for (const grant of held) await giveBack(holder, grant);
-    for (const answer of answers) await giveBack(waiter, await granted(answer));
+    for (const response of responses) await giveBack(waiter, await granted(response));
   });
 
   test("a waiter with renew: false is granted its full TTL", async () => {
     const [holder, waiter] = [await provide(driver), await provide(driver)];
     const held = await take(holder, request("a"));
-    const { answer } = await wait(waiter, { renewable: false });
+    const { response } = await wait(waiter, { renewable: false });
     await giveBack(holder, held);
-    const grant = await granted(answer);
+    const grant = await granted(response);
     expect(grant.validMs).toBe(10_000);
     expect(Number(await server.command("PTTL", KEY))).toBeGreaterThan(9_000);
   });
@@ -234,16 +243,16 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
   test("no waiter hangs when the subscriber connection drops and reconnects", async () => {
     const [holder, waiter] = [await provide(driver), await provide(driver)];
     const held = await take(holder, request("a"));
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     await server.command("CLIENT", "KILL", "TYPE", "pubsub");
     await giveBack(holder, held);
-    const grant = await granted(answer);
+    const grant = await granted(response);
     await until("it listens again", async () => {
       return ((await server.command("PUBSUB", "CHANNELS")) as unknown[]).length === 1;
     });
     const next = await wait(holder);
     await giveBack(waiter, grant);
-    await giveBack(holder, await granted(next.answer));
+    await giveBack(holder, await granted(next.response));
   });
 
   test("a subscriber connection that dies silently is reopened", async () => {
@@ -251,9 +260,9 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const [holder, waiter] = [await provide(driver), await provide(driver, {}, { at: proxy })];
     const handOver = async (): Promise<void> => {
       const held = await take(holder, request("a"));
-      const { answer } = await wait(waiter);
+      const { response } = await wait(waiter);
       await giveBack(holder, held);
-      await giveBack(waiter, await granted(answer));
+      await giveBack(waiter, await granted(response));
     };
     await handOver();
     const listening = async () =>
@@ -268,19 +277,19 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const [holder, waiter] = [await provide(driver), await provide(driver)];
     await take(holder, request("a"));
     const controller = new AbortController();
-    const { asked, answer } = await wait(waiter, { signal: controller.signal });
+    const { lockRequest, response } = await wait(waiter, { signal: controller.signal });
     controller.abort(new Error("enough"));
-    expect(await faultOf(answer)).toMatchObject({ code: "ABORTED", outcome: "unknown" });
-    expect(await waiter.release({ ...asked, inDoubt: true })).toBe("absent");
+    expect(await faultOf(response)).toMatchObject({ code: "ABORTED", outcome: "unknown" });
+    expect(await waiter.release({ ...lockRequest, inDoubt: true })).toBe("absent");
     expect(await server.command("EXISTS", `${KEY}:q`, `${KEY}:w`)).toBe(0);
   });
 
   test("disposal ends the waits and closes the Pub/Sub connection", async () => {
     const [holder, waiter] = [await provide(driver), await provide(driver)];
     await take(holder, request("a"));
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     await waiter[Symbol.asyncDispose]();
-    expect(await faultOf(answer)).toMatchObject({ code: "PROVIDER_CLOSED", outcome: "unknown" });
+    expect(await faultOf(response)).toMatchObject({ code: "PROVIDER_CLOSED", outcome: "unknown" });
     await until("nobody listens", async () => {
       return ((await server.command("PUBSUB", "CHANNELS")) as unknown[]).length === 0;
     });
@@ -303,11 +312,11 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const waiter = await provide(driver, {}, { clock, at: proxy });
     proxy.hold("to-server");
     const signal = new AbortController().signal;
-    const answer = waiter.enqueue({ ...request("a"), signal });
-    answer.catch(() => {});
+    const response = waiter.enqueue({ ...request("a"), signal });
+    response.catch(() => {});
     await until("it connects", () => proxy.traffic("to-server").waitingBytes > 0);
     await waiter[Symbol.asyncDispose]();
-    expect(await faultOf(answer)).toMatchObject({ code: "PROVIDER_CLOSED" });
+    expect(await faultOf(response)).toMatchObject({ code: "PROVIDER_CLOSED" });
     expect(timers.size).toBe(0);
     await proxy.close();
   });
@@ -336,31 +345,31 @@ describe("grant messages", () => {
   test("G-01 a grant is valid only for the claim that its message states", async () => {
     const [holder, waiter] = [await provide(), await provide()];
     const held = await take(holder, request("a"));
-    const { asked, answer } = await wait(waiter);
+    const { lockRequest, response } = await wait(waiter);
     await waiter.ping();
     // A subscriber on another cluster node is not counted, but receives the message with the shortened claim.
-    const message = `${asked.holderId} ${(held.fencingToken as bigint) + 1n} 3000`;
-    await server.command("PUBLISH", await channelOf(asked.holderId), message);
-    expect(await answer).toMatchObject({ granted: true, ttlMs: 10_000, validMs: 3_000 });
+    const message = `${lockRequest.holderId} ${(held.fencingToken as bigint) + 1n} 3000`;
+    await server.command("PUBLISH", await channelOf(lockRequest.holderId), message);
+    expect(await response).toMatchObject({ granted: true, ttlMs: 10_000, validMs: 3_000 });
   });
 
   test("G-01 a message older than the last confirmation of the queue entry is ignored", async () => {
     const [holder, waiter] = [await provide(), await provide()];
     const held = await take(holder, request("a"));
-    const { asked, answer } = await wait(waiter);
+    const { lockRequest, response } = await wait(waiter);
     let isOver = false;
-    void answer.then(() => {
+    void response.then(() => {
       isOver = true;
     });
-    const channel = await channelOf(asked.holderId);
-    const { holderId } = asked;
+    const channel = await channelOf(lockRequest.holderId);
+    const { holderId } = lockRequest;
     await server.command("PUBLISH", channel, `${holderId} ${held.fencingToken} 3000`);
     await server.command("PUBLISH", channel, "nonsense");
     await server.command("PUBLISH", channel, `nobody ${2n ** 52n} 3000`);
     await waiter.ping();
     expect(isOver).toBe(false);
     await giveBack(holder, held);
-    const grant = await granted(answer);
+    const grant = await granted(response);
     expect(grant.fencingToken).toBeGreaterThan(held.fencingToken as bigint);
     expect(String(await server.command("GET", KEY))).toContain(`:${grant.fencingToken}:`);
   });
@@ -371,25 +380,25 @@ describe("grant messages", () => {
     const waiter = await provide(ioredis6, {}, { at: proxy, commandTimeoutMs: 10_000 });
     const duplicate = vi.spyOn(opened.at(-1)?.client as { duplicate(): unknown }, "duplicate");
     const held = await take(holder, request("a"));
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     await waiter.ping();
     proxy.hold("to-server");
     await until("a heartbeat is in flight", () => proxy.traffic("to-server").waitingBytes > 0);
     const subscriber = duplicate.mock.results[0]?.value as EventEmitter;
     await Promise.all([once(subscriber, "message"), giveBack(holder, held)]);
     // The heartbeat would reset the TTL of a lease that its holder had extended in the meantime.
-    expect(await Promise.race([answer, "pending"])).toBe("pending");
+    expect(await Promise.race([response, "pending"])).toBe("pending");
     proxy.deliver("to-server");
-    expect(await answer).toMatchObject({ granted: true, validMs: 10_000 });
+    expect(await response).toMatchObject({ granted: true, validMs: 10_000 });
   });
 
   test("a notified grant is valid from the entry's last heartbeat, not from receipt", async () => {
     const [holder, waiter] = [await provide(), await provide()];
     const held = await take(holder, request("a"));
     const beforeMs = performance.now();
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     await giveBack(holder, held);
-    const grant = await granted(answer);
+    const grant = await granted(response);
     const remainingMs = Number(await server.command("PTTL", KEY));
     const heldUntilMs = performance.now() + remainingMs;
     expect(grant.sentAtMs).toBeGreaterThanOrEqual(beforeMs);
@@ -409,19 +418,19 @@ describe.each([ioredis6, nodeRedis6])("without messages, through $name", (driver
     const waiter = redis({ client }) as AnyRedis;
     providers.push(waiter);
     const held = await take(holder, request("a"));
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     await giveBack(holder, held);
-    expect((await granted(answer)).validMs).toBe(10_000);
+    expect((await granted(response)).validMs).toBe(10_000);
   });
 
   test.each(["deaf", "mute"])("a waiter that is %s is granted by heartbeat", async (username) => {
     const holder = await provide();
     const waiter = await provide(driver, { username, password: username });
     const held = await take(holder, request("a"));
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     const releasedMs = performance.now();
     await giveBack(holder, held);
-    const grant = await granted(answer);
+    const grant = await granted(response);
     expect(performance.now() - releasedMs).toBeLessThan(1_000 + LATE_MS);
     expect(grant.validMs).toBe(10_000);
   });
@@ -431,19 +440,19 @@ describe("with any kind of holder", () => {
   test("a waiter is granted when a foreign lock expires", async () => {
     const waiter = await provide();
     await server.command("SET", KEY, "foreign", "PX", 400);
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     const startedMs = performance.now();
-    await granted(answer);
+    await granted(response);
     expect(performance.now() - startedMs).toBeLessThan(400 + LATE_MS);
   });
 
   test("a waiter is granted when a foreign lock without a TTL is deleted", async () => {
     const waiter = await provide();
     await server.command("SET", KEY, "foreign");
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     await server.command("DEL", KEY);
     const deletedMs = performance.now();
-    await granted(answer);
+    await granted(response);
     expect(performance.now() - deletedMs).toBeLessThan(1_000 + LATE_MS);
   });
 
@@ -453,13 +462,13 @@ describe("with any kind of holder", () => {
     const ghost = redis({ client: dead.client }) as AnyRedis;
     const held = await take(holder, request("a"));
     await wait(ghost);
-    const { answer } = await wait(second);
+    const { response } = await wait(second);
     await ghost[Symbol.asyncDispose]();
     await dead[Symbol.asyncDispose]();
     await untilListening(1);
     await giveBack(holder, held);
     const releasedMs = performance.now();
-    await granted(answer);
+    await granted(response);
     expect(performance.now() - releasedMs).toBeLessThan(3_000 + LATE_MS);
   });
 
@@ -471,13 +480,13 @@ describe("with any kind of holder", () => {
       const ghosts = [1, 2, 3, 4, 5].map(() => redis({ client: dead.client }) as AnyRedis);
       const held = await take(holder, request("a"));
       for (const ghost of ghosts) await wait(ghost, { ttlMs });
-      const { answer } = await wait(last);
+      const { response } = await wait(last);
       for (const ghost of ghosts) await ghost[Symbol.asyncDispose]();
       await dead[Symbol.asyncDispose]();
       await untilListening(1);
       await giveBack(holder, held);
       const releasedMs = performance.now();
-      await granted(answer);
+      await granted(response);
       const claimMs = Math.min(ttlMs, 3_000);
       expect(performance.now() - releasedMs).toBeLessThan(3_000 + claimMs + LATE_MS);
     },
@@ -495,14 +504,14 @@ describe("with any kind of holder", () => {
     await until("all are in the queue", async () => {
       return (await server.command("ZCARD", `${KEY}:q`)) === 400;
     });
-    const { answer } = await wait(last);
+    const { response } = await wait(last);
     await ghost[Symbol.asyncDispose]();
     await dead[Symbol.asyncDispose]();
     const diedMs = performance.now();
     await until("they count as dead", () => performance.now() - diedMs > 3_500);
     await giveBack(holder, held);
     const releasedMs = performance.now();
-    await granted(answer);
+    await granted(response);
     expect(performance.now() - releasedMs).toBeLessThan(1_000 + LATE_MS);
   });
 
@@ -511,10 +520,10 @@ describe("with any kind of holder", () => {
     const held = await take(unfenced, request("a"));
     const [one, two] = [await wait(fenced), await wait(unfenced)];
     await giveBack(unfenced, held);
-    const first = await granted(one.answer);
+    const first = await granted(one.response);
     expect(first.fencingToken).toBeGreaterThan(0n);
     await giveBack(fenced, first);
-    const second = await granted(two.answer);
+    const second = await granted(two.response);
     expect(second.fencingToken).toBeUndefined();
     expect((await unfenced.renew([second]))[0]).toMatchObject({ fencingToken: undefined });
   });
@@ -522,32 +531,32 @@ describe("with any kind of holder", () => {
   test("a queue entry that the server lost causes a refusal, and core rejoins", async () => {
     const [holder, waiter] = [await provide(), await provide()];
     await take(holder, request("a"));
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     await server.command("DEL", `${KEY}:q`, `${KEY}:w`);
-    expect(await answer).toMatchObject({ granted: false, why: "held" });
+    expect(await response).toMatchObject({ granted: false, why: "held" });
   });
 
   test("a blocked event loop does not end the wait", async () => {
     const [holder, waiter] = [await provide(), await provide()];
     const held = await take(holder, request("a"));
-    const { asked, answer } = await wait(waiter);
-    const entry = () => server.command("HGET", `${KEY}:w`, asked.holderId);
+    const { lockRequest, response } = await wait(waiter);
+    const entry = () => server.command("HGET", `${KEY}:w`, lockRequest.holderId);
     const joined = await entry();
     await waiter.ping();
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_200);
     await until("a heartbeat has arrived", async () => (await entry()) !== joined);
     await giveBack(holder, held);
-    expect(await answer).toMatchObject({ granted: true });
+    expect(await response).toMatchObject({ granted: true });
   });
 
   test("an unresponsive server ends the wait with an unknown outcome", async () => {
     const holder = await provide();
     const waiter = await provide(ioredis6, {}, { commandTimeoutMs: 200 });
     await take(holder, request("a"));
-    const { answer } = await wait(waiter);
+    const { response } = await wait(waiter);
     await server.pause();
     try {
-      const error = await faultOf(answer);
+      const error = await faultOf(response);
       expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
     } finally {
       await server.resume();

@@ -123,11 +123,11 @@ describe.each(drivers)("a client of $name", (driver) => {
     await using provider = redis({ client: opened.client });
     await provider.ping();
     await subscriber.subscribe("news", () => {});
-    const answer = await Promise.resolve(provider.tryAcquire(request("a"))).catch(
+    const response = await Promise.resolve(provider.tryAcquire(request("a"))).catch(
       (error: unknown) => error,
     );
-    if (answer instanceof Error) {
-      expect(answer).toMatchObject({ code: "BACKEND_REJECTED", cause: { code: "SUBSCRIBED" } });
-    } else expect(answer).toMatchObject({ granted: true });
+    if (response instanceof Error) {
+      expect(response).toMatchObject({ code: "BACKEND_REJECTED", cause: { code: "SUBSCRIBED" } });
+    } else expect(response).toMatchObject({ granted: true });
   });
 });

@@ -3,7 +3,7 @@ import { faultError, sleep, startPatientTimer, untilAborted } from "@holdfast/co
 import type { RedisConnection } from "../driver/redis-client.ts";
 import type { CommandRunner } from "../locks/command-runner.ts";
 import type { Masters, Runner } from "../locks/runner.ts";
-import { type Answer, aborted, type Call, type Purpose } from "../locks/sent-command.ts";
+import { aborted, type Call, type CommandResponse, type Purpose } from "../locks/sent-command.ts";
 import type { RedisSettings } from "../redis-options.ts";
 import type { ClusterAccess } from "./cluster-access.ts";
 import { ClusterNodes } from "./cluster-nodes.ts";
@@ -104,11 +104,11 @@ export class ClusterRunner implements Runner {
     const node = this.#nodes.at(address);
     try {
       const { command, script, lockName, signal } = call;
-      const decode = (answer: Answer): Result => call.decode(answer);
-      const asked = { command, script, lockName, signal, isAsking, refused, decode };
+      const decode = (response: CommandResponse): Result => call.decode(response);
+      const forwarded = { command, script, lockName, signal, isAsking, refused, decode };
       const connection = node.current;
       connection?.cork?.();
-      const reply = node.run(asked);
+      const reply = node.run(forwarded);
       return { result: await (connection ? reply : this.#nodes.whileConnecting(reply)) };
     } catch (error) {
       const redirection = redirectionOf(refusal, address);

@@ -19,8 +19,8 @@ export function redirectionOf(refusal: unknown, address: string): Redirection | 
 }
 
 /** Completes an address with an empty or unknown host, using the host of the queried node. */
-export function withHost(address: string, asked: string): string {
+export function withHost(address: string, queried: string): string {
   return /^\??:\d*$/.test(address)
-    ? asked.slice(0, asked.lastIndexOf(":")) + address.slice(address.indexOf(":"))
+    ? queried.slice(0, queried.lastIndexOf(":")) + address.slice(address.indexOf(":"))
     : address;
 }

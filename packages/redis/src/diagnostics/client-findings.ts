@@ -36,7 +36,7 @@ function ioredisFindings(options: Options): readonly Finding[] {
       ),
     );
   }
-  if (answerOf(options["reconnectOnError"]) === 2) {
+  if (resultOf(options["reconnectOnError"]) === 2) {
     findings.push(
       warning(
         "ioredis resends commands after an error reply (reconnectOnError)",
@@ -60,7 +60,7 @@ function keyPrefixFindings(keyPrefix: unknown): readonly Finding[] {
 }
 
 /** Calls the user's `reconnectOnError` with READONLY, the error that it most commonly handles. */
-function answerOf(reconnectOnError: unknown): unknown {
+function resultOf(reconnectOnError: unknown): unknown {
   if (typeof reconnectOnError !== "function") return false;
   return reconnectOnError(new Error("READONLY You can't write against a read only replica."));
 }

@@ -2,7 +2,7 @@ import type { Finding } from "@holdfast/core/provider";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import type { CommandRunner } from "../locks/command-runner.ts";
 import type { Runner } from "../locks/runner.ts";
-import type { Answer } from "../locks/sent-command.ts";
+import type { CommandResponse } from "../locks/sent-command.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { listOf, textOf } from "../protocol/reply.ts";
 import type { WaitQueue } from "../queue/wait-queue.ts";
@@ -217,6 +217,6 @@ async function clockFindings(
   ];
 }
 
-function replyOf({ reply }: Answer): unknown {
+function replyOf({ reply }: CommandResponse): unknown {
   return reply;
 }

@@ -63,8 +63,8 @@ export class CheckedConnection implements RedisConnection {
     return this.#inner.send(command);
   }
 
-  ask(command: string[], handlers: ReplyHandlers): void {
-    this.#inner.ask(command, handlers);
+  sendWith(command: string[], handlers: ReplyHandlers): void {
+    this.#inner.sendWith(command, handlers);
   }
 
   subscribe(channels: readonly string[], handlers: SubscriptionHandlers): Subscription {

@@ -7,8 +7,8 @@ export interface Ending {
 }
 
 interface Subscribers {
-  readonly asking: Set<() => void>;
-  readonly tell: () => void;
+  readonly callbacks: Set<() => void>;
+  readonly notify: () => void;
 }
 
 const subscribersByClient = new WeakMap<Ending, Subscribers>();
@@ -22,22 +22,22 @@ export function onClientEnd(
   events: readonly string[],
   ended: () => void,
 ): () => void {
-  const { asking, tell } = subscribersByClient.get(client) ?? listenTo(client, events);
-  asking.add(ended);
+  const { callbacks, notify } = subscribersByClient.get(client) ?? listenTo(client, events);
+  callbacks.add(ended);
   return () => {
-    if (!asking.delete(ended) || asking.size > 0) return;
+    if (!callbacks.delete(ended) || callbacks.size > 0) return;
     subscribersByClient.delete(client);
-    for (const event of events) client.off(event, tell);
+    for (const event of events) client.off(event, notify);
   };
 }
 
 function listenTo(client: Ending, events: readonly string[]): Subscribers {
-  const asking = new Set<() => void>();
-  const tell = (): void => {
-    for (const ended of [...asking]) ended();
+  const callbacks = new Set<() => void>();
+  const notify = (): void => {
+    for (const ended of [...callbacks]) ended();
   };
-  for (const event of events) client.on(event, tell);
-  const subscribers = { asking, tell };
+  for (const event of events) client.on(event, notify);
+  const subscribers = { callbacks, notify };
   subscribersByClient.set(client, subscribers);
   return subscribers;
 }

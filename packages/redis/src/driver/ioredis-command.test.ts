@@ -9,7 +9,7 @@ interface Client {
   call(...command: string[]): Promise<unknown>;
 }
 
-const unheard = { answer: () => undefined, fail: () => undefined };
+const ignored = { succeed: () => undefined, fail: () => undefined };
 
 describe.each<[string, (options?: object) => Client]>([
   ["ioredis 6", (options) => new Redis({ lazyConnect: true, ...options }) as Client],
@@ -21,7 +21,7 @@ describe.each<[string, (options?: object) => Client]>([
     const sent: { name: string; args: unknown[]; toWritable(stream: object): unknown }[] = [];
     client.sendCommand = (command: unknown) => sent.push(command as (typeof sent)[0]);
     const command = ["evalsha", "sha", "1", "lock:{é}", ""] as const;
-    commandSender(client)?.(command, unheard);
+    commandSender(client)?.(command, ignored);
     void client.call(...command);
     const [ours, theirs] = sent;
     expect(ours?.toWritable({})).toBe(theirs?.toWritable({}));

@@ -1,10 +1,10 @@
 /** Callbacks for a command's result, invoked synchronously by the driver. `LockCall` explains why this is a class. */
 export class ReplyHandlers {
-  readonly answer: (reply: unknown) => void;
+  readonly succeed: (reply: unknown) => void;
   readonly fail: (error: unknown) => void;
 
-  constructor(answer: (reply: unknown) => void, fail: (error: unknown) => void) {
-    this.answer = answer;
+  constructor(succeed: (reply: unknown) => void, fail: (error: unknown) => void) {
+    this.succeed = succeed;
     this.fail = fail;
   }
 }
@@ -16,8 +16,8 @@ interface Commands {
   sendCommand?(command: object): unknown;
 }
 
-type Sender = (command: readonly string[], asked: ReplyHandlers) => void;
-type CommandClass = new (command: readonly string[], asked: ReplyHandlers) => object;
+type Sender = (command: readonly string[], handlers: ReplyHandlers) => void;
+type CommandClass = new (command: readonly string[], handlers: ReplyHandlers) => object;
 
 /** Options that need the driver's own command objects. */
 const SPECIAL_OPTIONS = [
@@ -48,7 +48,7 @@ export function commandSender(client: object): Sender | undefined {
   const OwnCommand = classes.get(model) ?? commandClass(model);
   classes.set(model, OwnCommand);
   // Look the method up for each command, because tracing libraries replace it.
-  return (command, asked) => void commands.sendCommand?.(new OwnCommand(command, asked));
+  return (command, handlers) => void commands.sendCommand?.(new OwnCommand(command, handlers));
 }
 
 /** Finds the prototype of the driver's commands by creating a command that is never sent. */
@@ -75,10 +75,10 @@ function commandClass(model: object): CommandClass {
     isTraced = false;
     readonly #command: readonly string[];
 
-    constructor(command: readonly string[], { answer, fail }: ReplyHandlers) {
+    constructor(command: readonly string[], { succeed, fail }: ReplyHandlers) {
       this.name = command[0] as string;
       this.#command = command;
-      this.resolve = (reply) => answer(withoutBuffers(reply));
+      this.resolve = (reply) => succeed(withoutBuffers(reply));
       this.reject = fail;
     }
 

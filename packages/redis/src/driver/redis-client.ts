@@ -84,7 +84,7 @@ export interface RedisConnection {
   readonly clientOptions: Readonly<Record<string, unknown>>;
   send(command: string[]): Promise<unknown>;
   /** Like `send`, but with callbacks, which avoids a promise where the driver allows it. */
-  ask(command: string[], asked: ReplyHandlers): void;
+  sendWith(command: string[], handlers: ReplyHandlers): void;
   /**
    * Holds back writes until the microtasks that are already queued have run, so that concurrent callers share one
    * system call. Use it only on a connection that Holdfast owns. node-redis combines writes by itself.
@@ -142,8 +142,8 @@ abstract class DriverConnection<Client extends RedisClient> {
 
   abstract send(command: string[]): Promise<unknown>;
 
-  ask(command: string[], { answer, fail }: ReplyHandlers): void {
-    this.send(command).then(answer, fail);
+  sendWith(command: string[], { succeed, fail }: ReplyHandlers): void {
+    this.send(command).then(succeed, fail);
   }
 
   protected track(subscription: Subscription): Subscription {
@@ -179,8 +179,8 @@ abstract class DriverConnection<Client extends RedisClient> {
   /** All waiting callers share one set of listeners, because Node.js warns about more than ten. */
   #listen(): void {
     const { client } = this;
-    const onReady = (): void => this.#tell(undefined);
-    const onError = (error: unknown): void => this.#tell(error ?? closeReason(client));
+    const onReady = (): void => this.#notify(undefined);
+    const onError = (error: unknown): void => this.#notify(error ?? closeReason(client));
     // A client without an error listener logs or throws its errors. Adding a listener would suppress that.
     const hasErrorListener = client.listenerCount("error") > 0;
     // If the client has no error listener, detect a failure from the `close` event instead.
@@ -193,7 +193,7 @@ abstract class DriverConnection<Client extends RedisClient> {
     };
   }
 
-  #tell(error: unknown): void {
+  #notify(error: unknown): void {
     const waiting = [...this.#waiting];
     this.#waiting.clear();
     this.#stopListening();
@@ -254,9 +254,9 @@ class IoredisConnection extends DriverConnection<IoredisClient> implements Redis
     return this.#lost === undefined ? reply : this.#lost.watch(reply);
   }
 
-  override ask(command: string[], asked: ReplyHandlers): void {
-    if (this.#sender === undefined) super.ask(command, asked);
-    else this.#sender(command, asked);
+  override sendWith(command: string[], handlers: ReplyHandlers): void {
+    if (this.#sender === undefined) super.sendWith(command, handlers);
+    else this.#sender(command, handlers);
   }
 
   cork(): void {
@@ -274,12 +274,12 @@ class IoredisConnection extends DriverConnection<IoredisClient> implements Redis
   override onceReady(done: (error?: unknown) => void): () => void {
     let isWanted = true;
     let stop = (): void => {};
-    const tell = (error?: unknown): void => {
+    const finish = (error?: unknown): void => {
       if (isWanted) done(error);
     };
-    const select = (): void => this.#database.select(this.epoch, tell);
+    const select = (): void => this.#database.select(this.epoch, finish);
     if (this.client.status === "ready") select();
-    else stop = super.onceReady((error) => (error === undefined ? select() : tell(error)));
+    else stop = super.onceReady((error) => (error === undefined ? select() : finish(error)));
     // A `lazyConnect` client expects its first command to trigger the connection.
     if (this.client.status === "wait") this.client.connect().catch(() => {});
     return () => {

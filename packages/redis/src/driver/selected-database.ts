@@ -15,7 +15,7 @@ export class SelectedDatabase {
   readonly #client: IoredisClient;
   /** The connection epoch for which the database has been verified. */
   #knownEpoch = 0;
-  #asked: { readonly epoch: number; readonly reply: Promise<unknown> } | undefined;
+  #pending: { readonly epoch: number; readonly reply: Promise<unknown> } | undefined;
 
   constructor(client: IoredisClient) {
     this.#client = client;
@@ -37,18 +37,18 @@ export class SelectedDatabase {
       done();
       return;
     }
-    if (this.#asked?.epoch !== epoch) {
-      this.#asked = { epoch, reply: this.#client.call("select", String(this.#number)) };
+    if (this.#pending?.epoch !== epoch) {
+      this.#pending = { epoch, reply: this.#client.call("select", String(this.#number)) };
     }
-    const asked = this.#asked;
-    asked.reply.then(
+    const pending = this.#pending;
+    pending.reply.then(
       () => {
         this.#knownEpoch = epoch;
         done();
       },
       (error: unknown) => {
         // Let the next caller retry.
-        if (this.#asked === asked) this.#asked = undefined;
+        if (this.#pending === pending) this.#pending = undefined;
         done(error);
       },
     );

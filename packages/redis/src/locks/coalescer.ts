@@ -62,7 +62,7 @@ export class Coalescer {
     if (this.#buffered.length === 0) return;
     const buffered = this.#buffered.splice(0);
     this.#expectsBurst = buffered.length > SINGLES_MAX;
-    for (const asked of buffered) asked.forget();
+    for (const pending of buffered) pending.forget();
     for (const batch of intoBatches(buffered.filter(isWanted))) this.#send(batch);
   }
 
@@ -85,18 +85,18 @@ export class Coalescer {
 
   #buffer<Result>(call: LockCall<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
-      const asked = new PendingCall(call, resolve, reject) as PendingCall<unknown>;
-      if (call.signal !== undefined) asked.listen(() => this.#leave(asked));
-      this.#buffered.push(asked);
+      const pending = new PendingCall(call, resolve, reject) as PendingCall<unknown>;
+      if (call.signal !== undefined) pending.listen(() => this.#leave(pending));
+      this.#buffered.push(pending);
       if (this.#buffered.length === 1) atEndOfIteration(this.#clock, this.#onEndOfIteration);
       if (this.#buffered.length >= BATCH_ITEMS_MAX) this.flush();
     });
   }
 
-  #leave(asked: PendingCall<unknown>): void {
-    this.#buffered.splice(this.#buffered.indexOf(asked), 1);
-    asked.forget();
-    asked.reject(aborted(asked.call, "not-applied"));
+  #leave(pending: PendingCall<unknown>): void {
+    this.#buffered.splice(this.#buffered.indexOf(pending), 1);
+    pending.forget();
+    pending.reject(aborted(pending.call, "not-applied"));
   }
 
   #send(wanted: readonly PendingCall<unknown>[]): void {
@@ -114,21 +114,21 @@ export class Coalescer {
 
 /** Groups calls by batch header. A call never joins a batch that precedes an earlier call for the same name. */
 function intoBatches(calls: PendingCall<unknown>[]): readonly PendingCall<unknown>[][] {
-  if (calls.every((asked) => headerOf(asked) === headerOf(calls[0]))) return [calls];
+  if (calls.every((pending) => headerOf(pending) === headerOf(calls[0]))) return [calls];
   const batches: PendingCall<unknown>[][] = [];
   const lastBatchOf = new Map<string | undefined, number>();
-  for (const asked of calls) {
-    let at = lastBatchOf.get(asked.call.lockName) ?? 0;
-    while (at < batches.length && headerOf(batches[at]?.[0]) !== headerOf(asked)) at += 1;
+  for (const pending of calls) {
+    let at = lastBatchOf.get(pending.call.lockName) ?? 0;
+    while (at < batches.length && headerOf(batches[at]?.[0]) !== headerOf(pending)) at += 1;
     if (at === batches.length) batches.push([]);
-    batches[at]?.push(asked);
-    lastBatchOf.set(asked.call.lockName, at);
+    batches[at]?.push(pending);
+    lastBatchOf.set(pending.call.lockName, at);
   }
   return batches;
 }
 
-function headerOf(asked: PendingCall<unknown> | undefined): unknown {
-  return (asked?.call as LockCall<unknown> | undefined)?.batch;
+function headerOf(pending: PendingCall<unknown> | undefined): unknown {
+  return (pending?.call as LockCall<unknown> | undefined)?.batch;
 }
 
 /**

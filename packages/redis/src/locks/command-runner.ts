@@ -132,25 +132,25 @@ export class CommandRunner implements Runner {
     if (!this.hasRoom) return Promise.reject(tooMany(call));
     return new Promise((resolve, reject) => {
       const sendContext = this.#transmitter.sendContext(connection);
-      const asked = new PendingCall(call, resolve, reject);
-      this.#transmit(sendContext, call, new SentCommand(sendContext, asked, onSettled));
+      const pending = new PendingCall(call, resolve, reject);
+      this.#transmit(sendContext, call, new SentCommand(sendContext, pending, onSettled));
     });
   }
 
   /** Sends several calls as one command. `onSettled` runs after all of them have settled. */
   sendTogether(
     connection: RedisConnection,
-    asked: readonly PendingCall<unknown>[],
+    pending: readonly PendingCall<unknown>[],
     onSettled: () => void,
   ): void {
     const sendContext = this.#transmitter.sendContext(connection);
-    let leftCount = asked.length;
+    let leftCount = pending.length;
     const onItemSettled = (): void => {
       leftCount -= 1;
       if (leftCount === 0) onSettled();
     };
-    const items = asked.map((one) => new SentCommand(sendContext, one, onItemSettled));
-    this.#transmit(sendContext, batchOf(asked), new SentBatch(items));
+    const items = pending.map((one) => new SentCommand(sendContext, one, onItemSettled));
+    this.#transmit(sendContext, batchOf(pending), new SentBatch(items));
   }
 
   #transmit(sendContext: SendContext, message: Message, sent: Sent): void {

@@ -1,7 +1,7 @@
 import { type Clock, LockError } from "@holdfast/core";
 import type { AcquireRequest, Grant, Refusal } from "@holdfast/core/provider";
 import { SINCE_DIGITS } from "../protocol/script-parts.ts";
-import type { Answer } from "./sent-command.ts";
+import type { CommandResponse } from "./sent-command.ts";
 
 /**
  * Marks a grant that was received across a reconnect. A duplicate of the request may still be in flight, so the
@@ -23,14 +23,18 @@ export class RedisGrant implements Grant {
   /** Set only by quorum members. */
   declare serverTimeMs?: number;
 
-  constructor(request: AcquireRequest, answer: Answer, fencingToken: bigint | undefined) {
+  constructor(
+    request: AcquireRequest,
+    response: CommandResponse,
+    fencingToken: bigint | undefined,
+  ) {
     this.name = request.name;
     this.holderId = request.holderId;
     this.ttlMs = request.ttlMs;
     this.fencingToken = fencingToken;
-    this.sentAtMs = answer.sentAtMs;
+    this.sentAtMs = response.sentAtMs;
     this.validMs = request.ttlMs;
-    if (!answer.isEpochKept) this.state = DOUBTFUL;
+    if (!response.isEpochKept) this.state = DOUBTFUL;
     if (this.state === DOUBTFUL) this.mayRepeat = true;
   }
 }

@@ -12,7 +12,7 @@ import { acquireReply } from "../protocol/reply.ts";
 import { ACQUIRE_UNFENCED, evalsha, type Script } from "../protocol/scripts.ts";
 import { doubtfulRefusal, RedisGrant, refusalOf, tombstoned, valueTail } from "./grant.ts";
 import { releaseReply } from "./release-reply.ts";
-import type { Answer, Call } from "./sent-command.ts";
+import type { Call, CommandResponse } from "./sent-command.ts";
 import { type Proposal, type TokenProposals, tokenOf } from "./token-proposals.ts";
 
 /**
@@ -98,21 +98,21 @@ export class AcquireCall implements LockCall<Grant | Refusal> {
     if (this.#proposal !== undefined) operands.push(this.#proposal.text);
   }
 
-  decode(answer: Answer): Grant | Refusal {
+  decode(response: CommandResponse): Grant | Refusal {
     const { name } = this.#request;
     const { clock, proposals } = this.#parts;
     const proposal = this.#proposal;
-    const reply = acquireReply(answer.reply);
+    const reply = acquireReply(response.reply);
     if (reply.kind === "granted") {
       const { token = tokenOf(proposal), serverTimeMs } = reply;
       if (serverTimeMs !== undefined)
-        proposals.recordTime(answer, serverTimeMs, clock.monotonicMs());
-      else if (proposal && !proposals.isSound(proposal, answer)) throw doubtfulRefusal(name);
+        proposals.recordTime(response, serverTimeMs, clock.monotonicMs());
+      else if (proposal && !proposals.isSound(proposal, response)) throw doubtfulRefusal(name);
       // The queue always issues a token, so discard it if fencing is disabled.
-      return new RedisGrant(this.#request, answer, proposal && token);
+      return new RedisGrant(this.#request, response, proposal && token);
     }
     if (reply.kind !== "held") throw tombstoned(name);
-    if (!answer.isEpochKept) throw doubtfulRefusal(name);
+    if (!response.isEpochKept) throw doubtfulRefusal(name);
     return refusalOf(reply.remainingMs);
   }
 }
@@ -149,7 +149,7 @@ export class ReleaseCall implements LockCall<ReleaseOutcome> {
     operands.push(`${this.#request.holderId}:`);
   }
 
-  decode(answer: Answer): ReleaseOutcome {
-    return releaseReply(answer);
+  decode(response: CommandResponse): ReleaseOutcome {
+    return releaseReply(response);
   }
 }

@@ -2,7 +2,7 @@ import { LockError } from "@holdfast/core";
 import type { ReleaseOutcome } from "@holdfast/core/provider";
 import { textOf } from "../protocol/reply.ts";
 import { RELEASED } from "../protocol/script-parts.ts";
-import type { Answer } from "./sent-command.ts";
+import type { CommandResponse } from "./sent-command.ts";
 
 /** Includes RELEASED as a string, for clients that return numbers as strings. */
 const IS_RELEASED: ReadonlySet<string> = new Set(["1", String(RELEASED)]);
@@ -11,14 +11,14 @@ const IS_RELEASED: ReadonlySet<string> = new Set(["1", String(RELEASED)]);
  * Decodes the reply of a release script. After a reconnect, "not found" is inconclusive: the driver may have
  * resent a command that had already released the lock.
  */
-export function releaseReply({ reply, isEpochKept }: Answer): ReleaseOutcome {
+export function releaseReply({ reply, isEpochKept }: CommandResponse): ReleaseOutcome {
   if (reply === RELEASED || IS_RELEASED.has(textOf(reply))) return "released";
   return isEpochKept ? "absent" : "unknown";
 }
 
 /** Decodes the reply of BREAK. Throws if the outcome is unknown, which a boolean cannot express. */
-export function breakReply(answer: Answer, lockName: string): boolean {
-  const outcome = releaseReply(answer);
+export function breakReply(response: CommandResponse, lockName: string): boolean {
+  const outcome = releaseReply(response);
   if (outcome === "unknown") {
     throw new LockError(
       "BACKEND_UNAVAILABLE",

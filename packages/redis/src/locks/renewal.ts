@@ -5,7 +5,7 @@ import { isLockOfOtherType } from "../protocol/other-type.ts";
 import { listOf, renewReply } from "../protocol/reply.ts";
 import { evalsha, RENEW, RENEW_AND_RAISE } from "../protocol/scripts.ts";
 import type { Runner } from "./runner.ts";
-import type { Answer } from "./sent-command.ts";
+import type { CommandResponse } from "./sent-command.ts";
 
 /** The parts of a provider that renewal uses. */
 interface RenewTarget {
@@ -14,7 +14,7 @@ interface RenewTarget {
   /** The fence counter to raise together with a token, and its TTL. A TTL of 0 means no expiry. */
   readonly fence: { key(lockKey: string): string; readonly ttlMs: number };
   /** Throws if the response must not be trusted. */
-  check?(answer: Answer): void;
+  check?(response: CommandResponse): void;
 }
 
 /** Limits a script call to about 0.5 ms of server time, so that it does not delay other clients. */
@@ -49,23 +49,26 @@ function renewBatch(
   }
   const script = isRaising ? RENEW_AND_RAISE : RENEW;
   const command = evalsha(script, String(keys.length), ...keys, ...operands);
-  const decode = (answer: Answer): readonly RenewOutcome[] => {
-    check?.(answer);
-    const replies = listOf(answer.reply);
+  const decode = (response: CommandResponse): readonly RenewOutcome[] => {
+    check?.(response);
+    const replies = listOf(response.reply);
     return batch.map(({ ttlMs, raiseFenceTo = 0n }, at) => {
       if (raiseFenceTo > TOKEN_MAX) return { status: "unknown", cause: tooLarge(raiseFenceTo) };
-      const outcome = renewReply(replies[at], answer.sentAtMs, ttlMs);
+      const outcome = renewReply(replies[at], response.sentAtMs, ttlMs);
       if (outcome.status === "unknown" && isLockOfOtherType(keyspace, outcome.cause)) {
         return { status: "lost", why: "taken" };
       }
-      return markIfResent(outcome, answer);
+      return markIfResent(outcome, response);
     });
   };
   return runner.run({ script, command, decode });
 }
 
 /** After a reconnect, the driver may have resent the renewal while the original is still in flight. */
-export function markIfResent(outcome: RenewOutcome, { isEpochKept }: Answer): RenewOutcome {
+export function markIfResent(
+  outcome: RenewOutcome,
+  { isEpochKept }: CommandResponse,
+): RenewOutcome {
   return isEpochKept || outcome.status !== "renewed" ? outcome : { ...outcome, mayRepeat: true };
 }
 
@@ -86,8 +89,8 @@ export async function renewByMode(
   const claims = requests.filter(({ share }) => share !== undefined);
   if (claims.length === 0) return await exclusive(requests);
   const others = requests.filter(({ share }) => share === undefined);
-  const answers = await Promise.all([shared(claims), exclusive(others)]);
-  const [ofShared, ofExclusive] = answers.map((outcomes) => outcomes.values());
+  const byMode = await Promise.all([shared(claims), exclusive(others)]);
+  const [ofShared, ofExclusive] = byMode.map((outcomes) => outcomes.values());
   return requests.map(
     ({ share }) => (share ? ofShared : ofExclusive)?.next().value as RenewOutcome,
   );

@@ -27,16 +27,16 @@ export class Replicas {
   /**
    * Sends a command. A reply that grants or renews a lock is delivered only after WAIT succeeds.
    */
-  ask(connection: RedisConnection, command: string[], asked: ReplyHandlers): void {
+  send(connection: RedisConnection, command: string[], handlers: ReplyHandlers): void {
     if (this.#count === 0 || !mayGrant(command)) {
-      connection.ask(command, asked);
+      connection.sendWith(command, handlers);
       return;
     }
     const isInText = connection.clientOptions["stringNumbers"] === true;
     connection
       .send(command)
       .then((reply) => (isGrant(reply, isInText) ? this.#acknowledged(connection, reply) : reply))
-      .then(asked.answer, asked.fail);
+      .then(handlers.succeed, handlers.fail);
   }
 
   /** The master has already granted the lock, so any failure here has an unknown outcome. */

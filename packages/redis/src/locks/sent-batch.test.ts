@@ -17,11 +17,11 @@ function batchOf(count: number): { batch: SentBatch; told: unknown[]; landed: ()
     const landed = () => {
       landedCount += 1;
     };
-    const tell = (outcome: unknown) => {
+    const record = (outcome: unknown) => {
       told[at] = outcome;
     };
     const departure = new SendContext(0, connection, sending);
-    return new SentCommand(departure, new PendingCall(call, tell, tell), landed);
+    return new SentCommand(departure, new PendingCall(call, record, record), landed);
   });
   return { batch: new SentBatch(items), told, landed: () => landedCount };
 }
@@ -32,7 +32,7 @@ function decoded({ reply }: { readonly reply: unknown }): string {
 
 test("each caller gets its own reply, from strings or buffers, including tombstones", () => {
   const { batch, told, landed } = batchOf(4);
-  batch.answer(["+1", Buffer.from("-20"), "!", Buffer.from("!OOM command not allowed")]);
+  batch.succeed(["+1", Buffer.from("-20"), "!", Buffer.from("!OOM command not allowed")]);
   expect(told.slice(0, 3)).toEqual(["+1", "-20", "!"]);
   expect(told[3]).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
   expect([batch.isSettled, landed()]).toEqual([true, 4]);
@@ -40,7 +40,10 @@ test("each caller gets its own reply, from strings or buffers, including tombsto
 
 test("an error caught by a Redis 6 script is classified; a Lua error has an unknown outcome", () => {
   const { batch, told } = batchOf(2);
-  batch.answer(["!@user_script: 12: -OOM command not allowed", "!user_script:3: attempt to index"]);
+  batch.succeed([
+    "!@user_script: 12: -OOM command not allowed",
+    "!user_script:3: attempt to index",
+  ]);
   expect(told[0]).toMatchObject({ outcome: "not-applied", cause: { code: "OOM" } });
   expect(told[1]).toMatchObject({ outcome: "unknown" });
 });
@@ -48,7 +51,7 @@ test("an error caught by a Redis 6 script is classified; a Lua error has an unkn
 test("calls missing from a short or invalid reply have an unknown outcome", () => {
   for (const reply of [["+1"], "+1", null]) {
     const { batch, told, landed } = batchOf(2);
-    batch.answer(reply);
+    batch.succeed(reply);
     expect(told[1]).toMatchObject({ code: "BACKEND_REJECTED", outcome: "unknown" });
     expect(landed()).toBe(2);
   }

@@ -4,7 +4,10 @@ import type { LockCall } from "./lock-call.ts";
 import type { PendingCall, Sent, SentCommand } from "./sent-command.ts";
 
 /** One call in a batch, with any result type. */
-type Item = Pick<SentCommand<unknown>, "isSettled" | "answer" | "fail" | "failTogether" | "expire">;
+type Item = Pick<
+  SentCommand<unknown>,
+  "isSettled" | "succeed" | "fail" | "failTogether" | "expire"
+>;
 
 /** Several calls in flight as one command. Each call settles with its own outcome. */
 export class SentBatch implements Sent {
@@ -22,11 +25,11 @@ export class SentBatch implements Sent {
     return this.#items.every(({ isSettled }) => isSettled);
   }
 
-  answer(reply: unknown): void {
+  succeed(reply: unknown): void {
     const replies: readonly unknown[] = Array.isArray(reply) ? reply : [];
     for (const [at, item] of this.#items.entries()) {
       const problem = problemOf(replies[at]);
-      if (problem === undefined) item.answer(replies[at]);
+      if (problem === undefined) item.succeed(replies[at]);
       else item.fail(problem);
     }
   }
@@ -50,11 +53,11 @@ function problemOf(reply: unknown): Error | undefined {
 const KEY_COUNT_AT = 2;
 
 /** Builds one command for the calls, in order. They must have the same batch header. */
-export function batchOf(asked: readonly PendingCall<unknown>[]): {
+export function batchOf(pending: readonly PendingCall<unknown>[]): {
   command: string[];
   script: Script | undefined;
 } {
-  const calls = asked.map(({ call }) => call as LockCall<unknown>);
+  const calls = pending.map(({ call }) => call as LockCall<unknown>);
   const { sha, script, commonKey, commonArgs } = (calls[0] as LockCall<unknown>).batch;
   const command = ["evalsha", sha, "", commonKey];
   let letters = "";

@@ -20,14 +20,14 @@ export interface Call<Result> {
   /** Runs instead of a retry if a cluster rejects this multi-key command during a slot migration. */
   duringMigration?(): Promise<Result>;
   /** May throw a LockError, which rejects the call. */
-  decode(answer: Answer): Result;
+  decode(response: CommandResponse): Result;
 }
 
 /** The call that needs a connection. Errors include its lock name, and its signal cancels the wait. */
 export type Purpose = Pick<Call<unknown>, "lockName" | "signal">;
 
 /** A reply, with the send time and connection needed to compute validity and to verify a quorum vote. */
-export interface Answer {
+export interface CommandResponse {
   readonly reply: unknown;
   /** Monotonic time, read before the command was written. */
   readonly sentAtMs: number;
@@ -44,7 +44,7 @@ export interface Sent {
   readonly isSettled: boolean;
   /** The number of calls in the command. */
   readonly callerCount: number;
-  answer(reply: unknown): void;
+  succeed(reply: unknown): void;
   fail(error: unknown): void;
   /** Called when the command times out. */
   expire(): void;
@@ -103,24 +103,24 @@ export class SendContext {
 }
 
 /**
- * An in-flight call, settled by the first of reply, error, timeout or abort. It also implements `Answer`, which
+ * An in-flight call, settled by the first of reply, error, timeout or abort. It also implements `CommandResponse`, which
  * saves an allocation on the hot path.
  */
-export class SentCommand<Result> implements Answer, Sent {
+export class SentCommand<Result> implements CommandResponse, Sent {
   reply: unknown;
   isSettled = false;
   readonly callerCount = 1;
   readonly #sendContext: SendContext;
-  readonly #asked: PendingCall<Result>;
+  readonly #pending: PendingCall<Result>;
   /** Runs after the call has settled, whatever the result. */
   readonly #onSettled: (() => void) | undefined;
 
-  constructor(sendContext: SendContext, asked: PendingCall<Result>, onSettled?: () => void) {
+  constructor(sendContext: SendContext, pending: PendingCall<Result>, onSettled?: () => void) {
     this.#sendContext = sendContext;
-    this.#asked = asked;
+    this.#pending = pending;
     this.#onSettled = onSettled;
-    if (asked.call.signal !== undefined) {
-      asked.listen(() => this.#end(() => aborted(asked.call, "unknown")));
+    if (pending.call.signal !== undefined) {
+      pending.listen(() => this.#end(() => aborted(pending.call, "unknown")));
     }
   }
 
@@ -140,13 +140,13 @@ export class SentCommand<Result> implements Answer, Sent {
     return this.connection.epoch === this.epoch;
   }
 
-  answer(reply: unknown): void {
+  succeed(reply: unknown): void {
     // A resent command may have run in the wrong database, so its reply proves nothing.
     if (!this.isEpochKept && this.connection.mayUseWrongDatabase)
       this.fail(new Error("the driver resent the command, possibly in another database"));
     if (!this.#settle()) return;
     this.reply = reply;
-    const { call, resolve, reject } = this.#asked;
+    const { call, resolve, reject } = this.#pending;
     try {
       resolve(call.decode(this));
     } catch (error) {
@@ -161,7 +161,7 @@ export class SentCommand<Result> implements Answer, Sent {
    */
   fail(error: unknown): void {
     const fault = classifyError(error);
-    this.#asked.call.refused?.(error);
+    this.#pending.call.refused?.(error);
     this.#fault(fault, fault.isUnsent || this.isEpochKept ? undefined : "unknown");
   }
 
@@ -183,21 +183,21 @@ export class SentCommand<Result> implements Answer, Sent {
   }
 
   #fault(fault: RedisFault, outcome?: Outcome): void {
-    const { lockName } = this.#asked.call;
+    const { lockName } = this.#pending.call;
     const about = this.#sendContext.timeoutPolicy.isTrial ? firstFaultAt : faultAt;
     this.#end(() => faultError("redis", about(this.connection, fault), { outcome, lockName }));
   }
 
   #end(error: () => LockError): void {
     if (!this.#settle()) return;
-    this.#asked.reject(error());
+    this.#pending.reject(error());
     this.#onSettled?.();
   }
 
   #settle(): boolean {
     if (this.isSettled) return false;
     this.isSettled = true;
-    this.#asked.forget();
+    this.#pending.forget();
     return true;
   }
 }

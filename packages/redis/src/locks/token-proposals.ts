@@ -1,5 +1,5 @@
 import type { RedisConnection } from "../driver/redis-client.ts";
-import type { Answer } from "./sent-command.ts";
+import type { CommandResponse } from "./sent-command.ts";
 
 /** After this time, the next acquire reads the server's clock again. */
 const FRESH_MS = 1_000;
@@ -12,7 +12,7 @@ const ROUND_TRIP_MS_MAX = 50;
 const PACE_US = 999;
 
 /** The connection and epoch on which a reply arrived. */
-type Source = Pick<Answer, "connection" | "epoch">;
+type Source = Pick<CommandResponse, "connection" | "epoch">;
 
 /** A proposed fencing token, and the connection for which it is valid. */
 export class Proposal {
@@ -73,7 +73,7 @@ export class TokenProposals {
 
   /** Records the server time contained in a reply. */
   recordTime(
-    { connection, epoch, isEpochKept, sentAtMs }: Answer,
+    { connection, epoch, isEpochKept, sentAtMs }: CommandResponse,
     serverMs: number,
     nowMs: number,
   ): void {
@@ -85,10 +85,12 @@ export class TokenProposals {
   }
 
   /** Whether the proposal was accepted on the connection that it was made for, and so exceeds all earlier tokens. */
-  isSound({ source }: Proposal, answer: Answer): boolean {
+  isSound({ source }: Proposal, response: CommandResponse): boolean {
     if (source === undefined) return true;
     return (
-      answer.isEpochKept && answer.connection === source.connection && answer.epoch === source.epoch
+      response.isEpochKept &&
+      response.connection === source.connection &&
+      response.epoch === source.epoch
     );
   }
 }

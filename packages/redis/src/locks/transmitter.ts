@@ -87,11 +87,11 @@ export class Transmitter {
     const limit = timeoutPolicy.limit.start(expire, sentAtMs);
     let isInFull = false;
     let isExplained = false;
-    const answer = (reply: unknown): void => {
+    const succeed = (reply: unknown): void => {
       limit.cancel();
       this.#replied(sent);
       if (isFromReplica(reply)) this.#demoted(connection);
-      sent.answer(reply);
+      sent.succeed(reply);
     };
     const fail = (error: unknown): void => {
       if (!isExplained && isNoScripting(error)) {
@@ -109,11 +109,11 @@ export class Transmitter {
       // EVAL runs and caches the script. SCRIPT LOAD is avoided, because some proxies close the connection on it.
       isInFull = true;
       if (isAsking) connection.send(ASKING).catch(() => {});
-      this.#replicas.ask(connection, ["eval", script.text, ...command.slice(2)], asked);
+      this.#replicas.send(connection, ["eval", script.text, ...command.slice(2)], handlers);
     };
-    const asked = new ReplyHandlers(answer, fail);
+    const handlers = new ReplyHandlers(succeed, fail);
     if (isAsking) connection.send(ASKING).catch(() => {});
-    this.#replicas.ask(connection, command, asked);
+    this.#replicas.send(connection, command, handlers);
   }
 
   #replied({ callerCount }: Sent): void {

@@ -66,7 +66,7 @@ export class RedisMember implements LockProvider {
     const verification = guard.present;
     if (verification === undefined || guard.abstainMs > 0) return this.#verifyAndAcquire(request);
     // If the marker has changed, the request was not applied. Verify again, then vote or abstain.
-    return this.#ask(request, verification, () => this.#verifyAndAcquire(request));
+    return this.#requestVote(request, verification, () => this.#verifyAndAcquire(request));
   }
 
   async #verifyAndAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
@@ -74,18 +74,18 @@ export class RedisMember implements LockProvider {
     const verification = await guard.verified();
     const { abstainMs } = guard;
     if (abstainMs > 0) return abstaining(abstainMs);
-    return await this.#ask(request, verification, () => abstaining(undefined));
+    return await this.#requestVote(request, verification, () => abstaining(undefined));
   }
 
   /** `otherwise` supplies the result if the request was not applied because the marker or the server has changed. */
-  #ask(
+  #requestVote(
     request: AcquireRequest,
     verification: Verification,
     otherwise: () => Refusal | Promise<Grant | Refusal>,
   ): Promise<Grant | Refusal> {
     const { guard, runner } = this.#parts;
-    const asked = runner.runBatched(new VoteCall(this.#voting, request, verification));
-    return asked.then(
+    const vote = runner.runBatched(new VoteCall(this.#voting, request, verification));
+    return vote.then(
       (vote) => vote ?? otherwise(),
       (error: unknown) => {
         if (reasonOf(error) !== "NOSCRIPT") throw error;
@@ -109,17 +109,17 @@ export class RedisMember implements LockProvider {
     const { name, ttlMs, raiseFenceTo } = request;
     try {
       const verification = guard.present ?? (await guard.verified());
-      const asked = { ...request, mode: "exclusive", renewable: true } as const;
-      const { command } = new VoteCall(this.#voting, asked, verification);
+      const voteRequest = { ...request, mode: "exclusive", renewable: true } as const;
+      const { command } = new VoteCall(this.#voting, voteRequest, verification);
       // The extra argument turns the acquire into a renewal.
       command.push(String(raiseFenceTo ?? 0));
       return await runner.run({
         command,
         lockName: name,
-        decode: (answer) => {
-          const isVerified = guard.accept(verification, answer) && textOf(answer.reply) !== "~";
+        decode: (response) => {
+          const isVerified = guard.accept(verification, response) && textOf(response.reply) !== "~";
           if (!isVerified) throw unverified(name);
-          const outcome = renewReply(answer.reply, answer.sentAtMs, ttlMs);
+          const outcome = renewReply(response.reply, response.sentAtMs, ttlMs);
           if (outcome.status !== "renewed" || raiseFenceTo === undefined) return outcome;
           return { ...outcome, fencingToken: raiseFenceTo };
         },
@@ -138,8 +138,8 @@ export class RedisMember implements LockProvider {
         runner,
         keyspace,
         fence: { key: (lock) => nameFenceKey(keyspace.stem(lock)), ttlMs: membership.fenceTtlMs },
-        check: (answer) => {
-          if (!guard.accept(verification, answer)) throw unverified(undefined);
+        check: (response) => {
+          if (!guard.accept(verification, response)) throw unverified(undefined);
         },
       });
     } catch (cause) {

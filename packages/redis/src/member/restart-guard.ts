@@ -3,7 +3,7 @@ import type { Membership } from "@holdfast/core/provider";
 import { serverInfo } from "../diagnostics/server-info.ts";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import type { CommandRunner } from "../locks/command-runner.ts";
-import type { Answer } from "../locks/sent-command.ts";
+import type { CommandResponse } from "../locks/sent-command.ts";
 import type { BatchHeader } from "../protocol/batch-script.ts";
 import { textOf } from "../protocol/reply.ts";
 import {
@@ -68,8 +68,8 @@ export class RestartGuard {
   #abstainUntilMs: number = Number.NEGATIVE_INFINITY;
   /** The send time of this client's last marker refresh. */
   #markerKeptMs: number = Number.NEGATIVE_INFINITY;
-  /** The send time of the last request that a verified server answered. */
-  #answeredMs: number = Number.NEGATIVE_INFINITY;
+  /** The send time of the last request to which a verified server responded. */
+  #respondedMs: number = Number.NEGATIVE_INFINITY;
   #runId = "";
   #marker = "";
 
@@ -116,12 +116,12 @@ export class RestartGuard {
   }
 
   /** Records a reply and returns whether it counts: both the request and the reply must use the verified connection. */
-  accept(verification: Verification, answer: Answer): boolean {
-    const { connection, epoch, isEpochKept, sentAtMs } = answer;
+  accept(verification: Verification, response: CommandResponse): boolean {
+    const { connection, epoch, isEpochKept, sentAtMs } = response;
     if (!isEpochKept || connection !== verification.connection || epoch !== verification.epoch) {
       return false;
     }
-    this.#answeredMs = Math.max(this.#answeredMs, sentAtMs);
+    this.#respondedMs = Math.max(this.#respondedMs, sentAtMs);
     return true;
   }
 
@@ -140,7 +140,7 @@ export class RestartGuard {
     const acquire = scriptOfServer(ACQUIRE_AS_MEMBER, runId);
     const share = scriptOfServer(SHARE_AS_MEMBER, runId);
     const batch = scriptOfServer(BATCH_AS_MEMBER, runId);
-    const [{ marker, abstainMs, answer }] = await Promise.all([
+    const [{ marker, abstainMs, response }] = await Promise.all([
       this.#join(runId, isMarkerExpected ? this.#marker : ""),
       this.#loadScript(acquire, 4),
       this.#loadScript(batch, 1),
@@ -154,14 +154,14 @@ export class RestartGuard {
     });
     const votes = header(String(membership.proposalSlackMs * 1_000));
     const verification = { connection, epoch, runId, acquire, share, votes, repairs: header("") };
-    if (!this.accept(verification, answer)) throw unverified(undefined);
+    if (!this.accept(verification, response)) throw unverified(undefined);
     const guardMs = membership.restartGuardMs;
     const bootMs = change === "replaced" ? guardMs : guardMs - uptimeMs;
     const untilMs = clock.monotonicMs() + Math.max(abstainMs, bootMs);
     this.#abstainUntilMs = Math.max(this.#abstainUntilMs, untilMs);
     this.#runId = runId;
     this.#marker = marker;
-    this.#markerKeptMs = answer.sentAtMs;
+    this.#markerKeptMs = response.sentAtMs;
     this.#verification = verification;
     return verification;
   }
@@ -169,7 +169,7 @@ export class RestartGuard {
   /** Compares a server with the last verified one. A restarted server cannot be older than that one's last response. */
   #changeOf(runId: string, uptimeMs: number): "none" | "restarted" | "replaced" {
     if (this.#runId === "" || this.#runId === runId) return "none";
-    const silentMs = this.#parts.clock.monotonicMs() - this.#answeredMs;
+    const silentMs = this.#parts.clock.monotonicMs() - this.#respondedMs;
     return uptimeMs <= silentMs ? "restarted" : "replaced";
   }
 
@@ -190,7 +190,7 @@ export class RestartGuard {
   async #join(
     runId: string,
     known: string,
-  ): Promise<{ marker: string; abstainMs: number; answer: Answer }> {
+  ): Promise<{ marker: string; abstainMs: number; response: CommandResponse }> {
     const { runner, markerKey, membership } = this.#parts;
     const { fingerprint, restartGuardMs, fenceTtlMs } = membership;
     const guardUs = String(restartGuardMs * 1_000);
@@ -198,12 +198,12 @@ export class RestartGuard {
     return await runner.run({
       script: JOIN,
       command: evalsha(JOIN, "1", markerKey, fingerprint, fenceTtl, guardUs, known, runId),
-      decode: (answer) => {
-        if (!Array.isArray(answer.reply)) {
-          throw settingsMismatch(fingerprint, textOf(answer.reply).slice(1));
+      decode: (response) => {
+        if (!Array.isArray(response.reply)) {
+          throw settingsMismatch(fingerprint, textOf(response.reply).slice(1));
         }
-        const [marker = "", abstainUs] = answer.reply.map(textOf);
-        return { marker, abstainMs: Number(abstainUs) / 1_000, answer };
+        const [marker = "", abstainUs] = response.reply.map(textOf);
+        return { marker, abstainMs: Number(abstainUs) / 1_000, response };
       },
     });
   }

@@ -2,7 +2,7 @@ import type { Clock } from "@holdfast/core";
 import type { AcquireRequest, Grant, Refusal } from "@holdfast/core/provider";
 import { RedisGrant, refusalOf, tombstoned, valueTail } from "../locks/grant.ts";
 import type { LockCall } from "../locks/lock-call.ts";
-import type { Answer } from "../locks/sent-command.ts";
+import type { CommandResponse } from "../locks/sent-command.ts";
 import type { BatchHeader } from "../protocol/batch-script.ts";
 import {
   detailsKey,
@@ -85,14 +85,14 @@ export class VoteCall implements LockCall<Grant | Refusal | undefined> {
     if (share) operands.push(String(share.units));
   }
 
-  decode(answer: Answer): Grant | Refusal | undefined {
+  decode(response: CommandResponse): Grant | Refusal | undefined {
     const { guard } = this.#parts;
     const request = this.#request;
-    if (!guard.accept(this.#verification, answer)) throw unverified(request.name);
-    const reply = acquireReply(answer.reply);
+    if (!guard.accept(this.#verification, response)) throw unverified(request.name);
+    const reply = acquireReply(response.reply);
     switch (reply.kind) {
       case "granted":
-        return voteOf(request, answer, reply);
+        return voteOf(request, response, reply);
       case "held":
         return refusalOf(reply.remainingMs);
       case "unverified":
@@ -108,10 +108,10 @@ export class VoteCall implements LockCall<Grant | Refusal | undefined> {
 
 function voteOf(
   request: AcquireRequest,
-  answer: Answer,
+  response: CommandResponse,
   { token, serverTimeMs }: AcquireReply & { readonly kind: "granted" },
 ): Grant {
-  const grant = new RedisGrant(request, answer, token ?? request.proposal ?? request.restore);
+  const grant = new RedisGrant(request, response, token ?? request.proposal ?? request.restore);
   if (serverTimeMs !== undefined) grant.serverTimeMs = serverTimeMs;
   return grant;
 }

@@ -39,7 +39,7 @@ export { SHARE, SHARE_AS_MEMBER, SHARE_BEAT, UNSHARE } from "./share-scripts.ts"
  * Handles a lock that is already held. A duplicate request from the holder is granted again with a fresh TTL,
  * because the caller counts validity from that request. Any other request is refused with the remaining TTL.
  */
-const ANSWER_IF_TAKEN = `
+const REPLY_IF_TAKEN = `
 local value = have[1]
 if value then
   local holder = ARGV[1]
@@ -51,7 +51,7 @@ if value then
 end`;
 
 /** Refuses a free lock that still has waiters, which happens when more entries have expired than one call removes. */
-const ANSWER_IF_AWAITED =
+const REPLY_IF_AWAITED =
   "if not have[1] and call('EXISTS', queue) == 1 then return '-' .. call('PTTL', lock) end";
 
 /** Uses NX because MGET returns nil for a key of another type, and another library's lock must not be overwritten. */
@@ -88,8 +88,8 @@ if token ~= '' and call('EXISTS', lock, KEYS[3], queue) == 0 then
 end
 local have = call('MGET', lock, fence, KEYS[3])
 if have[3] then return '!' end
-${serveTheQueue(ANSWER_IF_AWAITED)}
-${ANSWER_IF_TAKEN}
+${serveTheQueue(REPLY_IF_AWAITED)}
+${REPLY_IF_TAKEN}
 ${NOW_US}
 local last = have[2]
 token = nowUs
@@ -106,8 +106,8 @@ if call('EXISTS', lock, KEYS[3], queue) == 0 then
 end
 local have = call('MGET', lock, KEYS[3])
 if have[2] then return '!' end
-${serveTheQueue(ANSWER_IF_AWAITED)}
-${ANSWER_IF_TAKEN}
+${serveTheQueue(REPLY_IF_AWAITED)}
+${REPLY_IF_TAKEN}
 local token = ''
 ${TAKE}
 return '+' .. token`);
@@ -131,7 +131,7 @@ local call, lock, fence = redis.call, KEYS[1], KEYS[2]
 local have = call('MGET', lock, fence, KEYS[3], KEYS[4])
 if have[4] ~= ARGV[7] then return '~' end
 if have[3] then return '!' end
-${ANSWER_IF_TAKEN}
+${REPLY_IF_TAKEN}
 ${NOW_US}
 ${MEMBER_TOKEN.trim()}
 ${TAKE}

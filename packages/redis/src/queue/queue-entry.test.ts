@@ -11,8 +11,8 @@ test("G-01 a grant received by Pub/Sub is valid for its claim period minus the d
     [{ driftMs: 0, marginMs: 500 }, 2_600],
   ] as const) {
     const { signal } = new AbortController();
-    const asked = { name: "a", holderId: systemRandom.holderId(), ttlMs: 10_000, signal } as const;
-    const request: EnqueueRequest = { ...asked, mode: "exclusive", renewable: true, allowance };
+    const claim = { name: "a", holderId: systemRandom.holderId(), ttlMs: 10_000, signal } as const;
+    const request: EnqueueRequest = { ...claim, mode: "exclusive", renewable: true, allowance };
     const place = new QueueEntry(request, { resolve: nothing, reject: nothing }, nothing);
     place.confirm({ kind: "waiting", stamp: 1n, remainingMs: 0, rank: 0 }, 100, 110);
     const deadlines = [1n, 2n].map((token) => place.validUntilMs({ token, claimMs: 3_000 }));

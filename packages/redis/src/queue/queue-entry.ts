@@ -21,7 +21,7 @@ interface Basis {
 
 /** The functions that settle a wait. */
 export interface Settlers {
-  resolve(answer: Grant | Refusal): void;
+  resolve(result: Grant | Refusal): void;
   reject(error: LockError): void;
 }
 
@@ -34,7 +34,7 @@ export class QueueEntry {
   /** The channel on which the server announces the grant. Empty until an inbox is chosen. */
   channel = "";
   isBeating = false;
-  /** True if a heartbeat was unanswered or resent. If it arrives after the grant, it resets the lock's TTL. */
+  /** True if a heartbeat got no reply or was resent. If it arrives after the grant, it resets the lock's TTL. */
   mayRepeat = false;
   /** A grant message needs confirmation, so the next heartbeat is due immediately. */
   isUrgent = false;
@@ -115,8 +115,8 @@ export class QueueEntry {
     return deadlineMs(basis.sentAtMs, { validMs: claimMs, ttlMs: claimMs }, allowance);
   }
 
-  resolve(answer: Grant | Refusal): void {
-    if (this.#settle()) this.#end.resolve(answer);
+  resolve(result: Grant | Refusal): void {
+    if (this.#settle()) this.#end.resolve(result);
   }
 
   reject(error: LockError): void {

@@ -1,5 +1,5 @@
 import type { LockCall } from "../locks/lock-call.ts";
-import type { Answer } from "../locks/sent-command.ts";
+import type { CommandResponse } from "../locks/sent-command.ts";
 import type { BatchHeader } from "../protocol/batch-script.ts";
 import { evalsha, type Script } from "../protocol/scripts.ts";
 
@@ -18,7 +18,7 @@ export class ShareCall<Result> implements LockCall<Result> {
   readonly letter: string;
   readonly lockName: string | undefined;
   readonly signal: AbortSignal | undefined;
-  readonly decode: (answer: Answer) => Result;
+  readonly decode: (response: CommandResponse) => Result;
   readonly #keys: readonly string[];
   readonly #args: readonly string[];
 

@@ -76,13 +76,17 @@ export class Sharing {
       args: this.#enterArgs(request),
       lockName: name,
       signal,
-      decode: (answer) => {
-        const reply = acquireReply(answer.reply);
+      decode: (response) => {
+        const reply = acquireReply(response.reply);
         if (reply.kind === "granted") {
-          return new RedisGrant(request, answer, this.#settings.fencing ? reply.token : undefined);
+          return new RedisGrant(
+            request,
+            response,
+            this.#settings.fencing ? reply.token : undefined,
+          );
         }
         if (reply.kind !== "held") throw tombstoned(name);
-        if (!answer.isEpochKept) throw doubtfulRefusal(name);
+        if (!response.isEpochKept) throw doubtfulRefusal(name);
         return refusalOf(reply.remainingMs);
       },
     });
@@ -140,10 +144,10 @@ export class Sharing {
             renewDuringMigration(this.#runner, this.#keyspace.lock(each.name), each),
           ),
         ),
-      decode: (answer) => {
-        const replies = listOf(answer.reply);
+      decode: (response) => {
+        const replies = listOf(response.reply);
         return claims.map(({ ttlMs }, at) => {
-          const outcome = markIfResent(renewReply(replies[at], answer.sentAtMs, ttlMs), answer);
+          const outcome = markIfResent(renewReply(replies[at], response.sentAtMs, ttlMs), response);
           // The reply contains the current fence counter, not this holder's token.
           return outcome.status === "renewed" ? { ...outcome, fencingToken: undefined } : outcome;
         });

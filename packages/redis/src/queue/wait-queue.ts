@@ -8,7 +8,7 @@ import {
 } from "@holdfast/core/provider";
 import { RedisGrant, refusalOf, tombstoned } from "../locks/grant.ts";
 import type { Runner } from "../locks/runner.ts";
-import { type Answer, aborted } from "../locks/sent-command.ts";
+import { aborted, type CommandResponse } from "../locks/sent-command.ts";
 import { classifyError } from "../protocol/classify-error.ts";
 import type { LockScripts } from "../protocol/lock-scripts.ts";
 import { listOf } from "../protocol/reply.ts";
@@ -69,7 +69,7 @@ export class WaitQueue {
       channel,
       timeoutMs,
       onMessage: (text) => this.#onMessage(text),
-      onResubscribe: () => this.#askAll(),
+      onResubscribe: () => this.#beatNow(),
       hasWaiters: (wanted) => [...this.#entries.values()].some((entry) => entry.channel === wanted),
     });
   }
@@ -127,7 +127,7 @@ export class WaitQueue {
         command: evalsha(scripts.joinQueue, ...joinOperands(request), ...waitArgs),
         lockName,
         signal,
-        decode: (answer) => this.#joined(entry, waitReply(answer.reply), answer),
+        decode: (response) => this.#joined(entry, waitReply(response.reply), response),
       });
     } catch (error) {
       this.#reject(entry, error as LockError);
@@ -149,33 +149,33 @@ export class WaitQueue {
     return inbox instanceof Promise ? inbox.then(use) : use(inbox);
   }
 
-  #joined(entry: QueueEntry, reply: WaitReply, answer: Answer): void {
+  #joined(entry: QueueEntry, reply: WaitReply, response: CommandResponse): void {
     const { name: lockName } = entry.request;
     if (reply.kind === "refused") throw tombstoned(lockName);
     // After a reconnect a duplicate of the join may be in flight, so replies about this entry cannot be trusted.
-    if (reply.kind !== "granted" && !answer.isEpochKept)
+    if (reply.kind !== "granted" && !response.isEpochKept)
       throw unavailable(entry, "the client reconnected while joining the wait queue; retry");
     entry.phase = "waiting";
-    if (reply.kind === "granted") this.#grant(entry, reply.token, { answer, isAtOnce: true });
-    else this.#answered(entry, reply, answer);
+    if (reply.kind === "granted") this.#grant(entry, reply.token, { response, isAtOnce: true });
+    else this.#applyReply(entry, reply, response);
     if (entry.earlyMessage !== undefined)
-      this.#acceptMessage(entry, entry.earlyMessage, answer.sentAtMs);
+      this.#acceptMessage(entry, entry.earlyMessage, response.sentAtMs);
     this.#arm(entry.wakeAtMs);
   }
 
   /** Applies the reply of a heartbeat or join to its entry. */
-  #answered(entry: QueueEntry, reply: WaitReply, answer: Answer): void {
+  #applyReply(entry: QueueEntry, reply: WaitReply, response: CommandResponse): void {
     const { clock } = this.#parts;
     switch (reply.kind) {
       case "granted":
         if (!entry.hasMessage) this.#inboxes.missed(entry.channel);
-        this.#grant(entry, reply.token, { answer, isAtOnce: false });
+        this.#grant(entry, reply.token, { response, isAtOnce: false });
         break;
       case "absent":
         this.#resolve(entry, refusalOf(undefined));
         break;
       case "waiting":
-        if (answer.isEpochKept) entry.confirm(reply, answer.sentAtMs, clock.monotonicMs());
+        if (response.isEpochKept) entry.confirm(reply, response.sentAtMs, clock.monotonicMs());
         else this.#rejectIfExpired(entry);
         break;
       case "refused":
@@ -200,10 +200,10 @@ export class WaitQueue {
   #grant(
     entry: QueueEntry,
     token: bigint,
-    { answer, isAtOnce }: { readonly answer: Answer; readonly isAtOnce: boolean },
+    { response, isAtOnce }: { readonly response: CommandResponse; readonly isAtOnce: boolean },
   ): void {
     const fencingToken = this.#parts.fencing ? token : undefined;
-    this.#resolve(entry, { ...new RedisGrant(entry.request, answer, fencingToken), isAtOnce });
+    this.#resolve(entry, { ...new RedisGrant(entry.request, response, fencingToken), isAtOnce });
   }
 
   #onMessage(text: string): void {
@@ -245,7 +245,7 @@ export class WaitQueue {
   }
 
   /** Sends a heartbeat for every entry now, because messages may have been lost. */
-  #askAll(): void {
+  #beatNow(): void {
     const nowMs = this.#parts.clock.monotonicMs();
     for (const entry of this.#entries.values()) {
       if (entry.phase === "waiting") entry.dueAtMs = nowMs;
@@ -261,9 +261,9 @@ export class WaitQueue {
     this.#reject(entry, aborted({ signal, lockName }, outcome));
   }
 
-  #resolve(entry: QueueEntry, answer: Grant | Refusal): void {
+  #resolve(entry: QueueEntry, result: Grant | Refusal): void {
     this.#entries.delete(entry.request.holderId);
-    entry.resolve(answer.granted && entry.mayRepeat ? { ...answer, mayRepeat: true } : answer);
+    entry.resolve(result.granted && entry.mayRepeat ? { ...result, mayRepeat: true } : result);
     if (this.#entries.size === 0) this.#disarm();
   }
 
@@ -331,25 +331,25 @@ export class WaitQueue {
       await runner.run({
         script: scripts.heartbeat,
         command: evalsha(scripts.heartbeat, String(keys.length), ...keys, ...args),
-        decode: (answer) => this.#onHeartbeatReply(entries, answer),
+        decode: (response) => this.#onHeartbeatReply(entries, response),
       });
     } catch (error) {
-      this.#unanswered(entries, error as LockError);
+      this.#onHeartbeatFailure(entries, error as LockError);
     }
     for (const entry of entries) this.#schedule(entry);
   }
 
-  #onHeartbeatReply(entries: readonly QueueEntry[], answer: Answer): void {
-    const replies = listOf(answer.reply);
+  #onHeartbeatReply(entries: readonly QueueEntry[], response: CommandResponse): void {
+    const replies = listOf(response.reply);
     for (const [at, entry] of entries.entries()) {
       entry.isBeating = false;
-      entry.mayRepeat ||= !answer.isEpochKept;
-      if (entry.phase === "waiting") this.#answered(entry, waitReply(replies[at]), answer);
+      entry.mayRepeat ||= !response.isEpochKept;
+      if (entry.phase === "waiting") this.#applyReply(entry, waitReply(replies[at]), response);
     }
   }
 
   /** A transient error is retried by the next heartbeat. A permanent error ends the wait. */
-  #unanswered(entries: readonly QueueEntry[], error: LockError): void {
+  #onHeartbeatFailure(entries: readonly QueueEntry[], error: LockError): void {
     for (const entry of entries) {
       entry.isBeating = false;
       entry.mayRepeat ||= error.outcome === "unknown";
