@@ -23,6 +23,16 @@ export class MemberLimits {
     return startPatientTimer(this.#clock, limitMs, onEnd, this.#options);
   }
 
+  /** Settles like `reply` or, after `limitMs`, with the value that `late` returns or the error that it throws. */
+  async within<Value>(limitMs: number, reply: Promise<Value>, late: () => Value): Promise<Value> {
+    const limit = new TimeLimit(this.#clock, limitMs, this.#options);
+    try {
+      return await limit.within(reply, late);
+    } finally {
+      limit.stop();
+    }
+  }
+
   /** Stops the shared timer. */
   stop(): void {
     this.#shared?.stop();

@@ -282,13 +282,8 @@ export class QuorumProvider implements LockProvider, RoundHost {
   /** Waits briefly for outstanding releases, then disposes of every member. */
   async #close(): Promise<void> {
     this.#turns.close();
-    await new Promise<void>((resolve) => {
-      const timer = this.clock.setTimer(DRAIN_MS, resolve);
-      void Promise.all(this.#members.map((member) => member.drained())).then(() => {
-        timer.cancel();
-        resolve();
-      });
-    });
+    const drained = Promise.all(this.#members.map((member) => member.drained()));
+    await this.limits.within(DRAIN_MS, drained, () => []);
     this.#losses.close();
     this.limits.stop();
     await Promise.allSettled(this.#members.map((member) => member.close()));

@@ -255,21 +255,8 @@ function unsupported({ label }: QuorumMember, lockName: string | undefined): Loc
 }
 
 function bounded<Value>(host: RoundHost, reply: Promise<Value>): Promise<Value> {
-  const { clock } = host.settings;
   const limitMs = memberTimeoutMs(host.settings, QUERY_TTL_MS);
-  return new Promise((resolve, reject) => {
-    const timer = clock.setTimer(limitMs, () =>
-      reject(new LockError("BACKEND_UNAVAILABLE", `no response within ${limitMs} ms`)),
-    );
-    reply.then(
-      (value) => {
-        timer.cancel();
-        resolve(value);
-      },
-      (error: unknown) => {
-        timer.cancel();
-        reject(error);
-      },
-    );
+  return host.limits.within(limitMs, reply, () => {
+    throw new LockError("BACKEND_UNAVAILABLE", `no response within ${limitMs} ms`);
   });
 }
