@@ -6,8 +6,9 @@ import {
   startFaultProxy,
   until,
 } from "@holdfast/test-servers";
-import { afterEach, beforeEach, expect, test } from "vitest";
-import type { EtcdProvider } from "../src/index.ts";
+import { Etcd3 } from "etcd3";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 import { faultOf, giveBack, openOn, request, take } from "./requests.ts";
 
@@ -85,6 +86,22 @@ test("G-06 an in-doubt release cleans up an acquire whose response was lost", as
   await until("its lease and tombstone are gone", async () => {
     return (await contents.keys()).length === 0 && (await contents.leases()).length === 0;
   });
+});
+
+test("G-02 a supplied client's resent release is not reported as a loss, but a deleted key is", async () => {
+  const client = new Etcd3({ hosts: `${proxy.host}:${proxy.port}` });
+  onTestFinished(() => client.close());
+  await using locks = createLocks({ provider: etcd({ client, commandTimeoutMs: 10_000 }) });
+  const broken = await locks.acquire("broken");
+  await direct.breakLock("broken", { incarnation: "any" });
+  expect(await broken.release()).toBe("absent");
+
+  const lease = await locks.acquire("a");
+  proxy.drop("to-client");
+  const releasing = lease.release();
+  await until("the key is deleted", async () => !(await direct.inspect("a")).held);
+  await proxy.heal();
+  expect(await releasing).toBe("unknown");
 });
 
 test("G-06 if the lease grant times out, the lock request is never sent", async () => {

@@ -26,6 +26,8 @@ export interface Answer<Response> {
   readonly response: Response;
   /** Monotonic time read before the request was sent. */
   readonly sentAtMs: number;
+  /** True if the response may belong to a second copy of the request, sent by a user-supplied client. */
+  readonly mayBeResent: boolean;
 }
 
 /** Maximum number of endpoints that one call fails over to. */
@@ -44,7 +46,7 @@ interface Failed {
 }
 
 /** The result of one attempt of a call. */
-type Tried<Response> = { readonly response: Response } | Failed;
+type Tried<Response> = Omit<Answer<Response>, "sentAtMs"> | Failed;
 
 /**
  * Sends calls with a timeout that is independent of the driver's, and converts each failure to a
@@ -137,7 +139,7 @@ export class Caller {
       this.assertOpen(call.lockName);
       const sentAtMs = this.#clock.monotonicMs();
       const outcome = await this.#try(call, client);
-      if (!("fault" in outcome)) return { response: outcome.response, sentAtMs };
+      if (!("fault" in outcome)) return { ...outcome, sentAtMs };
       if (!outcome.fault.isLoginStale || loginCount === LOGIN_COUNT_MAX) return outcome;
     }
   }
@@ -153,6 +155,7 @@ export class Caller {
     for (const giveUp of [...this.#pending]) giveUp();
     this.#firstAnswer.stop();
     this.#answers.stop();
+    this.#slots.close();
     this.#endpoints.close();
   }
 
@@ -191,7 +194,7 @@ export class Caller {
       sending.then(
         (response) => {
           this.#wasAnswered = true;
-          settle({ response });
+          settle({ response, mayBeResent: this.#endpoints.mayHaveResent(options) });
         },
         (error: unknown) => {
           const fault = classifyError(error);

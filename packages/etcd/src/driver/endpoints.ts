@@ -11,6 +11,8 @@ export interface Endpoints {
   failed(client: EtcdClient): void;
   /** Builds the gRPC options for a call that times out at wall-clock time `endMs`. */
   callOptions(endMs: number, onTimeout: (cancel: () => void) => void): CallOptions;
+  /** True if the driver may have sent the call with these options more than once. */
+  mayHaveResent(options: CallOptions): boolean;
   /** Closes provider-owned clients. A user-supplied client stays open. */
   close(): void;
 }
@@ -21,17 +23,12 @@ export interface Endpoints {
  */
 const CLEAN_UP_MS = 10_000;
 
-function suppressDriverLogin(
-  options: object,
-  next: (options: object) => InterceptedCall,
-): InterceptedCall {
-  return withoutDriverLogin(next(options));
-}
-
 /** A user-supplied client. It does its own host selection, and the provider never closes it. */
 export class SuppliedClient implements Endpoints {
   readonly count = 1;
   readonly #client: EtcdClient;
+  /** How often the driver has sent each call. Its default policy retries calls that may have been applied. */
+  readonly #sendCounts = new WeakMap<CallOptions, number>();
 
   constructor(client: EtcdClient) {
     this.#client = client;
@@ -47,8 +44,17 @@ export class SuppliedClient implements Endpoints {
   callOptions(endMs: number): CallOptions {
     const deadline = endMs + CLEAN_UP_MS;
     if (hasCallOptions(this.#client)) return { deadline };
-    const options = { deadline, interceptors: [suppressDriverLogin] };
+    const intercept = (sent: object, next: (sent: object) => InterceptedCall): InterceptedCall => {
+      this.#sendCounts.set(options, (this.#sendCounts.get(options) ?? 0) + 1);
+      return withoutDriverLogin(next(sent));
+    };
+    const options = { deadline, interceptors: [intercept] };
     return options;
+  }
+
+  /** Without the interceptor, sends are not counted. */
+  mayHaveResent(options: CallOptions): boolean {
+    return this.#sendCounts.get(options) !== 1;
   }
 
   close(): void {}
@@ -84,6 +90,10 @@ export class OpenedClients implements Endpoints {
 
   callOptions(_endMs: number, onTimeout: (cancel: () => void) => void): CallOptions {
     return cancellableOptions(onTimeout);
+  }
+
+  mayHaveResent(): boolean {
+    return false;
   }
 
   close(): void {

@@ -1,4 +1,5 @@
-import type { Clock } from "@holdfast/core";
+import type { Clock, Timer } from "@holdfast/core";
+import { TimeLimit } from "@holdfast/core/provider";
 
 /** Maximum concurrent calls. More calls would queue on the server and time out. */
 const IN_FLIGHT_MAX = 256;
@@ -8,21 +9,19 @@ const WAITED_TIMEOUTS_MAX = 4;
 const WAITING_MAX = 65_536;
 
 interface Waiting {
-  readonly sinceMs: number;
+  readonly timer: Timer;
   readonly resolve: (isTaken: boolean) => void;
 }
 
 /** Limits concurrent calls. Excess calls wait in FIFO order for a bounded time. */
 export class Slots {
-  readonly #clock: Clock;
-  readonly #waitedMsMax: number;
+  readonly #limit: TimeLimit;
   readonly #waiting: Waiting[] = [];
   #firstIndex = 0;
   #takenCount = 0;
 
   constructor(clock: Clock, timeoutMs: number) {
-    this.#clock = clock;
-    this.#waitedMsMax = WAITED_TIMEOUTS_MAX * timeoutMs;
+    this.#limit = new TimeLimit(clock, WAITED_TIMEOUTS_MAX * timeoutMs, { ref: false });
   }
 
   /** Takes a free slot. If this returns false, call `wait`. */
@@ -32,21 +31,26 @@ export class Slots {
     return true;
   }
 
-  /** Resolves with false if no slot became free in time. Needs no timer, because running calls time out. */
+  /** Resolves with false if no slot became free in time. */
   wait(): Promise<boolean> {
     if (this.#waiting.length - this.#firstIndex >= WAITING_MAX) return Promise.resolve(false);
-    const sinceMs = this.#clock.monotonicMs();
-    return new Promise((resolve) => this.#waiting.push({ sinceMs, resolve }));
+    return new Promise((resolve) => {
+      // Waits time out in FIFO order, so the expired one is the first.
+      const timer = this.#limit.start(() => this.#shift()?.resolve(false));
+      this.#waiting.push({ timer, resolve });
+    });
   }
 
   free(): void {
-    const nowMs = this.#clock.monotonicMs();
-    for (let next = this.#shift(); next !== undefined; next = this.#shift()) {
-      const isInTime = nowMs - next.sinceMs < this.#waitedMsMax;
-      next.resolve(isInTime);
-      if (isInTime) return;
-    }
-    this.#takenCount -= 1;
+    const next = this.#shift();
+    if (next === undefined) this.#takenCount -= 1;
+    next?.timer.cancel();
+    next?.resolve(true);
+  }
+
+  /** Stops the timer. Waiting calls still get their slots, as the running calls end. */
+  close(): void {
+    this.#limit.stop();
   }
 
   #shift(): Waiting | undefined {

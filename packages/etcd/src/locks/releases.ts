@@ -34,12 +34,12 @@ export class Releases {
       claim.stopWatching?.();
     }
     try {
-      const isRemoved = await (inDoubt
+      const outcome = await (inDoubt
         ? this.#releaseInDoubt(request)
         : removeHolder({ name, holderId, claim }, this.#target));
       leases.detach(holderId);
       attempts.forget(holderId);
-      return isRemoved ? "released" : "absent";
+      return outcome;
     } catch (error) {
       if (!LockError.is(error)) throw error;
       // Mark the claim as expired, so that the next keepalive of its lease retries the deletion.
@@ -54,7 +54,7 @@ export class Releases {
    * deletion is enough. Otherwise a tombstone blocks the delayed request. The tombstone uses that
    * request's lease, or an expiring lease if another process sent the request.
    */
-  async #releaseInDoubt({ name, holderId, ttlMs }: ReleaseRequest): Promise<boolean> {
+  async #releaseInDoubt({ name, holderId, ttlMs }: ReleaseRequest): Promise<ReleaseOutcome> {
     const { attempts, leases } = this.#target;
     attempts.refuse(holderId);
     const attempt = attempts.of(holderId);
@@ -62,24 +62,24 @@ export class Releases {
     const removal = { name, holderId, claim: leases.claimOf(holderId) };
     if (isAnswered) return await removeHolder(removal, this.#target);
     const tombstoneLease = attempt?.lease ?? (await leases.forTombstone(ttlMs));
-    const isRemoved = await this.#removeWithTombstone({ ...removal, tombstoneLease });
+    const outcome = await this.#removeWithTombstone({ ...removal, tombstoneLease });
     attempts.forget(holderId);
     if (attempt !== undefined) leases.retire(tombstoneLease);
-    return isRemoved;
+    return outcome;
   }
 
   async #removeWithTombstone(
     removal: Removal & { readonly tombstoneLease: Lease },
-  ): Promise<boolean> {
+  ): Promise<ReleaseOutcome> {
     const { tombstoneLease } = removal;
     // No tombstone is needed after the lease has ended: its keys are gone, and a delayed acquire would fail.
-    if (tombstoneLease.hasEnded) return false;
+    if (tombstoneLease.hasEnded) return "absent";
     try {
       return await removeHolder(removal, this.#target);
     } catch (error) {
       if (reasonOf(error) !== "LEASE") throw error;
       this.#target.leases.ended(tombstoneLease, "its lease has ended on the server");
-      return false;
+      return "absent";
     }
   }
 }

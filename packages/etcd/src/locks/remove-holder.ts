@@ -1,3 +1,4 @@
+import type { ReleaseOutcome } from "@holdfast/core/provider";
 import type { Caller } from "../driver/caller.ts";
 import type { KeyValue } from "../protocol/etcd-client.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
@@ -22,17 +23,21 @@ export interface RemovalTarget {
 }
 
 /**
- * Deletes the key of a holder or waiter, and returns false if there is none. An unknown key is found
+ * Deletes the key of a holder or waiter, and returns `absent` if there is none. An unknown key is found
  * by the holder ID in its value. A key that has since been reused is left alone.
  */
-export async function removeHolder(removal: Removal, target: RemovalTarget): Promise<boolean> {
+export async function removeHolder(
+  removal: Removal,
+  target: RemovalTarget,
+): Promise<ReleaseOutcome> {
   const found = await find(removal, target);
-  if (found === undefined) return false;
-  const { response } = await target.caller.run({
+  if (found === undefined) return "absent";
+  const { response, mayBeResent } = await target.caller.run({
     send: ({ client, options }) => client.kv.txn(removeTxn(found), options),
     lockName: removal.name,
   });
-  return response.succeeded;
+  if (response.succeeded) return "released";
+  return mayBeResent ? "unknown" : "absent";
 }
 
 async function find(removal: Removal, target: RemovalTarget): Promise<FoundKey | undefined> {
