@@ -203,6 +203,21 @@ describe("connections", () => {
     expect(next.fencingToken).toBeGreaterThan(lease.fencingToken);
   });
 
+  test("G-02 a release whose response is lost before the provider closes is not reported as a loss", async () => {
+    await using proxy = await startFaultProxy({ target: server });
+    const provider = zookeeper({ hosts: hostOf(proxy) });
+    const lease = await createLocks({ provider }).acquire("closing", QUIET);
+    const other = locksAt(server);
+    await other.inspect("closing");
+    proxy.drop("to-client");
+    const releasing = lease.release();
+    await until("the node is deleted", async () => !(await other.inspect("closing")).held);
+    const closing = provider[Symbol.asyncDispose]();
+    proxy.reset();
+    expect(await releasing).toBe("unknown");
+    await closing;
+  });
+
   test("a lock that is acquired after missed heartbeats has a usable validity", async () => {
     const locks = locksAt(server);
     await (await locks.acquire("blocked", { ttlMs: 2_000 })).release();

@@ -1,5 +1,5 @@
 import { connect } from "node:net";
-import type { Fault } from "@holdfast/core/provider";
+import { type Fault, startPatientTimer } from "@holdfast/core/provider";
 import { transient } from "../protocol/faults.ts";
 import type { Settings } from "../zookeeper-options.ts";
 import type { ResolvedServer } from "./servers.ts";
@@ -15,9 +15,14 @@ export function serverStatus(
   return new Promise((resolve) => {
     let text = "";
     const socket = connect(server).setEncoding("utf8").unref();
-    const timer = settings.clock.setTimer(settings.commandTimeoutMs, () => socket.destroy(), {
-      ref: false,
-    });
+    const timer = startPatientTimer(
+      settings.clock,
+      settings.commandTimeoutMs,
+      () => socket.destroy(),
+      {
+        ref: false,
+      },
+    );
     socket.on("data", (chunk) => {
       text += chunk;
       if (text.length > RESPONSE_LENGTH_MAX) socket.destroy();

@@ -5,7 +5,7 @@ import { removeByPrefix } from "../driver/late-creates.ts";
 import type { Session, SessionNode } from "../driver/session.ts";
 import type { OpenSession } from "../driver/sessions.ts";
 import { nodePrefix } from "../protocol/contenders.ts";
-import { Failure, hasReason, transient } from "../protocol/faults.ts";
+import { Failure, hasReason, SESSION_EXPIRED, transient } from "../protocol/faults.ts";
 import { lockPath } from "../protocol/paths.ts";
 import { sessionBytes } from "../protocol/session-size.ts";
 import type { Settings } from "../zookeeper-options.ts";
@@ -52,8 +52,8 @@ export class LockNode implements SessionNode {
   /** The last path segment. Empty until the server has responded. */
   name = "";
   czxid = 0n;
-  /** The end of the validity that the last grant or renewal reported. */
-  untilMs = 0;
+  /** The end of the validity that the last renewal reported. */
+  renewedUntilMs: number = Number.NEGATIVE_INFINITY;
   readonly #context: NodeContext;
   readonly #request: AcquireRequest;
   readonly #prefix: string;
@@ -95,8 +95,7 @@ export class LockNode implements SessionNode {
   }
 
   /** Holds the lock for `ttlMs`. Heartbeats keep the session alive, so the client must expire an unrenewed lock. */
-  hold(ttlMs: number, untilMs: number): void {
-    this.untilMs = untilMs;
+  hold(ttlMs: number): void {
     this.#state = "held";
     this.#expiry?.cancel();
     this.#expiry = this.#context.settings.clock.setTimer(ttlMs, () => void this.remove(), {
@@ -120,9 +119,10 @@ export class LockNode implements SessionNode {
   async remove(): Promise<ReleaseOutcome> {
     if (this.#state === "gone") return "absent";
     this.#leave("leaving");
-    this.#removal ??= this.#delete().catch(() => {
+    this.#removal ??= this.#delete().catch((error: unknown) => {
       this.#removal = undefined;
-      return this.session.isEnded ? "absent" : "unknown";
+      // Only the server's report proves that the node was gone. The client can also end a session, at any moment.
+      return hasReason(error, SESSION_EXPIRED.reason) ? "absent" : "unknown";
     });
     return await this.#removal;
   }

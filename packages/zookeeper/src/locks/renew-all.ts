@@ -11,7 +11,10 @@ import { type LockNode, type NodeContext, nodeKey } from "./lock-node.ts";
 
 /** Keeps a transaction well below the server's request limit of 1 MB. */
 const BATCH_COUNT_MAX = 250;
-/** Delays a renewal that cannot move the deadline yet, because core would repeat it immediately. */
+/**
+ * Delays a renewal that cannot move the deadline yet, because core would repeat it immediately. The first renewal is
+ * exempt: it may confirm a grant that the caller is waiting for.
+ */
 const PACE_MS = 50;
 const LOST: RenewOutcome = { status: "lost", why: "not the holder" };
 
@@ -45,11 +48,12 @@ export function renewAll(
         return { status: "lost", why: "deleted" };
       }
       const validMs = Math.min(ttlMs, (await session.validUntilMs(connection)) - sentAtMs);
-      if (validMs < ttlMs && sentAtMs + validMs < node.untilMs + PACE_MS) {
+      if (validMs < ttlMs && sentAtMs + validMs < node.renewedUntilMs + PACE_MS) {
         await sleep(context.settings.clock, PACE_MS);
       }
       if (!node.isHeld) return LOST;
-      node.hold(ttlMs, sentAtMs + validMs);
+      node.hold(ttlMs);
+      node.renewedUntilMs = sentAtMs + validMs;
       node.watch(connection);
       return { status: "renewed", sentAtMs, validMs, fencingToken: node.czxid };
     }

@@ -152,7 +152,7 @@ export class Attempt {
     const { name, holderId, ttlMs, share } = this.#request;
     const validMs = Math.min(ttlMs, (await node.session.validUntilMs(connection)) - sentAtMs);
     if (!node.isActive) throw new Failure(NODE_GONE);
-    node.hold(ttlMs, sentAtMs + validMs);
+    node.hold(ttlMs);
     return {
       granted: true,
       name,
