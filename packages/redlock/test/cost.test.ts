@@ -1,9 +1,11 @@
+import { setTimeout } from "node:timers/promises";
 import type { RedisServer } from "@holdfast/test-servers";
 import { until } from "@holdfast/test-servers";
 import { afterEach, expect, test } from "vitest";
 import { Servers } from "./servers.ts";
 
 const CYCLES = 20;
+const WAITER_COUNT = 20;
 
 let servers: Servers;
 
@@ -49,3 +51,33 @@ test.each([3, 5])("an uncontended cycle runs two scripts on each of %i members",
     expect(calls.get("del")).toBe(CYCLES);
   }
 });
+
+test("G-14 waiting processes send at most two commands a second each, on four connections", async () => {
+  servers = await Servers.start(3);
+  const open = () => {
+    const provider = servers.provider({ memberTimeoutMs: 2_000 });
+    return servers.locks({ provider, backoffMsMin: 10, backoffMsMax: 100 });
+  };
+  const sumOf = async (count: (server: RedisServer) => Promise<number>): Promise<number> =>
+    (await Promise.all(servers.all.map(count))).reduce((sum, each) => sum + each);
+  const clientsOf = async (server: RedisServer): Promise<number> =>
+    Number(/connected_clients:(\d+)/.exec(String(await server.command("INFO", "clients")))?.[1]);
+  const scriptsOf = async (server: RedisServer) => (await callsOf(server)).get("evalsha") ?? 0;
+  const queuedOn = async (server: RedisServer) =>
+    Number(await server.command("ZCARD", "holdfast:turn:{leader}:q"));
+
+  await open().acquire("leader");
+  const clientCount = await sumOf(clientsOf);
+  const waits = Array.from({ length: WAITER_COUNT }, () =>
+    open().acquire("leader", { waitMs: 60_000 }),
+  );
+  for (const wait of waits) wait.catch(() => undefined);
+  await until("all are queued", async () => (await sumOf(queuedOn)) === WAITER_COUNT - 1);
+  // The first waiter polls faster for four seconds.
+  await setTimeout(4_000);
+  const [before, startedAtMs] = [await sumOf(scriptsOf), performance.now()];
+  await setTimeout(3_000);
+  const count = (await sumOf(scriptsOf)) - before;
+  expect(count / ((performance.now() - startedAtMs) / 1_000)).toBeLessThan(2 * WAITER_COUNT);
+  expect((await sumOf(clientsOf)) - clientCount).toBeLessThanOrEqual(4 * WAITER_COUNT);
+}, 60_000);
