@@ -117,6 +117,8 @@ export interface Refusal extends QuorumRefusal {
   readonly retryAfterMs?: number;
   /** Limits the backoff before the next attempt, in milliseconds, but not below `backoffMsMin`. Default: no limit. */
   readonly pollMs?: number;
+  /** The shortest delay before the next attempt in milliseconds, unless `watch` reports a release. Default: 0. */
+  readonly restMs?: number;
 }
 
 /**

@@ -28,7 +28,7 @@ import { formatNote, holdersIn, listFolder, stateOf } from "./inspection.ts";
 import { hashOf } from "./lock-record.ts";
 import { removeOwnerLine } from "./owner-process.ts";
 import { type RecordRequest, RecordStore, type StoredRecord } from "./record-store.ts";
-import { REFRESH_MS, Reservations } from "./reservations.ts";
+import { Reservations } from "./reservations.ts";
 import { watchRemovals } from "./watch-removals.ts";
 
 /** Options for {@link file}. */
@@ -121,6 +121,7 @@ class FileProvider implements FencedProvider {
     const reservations = this.#reservations.get(name) ?? new Reservations(store, this.clock);
     this.#reservations.set(name, reservations);
     reservations.watchCount += 1;
+    reservations.hasEvents = watcher !== undefined;
     let isOpen = true;
     const close = async (): Promise<void> => {
       if (!isOpen) return;
@@ -208,8 +209,10 @@ class FileProvider implements FencedProvider {
       return { granted: true, name, holderId, fencingToken, ttlMs, sentAtMs, validMs: ttlMs };
     }
     const delaysMs = others.map(({ remainingMs }) => remainingMs);
-    if (reservations?.reserve(request, others)) delaysMs.push(REFRESH_MS);
-    return { granted: false, why: "held", retryAfterMs: Math.min(...delaysMs) };
+    if (reservations?.reserve(request, others)) delaysMs.push(reservations.refreshMs);
+    const retryAfterMs = Math.min(...delaysMs);
+    const restMs = Math.min(retryAfterMs, reservations?.restMs ?? 0);
+    return { granted: false, why: "held", retryAfterMs, ...(restMs > 0 && { restMs }) };
   }
 
   /** An expired lock is lost even if no other process has acquired it: a renewal never recreates a record. */

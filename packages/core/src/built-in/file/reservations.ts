@@ -7,10 +7,15 @@ import { discard, winsRace } from "./file-calls.ts";
 import { isWaiter, waiterId } from "./lock-record.ts";
 import { contentOf, type RecordStore, type StoredRecord } from "./record-store.ts";
 
-/** How long a paused or killed waiter can delay later requests. */
+/** How long a paused or killed waiter can delay later requests, unless it polls slowly. */
 const TTL_MS = 1_000;
 /** How often a waiter must retry to keep its reservation. */
-export const REFRESH_MS = 250;
+const REFRESH_MS = 250;
+/** Events report releases, so a long wait polls only for holders that have exited, at this fraction of its age. */
+const REST_FRACTION = 1 / 10;
+const REST_MS_MAX = 700;
+/** A slowly polling waiter's reservation outlasts this many intervals. */
+const REST_COUNT_PER_TTL = 3;
 
 interface Reservation {
   readonly position: bigint;
@@ -26,6 +31,9 @@ interface Reservation {
 export class Reservations {
   /** The number of open watches. Core keeps one open while a caller waits, and none for `tryAcquire`. */
   watchCount = 0;
+  /** False if the system could not provide file system events, so that only polling detects a release. */
+  hasEvents = false;
+  readonly #startedAtMs: number;
   readonly #store: RecordStore;
   readonly #clock: Clock;
   readonly #byShare = new Map<string, Reservation>();
@@ -33,6 +41,18 @@ export class Reservations {
   constructor(store: RecordStore, clock: Clock) {
     this.#store = store;
     this.#clock = clock;
+    this.#startedAtMs = clock.monotonicMs();
+  }
+
+  /** The shortest useful interval between polls. */
+  get restMs(): number {
+    const waitedMs = this.#clock.monotonicMs() - this.#startedAtMs;
+    return this.hasEvents ? Math.floor(Math.min(REST_MS_MAX, waitedMs * REST_FRACTION)) : 0;
+  }
+
+  /** The longest interval between polls that keeps a reservation. */
+  get refreshMs(): number {
+    return Math.max(REFRESH_MS, this.restMs);
   }
 
   positionOf(share: Share | undefined): bigint | undefined {
@@ -55,7 +75,7 @@ export class Reservations {
       holder: waiterId(share?.atMost),
       units: share?.units ?? 0,
       token: position,
-      ...expiry.after(TTL_MS),
+      ...expiry.after(Math.max(TTL_MS, REST_COUNT_PER_TTL * this.restMs)),
     });
     winsRace(() => writeFileSync(file, contentOf({ freeOnExit: true }, expiry), { flag: "wx" }));
     previous?.unsubscribe();

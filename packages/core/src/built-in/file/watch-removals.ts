@@ -1,8 +1,9 @@
 import { existsSync, type FSWatcher, realpathSync, watch } from "node:fs";
 import path from "node:path";
+import { isWaiter, parseRecord } from "./lock-record.ts";
 import type { RecordStore } from "./record-store.ts";
 
-/** Calls `onRemoval` when a record of the lock is removed. Failures are ignored because waiters also poll. */
+/** Calls `onRemoval` when a holder's record is removed. Failures are ignored because waiters also poll. */
 export function watchRemovals(
   { folder, prefix }: RecordStore,
   onRemoval: () => void,
@@ -11,6 +12,9 @@ export function watchRemovals(
   const onEvent = (_event: string, file: string | null): void => {
     // Ignore other locks' files and duplicate events. One record can cause up to three events.
     if (file && (!file.startsWith(prefix) || file === lastRemoved)) return;
+    // Reservations are replaced all the time, so each waiter would wake all the others.
+    const record = file ? parseRecord(file.slice(prefix.length)) : undefined;
+    if (record !== undefined && isWaiter(record)) return;
     if (file && existsSync(path.join(folder, file))) return;
     lastRemoved = file;
     onRemoval();

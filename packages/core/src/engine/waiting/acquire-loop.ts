@@ -179,7 +179,8 @@ export class AcquireLoop {
     if (isFirst) this.#watch();
     if (refusal !== undefined && acquirer.canEnqueue && (isFirst || isRecovery)) return;
     const pollMs = Math.max(settings.backoffMsMin, refusal?.pollMs ?? Number.POSITIVE_INFINITY);
-    await this.#sleep(Math.min(pollMs, this.#backoff.nextMs(refusal?.retryAfterMs)));
+    const backoffMs = Math.min(pollMs, this.#backoff.nextMs(refusal?.retryAfterMs));
+    await this.#sleep(Math.max(backoffMs, refusal?.restMs ?? 0));
   }
 
   #end(): void {
