@@ -26,8 +26,6 @@ flock 9
 run=$(mktemp -d)
 unset DOCKER_CONTEXT DOCKER_TLS_VERIFY
 export DOCKER_HOST="unix://$run/docker.sock" TESTCONTAINERS_RYUK_DISABLED=true
-# Testcontainers would otherwise use the bridge's address if this machine is itself a container.
-export TESTCONTAINERS_HOST_OVERRIDE=localhost
 
 # The empty configuration keeps the engine from reading the host's.
 echo '{}' >"$run/daemon.json"

@@ -6,6 +6,7 @@ import { freePort } from "./free-port.ts";
 import type { LaunchPlan, ServerAddress, ServerLocation } from "./launch-plan.ts";
 import type { LaunchedServer, RestartOptions } from "./launched-server.ts";
 import { LoopbackContainer } from "./loopback-container.ts";
+import { forwardPort, type PortForwarder } from "./port-forwarder.ts";
 import { removeAtExit } from "./remove-at-exit.ts";
 import { until } from "./until.ts";
 
@@ -29,7 +30,11 @@ const LOOPBACK = "127.0.0.1";
 export async function launchContainerServer(plan: LaunchPlan): Promise<LaunchedServer> {
   const client = await getContainerRuntimeClient();
   for (let tryCount = 1; ; tryCount += 1) {
-    const server = new ContainerServer(plan, client, await freePort());
+    const port = await freePort();
+    const server = new ContainerServer(plan, client, {
+      port,
+      published: await publishedAddress(client, port),
+    });
     try {
       await server.create();
       return server;
@@ -38,6 +43,20 @@ export async function launchContainerServer(plan: LaunchPlan): Promise<LaunchedS
       if (!isPortTaken(cause) || tryCount === PORT_TRY_COUNT_MAX) throw cause;
     }
   }
+}
+
+/**
+ * Where the engine publishes the port of a server that clients expect on loopback at `port`. The engine's host is
+ * another address if the engine is remote, or if this process is itself in a container.
+ */
+async function publishedAddress(
+  client: ContainerRuntimeClient,
+  port: number,
+): Promise<ServerAddress> {
+  const { host } = client.info.containerRuntime;
+  if (host === "localhost" || host === LOOPBACK) return { host: LOOPBACK, port };
+  // A different port, because the engine listens on all interfaces and may share this network namespace.
+  return { host, port: await freePort() };
 }
 
 function isPortTaken(cause: unknown): boolean {
@@ -54,15 +73,22 @@ class ContainerServer implements LaunchedServer {
   readonly peerAddress: ServerAddress;
   readonly #plan: LaunchPlan;
   readonly #client: ContainerRuntimeClient;
+  readonly #published: ServerAddress;
+  #forwarder: PortForwarder | undefined;
   #unguard: () => void = () => undefined;
   #container: Container | undefined;
   #pid: number | undefined;
 
-  constructor(plan: LaunchPlan, client: ContainerRuntimeClient, port: number) {
+  constructor(
+    plan: LaunchPlan,
+    client: ContainerRuntimeClient,
+    { port, published }: { port: number; published: ServerAddress },
+  ) {
     this.#plan = plan;
     this.#client = client;
-    const { host } = client.info.containerRuntime;
-    this.address = { host: host === "localhost" ? LOOPBACK : host, port };
+    this.#published = published;
+    // Always loopback, because the tests' certificates and proxies assume that address.
+    this.address = { host: LOOPBACK, port };
     const alias = `${plan.kind.name}-${randomBytes(6).toString("hex")}`;
     // A unique port prevents peers from mistaking this container for a stopped one that had the same IP address.
     this.peerAddress = { host: alias, port };
@@ -91,9 +117,12 @@ class ContainerServer implements LaunchedServer {
   async kill(): Promise<void> {
     this.#pid = undefined;
     const container = this.#container;
-    if (container === undefined || !(await container.inspect()).State.Running) return;
-    await container.kill({ signal: "SIGKILL" });
-    await container.wait({ condition: "not-running" });
+    if (container !== undefined && (await container.inspect()).State.Running) {
+      await container.kill({ signal: "SIGKILL" });
+      await container.wait({ condition: "not-running" });
+    }
+    // The port of a server that is down refuses connections.
+    await this.#forwarder?.close();
   }
 
   async pause(): Promise<void> {
@@ -125,12 +154,16 @@ class ContainerServer implements LaunchedServer {
     const container = this.#container;
     this.#container = undefined;
     this.#pid = undefined;
+    await this.#forwarder?.close();
     await container?.remove({ force: true, v: true });
     this.#unguard();
   }
 
   async #awaitReady(): Promise<void> {
     const container = this.#existing();
+    if (this.#published.host !== LOOPBACK) {
+      this.#forwarder = await forwardPort(this.address.port, this.#published);
+    }
     let hasExited = false;
     await until(
       `${this.#plan.kind.name} on port ${this.address.port} is ready`,
@@ -150,7 +183,7 @@ class ContainerServer implements LaunchedServer {
 
   #describe(networkName: string): LoopbackContainer {
     const { kind, files, command } = this.#plan;
-    const { host, port } = this.address;
+    const { port } = this.address;
     const container = new LoopbackContainer(kind.image, (containerId) => {
       // Recorded before the start, so that the container is also removed if the start fails.
       this.#container = this.#client.container.getById(containerId);
@@ -163,7 +196,7 @@ class ContainerServer implements LaunchedServer {
     const [program = "", ...args] = command({ ...LOCATION, port }, kind.binary);
     return (
       container
-        .publish(port, host === LOOPBACK)
+        .publish(port, this.#published)
         // The image's entry point would require its own configuration, or switch to another user.
         .withEntrypoint([program])
         .withCommand(args)

@@ -1,4 +1,5 @@
 import { GenericContainer } from "testcontainers";
+import type { ServerAddress } from "./launch-plan.ts";
 
 /** A container with one published port, which is bound to loopback if the engine is local. */
 export class LoopbackContainer extends GenericContainer {
@@ -9,10 +10,10 @@ export class LoopbackContainer extends GenericContainer {
     this.#onCreated = onCreated;
   }
 
-  publish(port: number, isEngineLocal: boolean): this {
-    this.withExposedPorts({ container: port, host: port });
-    if (isEngineLocal) {
-      const binding = { HostIp: "127.0.0.1", HostPort: String(port) };
+  publish(port: number, published: ServerAddress): this {
+    this.withExposedPorts({ container: port, host: published.port });
+    if (published.host === "127.0.0.1") {
+      const binding = { HostIp: published.host, HostPort: String(published.port) };
       this.hostConfig.PortBindings = { [`${port}/tcp`]: [binding] };
     }
     return this;
