@@ -6,8 +6,24 @@ import { LoadLimiter } from "./test/load-limiter.ts";
 import { SummaryReporter } from "./test/summary-reporter.ts";
 
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
-/** `*.long.test.ts` run only in `npm run test:all`: they take longer than all others together. */
-const LONG = isLong ? [] : ["**/*.long.test.ts"];
+/** Runs the conformance suite on every backend: `also` beside the files of `npm test`, or `only`. */
+const conformance = process.env["HOLDFAST_CONFORMANCE"];
+/** Whether the run includes files of `npm run test:all`, and so the slower servers. */
+const hasLongFiles = isLong || conformance !== undefined;
+
+/** Together, these files and their long variants run the whole conformance suite on every backend. */
+const CONFORMANCE = ["packages/*/test/**/conformance*.test.ts", "test/api/histories*.test.ts"];
+/** These long files repeat the suite with other drivers, prefixes or wrappers. */
+const CONFORMANCE_REPEATS = "**/conformance-{bridge,drivers,others,prefix,prefixes}.long.test.ts";
+/** `*.long.test.ts` take longer than all other tests together. */
+const LONG = isLong ? [] : longFilesToOmit();
+
+function longFilesToOmit(): string[] {
+  if (conformance === undefined) return ["**/*.long.test.ts"];
+  const otherNames = "**/!(conformance*|histories*).long.test.ts";
+  return [otherNames, "test/thread/*.long.test.ts", CONFORMANCE_REPEATS];
+}
+
 /** Tests that install packages, and so may need the machine's extra certificates to reach a registry. */
 const ONLINE = [
   "test/{frameworks/*,next-build}.long.test.ts",
@@ -43,17 +59,26 @@ const repository = [
   { name: "unit", include: unit, exclude: LONG, env: OFFLINE_ENV },
 ];
 
+const conformanceOnly = [
+  { name: "conformance", include: CONFORMANCE, exclude: LONG, env: OFFLINE_ENV },
+];
+
 /** `vitest run` inside a package runs that package; at the root, everything. */
 const isInPackage = folders.includes(relativePath(rootFolder, process.cwd()));
 const onePackage = [
   { name: "package", include: ["{src,test}/**/*.test.ts"], exclude: LONG, env: OFFLINE_ENV },
 ];
 
-const limiters = isLong ? [new LoadLimiter()] : [];
+const atRoot = conformance === "only" ? conformanceOnly : repository;
+
+/** More than a machine with two cores has: most tests wait, for a ttl or for a server. */
+const WORKER_COUNT = 6;
+/** Further workers run only while the machine has spare CPU time, such as beside files that mostly wait. */
+const limiters = hasLongFiles ? [new LoadLimiter(isLong ? 3 : WORKER_COUNT)] : [];
 
 export default defineConfig({
   test: {
-    projects: (isInPackage ? onePackage : repository).map((project) => ({
+    projects: (isInPackage ? onePackage : atRoot).map((project) => ({
       extends: true as const,
       root: isInPackage ? process.cwd() : rootFolder,
       plugins: limiters.map(({ plugin }) => plugin),
@@ -65,15 +90,14 @@ export default defineConfig({
     pool: "forks",
     /** The next file finds the sources and drivers loaded, which takes longer than most tests. */
     isolate: false,
-    /** More than a machine with two cores has: most tests wait, for a ttl or for a server. */
-    maxWorkers: isLong ? 8 : 6,
+    maxWorkers: hasLongFiles ? WORKER_COUNT + (isLong ? 2 : 4) : WORKER_COUNT,
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
     setupFiles: ["open-handles.ts", "adapter-registry.ts"].map((file) =>
       path.join(rootFolder, "test", file),
     ),
-    testTimeout: isLong ? 180_000 : 60_000,
-    hookTimeout: isLong ? 300_000 : 120_000,
+    testTimeout: hasLongFiles ? 180_000 : 60_000,
+    hookTimeout: hasLongFiles ? 300_000 : 120_000,
     teardownTimeout: 10_000,
     passWithNoTests: true,
     runner: path.join(rootFolder, "test", "no-server-runner.ts"),

@@ -13,6 +13,14 @@ const INTERRUPTED = 130;
 
 const RELEASE = "tools/checks/release/release.mjs";
 
+/** The test commands, and the variables with which `vitest.config.ts` selects their files. */
+const TEST_SUITES = {
+  test: {},
+  "test:conformance": { HOLDFAST_CONFORMANCE: "only" },
+  "test:ci": { HOLDFAST_CONFORMANCE: "also" },
+  "test:all": { HOLDFAST_LONG_TESTS: "1" },
+};
+
 /**
  * @typedef {object} Command
  * @property {string} script Relative to the root. A script in a `dist` folder is built first.
@@ -53,8 +61,7 @@ export async function runCommand(name, rest) {
     // Before `install`, which rejects the outdated lockfile that `sync` repairs.
     if (name === "sync") return await sync();
     await install();
-    if (name === "test") return await test(rest);
-    if (name === "test:all") return await testAll(rest);
+    if (isTestSuite(name)) return await test(name, rest);
     return await runScript(name ?? "", rest);
   } catch (error) {
     if (!(error instanceof StepFailure)) throw error;
@@ -63,19 +70,21 @@ export async function runCommand(name, rest) {
   }
 }
 
-/** @param {string[]} rest */
-async function test(rest) {
+/**
+ * @param {keyof typeof TEST_SUITES} suite
+ * @param {string[]} rest
+ */
+async function test(suite, rest) {
   await build();
-  return await runTests(rest, await ensureServers());
+  return await runTests(rest, { ...(await ensureServers(suite)), ...TEST_SUITES[suite] });
 }
 
-/** Also runs `*.long.test.ts`. @param {string[]} rest */
-async function testAll(rest) {
-  await build();
-  return await runTests(rest, {
-    ...(await ensureServers("test:all")),
-    HOLDFAST_LONG_TESTS: "1",
-  });
+/**
+ * @param {string | undefined} name
+ * @returns {name is keyof typeof TEST_SUITES}
+ */
+function isTestSuite(name) {
+  return Object.hasOwn(TEST_SUITES, name ?? "");
 }
 
 /**

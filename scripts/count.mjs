@@ -4,7 +4,7 @@ import { nameOf } from "./test-runs.mjs";
 import { cacheFolder, readJson } from "./workspace.mjs";
 
 /**
- * Prints the failures and totals of the last `npm test`, as the last lines of `.ci/run`. A missing summary is a
+ * Prints the failures and totals of the last test run, as the last lines of `.ci/run`. A missing summary is a
  * failure.
  */
 const file = path.join(cacheFolder, "test-summary.json");

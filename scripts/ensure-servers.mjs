@@ -4,24 +4,36 @@ import { StepFailure } from "./step-failure.mjs";
 import { rootFolder } from "./workspace.mjs";
 
 /** Programs that tests use directly, in addition to those of the backend fixtures. */
-const TEST_PROGRAMS = { test: ["pgbouncer"], "test:all": ["pgbouncer", "chromium"] };
+const TEST_PROGRAMS = {
+  test: ["pgbouncer"],
+  "test:conformance": [],
+  "test:ci": ["pgbouncer"],
+  "test:all": ["pgbouncer", "chromium"],
+};
+/** Sentinel, Redis Cluster and Kubernetes never run in containers, so every backend together needs these programs. */
+const LOCAL_PROGRAMS = ["redis", "etcd", "kubernetes"];
 
 /**
  * Finds or installs server programs, and reports the source of each on stderr.
  *
- * @param {"test" | "test:all" | readonly string[]} wanted A test suite, or the names of programs.
+ * @param {keyof typeof TEST_PROGRAMS | readonly string[]} wanted A test suite, or the names of programs.
  * @returns {Promise<Record<string, string>>} Environment variables for the command that runs next.
  */
 export async function ensureServers(wanted = "test") {
   const { findServer, serverKinds } = await importTool("test-servers");
   const { programsOf } = await importTool("backends");
+  const hasEveryBackend = typeof wanted === "string" && wanted !== "test";
   const programs =
     typeof wanted === "string"
-      ? [...programsOf(wanted), ...TEST_PROGRAMS[wanted].map((name) => serverKinds[name])]
+      ? [
+          ...programsOf(hasEveryBackend ? "test:all" : "test"),
+          ...TEST_PROGRAMS[wanted].map((name) => serverKinds[name]),
+        ]
       : [...programsOf("test:all")].filter(({ name }) => wanted.includes(name));
   let foundCount = 0;
   for (const program of new Set(programs)) {
-    const found = await findServer(program, { install: true });
+    const isLocalOnly = hasEveryBackend && LOCAL_PROGRAMS.includes(program.name);
+    const found = await findServer(program, { install: true, isLocalOnly });
     const line = found.explanation ?? `${found.kind}: ${found.source} (${found.detail})`;
     process.stderr.write(`${line}\n`);
     if (found.available) foundCount += 1;

@@ -3,8 +3,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Plugin } from "vitest/config";
 import type { Reporter, TestModule } from "vitest/node";
 
-/** This many files run at any load, so that the tests also finish on a busy machine. */
-const RUNNING_FILE_COUNT_MIN = 3;
 const IDLE_CORE_COUNT_MIN = 0.5;
 const SAMPLE_MS = 1_000;
 
@@ -23,15 +21,28 @@ export class LoadLimiter implements Reporter {
     },
   };
   readonly #running = new Set<string>();
+  readonly #runningCountMin: number;
   #lastAdmission = Promise.resolve();
+  #onFileEnd = (): void => {};
+
+  /** @param runningCountMin This many files run at any load, so that the tests also finish on a busy machine. */
+  constructor(runningCountMin: number) {
+    this.#runningCountMin = runningCountMin;
+  }
 
   onTestModuleEnd({ moduleId }: TestModule): void {
     this.#running.delete(moduleId);
+    this.#onFileEnd();
   }
 
   async #admit(file: string): Promise<void> {
-    while (this.#running.size >= RUNNING_FILE_COUNT_MIN) {
-      if ((await idleCoreCount()) >= IDLE_CORE_COUNT_MIN) break;
+    while (this.#running.size >= this.#runningCountMin) {
+      const fileEnded = new Promise<void>((resolve) => {
+        this.#onFileEnd = resolve;
+      });
+      // A file that ends is replaced at once, so that short files do not each wait for a sample.
+      const idleCount = await Promise.race([idleCoreCount(), fileEnded]);
+      if (idleCount !== undefined && idleCount >= IDLE_CORE_COUNT_MIN) break;
     }
     this.#running.add(file);
   }

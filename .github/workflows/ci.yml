@@ -15,7 +15,7 @@ concurrency:
 jobs:
   linux:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     env:
       HOLDFAST_SERVERS: docker
     steps:
@@ -24,7 +24,9 @@ jobs:
         with:
           node-version: 20
       - name: Install the programs that do not run in Testcontainers
-        run: sudo apt-get update && sudo apt-get install -y pgbouncer etcd-client
+        run: sudo apt-get update && sudo apt-get install -y pgbouncer etcd-client etcd-server redis-server
+      - name: Install micromamba, which provides the Kubernetes API server
+        uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
 
   # These runners have no Linux containers, so tests that need a server are skipped.

@@ -20,6 +20,8 @@ jobs:
         with:
           node-version: 24
       - name: Install the programs that do not run in Testcontainers
-        run: sudo apt-get update && sudo apt-get install -y pgbouncer etcd-client
+        run: sudo apt-get update && sudo apt-get install -y pgbouncer etcd-client etcd-server redis-server
+      - name: Install micromamba, which provides the Kubernetes API server
+        uses: mamba-org/setup-micromamba@v2
       - run: npm run test:all
       - run: npm run check

@@ -4,7 +4,7 @@ import { tableHarness } from "./harness.ts";
 import type { SubjectOptions, TableSubject } from "./subject.ts";
 
 interface SuiteOptions extends SubjectOptions {
-  /** The half of the cases to run in `npm test`. `npm run test:all` runs every case. */
+  /** The half of the cases to run. Default: all cases. */
   readonly half?: 1 | 2;
 }
 
@@ -14,12 +14,11 @@ export async function testConformance(
   { half, ...overrides }: SuiteOptions = {},
 ): Promise<void> {
   const options = { commandTimeoutMs: 1_000, ...overrides };
-  const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
   const { name, server, address } = subject;
   const url = subject.urlOf(address);
   await runConformance({
     runner: { describe, test, after: afterAll },
-    ...(half !== undefined && !isLong && { choose: part(half, 2) }),
+    ...(half !== undefined && { choose: part(half, 2) }),
     harness: await tableHarness({
       name,
       server,
