@@ -46,8 +46,9 @@ export {
   checkText,
 } from "./support/validation.ts";
 export { withoutAsyncContext } from "./time/async-context.ts";
-export { deadlineMs, type SafetyAllowance } from "./time/deadline.ts";
+export { deadlineMs, RENEWAL_TIMING, type SafetyAllowance } from "./time/deadline.ts";
 export { atEndOfIteration } from "./time/event-loop.ts";
 export { startPatientTimer } from "./time/patient-timer.ts";
 export { TimeLimit } from "./time/time-limit.ts";
-export { sleep, untilAborted } from "./time/waits.ts";
+export { sleep, untilAborted, waitAtMost } from "./time/waits.ts";
+export { WakeTimer } from "./time/wake-timer.ts";

@@ -1,14 +1,13 @@
-import type { Clock, Timer } from "@holdfast/core";
-import type { LockProvider, RenewRequest } from "@holdfast/core/provider";
+import type { Clock } from "@holdfast/core";
+import {
+  type LockProvider,
+  RENEWAL_TIMING,
+  type RenewRequest,
+  WakeTimer,
+} from "@holdfast/core/provider";
 import type { MainClock } from "./main-clock.ts";
 import type { Coverage, Notice, RenewalRecord } from "./protocol.ts";
 import { RenewalSender } from "./renewal-sender.ts";
-
-/** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
-const EARLY_FRACTION = 1 / 30;
-/** The bounds of the delay between two renewals of a lock, as in core. */
-const RETRY_MS_MAX = 1_000;
-const DELAY_MS_MIN = 5;
 
 interface StandbyContext {
   readonly provider: Pick<LockProvider, "capabilities" | "renew" | "release">;
@@ -40,13 +39,14 @@ export class StandbyRenewer {
    * main thread cannot release it when it expires, so this class does.
    */
   readonly #releasesExpired: boolean;
-  #timer: Timer | undefined;
-  #timerAtMs: number = Number.POSITIVE_INFINITY;
+  readonly #timer: WakeTimer;
 
   constructor(context: StandbyContext) {
     this.#context = context;
     this.#sender = new RenewalSender(context.provider, context.mainClock);
     this.#releasesExpired = !context.provider.capabilities.transferable;
+    const nowMs = (): number => context.mainClock.nowMs();
+    this.#timer = new WakeTimer(context.clock, () => this.#tick(), { nowMs });
   }
 
   /**
@@ -58,7 +58,7 @@ export class StandbyRenewer {
     const never = Number.NEGATIVE_INFINITY;
     const times = { dueAtMs: expiresAtMs, expiresAtMs, untilMs: never, heardAtMs: never };
     this.#locks.set(request.holderId, { request, ...times });
-    this.#arm(expiresAtMs);
+    this.#timer.wakeBy(expiresAtMs);
   }
 
   cover(request: RenewRequest, { lateTtlMs, ...times }: Coverage): void {
@@ -70,7 +70,7 @@ export class StandbyRenewer {
     lock.untilMs = times.untilMs;
     lock.heardAtMs = times.heardAtMs;
     if (lateTtlMs !== undefined) this.#sender.expectLate(holderId, lateTtlMs);
-    this.#arm(this.#wakeAtMs(lock, this.#context.mainClock.nowMs()));
+    this.#timer.wakeBy(this.#wakeAtMs(lock, this.#context.mainClock.nowMs()));
   }
 
   forget(holderId: string): void {
@@ -91,7 +91,7 @@ export class StandbyRenewer {
       lock.heardAtMs = postedAtMs;
       // Core retries a failed renewal before this time.
       lock.dueAtMs = Math.max(lock.dueAtMs, (nowMs + lock.expiresAtMs) / 2);
-      this.#arm(this.#wakeAtMs(lock, nowMs));
+      this.#timer.wakeBy(this.#wakeAtMs(lock, nowMs));
     }
     const conflicts = requests.flatMap((request) => this.#sender.conflictsWith(request));
     if (conflicts.length > 0) await Promise.all(conflicts);
@@ -104,13 +104,13 @@ export class StandbyRenewer {
     for (const lock of this.#locks.values()) {
       if (lock.heardAtMs === Number.NEGATIVE_INFINITY) continue;
       lock.heardAtMs = postedAtMs;
-      this.#arm(this.#wakeAtMs(lock, nowMs));
+      this.#timer.wakeBy(this.#wakeAtMs(lock, nowMs));
     }
   }
 
   stop(): void {
     this.#locks.clear();
-    this.#timer?.cancel();
+    this.#timer.cancel();
   }
 
   async #send(
@@ -129,7 +129,8 @@ export class StandbyRenewer {
   #settle({ holderId, ttlMs, outcome }: RenewalRecord, isStandby: boolean, nowMs: number): void {
     const lock = this.#locks.get(holderId);
     if (lock === undefined) return;
-    const retryAtMs = nowMs + Math.max(DELAY_MS_MIN, Math.min(ttlMs / 10, RETRY_MS_MAX));
+    const { retryMsMin, retryMsMax } = RENEWAL_TIMING;
+    const retryAtMs = nowMs + Math.max(retryMsMin, Math.min(ttlMs / 10, retryMsMax));
     if (outcome.status === "lost") {
       this.onLoss(holderId);
     } else if (outcome.status === "renewed") {
@@ -139,7 +140,7 @@ export class StandbyRenewer {
     } else if (isStandby) {
       lock.dueAtMs = retryAtMs;
     }
-    this.#arm(this.#wakeAtMs(lock, nowMs));
+    this.#timer.wakeBy(this.#wakeAtMs(lock, nowMs));
   }
 
   /** Part of a lost lock can remain on a session, so the lock is still released when it expires. */
@@ -157,16 +158,6 @@ export class StandbyRenewer {
     return this.#releasesExpired ? lock.expiresAtMs : Number.POSITIVE_INFINITY;
   }
 
-  /** The timer stays set when a lock ends. An empty tick is cheaper than a timer for every lock. */
-  #arm(atMs: number): void {
-    if (atMs >= this.#timerAtMs) return;
-    const { clock, mainClock } = this.#context;
-    this.#timer?.cancel();
-    this.#timerAtMs = atMs;
-    const delayMs = Math.max(0, Math.ceil(atMs - mainClock.nowMs()));
-    this.#timer = clock.setTimer(delayMs, () => this.#tick());
-  }
-
   #tick(): void {
     const nowMs = this.#context.mainClock.nowMs();
     const due: RenewRequest[] = [];
@@ -176,7 +167,7 @@ export class StandbyRenewer {
         this.#releaseExpired(lock.request, nowMs);
         continue;
       }
-      const isDue = lock.dueAtMs <= nowMs + lock.request.ttlMs * EARLY_FRACTION;
+      const isDue = lock.dueAtMs <= nowMs + lock.request.ttlMs * RENEWAL_TIMING.earlyFraction;
       if (isDue && this.#mayRenewAt(nowMs, lock)) {
         due.push(lock.request);
         // As in core, a renewal without a response is repeated after a third of the remaining validity.
@@ -184,8 +175,7 @@ export class StandbyRenewer {
       }
       nextAtMs = Math.min(nextAtMs, this.#wakeAtMs(lock, nowMs));
     }
-    this.#timerAtMs = Number.POSITIVE_INFINITY;
-    this.#arm(nextAtMs);
+    this.#timer.wakeBy(nextAtMs);
     if (due.length > 0) void this.#send(due, true);
   }
 

@@ -29,6 +29,16 @@ export function deadlineMs(
   return sentAtMs + validMs - driftMs - marginMs;
 }
 
+/** The timing that core's renewals share with those of a standby. */
+export const RENEWAL_TIMING: {
+  /** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
+  readonly earlyFraction: number;
+  /** The shortest delay before a retry, which keeps a short TTL from causing a busy loop. */
+  readonly retryMsMin: number;
+  /** The longest delay before a failed renewal is retried. */
+  readonly retryMsMax: number;
+} = Object.freeze({ earlyFraction: 1 / 30, retryMsMin: 5, retryMsMax: 1_000 });
+
 /** Returns when the next renewal is due: after a third of the validity, or halfway to the deadline if that is sooner. */
 export function renewalMs(sentAtMs: number, validMs: number, endMs: number): number {
   return sentAtMs + Math.min(validMs / 3, (endMs - sentAtMs) / 2);

@@ -33,6 +33,22 @@ export function sleep(
 }
 
 /**
+ * Waits until `work` settles or `limitMs` has passed, and rejects if `work` rejects in time. Unlike `TimeLimit`, it counts
+ * the time for which the event loop is blocked, as the grace period of a shutdown does.
+ *
+ * @example
+ * ```ts
+ * await waitAtMost(clock, 1_000, client.quit());
+ * ```
+ */
+export function waitAtMost(clock: Clock, limitMs: number, work: Promise<unknown>): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const timer = clock.setTimer(limitMs, resolve);
+    work.finally(() => timer.cancel()).then(() => resolve(), reject);
+  });
+}
+
+/**
  * Settles like `work`, but rejects with `createError()` as soon as `signal` aborts. The work keeps running, so it must
  * check the signal before it sends another request.
  *

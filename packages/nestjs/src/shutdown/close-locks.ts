@@ -1,4 +1,5 @@
 import { type LockManager, type Locks, systemClock } from "@holdfast/core";
+import { waitAtMost } from "@holdfast/core/provider";
 import { Logger } from "@nestjs/common";
 
 /** The time limits of a shutdown, with defaults applied. */
@@ -15,7 +16,7 @@ export async function closeLocks(
 ): Promise<void> {
   const endsAtMs = systemClock.monotonicMs() + drainMs;
   const idle = workStopped.then(() => locks.whenIdle?.());
-  await waitAtMost(drainMs, idle);
+  await waitAtMost(systemClock, drainMs, idle);
   // A user's own implementation of `Locks` can drain only while it closes.
   const leftMs = locks.whenIdle ? 0 : Math.max(0, Math.floor(endsAtMs - systemClock.monotonicMs()));
   const { inDoubt, interrupted } = await locks.close({ drainMs: leftMs, timeoutMs });
@@ -31,11 +32,4 @@ export async function closeLocks(
       `The release of locks ${JSON.stringify(inDoubt)} was not confirmed; they may stay held until their TTL expires`,
     );
   }
-}
-
-function waitAtMost(limitMs: number, work: Promise<unknown>): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    const timer = systemClock.setTimer(limitMs, () => resolve(undefined));
-    work.finally(() => timer.cancel()).then(resolve, reject);
-  });
 }

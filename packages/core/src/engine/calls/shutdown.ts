@@ -2,7 +2,7 @@ import { LockError } from "../../api/lock-error.ts";
 import type { CloseOptions, CloseReport } from "../../api/locks.ts";
 import type { LockProvider } from "../../provider/provider.ts";
 import { checkKeys, checkNumber } from "../../support/validation.ts";
-import type { Clock } from "../../time/clock.ts";
+import { waitAtMost } from "../../time/waits.ts";
 import type { NameQueue } from "../waiting/name-queue.ts";
 import type { NameQueues } from "../waiting/name-queues.ts";
 
@@ -75,16 +75,6 @@ export async function shutDown(
 
 function namesOf(queues: readonly NameQueue[]): string[] {
   return [...new Set(queues.map(({ name }) => name))];
-}
-
-function waitAtMost(clock: Clock, limitMs: number, work: Promise<unknown>): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = clock.setTimer(limitMs, resolve);
-    void work.then(() => {
-      timer.cancel();
-      resolve();
-    });
-  });
 }
 
 async function dispose(provider: LockProvider): Promise<void> {

@@ -2,9 +2,8 @@ import { events, type RenewedEvent } from "../../api/events.ts";
 import type { RenewOutcome } from "../../provider/provider.ts";
 import { renewAt } from "../../provider/renew-together.ts";
 import type { Standby, StandbyReport } from "../../provider/standby.ts";
-import { withoutAsyncContext } from "../../time/async-context.ts";
-import type { Timer } from "../../time/clock.ts";
-import { deadlineMs, renewalMs } from "../../time/deadline.ts";
+import { deadlineMs, RENEWAL_TIMING, renewalMs } from "../../time/deadline.ts";
+import { WakeTimer } from "../../time/wake-timer.ts";
 import type { Settings } from "../options/settings.ts";
 import type { Holding } from "./holding.ts";
 import { leaseEnded, Renewal, renewalUnknown, renewRequest } from "./renewal.ts";
@@ -12,12 +11,6 @@ import { WakeHeap } from "./wake-heap.ts";
 
 /** The timeout of a renewal, as a fraction of the remaining validity. */
 const TIMEOUT_FRACTION = 1 / 3;
-/** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
-const EARLY_FRACTION = 1 / 30;
-/** Maximum delay before a failed renewal is retried. */
-const RETRY_MS_MAX = 1_000;
-/** Minimum retry delay, which keeps a short TTL from causing a busy loop. */
-const DELAY_MS_MIN = 5;
 /** A standby renews after this fraction of the validity. Core renews after a third, so a standby is normally idle. */
 const STANDBY_FRACTION = 1 / 2;
 
@@ -31,14 +24,13 @@ export class Renewer {
   readonly #heap = new WakeHeap<Holding>();
   /** Renewals in flight for holdings that have been detached. */
   readonly #detachRenewals = new Set<Promise<unknown>>();
-  #timer: Timer | undefined;
-  /** When the timer fires. Infinite if no timer is set. */
-  #timerAtMs: number = Number.POSITIVE_INFINITY;
-  #keepsProcessAlive = false;
+  readonly #timer: WakeTimer;
 
   constructor(settings: Settings) {
     this.#settings = settings;
     this.#standby = settings.provider.standby;
+    const nowMs = (): number => settings.elapsed.nowMs();
+    this.#timer = new WakeTimer(settings.clock, () => this.#tick(), { nowMs, ref: false });
   }
 
   get size(): number {
@@ -147,17 +139,12 @@ export class Renewer {
 
   /** Set while a caller waits for a lock of this process. It has no request then, and depends on the expiry timer. */
   keepProcessAlive(isKept: boolean): void {
-    if (isKept === this.#keepsProcessAlive) return;
-    this.#keepsProcessAlive = isKept;
-    if (this.#timerAtMs === Number.POSITIVE_INFINITY || this.#timer?.keepAlive?.(isKept)) return;
-    this.#arm(this.#timerAtMs);
+    this.#timer.keepAlive(isKept);
   }
 
   /** Cancels the timer. All holdings must have been removed. */
   stop(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
-    this.#timerAtMs = Number.POSITIVE_INFINITY;
+    this.#timer.cancel();
   }
 
   /** Orders a holding in the heap by its next event, and moves the timer forward if that event is the earliest. */
@@ -165,25 +152,11 @@ export class Renewer {
     const next = holding.renewal?.endsAtMs ?? holding.renewAtMs;
     holding.wakeAtMs = Math.min(next, holding.deadlineMs);
     this.#heap.place(holding);
-    if (holding.wakeAtMs < this.#timerAtMs) this.#arm(holding.wakeAtMs);
-  }
-
-  /**
-   * The timer stays set when the heap empties. An empty tick is cheaper than setting and cancelling a timer for every lease.
-   */
-  #arm(atMs: number): void {
-    const { clock, elapsed } = this.#settings;
-    this.#timer?.cancel();
-    this.#timerAtMs = atMs;
-    const delayMs = Math.max(0, Math.ceil(atMs - elapsed.nowMs()));
-    this.#timer = withoutAsyncContext(() =>
-      clock.setTimer(delayMs, () => this.#tick(), { ref: this.#keepsProcessAlive }),
-    );
+    this.#timer.wakeBy(holding.wakeAtMs);
   }
 
   #tick(): void {
     const nowMs = this.#settings.elapsed.nowSampledMs();
-    this.#timerAtMs = Number.POSITIVE_INFINITY;
     const due = this.#takeDue(nowMs);
     this.#gatherEarly(due, nowMs);
     // Abort listeners of an expired lease may have released other leases.
@@ -191,7 +164,7 @@ export class Renewer {
     for (const holding of held) holding.owner?.onRenewalDue(holding);
     if (held.length > 0) this.#send(held);
     const next = this.#heap.first;
-    if (next !== undefined && this.#timerAtMs > next.wakeAtMs) this.#arm(next.wakeAtMs);
+    if (next !== undefined) this.#timer.wakeBy(next.wakeAtMs);
   }
 
   /** Handles the deadlines and timeouts that have passed, and returns the holdings to renew. */
@@ -213,7 +186,7 @@ export class Renewer {
   #gatherEarly(due: Holding[], nowMs: number): void {
     for (let first = this.#heap.first; first !== undefined; first = this.#heap.first) {
       const isRenewal = first.renewal === undefined && first.wakeAtMs === first.renewAtMs;
-      const isNear = first.wakeAtMs <= nowMs + first.ttlMs * EARLY_FRACTION;
+      const isNear = first.wakeAtMs <= nowMs + first.ttlMs * RENEWAL_TIMING.earlyFraction;
       if (!isRenewal || !isNear || nowMs >= first.maxHoldAtMs) return;
       this.#heap.remove(first);
       due.push(first);
@@ -333,8 +306,9 @@ export class Renewer {
   }
 
   #retryDelayMs(holding: Holding): number {
-    const delayMs = Math.min(holding.ttlMs / 10, RETRY_MS_MAX);
-    return Math.max(DELAY_MS_MIN, delayMs * (0.5 + this.#settings.random.fraction() / 2));
+    const { retryMsMin, retryMsMax } = RENEWAL_TIMING;
+    const delayMs = Math.min(holding.ttlMs / 10, retryMsMax);
+    return Math.max(retryMsMin, delayMs * (0.5 + this.#settings.random.fraction() / 2));
   }
 
   /** Ends a lost holding and notifies its owner. Idempotent. */
