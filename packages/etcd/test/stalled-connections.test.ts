@@ -1,6 +1,5 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, Socket } from "node:net";
-import { setTimeout as delay } from "node:timers/promises";
 import { createLocks, systemClock } from "@holdfast/core";
 import { type ServerAddress, startEtcd, until } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
@@ -106,10 +105,8 @@ test("G-15 a connection that opens slowly outlasts the calls that time out on it
 test("G-15 the request after a timeout on a dead idle connection uses a new connection", async () => {
   const gateway = await startGateway(plain);
   const hosts = `127.0.0.1:${gateway.port}`;
-  await using provider = etcd({ hosts, commandTimeoutMs: 2_000, connectTimeoutMs: 2_000 });
+  await using provider = etcd({ hosts });
   await expect.poll(() => provider.ping(), POLL).toBeUndefined();
-  // A connection is replaced only once it is `connectTimeoutMs` old.
-  await delay(2_500);
   gateway.stall();
   gateway.state.isStalled = false;
   await expect(provider.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });

@@ -113,9 +113,13 @@ class HostConnection {
   readonly #closeChannels: () => void;
   readonly #clock: Clock;
   readonly #connectTimeoutMs: number;
+  readonly #commandTimeoutMs: number;
   /** Runs from the first use of the current connection, and again from each of its reconnections. */
   #timer: Timer | undefined;
   #isRecent = true;
+  /** When a call first found the current connection open. */
+  #openAtMs: number | undefined;
+  #replacedAtMs: number = Number.NEGATIVE_INFINITY;
   #current: Connection;
   #previous: Connection | undefined;
 
@@ -125,16 +129,29 @@ class HostConnection {
     this.#closeChannels = host.resetAllServices.bind(host);
     this.#clock = timing.clock;
     this.#connectTimeoutMs = Math.max(timing.connectTimeoutMs, timing.commandTimeoutMs);
+    this.#commandTimeoutMs = timing.commandTimeoutMs;
     this.#current = this.#prepare();
   }
 
   onUse(): void {
     if (this.#timer === undefined) this.#startTimer();
+    if (this.#openAtMs === undefined && this.#isIn(READY))
+      this.#openAtMs = this.#clock.monotonicMs();
   }
 
-  /** Keeps a recent connection: it may still be opening, and the calls that failed may have been waiting for it. */
   onFailure(): void {
-    if (!this.#isRecent || !(this.#isIn(CONNECTING) || this.#isIn(READY))) this.#replace();
+    const isAlive = this.#isIn(CONNECTING) || this.#isIn(READY);
+    if (!isAlive || !this.#isProtected) this.#replace();
+  }
+
+  /**
+   * A recent connection is kept if the failed calls may have been waiting for it to open. It is also kept after a recent
+   * replacement, so that an outage does not cause a new connection for every failure.
+   */
+  get #isProtected(): boolean {
+    const nowMs = this.#clock.monotonicMs();
+    const wasOpening = nowMs - (this.#openAtMs ?? nowMs) < this.#commandTimeoutMs / 2;
+    return this.#isRecent && (wasOpening || nowMs - this.#replacedAtMs < this.#connectTimeoutMs);
   }
 
   close(): void {
@@ -149,12 +166,14 @@ class HostConnection {
     };
     this.#timer?.cancel();
     this.#isRecent = true;
+    this.#openAtMs = undefined;
     this.#timer = startPatientTimer(this.#clock, this.#connectTimeoutMs, onEnd, { ref: false });
   }
 
   #replace(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
+    this.#replacedAtMs = this.#clock.monotonicMs();
     if (this.#isIn(READY)) {
       this.#previous?.destroy();
       this.#previous = this.#current;
