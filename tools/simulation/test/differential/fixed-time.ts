@@ -6,7 +6,8 @@ export const PUBLISHED = "published";
 
 /**
  * A prefix for scripts on the real server. It makes TIME return the last two arguments, so that values derived from the
- * time can be compared exactly, and it appends published messages to a list.
+ * time can be compared exactly, and it appends published messages to a list. The list's length then stands for the number
+ * of subscribers.
  */
 const FIXED_TIME = `
 local fixedUs = table.remove(ARGV)

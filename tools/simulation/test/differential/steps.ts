@@ -118,6 +118,7 @@ export type Counter = { readonly text: string } | { readonly fromNowUs: number }
 const NAMES: readonly string[] = ["a", "b"];
 /** One ID is a prefix of another, and one contains Lua pattern characters. */
 const HOLDERS: readonly string[] = ["h1", "h1x", "h-2_%d"];
+export const INBOXES: readonly string[] = ["in:1", "in: 2", "in:3"];
 
 /** The TTLs differ by more than the expiry tolerance, so they cannot be confused. */
 const ttlMs = constantFrom(200_000, 2_000_000, 20_000_000);
@@ -193,7 +194,7 @@ const waiting: Arbitrary<Step> = oneof(
     arbitrary: record({
       kind: constant("joinQueue"),
       claim,
-      waiting: record({ claimMs: ttlMs, inbox: constantFrom("in:1", "in: 2"), life }),
+      waiting: record({ claimMs: ttlMs, inbox: constantFrom(...INBOXES), life }),
     }),
   },
   {
@@ -210,7 +211,7 @@ const share = constantFrom(
   { atMost: 3, units: 2 },
   { atMost: 1_000_000_000, units: 1 },
 );
-const joiningLine = record({ claimMs: ttlMs, inbox: constant("in:3"), life });
+const joiningLine = record({ claimMs: ttlMs, inbox: constantFrom(...INBOXES), life });
 const sharing: Arbitrary<Step> = oneof(
   {
     weight: 5,

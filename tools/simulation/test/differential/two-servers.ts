@@ -4,7 +4,7 @@ import { SimulatedRedis } from "../../src/redis/simulated-redis.ts";
 import { commandOf, type Memory, type Request } from "./commands.ts";
 import { isSameExpiry, isSameInspection, isSameReply } from "./comparison.ts";
 import { fixedTimeArgs, PUBLISHED, withFixedTime } from "./fixed-time.ts";
-import type { Step } from "./steps.ts";
+import { INBOXES, type Step } from "./steps.ts";
 
 type RealClient = Awaited<ReturnType<RedisServer["connect"]>>;
 
@@ -61,6 +61,8 @@ function simulate(steps: readonly Step[]): Simulated {
     published.push(`${channel} ${message}`);
   };
   const server = new SimulatedRedis({ nowUs: () => memory.nowUs, runId: "run", onPublish });
+  // On the real server, PUBLISH always reports a subscriber; see `fixed-time.ts`.
+  for (const inbox of INBOXES) server.execute(["SUBSCRIBE", inbox], () => {});
   const exchanges: Exchange[] = [];
   const send = (request: Request): unknown => {
     const reply = server.execute(request.command);
