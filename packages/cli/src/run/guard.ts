@@ -66,6 +66,10 @@ export async function guard(lease: Lease, options: GuardOptions): Promise<number
       `the lock expires ${lease.ttlMs} ms after its last renewal`,
     );
   }
+  if (!isLost && outcome === "absent" && lease.signal.aborted) {
+    printNotice(`the lock ${JSON.stringify(lease.name)} was lost before the command finished`);
+    return EXIT.lost;
+  }
   return isLost ? EXIT.lost : exitCode;
 }
 

@@ -16,7 +16,7 @@ export interface Lease<Token extends bigint | undefined = bigint | undefined>
   /** The effective TTL in milliseconds: the requested TTL, rounded up to what the provider supports. */
   readonly ttlMs: number;
   /**
-   * Aborts when the lease is lost, but not when it is released. The reason is a `LockError` with code `LEASE_LOST`, or
+   * Aborts when the lease is lost, but not when a lock that is still held is released. The reason is a `LockError` with code `LEASE_LOST`, or
    * `PROVIDER_CLOSED` after `locks.close()`.
    *
    * Reading `aborted` or `reason`, or calling `throwIfAborted()`, checks the deadline, so the result is correct after

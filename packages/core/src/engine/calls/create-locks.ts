@@ -126,6 +126,7 @@ class ProviderLocks implements LockManager {
       lease.endCallback();
       await lease.release();
     }
+    loss ??= lease.lossAtRelease;
     if (loss !== undefined) throw lostDuringCallback(loss, lease, result);
     return result;
   }

@@ -4,7 +4,7 @@ import type { AcquireOptions, UsingOptions } from "../../api/locks-options.ts";
 import { checkBoolean, checkFunction, checkName } from "../../support/validation.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import { SetSignal } from "./combined-signal.ts";
-import { leasesToCheck, runLocked } from "./run-locked.ts";
+import { leasesToCheck, runLocked, throwIfLostAtRelease } from "./run-locked.ts";
 import { SetAcquisition } from "./set-acquisition.ts";
 
 /** Leases on several names that are held and released together. */
@@ -58,11 +58,14 @@ export async function usingAll<Token extends bigint | undefined, Result>(
   checkFunction(work, "work");
   checkBoolean(reentrant, "reentrant");
   const set = await acquireSet<Token>(new SetAcquisition(locks, rest, reentrant), names);
+  let result: Result;
   try {
-    return await runLocked([...new Set(set.leases)], () => work(deliver(set)), reentrant);
+    result = await runLocked([...new Set(set.leases)], () => work(deliver(set)), reentrant);
   } finally {
     await set.release();
   }
+  throwIfLostAtRelease(set.leases, result);
+  return result;
 }
 
 async function acquireSet<Token extends bigint | undefined>(

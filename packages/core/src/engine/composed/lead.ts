@@ -7,9 +7,10 @@ import { checkBoolean, checkFunction, checkSignal } from "../../support/validati
 import { Backoff } from "../../time/backoff.ts";
 import { systemClock } from "../../time/clock.ts";
 import { sleep } from "../../time/waits.ts";
+import { unwrap } from "../lease/unwrap.ts";
 import { type CallContext, withContext } from "../options/call-context.ts";
 import { CombinedSignal } from "./combined-signal.ts";
-import { lossOf, runLocked } from "./run-locked.ts";
+import { lossOf, runLocked, throwIfLostAtRelease } from "./run-locked.ts";
 
 const RETRY_MS_MIN = 50;
 /** Also bounds how late an abort or `close()` is noticed during an outage. */
@@ -54,13 +55,18 @@ export async function lead<Token extends bigint | undefined, Result>(
       returned = { value: await runWithSignal(lease, signal, work) };
       return returned.value;
     };
+    let isLost = false;
     try {
-      return await runLocked([lease], term, reentrant);
+      const value = await runLocked([lease], term, reentrant).finally(() => {
+        isLost = lossOf(lease) !== undefined;
+        return lease.release();
+      });
+      throwIfLostAtRelease([lease], value);
+      return value;
     } catch (error) {
       if (signal?.aborted && returned !== undefined) return returned.value;
-      if (signal?.aborted || lossOf(lease) === undefined) throw error;
-    } finally {
-      await lease.release();
+      isLost ||= unwrap(lease)?.lossAtRelease !== undefined;
+      if (signal?.aborted || !isLost) throw error;
     }
   }
 }

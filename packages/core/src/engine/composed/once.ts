@@ -5,7 +5,7 @@ import { checkBoolean, checkFunction } from "../../support/validation.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import { withContext } from "../options/call-context.ts";
 import { checkHoldMs } from "../options/settings.ts";
-import { runLocked } from "./run-locked.ts";
+import { runLocked, throwIfLostAtRelease } from "./run-locked.ts";
 import type { TryUsingResult } from "./try-using.ts";
 
 /** Options for `once`. */
@@ -44,13 +44,15 @@ export async function once<Token extends bigint | undefined, Result>(
   const jobOptions = withContext({ ...options, minHoldMs: everyMs }, context);
   const lease = await locks.tryAcquire(name, jobOptions);
   if (lease === undefined) return { ran: false };
+  let value: Result;
   try {
-    const value = await runLocked([lease], () => work(lease), reentrant);
-    return { ran: true, value };
+    value = await runLocked([lease], () => work(lease), reentrant);
   } catch (error) {
     unwrap(lease)?.cancelMinHold();
     throw error;
   } finally {
     await lease.release();
   }
+  throwIfLostAtRelease([lease], value);
+  return { ran: true, value };
 }

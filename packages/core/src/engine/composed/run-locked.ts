@@ -38,14 +38,25 @@ export async function runAndRelease<Result>(
   work: () => Result | PromiseLike<Result>,
   isReentrant: boolean,
 ): Promise<Result> {
+  let result: Result;
   try {
-    return await runLocked([lease], work, isReentrant);
+    result = await runLocked([lease], work, isReentrant);
   } catch (error) {
     // Ends an expired lease now, so that the release does not wait for the backend.
     lossOf(lease);
     throw error;
   } finally {
     await lease.release();
+  }
+  throwIfLostAtRelease([lease], result);
+  return result;
+}
+
+/** Throws `LEASE_LOST` if the release of a lease has shown that its lock was gone. */
+export function throwIfLostAtRelease(leases: readonly Lease[], result: unknown): void {
+  for (const lease of leases) {
+    const loss = unwrap(lease)?.lossAtRelease;
+    if (loss !== undefined) throw lostDuringCallback(loss, lease, result);
   }
 }
 

@@ -2,7 +2,7 @@ import type { Lease } from "../../api/lease.ts";
 import { checkFunction } from "../../support/validation.ts";
 import { NestedLease } from "../lease/nested-lease.ts";
 import { unwrap } from "../lease/unwrap.ts";
-import { runLocked } from "./run-locked.ts";
+import { runLocked, throwIfLostAtRelease } from "./run-locked.ts";
 
 /**
  * Runs `work` under a lease that the caller already holds, so that calls with `reentrant: true` inside it use that
@@ -24,9 +24,12 @@ export async function within<Held extends Lease, Result>(
   lease.assertValid();
   const inner = unwrap(lease);
   const nested = inner && new NestedLease(inner instanceof NestedLease ? inner.outer : inner);
+  let result: Result;
   try {
-    return await runLocked([nested ?? lease], () => work(lease), true);
+    result = await runLocked([nested ?? lease], () => work(lease), true);
   } finally {
     await nested?.release();
   }
+  throwIfLostAtRelease([lease], result);
+  return result;
 }

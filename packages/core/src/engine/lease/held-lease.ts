@@ -38,6 +38,8 @@ export class HeldLease implements ManagedLease {
   minHoldMs: number | undefined = undefined;
   /** True if a holder or an outage delayed the call that acquired this lease. */
   followsWait = false;
+  /** Set if the release showed that the lock was already gone. */
+  lossAtRelease: LockError | undefined = undefined;
   readonly #owner: LeaseOwner;
   readonly #holding: Holding;
   readonly #serverToken: bigint | undefined;
@@ -224,6 +226,12 @@ export class HeldLease implements ManagedLease {
   /** Notifies the holder that the lock has ended. */
   markLost(reason: LockError): void {
     this.#released = ABSENT;
+    this.#abort(reason);
+  }
+
+  /** Notifies the holder that the lock had ended before its release. */
+  markLostAtRelease(reason: LockError): void {
+    this.lossAtRelease = reason;
     this.#abort(reason);
   }
 

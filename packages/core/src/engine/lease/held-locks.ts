@@ -22,6 +22,9 @@ const SHARED_HANDOFF_MS_MAX = 100;
 /** A lease that is not renewed needs its full TTL, so a hand-off may cost it no more than a round trip would. */
 const UNRENEWED_HANDOFF_MS_MAX = 10;
 
+/** The `why` of a loss that the release revealed. */
+const GONE_AT_RELEASE = "absent at release";
+
 /** The services that the held locks of one `Locks` share. */
 export interface LeaseServices {
   readonly settings: Settings;
@@ -185,10 +188,12 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     this.#services.renewer.renewForSet(holding, isRenewed);
   }
 
-  release({ holding, localIndex }: HeldLease): Promise<ReleaseOutcome> {
+  release(lease: HeldLease): Promise<ReleaseOutcome> {
+    const { holding, localIndex } = lease;
     if (holding.isRenewedForSet) this.renewForSet(holding, false);
     this.#closeLease(holding);
     if (this.#owner.handOff(holding, localIndex + 1)) return RELEASED;
+    holding.releasingLease = lease;
     return this.#linger(holding, localIndex + 1) ?? this.#end(holding);
   }
 
@@ -297,6 +302,8 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     const { minimumHold, settings } = this.#services;
     if (holding.minHoldLeftMs(settings.elapsed) === 0) return this.#releaseOnBackend(holding);
     if (settings.provider.capabilities.endsBy === "session") {
+      // The release comes long after the lease has ended, so it shows nothing about the lease.
+      holding.releasingLease = undefined;
       const kept = minimumHold.keep(holding);
       return kept.then(() => (holding.ended ? "absent" : this.#releaseOnBackend(holding)));
     }
@@ -327,10 +334,23 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
   #endRelease(holding: Holding, outcome: ReleaseOutcome): ReleaseOutcome {
     this.#releasingUnits -= unitsOf(holding.share);
     this.settings.activity.end();
-    this.#publishReleased(holding, outcome, false);
+    if (outcome === "absent" && this.#shouldExist(holding)) this.#reportGone(holding);
+    else this.#publishReleased(holding, outcome, false);
     this.#lingering?.onReleaseResponse();
     this.#changed(true);
     return outcome;
+  }
+
+  /** False once the lock may have expired: after its deadline, or at the end of a minimum hold that became its TTL. */
+  #shouldExist({ deadlineMs, finalDeadlineMs }: Holding): boolean {
+    return this.settings.elapsed.nowSampledMs() < Math.min(deadlineMs, finalDeadlineMs);
+  }
+
+  #reportGone(holding: Holding): void {
+    const why = GONE_AT_RELEASE;
+    if (events.lost.hasSubscribers)
+      events.lost.publish({ ...this.#endEvent(holding), why }, holding.trace);
+    holding.releasingLease?.markLostAtRelease(leaseLost(holding, why, this.settings));
   }
 
   #changed(afterRelease: boolean): void {
@@ -358,6 +378,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     holding.maxHoldAtMs =
       maxHoldMs === undefined ? Number.POSITIVE_INFINITY : elapsed.nowMs() + maxHoldMs;
     holding.minHoldUntilMs = undefined;
+    holding.releasingLease = undefined;
     this.#services.renewer.cover(holding, holding.maxHoldAtMs);
     const lease = new HeldLease(this, holding, localIndex);
     lease.isScheduledJob = isScheduledJob;

@@ -4,6 +4,7 @@ import type { AcquireRequest, Claim, Grant, Share } from "../../provider/provide
 import type { Elapsed } from "../../time/elapsed.ts";
 import type { CallTrace } from "../calls/call-trace.ts";
 import type { LeaseRef } from "./forgotten-leases.ts";
+import type { HeldLease } from "./held-lease.ts";
 import type { Renewal } from "./renewal.ts";
 import type { Wakeable } from "./wake-heap.ts";
 
@@ -59,6 +60,8 @@ export class Holding implements Wakeable {
   readonly acceptedAtMs: number;
   /** The holder must not rely on the lock after this time. */
   deadlineMs: number;
+  /** The deadline after the final renewal of a minimum hold, which can shorten the lock. */
+  finalDeadlineMs: number = Number.POSITIVE_INFINITY;
   /** When the next renewal is due. Infinite if none is scheduled. */
   renewAtMs: number;
   /** When the current lease reaches its `maxHoldMs` and renewal stops. */
@@ -77,6 +80,8 @@ export class Holding implements Wakeable {
 
   /** The current lease. Undefined during a minimum hold and after the holding has ended. */
   leaseRef: LeaseRef | undefined = undefined;
+  /** The lease whose release is in progress. It is notified if the release shows that the lock was gone. */
+  releasingLease: HeldLease | undefined = undefined;
   /** The call of the current or most recent lease, if it is traced. */
   trace: CallTrace | undefined = undefined;
   /** Links to the other holdings of the same name. */

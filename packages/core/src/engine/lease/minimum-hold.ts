@@ -1,6 +1,7 @@
 import type { ReleaseOutcome } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
 import { Backoff } from "../../time/backoff.ts";
+import { deadlineMs } from "../../time/deadline.ts";
 import { TimeLimit } from "../../time/time-limit.ts";
 import { sleep } from "../../time/waits.ts";
 import type { Settings } from "../options/settings.ts";
@@ -68,7 +69,7 @@ export class MinimumHold {
 
   /** Retries while the lock is valid. Without the renewal, the lock would expire after its normal TTL. */
   async #sendFinalRenewal(holding: Holding): Promise<ReleaseOutcome> {
-    const { provider, clock, elapsed, random } = this.#settings;
+    const { provider, clock, elapsed, random, allowance } = this.#settings;
     const { ttlMsMin, ttlResolutionMs } = provider.capabilities;
     const { inDoubt: _, ...claim } = { ...new NewRelease(holding) };
     const backoff = new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
@@ -77,6 +78,8 @@ export class MinimumHold {
     do {
       const leftMs = Math.max(holding.minHoldLeftMs(elapsed), ttlMsMin);
       const ttlMs = Math.ceil(leftMs / ttlResolutionMs) * ttlResolutionMs;
+      const endMs = deadlineMs(elapsed.nowMs(), { validMs: ttlMs, ttlMs }, allowance);
+      holding.finalDeadlineMs = Math.min(holding.finalDeadlineMs, endMs);
       const { status } = await renewOne(provider, { ...claim, ttlMs, isFinal: true });
       if (status !== "unknown") return status === "renewed" ? "released" : "absent";
       await sleep(clock, backoff.nextMs(), { ref: false });

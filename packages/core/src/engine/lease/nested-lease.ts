@@ -1,4 +1,5 @@
 import type { ManagedLease, Ticket } from "../../api/lease.ts";
+import type { LockError } from "../../api/lock-error.ts";
 import type { ReleaseOutcome } from "../../provider/provider.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import { extend } from "./extend.ts";
@@ -35,6 +36,10 @@ export class NestedLease implements ManagedLease {
 
   get validForMs(): number {
     return this.outer.validForMs;
+  }
+
+  get lossAtRelease(): LockError | undefined {
+    return this.outer.lossAtRelease;
   }
 
   /** True while this call runs, and afterwards until its own minimum hold is over. */
