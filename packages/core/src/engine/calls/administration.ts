@@ -4,10 +4,13 @@ import type { Finding, ListRequest, LockState } from "../../provider/provider.ts
 import { composeToken } from "../../support/fencing-token.ts";
 import { checkBoolean, checkKeys, checkName } from "../../support/validation.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
+import type { Holding } from "../lease/holding.ts";
 import type { Settings } from "../options/settings.ts";
 import type { NameQueues } from "../waiting/name-queues.ts";
 import { callProvider } from "./at-caller.ts";
 import { serializable } from "./serializable.ts";
+
+const BROKEN = "broken by an operator";
 
 /** The calls of one `Locks` that examine or repair the backend without acquiring a lock. */
 export class Administration {
@@ -69,7 +72,12 @@ export class Administration {
     const breakLock = provider.breakLock?.bind(provider);
     if (breakLock === undefined) throw this.#unsupported("breakLock");
     const which = { incarnation: incarnation ?? "any", ...(force === undefined ? {} : { force }) };
-    return await callProvider(this.#settings, () => breakLock(name, which));
+    return await callProvider(this.#settings, async () => {
+      const before = this.#holdingsOf(name);
+      const isBroken = await breakLock(name, which);
+      if (isBroken) await this.#endBroken(name, before);
+      return isBroken;
+    });
   }
 
   async ping(): Promise<void> {
@@ -83,6 +91,25 @@ export class Administration {
   async doctor(): Promise<readonly Finding[]> {
     this.#refuseIfClosed(undefined);
     return await callProvider(this.#settings, () => this.#settings.provider.doctor?.() ?? []);
+  }
+
+  #holdingsOf(name: string): readonly Holding[] {
+    return this.#queues.find(name)?.held.holdings() ?? [];
+  }
+
+  /**
+   * Ends this instance's locks that a break has ended. An exclusive lock that was held throughout the request must be
+   * gone. A shared or newer lock may have survived, so a renewal checks it.
+   */
+  async #endBroken(name: string, before: readonly Holding[]): Promise<void> {
+    const { renewer } = this.#queues;
+    const checks = this.#holdingsOf(name).map(async (holding) => {
+      if (holding.share === undefined && before.includes(holding)) renewer.lose(holding, BROKEN);
+      // A renewal in flight may have reached the backend before the break.
+      await holding.renewal?.promise.catch(() => undefined);
+      if (!holding.ended) await renewer.renew(holding);
+    });
+    await Promise.allSettled(checks);
   }
 
   /** Copies the backend's state, adding this instance's waiters and converting the token to a lease's token. */

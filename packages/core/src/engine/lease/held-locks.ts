@@ -115,7 +115,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
 
   withHolderId(holderId: string): Holding | undefined {
     if (this.#first === undefined) return undefined;
-    this.#byHolderId ??= new Map(this.#holdings().map((holding) => [holding.holderId, holding]));
+    this.#byHolderId ??= new Map(this.holdings().map((holding) => [holding.holderId, holding]));
     return this.#byHolderId.get(holderId);
   }
 
@@ -140,7 +140,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     }
     holding.isAdopted = true;
     const hasConflict = share === undefined || this.#first?.share === undefined;
-    const stale = hasConflict ? this.#holdings() : [];
+    const stale = hasConflict ? this.holdings() : [];
     const settings = {
       ...this.settings.defaults,
       minHoldMs,
@@ -248,7 +248,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
   interrupt(reason: () => LockError): void {
     this.#lingering?.releaseAll();
     this.#lingering = undefined;
-    for (const holding of this.#holdings()) {
+    for (const holding of this.holdings()) {
       const lease = holding.leaseRef?.lease;
       if (lease !== undefined) {
         lease.interrupt(reason());
@@ -262,7 +262,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
 
   /** Releases every lease, even under a running callback. */
   releaseAll(): void {
-    for (const { leaseRef } of this.#holdings()) void leaseRef?.lease?.releaseNow();
+    for (const { leaseRef } of this.holdings()) void leaseRef?.lease?.releaseNow();
   }
 
   /** Resolves when `condition` becomes true. For shutdown only: a later call replaces an earlier one. */
@@ -275,7 +275,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     });
   }
 
-  #holdings(): readonly Holding[] {
+  holdings(): readonly Holding[] {
     const holdings: Holding[] = [];
     for (let holding = this.#first; holding; holding = holding.next) holdings.push(holding);
     return holdings;
