@@ -155,7 +155,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
   /** True if the hand-off limits and the remaining validity allow another lease on this grant. */
   mayHandOff(holding: Holding, localIndex: number): boolean {
     const { share, ttlMs, validMs, minHoldUntilMs } = holding;
-    const { localHandoffMax, localHandoffMaxMs = ttlMs, elapsed } = this.settings;
+    const { localHandoffMax, localHandoffMaxMs, elapsed } = this.settings;
     if (localIndex > localHandoffMax) return false;
     // An extended lock is not handed off, because the next caller did not request the longer TTL.
     if (holding.isExtended) return false;

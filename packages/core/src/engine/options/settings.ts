@@ -26,6 +26,8 @@ import { resolveShare, SHARE_KEYS } from "./share-options.ts";
 /** The upper limit of duration options: one year. */
 const LONG_MS_MAX = 365 * 24 * 3600 * 1000;
 const TTL_MS_MAX_DEFAULT = 600_000;
+/** A hand-off keeps the grant's incarnation and description, and saves little after a longer hold. */
+const LOCAL_HANDOFF_MS_DEFAULT = 250;
 
 /** The validated options of one `Locks`, with defaults applied. */
 export interface Settings {
@@ -38,7 +40,7 @@ export interface Settings {
   /** Undefined if both `driftMs` and `marginMs` have their defaults. */
   readonly allowance: SafetyAllowance | undefined;
   readonly localHandoffMax: number;
-  readonly localHandoffMaxMs: number | undefined;
+  readonly localHandoffMaxMs: number;
   readonly releaseTimeoutMs: number;
   readonly backoffMsMin: number;
   readonly backoffMsMax: number;
@@ -150,7 +152,8 @@ export function resolveLocksOptions(options: LocksOptions): Settings {
     activity: new Activity(clock),
     // A lock that is handed off never becomes free, so other libraries could not acquire it.
     localHandoffMax: provider.capabilities.foreignHolders ? 0 : localHandoffMax,
-    localHandoffMaxMs: optionalNumber(options.localHandoffMaxMs, "localHandoffMaxMs", 0),
+    localHandoffMaxMs:
+      optionalNumber(options.localHandoffMaxMs, "localHandoffMaxMs", 0) ?? LOCAL_HANDOFF_MS_DEFAULT,
     releaseTimeoutMs: optionalNumber(options.releaseTimeoutMs, "releaseTimeoutMs", 1) ?? 5_000,
     backoffMsMin,
     backoffMsMax,
