@@ -115,6 +115,8 @@ class ProviderLocks implements LockManager {
     const lease = await this.acquire(name, options);
     // Instrumentation may have replaced `acquire` with a function that wraps the lease.
     if (!(lease instanceof HeldLease)) return await runAndRelease(lease, () => work(lease), false);
+    const renewal = lease.restoreValidity();
+    if (renewal !== undefined) await renewal;
     if (lease.loss !== undefined) throw lostDuringCallback(lease.loss, lease);
     lease.beginCallback(false);
     let result: Result;

@@ -16,10 +16,13 @@ export async function runLocked<Result>(
   work: () => Result | PromiseLike<Result>,
   isReentrant: boolean,
 ): Promise<Result> {
+  const own = leases.flatMap((lease) => unwrap(lease) ?? []);
+  const renewals = own.flatMap(
+    (lease) => (lease instanceof HeldLease && lease.restoreValidity()) || [],
+  );
+  if (renewals.length > 0) await Promise.all(renewals);
   throwIfLost(leases);
-  const frames = leases
-    .flatMap((lease) => unwrap(lease) ?? [])
-    .map((lease) => beginFrame(lease, isReentrant));
+  const frames = own.map((lease) => beginFrame(lease, isReentrant));
   try {
     const result = await runInContext(frames, work);
     throwIfLost(leases, result);

@@ -154,7 +154,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
 
   /** True if the hand-off limits and the remaining validity allow another lease on this grant. */
   mayHandOff(holding: Holding, localIndex: number): boolean {
-    const { share, ttlMs, validMs, minHoldUntilMs } = holding;
+    const { share, ttlMs, minHoldUntilMs } = holding;
     const { localHandoffMax, localHandoffMaxMs, elapsed } = this.settings;
     if (localIndex > localHandoffMax) return false;
     // An extended lock is not handed off, because the next caller did not request the longer TTL.
@@ -165,7 +165,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     const ageMs = nowMs - holding.acceptedAtMs;
     if (!holding.renewable && ageMs > Math.min(UNRENEWED_HANDOFF_MS_MAX, ttlMs / 100)) return false;
     if (ageMs >= localHandoffMaxMs || (share && ageMs >= SHARED_HANDOFF_MS_MAX)) return false;
-    return holding.deadlineMs - nowMs >= Math.min(ttlMs, validMs) / 2;
+    return !holding.isShort(nowMs, this.settings.allowance);
   }
 
   /** Opens the next lease on a grant whose previous lease was just released. */
@@ -232,7 +232,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     minimumHold.stopKeeping(holding);
     const hasExpired = why === "expired" || why === "max-hold";
     if (hasExpired || settings.provider.capabilities.partialLoss) {
-      void inDoubt.begin(new NewRelease(holding), holding.trace);
+      inDoubt.begin(new NewRelease(holding), holding.trace);
     }
     if (events.lost.hasSubscribers)
       events.lost.publish({ ...this.#endEvent(holding), why }, holding.trace);

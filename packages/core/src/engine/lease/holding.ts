@@ -1,6 +1,7 @@
 import type { LockError } from "../../api/lock-error.ts";
 import { OpenRenewals } from "../../provider/open-renewals.ts";
-import type { AcquireRequest, Claim, Grant, Share } from "../../provider/provider.ts";
+import type { AcquireRequest, Grant, Share } from "../../provider/provider.ts";
+import { initialValidityMs, type SafetyAllowance } from "../../time/deadline.ts";
 import type { Elapsed } from "../../time/elapsed.ts";
 import type { CallTrace } from "../calls/call-trace.ts";
 import type { LeaseRef } from "./forgotten-leases.ts";
@@ -15,10 +16,13 @@ export interface HoldingOwner {
 }
 
 /** The fields of the request that a holding keeps. */
-type Asked = Claim & Pick<AcquireRequest, "renewable">;
+export interface Requested
+  extends Pick<AcquireRequest, "name" | "holderId" | "ttlMs" | "renewable"> {
+  readonly share?: Share | undefined;
+}
 
 /** The fields of the grant that a holding keeps. */
-type Granted = Pick<
+export type Granted = Pick<
   Grant,
   "ttlMs" | "validMs" | "fencingToken" | "state" | "isAtOnce" | "mayRepeat"
 >;
@@ -91,19 +95,19 @@ export class Holding implements Wakeable {
   wakeAtMs = 0;
   heapIndex = -1;
 
-  constructor(asked: Asked, granted: Granted, times: Times) {
-    this.name = asked.name;
-    this.holderId = asked.holderId;
-    this.ttlMs = asked.ttlMs;
-    this.renewalTtlMs = asked.ttlMs;
-    this.renewable = asked.renewable;
-    this.share = asked.share;
+  constructor(requested: Requested, granted: Granted, times: Times) {
+    this.name = requested.name;
+    this.holderId = requested.holderId;
+    this.ttlMs = requested.ttlMs;
+    this.renewalTtlMs = requested.ttlMs;
+    this.renewable = requested.renewable;
+    this.share = requested.share;
     this.grantedTtlMs = granted.ttlMs;
     this.validMs = granted.validMs;
     this.serverToken = granted.fencingToken;
     this.state = granted.state;
     this.isAtOnce = granted.isAtOnce === true;
-    if (granted.mayRepeat) this.openRenewals.unknownTtlMs = asked.ttlMs;
+    if (granted.mayRepeat) this.openRenewals.unknownTtlMs = requested.ttlMs;
     this.acceptedAtMs = times.acceptedAtMs;
     this.deadlineMs = times.deadlineMs;
     this.renewAtMs = times.renewAtMs;
@@ -121,6 +125,11 @@ export class Holding implements Wakeable {
   get openRenewals(): OpenRenewals {
     this.#openRenewals ??= new OpenRenewals();
     return this.#openRenewals;
+  }
+
+  /** True if too little validity is left for a lease to start. */
+  isShort(nowMs: number, allowance: SafetyAllowance | undefined): boolean {
+    return this.deadlineMs - nowMs < initialValidityMs(this.grantedTtlMs, allowance);
   }
 
   minHoldLeftMs(elapsed: Elapsed): number {

@@ -14,6 +14,14 @@ type InDoubtSettings = Pick<Settings, "clock" | "elapsed" | "random"> & {
   readonly provider: Pick<LockProvider, "name" | "release">;
 };
 
+/** A release that continues in the background. */
+export interface Cleanup {
+  /** Resolves after the first attempt. */
+  readonly tried: Promise<void>;
+  /** True once the backend has confirmed that the holder is gone. */
+  readonly isConfirmed: boolean;
+}
+
 interface PendingRelease {
   request: ReleaseRequest;
   /** The call that left the request, if it is traced. */
@@ -88,9 +96,20 @@ export class InDoubt {
     });
   }
 
-  /** Like {@link release}, but resolves after the first attempt. Retries continue in the background. */
-  begin(request: ReleaseRequest, trace?: CallTrace): Promise<void> {
-    return new Promise((tried) => void this.release(request, trace, tried));
+  /** Like {@link release}, for a caller that waits only for the first attempt. Retries continue in the background. */
+  begin(request: ReleaseRequest, trace?: CallTrace): Cleanup {
+    let outcome: ReleaseOutcome = "unknown";
+    const tried = new Promise<void>((resolve) => {
+      void this.release(request, trace, resolve).then((result) => {
+        outcome = result;
+      });
+    });
+    return {
+      tried,
+      get isConfirmed() {
+        return outcome !== "unknown";
+      },
+    };
   }
 
   /** Resolves when every pending release has completed or is blocked by a closed client. */

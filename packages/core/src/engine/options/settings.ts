@@ -139,10 +139,7 @@ export function resolveLocksOptions(options: LocksOptions): Settings {
   }
   const { freeOnExit = true } = options;
   checkBoolean(freeOnExit, "freeOnExit");
-  const driftMs = optionalNumber(options.driftMs, "driftMs", 0);
-  const marginMs = optionalNumber(options.marginMs, "marginMs", 0);
-  const allowance =
-    driftMs === undefined && marginMs === undefined ? undefined : { driftMs, marginMs };
+  const allowance = resolveAllowance(options);
   const base = { provider: isolatedProvider(provider), ttlMsMax, allowance };
   return {
     ...base,
@@ -173,6 +170,12 @@ export function resolveLocksOptions(options: LocksOptions): Settings {
       isScheduledJob: false,
     }),
   };
+}
+
+function resolveAllowance(options: LocksOptions): SafetyAllowance | undefined {
+  const driftMs = optionalNumber(options.driftMs, "driftMs", 0);
+  const marginMs = optionalNumber(options.marginMs, "marginMs", 0);
+  return driftMs === undefined && marginMs === undefined ? undefined : { driftMs, marginMs };
 }
 
 /** Merges the options of one call with the defaults of its `Locks`. */

@@ -49,6 +49,8 @@ export class AcquireLoop {
   #backoff: Backoff | undefined;
   /** When polling began for a lock that other libraries also use. */
   #pollingSinceMs: number | undefined;
+  /** True if the last grant ended before a caller could use it. */
+  #followsExpiry = false;
   #unwatch: (() => void) | undefined;
   #onAttemptEnd: (() => void) | undefined;
 
@@ -196,12 +198,16 @@ export class AcquireLoop {
     if (!isSameShare(settings.share, this.share)) this.cancel();
     this.share = settings.share;
     const isRetry = this.#backoff !== undefined;
-    const join = kind === "wait" && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
+    const followsExpiry = this.#followsExpiry;
+    const isWait = kind === "wait";
+    const join = isWait && !followsExpiry && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
     const { clock } = owner.settings;
     const joinedAtMs = join ? clock.monotonicMs() : Number.POSITIVE_INFINITY;
     const signal = join || isCancellable ? this.#signal() : undefined;
     this.#state = join ? "queued" : "attempting";
-    const settle = (result: Result): void => {
+    const settle = (response: Result | "expired"): void => {
+      const result = response === "expired" ? "cancelled" : response;
+      if (response !== "fault") this.#followsExpiry = response === "expired";
       if (join) owner.isContended = showsContention(result);
       this.#state = "idle";
       next(result);
@@ -214,7 +220,7 @@ export class AcquireLoop {
       if (!isCancelled) owner.onFault(error, settings.share);
       settle(isCancelled ? "cancelled" : "fault");
     };
-    acquirer.send(name, settings, { join, isWait: kind === "wait", signal, settle, fail });
+    acquirer.send(name, settings, { join, isWait, followsExpiry, signal, settle, fail });
   }
 
   /** All requests of a wait share one signal, so that the provider can keep state between them. */

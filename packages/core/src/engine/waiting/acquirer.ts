@@ -10,45 +10,54 @@ import type {
   Reply,
 } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
-import { deadlineMs, renewalMs } from "../../time/deadline.ts";
+import { BlockDetector } from "../../time/block-detector.ts";
 import type { CallTrace } from "../calls/call-trace.ts";
-import { Holding } from "../lease/holding.ts";
-import { type InDoubt, inDoubtLimit } from "../lease/in-doubt.ts";
+import type { Holding } from "../lease/holding.ts";
+import { type Cleanup, type InDoubt, inDoubtLimit } from "../lease/in-doubt.ts";
 import { NewAcquire, NewRelease } from "../lease/requests.ts";
 import type { AcquireSettings, Settings } from "../options/settings.ts";
 import { shareOf } from "../options/share-options.ts";
 import { ForeignTurns } from "./foreign-turns.ts";
+import { confirm, holdingOf } from "./grants.ts";
 
-/** The result of an attempt: a currently valid lock, or a refusal. */
-type AttemptResult = Holding | Refusal;
+/** The result of an attempt: a valid lock, a refusal, or a grant that ended before a caller could use it. */
+type AttemptResult = Holding | Refusal | "expired";
 
 /** How to send one request, and the callbacks for its result. */
 interface Attempt {
   readonly join: boolean;
   /** True if the caller waits through outages. */
   readonly isWait: boolean;
+  /** True if the previous request ended as `expired`. Another expiry is then a fault, unless the event loop was blocked. */
+  readonly followsExpiry: boolean;
   readonly signal: AbortSignal | undefined;
-  readonly settle: (answer: AttemptResult) => void;
-  readonly fail: (error: LockError) => void;
+  readonly settle: (result: AttemptResult) => void;
+  /** `cleanup` is defined if the request may have been granted. */
+  readonly fail: (error: LockError, cleanup?: Cleanup) => void;
 }
 
-/** A request and its send time. */
+/** A request in flight. */
 class SentRequest {
   readonly request: AcquireRequest;
+  readonly attempt: Attempt;
   /** Recorded only while the `holdfast:attempt` channel has subscribers. */
-  readonly startedMs: number | undefined;
+  startedMs: number | undefined = undefined;
   readonly trace: CallTrace | undefined;
+  /** Defined if the attempt follows an expiry. */
+  detector: BlockDetector | undefined = undefined;
+  /** True if a grant that has expired is the backend's fault. */
+  isSlow = false;
 
-  constructor(request: AcquireRequest, startedMs: number | undefined, trace?: CallTrace) {
-    this.trace = trace;
+  constructor(request: AcquireRequest, attempt: Attempt, trace: CallTrace | undefined) {
     this.request = request;
-    this.startedMs = startedMs;
+    this.attempt = attempt;
+    this.trace = trace;
   }
 }
 
 /**
- * Sends single requests to the provider. It rejects grants that expired in transit and starts the cleanup of unknown
- * outcomes.
+ * Sends single requests to the provider. It passes on only grants with enough validity left, and starts the cleanup of
+ * unknown outcomes.
  */
 export class Acquirer {
   /** Defined if other libraries poll for the same locks. */
@@ -87,46 +96,46 @@ export class Acquirer {
    * promise measurably slows an uncontended acquire.
    */
   send(name: string, settings: AcquireSettings, attempt: Attempt): void {
-    const { join, signal, settle, fail } = attempt;
+    const { join } = attempt;
     const { provider, elapsed } = this.#settings;
-    const sent = this.#prepare(name, settings, signal);
-    const { request } = sent;
-    const end = (toResult: () => AttemptResult): void => {
-      let answer: AttemptResult;
-      try {
-        answer = toResult();
-      } catch (error) {
-        fail(error as LockError);
-        return;
-      }
-      settle(answer);
-    };
     if (this.#isFull) {
       // Cleanups accumulate only while the backend does not respond, so a wait treats the limit as an outage.
       const code = attempt.isWait ? "BACKEND_UNAVAILABLE" : "LIMIT_EXCEEDED";
-      Promise.reject(inDoubtLimit(this.#settings, name, code)).catch(fail);
+      Promise.reject(inDoubtLimit(this.#settings, name, code)).catch(attempt.fail);
       return;
     }
+    const sent = this.#prepare(name, settings, attempt);
+    const { request } = sent;
     const reply = this.#call(
       () => (join && provider.enqueue?.(request as EnqueueRequest)) || provider.tryAcquire(request),
     );
     if ("granted" in reply && !join) {
       // A synchronous grant was issued just now, so the clock need not be read again.
-      end(() => this.#toResult(sent, reply, Number.NEGATIVE_INFINITY));
+      this.#onResponse(sent, reply, Number.NEGATIVE_INFINITY);
       return;
     }
     Promise.resolve(reply).then(
-      (answer) =>
-        end(() => {
-          if (!isResponse(answer)) return this.#fault(sent, new TypeError("invalid response"));
-          return this.#toResult(sent, answer, elapsed.nowWatchfulMs());
-        }),
-      (error: unknown) => end(() => this.#fault(sent, error)),
+      (response) => {
+        if (isResponse(response)) this.#onResponse(sent, response, elapsed.nowWatchfulMs());
+        else this.#onFault(sent, new TypeError("invalid response"));
+      },
+      (error: unknown) => this.#onFault(sent, error),
     );
+  }
+
+  /** Releases whatever a request with an unknown outcome has left on the backend. */
+  #cleanUp({ request, trace }: SentRequest): Cleanup {
+    const { name, holderId, ttlMs, share } = request;
+    const release = { name, holderId, ttlMs, inDoubt: true, ...(share && { share }) };
+    return this.#inDoubt.begin(release, trace);
   }
 
   /** Releases a grant that no caller needs. Resolves after the first attempt; retries continue in the background. */
   discard(holding: Holding): Promise<void> {
+    return this.#release(holding).tried;
+  }
+
+  #release(holding: Holding): Cleanup {
     holding.ended = true;
     return this.#inDoubt.begin(new NewRelease(holding), holding.trace);
   }
@@ -136,44 +145,37 @@ export class Acquirer {
    * `BACKEND_UNAVAILABLE`, after which the ticket is still usable.
    */
   async adopt(ticket: Ticket): Promise<Holding> {
-    const { provider, elapsed, allowance } = this.#settings;
+    const { provider, elapsed } = this.#settings;
     const { name, holderId, ttlMs, renewable, state } = ticket;
     const share = ticket.share && shareOf(ticket.share);
     const claim = { name, holderId, ttlMs, ...(share && { share }) };
     const request = { ...claim, ...(state !== undefined && { state }) };
     const outcome = await renewOne(provider, request);
     if (outcome.status !== "renewed") throw notAdopted(name, outcome);
-    const { validMs, fencingToken = optionalToken(ticket) } = outcome;
-    const acceptedAtMs = elapsed.nowWatchfulMs();
-    const sentAtMs = elapsed.at(outcome.sentAtMs);
-    const endMs = deadlineMs(sentAtMs, { validMs, ttlMs }, allowance);
-    const grant = { ttlMs, validMs, fencingToken, ...(state === undefined ? {} : { state }) };
-    const holding = new Holding({ ...claim, renewable }, grant, {
-      acceptedAtMs,
-      deadlineMs: endMs,
-      renewAtMs: renewable ? renewalMs(sentAtMs, validMs, endMs) : Number.POSITIVE_INFINITY,
-    });
+    const { sentAtMs, validMs, fencingToken = optionalToken(ticket) } = outcome;
+    const grant = { ttlMs, sentAtMs, validMs, fencingToken, ...(state !== undefined && { state }) };
+    const received = { grant, nowMs: elapsed.nowWatchfulMs() };
+    const holding = holdingOf(this.#settings, { ...claim, renewable }, received);
     if (holding.acceptedAtMs < holding.deadlineMs) return holding;
     void this.discard(holding);
     throw notAdopted(name, { status: "lost", why: "expired" });
   }
 
-  #prepare(name: string, settings: AcquireSettings, signal: AbortSignal | undefined): SentRequest {
-    const { random, elapsed, allowance, fenceBase } = this.#settings;
+  #prepare(name: string, settings: AcquireSettings, attempt: Attempt): SentRequest {
+    const { clock, random, elapsed, allowance, fenceBase } = this.#settings;
     // Detects an earlier system suspend now, so that it is not subtracted from this grant's validity.
     elapsed.nowWatchfulMs();
     const request = new NewAcquire(name, random.holderId(), settings);
     if (allowance !== undefined) request.allowance = allowance;
     if (fenceBase !== 0n) request.fenceBase = fenceBase;
-    if (signal !== undefined) request.signal = signal;
+    if (attempt.signal !== undefined) request.signal = attempt.signal;
     if (this.#settings.freeOnExit && settings.renewable && settings.minHoldMs === undefined) {
       request.freeOnExit = true;
     }
-    return new SentRequest(
-      request,
-      events.attempt.hasSubscribers ? elapsed.nowMs() : undefined,
-      settings.trace,
-    );
+    const sent = new SentRequest(request, attempt, settings.trace);
+    if (events.attempt.hasSubscribers) sent.startedMs = elapsed.nowMs();
+    if (attempt.followsExpiry) sent.detector = new BlockDetector(clock, settings.ttlMs / 2);
+    return sent;
   }
 
   /** Converts a synchronous throw to a rejection, and any other unexpected result to a promise. */
@@ -187,52 +189,65 @@ export class Acquirer {
     }
   }
 
-  #toResult(sent: SentRequest, answer: Grant | Refusal, nowMs: number): AttemptResult {
-    if (!answer.granted) {
-      this.#publish(sent, answer.why);
-      return answer;
+  #onResponse(sent: SentRequest, response: Grant | Refusal, nowMs: number): void {
+    const { request, attempt } = sent;
+    sent.isSlow = sent.detector?.stop() === false;
+    if (!response.granted) {
+      this.#publish(sent, response.why);
+      attempt.settle(response);
+      return;
     }
-    const { request } = sent;
-    const sentAtMs = this.#settings.elapsed.at(answer.sentAtMs);
-    const endMs = deadlineMs(sentAtMs, answer, this.#settings.allowance);
-    const holding = new Holding(request, answer, {
-      acceptedAtMs: Math.max(nowMs, sentAtMs),
-      deadlineMs: endMs,
-      renewAtMs: request.renewable
-        ? renewalMs(sentAtMs, answer.validMs, endMs)
-        : Number.POSITIVE_INFINITY,
-    });
+    const holding = holdingOf(this.#settings, request, { grant: response, nowMs });
     holding.trace = sent.trace;
-    if (holding.deadlineMs > holding.acceptedAtMs) {
+    const { acceptedAtMs, deadlineMs } = holding;
+    if (acceptedAtMs < deadlineMs && holding.isShort(acceptedAtMs, this.#settings.allowance)) {
+      void this.#confirm(sent, holding);
+    } else {
+      this.#onGrant(sent, holding);
+    }
+  }
+
+  async #confirm(sent: SentRequest, short: Holding): Promise<void> {
+    const result = await confirm(this.#settings, short);
+    // A provider may treat an abort as the end of the request, and free the lock.
+    if (sent.attempt.signal?.aborted || result.status === "lost") this.#onExpiry(sent, short);
+    else if (result.status === "renewed") this.#onGrant(sent, result.holding);
+    else this.#fail(sent, notConfirmed(short.name, result.cause), this.#release(short));
+  }
+
+  #onGrant(sent: SentRequest, holding: Holding): void {
+    if (holding.acceptedAtMs < holding.deadlineMs) {
       this.#publish(sent, "granted");
-      return holding;
+      sent.attempt.settle(holding);
+    } else {
+      this.#onExpiry(sent, holding);
     }
-    void this.discard(holding);
-    throw this.#tooLate(sent, answer.ttlMs);
   }
 
-  #tooLate(sent: SentRequest, ttlMs: number): LockError {
-    const { name } = sent.request;
-    const error = new LockError(
-      "BACKEND_UNAVAILABLE",
-      `lock ${JSON.stringify(name)} was granted too late: its TTL of ${ttlMs} ms expired ` +
-        "before the response arrived, so it is being released; increase ttlMs",
-      { lockName: name, outcome: "unknown" },
-    );
-    this.#publish(sent, "fault", error);
-    return error;
+  /** The next request would be refused by the expired grant, so it must follow the release. */
+  #onExpiry(sent: SentRequest, holding: Holding): void {
+    const cleanup = this.#release(holding);
+    const error = tooLate(holding);
+    if (sent.isSlow) {
+      this.#fail(sent, error, cleanup);
+      return;
+    }
+    this.#publish(sent, "granted");
+    void cleanup.tried.then(() => {
+      if (cleanup.isConfirmed) sent.attempt.settle("expired");
+      else sent.attempt.fail(error, cleanup);
+    });
   }
 
-  /** Throws the failure as a `LockError`, after starting the cleanup if the outcome is unknown. */
-  #fault(sent: SentRequest, reason: unknown): never {
-    const { name, holderId, ttlMs, share } = sent.request;
-    const error = LockError.is(reason) ? reason : this.#unexpectedError(name, reason);
-    if (error.outcome !== "not-applied") {
-      const request = { name, holderId, ttlMs, inDoubt: true, ...(share && { share }) };
-      void this.#inDoubt.release(request, sent.trace);
-    }
+  #onFault(sent: SentRequest, reason: unknown): void {
+    sent.detector?.stop();
+    const error = LockError.is(reason) ? reason : this.#unexpectedError(sent.request.name, reason);
+    this.#fail(sent, error, error.outcome === "not-applied" ? undefined : this.#cleanUp(sent));
+  }
+
+  #fail(sent: SentRequest, error: LockError, cleanup: Cleanup | undefined): void {
     this.#publish(sent, "fault", error);
-    throw error;
+    sent.attempt.fail(error, cleanup);
   }
 
   /**
@@ -266,6 +281,24 @@ export class Acquirer {
 
 function isResponse(reply: unknown): reply is Grant | Refusal {
   return typeof reply === "object" && reply !== null && "granted" in reply;
+}
+
+function tooLate({ name, grantedTtlMs }: Holding): LockError {
+  return new LockError(
+    "BACKEND_UNAVAILABLE",
+    `lock ${JSON.stringify(name)} was granted too late: its TTL of ${grantedTtlMs} ms expired ` +
+      "before the response arrived, so it is being released; increase ttlMs",
+    { lockName: name, outcome: "unknown" },
+  );
+}
+
+function notConfirmed(lockName: string, cause: unknown): LockError {
+  return new LockError(
+    "BACKEND_UNAVAILABLE",
+    `lock ${JSON.stringify(lockName)} was granted with less than half of its TTL left, ` +
+      "and its renewal failed, so it is being released",
+    { lockName, outcome: "unknown", cause: LockError.is(cause) ? cause : undefined },
+  );
 }
 
 function optionalToken({ serverToken }: Ticket): bigint | undefined {
