@@ -3,10 +3,12 @@ import type { Refusal, Share } from "../../provider/provider.ts";
 import { withoutAsyncContext } from "../../time/async-context.ts";
 import { Backoff } from "../../time/backoff.ts";
 import { Holding } from "../lease/holding.ts";
+import type { Cleanup } from "../lease/in-doubt.ts";
 import type { Settings } from "../options/settings.ts";
 import { isSameShare } from "../options/share-options.ts";
 import type { Acquirer } from "./acquirer.ts";
 import type { ForeignTurns } from "./foreign-turns.ts";
+import { Repeats, requestedDelayMs } from "./repeats.ts";
 import type { Waiter } from "./waiter.ts";
 
 type Result = Holding | Refusal | "fault" | "cancelled";
@@ -42,7 +44,7 @@ export class AcquireLoop {
   /** The mode of the current request. */
   share: Share | undefined = undefined;
   readonly #owner: AcquireLoopOwner;
-  #state: "idle" | "attempting" | "queued" | "sleeping" = "idle";
+  #state: "idle" | "attempting" | "queued" | "sleeping" | "repeating" = "idle";
   #controller: AbortController | undefined;
   #wakeUp: (() => void) | undefined;
   /** Created at the first refusal or fault. */
@@ -51,6 +53,8 @@ export class AcquireLoop {
   #pollingSinceMs: number | undefined;
   /** True if the last grant ended before a caller could use it. */
   #followsExpiry = false;
+  /** The delay that the server requested with the last fault. */
+  #requestedDelayMs = 0;
   #unwatch: (() => void) | undefined;
   #onAttemptEnd: (() => void) | undefined;
 
@@ -182,7 +186,8 @@ export class AcquireLoop {
     if (refusal !== undefined && acquirer.canEnqueue && (isFirst || isRecovery)) return;
     const pollMs = Math.max(settings.backoffMsMin, refusal?.pollMs ?? Number.POSITIVE_INFINITY);
     const backoffMs = Math.min(pollMs, this.#backoff.nextMs(refusal?.retryAfterMs));
-    await this.#sleep(Math.max(backoffMs, refusal?.restMs ?? 0));
+    const restMs = refusal === undefined ? this.#requestedDelayMs : (refusal.restMs ?? 0);
+    await this.#sleep(Math.max(backoffMs, restMs));
   }
 
   #end(): void {
@@ -213,14 +218,43 @@ export class AcquireLoop {
       next(result);
       this.#onAttemptEnd?.();
     };
-    const fail = (error: LockError): void => {
+    const report = (error: LockError): void => {
       this.#state = "idle";
+      this.#requestedDelayMs = requestedDelayMs(error);
       const isCancelled = signal?.aborted === true;
       waiter.wasQueued ||= clock.monotonicMs() - joinedAtMs >= QUEUED_MS_MIN;
       if (!isCancelled) owner.onFault(error, settings.share);
       settle(isCancelled ? "cancelled" : "fault");
     };
+    const fail = (error: LockError, cleanup?: Cleanup): void => {
+      const delayMs = signal?.aborted ? undefined : this.#repeatDelayMs(waiter, error);
+      if (delayMs === undefined) report(error);
+      else {
+        void this.#prepareRepeat(waiter, delayMs, cleanup).then((mayRepeat) =>
+          mayRepeat ? settle("cancelled") : report(error),
+        );
+      }
+    };
     acquirer.send(name, settings, { join, isWait, followsExpiry, signal, settle, fail });
+  }
+
+  /** Undefined unless the waiter makes a single attempt that is worth repeating. */
+  #repeatDelayMs(waiter: Waiter, error: LockError): number | undefined {
+    if (waiter.kind !== "try" && waiter.kind !== "no-wait") return undefined;
+    if (this.#owner.waiterFor(this) !== waiter) return undefined;
+    waiter.repeats ??= new Repeats(this.#owner.settings);
+    return waiter.repeats.delayMsAfter(error);
+  }
+
+  /**
+   * Waits until a single attempt can be repeated. Resolves with false if the failed request may still hold the lock,
+   * because the repeat would then report a holder that does no work.
+   */
+  async #prepareRepeat(waiter: Waiter, delayMs: number, cleanup?: Cleanup): Promise<boolean> {
+    this.#state = "attempting";
+    await cleanup?.tried;
+    if (this.#owner.waiterFor(this) === waiter) await this.#sleep(delayMs, "repeating");
+    return cleanup?.isConfirmed ?? true;
   }
 
   /** All requests of a wait share one signal, so that the provider can keep state between them. */
@@ -253,8 +287,8 @@ export class AcquireLoop {
     subscribe().catch(() => undefined);
   }
 
-  #sleep(delayMs: number): Promise<void> {
-    this.#state = "sleeping";
+  #sleep(delayMs: number, state: "sleeping" | "repeating" = "sleeping"): Promise<void> {
+    this.#state = state;
     return new Promise((resolve) => {
       const { clock } = this.#owner.settings;
       const timer = withoutAsyncContext(() => clock.setTimer(delayMs, () => this.#wakeUp?.()));

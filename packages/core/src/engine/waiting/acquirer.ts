@@ -19,6 +19,7 @@ import type { AcquireSettings, Settings } from "../options/settings.ts";
 import { shareOf } from "../options/share-options.ts";
 import { ForeignTurns } from "./foreign-turns.ts";
 import { confirm, holdingOf } from "./grants.ts";
+import { refusalError } from "./refusal-error.ts";
 
 /** The result of an attempt: a valid lock, a refusal, or a grant that ended before a caller could use it. */
 type AttemptResult = Holding | Refusal | "expired";
@@ -194,7 +195,13 @@ export class Acquirer {
     sent.isSlow = sent.detector?.stop() === false;
     if (!response.granted) {
       this.#publish(sent, response.why);
-      attempt.settle(response);
+      if (attempt.isWait || response.why === "held") {
+        attempt.settle(response);
+      } else {
+        // A repeat of a single attempt must not be refused by the votes of this request.
+        const cleanup = response.outcome === "unknown" ? this.#cleanUp(sent) : undefined;
+        attempt.fail(refusalError(request.name, response), cleanup);
+      }
       return;
     }
     const holding = holdingOf(this.#settings, request, { grant: response, nowMs });

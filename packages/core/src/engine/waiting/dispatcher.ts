@@ -1,5 +1,4 @@
 import { LockError, type LockErrorOptions } from "../../api/lock-error.ts";
-import type { Vote } from "../../provider/membership.ts";
 import type { Refusal, Share } from "../../provider/provider.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { HeldLocks } from "../lease/held-locks.ts";
@@ -9,6 +8,8 @@ import { fitsBeside, isReadLock, isSameShare, unitsOf } from "../options/share-o
 import { AcquireLoop, type AcquireLoopOwner } from "./acquire-loop.ts";
 import type { Acquirer } from "./acquirer.ts";
 import { Overtaking } from "./overtaking.ts";
+import { refusalError } from "./refusal-error.ts";
+import { isTransient } from "./repeats.ts";
 import { isFulfilled } from "./speculation.ts";
 import { Streak } from "./streak.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
@@ -226,12 +227,10 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     return true;
   }
 
-  onRefusal({ why, votes, outcome }: Refusal, share: Share | undefined): void {
+  onRefusal(refusal: Refusal, share: Share | undefined): void {
+    const { why, votes, outcome } = refusal;
     if (why !== "held") {
-      const code = why === "no-quorum" ? "NO_QUORUM" : "BACKEND_UNAVAILABLE";
-      const reason = why === "no-quorum" ? noQuorumReason(votes) : ABSTAINING_REASON;
-      const message = `lock ${JSON.stringify(this.name)} was not acquired: ${reason}`;
-      this.onFault(new LockError(code, message, { lockName: this.name, votes, outcome }), share);
+      this.onFault(refusalError(this.name, refusal), share);
       return;
     }
     const head = this.line.first();
@@ -253,7 +252,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       this.#onLimit(error, share);
       return;
     }
-    if (error.code !== "BACKEND_UNAVAILABLE" && error.code !== "NO_QUORUM") {
+    if (!isTransient(error)) {
       line.rejectEach(({ settings }) =>
         isSameShare(settings.share, share) ? copyOf(error) : undefined,
       );
@@ -398,18 +397,6 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       waiter.unavailableSinceMs = undefined;
     }
   }
-}
-
-const ABSTAINING_REASON = "the server restarted recently and does not grant locks yet; retry later";
-
-/** Lists the members that did not grant the lock, grouped by reason. */
-function noQuorumReason(votes: readonly Vote[] = []): string {
-  const byReason = new Map<string, string[]>();
-  for (const { member, answer, why = answer } of votes) {
-    if (answer !== "granted") byReason.set(why, [...(byReason.get(why) ?? []), member]);
-  }
-  const missing = [...byReason].map(([why, members]) => `${members.join(", ")}: ${why}`);
-  return missing.length === 0 ? "no quorum" : `no quorum (${missing.join("; ")})`;
 }
 
 /** Each caller gets its own error object, with its own stack trace. */

@@ -6,6 +6,7 @@ import type { HeldLease } from "../lease/held-lease.ts";
 import type { AcquireSettings } from "../options/settings.ts";
 import { isSameShare } from "../options/share-options.ts";
 import { onAbort } from "./on-abort.ts";
+import type { Repeats } from "./repeats.ts";
 
 /**
  * If the lock is held, `try` resolves with undefined, `no-wait` rejects with `WAIT_TIMEOUT`, and `wait` keeps waiting.
@@ -28,6 +29,8 @@ export class Waiter {
   timeoutAtMs: number | undefined = undefined;
   /** True if a request stayed in the backend's queue before it failed, which shows that the lock was held. */
   wasQueued = false;
+  /** Created at the first fault of a single attempt. */
+  repeats: Repeats | undefined = undefined;
   previous: Waiter | undefined = undefined;
   next: Waiter | undefined = undefined;
   #timer: Timer | undefined;

@@ -1,0 +1,52 @@
+import type { LockError } from "../../api/lock-error.ts";
+import type { Settings } from "../options/settings.ts";
+
+/** The mean delay before each repeat of a single attempt. */
+const DELAYS_MS = [50, 250];
+/** Later repeats are sent only this soon after the first fault, so that a call fails promptly if requests time out. */
+const REPEATING_MS_MAX = 750;
+/** A single attempt fails at once if the server requests a longer delay. A wait retries after this time at the latest. */
+const RETRY_AFTER_MS_MAX = 5_000;
+
+/** True if another request may succeed without an operator's action. */
+export function isTransient({ code }: LockError): boolean {
+  return code === "BACKEND_UNAVAILABLE" || code === "NO_QUORUM";
+}
+
+/** The delay that the server has requested before a wait sends its next request, or 0. */
+export function requestedDelayMs(error: LockError): number {
+  return Math.min(retryAfterMsOf(error), RETRY_AFTER_MS_MAX);
+}
+
+function retryAfterMsOf({ cause }: LockError): number {
+  const delayMs = (cause as { readonly retryAfterMs?: unknown } | undefined)?.retryAfterMs;
+  return typeof delayMs === "number" && delayMs > 0 ? delayMs : 0;
+}
+
+/**
+ * Decides whether the request of a single attempt is repeated after a fault (G-18). A single attempt asks for one response
+ * about the lock, and a stale route, a dead idle connection or one throttled request is no such response.
+ */
+export class Repeats {
+  readonly #settings: Pick<Settings, "clock" | "random">;
+  readonly #firstFaultAtMs: number;
+  #count = 0;
+
+  /** Create it at the first fault of the call. */
+  constructor(settings: Pick<Settings, "clock" | "random">) {
+    this.#settings = settings;
+    this.#firstFaultAtMs = settings.clock.monotonicMs();
+  }
+
+  /** Returns the delay before the next request, or undefined if the call fails with this error. */
+  delayMsAfter(error: LockError): number | undefined {
+    const { clock, random } = this.#settings;
+    const delayMs = DELAYS_MS[this.#count];
+    const retryAfterMs = retryAfterMsOf(error);
+    if (delayMs === undefined || !isTransient(error)) return undefined;
+    if (retryAfterMs > RETRY_AFTER_MS_MAX) return undefined;
+    if (clock.monotonicMs() - this.#firstFaultAtMs > REPEATING_MS_MAX) return undefined;
+    this.#count += 1;
+    return Math.max(retryAfterMs, delayMs * (0.75 + random.fraction() / 2));
+  }
+}
