@@ -43,6 +43,8 @@ export class SetAcquisition {
   #hadConflict = false;
   /** True if the set has waited for a name while it held a lease of its own. */
   #hasAged = false;
+  /** The last name for which the set has waited behind another holder. */
+  #heldName: string | undefined;
 
   constructor(locks: Pick<Locks, "acquire">, options: AcquireOptions, isReentrant: boolean) {
     this.#locks = locks;
@@ -67,8 +69,19 @@ export class SetAcquisition {
     } catch (error) {
       this.#unrenewed.stop();
       await Promise.all([...held.values()].map((lease) => lease.release()));
-      throw error;
+      throw this.#explained(error);
     }
+  }
+
+  /** A wait for a holder can leave too little of `waitMs` for the next name's response, which is no outage. */
+  #explained(error: unknown): unknown {
+    const lockName = this.#heldName;
+    const isUnanswered =
+      LockError.is(error) && error.code === "BACKEND_UNAVAILABLE" && !error.cause;
+    if (lockName === undefined || !isUnanswered) return error;
+    if (this.#remainingOptions().waitMs !== 0) return error;
+    const message = `the set was not acquired within waitMs: lock ${JSON.stringify(lockName)} was held by another caller`;
+    return new LockError("WAIT_TIMEOUT", message, { lockName, outcome: error.outcome });
   }
 
   /** Acquires the first name, and the following names up to the first conflict. */
@@ -114,7 +127,8 @@ export class SetAcquisition {
   }
 
   #hold(name: string, { lease, own }: Acquired): void {
-    if (own?.followsWait) {
+    if (own?.delayedBy === "holder") this.#heldName = name;
+    if (own?.delayedBy !== undefined) {
       this.#hasAged ||= this.#context.setStage !== undefined;
       this.#context.setStage = "waited";
     } else if (own !== undefined) {

@@ -17,6 +17,9 @@ import { reportToUnwrap } from "./unwrap.ts";
 export const RELEASED: Promise<ReleaseOutcome> = Promise.resolve("released");
 const ABSENT: Promise<ReleaseOutcome> = Promise.resolve("absent");
 
+/** Why a call did not get its lock at once. */
+export type Delay = "holder" | "fault";
+
 /** The operations that a lease delegates to the held locks of its name. */
 export interface LeaseOwner {
   readonly settings: Settings;
@@ -37,8 +40,8 @@ export class HeldLease implements ManagedLease {
   /** True for a lease of `once`, whose minimum hold does not apply if `close()` interrupts the job. */
   isScheduledJob = false;
   minHoldMs: number | undefined = undefined;
-  /** True if a holder or an outage delayed the call that acquired this lease. */
-  followsWait = false;
+  /** What delayed the call that acquired this lease, if anything did. */
+  delayedBy: Delay | undefined = undefined;
   /** Set if the release showed that the lock was already gone. */
   lossAtRelease: LockError | undefined = undefined;
   readonly #owner: LeaseOwner;

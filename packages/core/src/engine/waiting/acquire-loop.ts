@@ -20,8 +20,8 @@ export interface AcquireLoopOwner {
   readonly name: string;
   readonly settings: Settings;
   readonly acquirer: Acquirer;
-  /** True if the last request had to wait in the backend's queue. The next request then joins that queue directly. */
-  isContended: boolean;
+  /** Reports whether a request that joined the backend's queue has found the lock held. */
+  onQueueResult(hasWaited: boolean): void;
   /** The waiter whose options the loop's next request uses, or undefined if the loop is no longer needed. */
   waiterFor(loop: AcquireLoop): Waiter | undefined;
   /** False if the next request must be a single attempt. */
@@ -55,6 +55,8 @@ export class AcquireLoop {
   #followsExpiry = false;
   /** The delay that the server requested with the last fault. */
   #requestedDelayMs = 0;
+  /** True if this process has just released the lock, and must not overtake processes that poll. */
+  #yields = false;
   #unwatch: (() => void) | undefined;
   #onAttemptEnd: (() => void) | undefined;
 
@@ -90,7 +92,7 @@ export class AcquireLoop {
         void this.#runAfterDelay();
         return;
       }
-      owner.isContended = true;
+      this.#yields = true;
     }
     // Most requests are granted at once, so the first one avoids the cost of an async function.
     this.#send(waiter, (result) => {
@@ -202,7 +204,7 @@ export class AcquireLoop {
     const { name, acquirer } = owner;
     if (!isSameShare(settings.share, this.share)) this.cancel();
     this.share = settings.share;
-    const isRetry = this.#backoff !== undefined;
+    const isRetry = this.#yields || this.#backoff !== undefined;
     const followsExpiry = this.#followsExpiry;
     const isWait = kind === "wait";
     const join = isWait && !followsExpiry && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
@@ -213,7 +215,7 @@ export class AcquireLoop {
     const settle = (response: Result | "expired"): void => {
       const result = response === "expired" ? "cancelled" : response;
       if (response !== "fault") this.#followsExpiry = response === "expired";
-      if (join) owner.isContended = showsContention(result);
+      if (join) owner.onQueueResult(showsContention(result));
       this.#state = "idle";
       next(result);
       this.#onAttemptEnd?.();

@@ -1,6 +1,7 @@
 import { LockError, type LockErrorOptions } from "../../api/lock-error.ts";
 import type { Refusal, Share } from "../../provider/provider.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
+import type { Delay } from "../lease/held-lease.ts";
 import type { HeldLocks } from "../lease/held-locks.ts";
 import type { Holding } from "../lease/holding.ts";
 import type { Settings } from "../options/settings.ts";
@@ -19,6 +20,10 @@ import type { Waiter } from "./waiter.ts";
 const REQUEST_COUNT_MAX = 64;
 /** Once a name has this many held units, further requests may wait for the event loop. */
 const BURST_UNITS = 64;
+/** For this long after a request has waited in the backend's queue, the next request joins that queue directly. */
+const CONTENDED_MS = 1_000;
+/** A queue sends no response until the grant, so a shorter wait could end before it notices an outage. */
+const DIRECT_WAIT_MS_MIN = 5_000;
 const NO_CONTEXT: LockErrorOptions = {};
 
 /** The services that the dispatchers of one `Locks` share. */
@@ -52,7 +57,6 @@ export interface DispatcherOwner {
  */
 export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   readonly line: WaitLine = new WaitLine(this);
-  isContended = false;
   readonly #owner: DispatcherOwner;
   /** The running acquire loops, oldest first. */
   readonly #loops: AcquireLoop[] = [];
@@ -60,6 +64,8 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   #lastResult: "held" | "fault" | undefined;
   #errorContext: LockErrorOptions = NO_CONTEXT;
   #responseCount = 0;
+  /** When a request last had to wait in the backend's queue. */
+  #contendedAtMs: number | undefined;
   /** True from a transient fault until the backend's next response. */
   #hadFaults = false;
   /** Defined from when a waiter times out or aborts until the queue is served in order again, or is empty. */
@@ -176,8 +182,20 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
    */
   mayJoinQueue(isRetry: boolean): boolean {
     if (this.#hadFaults) return false;
-    if (isRetry || this.isContended || this.#overtaking?.prefersNewest) return true;
+    if (isRetry || this.#overtaking?.prefersNewest || this.#expectsContention) return true;
     return this.#streak?.onRequest(this.line.head?.settings.waitMs) === true;
+  }
+
+  onQueueResult(hasWaited: boolean): void {
+    this.#contendedAtMs = hasWaited ? this.settings.clock.monotonicMs() : undefined;
+    if (hasWaited) this.#responseCount += 1;
+  }
+
+  get #expectsContention(): boolean {
+    if (this.#contendedAtMs === undefined) return false;
+    const { waitMs = Number.POSITIVE_INFINITY } = this.line.head?.settings ?? {};
+    const ageMs = this.settings.clock.monotonicMs() - this.#contendedAtMs;
+    return ageMs <= CONTENDED_MS && waitMs >= DIRECT_WAIT_MS_MIN;
   }
 
   leaseLimitError(): LockError | undefined {
@@ -190,13 +208,14 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   }
 
   isKnownHeld({ responseMark, settings }: Waiter): boolean {
-    if (this.isContended || this.#responseCount !== responseMark) return true;
+    if (this.#responseCount !== responseMark) return true;
     return this.#isBehindOthers || this.#isHeldLocally(settings.share);
   }
 
-  /** True if a holder or an outage has delayed this waiter. */
-  hasWaited(waiter: Waiter): boolean {
-    return this.isKnownHeld(waiter) || waiter.unavailableSinceMs !== undefined;
+  /** What has delayed this waiter, if anything has. */
+  delayOf(waiter: Waiter): Delay | undefined {
+    if (this.isKnownHeld(waiter)) return "holder";
+    return waiter.unavailableSinceMs === undefined ? undefined : "fault";
   }
 
   errorContext(): LockErrorOptions {
@@ -212,7 +231,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     const error = this.leaseLimitError();
     if (error !== undefined) this.#onLimit(error, holding.share);
     // Read this first, because every recorded response counts as a wait.
-    const hasWaited = this.line.head?.kind === "wait" && this.hasWaited(this.line.head);
+    const delay = this.line.head?.kind === "wait" ? this.delayOf(this.line.head) : undefined;
     this.#recordResponse(undefined, NO_CONTEXT);
     const head = this.line.first();
     if (head === undefined || error !== undefined) return false;
@@ -222,7 +241,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     if (waiter === undefined) return false;
     if (waiter === head) this.onHeadServed();
     const lease = this.#owner.held.add(holding, 0, waiter);
-    lease.followsWait = hasWaited;
+    lease.delayedBy = delay;
     this.line.serve(waiter, lease);
     return true;
   }
@@ -296,7 +315,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   /** A limit rejects the calls that have not had to wait, as it does when they start. The other waiters retry. */
   #onLimit(error: LockError, share: Share | undefined): void {
     this.line.rejectEach((waiter) => {
-      if (waiter.kind === "wait" && (waiter.wasQueued || this.hasWaited(waiter))) return undefined;
+      if (waiter.kind === "wait" && (waiter.wasQueued || this.delayOf(waiter))) return undefined;
       return isSameShare(waiter.settings.share, share) ? copyOf(error) : undefined;
     });
   }

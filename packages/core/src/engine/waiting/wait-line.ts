@@ -1,11 +1,15 @@
 import { LockError, type LockErrorCode, type LockErrorOptions } from "../../api/lock-error.ts";
 import type { Share } from "../../provider/provider.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
+import { startPatientTimer } from "../../time/patient-timer.ts";
 import type { CallSite } from "../lease/forgotten-leases.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { AcquireSettings, Settings } from "../options/settings.ts";
 import { unitsOf } from "../options/share-options.ts";
 import { Waiter, type WaiterKind } from "./waiter.ts";
+
+/** A timer that fires at least this late indicates a blocked event loop. */
+const LATE_MS_MIN = 20;
 
 export interface WaitLineOwner {
   readonly name: string;
@@ -114,6 +118,16 @@ export class WaitLine {
     }
   }
 
+  /** A blocked event loop must not count against the backend, so a response that is due gets the lost time back. */
+  #onTimer(waiter: Waiter): void {
+    const { clock } = this.#owner.settings;
+    const { timeoutAtMs = 0, settings } = waiter;
+    const lateMs = Math.min(clock.monotonicMs() - timeoutAtMs, settings.waitMs ?? 0);
+    const isUnanswered = !this.#owner.isKnownHeld(waiter) && !this.#owner.errorContext().cause;
+    if (lateMs < LATE_MS_MIN || !isUnanswered) this.#timeOut(waiter);
+    else waiter.replaceTimer(startPatientTimer(clock, lateMs, () => this.#timeOut(waiter)));
+  }
+
   /** `WAIT_TIMEOUT` means that the lock was held, so a backend that never responded gives a different code. */
   #timeOut(waiter: Waiter): void {
     if (waiter.isAborted) {
@@ -167,7 +181,7 @@ export class WaitLine {
     const { clock } = this.#owner.settings;
     if (waitMs !== undefined) waiter.timeoutAtMs = clock.monotonicMs() + waitMs;
     const timer =
-      waitMs === undefined ? undefined : clock.setTimer(waitMs, () => this.#timeOut(waiter));
+      waitMs === undefined ? undefined : clock.setTimer(waitMs, () => this.#onTimer(waiter));
     waiter.watch(timer, () => this.#abort(waiter));
   }
 

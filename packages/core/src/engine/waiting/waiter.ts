@@ -80,6 +80,11 @@ export class Waiter {
     if (signal !== undefined) this.#removeAbortListener = onAbort(signal, abort);
   }
 
+  /** Call it only after the previous timer has fired. */
+  replaceTimer(timer: Timer): void {
+    this.#timer = timer;
+  }
+
   unwatch(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
