@@ -96,7 +96,8 @@ export const LOCKS_FIELDS = {
     type: "number",
     minimum: 0,
     maximum: 31_536_000_000,
-    description: "Time limit for consecutive hand-offs within one process, in milliseconds.",
+    description:
+      "Time limit for consecutive hand-offs within one process, in milliseconds. Default: 250.",
   },
   releaseTimeoutMs: {
     type: "number",

@@ -64,7 +64,7 @@ export interface LocksOptions<Provider extends LockProvider = LockProvider> exte
   readonly localHandoffMax?: number;
   /**
    * Time after a grant during which it may be handed off, in milliseconds. Shared locks are limited to 100. Default:
-   * `ttlMs`.
+   * 250.
    */
   readonly localHandoffMaxMs?: number;
   /** How long `release` waits for the backend before resolving with `unknown`, in milliseconds. Default: 5,000. */

@@ -39,6 +39,11 @@ class BackendFault extends Error {
   }
 }
 
+/** True for the `cause` of an error from {@link faultError}, also if it comes from another thread or package copy. */
+export function isBackendFault(cause: unknown): boolean {
+  return cause instanceof Error && cause.name === "BackendFault";
+}
+
 /**
  * Converts a fault to a `LockError`. Pass `outcome` to override the fault's, for example if the request was never
  * sent.

@@ -255,7 +255,8 @@ export class AcquireLoop {
   async #prepareRepeat(waiter: Waiter, delayMs: number, cleanup?: Cleanup): Promise<boolean> {
     this.#state = "attempting";
     await cleanup?.tried;
-    if (this.#owner.waiterFor(this) === waiter) await this.#sleep(delayMs, "repeating");
+    const isNeeded = this.#owner.waiterFor(this) === waiter;
+    if (isNeeded && delayMs > 0) await this.#sleep(delayMs, "repeating");
     return cleanup?.isConfirmed ?? true;
   }
 
