@@ -1,6 +1,9 @@
 import type { Clock, Timer } from "./clock.ts";
 import { startPatientTimer } from "./patient-timer.ts";
 
+/** The number of consecutive blocks after which a request is no longer repeated. Each may be another caller's job. */
+export const BLOCK_COUNT_MAX = 1_000;
+
 /** Distinguishes a response that a blocked event loop has delayed from a response that the server has delayed. */
 export class BlockDetector {
   readonly #clock: Clock;

@@ -7,6 +7,7 @@ import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { Holding } from "../lease/holding.ts";
 import type { Settings } from "../options/settings.ts";
 import type { NameQueues } from "../waiting/name-queues.ts";
+import { withRepeats } from "../waiting/repeats.ts";
 import { callProvider } from "./at-caller.ts";
 import { serializable } from "./serializable.ts";
 
@@ -30,9 +31,7 @@ export class Administration {
     const { provider } = this.#settings;
     const inspect = provider.inspect?.bind(provider);
     if (inspect === undefined) throw this.#unsupported("inspect");
-    return serializable(
-      this.#withLocalState(await callProvider(this.#settings, () => inspect(name))),
-    );
+    return serializable(this.#withLocalState(await this.#read(() => inspect(name))));
   }
 
   async *list(request: ListRequest): AsyncIterable<LockState> {
@@ -74,7 +73,7 @@ export class Administration {
     const which = { incarnation: incarnation ?? "any", ...(force === undefined ? {} : { force }) };
     return await callProvider(this.#settings, async () => {
       const before = this.#holdingsOf(name);
-      const isBroken = await breakLock(name, which);
+      const isBroken = await withRepeats(this.#settings, "write", () => breakLock(name, which));
       if (isBroken) await this.#endBroken(name, before);
       return isBroken;
     });
@@ -85,12 +84,16 @@ export class Administration {
     const { provider } = this.#settings;
     const ping = provider.ping?.bind(provider);
     if (ping === undefined) throw this.#unsupported("ping");
-    await callProvider(this.#settings, ping);
+    await this.#read(ping);
   }
 
   async doctor(): Promise<readonly Finding[]> {
     this.#refuseIfClosed(undefined);
     return await callProvider(this.#settings, () => this.#settings.provider.doctor?.() ?? []);
+  }
+
+  #read<Value>(send: () => Promise<Value>): Promise<Value> {
+    return callProvider(this.#settings, () => withRepeats(this.#settings, "read", send));
   }
 
   #holdingsOf(name: string): readonly Holding[] {

@@ -3,7 +3,7 @@ import { LockError } from "../../api/lock-error.ts";
 import type { ReleaseOutcome } from "../../provider/provider.ts";
 import { composeToken } from "../../support/fencing-token.ts";
 import { withoutAsyncContext } from "../../time/async-context.ts";
-import { BlockDetector } from "../../time/block-detector.ts";
+import { BLOCK_COUNT_MAX, BlockDetector } from "../../time/block-detector.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import { seenByCaller } from "../calls/at-caller.ts";
 import type { Settings } from "../options/settings.ts";
@@ -144,14 +144,17 @@ export class HeldLease implements ManagedLease {
    * Renews the lease if it has too little validity left for its callback to start (G-16), because other work has blocked
    * the event loop since the grant. Returns undefined if no renewal is needed. Never rejects.
    */
-  restoreValidity(): Promise<void> | undefined {
+  restoreValidity(blockCount = 0): Promise<void> | undefined {
     const { clock, elapsed, allowance } = this.settings;
     const nowMs = elapsed.nowMs();
     if (!this.#holding.isShort(nowMs, allowance) || this.validForMs === 0) return undefined;
     // The acquirer has already renewed a grant that was short on arrival.
     if (this.#holding.isShort(this.#holding.acceptedAtMs, allowance)) return undefined;
     const detector = new BlockDetector(clock, this.ttlMs / 4);
-    const onRenewal = () => (detector.stop() ? this.restoreValidity() : undefined);
+    const onRenewal = () =>
+      detector.stop() && blockCount < BLOCK_COUNT_MAX
+        ? this.restoreValidity(blockCount + 1)
+        : undefined;
     return this.renew().then(onRenewal, () => void detector.stop());
   }
 

@@ -51,8 +51,8 @@ export class AcquireLoop {
   #backoff: Backoff | undefined;
   /** When polling began for a lock that other libraries also use. */
   #pollingSinceMs: number | undefined;
-  /** True if the last grant ended before a caller could use it. */
-  #followsExpiry = false;
+  /** How many grants in a row have ended before a caller could use them. */
+  #expiryCount = 0;
   /** The delay that the server requested with the last fault. */
   #requestedDelayMs = 0;
   /** True if this process has just released the lock, and must not overtake processes that poll. */
@@ -205,16 +205,16 @@ export class AcquireLoop {
     if (!isSameShare(settings.share, this.share)) this.cancel();
     this.share = settings.share;
     const isRetry = this.#yields || this.#backoff !== undefined;
-    const followsExpiry = this.#followsExpiry;
+    const expiryCount = this.#expiryCount;
     const isWait = kind === "wait";
-    const join = isWait && !followsExpiry && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
+    const join = isWait && expiryCount === 0 && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
     const { clock } = owner.settings;
     const joinedAtMs = join ? clock.monotonicMs() : Number.POSITIVE_INFINITY;
     const signal = join || isCancellable ? this.#signal() : undefined;
     this.#state = join ? "queued" : "attempting";
     const settle = (response: Result | "expired"): void => {
       const result = response === "expired" ? "cancelled" : response;
-      if (response !== "fault") this.#followsExpiry = response === "expired";
+      if (response !== "fault") this.#expiryCount = response === "expired" ? expiryCount + 1 : 0;
       if (join) owner.onQueueResult(showsContention(result));
       this.#state = "idle";
       next(result);
@@ -237,7 +237,7 @@ export class AcquireLoop {
         );
       }
     };
-    acquirer.send(name, settings, { join, isWait, followsExpiry, signal, settle, fail });
+    acquirer.send(name, settings, { join, isWait, expiryCount, signal, settle, fail });
   }
 
   /** Undefined unless the waiter makes a single attempt that is worth repeating. */

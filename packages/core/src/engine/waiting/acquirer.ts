@@ -10,7 +10,7 @@ import type {
   Reply,
 } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
-import { BlockDetector } from "../../time/block-detector.ts";
+import { BLOCK_COUNT_MAX, BlockDetector } from "../../time/block-detector.ts";
 import type { CallTrace } from "../calls/call-trace.ts";
 import type { Holding } from "../lease/holding.ts";
 import { type Cleanup, type InDoubt, inDoubtLimit } from "../lease/in-doubt.ts";
@@ -29,8 +29,8 @@ interface Attempt {
   readonly join: boolean;
   /** True if the caller waits through outages. */
   readonly isWait: boolean;
-  /** True if the previous request ended as `expired`. Another expiry is then a fault, unless the event loop was blocked. */
-  readonly followsExpiry: boolean;
+  /** How many requests in a row have ended as `expired`. From the second, only a blocked event loop excuses an expiry. */
+  readonly expiryCount: number;
   readonly signal: AbortSignal | undefined;
   readonly settle: (result: AttemptResult) => void;
   /** `cleanup` is defined if the request may have been granted. */
@@ -175,7 +175,7 @@ export class Acquirer {
     }
     const sent = new SentRequest(request, attempt, settings.trace);
     if (events.attempt.hasSubscribers) sent.startedMs = elapsed.nowMs();
-    if (attempt.followsExpiry) sent.detector = new BlockDetector(clock, settings.ttlMs / 2);
+    if (attempt.expiryCount > 0) sent.detector = new BlockDetector(clock, settings.ttlMs / 2);
     return sent;
   }
 
@@ -192,7 +192,7 @@ export class Acquirer {
 
   #onResponse(sent: SentRequest, response: Grant | Refusal, nowMs: number): void {
     const { request, attempt } = sent;
-    sent.isSlow = sent.detector?.stop() === false;
+    sent.isSlow = sent.detector?.stop() === false || attempt.expiryCount >= BLOCK_COUNT_MAX;
     if (!response.granted) {
       this.#publish(sent, response.why);
       if (attempt.isWait || response.why === "held") {

@@ -1,6 +1,6 @@
 import type { Grant } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
-import { BlockDetector } from "../../time/block-detector.ts";
+import { BLOCK_COUNT_MAX, BlockDetector } from "../../time/block-detector.ts";
 import { deadlineMs, renewalMs } from "../../time/deadline.ts";
 import { TimeLimit } from "../../time/time-limit.ts";
 import { type Granted, Holding, type Requested } from "../lease/holding.ts";
@@ -40,7 +40,11 @@ export function holdingOf(
  * Renews a grant that has too little validity left for a lease to start (G-16). The renewal is repeated only if a blocked
  * event loop has used up its validity too, because a slow server would respond no faster to another request.
  */
-export async function confirm(settings: Settings, short: Holding): Promise<Confirmation> {
+export async function confirm(
+  settings: Settings,
+  short: Holding,
+  blockCount = 0,
+): Promise<Confirmation> {
   const { provider, clock, elapsed, allowance } = settings;
   const { grantedTtlMs: ttlMs, serverToken, state, isAtOnce } = short;
   const limit = new TimeLimit(clock, ttlMs);
@@ -50,7 +54,7 @@ export async function confirm(settings: Settings, short: Holding): Promise<Confi
     () => ({ status: "unknown", cause: undefined }) as const,
   );
   limit.stop();
-  const wasBlocked = detector.stop();
+  const wasBlocked = detector.stop() && blockCount < BLOCK_COUNT_MAX;
   if (outcome.status !== "renewed") return outcome;
   const { sentAtMs, validMs, fencingToken = serverToken } = outcome;
   const mayRepeat = outcome.mayRepeat === true || Number.isFinite(short.openRenewals.unknownTtlMs);
@@ -61,5 +65,7 @@ export async function confirm(settings: Settings, short: Holding): Promise<Confi
   });
   holding.trace = short.trace;
   const needsAnother = wasBlocked && holding.isShort(holding.acceptedAtMs, allowance);
-  return needsAnother ? await confirm(settings, holding) : { status: "renewed", holding };
+  return needsAnother
+    ? await confirm(settings, holding, blockCount + 1)
+    : { status: "renewed", holding };
 }

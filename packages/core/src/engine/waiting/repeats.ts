@@ -1,5 +1,6 @@
-import type { LockError } from "../../api/lock-error.ts";
+import { LockError } from "../../api/lock-error.ts";
 import { isBackendFault } from "../../provider/fault.ts";
+import { sleep } from "../../time/waits.ts";
 import type { Settings } from "../options/settings.ts";
 
 /** The mean delay before each repeat of a single attempt, which gives a server or a connection time to recover. */
@@ -51,5 +52,26 @@ export class Repeats {
     // Any other error may come from a test double, whose test would hang on a timer that it does not advance.
     if (!isBackendFault(error.cause)) return retryAfterMs;
     return Math.max(retryAfterMs, delayMs * (0.75 + random.fraction() / 2));
+  }
+}
+
+/** Repeats a request that takes no lock by the same rule. A write is repeated only if it was certainly not applied. */
+export async function withRepeats<Value>(
+  settings: Pick<Settings, "clock" | "random">,
+  kind: "read" | "write",
+  send: () => Promise<Value>,
+): Promise<Value> {
+  let repeats: Repeats | undefined;
+  for (;;) {
+    try {
+      return await send();
+    } catch (error) {
+      if (!LockError.is(error) || (kind === "write" && error.outcome !== "not-applied"))
+        throw error;
+      repeats ??= new Repeats(settings);
+      const delayMs = repeats.delayMsAfter(error);
+      if (delayMs === undefined) throw error;
+      if (delayMs > 0) await sleep(settings.clock, delayMs);
+    }
   }
 }
