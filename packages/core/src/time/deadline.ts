@@ -38,6 +38,7 @@ export const RENEWAL_TIMING: {
   /** The longest delay before a failed renewal is retried. */
   readonly retryMsMax: number;
 } = Object.freeze({ earlyFraction: 1 / 30, retryMsMin: 5, retryMsMax: 1_000 });
+
 /**
  * Returns the validity that a lease needs when it starts (G-16): half of its TTL, plus a reserve for its delivery to the
  * caller. It is lower only if the user's allowances leave too little of the TTL.

@@ -243,7 +243,8 @@ export class AcquireLoop {
   /** Undefined unless the waiter makes a single attempt that is worth repeating. */
   #repeatDelayMs(waiter: Waiter, error: LockError): number | undefined {
     if (waiter.kind !== "try" && waiter.kind !== "no-wait") return undefined;
-    if (this.#owner.waiterFor(this) !== waiter) return undefined;
+    // A request that follows an expired grant is a repeat already.
+    if (this.#expiryCount > 0 || this.#owner.waiterFor(this) !== waiter) return undefined;
     waiter.repeats ??= new Repeats(this.#owner.settings);
     return waiter.repeats.delayMsAfter(error);
   }
