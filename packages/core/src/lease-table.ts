@@ -15,6 +15,7 @@ export { parseRetryAfter } from "./built-in/lease-table/retry-after.ts";
 export { appendedBody, ROW_FORMAT } from "./built-in/lease-table/row-format.ts";
 export type {
   ItemConnection,
+  ItemWrite,
   LeaseStore,
   Row,
   RowFailure,

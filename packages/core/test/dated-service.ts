@@ -16,6 +16,7 @@ export interface ClientOptions {
   readonly behindMs?: number;
   readonly limits?: StoreLimits;
   readonly retentionMs?: number;
+  readonly maxQueued?: number;
   readonly commandTimeoutMs?: number;
   readonly connectTimeoutMs?: number;
 }
@@ -32,6 +33,8 @@ export class DatedService {
   /** Requests for these names fail without effect. */
   readonly throttled = new Set<string>();
   requestCount = 0;
+  /** The number of attempts to store a row, including conflicts. */
+  putCount = 0;
   hasDate = true;
   /** Whether a proxy sends every write twice, and returns the second response. */
   resendsWrites = false;
@@ -95,6 +98,7 @@ export class DatedService {
       get: async (name) => (await this.#request(route, () => rows.get(name))).value,
       put: async (name, row, expected) => {
         if (this.throttled.has(name)) throw new Error("throttled");
+        this.putCount += 1;
         const version = ++this.#version;
         const { value: isStored, dateMs } = await this.#request(
           route,

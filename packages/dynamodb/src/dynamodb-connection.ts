@@ -108,9 +108,11 @@ export class DynamodbConnection implements ItemConnection {
     try {
       return await result;
     } catch (error) {
+      const { kind, isBusy = false, retryAfterMs } = classifyError(error);
       // A new client resolves its credentials again.
-      if (classifyError(error).kind === "permanent") this.isOpen = false;
-      return { name, error };
+      if (kind === "permanent") this.isOpen = false;
+      // Core honors a delay that the server requested.
+      return { name, error, isBusy: isBusy && retryAfterMs === undefined };
     }
   }
 }

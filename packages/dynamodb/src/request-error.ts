@@ -12,12 +12,17 @@ const BAD_CREDENTIALS = /^(UnrecognizedClient|InvalidSignature|MissingAuthentica
 const TRANSIENT =
   /^(ExpiredToken|IDPCommunication|TransactionConflict|ResourceInUse|ConditionalCheckFailed)/;
 
+interface RequestFault extends StoreFault {
+  /** True if the request had no effect, and can be repeated after a delay. */
+  readonly isBusy?: boolean;
+}
+
 /** A classified failure. It has no `cause`, because the SDK's errors can quote the signed request. */
 export class RequestError extends Error {
   override readonly name = "RequestError";
-  readonly fault: StoreFault;
+  readonly fault: RequestFault;
 
-  constructor(fault: StoreFault) {
+  constructor(fault: RequestFault) {
     super(fault.text);
     this.fault = fault;
   }
@@ -27,8 +32,14 @@ export function hasReason(error: unknown, reason: string): boolean {
   return error instanceof RequestError && error.fault.reason === reason;
 }
 
+export function isThrottled(error: unknown): boolean {
+  const { name, $metadata } = Object(error);
+  return THROTTLED.test(name) || $metadata?.httpStatusCode === 429;
+}
+
 /** Classifies an error of the SDK. The kind is `passing` for an unrecognized error, even if it may have been applied. */
-export function faultOf(error: unknown, operation: Operation): StoreFault {
+export function faultOf(error: unknown, operation: Operation): RequestFault {
+  if (error instanceof RequestError) return error.fault;
   const { name = "Error", code, message, $metadata } = Object(error);
   const status: number | undefined = $metadata?.httpStatusCode;
   const reason = String(status === undefined ? (code ?? name) : name);
@@ -42,7 +53,7 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
       certificateFault(error) ?? fault("passing", `the request failed: ${redactedMessage(error)}`)
     );
   }
-  if (THROTTLED.test(name) || status === 429) {
+  if (isThrottled(error)) {
     return fault("passing", "DynamoDB throttled the request; check the table's capacity");
   }
   if (name === "AccessDeniedException") return fault("permanent", denialOf(message, operation));
@@ -67,7 +78,7 @@ function denialOf(message: string, operation: Operation): string {
 }
 
 /** Classifies any rejection of the store. */
-export function classifyError(error: unknown): StoreFault {
+export function classifyError(error: unknown): RequestFault {
   if (error instanceof RequestError) return error.fault;
   return { kind: "unknown", reason: "UNEXPECTED", text: redactedMessage(error) };
 }

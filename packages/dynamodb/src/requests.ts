@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { type Clock, systemClock } from "@holdfast/core";
 import { parseRetryAfter, type StoreFault, type TimeBound } from "@holdfast/core/lease-table";
+import { failIfBusy, INSIDE_RETRIES } from "./busy-item.ts";
 import type { CredentialSource } from "./credential-source.ts";
 import type { Client, Driver, Handler, Operation } from "./dynamodb-client.ts";
 import type { CheckedOptions } from "./dynamodb-options.ts";
@@ -66,6 +67,7 @@ export class Requests {
       ...input,
     });
     const exchange: Exchange = {};
+    command.middlewareStack.add((next) => failIfBusy(next, operation), INSIDE_RETRIES);
     // The lowest priority of the last step runs next to the HTTP handler, once for each of the SDK's attempts.
     command.middlewareStack.add((next) => this.#observed(next, operation, exchange), {
       step: "deserialize",

@@ -93,6 +93,34 @@ describe("the SDK's retries", () => {
     expect(await open().tryAcquire(request("throttled"))).toMatchObject({ granted: true });
   });
 
+  test("a throttled item does not delay other locks, even if the user's client retries for long", async () => {
+    const retrying = new sdk.DynamoDBClient({ ...server.clientOptions(), maxAttempts: 10 });
+    onTestFinished(() => retrying.destroy());
+    const locks = createLocks({ provider: dynamodb({ client: retrying }) });
+    onTestFinished(async () => void (await locks.close()));
+    await locks.using("cold/0", () => undefined);
+    let throttledCount = 0;
+    retrying.middlewareStack.add(
+      (next) => async (request) => {
+        if (!JSON.stringify(request.input).includes('"S":"hot"')) return await next(request);
+        throttledCount += 1;
+        const $metadata = { httpStatusCode: 400 };
+        throw Object.assign(new Error("too hot"), { name: "ThrottlingException", $metadata });
+      },
+      { step: "deserialize" },
+    );
+    let isSettled = false;
+    const hot = locks.inspect("hot").finally(() => {
+      isSettled = true;
+    });
+    const failure = expect(hot).rejects.toThrow(/throttled/);
+    await until("the item is throttled", () => throttledCount > 0);
+    await locks.using("cold/1", () => undefined);
+    expect(isSettled).toBe(false);
+    await failure;
+    expect(throttledCount).toBeLessThanOrEqual(7);
+  });
+
   test("an update that failed on the server is not repeated, and its outcome is unknown", async () => {
     const provider = open();
     await provider.ping();

@@ -4,19 +4,22 @@ import type { AcquireRequest, Claim, Grant, Refusal } from "../../provider/provi
 import { Tombstones } from "../../provider/tombstones.ts";
 import type { Clock } from "../../time/clock.ts";
 import { untilAborted } from "../../time/waits.ts";
-import type { Batcher, Receipt } from "./batcher.ts";
+import type { Batcher, IsNeeded, Receipt } from "./batcher.ts";
 import { restated, staleReadError } from "./errors.ts";
 import { LeaseTimes } from "./lease-times.ts";
 import type { TableSettings } from "./options.ts";
+import { PollSchedule } from "./poll-schedule.ts";
 import { PollTimer } from "./poll-timer.ts";
-import { type Acquire, EXCLUSIVE, type Operation, UNLIMITED } from "./rules.ts";
+import { QueuePlace, wouldGrant } from "./queue-place.ts";
+import { type Acquire, EXCLUSIVE, Ledger, type Operation, UNLIMITED } from "./rules.ts";
 import { dueWaiter, isClockBehind, removeDueWaiters, stallDetector } from "./stalled-queue.ts";
 import type { AnyStore } from "./store.ts";
 import type { Reading } from "./views.ts";
 
-/** Waiters repeat their request at multiples of this interval, so that all of them share a statement. */
-const REFRESH_MS = 960;
 const HELD: Refusal = { granted: false, why: "held" };
+
+/** What an abandoned attempt may have left: nothing, an entry in the row, or a write that can still arrive. */
+type Remains = "nothing" | "entry" | "write";
 
 /** Rows store a hash, so that reading the table does not reveal the holder ID in a ticket. */
 export function entryId(holderId: string): string {
@@ -31,21 +34,24 @@ export class Attempts {
   readonly #backend: string;
   readonly #store: AnyStore;
   readonly #times: LeaseTimes;
-  readonly #refreshMs: number;
+  readonly #schedule: PollSchedule;
+  readonly #maxQueued: number;
   readonly #batcher: Batcher;
   readonly #clock: Clock;
-  /** The last write of each attempt that is running or still needs cleanup. */
-  readonly #lastWrites = new Map<string, Promise<Receipt>>();
+  /** The last write of each attempt that is running or still needs cleanup, unless it is known to have no entry. */
+  readonly #lastWrites = new Map<string, Promise<Receipt> | "nothing">();
   readonly #abandoned = new Tombstones();
 
-  constructor(store: AnyStore, batcher: Batcher, { clock, retentionMs }: TableSettings) {
+  constructor(store: AnyStore, batcher: Batcher, settings: TableSettings) {
+    const { clock, random, retentionMs, maxQueued } = settings;
     this.#backend = store.name;
     this.#store = store;
     this.#times = new LeaseTimes(store.timeBound, retentionMs);
     this.#batcher = batcher;
     this.#clock = clock;
-    this.polls = new PollTimer(clock, store.limits?.pollIntervalsMs);
-    this.#refreshMs = Math.max(REFRESH_MS, 2 * this.polls.longestIntervalMs);
+    this.#maxQueued = maxQueued;
+    this.#schedule = new PollSchedule(random.fraction(), store.limits?.pollIntervalsMs);
+    this.polls = new PollTimer(clock);
   }
 
   async acquire(request: AcquireRequest, wait: boolean): Promise<Grant | Refusal> {
@@ -58,7 +64,9 @@ export class Attempts {
     if (signal?.aborted) throw abortedError(this.#backend, { lockName, signal });
     if (this.#abandoned.has(holderId)) return HELD;
     try {
-      const result = await untilAborted(this.#attempt(request, wait), signal, () =>
+      const operation = acquireOperation(request, wait, this.#times.lifeUs(request.ttlMs));
+      const attempt = wait ? this.#enqueue(request, operation) : this.#tryOnce(request, operation);
+      const result = await untilAborted(attempt, signal, () =>
         abortedError(this.#backend, { lockName, signal, outcome: "unknown" }),
       );
       this.#lastWrites.delete(holderId);
@@ -70,34 +78,56 @@ export class Attempts {
   }
 
   /**
-   * Stops an attempt. Returns true if one of its writes may still reach the server, so that the row needs a tombstone.
-   * Storing one for every waiter that times out would bloat the row.
+   * Stops an attempt. Only a write that may still reach the server needs a tombstone. Storing one for every waiter that
+   * times out would bloat the row.
    */
-  async abandon({ holderId, ttlMs }: Claim): Promise<boolean> {
+  async abandon({ holderId, ttlMs }: Claim): Promise<Remains> {
     this.#abandoned.add(holderId, ttlMs, this.#clock.monotonicMs());
     const lastWrite = this.#lastWrites.get(holderId);
     this.#lastWrites.delete(holderId);
-    return (await lastWrite?.catch(() => undefined)) === undefined;
+    if (lastWrite === undefined) return "write";
+    if (lastWrite === "nothing") return lastWrite;
+    try {
+      await lastWrite;
+      return "entry";
+    } catch (error) {
+      return LockError.is(error) && error.outcome === "not-applied" ? "entry" : "write";
+    }
   }
 
-  async #attempt(request: AcquireRequest, wait: boolean): Promise<Grant | Refusal> {
-    const operation = acquireOperation(request, wait, this.#times.lifeUs(request.ttlMs));
-    let receipt = await this.#write(request, operation);
-    if (!wait && !receipt.ledger.holders.has(operation.id) && dueWaiter(receipt.ledger)) {
+  async #tryOnce(request: AcquireRequest, operation: Acquire): Promise<Grant | Refusal> {
+    let receipt = await this.#write(request, operation, (ledger) => wouldGrant(ledger, operation));
+    if (!receipt.ledger.holders.has(operation.id) && dueWaiter(receipt.ledger)) {
       receipt = await this.#passStalledQueue(request, operation, receipt);
     }
-    if (!wait || !receipt.ledger.waiters.has(operation.id)) {
-      const result = this.#resultOf(request, operation, receipt);
-      return wait && result.granted ? { ...result, isAtOnce: true } : result;
+    return this.#resultOf(request, operation, receipt);
+  }
+
+  async #enqueue(request: AcquireRequest, operation: Acquire): Promise<Grant | Refusal> {
+    const { name, holderId } = request;
+    const place = new QueuePlace(operation, this.#maxQueued);
+    const startedAtMs = this.#clock.monotonicMs();
+    const { state, stamp } = this.#batcher.lastView(name);
+    this.#lastWrites.set(holderId, "nothing");
+    // If the queue was full when this client last saw it, it probably still is.
+    const reading = place.mayWrite(new Ledger(state, stamp))
+      ? undefined
+      : await this.#batcher.read(name);
+    if (this.#isOver(request)) return HELD;
+    const first =
+      reading && !place.mayWrite(reading.ledger) ? reading : await this.#join(request, place);
+    if (endsWait(first, operation)) {
+      const result = this.#resultOf(request, operation, first);
+      return result.granted ? { ...result, isAtOnce: true } : result;
     }
-    this.polls.countWaiter(request.name, 1);
+    this.polls.countWaiter(name, 1);
     try {
-      return await this.#wait(request, operation, receipt);
+      return await this.#wait(request, place, { first, startedAtMs });
     } catch (error) {
-      // The waiter is still queued in the row. The outcome `unknown` makes core send a release, which removes it.
+      // The waiter may still be queued in the row. The outcome `unknown` makes core send a release, which removes it.
       throw restated(error, { outcome: "unknown" });
     } finally {
-      this.polls.countWaiter(request.name, -1);
+      this.polls.countWaiter(name, -1);
     }
   }
 
@@ -121,42 +151,49 @@ export class Attempts {
 
   async #wait(
     request: AcquireRequest,
-    operation: Acquire,
-    joined: Receipt,
+    place: QueuePlace,
+    { first, startedAtMs }: { readonly first: Reading | Receipt; readonly startedAtMs: number },
   ): Promise<Grant | Refusal> {
-    const { name } = request;
-    const isOver = (): boolean => this.#isOver(request);
+    const { name, holderId } = request;
+    const { operation } = place;
+    const { id } = operation;
     const isStalled = stallDetector(this.#clock);
-    const writeMs = this.#clock.monotonicMs() - joined.sentAtMs;
-    let receipt = joined;
-    let reading: Reading = joined;
-    while (receipt.ledger.waiters.has(operation.id)) {
-      if (isOver()) return HELD;
-      await this.polls.next(name, { id: operation.id, writeMs }, reading);
-      if (isOver()) return HELD;
-      const refreshAtMs = (Math.floor(receipt.sentAtMs / this.#refreshMs) + 1) * this.#refreshMs;
+    const writeMs =
+      this.#clock.monotonicMs() - ("sentAtMs" in first ? first.sentAtMs : startedAtMs);
+    const isWriteDue = ({ ledger }: Reading): boolean =>
+      !this.#isOver(request) && place.isWriteDue(ledger, this.#clock.monotonicMs());
+    const read = async (): Promise<Reading> => {
+      const reading = await this.#batcher.read(name);
+      if (isStalled(reading))
+        await removeDueWaiters(this.#batcher, name, { ...reading, untilId: id });
+      return reading;
+    };
+    let reading = first;
+    while (!endsWait(reading, operation)) {
+      if (this.#isOver(request)) return HELD;
+      if (!reading.ledger.waiters.has(id)) this.#lastWrites.set(holderId, "nothing");
+      place.observe(reading.ledger);
+      const nowMs = this.#clock.monotonicMs();
+      const { nameCount } = this.polls;
+      const waiter = { id, writeMs, waitedMs: nowMs - startedAtMs, nameCount };
+      await this.polls.sleep(name, this.#schedule.pollAtMs(nowMs, waiter, reading));
+      if (this.#isOver(request)) return HELD;
       // With a time bound, a write reports the time as a read does, so a refresh can replace the poll.
-      if (this.#store.timeBound && this.#clock.monotonicMs() >= refreshAtMs) {
-        receipt = await this.#write(request, operation);
-        reading = receipt;
-        continue;
-      }
-      reading = await this.#batcher.read(name);
-      if (isStalled(reading)) {
-        await removeDueWaiters(this.#batcher, name, { ...reading, untilId: operation.id });
-      }
-      const isDue = reading.ledger.admits(operation) || this.#clock.monotonicMs() >= refreshAtMs;
-      if (isDue && !isOver()) {
-        receipt = await this.#write(request, operation);
-        reading = receipt;
-      }
+      if (!this.#store.timeBound || !isWriteDue(reading)) reading = await read();
+      if (isWriteDue(reading)) reading = await this.#join(request, place);
     }
-    return this.#resultOf(request, operation, receipt);
+    return this.#resultOf(request, operation, reading);
   }
 
-  async #write(request: AcquireRequest, operation: Acquire): Promise<Receipt> {
+  async #join(request: AcquireRequest, place: QueuePlace): Promise<Receipt> {
+    const receipt = await this.#write(request, place.operation, (ledger) => place.mayWrite(ledger));
+    place.refreshAtMs = this.#schedule.refreshAtMs(receipt.sentAtMs);
+    return receipt;
+  }
+
+  async #write(request: AcquireRequest, operation: Acquire, isNeeded?: IsNeeded): Promise<Receipt> {
     const { id } = operation;
-    let receipt = await this.#send(request, operation);
+    let receipt = await this.#send(request, operation, isNeeded);
     const release: Operation = { op: "release", id, us: 0 };
     const isTokenStale = receipt.ledger.holders.has(id) && this.#times.isTokenStale(receipt);
     const needsRepeat =
@@ -173,8 +210,8 @@ export class Attempts {
     return receipt;
   }
 
-  #send({ name, holderId }: Claim, operation: Operation): Promise<Receipt> {
-    const write = this.#batcher.write(name, operation);
+  #send({ name, holderId }: Claim, operation: Operation, isNeeded?: IsNeeded): Promise<Receipt> {
+    const write = this.#batcher.write(name, operation, isNeeded);
     this.#lastWrites.set(holderId, write);
     return write;
   }
@@ -197,6 +234,11 @@ export class Attempts {
       ...(share && { share }),
     };
   }
+}
+
+/** True if a write has granted the lock, or has not queued the waiter. */
+function endsWait(reading: Reading | Receipt, { id }: Acquire): reading is Receipt {
+  return "isSkipped" in reading && !reading.isSkipped && !reading.ledger.waiters.has(id);
 }
 
 /** An earlier write of the attempt took effect, so core must clean up even if this one did not. */

@@ -3,11 +3,12 @@ import { closedError } from "../../provider/common-errors.ts";
 import { faultError } from "../../provider/fault.ts";
 import { missingDateError, restated, staleReadError } from "./errors.ts";
 import type { TableSettings } from "./options.ts";
+import { BusyRow, RowBackoff } from "./row-backoff.ts";
 import { EMPTY_VIEW, rowWrite, type View } from "./row-format.ts";
-import type { Operation } from "./rules.ts";
+import type { Ledger, Operation } from "./rules.ts";
 import type { Session, Statement } from "./session.ts";
 import { Sessions } from "./sessions.ts";
-import type { AnyStore, Row, RowFailure, RowWrite } from "./store.ts";
+import type { AnyStore, ItemWrite, Row, RowFailure, RowWrite } from "./store.ts";
 import { type Reading, readingOf, Views } from "./views.ts";
 
 const WRITE_ROWS_MAX = 250;
@@ -31,6 +32,8 @@ export interface Receipt extends Reading {
   readonly dateMs: number | undefined;
   /** What the operation returned. Undefined if another client compacted the write before this client read it back. */
   readonly result: boolean | undefined;
+  /** True if the store only read the row, because the write was not needed. */
+  readonly isSkipped: boolean;
 }
 
 type RowResult = Row | RowFailure;
@@ -40,7 +43,15 @@ interface Call<Result> {
   reject(error: unknown): void;
 }
 
-type WriteCall = Call<Receipt> & { readonly operation: Operation };
+/** Whether an operation could change the given state of its row. */
+export type IsNeeded = (ledger: Ledger) => boolean;
+
+interface WriteRequest {
+  readonly operation: Operation;
+  readonly isNeeded?: IsNeeded | undefined;
+}
+
+type WriteCall = Call<Receipt> & WriteRequest;
 
 /** A request as the queue sees it. Only writes have an operation. */
 interface Request {
@@ -55,7 +66,7 @@ interface Job {
 }
 
 interface BatchEntry {
-  readonly write: RowWrite;
+  readonly write: ItemWrite;
   readonly seen: View;
   readonly calls: readonly WriteCall[];
 }
@@ -76,6 +87,7 @@ export class Batcher {
   readonly #settings: TableSettings;
   readonly #events: BatcherEvents;
   readonly #sessions: Sessions;
+  readonly #backoff: RowBackoff;
   readonly #views = new Views();
   readonly #writes = new Map<string, WriteCall[]>();
   /** Names with a pending renewal. They are written first, so that a burst of acquires cannot expire a lease. */
@@ -93,14 +105,17 @@ export class Batcher {
     this.#store = store;
     this.#settings = settings;
     this.#events = events;
+    this.#backoff = new RowBackoff(settings);
     this.#sessions = new Sessions(store, settings, (error) => this.#rejectQueued(error));
   }
 
-  async write(name: string, operation: Operation): Promise<Receipt> {
-    const receipt = await this.#append(name, operation, operation.op === "renew");
+  async write(name: string, operation: Operation, isNeeded?: IsNeeded): Promise<Receipt> {
+    const receipt = await this.#backoff.run(name, () =>
+      this.#append(name, { operation, isNeeded }, operation.op === "renew"),
+    );
     if (receipt.view.noteCount > NOTE_COUNT_MAX) {
       // Awaited, because a short-lived process would close the provider before the write is sent.
-      await this.#append(name, NO_OPERATION, true).catch(() => undefined);
+      await this.#append(name, { operation: NO_OPERATION }, true).catch(() => undefined);
     }
     return receipt;
   }
@@ -111,7 +126,9 @@ export class Batcher {
   }
 
   read(name: string): Promise<Reading> {
-    return this.#submit((call) => listIn(this.#reads, name).push(call));
+    return this.#backoff.run(name, () =>
+      this.#submit<Reading>((call) => listIn(this.#reads, name).push(call)),
+    );
   }
 
   /** Runs a statement on its own. Returns `withoutTable` if the table does not exist. */
@@ -132,12 +149,13 @@ export class Batcher {
     this.#rejectQueued(error);
     for (const job of this.#inFlight)
       rejectAll(job.requests, restated(error, { outcome: "unknown" }));
+    this.#backoff.close();
     this.#sessions.close();
   }
 
-  #append(name: string, operation: Operation, isUrgent: boolean): Promise<Receipt> {
+  #append(name: string, request: WriteRequest, isUrgent: boolean): Promise<Receipt> {
     return this.#submit((call) => {
-      listIn(this.#writes, name).push({ ...call, operation });
+      listIn(this.#writes, name).push({ ...call, ...request });
       if (isUrgent) this.#urgent.add(name);
     });
   }
@@ -237,7 +255,7 @@ export class Batcher {
       const seen = this.#views.get(name);
       const write = rowWrite(name, seen, { id, operations: calls.map((call) => call.operation) });
       chars += write.snapshot.length + write.note.length;
-      batch.push({ write, seen, calls });
+      batch.push({ write: { ...write, ...hintsOf(this.#backend, calls) }, seen, calls });
     }
     return batch.sort((one, other) => (one.write.name < other.write.name ? -1 : 1));
   }
@@ -249,13 +267,16 @@ export class Batcher {
   ): void {
     const row = this.#rowOf(result);
     const reading = readingOf(this.#backend, row, sent.noteId);
+    const isSkipped = row?.isSkipped === true;
     const dateMs = this.#store.timeBound && row?.dateMs;
-    if (this.#store.timeBound && !Number.isFinite(dateMs)) throw missingDateError(this.#backend);
     const { view, results } = reading;
-    if (results === undefined && view.stamp <= seen.stamp) throw staleReadError(this.#backend);
+    if (!isSkipped) {
+      if (this.#store.timeBound && !Number.isFinite(dateMs)) throw missingDateError(this.#backend);
+      if (results === undefined && view.stamp <= seen.stamp) throw staleReadError(this.#backend);
+    }
     this.#views.set(write.name, view);
     for (const [at, call] of calls.entries()) {
-      call.resolve({ ...reading, ...sent, dateMs, result: results?.[at] });
+      call.resolve({ ...reading, ...sent, dateMs, isSkipped, result: results?.[at] });
     }
   }
 
@@ -296,8 +317,11 @@ export class Batcher {
 
   #rowOf(result: RowResult | undefined): Row | undefined {
     if (result === undefined || !("error" in result)) return result;
-    const { error } = result;
-    throw LockError.is(error) ? error : faultError(this.#backend, this.#store.classify(error));
+    const { error: cause, isBusy } = result;
+    const error = LockError.is(cause)
+      ? cause
+      : faultError(this.#backend, this.#store.classify(cause));
+    throw isBusy ? new BusyRow(error) : error;
   }
 
   #timeOutQueued(cause: unknown): void {
@@ -322,6 +346,20 @@ export class Batcher {
     this.#writes.delete(name);
     this.#urgent.delete(name);
   }
+}
+
+function hintsOf(backend: string, calls: readonly WriteRequest[]): Omit<ItemWrite, keyof RowWrite> {
+  return {
+    // A release with a tombstone follows a failed request, so it must not add to the load that caused the failure.
+    isUrgent: calls.some(
+      ({ operation }) =>
+        operation.op === "renew" || (operation.op === "release" && operation.us === 0),
+    ),
+    isNeeded(row) {
+      const { ledger } = readingOf(backend, row);
+      return calls.some(({ isNeeded }) => isNeeded?.(ledger) ?? true);
+    },
+  };
 }
 
 /** A renewal outlasts `commandTimeoutMs`, because a late response still extends its lease. Core times it out. */

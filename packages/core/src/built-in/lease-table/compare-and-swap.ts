@@ -1,11 +1,23 @@
-import { faultError } from "../../provider/fault.ts";
+import { type Fault, faultError } from "../../provider/fault.ts";
 import { ROW_FORMAT } from "./row-format.ts";
-import type { ItemConnection, Row, RowWrite } from "./store.ts";
+import type { ItemConnection, ItemWrite, Row, RowFailure } from "./store.ts";
 import { applyWrite, type StoredRow } from "./stored-row.ts";
 import type { TimeBound } from "./time-bound.ts";
 
 const CACHED_ROWS_MAX = 1_024;
-const SWAP_COUNT_MAX = 16;
+/** Waiters back off after a few conflicts, so that the holder, which does not, wins the row. */
+const SWAP_COUNT_MAX = 3;
+const URGENT_SWAP_COUNT_MAX = 16;
+const CONTENDED: Fault = {
+  kind: "passing",
+  reason: "CONTENDED",
+  text: "other clients changed the lock during every attempt to write it",
+};
+const RESENT: Fault = {
+  kind: "unknown",
+  reason: "RESENT",
+  text: "the write was applied but reported as a conflict; disable retries in the proxy",
+};
 
 /** A row, and the value with which the service detects a concurrent change. */
 export interface VersionedRow<Version> {
@@ -62,11 +74,12 @@ export function compareAndSwap<Version>(
     return { name, format, body, nowUs: timeBound.nowUs() };
   };
 
-  async function write(change: RowWrite): Promise<Row> {
+  async function write(change: ItemWrite): Promise<Row | RowFailure> {
     const { name } = change;
+    const countMax = change.isUrgent ? URGENT_SWAP_COUNT_MAX : SWAP_COUNT_MAX;
     // A row that this client has not seen is assumed to be new, which saves a read for unique names.
     let seen = cache.get(name);
-    for (let count = 0; count < SWAP_COUNT_MAX; count += 1) {
+    for (let count = 0; count < countMax; count += 1) {
       const row = applyWrite(seen?.row, change, timeBound.nowUs());
       if (row.format !== ROW_FORMAT) return rowOf(name, row);
       const stored = await service.put(name, row, seen?.version);
@@ -75,15 +88,17 @@ export function compareAndSwap<Version>(
         return { ...rowOf(name, row), dateMs: stored.dateMs };
       }
       seen = await get(name);
-      // A proxy that resends a request causes a conflict with its first copy. A second release would find no lease.
-      if (seen?.row.body.includes(change.note)) {
-        const text =
-          "the write was applied but reported as a conflict; disable retries in the proxy";
-        throw faultError(store.name, { kind: "unknown", reason: "RESENT", text });
-      }
+      const skipped = seen && afterConflict(change, rowOf(name, seen.row));
+      if (skipped !== undefined) return skipped;
     }
-    const text = `other clients changed the lock during each of ${SWAP_COUNT_MAX} attempts to write it`;
-    throw faultError(store.name, { kind: "passing", reason: "CONTENDED", text });
+    return { name, error: faultError(store.name, CONTENDED), isBusy: true };
+  }
+
+  /** Returns the current row if the write need not be repeated. */
+  function afterConflict(change: ItemWrite, current: Row): Row | undefined {
+    // A proxy that resends a request causes a conflict with its first copy. A second release would find no lease.
+    if (current.body.includes(change.note)) throw faultError(store.name, RESENT);
+    return change.isNeeded?.(current) === false ? { ...current, isSkipped: true } : undefined;
   }
 
   async function read(name: string): Promise<Row | undefined> {

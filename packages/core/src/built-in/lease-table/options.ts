@@ -2,6 +2,7 @@ import { connectionSettings } from "../../provider/connection-settings.ts";
 import type { Random } from "../../support/random.ts";
 import { checkInteger, checkWellFormedText } from "../../support/validation.ts";
 import type { Clock } from "../../time/clock.ts";
+import { WAITER_COUNT_MAX } from "./rules.ts";
 
 /** The options common to all lease tables. */
 export interface LeaseTableOptions {
@@ -19,6 +20,11 @@ export interface LeaseTableOptions {
    * clock moves back by more than this. Default: 3,600,000 (one hour).
    */
   readonly retentionMs?: number;
+  /**
+   * How many waiters of one lock are queued in FIFO order (1 to 1,000). Each writes the lock's row about once a second.
+   * Further waiters only read the row until the queue has room. Default: 8.
+   */
+  readonly maxQueued?: number;
   /** The time source. Pass the same object to `createLocks`. Default: the system clock. */
   readonly clock?: Clock;
   /** The source of identifiers. Default: the system's random generator. */
@@ -33,6 +39,7 @@ export const LEASE_TABLE_KEYS: readonly string[] = [
   "commandTimeoutMs",
   "connectTimeoutMs",
   "retentionMs",
+  "maxQueued",
   "clock",
   "random",
 ];
@@ -42,13 +49,14 @@ export const YEAR_MS = 31_536_000_000;
 const IDENTIFIER_BYTES_MAX = 63;
 
 export function tableSettings(options: LeaseTableOptions): TableSettings {
-  const { prefix = "", retentionMs = 3_600_000 } = options;
+  const { prefix = "", retentionMs = 3_600_000, maxQueued = 8 } = options;
   const settings = connectionSettings(options, {
     commandTimeoutMs: 2_000,
     connectTimeoutMs: 10_000,
   });
   checkInteger(retentionMs, "retentionMs", { min: 1_000, max: YEAR_MS });
-  return { ...settings, prefix, retentionMs };
+  checkInteger(maxQueued, "maxQueued", { min: 1, max: WAITER_COUNT_MAX });
+  return { ...settings, prefix, retentionMs, maxQueued };
 }
 
 /**

@@ -1,8 +1,4 @@
 import type { Clock, Timer } from "../../time/clock.ts";
-import type { Reading } from "./views.ts";
-
-/** Each interval divides the next, so that the polls of different names coincide and share a statement. */
-const INTERVALS_MS = [2, 4, 8, 16, 48, 96];
 
 interface Sleeper {
   dueMs: number;
@@ -10,31 +6,22 @@ interface Sleeper {
   readonly wake: () => void;
 }
 
-interface Waiter {
-  readonly id: string;
-  /** The duration of the write that queued the waiter. */
-  readonly writeMs: number;
-}
-
-/** Decides when waiters read their rows again. All waiters for a name wake together. */
+/** Wakes waiters to read their rows again. All waiters for a name wake together. */
 export class PollTimer {
-  readonly longestIntervalMs: number;
   readonly #clock: Clock;
-  readonly #intervalsMs: readonly number[];
   readonly #sleepers = new Map<string, Sleeper>();
-  /** The number of waiters by name. A process that waits for many names polls less often. */
+  /** The number of waiters by name. */
   readonly #waiterCounts = new Map<string, number>();
   #timer: Timer | undefined;
   #dueMs = Number.POSITIVE_INFINITY;
 
-  constructor(clock: Clock, intervalsMs: readonly number[] = INTERVALS_MS) {
-    this.longestIntervalMs = Math.max(...intervalsMs);
-    this.#intervalsMs = intervalsMs;
+  constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  get hasWaiters(): boolean {
-    return this.#waiterCounts.size > 0;
+  /** The number of names that have waiters. */
+  get nameCount(): number {
+    return this.#waiterCounts.size;
   }
 
   countWaiter(name: string, change: 1 | -1): void {
@@ -43,16 +30,8 @@ export class PollTimer {
     else this.#waiterCounts.set(name, count);
   }
 
-  /** Resolves at the next poll. Polls are frequent only near the front of a queue that has moved recently. */
-  next(name: string, { id, writeMs }: Waiter, { ledger, view, nowUs }: Reading): Promise<void> {
-    const position = [...ledger.waiters.keys()].indexOf(id);
-    const sinceGrantMs = (nowUs - (view.state.holders.at(-1)?.token ?? view.stamp)) / 1_000;
-    // Each waiter ahead needs two writes, to acquire and to release. Faster polls would only slow those writes down.
-    const aheadMs = Math.max(2 + 4 * position, 2 * position * writeMs);
-    const wantedMs = Math.max(aheadMs, sinceGrantMs / 4, this.#waiterCounts.size / 2);
-    const intervalMs =
-      this.#intervalsMs.findLast((each) => each <= wantedMs) ?? Math.min(...this.#intervalsMs);
-    const dueMs = (Math.floor(this.#clock.monotonicMs() / intervalMs) + 1) * intervalMs;
+  /** Resolves at `dueMs`, or when another waiter for the name wakes. */
+  sleep(name: string, dueMs: number): Promise<void> {
     const sleeper = this.#sleepers.get(name) ?? newSleeper(dueMs);
     sleeper.dueMs = Math.min(sleeper.dueMs, dueMs);
     this.#sleepers.set(name, sleeper);

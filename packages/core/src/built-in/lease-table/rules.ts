@@ -9,7 +9,7 @@
 export const WAITER_LIFE_US = 3_000_000;
 /** These limits bound the size of a row. Further requests are refused. */
 const HOLDER_COUNT_MAX = 10_000;
-const WAITER_COUNT_MAX = 1_000;
+export const WAITER_COUNT_MAX = 1_000;
 
 export const EXCLUSIVE = 1;
 export const UNLIMITED = 0;

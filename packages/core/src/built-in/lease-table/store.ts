@@ -11,6 +11,8 @@ export interface Row {
   readonly nowUs: number;
   /** The `Date` header of the response to a write, in milliseconds. Required if the store has a `timeBound`. */
   readonly dateMs?: number | undefined;
+  /** True if a write left the row unchanged because of {@link ItemWrite.isNeeded}. Default: false. */
+  readonly isSkipped?: boolean;
 }
 
 /** A row that could not be written or read, while other rows of the same call may have succeeded. */
@@ -18,6 +20,11 @@ export interface RowFailure {
   readonly name: string;
   /** A `LockError`, or an error for the store's `classify`. */
   readonly error: unknown;
+  /**
+   * True if the request had no effect because the row is throttled or contended. The provider then repeats it after a
+   * delay, and serves other rows meanwhile. A store must not sleep inside a call. Default: false.
+   */
+  readonly isBusy?: boolean;
 }
 
 /** A row found by a scan. */
@@ -59,6 +66,17 @@ export interface RowWrite {
   readonly keepUntilUs: number;
   /** The longest lifetime of an entry that the note can create. */
   readonly lifeUs: number;
+}
+
+/** A write with hints for a store whose writes can conflict. A store may ignore them. */
+export interface ItemWrite extends RowWrite {
+  /** True for a renewal or release, which should win against the writes of waiters. Default: false. */
+  readonly isUrgent?: boolean;
+  /**
+   * False if the write would only be refused by this row, which the store has just read. The store can then return that
+   * row with `isSkipped`. Default: the write is needed.
+   */
+  isNeeded?(row: Row): boolean;
 }
 
 /** A connection to the primary server. It receives one call at a time. Names must be compared byte by byte. */
@@ -107,7 +125,7 @@ export interface RowPage {
 export interface ItemConnection
   extends Omit<StoreConnection, "write" | "read" | "scan" | "remove"> {
   /** Applies writes to distinct rows. Returns the durable row or the failure of every write. */
-  write(writes: readonly RowWrite[]): Promise<readonly (Row | RowFailure)[]>;
+  write(writes: readonly ItemWrite[]): Promise<readonly (Row | RowFailure)[]>;
   /** Returns the latest version of the rows that exist, and the failures. */
   read(names: readonly string[]): Promise<readonly (Row | RowFailure)[]>;
   /** Returns a bounded page of rows. It may be empty, and may include names that do not start with `prefix`. */
@@ -127,7 +145,7 @@ export interface StoreLimits {
   readonly batchRowsMax?: number;
   /**
    * The intervals at which waiters read a row, in milliseconds. Each divides the next, and the last is at most 750. The
-   * interval grows with the time since the last grant. Default: 2, 4, 8, 16, 48 and 96.
+   * interval grows with the time since the last grant. Waiters far from the front poll less often. Default: 2, 4, 8, 16, 48 and 96.
    */
   readonly pollIntervalsMs?: readonly number[];
   /**

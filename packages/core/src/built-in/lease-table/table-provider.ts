@@ -101,7 +101,7 @@ class TableProvider implements FencedProvider {
     this.#attempts = new Attempts(store, this.#batcher, settings);
     if (store.isPooled) {
       this.#reservation = new Reservation(this.clock, {
-        hasWaiters: () => this.#attempts.polls.hasWaiters,
+        hasWaiters: () => this.#attempts.polls.nameCount > 0,
         returnToPool: () => this.#batcher.disconnectIfIdle(),
       });
     }
@@ -194,8 +194,9 @@ class TableProvider implements FencedProvider {
   /** Removes what an attempt has left in the row. Core repeats this until it is applied, and infers no loss from it. */
   async #cleanUp(claim: Claim): Promise<ReleaseOutcome> {
     const { name, holderId, ttlMs } = claim;
-    const needsTombstone = await this.#attempts.abandon(claim);
-    const us = needsTombstone ? this.#times.lifeUs(tombstoneMs(ttlMs)) : 0;
+    const remains = await this.#attempts.abandon(claim);
+    if (remains === "nothing") return "absent";
+    const us = remains === "write" ? this.#times.lifeUs(tombstoneMs(ttlMs)) : 0;
     const { result } = await this.#batcher.write(name, {
       op: "release",
       id: entryId(holderId),

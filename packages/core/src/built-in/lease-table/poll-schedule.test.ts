@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { PollSchedule } from "./poll-schedule.ts";
+import { EMPTY_VIEW } from "./row-format.ts";
+import { EXCLUSIVE, Ledger, WAITER_LIFE_US } from "./rules.ts";
+import type { Reading } from "./views.ts";
+
+const WAITER = { limit: EXCLUSIVE, units: 1, until: WAITER_LIFE_US };
+const STATE = {
+  ...EMPTY_VIEW.state,
+  waiters: ["0", "1", "2", "3"].map((id) => ({ ...WAITER, id })),
+};
+/** A row that was written just now, with the waiters `0` to `3`. */
+const READING: Reading = {
+  view: { ...EMPTY_VIEW, state: STATE },
+  ledger: new Ledger(STATE, 0),
+  nowUs: 0,
+  clockLagUs: 0,
+  results: undefined,
+};
+
+test.each([
+  { position: 0, writeMs: 30, intervalMs: 2 },
+  { position: 1, writeMs: 1, intervalMs: 4 },
+  { position: 1, writeMs: 10, intervalMs: 16 },
+  { position: 2, writeMs: 12, intervalMs: 48 },
+  { position: 2, writeMs: 5_000, intervalMs: 96 },
+  { position: 3, writeMs: 5_000, intervalMs: 480 },
+])(
+  "behind $position waiters, with writes of $writeMs ms, a waiter polls after $intervalMs ms",
+  ({ position, writeMs, intervalMs }) => {
+    const waiter = { id: String(position), writeMs, waitedMs: 0, nameCount: 1 };
+    expect(new PollSchedule(0).pollAtMs(0, waiter, READING)).toBe(intervalMs);
+  },
+);
+
+test.each([
+  { waitedMs: 0, intervalMs: 96 },
+  { waitedMs: 2_000, intervalMs: 480 },
+  { waitedMs: 3_600_000, intervalMs: 1_920 },
+])(
+  "outside the queue, a waiter that has waited for $waitedMs ms polls after $intervalMs ms",
+  ({ waitedMs, intervalMs }) => {
+    const waiter = { id: "outside", writeMs: 1, waitedMs, nameCount: 1 };
+    expect(new PollSchedule(0).pollAtMs(0, waiter, READING)).toBe(intervalMs);
+  },
+);

@@ -1,0 +1,74 @@
+import type { Reading } from "./views.ts";
+
+/** Each interval divides the next, so that the polls of different names coincide and share a statement. */
+const INTERVALS_MS = [2, 4, 8, 16, 48, 96];
+/** Queued waiters repeat their request at multiples of this interval, so that all of them share a statement. */
+const REFRESH_MS_MIN = 960;
+/** The number of waiters at the front of a queue whose polls never slow down beyond the store's intervals. */
+const FRONT_COUNT = 3;
+const OUTSIDE_INTERVAL_MS_MAX = 2_000;
+
+interface Waiter {
+  readonly id: string;
+  /** The duration of the waiter's first request. */
+  readonly writeMs: number;
+  readonly waitedMs: number;
+  /** The number of names that the process waits for. With many names, it polls less often. */
+  readonly nameCount: number;
+}
+
+/** Decides when waiters read and rewrite their rows. Times are on the monotonic clock. */
+export class PollSchedule {
+  readonly #frontIntervalsMs: readonly number[];
+  readonly #backIntervalsMs: readonly number[];
+  readonly #outsideIntervalsMs: readonly number[];
+  readonly #refreshMs: number;
+  readonly #offsetMs: number;
+
+  /** `phase` is a random fraction. Without it, processes that start together would see room in the queue together. */
+  constructor(phase: number, intervalsMs: readonly number[] = INTERVALS_MS) {
+    const longestMs = Math.max(...intervalsMs);
+    const refreshMs = Math.max(REFRESH_MS_MIN, 2 * longestMs);
+    this.#refreshMs = refreshMs;
+    this.#offsetMs = Math.floor(phase * 2 * refreshMs);
+    this.#frontIntervalsMs = intervalsMs;
+    this.#backIntervalsMs = [...intervalsMs, refreshMs / 2];
+    this.#outsideIntervalsMs = [longestMs, refreshMs / 2, refreshMs, 2 * refreshMs].filter(
+      (intervalMs) => intervalMs <= OUTSIDE_INTERVAL_MS_MAX,
+    );
+  }
+
+  /** When a queued waiter must repeat the request that it sent at `sentAtMs`. */
+  refreshAtMs(sentAtMs: number): number {
+    return this.#nextMultiple(sentAtMs, this.#refreshMs);
+  }
+
+  pollAtMs(nowMs: number, waiter: Waiter, reading: Reading): number {
+    return this.#nextMultiple(nowMs, this.#intervalMs(waiter, reading));
+  }
+
+  /** Polls are frequent only near the front of a queue that has moved recently. */
+  #intervalMs(
+    { id, writeMs, waitedMs, nameCount }: Waiter,
+    { ledger, view, nowUs }: Reading,
+  ): number {
+    const position = [...ledger.waiters.keys()].indexOf(id);
+    if (position < 0) return longestUpTo(waitedMs / 4, this.#outsideIntervalsMs);
+    const sinceGrantMs = (nowUs - (view.state.holders.at(-1)?.token ?? view.stamp)) / 1_000;
+    // Each waiter ahead needs two writes, to acquire and to release. Faster polls would only slow those writes down.
+    const aheadMs = Math.max(2 + 4 * position, 2 * position * writeMs);
+    const wantedMs = Math.max(aheadMs, sinceGrantMs / 4, nameCount / 2);
+    return longestUpTo(
+      wantedMs,
+      position < FRONT_COUNT ? this.#frontIntervalsMs : this.#backIntervalsMs,
+    );
+  }
+
+  #nextMultiple(afterMs: number, intervalMs: number): number {
+    return (Math.floor((afterMs + this.#offsetMs) / intervalMs) + 1) * intervalMs - this.#offsetMs;
+  }
+}
+
+function longestUpTo(wantedMs: number, intervalsMs: readonly number[]): number {
+  return intervalsMs.findLast((each) => each <= wantedMs) ?? Math.min(...intervalsMs);
+}

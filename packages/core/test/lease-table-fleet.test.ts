@@ -1,0 +1,137 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { createLocks, type Locks } from "../src/index.ts";
+import { type ClientOptions, DatedService } from "./dated-service.ts";
+
+const FOREVER = { waitMs: 3_600_000 };
+
+/** Processes on one service, whose requests take 4 to 20 ms. */
+class Fleet {
+  readonly service = new DatedService();
+  /** The processes that have held the lock, in order. */
+  readonly served: number[] = [];
+  readonly #processes: Locks[] = [];
+
+  constructor() {
+    let count = 0;
+    this.service.delayMs = () => 2 + (count++ % 9);
+    onTestFinished(async () => {
+      await this.service.run(Promise.all(this.#processes.map((locks) => locks.close())));
+    });
+  }
+
+  open(options: ClientOptions = {}): Locks {
+    const provider = this.service.open({ commandTimeoutMs: 2_000, ...options });
+    const locks = createLocks({ provider, localHandoffMax: 0 });
+    this.#processes.push(locks);
+    return locks;
+  }
+
+  /** Starts a process that holds the lock for `holdMs`, `turnCount` times. */
+  start(id: number, { holdMs = 0, turnCount = 1, options = {} as ClientOptions } = {}): void {
+    const locks = this.open(options);
+    const hold = (): Promise<void> => {
+      this.served.push(id);
+      return this.service.sleep(holdMs);
+    };
+    const run = async (): Promise<void> => {
+      for (let turn = 0; turn < turnCount; turn += 1) await locks.using("job", hold, FOREVER);
+    };
+    // Closing the process rejects its wait.
+    run().catch(() => undefined);
+  }
+
+  /** Advances time until the condition holds, and returns false if that takes longer than `limitMs`. */
+  async advance(limitMs: number, isDone = (): boolean => false): Promise<boolean> {
+    for (let passedMs = 0; passedMs < limitMs && !isDone(); passedMs += 10) {
+      await nextTurn();
+      await this.service.clock.advance(10);
+    }
+    return isDone();
+  }
+}
+
+function ids(count: number, from = 0): number[] {
+  return Array.from({ length: count }, (_, at) => from + at);
+}
+
+describe("a fleet of waiting processes", () => {
+  test("G-14 100 waiters cost few requests, keep the row small and leave the holder its lease", async () => {
+    const fleet = new Fleet();
+    const { service } = fleet;
+    const lease = await service.run(fleet.open().acquire("job"));
+    for (const id of ids(100)) fleet.start(id, { holdMs: 1_000 });
+    await fleet.advance(10_000);
+    const [requestsBefore, putsBefore] = [service.requestCount, service.putCount];
+    await fleet.advance(5_000);
+    expect((service.requestCount - requestsBefore) / 5 / 100).toBeLessThanOrEqual(2);
+    expect((service.putCount - putsBefore) / 5).toBeLessThanOrEqual(20);
+    expect(service.rows.get("job")?.row.body.length).toBeLessThan(1_500);
+    expect(await service.run(lease.release())).toBe("released");
+    expect(await fleet.advance(1_000, () => fleet.served.length > 0)).toBe(true);
+  });
+
+  test("G-14 100 simultaneous attempts are refused without rewriting the row", async () => {
+    const fleet = new Fleet();
+    const { service } = fleet;
+    const attempts = ids(100).map(() => fleet.open().tryAcquire("job"));
+    const leases = (await service.run(Promise.all(attempts))).filter((lease) => lease);
+    expect(leases).toHaveLength(1);
+    expect(service.putCount).toBe(100);
+    await service.run(leases[0]?.release());
+  });
+
+  test("a waiter outside the queue writes nothing when it gives up", async () => {
+    const fleet = new Fleet();
+    const { service } = fleet;
+    await service.run(fleet.open().acquire("job"));
+    fleet.start(0);
+    await fleet.advance(500);
+    const waiting = fleet.open({ maxQueued: 1 }).acquire("job", { waitMs: 500 });
+    const failure = expect(waiting).rejects.toMatchObject({ code: "WAIT_TIMEOUT" });
+    const isReleased = (): boolean =>
+      service.rows.get("job")?.row.body.includes('"release"') === true;
+    expect(await fleet.advance(1_000, isReleased)).toBe(false);
+    await failure;
+  });
+
+  test.each([
+    { options: {}, orderedCount: 8 },
+    { options: { maxQueued: 12 }, orderedCount: 12 },
+  ])(
+    "G-07 the first $orderedCount waiters are served in order, and then all others",
+    async ({ options, orderedCount }) => {
+      const fleet = new Fleet();
+      const { service } = fleet;
+      const holder = fleet.open();
+      const lease = await service.run(holder.acquire("job"));
+      for (const id of ids(16)) {
+        fleet.start(id, { options });
+        await fleet.advance(400);
+      }
+      await fleet.advance(4_000);
+      expect(await service.run(holder.inspect("job"))).toMatchObject({ waiters: orderedCount });
+      await service.run(lease.release());
+      expect(await fleet.advance(10_000, () => fleet.served.length === 16)).toBe(true);
+      expect(fleet.served.slice(0, orderedCount)).toEqual(ids(orderedCount));
+    },
+  );
+
+  test.each([
+    { rivals: "processes that return at once", options: {} },
+    { rivals: "processes that always join the queue", options: { maxQueued: 1_000 } },
+  ])("G-07 no waiter starves beside $rivals", async ({ options }) => {
+    const fleet = new Fleet();
+    const turnCount = Number.POSITIVE_INFINITY;
+    for (const id of ids(12)) fleet.start(id, { holdMs: 50, turnCount, options });
+    await fleet.advance(3_000);
+    const late = ids(4, 100);
+    for (const id of late) fleet.start(id, { holdMs: 50 });
+    const before = fleet.served.length;
+    expect(await fleet.advance(60_000, () => late.every((id) => fleet.served.includes(id)))).toBe(
+      true,
+    );
+    // The queue has at most 8 entries beyond the limit. Each costs 16 turns, and then the waiter passes through the queue.
+    expect(fleet.served.length - before).toBeLessThanOrEqual(8 * 16 + 16);
+  });
+});
