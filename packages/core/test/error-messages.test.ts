@@ -39,7 +39,7 @@ describe("attempt errors", () => {
       return new Promise((resolve) => void provider.clock.setTimer(10_000, () => resolve(grant)));
     };
     const error = fieldsOf(locks.tryAcquire("a"));
-    await provider.clock.advance(10_000);
+    await provider.clock.advance(20_000);
     expect(await error).toEqual({
       ...nothing,
       code: "BACKEND_UNAVAILABLE",
@@ -479,7 +479,8 @@ describe("limit errors", () => {
     const locks = createLocks({ provider, limits: { inDoubtMax: 1 } });
     provider.faults.acquire = () => Promise.reject(unknownFault());
     provider.faults.release = () => new Promise<never>(() => undefined);
-    await settled(locks.tryAcquire("a"));
+    void settled(locks.tryAcquire("a"));
+    await provider.clock.advance(0);
     expect(await fieldsOf(locks.acquire("b"))).toEqual({
       ...nothing,
       code: "LIMIT_EXCEEDED",

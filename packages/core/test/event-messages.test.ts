@@ -64,7 +64,7 @@ test("an attempt that began without subscribers publishes nothing", async () => 
   expect(messages).toEqual([]);
 });
 
-test("a failed attempt reports its code and outcome", async () => {
+test("each request of a failed attempt reports its code and outcome", async () => {
   const messages = listen("attempt");
   const { provider, locks } = setUp();
   for (const fault of [refusedConnection(), unknownFault()]) {
@@ -73,12 +73,12 @@ test("a failed attempt reports its code and outcome", async () => {
   }
   const fault = { ...base, answer: "fault", code: "BACKEND_UNAVAILABLE", tookMs: 0 };
   expect(messages).toEqual([
-    { ...fault, outcome: "not-applied" },
-    { ...fault, outcome: "unknown" },
+    ...Array(3).fill({ ...fault, outcome: "not-applied" }),
+    ...Array(3).fill({ ...fault, outcome: "unknown" }),
   ]);
 });
 
-test("a grant that arrives too late is published as a failed attempt", async () => {
+test("the second grant that arrives too late is published as a failed attempt", async () => {
   const { provider, locks, clock } = setUp();
   const messages = listen("attempt");
   provider.faults.acquire = (_, real) => {
@@ -86,10 +86,13 @@ test("a grant that arrives too late is published as a failed attempt", async () 
     return new Promise((resolve) => void clock.setTimer(3_000, () => resolve(grant)));
   };
   const failed = settled(locks.tryAcquire("a"));
-  await clock.advance(3_000);
+  await clock.advance(6_000);
   await failed;
   const error = { code: "BACKEND_UNAVAILABLE", outcome: "unknown" };
-  expect(messages).toEqual([{ ...base, answer: "fault", tookMs: 3_000, ...error }]);
+  expect(messages).toEqual([
+    { ...base, answer: "granted", tookMs: 3_000 },
+    { ...base, answer: "fault", tookMs: 3_000, ...error },
+  ]);
 });
 
 test("a wait event reports the duration, and the error code on failure", async () => {
@@ -174,13 +177,13 @@ test("a release event reports the outcome and whether it was a local hand-off", 
   const lease = await locks.acquire("a");
   const next = locks.acquire("a");
   await lease.release();
-  provider.faults.release = () => "absent";
+  provider.faults.release = () => "unknown";
   await (await next).release();
   provider.faults.release = async (_, real) => real();
   await (await locks.acquire("b")).release();
   expect(messages).toEqual([
     { ...base, outcome: "released", handedOn: true },
-    { ...base, outcome: "absent", handedOn: false },
+    { ...base, outcome: "unknown", handedOn: false },
     { ...base, name: "b", outcome: "released", handedOn: false },
   ]);
 });
@@ -188,8 +191,9 @@ test("a release event reports the outcome and whether it was a local hand-off", 
 test("an unknown outcome is published when it starts and when it is resolved", async () => {
   const messages = listen("in-doubt");
   const { provider, locks, clock } = setUp();
-  provider.faults.acquire = () => Promise.reject(unknownFault());
-  await settled(locks.tryAcquire("a"));
+  provider.faults.acquire = ({ name }, real) =>
+    name === "a" && provider.acquires.length > 1 ? real() : Promise.reject(unknownFault());
+  await locks.tryAcquire("a");
   await clock.advance(0);
   provider.faults.release = () => "unknown";
   await settled(locks.tryAcquire("b"));

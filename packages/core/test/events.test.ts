@@ -24,7 +24,7 @@ function record(): [string, Record<string, unknown>][] {
 test("every channel publishes its event, and no event contains a holderId", async () => {
   const messages = record();
   const provider = faultyProvider();
-  const locks = createLocks({ provider, ttlMs: 3_000 });
+  const locks = createLocks({ provider, ttlMs: 3_000, localHandoffMaxMs: 3_000 });
   const lease = await locks.acquire("a");
   const next = locks.acquire("a");
   await provider.clock.advance(1_000);

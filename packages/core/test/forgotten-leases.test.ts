@@ -17,7 +17,7 @@ afterAll(() => {
 /** Leases of 3 s, renewed each second. */
 function scene() {
   const provider = faultyProvider();
-  const locks = createLocks({ provider, ttlMs: 3_000 });
+  const locks = createLocks({ provider, ttlMs: 3_000, localHandoffMaxMs: 3_000 });
   /** Collects garbage and returns the details of the warnings about this lock. */
   const warned = async (name: string): Promise<readonly unknown[]> => {
     await collectGarbage();

@@ -157,7 +157,7 @@ test("G-04 a ticket cannot be adopted twice", async () => {
 test("waiters send no request until an adopted lease is released", async () => {
   const provider = faultyProvider();
   const elsewhere = createLocks({ provider });
-  const locks = createLocks({ provider });
+  const locks = createLocks({ provider, localHandoffMaxMs: 10_000 });
   const ticket = (await elsewhere.acquire("a")).detach();
   const waiting = locks.acquire("a");
   await provider.clock.advance(500);
@@ -184,7 +184,7 @@ test("G-02 after a system suspend, an expired lock is not handed off and new gra
 
 test("G-01 detach renews a lease that was granted for less than its TTL", async () => {
   const provider = faultyProvider();
-  provider.faults.acquire = (_, real) => ({ ...real(), validMs: 3_000 }) as Grant;
+  provider.faults.acquire = (_, real) => ({ ...real(), validMs: 7_000 }) as Grant;
   const locks = createLocks({ provider });
   const lease = await locks.acquire("a");
   const { holderId } = lease.detach();
@@ -200,7 +200,7 @@ test("G-01 detach renews a lease that was granted for less than its TTL", async 
 
 test("close waits for the renewal of a detached lease", async () => {
   const provider = faultyProvider();
-  provider.faults.acquire = (_, real) => ({ ...real(), validMs: 3_000 }) as Grant;
+  provider.faults.acquire = (_, real) => ({ ...real(), validMs: 7_000 }) as Grant;
   let isAnswered = false;
   provider.faults.renew = (_, real) =>
     new Promise((resolve) => {

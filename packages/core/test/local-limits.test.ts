@@ -26,7 +26,8 @@ describe("a limit", () => {
     await locks.acquire("a");
     provider.faults.acquire = () => Promise.reject(unknownFault());
     provider.faults.release = () => NEVER;
-    await settled(locks.tryAcquire("b"));
+    void settled(locks.tryAcquire("b"));
+    await provider.clock.advance(0);
     expect((await settled(locks.acquire("a"))).error?.code).toBe("LIMIT_EXCEEDED");
   });
 

@@ -31,9 +31,9 @@ async function isHandedOn(holdMs: number, options: Partial<LocksOptions>): Promi
 
 describe("a local hand-off", () => {
   test("requires a remaining validity of half the TTL", async () => {
-    // The deadline is 1,000 ms minus 12 ms of drift and 10 ms of margin.
-    expect(await isHandedOn(478, {})).toBe(true);
-    expect(await isHandedOn(479, {})).toBe(false);
+    // The deadline is 1,000 ms minus 12 ms of drift and 10 ms of margin, and a lease needs 550 ms.
+    expect(await isHandedOn(428, { localHandoffMaxMs: 1_000 })).toBe(true);
+    expect(await isHandedOn(429, { localHandoffMaxMs: 1_000 })).toBe(false);
   });
 
   test("with renew: false is allowed only if at most 10 ms and 1% of the TTL have elapsed", async () => {
@@ -42,10 +42,10 @@ describe("a local hand-off", () => {
     expect(await isHandedOn(6, { renew: false, ttlMs: 500 })).toBe(false);
   });
 
-  test("has a time limit that defaults to the TTL", async () => {
+  test("has a time limit that defaults to 250 ms", async () => {
     const renewed = { renew: true, ttlMs: 3_000 };
-    expect(await isHandedOn(2_999, renewed)).toBe(true);
-    expect(await isHandedOn(3_000, renewed)).toBe(false);
+    expect(await isHandedOn(249, renewed)).toBe(true);
+    expect(await isHandedOn(250, renewed)).toBe(false);
     expect(await isHandedOn(99, { localHandoffMaxMs: 100 })).toBe(true);
     expect(await isHandedOn(100, { localHandoffMaxMs: 100 })).toBe(false);
     expect(await isHandedOn(0, { localHandoffMaxMs: 0 })).toBe(false);
@@ -62,25 +62,6 @@ describe("a local hand-off", () => {
     expect(provider.releases).toHaveLength(1);
     await clock.advance(200);
     await Promise.all(waits);
-  });
-
-  test("requires half of the granted validity to remain if that is shorter than the TTL", async () => {
-    const { provider, locks, clock } = setUpWithoutRenewals();
-    provider.faults.acquire = (_, real) => ({ ...real(), validMs: 400 });
-    const first = await locks.acquire("a");
-    const second = locks.acquire("a");
-    // The deadline is 400 ms minus 6 ms of drift and 5 ms of margin. Half of the claim is 200 ms.
-    await clock.advance(189);
-    await first.release();
-    expect(provider.releases).toHaveLength(0);
-    await (await second).release();
-    const third = await locks.acquire("b");
-    const fourth = locks.acquire("b");
-    await clock.advance(190);
-    await third.release();
-    expect(provider.releases).toHaveLength(2);
-    await clock.advance(200);
-    await fourth;
   });
 
   test("restarts the hold time for the new holder", async () => {

@@ -98,13 +98,6 @@ test("G-10 a failed release does not replace the callback's error", async () => 
   ).rejects.toBe(mistake);
 });
 
-test("G-10 a loss detected only by the release does not replace the callback's result", async () => {
-  const provider = faultyProvider();
-  const locks = createLocks({ provider });
-  provider.faults.release = () => "absent";
-  expect(await locks.using("a", () => 42)).toBe(42);
-});
-
 test("G-10 LEASE_LOST carries the result of a callback that outlived its lease", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, renew: false, ttlMs: 1_000 });
@@ -166,7 +159,8 @@ test("G-06 close reports the names still in doubt within its timeout", async () 
   await locks.acquire("held");
   provider.faults.acquire = () => Promise.reject(unknownFault());
   provider.faults.release = () => NEVER;
-  await settled(locks.tryAcquire("ghost"));
+  void settled(locks.tryAcquire("ghost"));
+  await provider.clock.advance(0);
   const closing = locks.close({ timeoutMs: 300 });
   await provider.clock.advance(300);
   expect([...(await closing).inDoubt].sort()).toEqual(["ghost", "held"]);

@@ -213,7 +213,7 @@ describe("messages", () => {
     at(members, 2).faults.acquire = () => ({ granted: false, why: "abstaining" });
     at(members, 3).faults.acquire = () => Promise.reject(new Error(`driver says ${holderId}`));
     const asked = settled(locks.tryAcquire("a"));
-    await clock.advance(600);
+    await clock.advance(10_000);
     const { error } = await asked;
     expect(error?.code).toBe("NO_QUORUM");
     expect(error?.votes).toMatchObject([

@@ -38,7 +38,7 @@ test("if crashed clients hold two of three members, the caller fails with NO_QUO
       if (index !== freeIndex) await granted(inner.tryAcquire(attempt(`crashed-${index}`)));
     }
     const call = settled(createLocks({ provider }).tryAcquire("a"));
-    await clock.advance(1_000);
+    await clock.advance(3_000);
     results.push((await call).error?.code ?? "held");
     expect(await holders(members)).not.toContain(freeIndex + 1);
   }

@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { createLocks, type Grant, type LockError, type RenewOutcome } from "../src/index.ts";
+import {
+  createLocks,
+  type Grant,
+  type LockError,
+  type LocksOptions,
+  type RenewOutcome,
+} from "../src/index.ts";
 import { faultyProvider, settled, unknownFault } from "./faulty-provider.ts";
 
 const NEVER = new Promise<never>(() => undefined);
@@ -7,7 +13,7 @@ const TTL_MS = 3_000;
 /** sentAt + ttl − (1 % + 2) − 1 %. */
 const DEADLINE_MS = 2_938;
 
-function setUp(options: { readonly renew?: boolean; readonly maxHoldMs?: number } = {}) {
+function setUp(options: Omit<LocksOptions, "provider"> = {}) {
   const provider = faultyProvider();
   const locks = createLocks({ provider, ttlMs: TTL_MS, ...options });
   return { provider, locks, clock: provider.clock };
@@ -250,7 +256,7 @@ test("G-02 a loss reported by the provider ends the lease immediately", async ()
 });
 
 test("G-03 the next local holder is renewed even if the previous holder reached maxHoldMs", async () => {
-  const { locks, clock } = setUp();
+  const { locks, clock } = setUp({ localHandoffMaxMs: 3_000 });
   const first = await locks.acquire("a", { maxHoldMs: 500 });
   const second = locks.acquire("a");
   await clock.advance(1_200);
@@ -270,9 +276,9 @@ test("G-03 a lease whose validity is a small part of its TTL is renewed in time"
 
 test("G-03 a grant shorter than the TTL is renewed to the full TTL after a third of its validity", async () => {
   const { provider, locks, clock } = setUp();
-  provider.faults.acquire = (_, real) => ({ ...real(), validMs: 600 }) as Grant;
+  provider.faults.acquire = (_, real) => ({ ...real(), validMs: 2_100 }) as Grant;
   const lease = await locks.acquire("a");
-  await clock.advance(199);
+  await clock.advance(699);
   expect(provider.renewals).toHaveLength(0);
   await clock.advance(1);
   expect(provider.renewals).toHaveLength(1);

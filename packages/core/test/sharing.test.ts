@@ -84,5 +84,7 @@ test("the cleanup of a request with an unknown outcome releases the lock in the 
   provider.faults.acquire = () => Promise.reject(unknownFault());
   await settled(locks.tryAcquire("a", { atMost: 5, units: 2 }));
   await provider.clock.advance(0);
-  expect(provider.releases).toMatchObject([{ inDoubt: true, share: { atMost: 5, units: 2 } }]);
+  expect(provider.releases).toMatchObject(
+    Array(3).fill({ inDoubt: true, share: { atMost: 5, units: 2 } }),
+  );
 });

@@ -121,9 +121,9 @@ test("G-01 a grant that expired in transit is discarded and released", async () 
     return new Promise((resolve) => void clock.setTimer(10_000, () => resolve(grant)));
   };
   const waiting = settled(locks.tryAcquire("a"));
-  await clock.advance(10_000);
+  await clock.advance(20_000);
   expect((await waiting).error?.code).toBe("BACKEND_UNAVAILABLE");
-  expect(provider.releases.map(({ inDoubt }) => inDoubt)).toEqual([false]);
+  expect(provider.releases.map(({ inDoubt }) => inDoubt)).toEqual([false, false]);
 });
 
 test("G-01 a grant with too little validity is released, even if callers are waiting", async () => {

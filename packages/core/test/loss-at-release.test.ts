@@ -1,0 +1,114 @@
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { expect, onTestFinished, test } from "vitest";
+import { createLocks, type Lease, type LockManager, type LockProvider } from "../src/index.ts";
+import { faultyProvider, settled } from "./faulty-provider.ts";
+import { after } from "./two-clients.ts";
+
+/** The provider sends no loss notifications, so only a renewal or a release can reveal a loss. */
+function setUp() {
+  const provider = faultyProvider();
+  const breakLock: Required<LockProvider>["breakLock"] = async (name, target) =>
+    (await provider.inner.breakLock?.(name, target)) === true;
+  const locks = createLocks({ provider: { ...provider, breakLock } });
+  const ends: string[] = [];
+  for (const channel of ["holdfast:lost", "holdfast:released"]) {
+    const listener = (): void => void ends.push(channel);
+    subscribe(channel, listener);
+    onTestFinished(() => void unsubscribe(channel, listener));
+  }
+  const vanish = async (): Promise<number> => {
+    await breakLock("a", { incarnation: "any" });
+    return 42;
+  };
+  return { provider, locks, clock: provider.clock, ends, vanish };
+}
+
+type Call = (locks: LockManager, work: () => Promise<number>) => Promise<unknown>;
+
+test.each<[string, Call]>([
+  ["using", (locks, work) => locks.using("a", work)],
+  ["reentrant using", (locks, work) => locks.using("a", work, { reentrant: true })],
+  ["using with a read lock", (locks, work) => locks.using("a", work, { shared: true })],
+  ["using with a minimum hold", (locks, work) => locks.using("a", work, { minHoldMs: 5_000 })],
+  ["tryUsing", (locks, work) => locks.tryUsing("a", work)],
+  ["usingAll", (locks, work) => locks.usingAll(["a"], work)],
+  ["once", (locks, work) => locks.once("a", work, { everyMs: 50_000 })],
+])(
+  "G-17 %s rejects with the callback's result if the release finds the lock gone",
+  async (_, call) => {
+    const { locks, ends, vanish } = setUp();
+    const { error } = await settled(call(locks, vanish));
+    expect(error).toMatchObject({ code: "LEASE_LOST", why: "absent at release", result: 42 });
+    expect(ends).toEqual(["holdfast:lost"]);
+  },
+);
+
+test("G-17 a leader whose release finds the lock gone rejoins the election", async () => {
+  const { locks, vanish } = setUp();
+  let termCount = 0;
+  expect(await locks.lead("a", () => (++termCount === 1 ? vanish() : "second term"))).toBe(
+    "second term",
+  );
+});
+
+test("G-10 a loss at the release does not replace the callback's error", async () => {
+  const { locks, vanish } = setUp();
+  const failure = new Error("declined");
+  const work = () => vanish().then(() => Promise.reject(failure));
+  await expect(locks.using("a", work)).rejects.toBe(failure);
+});
+
+test("G-17 release() resolves with absent and aborts the signal", async () => {
+  const { locks, vanish } = setUp();
+  const lease = await locks.acquire("a");
+  await vanish();
+  expect(await lease.release()).toBe("absent");
+  expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+});
+
+test("G-17 a release that is answered after the deadline is no loss", async () => {
+  const { provider, locks, clock, ends } = setUp();
+  provider.faults.release = (_, real) => after(clock, 4_000).then(real);
+  const result = locks.using("a", () => 42, { ttlMs: 3_000 });
+  await clock.advance(0);
+  await clock.advance(4_000);
+  expect(await result).toBe(42);
+  expect(ends).toEqual(["holdfast:released"]);
+});
+
+test("G-17 a repeated release that finds the lock gone is no loss", async () => {
+  const { provider, locks, clock, ends } = setUp();
+  provider.faults.release = (_, real) => (real() === "released" ? "unknown" : "absent");
+  expect(await locks.using("a", () => 42)).toBe(42);
+  await clock.advance(1_000);
+  expect(provider.releases).toHaveLength(2);
+  expect(ends).toEqual(["holdfast:released"]);
+});
+
+test("G-17 a repeated final renewal that finds the minimum hold over is no loss", async () => {
+  const { provider, locks, clock } = setUp();
+  provider.faults.renew = async (_, real) => {
+    delete provider.faults.renew;
+    await real();
+    await after(clock, 1_000);
+    return [{ status: "unknown", cause: undefined }];
+  };
+  const result = locks.once("a", () => 42, { everyMs: 500 });
+  await clock.advance(0);
+  await clock.advance(2_000);
+  expect(await result).toEqual({ ran: true, value: 42 });
+});
+
+test.each(["exclusive", "shared"] as const)(
+  "G-17 breakLock ends the %s leases of its own instance before it resolves",
+  async (mode) => {
+    const { locks } = setUp();
+    const leases: Lease[] = [await locks.acquire("a", { shared: mode === "shared" })];
+    if (mode === "shared") leases.push(await locks.acquire("a", { shared: true }));
+    const other = await locks.acquire("b");
+    expect(await locks.breakLock("a", { any: true })).toBe(true);
+    expect(leases.filter(({ signal }) => !signal.aborted)).toEqual([]);
+    expect(other.signal.aborted).toBe(false);
+    expect(await locks.tryAcquire("a")).toBeDefined();
+  },
+);

@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import { createLocks, type LockProvider, manualClock, memory } from "../src/index.ts";
+import { faultyProvider, settled } from "./faulty-provider.ts";
+import { after } from "./two-clients.ts";
+
+const NEVER = new Promise<never>(() => undefined);
+
+/** A client that has just waited for lock `a` in the backend's queue. Its server then stops responding. */
+async function onceContended() {
+  const clock = manualClock();
+  const backend = memory({ clock });
+  const unanswered: string[] = [];
+  let isSilent = false;
+  const provider = new Proxy<LockProvider>(backend, {
+    get(target, key) {
+      const value: unknown = Reflect.get(target, key, target);
+      if (!isSilent || (key !== "tryAcquire" && key !== "enqueue")) {
+        return typeof value === "function" ? value.bind(target) : value;
+      }
+      return () => {
+        unanswered.push(key);
+        return NEVER;
+      };
+    },
+  });
+  const locks = createLocks({ provider });
+  const held = await createLocks({ provider: backend }).acquire("a");
+  const waited = locks.using("a", () => undefined);
+  await clock.advance(100);
+  await held.release();
+  await waited;
+  isSilent = true;
+  return { clock, locks, unanswered };
+}
+
+test.each([0, 3_000])(
+  "G-18 a short wait reports an outage %i ms after the name was contended",
+  async (idleMs) => {
+    const { clock, locks } = await onceContended();
+    await clock.advance(idleMs);
+    const result = settled(locks.acquire("a", { waitMs: 500 }));
+    await clock.advance(500);
+    expect((await result).error?.code).toBe("BACKEND_UNAVAILABLE");
+  },
+);
+
+test.each([
+  [1_000, "enqueue"],
+  [1_001, "tryAcquire"],
+])("%i ms after contention, a long wait starts with %s", async (idleMs, method) => {
+  const { clock, locks, unanswered } = await onceContended();
+  await clock.advance(idleMs);
+  void locks.acquire("a");
+  expect(unanswered).toEqual([method]);
+});
+
+test("a response that a blocked event loop delays beyond waitMs is still read", async () => {
+  const provider = faultyProvider();
+  const { clock } = provider;
+  provider.faults.acquire = (_, real) => after(clock, 600).then(real);
+  const result = settled(createLocks({ provider }).acquire("a", { waitMs: 500 }));
+  clock.stall(2_000);
+  await clock.advance(1);
+  expect((await result).error).toBeUndefined();
+});
+
+test("a set that spends nearly all of waitMs behind a holder rejects with WAIT_TIMEOUT", async () => {
+  const provider = faultyProvider();
+  const { clock } = provider;
+  const held = await createLocks({ provider }).acquire("a");
+  provider.faults.acquire = ({ name }, real) =>
+    name === "b" ? after(clock, 300).then(real) : real();
+  const result = settled(createLocks({ provider }).acquireAll(["a", "b"], { waitMs: 1_000 }));
+  await clock.advance(800);
+  await held.release();
+  await clock.advance(1_000);
+  expect((await result).error).toMatchObject({ code: "WAIT_TIMEOUT", lockName: "a" });
+});
