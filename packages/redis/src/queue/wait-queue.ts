@@ -5,6 +5,7 @@ import {
   faultError,
   type Grant,
   type Refusal,
+  WakeTimer,
 } from "@holdfast/core/provider";
 import { RedisGrant, refusalOf, tombstoned } from "../locks/grant.ts";
 import type { Runner } from "../locks/runner.ts";
@@ -54,8 +55,7 @@ export class WaitQueue {
   readonly #inboxes: Inboxes;
   readonly #parts: WaitingParts;
   readonly #entries = new Map<string, QueueEntry>();
-  #timer: Timer | undefined;
-  #timerAtMs = Number.POSITIVE_INFINITY;
+  readonly #timer: WakeTimer;
   /** Entries whose grant needs confirmation. They have their own timer, so that no grant causes a scan of all entries. */
   readonly #urgent = new Set<QueueEntry>();
   #urgentTimer: Timer | undefined;
@@ -63,6 +63,7 @@ export class WaitQueue {
   constructor(parts: WaitingParts) {
     const { runner, clock, channel, commandTimeoutMs: timeoutMs } = parts;
     this.#parts = parts;
+    this.#timer = new WakeTimer(clock, () => this.#tick());
     this.#inboxes = new Inboxes({
       runner,
       clock,
@@ -160,7 +161,7 @@ export class WaitQueue {
     else this.#applyReply(entry, reply, response);
     if (entry.earlyMessage !== undefined)
       this.#acceptMessage(entry, entry.earlyMessage, response.sentAtMs);
-    this.#arm(entry.wakeAtMs);
+    this.#wakeBy(entry.wakeAtMs);
   }
 
   /** Applies the reply of a heartbeat or join to its entry. */
@@ -250,7 +251,7 @@ export class WaitQueue {
     for (const entry of this.#entries.values()) {
       if (entry.phase === "waiting") entry.dueAtMs = nowMs;
     }
-    this.#arm(nowMs);
+    this.#wakeBy(nowMs);
   }
 
   #abort(entry: QueueEntry): void {
@@ -264,18 +265,18 @@ export class WaitQueue {
   #resolve(entry: QueueEntry, result: Grant | Refusal): void {
     this.#entries.delete(entry.request.holderId);
     entry.resolve(result.granted && entry.mayRepeat ? { ...result, mayRepeat: true } : result);
-    if (this.#entries.size === 0) this.#disarm();
+    if (this.#entries.size === 0) this.#timer.cancel();
   }
 
   #reject(entry: QueueEntry, error: LockError): void {
     this.#entries.delete(entry.request.holderId);
     entry.reject(error);
-    if (this.#entries.size === 0) this.#disarm();
+    if (this.#entries.size === 0) this.#timer.cancel();
   }
 
   #schedule(entry: QueueEntry): void {
     if (entry.phase !== "waiting") return;
-    this.#arm(entry.wakeAtMs);
+    this.#wakeBy(entry.wakeAtMs);
     if (!entry.isUrgent || entry.isBeating) return;
     this.#urgent.add(entry);
     this.#urgentTimer ??= this.#parts.clock.setTimer(0, () => {
@@ -286,31 +287,17 @@ export class WaitQueue {
     });
   }
 
-  /** Sets the shared timer to the earliest deadline. It may fire when nothing is due any more. */
-  #arm(atMs: number): void {
-    if (this.#entries.size === 0 || atMs >= this.#timerAtMs) return;
-    this.#disarm();
-    this.#timerAtMs = atMs;
-    const { clock } = this.#parts;
-    const delayMs = Math.max(0, Math.ceil(atMs - clock.monotonicMs()));
-    this.#timer = clock.setTimer(delayMs, () => this.#tick());
-  }
-
-  #disarm(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
-    this.#timerAtMs = Number.POSITIVE_INFINITY;
+  #wakeBy(atMs: number): void {
+    if (this.#entries.size > 0) this.#timer.wakeBy(atMs);
   }
 
   #tick(): void {
-    this.#timer = undefined;
-    this.#timerAtMs = Number.POSITIVE_INFINITY;
     const nowMs = this.#parts.clock.monotonicMs();
     const soon = [...this.#entries.values()].filter((entry) => entry.mayBeat(nowMs));
     if (soon.some(({ dueAtMs }) => dueAtMs <= nowMs)) this.#beatAll(soon);
     let firstAtMs = Number.POSITIVE_INFINITY;
     for (const { wakeAtMs } of this.#entries.values()) firstAtMs = Math.min(firstAtMs, wakeAtMs);
-    this.#arm(firstAtMs);
+    this.#wakeBy(firstAtMs);
   }
 
   #beatAll(entries: readonly QueueEntry[]): void {
