@@ -1,5 +1,11 @@
 import type { Clock } from "@holdfast/core";
-import { closedError, type Fault, faultError, TimeLimit } from "@holdfast/core/provider";
+import {
+  closedError,
+  type Fault,
+  faultError,
+  ReconnectRule,
+  TimeLimit,
+} from "@holdfast/core/provider";
 import type { EtcdSettings } from "../etcd-options.ts";
 import { classifyError, type EtcdFault } from "../protocol/classify-error.ts";
 import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
@@ -62,15 +68,7 @@ export class Caller {
   readonly #clock: Clock;
   readonly #slots: Slots;
   readonly #pending = new Set<() => void>();
-  readonly #idleMs: number;
-  /** When a call last ended. */
-  #usedAtMs = Number.NEGATIVE_INFINITY;
-  /**
-   * True while calls wait for a connection after a long pause. With the short timeout, the late connection could be
-   * closed as idle before the next call, so that occasional calls would never succeed.
-   */
-  #isResuming = false;
-  #wasAnswered = false;
+  readonly #reconnectRule: ReconnectRule;
   #isClosed = false;
 
   constructor(
@@ -84,7 +82,7 @@ export class Caller {
     const firstMs = Math.max(timeoutMs, connectTimeoutMs / endpoints.count);
     this.#firstAnswer = new TimeLimit(clock, firstMs, { ref: false });
     this.#answers = new TimeLimit(clock, timeoutMs, { ref: false });
-    this.#idleMs = connectTimeoutMs;
+    this.#reconnectRule = new ReconnectRule(clock, connectTimeoutMs);
     this.#endpoints = endpoints;
     this.#clock = clock;
     this.#slots = new Slots(clock, timeoutMs);
@@ -102,13 +100,11 @@ export class Caller {
     if (!this.#slots.take() && !(await this.#slots.wait())) {
       throw faultError("etcd", OVERLOADED, call);
     }
-    const isIdle = this.#clock.monotonicMs() - this.#usedAtMs >= this.#idleMs;
-    this.#isResuming ||= isIdle && isDisconnected(client);
+    this.#reconnectRule.recordRequest(() => isDisconnected(client));
     try {
       return await this.#send(call, client);
     } finally {
-      this.#usedAtMs = this.#clock.monotonicMs();
-      this.#isResuming = false;
+      this.#reconnectRule.recordUse();
       this.#slots.free();
     }
   }
@@ -161,7 +157,7 @@ export class Caller {
 
   /** Settles on the driver's result, the timeout or `close`, whichever comes first. */
   #try<Response>(call: Call<Response>, client: EtcdClient): Promise<Tried<Response>> {
-    const limits = this.#wasAnswered && !this.#isResuming ? this.#answers : this.#firstAnswer;
+    const limits = this.#reconnectRule.failsFast ? this.#answers : this.#firstAnswer;
     const { limitMs } = limits;
     return new Promise((resolve) => {
       const cancels: (() => void)[] = [];
@@ -193,7 +189,7 @@ export class Caller {
       const login = loginOf(client);
       sending.then(
         (response) => {
-          this.#wasAnswered = true;
+          this.#reconnectRule.recordConnected();
           settle({ response, mayBeResent: this.#endpoints.mayHaveResent(options) });
         },
         (error: unknown) => {

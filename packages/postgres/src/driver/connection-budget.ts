@@ -1,5 +1,12 @@
 import { setMaxListeners } from "node:events";
-import { closedError, faultError, sleep, TimeLimit, untilAborted } from "@holdfast/core/provider";
+import {
+  closedError,
+  faultError,
+  ReconnectRule,
+  sleep,
+  TimeLimit,
+  untilAborted,
+} from "@holdfast/core/provider";
 import type { PostgresSettings } from "../postgres-options.ts";
 import { noAnswer } from "../protocol/classify-error.ts";
 import { AbandonedSessions } from "./abandoned-sessions.ts";
@@ -17,8 +24,8 @@ export class ConnectionBudget {
   readonly #sessions = new Set<Session>();
   readonly #abandoned = new AbandonedSessions();
   readonly #closed = new AbortController();
+  readonly #reconnectRule: ReconnectRule;
   #openingCount = 0;
-  #wasConnected = false;
   /** When a session last ended without being closed by this provider. */
   #brokenAtMs = Number.NEGATIVE_INFINITY;
   /** When the latest connection attempt failed. Undefined if it succeeded. */
@@ -28,6 +35,7 @@ export class ConnectionBudget {
 
   constructor(settings: PostgresSettings) {
     this.#settings = settings;
+    this.#reconnectRule = new ReconnectRule(settings.clock, settings.connectTimeoutMs);
     // Each attempt in progress has a listener.
     setMaxListeners(0, this.#closed.signal);
   }
@@ -40,9 +48,8 @@ export class ConnectionBudget {
 
   /** True if a session broke, or a reconnect failed, within the last `connectTimeoutMs`. */
   get hasFailedRecently(): boolean {
-    const { clock, connectTimeoutMs } = this.#settings;
     const atMs = Math.max(this.#brokenAtMs, this.#failedAtMs ?? Number.NEGATIVE_INFINITY);
-    return this.#wasConnected && clock.monotonicMs() - atMs < connectTimeoutMs;
+    return this.#reconnectRule.failsFastAfter(atMs);
   }
 
   get sessions(): readonly Session[] {
@@ -86,13 +93,13 @@ export class ConnectionBudget {
     if (delayMs > 0) await sleep(clock, delayMs, { signal });
     try {
       if (signal.aborted) throw closedError("postgres");
-      const probesPooler = isPooled && !this.#wasConnected;
+      const probesPooler = isPooled && !this.#reconnectRule.wasConnected;
       const options = { idleTimeoutMs, limitMs, probesPooler, signal };
       const session = await Session.open(this.#settings, options);
       // A pooler limits the server's connections itself, and may have given the process to another client.
       if (!isPooled) this.#abandoned.watch(session);
       if (this.#abandoned.size > 0) await this.#endAbandoned(session);
-      this.#wasConnected = true;
+      this.#reconnectRule.recordConnected();
       this.#failedAtMs = undefined;
       return session;
     } catch (error) {

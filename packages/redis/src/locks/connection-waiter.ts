@@ -1,5 +1,5 @@
 import { type Clock, LockError } from "@holdfast/core";
-import { closedError, faultError, TimeLimit } from "@holdfast/core/provider";
+import { closedError, faultError, ReconnectRule, TimeLimit } from "@holdfast/core/provider";
 import { faultAt, firstFaultAt } from "../driver/connection-fault.ts";
 import type { ConnectionSource } from "../driver/connection-source.ts";
 import type { RedisConnection } from "../driver/redis-client.ts";
@@ -11,9 +11,10 @@ type WaiterSettings = Pick<RedisSettings, "clock" | "commandTimeoutMs" | "connec
 
 /** Waits for a ready connection. Chooses the timeout for connecting, and abandons attempts that take too long. */
 export class ConnectionWaiter {
-  /** The time limit for the first connection. See `#connectLimit`. */
+  /** The time limit for the first connection, and for a connection after a pause. */
   readonly connecting: TimeLimit;
   readonly #reconnecting: TimeLimit;
+  readonly #rule: ReconnectRule;
   readonly #source: ConnectionSource;
   readonly #clock: Clock;
   /** Callbacks that reject the calls waiting for a connection. */
@@ -22,11 +23,6 @@ export class ConnectionWaiter {
   #attempt: { readonly connection: RedisConnection; readonly sinceMs: number } | undefined;
   /** Consecutive connection attempts that were abandoned as too slow. */
   #abandonedCount = 0;
-  #wasConnected = false;
-  /** When a command was last sent, or a caller last stopped waiting for a connection. */
-  #usedAtMs = Number.NEGATIVE_INFINITY;
-  /** True while callers wait for a connection that was opened after a long pause. */
-  #isResuming = false;
 
   constructor(source: ConnectionSource, settings: WaiterSettings) {
     const { clock, commandTimeoutMs, connectTimeoutMs } = settings;
@@ -34,22 +30,22 @@ export class ConnectionWaiter {
     this.#clock = clock;
     this.connecting = new TimeLimit(clock, connectTimeoutMs);
     this.#reconnecting = new TimeLimit(clock, commandTimeoutMs);
+    this.#rule = new ReconnectRule(clock, connectTimeoutMs);
   }
 
   /** Whether there is no connection, and none has been needed for `connectTimeoutMs`. */
   get isIdle(): boolean {
-    const pauseMs = this.#clock.monotonicMs() - this.#usedAtMs;
-    return pauseMs >= this.connecting.limitMs && this.#source.connection === undefined;
+    return this.#rule.isPaused && this.#source.connection === undefined;
   }
 
   /** Records that the server has been reached, so that later connections count as reconnects. */
   recordConnected(): void {
-    this.#wasConnected = true;
+    this.#rule.recordConnected();
   }
 
   /** Records that a command was sent, which completes the connection attempt. */
   recordSent(sentAtMs: number): void {
-    this.#usedAtMs = sentAtMs;
+    this.#rule.recordUse(sentAtMs);
     this.#attempt = undefined;
     this.#abandonedCount = 0;
   }
@@ -68,8 +64,7 @@ export class ConnectionWaiter {
       let opened: RedisConnection | undefined;
       const settle = (end: () => void): void => {
         isOver = true;
-        this.#usedAtMs = this.#clock.monotonicMs();
-        this.#isResuming = false;
+        this.#rule.recordUse();
         stop();
         limit.cancel();
         this.#waiting.delete(onClose);
@@ -96,8 +91,9 @@ export class ConnectionWaiter {
           });
         }
       };
-      const about = this.#wasConnected ? faultAt : firstFaultAt;
-      const connecting = this.#connectLimit();
+      const about = this.#rule.wasConnected ? faultAt : firstFaultAt;
+      this.#rule.recordRequest(() => this.#source.connection === undefined);
+      const connecting = this.#rule.failsFast ? this.#reconnecting : this.connecting;
       const limit = connecting.start(() => {
         const { destination } = this.#source;
         const to = destination === undefined ? "" : ` to ${destination}`;
@@ -125,15 +121,6 @@ export class ConnectionWaiter {
     if (this.#clock.monotonicMs() - this.#attempt.sinceMs < limitMs) return;
     this.#abandonedCount += 1;
     this.#source.giveUp();
-  }
-
-  /**
-   * Callers fail fast during a reconnect, except after a long pause: a connection that arrives late may be closed as
-   * idle before the next call, so that occasional calls would never succeed.
-   */
-  #connectLimit(): TimeLimit {
-    this.#isResuming ||= this.isIdle;
-    return this.#wasConnected && !this.#isResuming ? this.#reconnecting : this.connecting;
   }
 }
 

@@ -1,6 +1,7 @@
 import { LockError } from "../../api/lock-error.ts";
 import { closedError } from "../../provider/common-errors.ts";
 import { faultError } from "../../provider/fault.ts";
+import type { ReconnectRule } from "../../time/reconnect-rule.ts";
 import type { TimeLimit } from "../../time/time-limit.ts";
 import { Connector, type Limits } from "./connector.ts";
 import { invalidTableError, stillRunningError, timeoutError } from "./errors.ts";
@@ -24,8 +25,7 @@ export interface SessionHost {
   readonly store: AnyStore;
   readonly settings: TableSettings;
   readonly limits: Limits;
-  /** When a statement or connection attempt last ended or timed out. Undefined before the first connection. */
-  usedAtMs: number | undefined;
+  readonly reconnectRule: ReconnectRule;
   isTableChecked: boolean;
   /** When a connection was last destroyed during a statement. Undefined once no such statement is running. */
   abandonedAtMs: number | undefined;
@@ -122,7 +122,7 @@ export class Session {
         if (needsTable && reading) return reading.withoutTable;
       } finally {
         this.#isCalling = false;
-        this.#host.usedAtMs = clock.monotonicMs();
+        this.#host.reconnectRule.recordUse();
       }
     }
   }
@@ -182,9 +182,9 @@ export class Session {
   }
 
   async #awaitOverdue<Result>(response: Promise<Result>, { limitMs }: TimeLimit): Promise<Result> {
-    const { store, limits, settings } = this.#host;
+    const { store, limits, reconnectRule } = this.#host;
     const error = timeoutError(store.name, limitMs);
-    this.#host.usedAtMs = settings.clock.monotonicMs();
+    reconnectRule.recordUse();
     if (!this.#isOverdue) this.#onOverdue?.(error);
     this.#isOverdue = true;
     return await limits.connect.within(response, () => {
@@ -198,15 +198,12 @@ export class Session {
     this.#host.abandonedAtMs = this.#host.settings.clock.monotonicMs();
   }
 
-  /**
-   * The timeouts for the next statement and its connection. Only a new provider, or one that has paused, waits long to
-   * connect: a late connection could be closed as idle before its next request, which would then fail too.
-   */
+  /** The timeouts for the next statement and its connection. */
   #limits(): Limits {
-    const { store, settings, limits, usedAtMs = Number.NEGATIVE_INFINITY } = this.#host;
+    const { store, limits, reconnectRule } = this.#host;
     const { connect, command } = limits;
-    if (settings.clock.monotonicMs() - usedAtMs < connect.limitMs)
-      return { connect: command, command };
+    reconnectRule.recordRequest();
+    if (reconnectRule.failsFast) return { connect: command, command };
     const isExtended = store.connectsOnDemand && connect.limitMs > command.limitMs;
     return isExtended ? { connect, command: connect } : limits;
   }
@@ -214,15 +211,16 @@ export class Session {
   async #connect(limit: TimeLimit): Promise<AnyConnection> {
     this.#checkOpen();
     const host = this.#host;
-    const { store, settings } = host;
+    const { store, reconnectRule } = host;
     const { current } = this.#connector;
     if (current !== undefined) return current;
     try {
       const connection = await this.#connector.connect(limit);
-      host.usedAtMs = settings.clock.monotonicMs();
+      reconnectRule.recordConnected();
+      reconnectRule.recordUse();
       return connection;
     } catch (cause) {
-      if (host.usedAtMs !== undefined) host.usedAtMs = settings.clock.monotonicMs();
+      reconnectRule.recordUse();
       const error = LockError.is(cause)
         ? cause
         : faultError(store.name, store.classify(cause), { outcome: "not-applied" });

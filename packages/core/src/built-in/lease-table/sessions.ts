@@ -1,4 +1,5 @@
 import type { LockError } from "../../api/lock-error.ts";
+import { ReconnectRule } from "../../time/reconnect-rule.ts";
 import { TimeLimit } from "../../time/time-limit.ts";
 import { timeoutError } from "./errors.ts";
 import type { TableSettings } from "./options.ts";
@@ -25,7 +26,7 @@ export class Sessions {
       settings,
       limits,
       onUnreachable,
-      usedAtMs: undefined,
+      reconnectRule: new ReconnectRule(settings.clock, settings.connectTimeoutMs),
       isTableChecked: false,
       abandonedAtMs: undefined,
     };
