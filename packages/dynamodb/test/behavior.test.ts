@@ -130,22 +130,22 @@ describe("the SDK's retries", () => {
     expect(await countRequests(attempt)).toBe(1);
   });
 
-  test.each([["ThrottlingException", 429]])(
-    "tryUsing and once run their callback once after one %s",
-    async (name, status) => {
-      const locks = createLocks({ provider: open() });
-      const job = vi.fn();
-      const calls = [
-        () => locks.tryUsing(`try/${name}`, job),
-        () => locks.once(`once/${name}`, job, { everyMs: 60_000 }),
-      ];
-      for (const call of calls) {
-        await server.behave({ replies: { UpdateItem: { ...rejection(name, status), count: 1 } } });
-        expect(await call()).toMatchObject({ ran: true });
-      }
-      expect(job).toHaveBeenCalledTimes(2);
-    },
-  );
+  test.each([
+    ["ThrottlingException", 429],
+    ["InternalServerError", 500],
+  ])("tryUsing and once run their callback once after one %s", async (name, status) => {
+    const locks = createLocks({ provider: open() });
+    const job = vi.fn();
+    const calls = [
+      () => locks.tryUsing(`try/${name}`, job),
+      () => locks.once(`once/${name}`, job, { everyMs: 60_000 }),
+    ];
+    for (const call of calls) {
+      await server.behave({ replies: { UpdateItem: { ...rejection(name, status), count: 1 } } });
+      expect(await call()).toMatchObject({ ran: true });
+    }
+    expect(job).toHaveBeenCalledTimes(2);
+  });
 
   test.each([429, 500])("a release that meets one status %i is not a loss", async (status) => {
     const locks = createLocks({ provider: open() });
