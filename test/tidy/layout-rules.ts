@@ -3,16 +3,20 @@ import { adapters } from "../../scripts/workspace.mjs";
 import { withoutComments } from "./source-text.ts";
 import type { TrackedFile } from "./tracked-files.ts";
 
-/** A folder may import only from the folders before it. */
+/** A folder may import only from its own layer and the layers before it. */
 const CORE_LAYERS = [
-  "time",
-  "provider",
-  "engine/lease",
-  "engine/waiting",
-  "engine/composed",
-  "built-in",
+  ["time"],
+  // Providers throw the public errors, and the public interfaces return the providers' types.
+  ["provider", "api"],
+  ["engine/tracking"],
+  ["engine/options"],
+  ["engine/lease"],
+  ["engine/waiting"],
+  ["engine/composed"],
+  ["engine/calls"],
+  ["built-in"],
 ];
-const ADAPTER_LAYERS = ["protocol", "driver", "locks", "queue", "diagnostics"];
+const ADAPTER_LAYERS = [["protocol"], ["driver"], ["locks"], ["queue"], ["diagnostics"]];
 const ADAPTERS = adapters();
 const TEST = /(?:^|\/)test\/|\.test\.ts$/;
 
@@ -22,14 +26,16 @@ export function layerProblems(file: TrackedFile): string[] {
   const hasLayers = id === "core" || ADAPTERS.some((adapter) => adapter.id === id);
   if (group !== "packages" || !hasLayers || TEST.test(file.path)) return [];
   const layers = id === "core" ? CORE_LAYERS : ADAPTER_LAYERS;
+  const folderOf = (target: string): string | undefined =>
+    layers.flat().find((folder) => target.startsWith(`packages/${id}/src/${folder}/`));
   const layerOf = (target: string): number =>
-    layers.findIndex((folder) => target.startsWith(`packages/${id}/src/${folder}/`));
+    layers.findIndex((folders) => folders.includes(folderOf(target) ?? ""));
   const own = layerOf(file.path);
   if (own < 0) return [];
   return [...withoutComments(file.text).matchAll(/\b(?:from|import)[\s(]*"(\.[^"]+)"/g)]
     .map(([, specifier = ""]) => path.posix.join(file.path, "..", specifier))
     .filter((target) => layerOf(target) > own)
-    .map((target) => `${file.path}: ${layers[own]}/ may not import ${target}`);
+    .map((target) => `${file.path}: ${folderOf(file.path)}/ may not import ${target}`);
 }
 
 const REGISTRATIONS = ["packages/config/src/kinds/kind-table.ts", "tools/backends/src/index.ts"];

@@ -12,6 +12,8 @@ export type {
   WaitEvent,
 } from "./api/events.ts";
 export type { Lease, ManagedLease, Ticket } from "./api/lease.ts";
+export type { LeaseSet } from "./api/lease-set.ts";
+export type { ListedLock, ListOptions } from "./api/listing.ts";
 export {
   LockError,
   type LockErrorCode,
@@ -29,6 +31,12 @@ export type {
   TryAcquireOptions,
   UsingOptions,
 } from "./api/locks-options.ts";
+export type {
+  OnceOptions,
+  OnceResult,
+  TryUsingOptions,
+  TryUsingResult,
+} from "./api/single-attempts.ts";
 export {
   type BridgeOptions,
   type BridgeProvider,
@@ -41,11 +49,10 @@ export { quorum } from "./built-in/quorum/quorum.ts";
 export type { QuorumOptions } from "./built-in/quorum/quorum-options.ts";
 export { withPrefix } from "./built-in/with-prefix.ts";
 export { createLocks, type TokenOf } from "./engine/calls/create-locks.ts";
-export { type ListedLock, type ListOptions, listLocks } from "./engine/calls/list-locks.ts";
-export { acquireAll, type LeaseSet, usingAll } from "./engine/composed/acquire-all.ts";
+export { listLocks } from "./engine/calls/list-locks.ts";
+export { acquireAll, usingAll } from "./engine/composed/acquire-all.ts";
 export { lead } from "./engine/composed/lead.ts";
-export { type OnceOptions, type OnceResult, once } from "./engine/composed/once.ts";
-export type { TryUsingOptions, TryUsingResult } from "./engine/composed/try-using.ts";
+export { once } from "./engine/composed/once.ts";
 export { within } from "./engine/composed/within.ts";
 export { extend } from "./engine/lease/extend.ts";
 export {

@@ -1,11 +1,15 @@
-import type { ListedLock, ListOptions } from "../engine/calls/list-locks.ts";
-import type { LeaseSet } from "../engine/composed/acquire-all.ts";
-import type { OnceOptions, OnceResult } from "../engine/composed/once.ts";
-import type { TryUsingOptions, TryUsingResult } from "../engine/composed/try-using.ts";
 import type { Finding } from "../provider/provider.ts";
 import type { Lease, ManagedLease, Ticket } from "./lease.ts";
+import type { LeaseSet } from "./lease-set.ts";
+import type { ListedLock, ListOptions } from "./listing.ts";
 import type { Locks } from "./locks.ts";
 import type { AcquireOptions, TryAcquireOptions, UsingOptions } from "./locks-options.ts";
+import type {
+  OnceOptions,
+  OnceResult,
+  TryUsingOptions,
+  TryUsingResult,
+} from "./single-attempts.ts";
 
 /** Options for {@link LockManager.whenIdle}. */
 export interface IdleOptions {

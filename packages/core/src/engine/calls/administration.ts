@@ -6,9 +6,9 @@ import { checkBoolean, checkKeys, checkName } from "../../support/validation.ts"
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { Holding } from "../lease/holding.ts";
 import type { Settings } from "../options/settings.ts";
+import { callProvider } from "../tracking/at-caller.ts";
 import type { NameQueues } from "../waiting/name-queues.ts";
 import { withRepeats } from "../waiting/repeats.ts";
-import { callProvider } from "./at-caller.ts";
 import { serializable } from "./serializable.ts";
 
 const BROKEN = "broken by an operator";

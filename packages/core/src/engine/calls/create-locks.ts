@@ -1,4 +1,6 @@
 import type { Lease, ManagedLease, Ticket } from "../../api/lease.ts";
+import type { LeaseSet } from "../../api/lease-set.ts";
+import type { ListedLock, ListOptions } from "../../api/listing.ts";
 import { LockError } from "../../api/lock-error.ts";
 import type { IdleOptions, LockManager, ManagedLeaseSet } from "../../api/lock-manager.ts";
 import type { CloseOptions, CloseReport, Locks } from "../../api/locks.ts";
@@ -9,14 +11,20 @@ import type {
   TryAcquireOptions,
   UsingOptions,
 } from "../../api/locks-options.ts";
+import type {
+  OnceOptions,
+  OnceResult,
+  TryUsingOptions,
+  TryUsingResult,
+} from "../../api/single-attempts.ts";
 import type { Capabilities, Finding, LockProvider, LockState } from "../../provider/provider.ts";
 import { checkBoolean, checkFunction, checkObject } from "../../support/validation.ts";
-import { acquireAll, type LeaseSet, usingAll } from "../composed/acquire-all.ts";
+import { acquireAll, usingAll } from "../composed/acquire-all.ts";
 import { lead } from "../composed/lead.ts";
-import { type OnceOptions, type OnceResult, once } from "../composed/once.ts";
+import { once } from "../composed/once.ts";
 import { lostDuringCallback, runAndRelease } from "../composed/run-locked.ts";
 import { requestSetsDirectly } from "../composed/set-requests.ts";
-import { type TryUsingOptions, type TryUsingResult, tryUsing } from "../composed/try-using.ts";
+import { tryUsing } from "../composed/try-using.ts";
 import { isContextTracked } from "../lease/context.ts";
 import { HeldLease } from "../lease/held-lease.ts";
 import type { NestedLease } from "../lease/nested-lease.ts";
@@ -24,11 +32,11 @@ import { readTicket } from "../lease/ticket.ts";
 import { withContext } from "../options/call-context.ts";
 import { capabilitiesOf } from "../options/check-call-options.ts";
 import { NO_OPTIONS, resolveLocksOptions, type Settings } from "../options/settings.ts";
+import { callProvider } from "../tracking/at-caller.ts";
 import { NameQueues } from "../waiting/name-queues.ts";
 import { outerLease } from "../waiting/reentrancy.ts";
 import { Administration } from "./administration.ts";
-import { callProvider } from "./at-caller.ts";
-import { type ListedLock, type ListOptions, listLocks, provideListing } from "./list-locks.ts";
+import { listLocks, provideListing } from "./list-locks.ts";
 import { LockRequests } from "./lock-requests.ts";
 import { closedError, resolveCloseOptions, shutDown } from "./shutdown.ts";
 

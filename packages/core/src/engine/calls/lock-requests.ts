@@ -10,6 +10,7 @@ import type { NestedLease } from "../lease/nested-lease.ts";
 import { receiveContext } from "../options/call-context.ts";
 import { type AcquireSettings, resolveAcquireOptions, type Settings } from "../options/settings.ts";
 import { checkSharing } from "../options/share-options.ts";
+import { traceCall } from "../tracking/call-trace.ts";
 import type { NameQueue } from "../waiting/name-queue.ts";
 import type { NameQueues } from "../waiting/name-queues.ts";
 import { outerLease, reenter, warnOfSelfWait } from "../waiting/reentrancy.ts";
@@ -20,7 +21,6 @@ import {
   type NameRequest,
 } from "../waiting/speculation.ts";
 import type { WaiterKind } from "../waiting/waiter.ts";
-import { traceCall } from "./call-trace.ts";
 import { closedError } from "./shutdown.ts";
 
 /** The result of every `tryAcquire` that is refused without a request. */

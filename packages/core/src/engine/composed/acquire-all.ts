@@ -1,4 +1,5 @@
 import type { Lease } from "../../api/lease.ts";
+import type { LeaseSet } from "../../api/lease-set.ts";
 import type { Locks } from "../../api/locks.ts";
 import type { AcquireOptions, UsingOptions } from "../../api/locks-options.ts";
 import { checkBoolean, checkFunction, checkName } from "../../support/validation.ts";
@@ -6,19 +7,6 @@ import { unwrap } from "../lease/unwrap.ts";
 import { SetSignal } from "./combined-signal.ts";
 import { leasesToCheck, runLocked, throwIfLostAtRelease } from "./run-locked.ts";
 import { SetAcquisition } from "./set-acquisition.ts";
-
-/** Leases on several names that are held and released together. */
-export interface LeaseSet<Token extends bigint | undefined = bigint | undefined>
-  extends AsyncDisposable {
-  /** The leases, in the order in which the names were given. */
-  readonly leases: readonly Lease<Token>[];
-  /** Aborts when any of the leases is lost. */
-  readonly signal: AbortSignal;
-  /** Throws `LEASE_LOST` unless all leases are valid now. */
-  assertValid(): void;
-  /** Releases all leases. Never rejects. */
-  release(): Promise<void>;
-}
 
 /**
  * `locks.acquireAll` as a function, for a wrapper or mock that implements only `Locks`. Through a wrapper, the names

@@ -1,26 +1,11 @@
 import type { Lease } from "../../api/lease.ts";
 import type { Locks } from "../../api/locks.ts";
-import type { TryAcquireOptions, UsingOptions } from "../../api/locks-options.ts";
+import type { OnceOptions, OnceResult } from "../../api/single-attempts.ts";
 import { checkBoolean, checkFunction } from "../../support/validation.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import { withContext } from "../options/call-context.ts";
 import { checkHoldMs } from "../options/settings.ts";
 import { runLocked, throwIfLostAtRelease } from "./run-locked.ts";
-import type { TryUsingResult } from "./try-using.ts";
-
-/** Options for `once`. */
-export interface OnceOptions
-  extends Omit<TryAcquireOptions, "minHoldMs">,
-    Pick<UsingOptions, "reentrant"> {
-  /**
-   * Minimum time between the starts of two successful runs, in milliseconds. Required. Set it below the period of the
-   * schedule by more than the clock skew between hosts: for example, 50,000 for a job that runs every minute.
-   */
-  readonly everyMs: number;
-}
-
-/** Whether this call ran the job, and the job's result if it did. */
-export type OnceResult<Result> = TryUsingResult<Result>;
 
 /**
  * `locks.once` as a function, for a wrapper or mock that implements only `Locks`.

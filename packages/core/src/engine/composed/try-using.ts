@@ -1,18 +1,10 @@
 import type { Lease } from "../../api/lease.ts";
 import type { Locks } from "../../api/locks.ts";
-import type { TryAcquireOptions, UsingOptions } from "../../api/locks-options.ts";
+import type { TryUsingOptions, TryUsingResult } from "../../api/single-attempts.ts";
 import { checkBoolean, checkFunction, checkKeys } from "../../support/validation.ts";
 import { withContext } from "../options/call-context.ts";
 import { CALL_KEYS } from "../options/settings.ts";
 import { runAndRelease } from "./run-locked.ts";
-
-/** Options for `tryUsing`. */
-export interface TryUsingOptions extends TryAcquireOptions, Pick<UsingOptions, "reentrant"> {}
-
-/** Whether the call ran its callback, and the callback's result if it did. */
-export type TryUsingResult<Result> =
-  | { readonly ran: true; readonly value: Result }
-  | { readonly ran: false };
 
 export async function tryUsing<Result>(
   locks: Pick<Locks, "tryAcquire">,

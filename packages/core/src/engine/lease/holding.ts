@@ -3,7 +3,7 @@ import { OpenRenewals } from "../../provider/open-renewals.ts";
 import type { AcquireRequest, Grant, Share } from "../../provider/provider.ts";
 import { initialValidityMs, type SafetyAllowance } from "../../time/deadline.ts";
 import type { Elapsed } from "../../time/elapsed.ts";
-import type { CallTrace } from "../calls/call-trace.ts";
+import type { CallTrace } from "../tracking/call-trace.ts";
 import type { LeaseRef } from "./forgotten-leases.ts";
 import type { HeldLease } from "./held-lease.ts";
 import type { Renewal } from "./renewal.ts";

@@ -3,8 +3,8 @@ import { LockError, type LockErrorCode } from "../../api/lock-error.ts";
 import type { LockProvider, ReleaseOutcome, ReleaseRequest } from "../../provider/provider.ts";
 import { Backoff } from "../../time/backoff.ts";
 import type { Timer } from "../../time/clock.ts";
-import type { CallTrace } from "../calls/call-trace.ts";
 import type { Settings } from "../options/settings.ts";
+import type { CallTrace } from "../tracking/call-trace.ts";
 import type { ReleaseAnswer, Releaser } from "./releaser.ts";
 
 /** Maximum delay between two release attempts. */

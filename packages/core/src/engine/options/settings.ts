@@ -18,8 +18,8 @@ import {
 import { type Clock, systemClock } from "../../time/clock.ts";
 import { deadlineMs, type SafetyAllowance } from "../../time/deadline.ts";
 import { Elapsed } from "../../time/elapsed.ts";
-import { Activity } from "../calls/activity.ts";
-import type { CallTrace } from "../calls/call-trace.ts";
+import { Activity } from "../tracking/activity.ts";
+import type { CallTrace } from "../tracking/call-trace.ts";
 import { contextOf, type SetStage } from "./call-context.ts";
 import { resolveShare, SHARE_KEYS } from "./share-options.ts";
 

@@ -11,12 +11,12 @@ import type {
 } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
 import { BLOCK_COUNT_MAX, BlockDetector } from "../../time/block-detector.ts";
-import type { CallTrace } from "../calls/call-trace.ts";
 import type { Holding } from "../lease/holding.ts";
 import { type Cleanup, type InDoubt, inDoubtLimit } from "../lease/in-doubt.ts";
 import { NewAcquire, NewRelease } from "../lease/requests.ts";
 import type { AcquireSettings, Settings } from "../options/settings.ts";
 import { shareOf } from "../options/share-options.ts";
+import type { CallTrace } from "../tracking/call-trace.ts";
 import { ForeignTurns } from "./foreign-turns.ts";
 import { confirm, holdingOf } from "./grants.ts";
 import { refusalError } from "./refusal-error.ts";

@@ -1,10 +1,10 @@
 import type { LockError } from "../../api/lock-error.ts";
 import type { Timer } from "../../time/clock.ts";
-import { rejectedForCaller } from "../calls/at-caller.ts";
 import type { CallSite } from "../lease/forgotten-leases.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { AcquireSettings } from "../options/settings.ts";
 import { isSameShare } from "../options/share-options.ts";
+import { rejectedForCaller } from "../tracking/at-caller.ts";
 import { onAbort } from "./on-abort.ts";
 import type { Repeats } from "./repeats.ts";
 

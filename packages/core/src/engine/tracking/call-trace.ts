@@ -2,8 +2,12 @@ import type { AsyncResource } from "node:async_hooks";
 import { type CallFields, events, type WaitEvent } from "../../api/events.ts";
 import { LockError } from "../../api/lock-error.ts";
 import type { Share } from "../../provider/provider.ts";
-import type { Settings } from "../options/settings.ts";
-import { isReadLock } from "../options/share-options.ts";
+import type { Elapsed } from "../../time/elapsed.ts";
+
+interface TraceSettings {
+  readonly elapsed: Elapsed;
+  readonly provider: { readonly name: string };
+}
 
 /** Global, because all copies of this package in a process publish on the same channels. */
 const LAST_LEASE_ID = Symbol.for("holdfast.lastLeaseId");
@@ -11,14 +15,14 @@ const LAST_LEASE_ID = Symbol.for("holdfast.lastLeaseId");
 /** The identity and async context of one call, for its events. It exists only while a channel has subscribers. */
 export class CallTrace {
   readonly fields: Required<CallFields>;
-  readonly #settings: Settings;
+  readonly #settings: TraceSettings;
   readonly #resource: AsyncResource;
   readonly #startedAtMs: number;
   #grantedAtMs = 0;
   #closedAtMs = 0;
 
-  constructor(settings: Settings, share: Share | undefined) {
-    const sharedMode = isReadLock(share) ? "shared" : "semaphore";
+  constructor(settings: TraceSettings, share: Share | undefined) {
+    const sharedMode = share?.atMost === Number.POSITIVE_INFINITY ? "shared" : "semaphore";
     const leaseId: number = (Reflect.get(globalThis, LAST_LEASE_ID) ?? 0) + 1;
     Reflect.set(globalThis, LAST_LEASE_ID, leaseId);
     this.fields = { leaseId, mode: share === undefined ? "exclusive" : sharedMode };
@@ -73,7 +77,10 @@ export class CallTrace {
   }
 }
 
-export function traceCall(settings: Settings, share: Share | undefined): CallTrace | undefined {
+export function traceCall(
+  settings: TraceSettings,
+  share: Share | undefined,
+): CallTrace | undefined {
   return hasSubscribers() ? new CallTrace(settings, share) : undefined;
 }
 

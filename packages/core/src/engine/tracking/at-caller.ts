@@ -1,10 +1,11 @@
 import { LockError } from "../../api/lock-error.ts";
+import type { Clock } from "../../time/clock.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
-import type { Settings } from "../options/settings.ts";
+import type { Activity } from "./activity.ts";
 
 /** Makes one call to the provider, and gives its error the stack trace of the caller. */
 export async function callProvider<Value>(
-  { clock, activity }: Settings,
+  { clock, activity }: { readonly clock: Clock; readonly activity: Activity },
   call: () => Value | PromiseLike<Value>,
 ): Promise<Value> {
   activity.begin();

@@ -1,0 +1,14 @@
+import type { Lease } from "./lease.ts";
+
+/** Leases on several names that are held and released together. */
+export interface LeaseSet<Token extends bigint | undefined = bigint | undefined>
+  extends AsyncDisposable {
+  /** The leases, in the order in which the names were given. */
+  readonly leases: readonly Lease<Token>[];
+  /** Aborts when any of the leases is lost. */
+  readonly signal: AbortSignal;
+  /** Throws `LEASE_LOST` unless all leases are valid now. */
+  assertValid(): void;
+  /** Releases all leases. Never rejects. */
+  release(): Promise<void>;
+}
