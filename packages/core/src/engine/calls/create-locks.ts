@@ -33,12 +33,13 @@ import { withContext } from "../options/call-context.ts";
 import { capabilitiesOf } from "../options/check-call-options.ts";
 import { NO_OPTIONS, resolveLocksOptions, type Settings } from "../options/settings.ts";
 import { callProvider } from "../tracking/at-caller.ts";
+import { closedError } from "../waiting/closed-error.ts";
+import { LockRequests } from "../waiting/lock-requests.ts";
 import { NameQueues } from "../waiting/name-queues.ts";
 import { outerLease } from "../waiting/reentrancy.ts";
 import { Administration } from "./administration.ts";
 import { listLocks, provideListing } from "./list-locks.ts";
-import { LockRequests } from "./lock-requests.ts";
-import { closedError, resolveCloseOptions, shutDown } from "./shutdown.ts";
+import { resolveCloseOptions, shutDown } from "./shutdown.ts";
 
 /** The type of a provider's fencing tokens, derived from its declared `fencing` capability. */
 export type TokenOf<Provider extends LockProvider> =

@@ -1,8 +1,8 @@
-import { LockError } from "../../api/lock-error.ts";
 import type { CloseOptions, CloseReport } from "../../api/locks.ts";
 import type { LockProvider } from "../../provider/provider.ts";
 import { checkKeys, checkNumber } from "../../support/validation.ts";
 import { waitAtMost } from "../../time/waits.ts";
+import { closedError } from "../waiting/closed-error.ts";
 import type { NameQueue } from "../waiting/name-queue.ts";
 import type { NameQueues } from "../waiting/name-queues.ts";
 
@@ -22,11 +22,6 @@ export function resolveCloseOptions(options: CloseOptions): CloseSettings {
   checkNumber(timeoutMs, "timeoutMs", { min: 0, max: CLOSE_MS_MAX });
   checkNumber(drainMs, "drainMs", { min: 0, max: CLOSE_MS_MAX });
   return { timeoutMs, drainMs };
-}
-
-export function closedError(lockName: string | undefined): LockError {
-  const message = "this Locks instance has been closed";
-  return new LockError("PROVIDER_CLOSED", message, { lockName, why: "closed" });
 }
 
 /** Closes a `Locks` that already refuses new calls. See {@link Locks.close} for the phases. */

@@ -6,9 +6,8 @@ import { systemClock } from "../../time/clock.ts";
 import { HeldLease } from "../lease/held-lease.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import { type CallContext, withContext } from "../options/call-context.ts";
-import type { NameRequest } from "../waiting/speculation.ts";
 import { leasesToCheck } from "./run-locked.ts";
-import { requestNames } from "./set-requests.ts";
+import { type NameRequest, requestNames } from "./set-requests.ts";
 import { UnrenewedLeases } from "./unrenewed-leases.ts";
 
 /** Maximum number of concurrent requests, so that a large set does not cause timeouts on a backend without batching. */
@@ -41,6 +40,9 @@ export class SetAcquisition {
   readonly #systemStartMs = systemClock.monotonicMs();
   readonly #unrenewed = new UnrenewedLeases();
   #hadConflict = false;
+  /** True once the set holds a lease that is not borrowed from an outer call. */
+  #holdsOwnLease = false;
+  #hasWaited = false;
   /** True if the set has waited for a name while it held a lease of its own. */
   #hasAged = false;
   /** The last name for which the set has waited behind another holder. */
@@ -105,7 +107,8 @@ export class SetAcquisition {
   #sendBatch(names: readonly string[]): readonly Request[] {
     // The first request receives the caller's options unchanged, so that it validates them.
     const options = this.#held.size === 0 ? this.#options : this.#remainingOptions();
-    const requests = requestNames(this.#locks, names, withContext(options, this.#context));
+    const context = this.#hasWaited ? { ...this.#context, isContinuation: true } : this.#context;
+    const requests = requestNames(this.#locks, names, withContext(options, context));
     return requests.map(({ name, lease, isGranted }) => ({
       name,
       result: this.#resultOf(lease),
@@ -129,11 +132,10 @@ export class SetAcquisition {
   #hold(name: string, { lease, own }: Acquired): void {
     if (own?.delayedBy === "holder") this.#heldName = name;
     if (own?.delayedBy !== undefined) {
-      this.#hasAged ||= this.#context.setStage !== undefined;
-      this.#context.setStage = "waited";
-    } else if (own !== undefined) {
-      this.#context.setStage ??= "holding";
+      this.#hasAged ||= this.#holdsOwnLease;
+      this.#hasWaited = true;
     }
+    this.#holdsOwnLease ||= own !== undefined;
     this.#held.set(name, lease);
   }
 

@@ -1,7 +1,22 @@
+import type { Lease } from "../../api/lease.ts";
+import { LockError } from "../../api/lock-error.ts";
 import type { Locks } from "../../api/locks.ts";
 import type { AcquireOptions } from "../../api/locks-options.ts";
-import type { LockRequests } from "../calls/lock-requests.ts";
-import type { NameRequest } from "../waiting/speculation.ts";
+import { receiveContext } from "../options/call-context.ts";
+import { type AcquireSettings, resolveAcquireOptions } from "../options/settings.ts";
+import { type LockRequests, waitKindOf } from "../waiting/lock-requests.ts";
+import { outerLease } from "../waiting/reentrancy.ts";
+import type { WaiterKind } from "../waiting/waiter.ts";
+
+/** The request for one name of a set. */
+export interface NameRequest {
+  readonly name: string;
+  readonly lease: Promise<Lease>;
+  /** Whether the first attempt was granted. Undefined if the request may wait for a holder before that is known. */
+  readonly isGranted?: Promise<boolean> | undefined;
+}
+
+const GRANTED: Promise<boolean> = Promise.resolve(true);
 
 type Acquiring = Pick<Locks, "acquire">;
 
@@ -46,11 +61,93 @@ export function requestNames(
   options: AcquireOptions,
 ): readonly NameRequest[] {
   const direct = directRequests(locks);
-  if (direct !== undefined) return direct.acquireTogether(names, options);
+  if (direct !== undefined) return requestTogether(direct, names, options);
   return names.slice(0, 1).map((name) => ({ name, lease: locks.acquire(name, options) }));
 }
 
 function directRequests(locks: Acquiring): LockRequests | undefined {
   const route = routes.get(locks);
   return route?.acquire === locks.acquire ? route?.requests() : undefined;
+}
+
+/**
+ * Requests the first name as `acquire` does, and makes single attempts for the following names. Stops after a request
+ * that may wait for a holder, because no later name may be held during that wait.
+ */
+function requestTogether(
+  direct: LockRequests,
+  names: readonly string[],
+  options: AcquireOptions,
+): NameRequest[] {
+  const isReentrant = receiveContext(options, direct.settings)?.isReentrant === true;
+  const settings = { ...resolveAcquireOptions(direct.settings, options), defersMinHold: true };
+  const requests: NameRequest[] = [];
+  for (const name of names) {
+    let request: NameRequest;
+    try {
+      const outer = isReentrant ? outerLease(direct.settings, name) : undefined;
+      request = outer
+        ? {
+            name,
+            lease: Promise.resolve(direct.reenter(outer, options) as Lease),
+            isGranted: GRANTED,
+          }
+        : requestName(direct, name, { settings, isReentrant, isAhead: requests.length > 0 });
+    } catch (error) {
+      request = { name, lease: Promise.reject(error) };
+    }
+    requests.push(request);
+    if (request.isGranted === undefined) break;
+  }
+  return requests;
+}
+
+interface NameCall {
+  readonly settings: AcquireSettings;
+  readonly isReentrant: boolean;
+  /** True if earlier names of the set are not held yet. */
+  readonly isAhead: boolean;
+}
+
+function requestName(
+  direct: LockRequests,
+  name: string,
+  { settings, isReentrant, isAhead }: NameCall,
+): NameRequest {
+  const send = (kind: WaiterKind, own: AcquireSettings) =>
+    direct.request(name, own, { kind, isReentrant, entry: requestTogether });
+  if (isAhead && maySpeculate(settings)) {
+    // Every limit applies to an attempt, because the set can still wait for that name afterwards.
+    const own = settings.isContinuation ? { ...settings, isContinuation: false } : settings;
+    const lease = attemptAhead(name, () => send("timed-try", own));
+    return {
+      name,
+      lease,
+      isGranted: lease.then(
+        () => true,
+        () => false,
+      ),
+    };
+  }
+  const lease = send(waitKindOf(settings), settings) as Promise<Lease>;
+  return { name, lease, isGranted: maySpeculate(settings) ? direct.watchAttempt(name) : undefined };
+}
+
+/**
+ * With `waitMs: 0`, two sets that each took one name would both fail. With `minHoldMs`, a caller that finds the lock
+ * held concludes that the work has been done, so the lock must not be taken tentatively.
+ */
+function maySpeculate({ waitMs, minHoldMs }: AcquireSettings): boolean {
+  return waitMs !== 0 && minHoldMs === undefined;
+}
+
+/** Runs a single attempt, which may throw synchronously. A refusal rejects with the error for a set that is out of time. */
+async function attemptAhead(
+  lockName: string,
+  attempt: () => Promise<Lease | undefined>,
+): Promise<Lease> {
+  const lease = await attempt();
+  if (lease !== undefined) return lease;
+  const message = `lock ${JSON.stringify(lockName)} was not acquired: it is held by another caller`;
+  throw new LockError("WAIT_TIMEOUT", message, { lockName });
 }

@@ -5,11 +5,12 @@ import { onAbort } from "../waiting/on-abort.ts";
 /** Renews the leases with `renew: false` of an incomplete set, so that the caller receives them with their full TTL. */
 export class UnrenewedLeases {
   readonly #leases: HeldLease[] = [];
+  readonly #renewals: Disposable[] = [];
 
   /** Ignores a nested lease, whose deadline belongs to the outer call. A release ends the renewal. */
   add(lease: CoreLease | undefined): void {
     if (!(lease instanceof HeldLease) || lease.holding.renewable) return;
-    lease.renewForSet(true);
+    this.#renewals.push(lease.renewUntilDisposed());
     this.#leases.push(lease);
   }
 
@@ -43,6 +44,6 @@ export class UnrenewedLeases {
   }
 
   stop(): void {
-    for (const lease of this.#leases) lease.renewForSet(false);
+    for (const renewal of this.#renewals) renewal[Symbol.dispose]();
   }
 }

@@ -14,10 +14,10 @@ export interface Frame {
   isRunning: boolean;
 }
 
-/** The frames of one callback, which start and settle together. A callback under a set has a frame for each name. */
+/** The frames of one callback, which start and settle together. It has one frame for each of its leases. */
 class Scope {
   #frames: readonly Frame[];
-  /** Built on the first lookup in a set, so that a nested call does not scan the whole set. */
+  /** Built on the first lookup among several frames, so that a nested call does not scan them all. */
   #byName: Map<string, Frame[]> | undefined;
 
   constructor(frames: readonly Frame[]) {

@@ -11,6 +11,7 @@ import { explanationOf } from "./blocked-loop.ts";
 import { nestingDepth } from "./context.ts";
 import { extend } from "./extend.ts";
 import type { Holding } from "./holding.ts";
+import type { Renewer } from "./renewer.ts";
 import { checkOnRead } from "./signals.ts";
 import { reportToUnwrap } from "./unwrap.ts";
 
@@ -23,14 +24,11 @@ export type Delay = "holder" | "fault";
 /** The operations that a lease delegates to the held locks of its name. */
 export interface LeaseOwner {
   readonly settings: Settings;
+  /** Reports the loss of a lock through {@link HeldLease.markLost}. */
+  readonly renewer: Renewer;
   renew(lease: HeldLease): Promise<number>;
-  renewForSet(holding: Holding, isRenewed: boolean): void;
   release(lease: HeldLease): Promise<ReleaseOutcome>;
   detach(lease: HeldLease): Ticket;
-  /** Ends a lock whose deadline has passed, which results in a call to {@link HeldLease.markLost}. */
-  expire(holding: Holding): void;
-  /** Applies the reports of the provider's standby, which may also end the lock. */
-  catchUp(holding: Holding): void;
 }
 
 /** One caller's use of a {@link Holding}. */
@@ -158,9 +156,10 @@ export class HeldLease implements ManagedLease {
     return this.renew().then(onRenewal, () => void detector.stop());
   }
 
-  /** Starts or stops the background renewal of a lease with `renew: false` whose set is incomplete. */
-  renewForSet(isRenewed: boolean): void {
-    if (this.#released === undefined) this.#owner.renewForSet(this.#holding, isRenewed);
+  /** Renews a lease with `renew: false` in the background, until the result is disposed or the lease is released. */
+  renewUntilDisposed(): Disposable {
+    if (this.#released !== undefined) return { [Symbol.dispose]: () => undefined };
+    return this.#owner.renewer.renewUntilDisposed(this.#holding);
   }
 
   extend(ttlMs: number): Promise<number> {
@@ -280,13 +279,13 @@ export class HeldLease implements ManagedLease {
 
   /** Read the clock before this call. Otherwise, a long garbage collection in between would look like an expiry. */
   #catchUp(): void {
-    if (this.#released === undefined) this.#owner.catchUp(this.#holding);
+    if (this.#released === undefined) this.#owner.renewer.catchUp(this.#holding);
   }
 
   #lossAt(nowMs: number): LockError | undefined {
     this.#catchUp();
     if (this.#state === "held" && nowMs >= this.#holding.deadlineMs) {
-      this.#owner.expire(this.#holding);
+      this.#owner.renewer.expire(this.#holding);
     }
     return this.#loss;
   }

@@ -77,6 +77,10 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     return this.#services.settings;
   }
 
+  get renewer(): Renewer {
+    return this.#services.renewer;
+  }
+
   get units(): number {
     return this.#units;
   }
@@ -184,13 +188,9 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     return Promise.reject(new LockError("LIMIT_EXCEEDED", message, { lockName }));
   }
 
-  renewForSet(holding: Holding, isRenewed: boolean): void {
-    this.#services.renewer.renewForSet(holding, isRenewed);
-  }
-
   release(lease: HeldLease): Promise<ReleaseOutcome> {
     const { holding, localIndex } = lease;
-    if (holding.isRenewedForSet) this.renewForSet(holding, false);
+    holding.temporaryRenewal?.[Symbol.dispose]();
     this.#closeLease(holding);
     if (this.#owner.handOff(holding, localIndex + 1)) return RELEASED;
     holding.releasingLease = lease;
@@ -214,14 +214,6 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
       events.detached.publish(this.#endEvent(holding), holding.trace);
     this.#changed(false);
     return ticket;
-  }
-
-  expire(holding: Holding): void {
-    this.#services.renewer.expire(holding);
-  }
-
-  catchUp(holding: Holding): void {
-    this.#services.renewer.catchUp(holding);
   }
 
   /** An expired lock is also released: the backend may still hold it, especially if a renewal is in flight. */

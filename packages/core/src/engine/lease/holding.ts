@@ -50,8 +50,8 @@ export class Holding implements Wakeable {
   /** How long the last grant or renewal lasts on the backend. A grant from a queue may last less than the TTL. */
   validMs: number;
   renewable: boolean;
-  /** True while a lock that is not `renewable` is renewed anyway, because its set is incomplete. */
-  isRenewedForSet = false;
+  /** Defined while a lock that is not `renewable` is renewed anyway. Disposing it ends that renewal. */
+  temporaryRenewal: Disposable | undefined = undefined;
   readonly state: string | undefined;
   /** Undefined for an exclusive lock. */
   readonly share: Share | undefined;
@@ -114,7 +114,7 @@ export class Holding implements Wakeable {
   }
 
   get isRenewed(): boolean {
-    return this.renewable || this.isRenewedForSet;
+    return this.renewable || this.temporaryRenewal !== undefined;
   }
 
   get isExtended(): boolean {

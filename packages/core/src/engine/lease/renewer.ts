@@ -120,15 +120,21 @@ export class Renewer {
     this.#schedule(holding);
   }
 
-  /** See {@link Holding.isRenewedForSet}. */
-  renewForSet(holding: Holding, isRenewed: boolean): void {
-    if (holding.ended) return;
+  /** Renews a holding that is not `renewable`, until the result is disposed. */
+  renewUntilDisposed(holding: Holding): Disposable {
     const nowMs = this.#settings.elapsed.nowMs();
-    holding.isRenewedForSet = isRenewed;
-    holding.renewAtMs = isRenewed
-      ? renewalMs(nowMs, holding.deadlineMs - nowMs, holding.deadlineMs)
-      : Number.POSITIVE_INFINITY;
+    const renewal: Disposable = {
+      [Symbol.dispose]: () => {
+        if (holding.temporaryRenewal !== renewal || holding.ended) return;
+        holding.temporaryRenewal = undefined;
+        this.#stopRenewing(holding);
+      },
+    };
+    if (holding.ended) return renewal;
+    holding.temporaryRenewal = renewal;
+    holding.renewAtMs = renewalMs(nowMs, holding.deadlineMs - nowMs, holding.deadlineMs);
     this.#schedule(holding);
+    return renewal;
   }
 
   /** Ends a holding whose deadline has passed. A lease calls this if it notices the expiry before the timer fires. */

@@ -1,8 +1,5 @@
 import type { Settings } from "./settings.ts";
 
-/** How far a set has come that holds a lease of its own: `waited` once it has had to wait for one of its leases. */
-export type SetStage = "holding" | "waited";
-
 /**
  * Data that the composed functions exchange with the `Locks` that serves their call. It travels in the call's
  * options under a symbol, so it passes through any wrapper that forwards or spreads the options.
@@ -11,8 +8,8 @@ export interface CallContext {
   readonly isReentrant: boolean;
   /** True for `once`. */
   readonly isScheduledJob?: boolean;
-  /** Updated by a set as it acquires its names. */
-  setStage?: SetStage;
+  /** True if the request continues a call that has already waited. Of the `limits`, only `leasesMax` then applies. */
+  readonly isContinuation?: boolean;
   /** Set by the `Locks` on the first call. Stays undefined with an independent implementation of `Locks`. */
   receiver?: { readonly settings: Settings; readonly startedAtMs: number };
 }

@@ -20,7 +20,7 @@ import { deadlineMs, type SafetyAllowance } from "../../time/deadline.ts";
 import { Elapsed } from "../../time/elapsed.ts";
 import { Activity } from "../tracking/activity.ts";
 import type { CallTrace } from "../tracking/call-trace.ts";
-import { contextOf, type SetStage } from "./call-context.ts";
+import { contextOf } from "./call-context.ts";
 import { resolveShare, SHARE_KEYS } from "./share-options.ts";
 
 /** The upper limit of duration options: one year. */
@@ -68,10 +68,10 @@ export interface AcquireSettings {
   readonly share: Share | undefined;
   /** True for a call from `once`. */
   readonly isScheduledJob: boolean;
-  /** True for a name of a set, which starts the minimum hold itself. */
+  /** True if the minimum hold does not start with the lease, but when `startMinHold` is called. */
   readonly defersMinHold?: boolean;
-  /** Defined for a later name of a set. */
-  readonly setStage?: SetStage | undefined;
+  /** See {@link CallContext.isContinuation}. */
+  readonly isContinuation?: boolean | undefined;
   readonly trace?: CallTrace | undefined;
 }
 
@@ -214,7 +214,7 @@ function resolveAcquire(
     signal: options.signal,
     share: resolveShare(options, defaults.share),
     isScheduledJob: context?.isScheduledJob === true,
-    setStage: context?.setStage,
+    isContinuation: context?.isContinuation,
   };
 }
 

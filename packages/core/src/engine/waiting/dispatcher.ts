@@ -11,7 +11,6 @@ import type { Acquirer } from "./acquirer.ts";
 import { Overtaking } from "./overtaking.ts";
 import { refusalError } from "./refusal-error.ts";
 import { isTransient } from "./repeats.ts";
-import { isFulfilled } from "./speculation.ts";
 import { Streak } from "./streak.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
 import type { Waiter } from "./waiter.ts";
@@ -148,7 +147,10 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     if (head === undefined || size > 1 || this.#loops.length > 1) return undefined;
     const attemptEnd = this.#loops[0]?.attemptEnd();
     if (attemptEnd === undefined) return undefined;
-    const isServed = isFulfilled(head.promise);
+    const isServed = head.promise.then(
+      () => true,
+      () => false,
+    );
     return Promise.race([isServed, attemptEnd]).then(() => this.line.head !== head && isServed);
   }
 

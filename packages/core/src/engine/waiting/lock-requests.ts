@@ -11,37 +11,32 @@ import { receiveContext } from "../options/call-context.ts";
 import { type AcquireSettings, resolveAcquireOptions, type Settings } from "../options/settings.ts";
 import { checkSharing } from "../options/share-options.ts";
 import { traceCall } from "../tracking/call-trace.ts";
-import type { NameQueue } from "../waiting/name-queue.ts";
-import type { NameQueues } from "../waiting/name-queues.ts";
-import { outerLease, reenter, warnOfSelfWait } from "../waiting/reentrancy.ts";
-import {
-  attemptAhead,
-  isFulfilled,
-  maySpeculate,
-  type NameRequest,
-} from "../waiting/speculation.ts";
-import type { WaiterKind } from "../waiting/waiter.ts";
-import { closedError } from "./shutdown.ts";
+import { closedError } from "./closed-error.ts";
+import type { NameQueue } from "./name-queue.ts";
+import type { NameQueues } from "./name-queues.ts";
+import { outerLease, reenter, warnOfSelfWait } from "./reentrancy.ts";
+import type { WaiterKind } from "./waiter.ts";
 
 /** The result of every `tryAcquire` that is refused without a request. */
 const NOT_ACQUIRED: Promise<undefined> = Promise.resolve(undefined);
-const GRANTED: Promise<boolean> = Promise.resolve(true);
 
+/** How one name is requested. */
 interface Call {
   readonly kind: WaiterKind;
   readonly isReentrant: boolean;
-  readonly isForSet: boolean;
+  /** The outermost function of the engine on the stack. The call site of a forgotten lease starts at its caller. */
+  readonly entry: (...args: never[]) => unknown;
 }
 
 /** Validates the acquiring calls of one `Locks`, and turns each into a waiter or a nested lease. */
 export class LockRequests {
-  readonly #settings: Settings;
+  readonly settings: Settings;
   readonly #queues: NameQueues;
   readonly #refuseIfClosed: (name: string) => void;
   readonly #callSites = new CallSiteSampler();
 
   constructor(queues: NameQueues, refuseIfClosed: (name: string) => void) {
-    this.#settings = queues.settings;
+    this.settings = queues.settings;
     this.#queues = queues;
     this.#refuseIfClosed = refuseIfClosed;
   }
@@ -52,73 +47,34 @@ export class LockRequests {
     options: AcquireOptions,
     isTry: boolean,
   ): Promise<ManagedLease | undefined> {
-    const isReentrant = receiveContext(options, this.#settings)?.isReentrant === true;
-    const outer = isReentrant ? outerLease(this.#settings, name) : undefined;
+    const isReentrant = receiveContext(options, this.settings)?.isReentrant === true;
+    const outer = isReentrant ? outerLease(this.settings, name) : undefined;
     if (outer !== undefined) return Promise.resolve(this.reenter(outer, options));
-    const settings = resolveAcquireOptions(this.#settings, options);
+    const settings = resolveAcquireOptions(this.settings, options);
     const kind = isTry ? "try" : waitKindOf(settings);
-    const call = { kind, isReentrant, isForSet: false } as const;
-    if (settings.minHoldMs === undefined) return this.#traced(name, settings, call);
-    return this.#traced(name, { ...settings, defersMinHold: true }, call).then(holdOnReceipt);
+    const call = { kind, isReentrant, entry: this.acquire } as const;
+    if (settings.minHoldMs === undefined) return this.request(name, settings, call);
+    return this.request(name, { ...settings, defersMinHold: true }, call).then(holdOnReceipt);
   }
 
-  /**
-   * Requests the first name as `acquire` does, and makes single attempts for the following names. Stops after a request
-   * that may wait for a holder, because no later name may be held during that wait.
-   */
-  acquireTogether(names: readonly string[], options: AcquireOptions): NameRequest[] {
-    const isReentrant = receiveContext(options, this.#settings)?.isReentrant === true;
-    const settings = { ...resolveAcquireOptions(this.#settings, options), defersMinHold: true };
-    const requests: NameRequest[] = [];
-    for (const name of names) {
-      let request: NameRequest;
-      try {
-        const outer = isReentrant ? outerLease(this.#settings, name) : undefined;
-        request = outer
-          ? {
-              name,
-              lease: Promise.resolve(this.reenter(outer, options) as NestedLease),
-              isGranted: GRANTED,
-            }
-          : this.#requestForSet(name, settings, { isReentrant, isAhead: requests.length > 0 });
-      } catch (error) {
-        request = { name, lease: Promise.reject(error) };
-      }
-      requests.push(request);
-      if (request.isGranted === undefined) break;
-    }
-    return requests;
+  /** Whether the attempt in flight grants the name to its only waiter. Undefined if that waiter may wait for a holder. */
+  watchAttempt(name: string): Promise<boolean> | undefined {
+    return this.#queues.find(name)?.watchAttempt();
   }
 
-  /** `isAhead` is true if earlier names of the set are not held yet. */
-  #requestForSet(
-    name: string,
-    settings: AcquireSettings,
-    { isReentrant, isAhead }: { readonly isReentrant: boolean; readonly isAhead: boolean },
-  ): NameRequest {
-    const send = (kind: WaiterKind) =>
-      this.#traced(name, settings, { kind, isReentrant, isForSet: true });
-    if (isAhead && maySpeculate(settings)) {
-      const lease = attemptAhead(name, () => send("timed-try"));
-      return { name, lease, isGranted: isFulfilled(lease) };
-    }
-    const lease = send(waitKindOf(settings)) as Promise<ManagedLease>;
-    if (!maySpeculate(settings)) return { name, lease };
-    return { name, lease, isGranted: this.#queues.find(name)?.watchAttempt() };
+  /** Like {@link acquire}, with validated options and without entering an outer lease. */
+  request(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
+    const trace = traceCall(this.settings, settings.share);
+    if (trace === undefined) return this.#enter(name, settings, call);
+    return trace.observe(name, () => this.#enter(name, { ...settings, trace }, call));
   }
 
-  #traced(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
-    const trace = traceCall(this.#settings, settings.share);
-    if (trace === undefined) return this.#request(name, settings, call);
-    return trace.observe(name, () => this.#request(name, { ...settings, trace }, call));
-  }
-
-  #request(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
+  #enter(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
     const { kind, isReentrant } = call;
-    const queue = this.admit(name, settings.setStage === "waited" && kind !== "timed-try");
+    const queue = this.admit(name, settings.isContinuation);
     throwIfAborted(name, settings);
     const { share } = settings;
-    if (share !== undefined) checkSharing(this.#settings.provider, name, share);
+    if (share !== undefined) checkSharing(this.settings.provider, name, share);
     if (kind !== "wait") {
       if (queue?.wouldWait(share)) return this.#refuseLocally(name, kind);
     } else if (queue !== undefined && (isReentrant || isContextTracked())) {
@@ -130,8 +86,8 @@ export class LockRequests {
   /** A nested call bypasses the queue and the limits, and is allowed while `close()` drains. */
   reenter(outer: HeldLease, options: AcquireOptions): NestedLease | undefined {
     const { name } = outer;
-    const settings = resolveAcquireOptions(this.#settings, options);
-    const trace = traceCall(this.#settings, settings.share);
+    const settings = resolveAcquireOptions(this.settings, options);
+    const trace = traceCall(this.settings, settings.share);
     try {
       if (outer.loss?.code === "PROVIDER_CLOSED") throw closedError(name);
       throwIfAborted(name, settings);
@@ -147,14 +103,14 @@ export class LockRequests {
   /**
    * Returns the queue of the name, if it has one. Such a name has already been validated.
    *
-   * Only `leasesMax` applies to the next name of a set that has waited. It also bounds the number of these sets, and
-   * waiting for it could deadlock, because their own leases count towards it.
+   * Only `leasesMax` applies to a continuation. It also bounds the number of continuations, and waiting for it could
+   * deadlock, because the leases that their callers already hold count towards it.
    */
-  admit(name: string, isWaitingSet = false): NameQueue | undefined {
+  admit(name: string, isContinuation = false): NameQueue | undefined {
     const queue = this.#queues.find(name);
     if (queue === undefined) checkName(name);
     this.#refuseIfClosed(name);
-    const error = isWaitingSet
+    const error = isContinuation
       ? this.#queues.leaseLimitError(name)
       : this.#queues.limitError(name, queue);
     if (error !== undefined) throw error;
@@ -162,7 +118,7 @@ export class LockRequests {
   }
 
   #refuseLocally(lockName: string, kind: WaiterKind): Promise<undefined> {
-    const turn = eventLoopTurn(this.#settings.clock);
+    const turn = eventLoopTurn(this.settings.clock);
     if (kind !== "no-wait") return turn?.then(() => undefined) ?? NOT_ACQUIRED;
     const message = `lock ${JSON.stringify(lockName)} was not acquired within 0 ms: another caller in this process holds it or is waiting for it`;
     const error = new LockError("WAIT_TIMEOUT", message, { lockName });
@@ -172,10 +128,9 @@ export class LockRequests {
   #join(
     queue: NameQueue,
     settings: AcquireSettings,
-    { kind, isForSet }: Call,
+    { kind, entry }: Call,
   ): Promise<ManagedLease | undefined> {
-    const entry = isForSet ? this.acquireTogether : this.acquire;
-    const callSite = this.#callSites.sample(this.#settings.elapsed.nowMs(), entry);
+    const callSite = this.#callSites.sample(this.settings.elapsed.nowMs(), entry);
     const pending = queue.join(kind, settings, callSite);
     const { signal } = settings;
     if (signal === undefined) return pending;
@@ -195,7 +150,7 @@ function holdOnReceipt(lease: ManagedLease | undefined): ManagedLease | undefine
   return lease;
 }
 
-function waitKindOf({ waitMs }: AcquireSettings): WaiterKind {
+export function waitKindOf({ waitMs }: AcquireSettings): WaiterKind {
   return waitMs === 0 ? "no-wait" : "wait";
 }
 
