@@ -1,6 +1,5 @@
 import type { Lease } from "../../api/lease.ts";
 import { LockError } from "../../api/lock-error.ts";
-import { explanationOf } from "../lease/blocked-loop.ts";
 import { type Frame, runInContext } from "../lease/context.ts";
 import { HeldLease } from "../lease/held-lease.ts";
 import { NestedLease } from "../lease/nested-lease.ts";
@@ -104,13 +103,11 @@ export function lossOf(lease: Lease): LockError | undefined {
 }
 
 /** `result` is the value that the callback returned. */
-export function lostDuringCallback(
-  loss: LockError,
-  { name: lockName, ttlMs }: Pick<Lease, "name" | "ttlMs">,
-  result?: unknown,
-): LockError {
+export function lostDuringCallback(loss: LockError, lease: Lease, result?: unknown): LockError {
+  const { name: lockName, ttlMs } = lease;
+  const explanation = unwrap(lease)?.lossExplanation ?? "";
   const why = loss.why ?? "ended";
   const advice = why === "expired" ? `; it was not renewed within its TTL of ${ttlMs} ms` : "";
-  const message = `lock ${JSON.stringify(lockName)} was lost before the callback finished: ${why}${advice}${explanationOf(loss)}`;
+  const message = `lock ${JSON.stringify(lockName)} was lost before the callback finished: ${why}${advice}${explanation}`;
   return new LockError("LEASE_LOST", message, { lockName, why, cause: loss, result });
 }

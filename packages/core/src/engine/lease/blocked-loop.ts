@@ -1,11 +1,8 @@
-import type { LockError } from "../../api/lock-error.ts";
 import type { Settings } from "../options/settings.ts";
 import type { Holding } from "./holding.ts";
 
 /** A renewal that is overdue by less than this fraction of the validity did not cause the expiry. */
 const OVERDUE_FRACTION_MIN = 1 / 3;
-
-const explanations = new WeakMap<LockError, string>();
 
 /**
  * Returns the text to append to the error of a lock that expired because the renewal timer could not fire, or an empty
@@ -22,14 +19,4 @@ export function explainExpiry(holding: Holding, { elapsed, provider }: Settings)
   return failure === undefined
     ? `${block}; the worker thread covers only blocks up to blockedMsMax`
     : `${block}, and the last renewal failed`;
-}
-
-/** Records the explanation of a loss, so that the errors derived from it can repeat it. */
-export function withExplanation(loss: LockError, explanation: string): LockError {
-  explanations.set(loss, explanation);
-  return loss;
-}
-
-export function explanationOf(loss: LockError): string {
-  return explanations.get(loss) ?? "";
 }

@@ -7,10 +7,10 @@ import { BLOCK_COUNT_MAX, BlockDetector } from "../../time/block-detector.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { Settings } from "../options/settings.ts";
 import { seenByCaller } from "../tracking/at-caller.ts";
-import { explanationOf } from "./blocked-loop.ts";
 import { nestingDepth } from "./context.ts";
 import { extend } from "./extend.ts";
 import type { Holding } from "./holding.ts";
+import type { LeaseLoss } from "./renewal.ts";
 import type { Renewer } from "./renewer.ts";
 import { checkOnRead } from "./signals.ts";
 import { reportToUnwrap } from "./unwrap.ts";
@@ -42,6 +42,8 @@ export class HeldLease implements ManagedLease {
   delayedBy: Delay | undefined = undefined;
   /** Set if the release showed that the lock was already gone. */
   lossAtRelease: LockError | undefined = undefined;
+  /** See {@link LeaseLoss.explanation}. */
+  lossExplanation = "";
   readonly #owner: LeaseOwner;
   readonly #holding: Holding;
   readonly #serverToken: bigint | undefined;
@@ -245,9 +247,10 @@ export class HeldLease implements ManagedLease {
   }
 
   /** Notifies the holder that the lock has ended. */
-  markLost(reason: LockError): void {
+  markLost({ error, explanation }: LeaseLoss): void {
     this.#released = ABSENT;
-    this.#abort(reason);
+    if (this.#loss === undefined) this.lossExplanation = explanation;
+    this.#abort(error);
   }
 
   /** Notifies the holder that the lock had ended before its release. */
@@ -294,7 +297,7 @@ export class HeldLease implements ManagedLease {
   #notHeldError(): LockError {
     const cause = this.#loss;
     const why = cause?.why ?? this.#state;
-    const message = `the lease on lock ${JSON.stringify(this.name)} was ${cause ? `lost: ${why}${explanationOf(cause)}` : why}`;
+    const message = `the lease on lock ${JSON.stringify(this.name)} was ${cause ? `lost: ${why}${this.lossExplanation}` : why}`;
     return new LockError("LEASE_LOST", message, { lockName: this.name, why, cause });
   }
 }

@@ -342,7 +342,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner {
     const why = GONE_AT_RELEASE;
     if (events.lost.hasSubscribers)
       events.lost.publish({ ...this.#endEvent(holding), why }, holding.trace);
-    holding.releasingLease?.markLostAtRelease(leaseLost(holding, why, this.settings));
+    holding.releasingLease?.markLostAtRelease(leaseLost(holding, why, this.settings).error);
   }
 
   #changed(afterRelease: boolean): void {

@@ -38,6 +38,10 @@ export class NestedLease implements ManagedLease {
     return this.outer.validForMs;
   }
 
+  get lossExplanation(): string {
+    return this.outer.lossExplanation;
+  }
+
   get lossAtRelease(): LockError | undefined {
     return this.outer.lossAtRelease;
   }

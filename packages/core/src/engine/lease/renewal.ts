@@ -1,7 +1,7 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { RenewRequest } from "../../provider/provider.ts";
 import type { Settings } from "../options/settings.ts";
-import { explainExpiry, withExplanation } from "./blocked-loop.ts";
+import { explainExpiry } from "./blocked-loop.ts";
 import type { Holding } from "./holding.ts";
 
 /** A renewal in flight. It is settled once, by its response or its timeout. */
@@ -42,16 +42,20 @@ export function renewRequest(
   return { name, holderId, ttlMs, ...(state !== undefined && { state }), ...(share && { share }) };
 }
 
-/** The abort reason of a lost lease. For an expired lease, the cause is the last renewal error. */
-export function leaseLost(holding: Holding, why: string, settings: Settings): LockError {
+/** Why a lease has ended without a release. */
+export interface LeaseLoss {
+  /** The abort reason. For an expired lease, its cause is the last renewal error. */
+  readonly error: LockError;
+  /** The end of the error's message, which errors that are derived from it repeat. It may be empty. */
+  readonly explanation: string;
+}
+
+export function leaseLost(holding: Holding, why: string, settings: Settings): LeaseLoss {
   const { name: lockName, failure } = holding;
   const explanation = why === "expired" ? explainExpiry(holding, settings) : "";
   const cause = why === "expired" ? failure : undefined;
   const message = `the lease on lock ${JSON.stringify(lockName)} was lost: ${why}${explanation}`;
-  return withExplanation(
-    new LockError("LEASE_LOST", message, { lockName, why, cause }),
-    explanation,
-  );
+  return { error: new LockError("LEASE_LOST", message, { lockName, why, cause }), explanation };
 }
 
 /** The error for renewing a lock that has ended. */
