@@ -97,7 +97,7 @@ export class Administration {
   }
 
   #holdingsOf(name: string): readonly Holding[] {
-    return this.#queues.find(name)?.held.holdings() ?? [];
+    return this.#queues.find(name)?.held.holdings.all() ?? [];
   }
 
   /**
@@ -120,7 +120,7 @@ export class Administration {
     const queue = this.#queues.find(state.name);
     const copy = { ...state, ...(queue?.waiterCount ? { localWaiters: queue.waiterCount } : {}) };
     if (state.fencingToken === undefined) return copy;
-    const own = queue?.held.find((each) => each.serverToken === state.fencingToken);
+    const own = queue?.held.holdings.find((each) => each.serverToken === state.fencingToken);
     const index = own?.leaseRef?.lease?.localIndex ?? 0;
     copy.fencingToken = composeToken(state.fencingToken, index, this.#settings.fenceBase);
     return copy;

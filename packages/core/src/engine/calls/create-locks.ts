@@ -80,7 +80,7 @@ class ProviderLocks implements LockManager {
       }),
     );
     this.#lossWatch = settings.provider.onLoss?.(({ name, holderId, why }) => {
-      const holding = this.#queues.find(name)?.held.withHolderId(holderId);
+      const holding = this.#queues.find(name)?.held.holdings.withHolderId(holderId);
       if (holding === undefined) return;
       this.#queues.renewer.catchUp(holding);
       this.#queues.renewer.lose(holding, why);

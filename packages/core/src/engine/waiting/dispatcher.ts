@@ -358,7 +358,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     const { share } = head.settings;
     const { held } = this.#owner;
     // A request that overtook a pending release would be refused because of this process's own lock.
-    const taken = held.units + held.releasingUnits + this.#owner.unitsAheadOf(this);
+    const taken = held.units + held.releases.units + this.#owner.unitsAheadOf(this);
     if (!fitsBeside(share, taken + position * unitsOf(share))) return undefined;
     if (!this.#overtaking?.prefersNewest) return this.#sameAsHeadAt(position);
     if (position > 0) return undefined;

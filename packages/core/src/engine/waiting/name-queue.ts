@@ -75,7 +75,7 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
       this.#attempts.add(dispatcher);
     }
     const { promise } = dispatcher.line.add(kind, settings, callSite);
-    this.held.onWaiter(kind === "wait" && isReadLock(settings.share));
+    this.held.releases.onWaiter(kind === "wait" && isReadLock(settings.share));
     dispatcher.dispatch();
     return promise;
   }

@@ -61,7 +61,7 @@ export function warnOfSelfWait(
   const lock = `lock ${JSON.stringify(name)}`;
   if (waitsForOwnContext(queue, share)) {
     warn(name, `${lock} was requested inside the callback that holds it`);
-  } else if (isReentrant && held.find(hasPlainCallback, CHECKED_COUNT_MAX)) {
+  } else if (isReentrant && held.holdings.find(hasPlainCallback, CHECKED_COUNT_MAX)) {
     // The holder's context may be untracked, so it is unknown whether this call is inside its callback.
     warn(name, `a reentrant call is waiting for ${lock}, which a non-reentrant callback holds`);
   }

@@ -1,0 +1,29 @@
+import type { Settings } from "../options/settings.ts";
+import type { Holding } from "./holding.ts";
+
+/** A shared lock is handed off for at most this long after its grant, so that writers in other processes get a turn. */
+const SHARED_HANDOFF_MS_MAX = 100;
+/** A lease that is not renewed needs its full TTL, so a hand-off may cost it no more than a round trip would. */
+const UNRENEWED_HANDOFF_MS_MAX = 10;
+
+/**
+ * True if another local lease may start on this grant. A lock that is handed off never becomes free on the backend, so
+ * without these limits, a process with a steady stream of callers would starve the waiters of every other process.
+ */
+export function isWithinHandOffLimits(
+  settings: Settings,
+  holding: Holding,
+  localIndex: number,
+): boolean {
+  const { share, ttlMs, minHoldUntilMs } = holding;
+  const { localHandoffMax, localHandoffMaxMs, elapsed, allowance } = settings;
+  if (localIndex > localHandoffMax) return false;
+  // An extended lock is not handed off, because the next caller did not request the longer TTL.
+  if (holding.isExtended) return false;
+  const nowMs = elapsed.nowWatchfulMs();
+  if (minHoldUntilMs !== undefined && nowMs < minHoldUntilMs) return false;
+  const ageMs = nowMs - holding.acceptedAtMs;
+  if (!holding.renewable && ageMs > Math.min(UNRENEWED_HANDOFF_MS_MAX, ttlMs / 100)) return false;
+  if (ageMs >= localHandoffMaxMs || (share && ageMs >= SHARED_HANDOFF_MS_MAX)) return false;
+  return !holding.isShort(nowMs, allowance);
+}

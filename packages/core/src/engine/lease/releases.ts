@@ -1,0 +1,141 @@
+import type { ReleaseOutcome } from "../../provider/provider.ts";
+import type { Settings } from "../options/settings.ts";
+import { isReadLock, unitsOf } from "../options/share-options.ts";
+import { RELEASED } from "./held-lease.ts";
+import type { Holding } from "./holding.ts";
+import type { InDoubt } from "./in-doubt.ts";
+import { publishLost, publishReleased } from "./lease-events.ts";
+import { LingeringReads } from "./lingering-reads.ts";
+import type { MinimumHold } from "./minimum-hold.ts";
+import type { Releaser } from "./releaser.ts";
+import { leaseLost } from "./renewal.ts";
+import type { Renewer } from "./renewer.ts";
+import { NewRelease } from "./requests.ts";
+
+/** The `why` of a loss that the release revealed. */
+const GONE_AT_RELEASE = "absent at release";
+
+/** The services that end the locks of one `Locks`. */
+export interface ReleaseServices {
+  readonly settings: Settings;
+  readonly renewer: Renewer;
+  readonly releaser: Releaser;
+  readonly inDoubt: InDoubt;
+  readonly minimumHold: MinimumHold;
+}
+
+export interface ReleasesOwner {
+  /** True if the lock could be handed to a reader that has not arrived yet. */
+  mayLinger(holding: Holding, localIndex: number): boolean;
+  handOff(holding: Holding, localIndex: number): boolean;
+  /** Stops counting and renewing a lock. `sendsRelease` is false if the lock is left to expire. */
+  remove(holding: Holding, sendsRelease: boolean): void;
+  /** Called when the backend has responded to a release. */
+  onCapacityChange(afterRelease: true): void;
+}
+
+/** Returns the locks of one name to the backend once their last lease has ended. */
+export class Releases {
+  readonly #owner: ReleasesOwner;
+  readonly #services: ReleaseServices;
+  #units = 0;
+  /** Created when the releases of two read locks first overlap. */
+  #lingering: LingeringReads | undefined;
+
+  constructor(owner: ReleasesOwner, services: ReleaseServices) {
+    this.#owner = owner;
+    this.#services = services;
+  }
+
+  /** Units whose release is in flight. */
+  get units(): number {
+    return this.#units;
+  }
+
+  get lingeringUnits(): number {
+    return this.#lingering?.units ?? 0;
+  }
+
+  /** Hands a lingering read lock to a new waiter, or releases the lingering locks if the waiter cannot use them. */
+  onWaiter(isWaitingReader: boolean): void {
+    if (isWaitingReader) this.#lingering?.onReader(this.#units > 0);
+    else this.#lingering?.releaseAll();
+  }
+
+  stopLingering(): void {
+    this.#lingering?.releaseAll();
+    this.#lingering = undefined;
+  }
+
+  /** Keeps a read lock for the next reader. Returns undefined if the lock should end now. */
+  linger(holding: Holding, localIndex: number): Promise<ReleaseOutcome> | undefined {
+    if (this.#units === 0 || !isReadLock(holding.share)) return undefined;
+    if (!this.#owner.mayLinger(holding, localIndex)) return undefined;
+    this.#lingering ??= new LingeringReads(
+      {
+        handOff: (lock, index) => this.#owner.handOff(lock, index),
+        release: (lock) => this.#send(lock),
+      },
+      this.#services.settings,
+    );
+    if (!this.#lingering.isWorthwhile) return undefined;
+    this.#services.renewer.cover(holding, Number.NEGATIVE_INFINITY);
+    return this.#lingering.add(holding, localIndex);
+  }
+
+  /** Ends a lock that has no lease: now, or when its minimum hold is over. */
+  end(holding: Holding): Promise<ReleaseOutcome> {
+    const { minimumHold, settings } = this.#services;
+    if (holding.minHoldLeftMs(settings.elapsed) === 0) return this.#send(holding);
+    if (settings.provider.capabilities.endsBy === "session") {
+      // The release comes long after the lease has ended, so it shows nothing about the lease.
+      holding.releasingLease = undefined;
+      const kept = minimumHold.keep(holding);
+      return kept.then(() => (holding.ended ? "absent" : this.#send(holding)));
+    }
+    this.#begin(holding, false);
+    return minimumHold.expireOnTime(holding).then((outcome) => this.#finish(holding, outcome));
+  }
+
+  #send(holding: Holding): Promise<ReleaseOutcome> {
+    const { releaser, inDoubt } = this.#services;
+    this.#begin(holding, true);
+    const request = new NewRelease(holding);
+    const reply = releaser.release(request, (response) => {
+      const outcome = response === "closed" ? "unknown" : response;
+      if (outcome === "unknown") {
+        void inDoubt.release({ ...request, inDoubt: true }, holding.trace);
+      }
+      return this.#finish(holding, outcome);
+    });
+    return reply === "released" ? RELEASED : Promise.resolve(reply);
+  }
+
+  #begin(holding: Holding, sendsRelease: boolean): void {
+    this.#units += unitsOf(holding.share);
+    this.#services.settings.activity.begin();
+    this.#owner.remove(holding, sendsRelease);
+  }
+
+  #finish(holding: Holding, outcome: ReleaseOutcome): ReleaseOutcome {
+    const { settings } = this.#services;
+    this.#units -= unitsOf(holding.share);
+    settings.activity.end();
+    if (outcome === "absent" && this.#shouldExist(holding)) {
+      publishLost(settings, holding, GONE_AT_RELEASE);
+      holding.releasingLease?.markLostAtRelease(
+        leaseLost(holding, GONE_AT_RELEASE, settings).error,
+      );
+    } else {
+      publishReleased(settings, holding, { outcome, handedOn: false });
+    }
+    this.#lingering?.onReleaseResponse();
+    this.#owner.onCapacityChange(true);
+    return outcome;
+  }
+
+  /** False once the lock may have expired: after its deadline, or at the end of a minimum hold that became its TTL. */
+  #shouldExist({ deadlineMs, finalDeadlineMs }: Holding): boolean {
+    return this.#services.settings.elapsed.nowSampledMs() < Math.min(deadlineMs, finalDeadlineMs);
+  }
+}
