@@ -8,20 +8,23 @@ import type { Settings } from "../options/settings.ts";
 import { isSameShare } from "../options/share-options.ts";
 import type { Acquirer } from "./acquirer.ts";
 import type { ForeignTurns } from "./foreign-turns.ts";
+import type { NameStatus } from "./name-status.ts";
 import { Repeats, requestedDelayMs } from "./repeats.ts";
 import type { Waiter } from "./waiter.ts";
+import { watchName } from "./watch-name.ts";
 
 type Result = Holding | Refusal | "fault" | "cancelled";
 
-/** A queue sends no response until the grant. A request that fails sooner than this may never have entered it. */
-const QUEUED_MS_MIN = 500;
+/** Why the loop pauses: before a retry, before the repeat of a single attempt, or to give other processes a turn. */
+type Pause = "sleeping" | "repeating" | "yielding";
 
 export interface AcquireLoopOwner {
   readonly name: string;
   readonly settings: Settings;
   readonly acquirer: Acquirer;
-  /** Reports whether a request that joined the backend's queue has found the lock held. */
-  onQueueResult(hasWaited: boolean): void;
+  readonly status: NameStatus;
+  /** Called when {@link AcquireLoop.awaitsTurn} has changed. */
+  onTurnChange(): void;
   /** The waiter whose options the loop's next request uses, or undefined if the loop is no longer needed. */
   waiterFor(loop: AcquireLoop): Waiter | undefined;
   /** False if the next request must be a single attempt. */
@@ -44,7 +47,7 @@ export class AcquireLoop {
   /** The mode of the current request. */
   share: Share | undefined = undefined;
   readonly #owner: AcquireLoopOwner;
-  #state: "idle" | "attempting" | "queued" | "sleeping" | "repeating" = "idle";
+  #state: "idle" | "attempting" | "queued" | Pause = "idle";
   #controller: AbortController | undefined;
   #wakeUp: (() => void) | undefined;
   /** Created at the first refusal or fault. */
@@ -75,7 +78,12 @@ export class AcquireLoop {
 
   /** True in the backend's queue and between retries. */
   get isWaiting(): boolean {
-    return this.#state === "queued" || this.#state === "sleeping";
+    return this.awaitsTurn || this.#state === "sleeping";
+  }
+
+  /** True in the backend's queue, and while the loop leaves the lock to other processes. */
+  get awaitsTurn(): boolean {
+    return this.#state === "queued" || this.#state === "yielding";
   }
 
   start(waiter: Waiter, afterRelease: boolean): void {
@@ -122,7 +130,7 @@ export class AcquireLoop {
 
   async #runAfterDelay(): Promise<void> {
     const { backoffMsMin, backoffMsMax, random } = this.#owner.settings;
-    await this.#sleep(Math.min(backoffMsMax, backoffMsMin * (0.5 + random.fraction())));
+    await this.#yieldTurn(Math.min(backoffMsMax, backoffMsMin * (0.5 + random.fraction())));
     await this.#run("cancelled");
   }
 
@@ -135,7 +143,7 @@ export class AcquireLoop {
     const { clock } = owner.settings;
     const endsAtMs = (clock.monotonicMs() + (waiter.timeoutAtMs ?? Number.POSITIVE_INFINITY)) / 2;
     await foreignTurns.offer(owner.name, async (delayMs) => {
-      await this.#sleep(delayMs);
+      await this.#yieldTurn(delayMs);
       return owner.waiterFor(this) === waiter && clock.monotonicMs() < endsAtMs;
     });
     await this.#run("cancelled");
@@ -172,7 +180,7 @@ export class AcquireLoop {
     if (result === "cancelled") return;
     const owner = this.#owner;
     const refusal = result === "fault" ? undefined : result;
-    const isRecovery = refusal?.why === "held" && !owner.mayJoinQueue(true);
+    const isRecovery = refusal?.why === "held" && owner.status.state === "failing";
     if (refusal !== undefined) owner.onRefusal(refusal, this.share);
     owner.dispatch();
     const waiter = owner.waiterFor(this);
@@ -184,7 +192,7 @@ export class AcquireLoop {
     }
     const isFirst = this.#backoff === undefined;
     this.#backoff ??= new Backoff(settings.backoffMsMin, settings.backoffMsMax, settings.random);
-    if (isFirst) this.#watch();
+    if (isFirst) this.#unwatch = watchName(settings.provider, owner.name, () => this.#wakeUp?.());
     if (refusal !== undefined && acquirer.canEnqueue && (isFirst || isRecovery)) return;
     const pollMs = Math.max(settings.backoffMsMin, refusal?.pollMs ?? Number.POSITIVE_INFINITY);
     const backoffMs = Math.min(pollMs, this.#backoff.nextMs(refusal?.retryAfterMs));
@@ -209,34 +217,40 @@ export class AcquireLoop {
     const isWait = kind === "wait";
     const join = isWait && expiryCount === 0 && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
     const { clock } = owner.settings;
-    const joinedAtMs = join ? clock.monotonicMs() : Number.POSITIVE_INFINITY;
+    const joinedAtMs = join ? clock.monotonicMs() : 0;
     const signal = join || isCancellable ? this.#signal() : undefined;
-    this.#state = join ? "queued" : "attempting";
-    const settle = (response: Result | "expired"): void => {
-      const result = response === "expired" ? "cancelled" : response;
-      if (response !== "fault") this.#expiryCount = response === "expired" ? expiryCount + 1 : 0;
-      if (join) owner.onQueueResult(showsContention(result));
-      this.#state = "idle";
+    const enter = (state: "idle" | "attempting" | "queued"): void => {
+      this.#state = state;
+      if (join) owner.onTurnChange();
+    };
+    const finish = (result: Result): void => {
       next(result);
       this.#onAttemptEnd?.();
     };
+    const settle = (response: Holding | Refusal | "expired"): void => {
+      enter("idle");
+      this.#expiryCount = response === "expired" ? expiryCount + 1 : 0;
+      if (join) owner.status.onQueueResponse(showsContention(response));
+      finish(response === "expired" ? "cancelled" : response);
+    };
     const report = (error: LockError): void => {
-      this.#state = "idle";
+      enter("idle");
       this.#requestedDelayMs = requestedDelayMs(error);
+      if (join) owner.status.onQueueError(clock.monotonicMs() - joinedAtMs);
       const isCancelled = signal?.aborted === true;
-      waiter.wasQueued ||= clock.monotonicMs() - joinedAtMs >= QUEUED_MS_MIN;
       if (!isCancelled) owner.onFault(error, settings.share);
-      settle(isCancelled ? "cancelled" : "fault");
+      finish(isCancelled ? "cancelled" : "fault");
     };
     const fail = (error: LockError, cleanup?: Cleanup): void => {
       const delayMs = signal?.aborted ? undefined : this.#repeatDelayMs(waiter, error);
       if (delayMs === undefined) report(error);
       else {
         void this.#prepareRepeat(waiter, delayMs, cleanup).then((mayRepeat) =>
-          mayRepeat ? settle("cancelled") : report(error),
+          mayRepeat ? finish("cancelled") : report(error),
         );
       }
     };
+    enter(join ? "queued" : "attempting");
     acquirer.send(name, settings, { join, isWait, expiryCount, signal, settle, fail });
   }
 
@@ -258,6 +272,7 @@ export class AcquireLoop {
     await cleanup?.tried;
     const isNeeded = this.#owner.waiterFor(this) === waiter;
     if (isNeeded && delayMs > 0) await this.#sleep(delayMs, "repeating");
+    this.#state = "idle";
     return cleanup?.isConfirmed ?? true;
   }
 
@@ -269,29 +284,15 @@ export class AcquireLoop {
     return this.#controller.signal;
   }
 
-  /**
-   * Ends the delay early when the provider reports that the lock may be free. Completing the subscription also ends it,
-   * because a notification may have been missed until then.
-   */
-  #watch(): void {
-    const { name, settings } = this.#owner;
-    const { provider } = settings;
-    if (provider.watch === undefined) return;
-    let isOver = false;
-    let watch: AsyncDisposable | undefined;
-    this.#unwatch = () => {
-      isOver = true;
-      if (watch !== undefined) void endWatch(watch);
-    };
-    const subscribe = async (): Promise<void> => {
-      watch = await provider.watch?.(name, () => this.#wakeUp?.());
-      if (!isOver) this.#wakeUp?.();
-      else if (watch !== undefined) await endWatch(watch);
-    };
-    subscribe().catch(() => undefined);
+  /** Leaves the lock to other processes. */
+  async #yieldTurn(delayMs: number): Promise<void> {
+    const delay = this.#sleep(delayMs, "yielding");
+    this.#owner.onTurnChange();
+    await delay;
+    this.#owner.onTurnChange();
   }
 
-  #sleep(delayMs: number, state: "sleeping" | "repeating" = "sleeping"): Promise<void> {
+  #sleep(delayMs: number, state: Pause = "sleeping"): Promise<void> {
     this.#state = state;
     return new Promise((resolve) => {
       const { clock } = this.#owner.settings;
@@ -306,15 +307,7 @@ export class AcquireLoop {
   }
 }
 
-function showsContention(result: Result): boolean {
+function showsContention(result: Holding | Refusal | "expired"): boolean {
   if (typeof result === "string") return false;
   return result instanceof Holding ? !result.isAtOnce : result.why === "held";
-}
-
-async function endWatch(watch: AsyncDisposable): Promise<void> {
-  try {
-    await watch[Symbol.asyncDispose]();
-  } catch {
-    // The watch ends when the provider closes its connection.
-  }
 }

@@ -1,17 +1,18 @@
-import { LockError, type LockErrorOptions } from "../../api/lock-error.ts";
+import type { LockError } from "../../api/lock-error.ts";
 import type { Refusal, Share } from "../../provider/provider.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
-import type { Delay } from "../lease/held-lease.ts";
 import type { HeldLocks } from "../lease/held-locks.ts";
 import type { Holding } from "../lease/holding.ts";
 import type { Settings } from "../options/settings.ts";
 import { fitsBeside, isReadLock, isSameShare, unitsOf } from "../options/share-options.ts";
 import { AcquireLoop, type AcquireLoopOwner } from "./acquire-loop.ts";
 import type { Acquirer } from "./acquirer.ts";
+import { NameStatus } from "./name-status.ts";
 import { Overtaking } from "./overtaking.ts";
 import { refusalError } from "./refusal-error.ts";
 import { isTransient } from "./repeats.ts";
 import { Streak } from "./streak.ts";
+import { outageError, type Rejection, rejectionError } from "./wait-errors.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
 import type { Waiter } from "./waiter.ts";
 
@@ -19,11 +20,6 @@ import type { Waiter } from "./waiter.ts";
 const REQUEST_COUNT_MAX = 64;
 /** Once a name has this many held units, further requests may wait for the event loop. */
 const BURST_UNITS = 64;
-/** For this long after a request has waited in the backend's queue, the next request joins that queue directly. */
-const CONTENDED_MS = 1_000;
-/** A queue sends no response until the grant, so a shorter wait could end before it notices an outage. */
-const DIRECT_WAIT_MS_MIN = 5_000;
-const NO_CONTEXT: LockErrorOptions = {};
 
 /** The services that the dispatchers of one `Locks` share. */
 export interface WaitServices {
@@ -56,17 +52,10 @@ export interface DispatcherOwner {
  */
 export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   readonly line: WaitLine = new WaitLine(this);
+  readonly status: NameStatus;
   readonly #owner: DispatcherOwner;
   /** The running acquire loops, oldest first. */
   readonly #loops: AcquireLoop[] = [];
-  /** How the last request ended, unless it was granted. */
-  #lastResult: "held" | "fault" | undefined;
-  #errorContext: LockErrorOptions = NO_CONTEXT;
-  #responseCount = 0;
-  /** When a request last had to wait in the backend's queue. */
-  #contendedAtMs: number | undefined;
-  /** True from a transient fault until the backend's next response. */
-  #hadFaults = false;
   /** Defined from when a waiter times out or aborts until the queue is served in order again, or is empty. */
   #overtaking: Overtaking | undefined;
   /** Defined if the backend has a queue that a single attempt can overtake. */
@@ -78,6 +67,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   constructor(owner: DispatcherOwner) {
     this.#owner = owner;
     const { acquirer, settings } = owner.services;
+    this.status = new NameStatus(settings, owner.held);
     this.#streak = acquirer.polls && acquirer.canEnqueue ? new Streak(settings.clock) : undefined;
   }
 
@@ -106,7 +96,11 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   get isBlocked(): boolean {
     const { head } = this.line;
     if (head === undefined) return false;
-    return this.#lastResult === "held" || this.#isHeldLocally(head.settings.share);
+    return this.status.state === "held" || this.status.isHeldLocally(head.settings.share);
+  }
+
+  get hasRequestInFlight(): boolean {
+    return this.#loops.some((loop) => loop.isInFlight);
   }
 
   get isWaitingOnBackend(): boolean {
@@ -126,7 +120,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     if (this.#isDispatching) return;
     this.#isDispatching = true;
     const head = this.line.first();
-    if (head !== undefined && this.#isHeldLocally(head.settings.share)) this.line.deny(head);
+    if (head !== undefined && this.status.isHeldLocally(head.settings.share)) this.line.deny(head);
     const loops = this.#loops;
     if (loops.length > 0) this.#cancelSurplus();
     for (let next = this.#eligibleAt(loops.length); next; next = this.#eligibleAt(loops.length)) {
@@ -183,46 +177,20 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
    * the outage would go unnoticed.
    */
   mayJoinQueue(isRetry: boolean): boolean {
-    if (this.#hadFaults) return false;
-    if (isRetry || this.#overtaking?.prefersNewest || this.#expectsContention) return true;
-    return this.#streak?.onRequest(this.line.head?.settings.waitMs) === true;
+    if (this.status.state === "failing") return false;
+    if (isRetry || this.#overtaking?.prefersNewest) return true;
+    const waitMs = this.line.head?.settings.waitMs;
+    return this.status.expectsContention(waitMs) || this.#streak?.onRequest(waitMs) === true;
   }
 
-  onQueueResult(hasWaited: boolean): void {
-    this.#contendedAtMs = hasWaited ? this.settings.clock.monotonicMs() : undefined;
-    if (hasWaited) this.#responseCount += 1;
-  }
-
-  get #expectsContention(): boolean {
-    if (this.#contendedAtMs === undefined) return false;
-    const { waitMs = Number.POSITIVE_INFINITY } = this.line.head?.settings ?? {};
-    const ageMs = this.settings.clock.monotonicMs() - this.#contendedAtMs;
-    return ageMs <= CONTENDED_MS && waitMs >= DIRECT_WAIT_MS_MIN;
+  /** Only the oldest request determines whether the name counts as queued. */
+  onTurnChange(): void {
+    if (this.#loops[0]?.awaitsTurn) this.status.onQueued();
+    else this.status.onDequeued();
   }
 
   leaseLimitError(): LockError | undefined {
     return this.#owner.services.leaseLimitError(this.name);
-  }
-
-  responseMark(share: Share | undefined): number {
-    const isHeld = this.isBlocked || this.#isBehindOthers || this.#isHeldLocally(share);
-    return isHeld ? -1 : this.#responseCount;
-  }
-
-  isKnownHeld({ responseMark, settings }: Waiter): boolean {
-    if (this.#responseCount !== responseMark) return true;
-    return this.#isBehindOthers || this.#isHeldLocally(settings.share);
-  }
-
-  /** What has delayed this waiter, if anything has. */
-  delayOf(waiter: Waiter): Delay | undefined {
-    if (this.isKnownHeld(waiter)) return "holder";
-    return waiter.unavailableSinceMs === undefined ? undefined : "fault";
-  }
-
-  errorContext(): LockErrorOptions {
-    const isInFlight = this.#loops.some((loop) => loop.isInFlight);
-    return isInFlight ? { ...this.#errorContext, outcome: "unknown" } : this.#errorContext;
   }
 
   waiterFor(loop: AcquireLoop): Waiter | undefined {
@@ -230,15 +198,16 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   }
 
   onGrant(holding: Holding): boolean {
+    const { status } = this;
     const error = this.leaseLimitError();
-    if (error !== undefined) this.#onLimit(error, holding.share);
-    // Read this first, because every recorded response counts as a wait.
-    const delay = this.line.head?.kind === "wait" ? this.delayOf(this.line.head) : undefined;
-    this.#recordResponse(undefined, NO_CONTEXT);
+    if (error !== undefined) this.#reject({ error, share: holding.share });
+    // Read this first, because the grant counts as a holder for every waiter.
+    const delay = this.line.head?.kind === "wait" ? status.delayOf(this.line.head) : undefined;
+    status.onGranted();
     const head = this.line.first();
     if (head === undefined || error !== undefined) return false;
     // The backend may have dropped a lock whose holder in this process has not been notified yet.
-    if (this.#isHeldLocally(holding.share)) return false;
+    if (this.status.isHeldLocally(holding.share)) return false;
     const waiter = head.accepts(holding) ? head : this.#overtaking?.recipientOf(holding, head);
     if (waiter === undefined) return false;
     if (waiter === head) this.onHeadServed();
@@ -249,59 +218,52 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   }
 
   onRefusal(refusal: Refusal, share: Share | undefined): void {
-    const { why, votes, outcome } = refusal;
-    if (why !== "held") {
+    if (refusal.why !== "held") {
       this.onFault(refusalError(this.name, refusal), share);
       return;
     }
     const head = this.line.first();
     if (head !== undefined && !isSameShare(head.settings.share, share)) {
       // The refusal shows only that the backend is reachable, because the first waiter requests a different mode.
-      this.#endOutage();
+      this.status.reset();
       return;
     }
-    this.#recordResponse("held", { ...(votes && { votes }), ...(outcome && { outcome }) });
+    this.status.onRefused(refusal);
     if (head !== undefined) this.line.deny(head);
   }
 
-  /** A permanent error rejects the waiters in the same mode. A transient error rejects those past `unavailableMs`. */
   onFault(error: LockError, share: Share | undefined): void {
-    const { line } = this;
-    this.#lastResult = "fault";
-    this.#errorContext = { cause: error, votes: error.votes, outcome: error.outcome };
-    if (error.code === "LIMIT_EXCEEDED") {
-      this.#onLimit(error, share);
-      return;
-    }
+    const { line, status } = this;
+    // While the oldest request is in the backend's queue, it decides the state. In an outage, that request fails too.
+    const isOldestQueued = this.#loops[0]?.isQueued === true;
+    status.onError(error);
     if (!isTransient(error)) {
-      line.rejectEach(({ settings }) =>
-        isSameShare(settings.share, share) ? copyOf(error) : undefined,
-      );
+      if (!isOldestQueued) status.onDropped();
+      this.#reject({ error, share });
       return;
     }
     const head = line.first();
     if (head !== undefined && head.kind !== "wait") line.reject(head, error);
-    // The oldest request is still in the backend's queue. If this is an outage, that request fails too.
-    if (this.#loops[0]?.isQueued) return;
-    const nowMs = this.settings.elapsed.nowMs();
-    this.#hadFaults = true;
-    line.rejectEach((waiter) => {
-      waiter.unavailableSinceMs ??= nowMs;
-      const { ttlMs, unavailableMs = ttlMs } = waiter.settings;
-      return nowMs - waiter.unavailableSinceMs >= unavailableMs ? copyOf(error) : undefined;
-    });
+    if (isOldestQueued) return;
+    status.onFailed();
+    line.rejectEach((waiter) => outageError(status, waiter, error));
   }
 
   onLoopEnd(loop: AcquireLoop): void {
     const loops = this.#loops;
     if (loops.at(-1) === loop) loops.pop();
     else loops.splice(loops.indexOf(loop), 1);
-    if (loops.length === 0) {
-      this.#lastResult = undefined;
-      this.#errorContext = NO_CONTEXT;
+    if (loops.length > 0) {
+      this.onTurnChange();
+    } else {
+      this.status.reset();
       this.#onStopped?.();
     }
     this.dispatch();
+  }
+
+  #reject(rejection: Rejection): void {
+    this.line.rejectEach((waiter) => rejectionError(this.status, waiter, rejection));
   }
 
   #updateOvertaking(overtaking: Overtaking): void {
@@ -312,14 +274,6 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     } else if (loop !== undefined && overtaking.prefersNewest) {
       overtaking.limitBlocking(head, loop.share);
     }
-  }
-
-  /** A limit rejects the calls that have not had to wait, as it does when they start. The other waiters retry. */
-  #onLimit(error: LockError, share: Share | undefined): void {
-    this.line.rejectEach((waiter) => {
-      if (waiter.kind === "wait" && (waiter.wasQueued || this.delayOf(waiter))) return undefined;
-      return isSameShare(waiter.settings.share, share) ? copyOf(error) : undefined;
-    });
   }
 
   /**
@@ -336,19 +290,6 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       this.dispatch();
     });
     return true;
-  }
-
-  /**
-   * True if a request is waiting and has seen no fault. The lock is then assumed to be held, because a backend's queue
-   * sends no response until the grant.
-   */
-  get #isBehindOthers(): boolean {
-    if (this.#lastResult === "fault" && !this.#loops[0]?.isQueued) return false;
-    return this.isWaitingOnBackend && !this.#hadFaults;
-  }
-
-  #isHeldLocally(share: Share | undefined): boolean {
-    return !fitsBeside(share, this.#owner.held.units);
   }
 
   /** The waiter at this position in the queue, if it could be granted together with all waiters before it. */
@@ -380,8 +321,8 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
 
   /** One request is enough to detect that the backend is reachable again, or that a polled lock is free. */
   get #requestCountMax(): number {
-    const isPolling = this.#lastResult === "held" && !this.acquirer.queuesWaiters;
-    return isPolling || this.#lastResult === "fault" ? 1 : REQUEST_COUNT_MAX;
+    const isPolling = this.status.state === "held" && !this.acquirer.queuesWaiters;
+    return isPolling || this.status.hasError ? 1 : REQUEST_COUNT_MAX;
   }
 
   /**
@@ -399,28 +340,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       if (position < neededCount && isUsable) continue;
       if (position === 0 && neededCount > 0 && loop.isQueued) this.#overtaking?.onTurnLost();
       loop.cancel();
-      if (position === 0) this.#lastResult = undefined;
+      if (position === 0) this.status.onDropped();
     }
   }
-
-  #recordResponse(result: "held" | undefined, errorContext: LockErrorOptions): void {
-    this.#responseCount += 1;
-    this.#lastResult = result;
-    this.#errorContext = errorContext;
-    this.#endOutage();
-  }
-
-  /** The backend has responded, so `unavailableMs` starts again for every waiter. */
-  #endOutage(): void {
-    if (!this.#hadFaults) return;
-    this.#hadFaults = false;
-    for (let waiter = this.line.head; waiter !== undefined; waiter = waiter.next) {
-      waiter.unavailableSinceMs = undefined;
-    }
-  }
-}
-
-/** Each caller gets its own error object, with its own stack trace. */
-function copyOf(error: LockError): LockError {
-  return Object.assign(new LockError(error.code, error.message, { cause: error.cause }), error);
 }

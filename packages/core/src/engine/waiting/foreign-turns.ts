@@ -21,7 +21,7 @@ const POLL_FRACTION = 1 / 500;
 const NAMES_MAX = 1_024;
 
 /** This process's recent use of one name. Times are in `Elapsed` milliseconds. */
-interface Streak {
+interface RecentUse {
   turnCount: number;
   releasedAtMs: number;
   nextOfferAtMs: number;
@@ -35,28 +35,28 @@ interface Streak {
 export class ForeignTurns {
   readonly #settings: Settings;
   /** Least recently released first. */
-  readonly #streaks = new Map<string, Streak>();
+  readonly #uses = new Map<string, RecentUse>();
 
   constructor(settings: Settings) {
     this.#settings = settings;
   }
 
   onRelease(name: string): void {
-    const streaks = this.#streaks;
-    const streak = streaks.get(name) ?? { turnCount: 0, releasedAtMs: 0, nextOfferAtMs: 0 };
-    streak.turnCount += 1;
-    streak.releasedAtMs = this.#settings.elapsed.nowMs();
-    streaks.delete(name);
-    streaks.set(name, streak);
-    if (streaks.size > NAMES_MAX) streaks.delete(streaks.keys().next().value as string);
+    const uses = this.#uses;
+    const use = uses.get(name) ?? { turnCount: 0, releasedAtMs: 0, nextOfferAtMs: 0 };
+    use.turnCount += 1;
+    use.releasedAtMs = this.#settings.elapsed.nowMs();
+    uses.delete(name);
+    uses.set(name, use);
+    if (uses.size > NAMES_MAX) uses.delete(uses.keys().next().value as string);
   }
 
   /** True if this process has used the lock repeatedly, and would now take it again without a break. */
   isOfferDue(name: string): boolean {
-    const streak = this.#streaks.get(name);
-    if (streak === undefined || streak.turnCount < TURNS_PER_OFFER) return false;
+    const use = this.#uses.get(name);
+    if (use === undefined || use.turnCount < TURNS_PER_OFFER) return false;
     const nowMs = this.#settings.elapsed.nowMs();
-    return nowMs >= streak.nextOfferAtMs && nowMs - streak.releasedAtMs < OFFER_MS;
+    return nowMs >= use.nextOfferAtMs && nowMs - use.releasedAtMs < OFFER_MS;
   }
 
   /** The delay before the next poll of a wait that began at `sinceMs`. */
@@ -72,9 +72,9 @@ export class ForeignTurns {
    */
   async offer(name: string, pause: (delayMs: number) => Promise<boolean>): Promise<void> {
     const { elapsed } = this.#settings;
-    const streak = this.#streaks.get(name);
-    if (streak === undefined) return;
-    streak.turnCount = 0;
+    const use = this.#uses.get(name);
+    if (use === undefined) return;
+    use.turnCount = 0;
     const startedAtMs = elapsed.nowMs();
     const offer = new Offer();
     while (offer.isOpen) {
@@ -83,7 +83,7 @@ export class ForeignTurns {
       if (!state) break;
       offer.observe(state, elapsed.nowMs() - pausedAtMs);
     }
-    if (offer.isUnused) streak.nextOfferAtMs = elapsed.nowMs() + UNUSED_PAUSE_MS;
+    if (offer.isUnused) use.nextOfferAtMs = elapsed.nowMs() + UNUSED_PAUSE_MS;
   }
 
   /** Ignores errors, because the next acquire request reports them. */

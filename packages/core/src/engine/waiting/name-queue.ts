@@ -137,7 +137,7 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
     if (!this.held.mayHandOff(holding, localIndex)) return false;
     waiting.onHeadServed();
     const lease = this.held.handOver(holding, localIndex, next);
-    lease.delayedBy = waiting.delayOf(next);
+    lease.delayedBy = waiting.status.delayOf(next);
     waiting.line.serve(next, lease);
     if (holding.share !== undefined) waiting.dispatch();
     return true;

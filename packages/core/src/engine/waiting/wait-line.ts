@@ -1,4 +1,4 @@
-import { LockError, type LockErrorCode, type LockErrorOptions } from "../../api/lock-error.ts";
+import { LockError } from "../../api/lock-error.ts";
 import type { Share } from "../../provider/provider.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import { startPatientTimer } from "../../time/patient-timer.ts";
@@ -6,6 +6,8 @@ import type { CallSite } from "../lease/forgotten-leases.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { AcquireSettings, Settings } from "../options/settings.ts";
 import { unitsOf } from "../options/share-options.ts";
+import type { NameStatus } from "./name-status.ts";
+import { type Reason, timeoutReason } from "./wait-errors.ts";
 import { Waiter, type WaiterKind } from "./waiter.ts";
 
 /** A timer that fires at least this late indicates a blocked event loop. */
@@ -17,12 +19,9 @@ export interface WaitLineOwner {
   countWaiter(share: Share | undefined, change: 1 | -1): void;
   /** Called after a waiter has timed out or was aborted. */
   onWaiterLeft(): void;
-  /** The value for {@link Waiter.responseMark} of a wait that begins now. */
-  responseMark(share: Share | undefined): number;
-  /** True if the lock was seen to be held during this wait, as opposed to the backend not responding. */
-  isKnownHeld(waiter: Waiter): boolean;
-  /** Error details for a caller that stops waiting: the last response, and whether a request is in flight. */
-  errorContext(): LockErrorOptions;
+  readonly status: NameStatus;
+  /** True if a request is in flight, whose outcome is unknown to a caller that stops waiting. */
+  readonly hasRequestInFlight: boolean;
 }
 
 /** A FIFO list of pending acquires, with their timeouts and abort signals. Adding and removing a waiter are O(1). */
@@ -76,8 +75,8 @@ export class WaitLine {
 
   add(kind: WaiterKind, settings: AcquireSettings, callSite: CallSite | undefined): Waiter {
     const owner = this.#owner;
-    const responseMark = owner.responseMark(settings.share);
-    const waiter = new Waiter(kind, settings, { responseMark, callSite });
+    const mark = owner.status.markFor(settings.share);
+    const waiter = new Waiter(kind, settings, { mark, callSite });
     const waitMs = kind === "wait" || kind === "timed-try" ? settings.waitMs : undefined;
     if (waitMs !== undefined || settings.signal !== undefined) this.#watch(waiter, waitMs);
     waiter.previous = this.#tail;
@@ -120,33 +119,18 @@ export class WaitLine {
 
   /** A blocked event loop must not count against the backend, so a response that is due gets the lost time back. */
   #onTimer(waiter: Waiter): void {
+    const { status } = this.#owner;
     const { clock } = this.#owner.settings;
     const { timeoutAtMs = 0, settings } = waiter;
     const lateMs = Math.min(clock.monotonicMs() - timeoutAtMs, settings.waitMs ?? 0);
-    const isUnanswered = !this.#owner.isKnownHeld(waiter) && !this.#owner.errorContext().cause;
+    const isUnanswered = !status.wasHeldDuring(waiter) && !status.hasError;
     if (lateMs < LATE_MS_MIN || !isUnanswered) this.#timeOut(waiter);
     else waiter.replaceTimer(startPatientTimer(clock, lateMs, () => this.#timeOut(waiter)));
   }
 
-  /** `WAIT_TIMEOUT` means that the lock was held, so a backend that never responded gives a different code. */
   #timeOut(waiter: Waiter): void {
-    if (waiter.isAborted) {
-      this.#abort(waiter);
-      return;
-    }
-    const within = `was not acquired within ${waiter.settings.waitMs ?? 0} ms`;
-    if (this.#owner.isKnownHeld(waiter)) {
-      this.#leave(waiter, {
-        code: "WAIT_TIMEOUT",
-        text: `${within}: it is held by another caller`,
-      });
-      return;
-    }
-    const { cause } = this.#owner.errorContext();
-    const { code, message } = LockError.is(cause)
-      ? cause
-      : ({ code: "BACKEND_UNAVAILABLE", message: "the backend did not respond" } as const);
-    this.#leave(waiter, { code, text: `${within}: ${message}` });
+    if (waiter.isAborted) this.#abort(waiter);
+    else this.#leave(waiter, timeoutReason(this.#owner.status, waiter));
   }
 
   #abort(waiter: Waiter): void {
@@ -161,16 +145,14 @@ export class WaitLine {
    * Removes and rejects a waiter. The outcome is `not-applied` if other waiters remain, because they take over any
    * request in flight.
    */
-  #leave(
-    waiter: Waiter,
-    reason: { readonly code: LockErrorCode; readonly text: string; readonly cause?: unknown },
-  ): void {
-    const { name } = this.#owner;
-    const context = this.#owner.errorContext();
+  #leave(waiter: Waiter, reason: Reason): void {
+    const { name, status, hasRequestInFlight } = this.#owner;
+    const { context } = status;
+    const outcome = hasRequestInFlight ? "unknown" : context.outcome;
     const error = new LockError(reason.code, `lock ${JSON.stringify(name)} ${reason.text}`, {
       ...context,
       lockName: name,
-      outcome: this.#size === 1 ? context.outcome : "not-applied",
+      outcome: this.#size === 1 ? outcome : "not-applied",
       cause: reason.cause ?? context.cause,
     });
     this.reject(waiter, error);

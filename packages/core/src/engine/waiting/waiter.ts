@@ -20,15 +20,11 @@ export class Waiter {
   readonly settings: AcquireSettings;
   readonly promise: Promise<HeldLease | undefined>;
   resolve!: (lease: HeldLease | Promise<never> | undefined) => void;
-  /** The number of backend responses before this wait began, or -1 if the lock was already known to be held. */
-  readonly responseMark: number;
+  /** Identifies the observations of `NameStatus` that were made during this wait. */
+  readonly mark: number;
   readonly callSite: CallSite | undefined;
-  /** When the current series of failed requests began for this waiter. */
-  unavailableSinceMs: number | undefined = undefined;
   /** When `waitMs` ends, on the monotonic clock. Undefined without a timeout. */
   timeoutAtMs: number | undefined = undefined;
-  /** True if a request stayed in the backend's queue before it failed, which shows that the lock was held. */
-  wasQueued = false;
   /** Created at the first fault of a single attempt. */
   repeats: Repeats | undefined = undefined;
   previous: Waiter | undefined = undefined;
@@ -39,11 +35,11 @@ export class Waiter {
   constructor(
     kind: WaiterKind,
     settings: AcquireSettings,
-    { responseMark, callSite }: Pick<Waiter, "responseMark" | "callSite">,
+    { mark, callSite }: Pick<Waiter, "mark" | "callSite">,
   ) {
     this.kind = kind;
     this.settings = settings;
-    this.responseMark = responseMark;
+    this.mark = mark;
     this.callSite = callSite;
     this.promise = new Promise((resolve) => {
       this.resolve = resolve;

@@ -1,0 +1,196 @@
+import type { LockError, LockErrorOptions } from "../../api/lock-error.ts";
+import type { Refusal, Share } from "../../provider/provider.ts";
+import type { Delay } from "../lease/held-lease.ts";
+import type { Settings } from "../options/settings.ts";
+import { fitsBeside } from "../options/share-options.ts";
+import type { Waiter } from "./waiter.ts";
+
+/**
+ * - `unknown`: no current request has shown anything about the lock.
+ * - `queued`: the oldest request is in the backend's queue, or pauses so that other processes get a turn. A queue sends no
+ *   response until the grant, so the lock is assumed to be held, but only for as long as this state lasts.
+ * - `held`: the last response was a refusal.
+ * - `failing`: the last request ended in a transient fault, and the backend has not responded since.
+ */
+export type NameState = "unknown" | "queued" | "held" | "failing";
+
+/**
+ * - `queued`, `dequeued`: the oldest request has started or stopped waiting for its turn.
+ * - `granted`, `refused`: the backend has responded.
+ * - `failed`: a transient fault.
+ * - `dropped`: the oldest request was cancelled, or ended at a limit or with a permanent error.
+ * - `reset`: nothing that was observed still applies, because no request is left or the first waiter wants another mode.
+ */
+export type NameEvent =
+  | "queued"
+  | "dequeued"
+  | "granted"
+  | "refused"
+  | "failed"
+  | "dropped"
+  | "reset";
+
+// biome-ignore format: a table
+const TRANSITIONS: Readonly<Record<NameEvent, Readonly<Record<NameState, NameState>>>> = {
+  queued:   { unknown: "queued",  queued: "queued",  held: "held",    failing: "failing" },
+  dequeued: { unknown: "unknown", queued: "unknown", held: "held",    failing: "failing" },
+  granted:  { unknown: "unknown", queued: "unknown", held: "unknown", failing: "unknown" },
+  refused:  { unknown: "held",    queued: "held",    held: "held",    failing: "held" },
+  failed:   { unknown: "failing", queued: "failing", held: "failing", failing: "failing" },
+  dropped:  { unknown: "unknown", queued: "unknown", held: "unknown", failing: "failing" },
+  reset:    { unknown: "unknown", queued: "unknown", held: "unknown", failing: "unknown" },
+};
+
+/** For this long after a request has waited in the backend's queue, the next request joins that queue directly. */
+const CONTENDED_MS = 1_000;
+/** A queue sends no response until the grant, so a shorter wait could end before it notices an outage. */
+const DIRECT_WAIT_MS_MIN = 5_000;
+/** A request that fails sooner than this may never have entered the backend's queue. */
+const QUEUED_MS_MIN = 500;
+/** The mark of a waiter that arrives while the lock is known to be held. It precedes every observation. */
+const HELD_ON_ARRIVAL = -1;
+const NO_CONTEXT: LockErrorOptions = {};
+
+type Waiting = Pick<Waiter, "mark" | "settings">;
+
+/**
+ * What this process knows about one name: whether the lock is held, or the backend is down. No other class stores or
+ * infers this. `wait-errors.ts` turns it into the errors that callers receive.
+ *
+ * Observations are numbered. A waiter keeps the number at its arrival as its mark, so that it is judged only by what
+ * was observed during its own wait.
+ */
+export class NameStatus {
+  readonly #settings: Pick<Settings, "clock" | "elapsed">;
+  readonly #local: { readonly units: number };
+  #state: NameState = "unknown";
+  /** The details of the last refusal or error. */
+  #context: LockErrorOptions = NO_CONTEXT;
+  /** The number of the last observation. */
+  #observation = 0;
+  /** The number of the last observation that showed a holder. */
+  #heldObservation = 0;
+  /** When a request last had to wait in the backend's queue. This hint chooses the route of a request, never an error. */
+  #contendedAtMs: number | undefined;
+  /** While `failing`: when each waiter first saw a fault of this outage, in `Elapsed` milliseconds. */
+  #failingSinceMs: WeakMap<Waiting, number> | undefined;
+
+  /** `local` counts the units that this process holds. */
+  constructor(settings: Pick<Settings, "clock" | "elapsed">, local: { readonly units: number }) {
+    this.#settings = settings;
+    this.#local = local;
+  }
+
+  get state(): NameState {
+    return this.#state;
+  }
+
+  /** The cause, votes and outcome for the error of a caller that stops waiting. */
+  get context(): LockErrorOptions {
+    return this.#context;
+  }
+
+  /** True if the last request ended with an error. */
+  get hasError(): boolean {
+    return this.#context.cause !== undefined;
+  }
+
+  onQueued(): void {
+    this.#apply("queued");
+  }
+
+  onDequeued(): void {
+    this.#apply("dequeued");
+  }
+
+  /** A request that joined the backend's queue has ended without an error. `hasWaited` is true if it met a holder. */
+  onQueueResponse(hasWaited: boolean): void {
+    this.#contendedAtMs = hasWaited ? this.#settings.clock.monotonicMs() : undefined;
+    if (hasWaited) this.#observeHolder();
+  }
+
+  /** A request that joined the backend's queue has failed after this time. */
+  onQueueError(queuedMs: number): void {
+    this.#contendedAtMs = undefined;
+    if (queuedMs >= QUEUED_MS_MIN) this.#observation += 1;
+  }
+
+  /** The remaining waiters are now behind the caller that receives the grant. */
+  onGranted(): void {
+    this.#context = NO_CONTEXT;
+    this.#observeHolder();
+    this.#apply("granted");
+  }
+
+  onRefused({ votes, outcome }: Refusal): void {
+    this.#context = { ...(votes && { votes }), ...(outcome && { outcome }) };
+    this.#observeHolder();
+    this.#apply("refused");
+  }
+
+  /** Records an error. Call {@link onFailed} or {@link onDropped} too, unless an older request is still queued. */
+  onError(error: LockError): void {
+    this.#context = { cause: error, votes: error.votes, outcome: error.outcome };
+  }
+
+  onFailed(): void {
+    this.#observation += 1;
+    this.#apply("failed");
+  }
+
+  onDropped(): void {
+    this.#apply("dropped");
+  }
+
+  reset(): void {
+    this.#context = NO_CONTEXT;
+    this.#apply("reset");
+  }
+
+  /** The mark of a waiter that arrives now. */
+  markFor(share: Share | undefined): number {
+    const isHeld = this.#state === "held" || this.#state === "queued" || this.isHeldLocally(share);
+    return isHeld ? HELD_ON_ARRIVAL : this.#observation;
+  }
+
+  isHeldLocally(share: Share | undefined): boolean {
+    return !fitsBeside(share, this.#local.units);
+  }
+
+  /** True if the lock was held at some time during this wait, in this process or another. */
+  wasHeldDuring({ mark, settings }: Waiting): boolean {
+    if (this.#heldObservation > mark || this.#state === "queued") return true;
+    return this.isHeldLocally(settings.share);
+  }
+
+  /** What has delayed this waiter, if anything has. */
+  delayOf(waiter: Waiting): Delay | undefined {
+    if (this.wasHeldDuring(waiter)) return "holder";
+    return this.#observation > waiter.mark ? "fault" : undefined;
+  }
+
+  /** Call it for each waiter after {@link onFailed}. Returns how long the current outage has lasted for that waiter. */
+  outageMsOf(waiter: Waiting): number {
+    const nowMs = this.#settings.elapsed.nowMs();
+    this.#failingSinceMs ??= new WeakMap();
+    const sinceMs = this.#failingSinceMs.get(waiter) ?? nowMs;
+    this.#failingSinceMs.set(waiter, sinceMs);
+    return nowMs - sinceMs;
+  }
+
+  /** True if a wait with this timeout should join the backend's queue without a single attempt first. */
+  expectsContention(waitMs: number = Number.POSITIVE_INFINITY): boolean {
+    if (this.#contendedAtMs === undefined || waitMs < DIRECT_WAIT_MS_MIN) return false;
+    return this.#settings.clock.monotonicMs() - this.#contendedAtMs <= CONTENDED_MS;
+  }
+
+  #observeHolder(): void {
+    this.#observation += 1;
+    this.#heldObservation = this.#observation;
+  }
+
+  #apply(event: NameEvent): void {
+    this.#state = TRANSITIONS[event][this.#state];
+    if (this.#state !== "failing") this.#failingSinceMs = undefined;
+  }
+}
