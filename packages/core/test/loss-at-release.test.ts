@@ -112,3 +112,13 @@ test.each(["exclusive", "shared"] as const)(
     expect(await locks.tryAcquire("a")).toBeDefined();
   },
 );
+
+test("G-06 using returns only after a release that failed at once has been repeated", async () => {
+  const { provider, locks, clock } = setUp();
+  provider.faults.release = ({ inDoubt }, real) =>
+    inDoubt ? after(clock, 50).then(real) : "unknown";
+  const isHeld = locks.using("a", () => 42).then(async () => (await locks.inspect("a")).held);
+  await clock.advance(0);
+  await clock.advance(50);
+  expect(await isHeld).toBe(false);
+});

@@ -1,4 +1,5 @@
-import type { ReleaseOutcome } from "../../provider/provider.ts";
+import type { ReleaseOutcome, Reply } from "../../provider/provider.ts";
+import { waitAtMost } from "../../time/waits.ts";
 import type { Settings } from "../options/settings.ts";
 import { isReadLock, unitsOf } from "../options/share-options.ts";
 import { RELEASED } from "./held-lease.ts";
@@ -12,6 +13,11 @@ import { leaseLost } from "./renewal.ts";
 import type { Renewer } from "./renewer.ts";
 import { NewRelease } from "./requests.ts";
 
+/**
+ * Until this time after its start, a failed release waits for its first repeat. A serverless platform freezes the process
+ * when the handler returns, which would leave the lock held for its TTL.
+ */
+const REPEAT_WITHIN_MS = 1_000;
 /** The `why` of a loss that the release revealed. */
 const GONE_AT_RELEASE = "absent at release";
 
@@ -98,17 +104,22 @@ export class Releases {
   }
 
   #send(holding: Holding): Promise<ReleaseOutcome> {
-    const { releaser, inDoubt } = this.#services;
+    const { releaser, inDoubt, settings } = this.#services;
     this.#begin(holding, true);
     const request = new NewRelease(holding);
-    const reply = releaser.release(request, (response) => {
-      const outcome = response === "closed" ? "unknown" : response;
-      if (outcome === "unknown") {
-        void inDoubt.release({ ...request, inDoubt: true }, holding.trace);
-      }
-      return this.#finish(holding, outcome);
+    const sentAtMs = settings.clock.monotonicMs();
+    const reply = releaser.release(request, (response): Reply<ReleaseOutcome> => {
+      if (response === "released" || response === "absent") return this.#finish(holding, response);
+      const { tried } = inDoubt.begin({ ...request, inDoubt: true }, holding.trace);
+      this.#finish(holding, "unknown");
+      const endsAtMs = sentAtMs + Math.min(REPEAT_WITHIN_MS, settings.releaseTimeoutMs);
+      const leftMs = endsAtMs - settings.clock.monotonicMs();
+      if (leftMs <= 0) return "unknown";
+      return waitAtMost(settings.clock, leftMs, tried).then(() => "unknown");
     });
-    return reply === "released" ? RELEASED : Promise.resolve(reply);
+    return reply === "released"
+      ? RELEASED
+      : Promise.resolve<ReleaseOutcome>(reply as Reply<ReleaseOutcome>);
   }
 
   #begin(holding: Holding, sendsRelease: boolean): void {
