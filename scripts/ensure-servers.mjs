@@ -10,8 +10,6 @@ const TEST_PROGRAMS = {
   "test:ci": ["pgbouncer"],
   "test:all": ["pgbouncer", "chromium"],
 };
-/** Sentinel, Redis Cluster and Kubernetes never run in containers, so every backend together needs these programs. */
-const LOCAL_PROGRAMS = ["redis", "etcd", "kubernetes"];
 
 /**
  * Finds or installs server programs, and reports the source of each on stderr.
@@ -20,7 +18,7 @@ const LOCAL_PROGRAMS = ["redis", "etcd", "kubernetes"];
  * @returns {Promise<Record<string, string>>} Environment variables for the command that runs next.
  */
 export async function ensureServers(wanted = "test") {
-  const { findServer, serverKinds } = await importTool("test-servers");
+  const { findServer, LOCAL_PROGRAMS, serverKinds } = await importTool("test-servers");
   const { programsOf } = await importTool("backends");
   const hasEveryBackend = typeof wanted === "string" && wanted !== "test";
   const programs =

@@ -8,6 +8,9 @@ const EXEMPT_FILES = [
   "packages/core/src/time/event-loop.ts",
   "packages/core/src/support/random.ts",
   "packages/config/src/thread/worker-link.ts",
+  // These observe the real event loop and the global timers, which no `Clock` represents.
+  "packages/config/src/thread/fake-timers.ts",
+  "packages/config/src/thread/loop-watch.ts",
 ];
 
 const BANNED_CODE: Readonly<Record<string, RegExp>> = {
@@ -25,7 +28,15 @@ const NAMED_IMPORT =
   /import\s*\{(?<names>[^}]*)\}\s*from\s*["'](?:node:)?(?<source>crypto|os)["']/g;
 const WHOLE_IMPORT =
   /import\s+(?:\*\s+as\s+)?[\w$]+\s+from\s*["'](?:node:)?(?<source>crypto|os)["']/;
-const ALLOWED_NAMES = ["constants", "createHash", "hash", "hostname", "tmpdir", "userInfo"];
+const ALLOWED_NAMES = [
+  "constants",
+  "createHash",
+  "hash",
+  "homedir",
+  "hostname",
+  "tmpdir",
+  "userInfo",
+];
 
 /** Reports library code that uses a clock, timer or random number directly, which a simulation could not replay. */
 export function timeProblems(file: TrackedFile): string[] {

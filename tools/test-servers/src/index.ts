@@ -33,7 +33,7 @@ export { type ServerCapabilities, serverCapabilities } from "./server-capabiliti
 export { ServerClock } from "./server-clock.ts";
 export { ServerHandle } from "./server-handle.ts";
 export type { ServerKind } from "./server-kind.ts";
-export { type ServerKindName, serverKinds } from "./server-kinds.ts";
+export { LOCAL_PROGRAMS, type ServerKindName, serverKinds } from "./server-kinds.ts";
 export type { ServerSource } from "./server-source.ts";
 export { skipNote } from "./skip-note.ts";
 export {

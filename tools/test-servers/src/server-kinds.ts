@@ -17,3 +17,6 @@ export const serverKinds: Readonly<
 };
 
 export type ServerKindName = keyof typeof serverKinds;
+
+/** Sentinel, Redis Cluster and Kubernetes never run in containers, so every backend together needs these programs. */
+export const LOCAL_PROGRAMS: readonly string[] = ["redis", "etcd", "kubernetes"];

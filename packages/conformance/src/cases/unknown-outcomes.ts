@@ -51,15 +51,28 @@ export const unknownOutcomeCases: readonly ConformanceCase[] = [
     id: "unknown-try",
     invariants: ["G-06"],
     title:
-      "tryAcquire rejects with outcome unknown if its response is lost, and the lock is released",
+      "tryAcquire rejects with outcome unknown if every response is lost, and the lock is released",
     async run(context) {
       const [probe, other] = [await context.probe(), await context.open()];
       const locks = await context.locks({ provider: probe, ttlMs: context.ttl(LONG_TTL_MS) });
-      probe.plan = losingReplies(1);
+      probe.plan = losingReplies(Number.POSITIVE_INFINITY);
       const name = context.name();
       const error = await rejectsWith("BACKEND_UNAVAILABLE", locks.tryAcquire(name));
       assert.equal(error.outcome, "unknown");
       await context.becomesFree(other, name, COMPENSATION_BOUND_MS);
+    },
+  },
+  {
+    id: "unknown-try-repeated",
+    invariants: ["G-06"],
+    title: "tryAcquire whose first response is lost is not refused by its own request",
+    async run(context) {
+      const probe = await context.probe();
+      const locks = await context.locks({ provider: probe, ttlMs: context.ttl(LONG_TTL_MS) });
+      probe.plan = losingReplies(1);
+      const lease = await locks.tryAcquire(context.name());
+      assert.ok(lease !== undefined, "the repeated attempt was refused");
+      await lease.release();
     },
   },
   {

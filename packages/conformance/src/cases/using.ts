@@ -103,12 +103,16 @@ export const usingCases: readonly ConformanceCase[] = [
   {
     id: "using-lost-at-release",
     invariants: ["G-10"],
-    title: "using returns the work's value if only the release detects the loss",
+    title: "using rejects with the work's value if only the release detects the loss",
     async run(context) {
       const probe = await context.probe();
       const locks = await context.locks({ provider: probe });
       probe.plan = { released: () => "absent" };
-      assert.equal(await locks.using(context.name(), () => "value"), "value");
+      const error = await rejectsWith(
+        "LEASE_LOST",
+        locks.using(context.name(), () => "value"),
+      );
+      assert.equal(error.result, "value");
     },
   },
   {

@@ -76,7 +76,7 @@ export class TimeBound {
   #warnOfSkew(behindMs: number): void {
     if (this.#nameToWarn === undefined) return;
     const message =
-      `${this.#nameToWarn}: a response's Date is about ${Math.round(behindMs / 1_000)} s behind an earlier response. ` +
+      `${this.#nameToWarn}: the time of a response is about ${Math.round(behindMs / 1_000)} s behind an earlier response. ` +
       "Clocks that differ by more than skewMs can cause two holders; synchronize the servers' clocks, or raise skewMs";
     this.#nameToWarn = undefined;
     process.emitWarning(message, { type: "HoldfastWarning", code: "HOLDFAST_CLOCK_SKEW" });
