@@ -33,7 +33,7 @@ export interface Answer<Response> {
   /** Monotonic time read before the request was sent. */
   readonly sentAtMs: number;
   /** True if the response may belong to a second copy of the request, sent by a user-supplied client. */
-  readonly mayBeResent: boolean;
+  readonly mayBeResent?: boolean;
 }
 
 /** Maximum number of endpoints that one call fails over to. */
