@@ -306,15 +306,21 @@ test.concurrent.each(RELEASE_PAIRS)(
     );
     const locks = common.map((backend) => placeOn(backend, `killed ${killed} before ${next}`));
     const ttlMs = SHORT_TTL_MS;
-    const tokens = await Promise.all(
-      locks.map((lock) => victim.ask("acquire", { ...lock, ttlMs })),
-    );
-    await victim.kill();
+    const tokens = await connectAndAcquire(victim, locks, ttlMs).finally(() => victim.kill());
     const waitMs = ttlMs + LATE_MS_MAX;
     const later = await Promise.all(locks.map((lock) => heir.ask("acquire", { ...lock, waitMs })));
     for (const [index, token] of tokens.entries()) expect(later[index]).toBeGreaterThan(token);
   },
 );
+
+/** Connects first, because loading a driver can block the event loop for longer than a short TTL. */
+async function connectAndAcquire(who: Participant, locks: readonly LockPlace[], ttlMs: number) {
+  for (const lock of locks) {
+    await who.ask("acquire", lock);
+    await who.ask("release", lock);
+  }
+  return await Promise.all(locks.map((lock) => who.ask("acquire", { ...lock, ttlMs })));
+}
 
 function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
