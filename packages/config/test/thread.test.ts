@@ -90,6 +90,16 @@ describe("a blocked event loop", () => {
     expect(lease.signal.reason).toBeUndefined();
   });
 
+  test("G-17 using rejects if its lock is broken during a block, before any renewal", async () => {
+    const locks = await open(fileUrl, { blockedMsMax: 60_000 });
+    const program = `
+      import { connectLocks } from "@holdfast/config";
+      await (await connectLocks("${fileUrl}")).breakLock("taken", { any: true });`;
+    const work = () =>
+      execFileSync(process.execPath, ["--input-type=module", "-e", program], { cwd });
+    await expect(locks.using("taken", work)).rejects.toMatchObject({ code: "LEASE_LOST" });
+  });
+
   test("G-02 reports a broken lock before its deadline", async () => {
     const locks = await open(fileUrl, { ...THREAD, ttlMs: 3_000 });
     const lease = await locks.acquire("broken");
