@@ -1,4 +1,5 @@
-import type { Clock, Timer } from "../../time/clock.ts";
+import type { Clock } from "../../time/clock.ts";
+import { WakeTimer } from "../../time/wake-timer.ts";
 
 interface Sleeper {
   dueMs: number;
@@ -12,11 +13,11 @@ export class PollTimer {
   readonly #sleepers = new Map<string, Sleeper>();
   /** The number of waiters by name. */
   readonly #waiterCounts = new Map<string, number>();
-  #timer: Timer | undefined;
-  #dueMs = Number.POSITIVE_INFINITY;
+  readonly #timer: WakeTimer;
 
   constructor(clock: Clock) {
     this.#clock = clock;
+    this.#timer = new WakeTimer(clock, () => this.#wakeDue());
   }
 
   /** The number of names that have waiters. */
@@ -35,39 +36,25 @@ export class PollTimer {
     const sleeper = this.#sleepers.get(name) ?? newSleeper(dueMs);
     sleeper.dueMs = Math.min(sleeper.dueMs, dueMs);
     this.#sleepers.set(name, sleeper);
-    this.#arm(dueMs);
+    this.#timer.wakeBy(dueMs);
     return sleeper.woken;
   }
 
   wake(name: string): void {
     this.#sleepers.get(name)?.wake();
     this.#sleepers.delete(name);
-    if (this.#sleepers.size === 0) this.#disarm();
+    if (this.#sleepers.size === 0) this.#timer.cancel();
   }
 
   wakeAll(): void {
     for (const name of this.#sleepers.keys()) this.wake(name);
   }
 
-  #arm(dueMs: number): void {
-    if (dueMs >= this.#dueMs) return;
-    this.#disarm();
-    this.#dueMs = dueMs;
-    const delayMs = Math.max(0, Math.ceil(dueMs - this.#clock.monotonicMs()));
-    this.#timer = this.#clock.setTimer(delayMs, () => this.#wakeDue());
-  }
-
-  #disarm(): void {
-    this.#timer?.cancel();
-    this.#dueMs = Number.POSITIVE_INFINITY;
-  }
-
   #wakeDue(): void {
     const nowMs = this.#clock.monotonicMs();
-    this.#disarm();
     for (const [name, { dueMs }] of this.#sleepers) {
       if (dueMs <= nowMs) this.wake(name);
-      else this.#arm(dueMs);
+      else this.#timer.wakeBy(dueMs);
     }
   }
 }
