@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { type Clock, type LockProvider, manualClock } from "../src/index.ts";
+import { type Clock, type LockProvider, manualClock, type Random } from "../src/index.ts";
 import {
   compareAndSwap,
   leaseTable,
@@ -11,6 +11,7 @@ import {
 
 export interface ClientOptions {
   readonly clock?: Clock;
+  readonly random?: Random;
   readonly skewMs?: number;
   /** How far the clock of this client's front end is behind. */
   readonly behindMs?: number;
@@ -24,6 +25,15 @@ export interface ClientOptions {
 interface Route {
   readonly bound: TimeBound;
   readonly behindMs: number;
+}
+
+/** A repeatable sequence of fractions. */
+export function fractions(seed: number): () => number {
+  let state = seed * 7_919;
+  return () => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state / 2_147_483_647;
+  };
 }
 
 /** A compare-and-swap service in virtual time, whose only visible clock is the `Date` header. */

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { createLocks, type Locks } from "../src/index.ts";
-import { type ClientOptions, DatedService } from "./dated-service.ts";
+import { createLocks, type Locks, systemRandom } from "../src/index.ts";
+import { type ClientOptions, DatedService, fractions } from "./dated-service.ts";
 
 const FOREVER = { waitMs: 3_600_000 };
 
@@ -11,6 +11,7 @@ class Fleet {
   /** The processes that have held the lock, in order. */
   readonly served: number[] = [];
   readonly #processes: Locks[] = [];
+  readonly #random = { holderId: () => systemRandom.holderId(), fraction: fractions(1) };
 
   constructor() {
     let count = 0;
@@ -21,8 +22,9 @@ class Fleet {
   }
 
   open(options: ClientOptions = {}): Locks {
-    const provider = this.service.open({ commandTimeoutMs: 2_000, ...options });
-    const locks = createLocks({ provider, localHandoffMax: 0 });
+    const random = this.#random;
+    const provider = this.service.open({ commandTimeoutMs: 2_000, random, ...options });
+    const locks = createLocks({ provider, random, localHandoffMax: 0 });
     this.#processes.push(locks);
     return locks;
   }
@@ -56,7 +58,7 @@ function ids(count: number, from = 0): number[] {
 }
 
 describe("a fleet of waiting processes", () => {
-  test("G-14 100 waiters cost few requests, keep the row small and leave the holder its lease", async () => {
+  test("G-14 100 waiters cost few requests, keep the queue short and leave the holder its lease", async () => {
     const fleet = new Fleet();
     const { service } = fleet;
     const lease = await service.run(fleet.open().acquire("job"));
@@ -66,7 +68,7 @@ describe("a fleet of waiting processes", () => {
     await fleet.advance(5_000);
     expect((service.requestCount - requestsBefore) / 5 / 100).toBeLessThanOrEqual(2);
     expect((service.putCount - putsBefore) / 5).toBeLessThanOrEqual(20);
-    expect(service.rows.get("job")?.row.body.length).toBeLessThan(1_500);
+    expect(await service.run(fleet.open().inspect("job"))).toMatchObject({ waiters: 8 });
     expect(await service.run(lease.release())).toBe("released");
     expect(await fleet.advance(1_000, () => fleet.served.length > 0)).toBe(true);
   });
@@ -116,6 +118,26 @@ describe("a fleet of waiting processes", () => {
       expect(fleet.served.slice(0, orderedCount)).toEqual(ids(orderedCount));
     },
   );
+
+  test("G-07 the readers of one process do not displace those of another from the queue", async () => {
+    const fleet = new Fleet();
+    const { service } = fleet;
+    const writer = fleet.open();
+    const lease = await service.run(writer.acquire("doc"));
+    let readCount = 0;
+    const read = (): Promise<void> => {
+      readCount += 1;
+      return service.sleep(500);
+    };
+    const reads = [fleet.open(), fleet.open()].flatMap((locks) =>
+      ids(12).map(() => locks.using("doc", read, { shared: true, ...FOREVER })),
+    );
+    await fleet.advance(10_000);
+    expect(await service.run(writer.inspect("doc"))).toMatchObject({ waiters: 24 });
+    await service.run(lease.release());
+    expect(await fleet.advance(300, () => readCount === 24)).toBe(true);
+    await service.run(Promise.all(reads));
+  });
 
   test.each([
     { rivals: "processes that return at once", options: {} },

@@ -1,6 +1,6 @@
 import { assert, describe, expect, test } from "vitest";
 import { type AcquireRequest, type Clock, createLocks, systemRandom } from "../src/index.ts";
-import { DatedService } from "./dated-service.ts";
+import { DatedService, fractions } from "./dated-service.ts";
 
 const TTL_MS = 2_000;
 const PAD_MS = 2_000;
@@ -21,14 +21,6 @@ function freezableClock(real: Clock): Clock & { lostMs: number } {
     wallMs: () => real.wallMs() + 3_600_000,
     bootMs: () => real.bootMs(),
     setTimer: (delayMs, callback) => real.setTimer(delayMs, callback),
-  };
-}
-
-function fractions(seed: number): () => number {
-  let state = seed * 7_919;
-  return () => {
-    state = (state * 48_271) % 2_147_483_647;
-    return state / 2_147_483_647;
   };
 }
 

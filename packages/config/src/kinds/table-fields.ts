@@ -15,12 +15,12 @@ export const LEASE_TABLE_FIELDS = {
     maximum: 31_536_000_000,
     description: "How long an unused row is kept, in milliseconds. Default: 3600000.",
   },
-  /** How many waiters of one lock are queued in FIFO order. Default: 8. */
+  /** How many processes that wait for one lock are queued in FIFO order. Default: 8. */
   maxQueued: {
     type: "integer",
     minimum: 1,
     maximum: 1_000,
-    description: "How many waiters of one lock are queued in FIFO order. Default: 8.",
+    description: "How many processes that wait for one lock are queued in FIFO order. Default: 8.",
   },
 } as const;
 

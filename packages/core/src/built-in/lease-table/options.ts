@@ -21,8 +21,8 @@ export interface LeaseTableOptions {
    */
   readonly retentionMs?: number;
   /**
-   * How many waiters of one lock are queued in FIFO order (1 to 1,000). Each writes the lock's row about once a second.
-   * Further waiters only read the row until the queue has room. Default: 8.
+   * How many processes that wait for one lock are queued in FIFO order (1 to 1,000). Each writes the lock's row about
+   * once a second. Further processes only read the row until the queue has room. Default: 8.
    */
   readonly maxQueued?: number;
   /** The time source. Pass the same object to `createLocks`. Default: the system clock. */

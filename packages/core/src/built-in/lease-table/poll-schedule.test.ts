@@ -4,10 +4,10 @@ import { EMPTY_VIEW } from "./row-format.ts";
 import { EXCLUSIVE, Ledger, WAITER_LIFE_US } from "./rules.ts";
 import type { Reading } from "./views.ts";
 
-const WAITER = { limit: EXCLUSIVE, units: 1, until: WAITER_LIFE_US };
+const WAITER = { limit: EXCLUSIVE, units: 1 };
 const STATE = {
   ...EMPTY_VIEW.state,
-  waiters: ["0", "1", "2", "3"].map((id) => ({ ...WAITER, id })),
+  waiters: ["0", "1", "2", "3"].map((id, at) => ({ ...WAITER, id, until: WAITER_LIFE_US + at })),
 };
 /** A row that was written just now, with the waiters `0` to `3`. */
 const READING: Reading = {

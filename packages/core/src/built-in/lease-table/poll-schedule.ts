@@ -1,10 +1,11 @@
+import { processesAhead } from "./queue-place.ts";
 import type { Reading } from "./views.ts";
 
 /** Each interval divides the next, so that the polls of different names coincide and share a statement. */
 const INTERVALS_MS = [2, 4, 8, 16, 48, 96];
 /** Queued waiters repeat their request at multiples of this interval, so that all of them share a statement. */
 const REFRESH_MS_MIN = 960;
-/** The number of waiters at the front of a queue whose polls never slow down beyond the store's intervals. */
+/** The number of processes at the front of a queue whose polls never slow down beyond the store's intervals. */
 const FRONT_COUNT = 3;
 const OUTSIDE_INTERVAL_MS_MAX = 2_000;
 
@@ -57,11 +58,9 @@ export class PollSchedule {
     const sinceGrantMs = (nowUs - (view.state.holders.at(-1)?.token ?? view.stamp)) / 1_000;
     // Each waiter ahead needs two writes, to acquire and to release. Faster polls would only slow those writes down.
     const aheadMs = Math.max(2 + 4 * position, 2 * position * writeMs);
+    const isAtFront = processesAhead(ledger, id) < FRONT_COUNT;
     const wantedMs = Math.max(aheadMs, sinceGrantMs / 4, nameCount / 2);
-    return longestUpTo(
-      wantedMs,
-      position < FRONT_COUNT ? this.#frontIntervalsMs : this.#backIntervalsMs,
-    );
+    return longestUpTo(wantedMs, isAtFront ? this.#frontIntervalsMs : this.#backIntervalsMs);
   }
 
   #nextMultiple(afterMs: number, intervalMs: number): number {

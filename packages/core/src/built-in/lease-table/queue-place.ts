@@ -1,6 +1,6 @@
 /*
  * Every queued waiter rewrites the row about once a second, and every waiter reads it, so a long queue has a quadratic
- * cost. Only the first `maxQueued` waiters therefore keep an entry. The others read the row until the queue has room.
+ * cost. Only the first `maxQueued` processes therefore keep their entries. The others read the row until the queue has room.
  *
  * The row's rules do not enforce this limit. Waiters that join together can exceed it, and the surplus entries then
  * expire. Clients with a higher limit, or with none, can keep the queue full indefinitely.
@@ -8,7 +8,7 @@
 import type { Acquire, Ledger } from "./rules.ts";
 
 /**
- * A waiter's limit grows by one each time this many queued waiters have been served. It therefore joins even a queue
+ * A waiter's limit grows by one each time this many queued processes have been served. It therefore joins even a queue
  * that is always full, and it joins before newer waiters do.
  */
 const SERVED_PER_EXTRA_ENTRY = 16;
@@ -27,12 +27,13 @@ export class QueuePlace {
     this.#maxQueued = maxQueued;
   }
 
-  /** Counts the waiters that have left the queue. While the holders stay the same, none of them was served. */
+  /** Counts the processes that have left the queue. While the holders stay the same, none of them was served. */
   observe(ledger: Ledger): void {
     const previous = this.#previous;
     this.#previous = ledger;
     if (previous === undefined || hasSameNewestHolder(previous, ledger)) return;
-    for (const id of previous.waiters.keys()) if (!ledger.waiters.has(id)) this.#servedCount += 1;
+    const served = [...previous.waiters.values()].filter(({ id }) => !ledger.waiters.has(id));
+    this.#servedCount += new Set(served.map(({ until }) => until)).size;
   }
 
   isWriteDue(ledger: Ledger, nowMs: number): boolean {
@@ -42,11 +43,26 @@ export class QueuePlace {
 
   /** Whether the waiter could take the lock, join the queue or keep its position by writing to the row. */
   mayWrite(ledger: Ledger): boolean {
-    const position = [...ledger.waiters.keys()].indexOf(this.operation.id);
-    const aheadCount = position < 0 ? ledger.waiters.size : position;
+    const aheadCount = processesAhead(ledger, this.operation.id);
     const limit = this.#maxQueued + Math.floor(this.#servedCount / SERVED_PER_EXTRA_ENTRY);
     return aheadCount < limit || wouldGrant(ledger, this.operation);
   }
+}
+
+/**
+ * Counts the processes that are queued before a waiter, or all of them if it is not queued. A process refreshes its
+ * readers and permits in one write, which gives their entries the same expiry.
+ */
+export function processesAhead({ waiters }: Ledger, id: string): number {
+  const expiries = new Set<number>();
+  for (const waiter of waiters.values()) {
+    if (waiter.id === id) {
+      expiries.delete(waiter.until);
+      break;
+    }
+    expiries.add(waiter.until);
+  }
+  return expiries.size;
 }
 
 export function wouldGrant(ledger: Ledger, operation: Acquire): boolean {
