@@ -46,9 +46,7 @@ test.each<[string, Call]>([
 test("G-17 a leader whose release finds the lock gone rejoins the election", async () => {
   const { locks, vanish } = setUp();
   let termCount = 0;
-  expect(await locks.lead("a", () => (++termCount === 1 ? vanish() : "second term"))).toBe(
-    "second term",
-  );
+  expect(await locks.lead("a", () => (++termCount === 1 ? vanish() : 2))).toBe(2);
 });
 
 test("G-10 a loss at the release does not replace the callback's error", async () => {

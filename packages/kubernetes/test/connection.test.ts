@@ -5,7 +5,7 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { createLocks, type Locks, systemClock } from "@holdfast/core";
+import { createLocks, type LockManager, systemClock } from "@holdfast/core";
 import { type Certificate, createCertificate, until } from "@holdfast/test-servers";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type KubernetesOptions, kubernetes } from "../src/index.ts";
@@ -77,7 +77,7 @@ function writeKubeconfig(clusters: Record<string, object>, user: object = { toke
   writeFile("config", JSON.stringify(config));
 }
 
-function open(options: KubernetesOptions = {}): Locks {
+function open(options: KubernetesOptions = {}): LockManager {
   const kubeconfig = path.join(folder, "config");
   const locks = createLocks({
     provider: kubernetes({ namespace: "locks", kubeconfig, ...options }),
@@ -86,19 +86,22 @@ function open(options: KubernetesOptions = {}): Locks {
   return locks;
 }
 
-async function connect(options: KubernetesOptions = {}): Promise<Locks> {
+async function connect(options: KubernetesOptions = {}): Promise<LockManager> {
   const locks = open(options);
   await locks.inspect("a");
   return locks;
 }
 
-function recovers(locks: Locks): Promise<void> {
+function recovers(locks: LockManager): Promise<void> {
   const works = () => locks.inspect("a").then(Boolean, () => false);
   return until("a request succeeds", works, RECOVERY_MS_MAX);
 }
 
 /** Connects, and returns a function that expects five requests to fail, two seconds apart on the provider's clock. */
-async function connectForOutage(): Promise<{ locks: Locks; fail(code: string): Promise<void> }> {
+async function connectForOutage(): Promise<{
+  locks: LockManager;
+  fail(code: string): Promise<void>;
+}> {
   let skippedMs = 0;
   const clock = Object.create(systemClock, {
     monotonicMs: { value: () => systemClock.monotonicMs() + skippedMs },
