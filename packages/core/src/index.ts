@@ -20,7 +20,12 @@ export {
   type LockErrorOptions,
   type Outcome,
 } from "./api/lock-error.ts";
-export type { IdleOptions, LockManager, ManagedLeaseSet } from "./api/lock-manager.ts";
+export type {
+  AdoptOptions,
+  IdleOptions,
+  LockManager,
+  ManagedLeaseSet,
+} from "./api/lock-manager.ts";
 export type { CloseOptions, CloseReport, Locks } from "./api/locks.ts";
 export type {
   AcquireOptions,

@@ -12,8 +12,9 @@ import {
 import { faultyProvider } from "./faulty-provider.ts";
 
 const NAMES: readonly (readonly [string, unknown, RegExp])[] = [
-  ["empty", "", /1 to 255 bytes.*has 0/],
-  ["longer than 255 bytes", "é".repeat(128), /has 256/],
+  ["empty", "", /1 to 4096 bytes.*has 0/],
+  ["longer than 4 KiB", "é".repeat(2_049), /has 4098/],
+  ["long, with a control character at its end", `${"a".repeat(300)}\n`, /control characters/],
   ["with a control character", "a\u0000b", /control characters/],
   ["with a lone surrogate", "a\ud800", /lone surrogates/],
   ["no string", 42, /must be a string.*not 42/],

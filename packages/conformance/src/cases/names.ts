@@ -49,13 +49,15 @@ const LOOKALIKES: readonly string[] = [
   "00",
 ];
 
+/** Core shortens longer names. */
 const LONGEST = 255;
+const LONGEST_ACCEPTED = 4_096;
 
 /** Names that must be refused before anything is sent. */
 const BAD_NAMES: readonly unknown[] = [
   "",
-  "a".repeat(LONGEST + 1),
-  "é".repeat(LONGEST / 2 + 1),
+  "a".repeat(LONGEST_ACCEPTED + 1),
+  "é".repeat(LONGEST_ACCEPTED / 2 + 1),
   "a\u0000b",
   "a\nb",
   "a\u007f",
@@ -107,6 +109,19 @@ export const nameCases: readonly ConformanceCase[] = [
         assert.equal(lease.name, name);
         assert.equal(await lease.release(), "released");
       }
+    },
+  },
+  {
+    id: "names-long",
+    invariants: ["G-01", "G-12"],
+    title: "names of 4 KiB that differ only at the end are different locks",
+    async run(context) {
+      const [locks, other] = [await context.locks(), await context.locks()];
+      const start = context.name("é").padEnd(LONGEST_ACCEPTED - 2, "x");
+      await using lease = await locks.acquire(`${start}1`, { waitMs: 5_000 });
+      assert.equal(await other.tryAcquire(`${start}1`), undefined);
+      await using different = await other.tryAcquire(`${start}2`);
+      assert.ok(different !== undefined && different.name !== lease.name);
     },
   },
   {

@@ -6,7 +6,7 @@ import type { ReleaseOutcome } from "../provider/provider.ts";
  */
 export interface Lease<Token extends bigint | undefined = bigint | undefined>
   extends AsyncDisposable {
-  /** The name of the lock. */
+  /** The name of the lock. A name of more than 255 bytes is shortened to its start and a hash. */
   readonly name: string;
   /**
    * Higher than the token of every earlier holder that this lease excludes. Send it with each write, and have the

@@ -17,6 +17,12 @@ export interface IdleOptions {
   readonly timeoutMs?: number | undefined;
 }
 
+/** Options for {@link LockManager.adopt}. */
+export interface AdoptOptions {
+  /** Whether to renew the lease in the background. Default: the setting of the detached lease. */
+  readonly renew?: boolean | undefined;
+}
+
 /** A {@link LeaseSet} from a {@link LockManager}. */
 export interface ManagedLeaseSet<Token extends bigint | undefined = bigint | undefined>
   extends LeaseSet<Token> {
@@ -31,7 +37,7 @@ export interface ManagedLeaseSet<Token extends bigint | undefined = bigint | und
  */
 export interface LockManager<Token extends bigint | undefined = bigint | undefined>
   extends Locks<Token> {
-  // These four have the documentation of `Locks`, and differ only in the type of the lease.
+  // These three have the documentation of `Locks`, and differ only in the type of the lease.
   acquire(name: string, options?: AcquireOptions): Promise<ManagedLease<Token>>;
   tryAcquire(name: string, options?: TryAcquireOptions): Promise<ManagedLease<Token> | undefined>;
   using<Result>(
@@ -39,7 +45,18 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
     work: (lease: ManagedLease<Token>) => Result | PromiseLike<Result>,
     options?: UsingOptions,
   ): Promise<Result>;
-  adopt(ticket: Ticket): Promise<ManagedLease<Token>>;
+
+  /**
+   * Takes over a lease that was detached in this or another process.
+   *
+   * @example
+   * ```ts
+   * await using lease = await locks.adopt(JSON.parse(message.ticket), { renew: true });
+   * ```
+   * @throws {LockError} `LEASE_LOST` if the lock has ended, `UNSUPPORTED` if the backend cannot transfer locks, or
+   * `BACKEND_UNAVAILABLE`, after which the ticket can be used again.
+   */
+  adopt(ticket: Ticket, options?: AdoptOptions): Promise<ManagedLease<Token>>;
 
   /**
    * Runs `work` under the lock if the lock is free, and otherwise skips it. Makes a single attempt, as `tryAcquire`

@@ -1,5 +1,5 @@
 import type { AcquireRequest, Grant, LockProvider, Refusal } from "../provider/provider.ts";
-import { checkName } from "../support/validation.ts";
+import { checkName, STORED_NAME_BYTES_MAX } from "../support/validation.ts";
 import type { BridgeProvider } from "./bridge/bridge-provider.ts";
 
 type Enqueue = NonNullable<LockProvider["enqueue"]>;
@@ -29,7 +29,7 @@ export function withPrefix<Provider extends LockProvider>(
   provider: Provider,
   prefix: string,
 ): Provider {
-  checkName(prefix, "prefix");
+  checkName(prefix, "prefix", STORED_NAME_BYTES_MAX);
   if (Buffer.byteLength(prefix) > PREFIX_BYTES_MAX) {
     throw new RangeError(`prefix must have at most ${PREFIX_BYTES_MAX} bytes of UTF-8`);
   }

@@ -44,7 +44,7 @@ export interface Share {
  *
  * `holderId` is unique to each attempt and proves ownership. It has at most 64 ASCII letters, digits, `-` and `_`, and
  * must never appear in an error, an event or a {@link LockState}. `name` is 1 to 320 bytes of UTF-8 without control
- * characters (255 from the caller, plus prefixes). `ttlMs` is a whole number of milliseconds within the provider's
+ * characters (255 from core, plus prefixes). `ttlMs` is a whole number of milliseconds within the provider's
  * capabilities.
  */
 export interface Claim {

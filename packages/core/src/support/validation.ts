@@ -3,7 +3,9 @@
  * names the parameter and the accepted values. It never quotes a string that could be a URL or a password.
  */
 
-const NAME_BYTES_MAX = 255;
+const NAME_BYTES_MAX = 4_096;
+/** Longer names are shortened; see `stored-name.ts`. */
+export const STORED_NAME_BYTES_MAX = 255;
 export const DESCRIPTION_BYTES_MAX = 200;
 
 /** Fast path for printable ASCII names. */
@@ -13,13 +15,17 @@ const LONE_SURROGATE = /\p{Cs}/u;
 const SCALAR_TEXT = /^(-?[\d.]{1,16} ?(ms|s|m|h|d)?|true|false|)$/;
 const CONNECTION_STRING = /:\/\/|@|(password|pwd)\s*=/i;
 
-/** A name or prefix: 1 to 255 bytes of UTF-8, no control characters, no lone surrogates. */
-export function checkName(name: unknown, parameter = "name"): asserts name is string {
+/** A name or prefix: 1 to `bytesMax` bytes of UTF-8, no control characters, no lone surrogates. */
+export function checkName(
+  name: unknown,
+  parameter = "name",
+  bytesMax: number = NAME_BYTES_MAX,
+): asserts name is string {
   if (typeof name === "string" && PLAIN_NAME.test(name)) return;
-  const expected = `${parameter} must be a string of 1 to ${NAME_BYTES_MAX} bytes of UTF-8`;
+  const expected = `${parameter} must be a string of 1 to ${bytesMax} bytes of UTF-8`;
   if (typeof name !== "string") throw new TypeError(`${expected}, not ${show(name)}`);
   const bytes = Buffer.byteLength(name);
-  if (bytes < 1 || bytes > NAME_BYTES_MAX) {
+  if (bytes < 1 || bytes > bytesMax) {
     throw new RangeError(`${expected}; ${showName(name)} has ${bytes}`);
   }
   if (CONTROL_CHARACTER.test(name)) {

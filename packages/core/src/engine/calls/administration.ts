@@ -2,6 +2,7 @@ import { LockError } from "../../api/lock-error.ts";
 import type { BreakOptions } from "../../api/locks-options.ts";
 import type { Finding, ListRequest, LockState } from "../../provider/provider.ts";
 import { composeToken } from "../../support/fencing-token.ts";
+import { storedName } from "../../support/stored-name.ts";
 import { checkBoolean, checkKeys, checkName } from "../../support/validation.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { Holding } from "../lease/holding.ts";
@@ -25,8 +26,9 @@ export class Administration {
     this.#refuseIfClosed = refuseIfClosed;
   }
 
-  async inspect(name: string): Promise<LockState> {
-    checkName(name);
+  async inspect(given: string): Promise<LockState> {
+    checkName(given);
+    const name = storedName(given);
     this.#refuseIfClosed(name);
     const { provider } = this.#settings;
     const inspect = provider.inspect?.bind(provider);
@@ -51,8 +53,9 @@ export class Administration {
     }
   }
 
-  async breakLock(name: string, target: BreakOptions): Promise<boolean> {
-    checkName(name);
+  async breakLock(given: string, target: BreakOptions): Promise<boolean> {
+    checkName(given);
+    const name = storedName(given);
     checkKeys(target, "breakLock(target)", ["incarnation", "any", "force"]);
     const { incarnation, any, force } = target as {
       incarnation?: string;

@@ -2,7 +2,12 @@ import type { Lease, ManagedLease, Ticket } from "../../api/lease.ts";
 import type { LeaseSet } from "../../api/lease-set.ts";
 import type { ListedLock, ListOptions } from "../../api/listing.ts";
 import { LockError } from "../../api/lock-error.ts";
-import type { IdleOptions, LockManager, ManagedLeaseSet } from "../../api/lock-manager.ts";
+import type {
+  AdoptOptions,
+  IdleOptions,
+  LockManager,
+  ManagedLeaseSet,
+} from "../../api/lock-manager.ts";
 import type { CloseOptions, CloseReport, Locks } from "../../api/locks.ts";
 import type {
   AcquireOptions,
@@ -18,7 +23,7 @@ import type {
   TryUsingResult,
 } from "../../api/single-attempts.ts";
 import type { Capabilities, Finding, LockProvider, LockState } from "../../provider/provider.ts";
-import { checkBoolean, checkFunction, checkObject } from "../../support/validation.ts";
+import { checkBoolean, checkFunction, checkKeys, checkObject } from "../../support/validation.ts";
 import { acquireAll, usingAll } from "../composed/acquire-all.ts";
 import { lead } from "../composed/lead.ts";
 import { once } from "../composed/once.ts";
@@ -222,16 +227,20 @@ class ProviderLocks implements LockManager {
     return this.#administration.ping();
   }
 
-  adopt(ticket: Ticket): Promise<ManagedLease> {
-    const adoption = this.#adopt(ticket);
+  adopt(ticket: Ticket, options?: AdoptOptions): Promise<ManagedLease> {
+    const adoption = this.#adopt(ticket, options);
     this.#adoptions.add(adoption);
     const forget = (): void => void this.#adoptions.delete(adoption);
     adoption.then(forget, forget);
     return adoption;
   }
 
-  async #adopt(input: Ticket): Promise<ManagedLease> {
-    const { ticket, minHoldMs } = readTicket(input, this.#settings);
+  async #adopt(input: Ticket, options: AdoptOptions = {}): Promise<ManagedLease> {
+    checkKeys(options, "adopt(ticket, options)", ["renew"]);
+    const { ticket: detached, minHoldMs } = readTicket(input, this.#settings);
+    const { renew = detached.renewable } = options;
+    checkBoolean(renew, "renew");
+    const ticket = { ...detached, renewable: renew };
     this.#requests.admit(ticket.name);
     const { capabilities, name: provider } = this.#settings.provider;
     if (!capabilities.transferable) {

@@ -2,7 +2,12 @@ import type { ListedLock, ListOptions } from "../../api/listing.ts";
 import { LockError } from "../../api/lock-error.ts";
 import type { Locks } from "../../api/locks.ts";
 import type { LockHolder, LockState } from "../../provider/provider.ts";
-import { checkBoolean, checkKeys, checkName } from "../../support/validation.ts";
+import {
+  checkBoolean,
+  checkKeys,
+  checkName,
+  STORED_NAME_BYTES_MAX,
+} from "../../support/validation.ts";
 import { serializable } from "./serializable.ts";
 
 type Listing = (
@@ -48,7 +53,7 @@ export async function* listLocks(
   checkKeys(options, "list(options)", ["prefix", "includeUnnamed"]);
   const { prefix = "", includeUnnamed = false } = options;
   checkBoolean(includeUnnamed, "includeUnnamed");
-  if (prefix !== "") checkName(prefix, "prefix");
+  if (prefix !== "") checkName(prefix, "prefix", STORED_NAME_BYTES_MAX);
   const listing = (locks as { readonly [LISTING]?: Listing })[LISTING];
   if (listing === undefined) {
     throw new LockError(

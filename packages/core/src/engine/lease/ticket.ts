@@ -1,7 +1,13 @@
 import type { Ticket } from "../../api/lease.ts";
 import { LockError } from "../../api/lock-error.ts";
 import { LOCAL_INDEX_MAX } from "../../support/fencing-token.ts";
-import { checkBoolean, checkInteger, checkKeys, checkName } from "../../support/validation.ts";
+import {
+  checkBoolean,
+  checkInteger,
+  checkKeys,
+  checkName,
+  STORED_NAME_BYTES_MAX,
+} from "../../support/validation.ts";
 import type { Settings } from "../options/settings.ts";
 import { checkShare, shareOf, ticketShareOf } from "../options/share-options.ts";
 import type { Holding } from "./holding.ts";
@@ -80,7 +86,7 @@ function checkTicket(ticket: Ticket, settings: Settings): void {
     const found = typeof version === "number" ? `, not ${version}` : "";
     throw new RangeError(`ticket.version must be 1${found}`);
   }
-  checkName(name, "ticket.name");
+  checkName(name, "ticket.name", STORED_NAME_BYTES_MAX);
   if (typeof holderId !== "string" || !/^[\w-]{1,64}$/.test(holderId)) {
     throw new TypeError("ticket.holderId must be 1 to 64 letters, digits, - and _");
   }

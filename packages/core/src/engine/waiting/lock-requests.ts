@@ -1,6 +1,7 @@
 import type { ManagedLease } from "../../api/lease.ts";
 import { LockError, type Outcome } from "../../api/lock-error.ts";
 import type { AcquireOptions } from "../../api/locks-options.ts";
+import { admittedName, storedName } from "../../support/stored-name.ts";
 import { checkName } from "../../support/validation.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import { isContextTracked } from "../lease/context.ts";
@@ -59,11 +60,12 @@ export class LockRequests {
 
   /** Whether the attempt in flight grants the name to its only waiter. Undefined if that waiter may wait for a holder. */
   watchAttempt(name: string): Promise<boolean> | undefined {
-    return this.#queues.find(name)?.watchAttempt();
+    return this.#queues.find(storedName(name))?.watchAttempt();
   }
 
   /** Like {@link acquire}, with validated options and without entering an outer lease. */
-  request(name: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
+  request(given: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
+    const name = admittedName(given);
     const trace = traceCall(this.settings, settings.share);
     if (trace === undefined) return this.#enter(name, settings, call);
     return trace.observe(name, () => this.#enter(name, { ...settings, trace }, call));

@@ -1,5 +1,6 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { Share } from "../../provider/provider.ts";
+import { admittedName } from "../../support/stored-name.ts";
 import { framesOf } from "../lease/context.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Holding } from "../lease/holding.ts";
@@ -21,7 +22,7 @@ const nestedJobs = new WeakMap<HeldLease, NestedLease>();
  * stale work a fresh fencing token.
  */
 export function outerLease(settings: Settings, name: string): HeldLease | undefined {
-  return framesOf(settings, name).find(({ kind }) => kind !== "plain")?.lease;
+  return framesOf(settings, admittedName(name)).find(({ kind }) => kind !== "plain")?.lease;
 }
 
 /** Begins a nested call. Returns undefined for a scheduled job that has already run under this lease in its period. */
