@@ -112,7 +112,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
       settings,
       budget: this.#budget,
       answers: this.answers,
-      isNeeded: () => this.#waiters.isBusy,
+      isNeeded: () => this.#waiters.needsLockSession,
       opened: (session, validMs) => {
         this.#opened(session, validMs);
         this.#inspector.channel.listenOn(session);
@@ -130,6 +130,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
       sessions: this.sessions,
       budget: this.#budget,
       opened: (session, validMs) => this.#opened(session, validMs),
+      listenOn: (session) => this.#inspector.channel.listenOn(session),
       startRelease: (lock) => this.startRelease(lock),
     });
     this.#inspector = new Inspector({

@@ -1,8 +1,17 @@
 import { createLocks } from "@holdfast/core";
-import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
+import { type PostgresServer, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
-import { faultOf, giveBack, providerOf, request, sessionsOn, signal, take } from "./requests.ts";
+import {
+  faultOf,
+  giveBack,
+  providerOf,
+  request,
+  sessionsOn,
+  signal,
+  take,
+  waiting,
+} from "./requests.ts";
 
 let server: PostgresServer;
 
@@ -23,6 +32,23 @@ test("G-15 a request that was lost on a dead idle session does not make the lock
   expect(await provider.release({ ...lost, inDoubt: true })).toBe("unknown");
   expect(await provider.tryAcquire(request("job"))).toMatchObject({ granted: true });
 });
+
+test("G-15 a wait on a dead connection ends long before its slice", async () => {
+  await using holder = providerOf(server);
+  await using provider = providerOf(server);
+  await take(holder, request("wait"));
+  const fault = faultOf(provider.enqueue(waiting("wait")[0]));
+  const waiters = () => server.query("SELECT pid FROM pg_locks WHERE NOT granted");
+  await until("it waits", async () => (await waiters()).length === 1);
+  const pid = Number((await waiters())[0]?.["pid"]);
+  await signal(server, pid, "STOP");
+  try {
+    expect((await fault).message).toContain("did not end a cancelled wait");
+  } finally {
+    await signal(server, pid, "CONT");
+  }
+  await until("it is gone", async () => (await waiters()).length === 0);
+}, 30_000);
 
 test("G-11 the late grant of an abandoned request leaves the next holder's lock exclusive", async () => {
   await using provider = providerOf(server);

@@ -103,10 +103,10 @@ export class HolderChannel {
 
   /**
    * Listens on this session unless another is already listening, and moves to another session when it ends.
-   * LISTEN is not awaited: if it fails, requests to this provider just time out.
+   * LISTEN is not awaited: if it fails, requests to this provider just time out. Returns whether it uses the session.
    */
-  listenOn(session: Session): void {
-    if (this.isListening) return;
+  listenOn(session: Session): boolean {
+    if (this.isListening) return false;
     this.#session = session;
     session.onNotification((notification) => this.#onNotification(notification));
     session.onEnd(() => {
@@ -115,6 +115,7 @@ export class HolderChannel {
     });
     const text = `LISTEN "${CHANNEL}"; LISTEN "${this.#own}"`;
     session.run({ text, rowMode: "array" }).catch(() => undefined);
+    return true;
   }
 
   /** Sends a request. `answer` may never settle, so call `forget` to stop waiting. */

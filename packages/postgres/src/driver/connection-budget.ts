@@ -10,6 +10,7 @@ import {
 import type { PostgresSettings } from "../postgres-options.ts";
 import { noAnswer } from "../protocol/classify-error.ts";
 import { AbandonedSessions } from "./abandoned-sessions.ts";
+import { FullServer } from "./full-server.ts";
 import { Session, StatementFault } from "./session.ts";
 
 /** The shortest interval between a failed connection attempt and the next one. */
@@ -20,6 +21,7 @@ const RETRY_MS = 100;
  * that it has abandoned, at most twice as many.
  */
 export class ConnectionBudget {
+  readonly server: FullServer;
   readonly #settings: PostgresSettings;
   readonly #sessions = new Set<Session>();
   readonly #abandoned = new AbandonedSessions();
@@ -34,6 +36,7 @@ export class ConnectionBudget {
   #trial: Promise<Session> | undefined;
 
   constructor(settings: PostgresSettings) {
+    this.server = new FullServer(settings);
     this.#settings = settings;
     this.#reconnectRule = new ReconnectRule(settings.clock, settings.connectTimeoutMs);
     // Each attempt in progress has a listener.
@@ -101,10 +104,11 @@ export class ConnectionBudget {
       if (this.#abandoned.size > 0) await this.#endAbandoned(session);
       this.#reconnectRule.recordConnected();
       this.#failedAtMs = undefined;
+      this.server.connected();
       return session;
     } catch (error) {
       this.#failedAtMs = clock.monotonicMs();
-      throw error;
+      throw this.server.failed(error);
     }
   }
 

@@ -36,6 +36,13 @@ export class IdleTimer {
     this.#usedAtMs = this.#clock.monotonicMs();
   }
 
+  /** Closes the session if it holds no locks and has not been used for `unusedMs`. */
+  closeIfUnused(unusedMs: number): void {
+    const { session, hasLocks } = this.#host;
+    const isUnused = this.#clock.monotonicMs() - this.#usedAtMs >= unusedMs;
+    if (isUnused && !session.isBusy && !hasLocks) void session.close();
+  }
+
   stop(): void {
     this.#timer?.cancel();
   }

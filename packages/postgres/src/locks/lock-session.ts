@@ -94,6 +94,10 @@ export class LockSession implements LockHost {
     this.#idleTimer.isRetired = isRetired;
   }
 
+  closeIfUnused(unusedMs: number): void {
+    this.#idleTimer.closeIfUnused(unusedMs);
+  }
+
   try(call: TryCall): void {
     if (this.#shared.joinHeld(call)) return;
     this.#tries.push(call);

@@ -127,6 +127,11 @@ export class LockSessions {
     return await opening?.catch(() => undefined);
   }
 
+  /** Closes the sessions that hold no locks and have not been used for `unusedMs`. */
+  closeUnused(unusedMs: number): void {
+    for (const lock of this.#live()) lock.closeIfUnused(unusedMs);
+  }
+
   close(): void {
     this.#isClosed = true;
     for (const lock of [...this.#byClass.values(), ...this.#retired.keys()]) lock.stop();

@@ -14,13 +14,16 @@ export interface PostgresFault extends Fault {
 
 const SHARED = describeProblem(SHARED_SESSIONS);
 
+export const TOO_MANY_CONNECTIONS: Fault = {
+  kind: "passing",
+  reason: "53300",
+  text: "the server has too many connections; raise max_connections or lower connectionCountMax",
+};
+
 type Meaning = readonly [kind: Fault["kind"], text: string, code?: Fault["code"]];
 
 const MEANINGS: Readonly<Record<string, Meaning>> = {
-  "53300": [
-    "passing",
-    "the server has too many connections; raise max_connections or lower connectionCountMax",
-  ],
+  "53300": [TOO_MANY_CONNECTIONS.kind, TOO_MANY_CONNECTIONS.text],
   "53200": [
     "permanent",
     "the server's lock table is full; raise max_locks_per_transaction or hold fewer locks",
@@ -71,14 +74,14 @@ const SESSION_OVER: ReadonlySet<string> = new Set(["57P01", "57P02", "57P04", "5
 const NO_TENANT = /tenant.*not found/i;
 const SQLSTATE = /^[0-9A-Z]{5}$/;
 
-/** Classifies an error from the driver. */
-export function classifyError(error: unknown): PostgresFault {
+/** Classifies an error from the driver. `failure` describes an error that is from neither the server nor the network. */
+export function classifyError(error: unknown, failure = "the connection failed"): PostgresFault {
   const { code, severity } = Object(error) as {
     readonly code?: unknown;
     readonly severity?: unknown;
   };
   if (typeof code !== "string" || typeof severity !== "string" || !SQLSTATE.test(code)) {
-    return connectionFault(error, code);
+    return connectionFault(error, code, failure);
   }
   const isUnknownTenant = code === "XX000" && NO_TENANT.test(redactedMessage(error));
   const [kind, meaning, ours] = MEANINGS[isUnknownTenant ? "28000" : code] ?? meaningOfClass(code);
@@ -90,7 +93,7 @@ export function classifyError(error: unknown): PostgresFault {
   return { kind, reason: code, text, code: ours, isAnswer, isEnd };
 }
 
-function connectionFault(error: unknown, code: unknown): PostgresFault {
+function connectionFault(error: unknown, code: unknown, failure: string): PostgresFault {
   const certificate = certificateFault(error);
   if (certificate !== undefined) return certificate;
   const reason = typeof code === "string" && /^[A-Z][A-Z0-9_]+$/.test(code) ? code : "CONNECTION";
@@ -100,9 +103,7 @@ function connectionFault(error: unknown, code: unknown): PostgresFault {
   // Omit the message of a system error, because it contains only the error code and the address.
   const isSystemError =
     reason !== "CONNECTION" && "syscall" in Object(error) && !("path" in Object(error));
-  const text = isSystemError
-    ? "the connection failed"
-    : `the connection failed: ${redactedMessage(error)}`;
+  const text = isSystemError ? "the connection failed" : `${failure}: ${redactedMessage(error)}`;
   return { kind: "unknown", reason, text };
 }
 

@@ -1,5 +1,6 @@
 import { type AdvisoryMode, gateKey, OF_ANY_KEY, OF_KEY, OF_KEY_OR_TURN } from "./sql.ts";
 import type { PlainStatement } from "./statement.ts";
+import { MARKED_KEY, OF_ANY_MARKER } from "./ticket-sql.ts";
 
 /** A session that holds a lock, according to `pg_locks`. */
 export interface Holder {
@@ -17,13 +18,17 @@ export interface Held {
   readonly waiterCount: number;
 }
 
+/** The columns of a parked wait, which counts as a request that is not granted. */
+const PARKED = "false, l.pid, l.mode, NULL, 0";
+
 const TEXT = `
   SELECT l.granted, l.pid, l.mode, a.application_name,
     (SELECT count(*)::int FROM pg_locks AS other
       WHERE other.pid = l.pid AND other.locktype = 'advisory' AND other.granted),
     (l.classid::bigint << 32 | l.objid::bigint) <> $1::bigint
   FROM pg_locks AS l LEFT JOIN pg_stat_activity AS a ON a.pid = l.pid
-  WHERE ${OF_KEY_OR_TURN}`;
+  WHERE ${OF_KEY_OR_TURN}
+  UNION ALL SELECT ${PARKED}, true FROM pg_locks AS l WHERE ${OF_ANY_MARKER} AND ${MARKED_KEY} = $1::bigint`;
 
 /** Terminates the session if it still holds the lock, and returns a row if so. */
 export function endHolder(key: string, pid: number): PlainStatement {
@@ -64,7 +69,8 @@ export function heldOf(rows: readonly (readonly unknown[])[]): Held {
 export const ALL_LOCKS: PlainStatement = {
   text: `SELECT (l.classid::bigint << 32 | l.objid::bigint)::text, l.granted, l.pid, l.mode, a.application_name,
     (count(*) FILTER (WHERE l.granted) OVER (PARTITION BY l.pid))::int
-  FROM pg_locks AS l LEFT JOIN pg_stat_activity AS a ON a.pid = l.pid WHERE ${OF_ANY_KEY}`,
+  FROM pg_locks AS l LEFT JOIN pg_stat_activity AS a ON a.pid = l.pid WHERE ${OF_ANY_KEY}
+  UNION ALL SELECT ${MARKED_KEY}::text, ${PARKED} FROM pg_locks AS l WHERE ${OF_ANY_MARKER}`,
   rowMode: "array",
 };
 

@@ -131,7 +131,7 @@ const POLLED = `WITH RECURSIVE polled AS (
       FROM (SELECT ${taken("k", "generate_series(1::bigint, at_most) AS i", "units")} AS permits) AS tried
     ) END
     FROM polled WHERE NOT is_in
-      AND clock_timestamp() < statement_timestamp() + current_setting('statement_timeout')::interval * 0.9
+      AND clock_timestamp() < statement_timestamp() + current_setting('statement_timeout')::interval * 0.7
   ) SELECT k FROM polled WHERE is_in`;
 
 function waitText(minting: Minting): string {

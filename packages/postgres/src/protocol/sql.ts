@@ -167,8 +167,11 @@ const KEY = `l.locktype = 'advisory' AND l.objsubid = 1
     AND (l.classid::bigint << 32 | l.objid::bigint)`;
 /** Matches every lock with a 64-bit key. */
 export const OF_ANY_KEY: string = `${KEY} IS NOT NULL`;
-/** Matches the lock whose key is `$1`. */
-export const OF_KEY: string = `${KEY} = $1::bigint`;
+/** Matches the lock whose key is this SQL expression. */
+export function ofKey(key: string): string {
+  return `${KEY} = ${key}::bigint`;
+}
+export const OF_KEY: string = ofKey("$1");
 /** Matches the lock whose key is `$1`, and the auxiliary locks on which its waiters queue. */
 export const OF_KEY_OR_TURN: string = `${KEY}
     IN ($1::bigint, ~$1::bigint, CASE WHEN NOT l.granted THEN $1::bigint # ${GATE_MASK} END)`;

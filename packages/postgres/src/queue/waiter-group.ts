@@ -1,4 +1,6 @@
+import type { Clock } from "@holdfast/core";
 import type { HeldLock } from "../locks/held-lock.ts";
+import { Parking } from "./parking.ts";
 import type { Wait } from "./wait.ts";
 
 /** The requests that wait on one session: a single writer or semaphore request, or any number of readers. */
@@ -8,12 +10,14 @@ export class WaiterGroup {
   readonly classMs: number;
   /** Cancels the blocking statement. Undefined after the wait has ended. */
   cancel: (() => void) | undefined;
+  readonly parking: Parking;
   readonly #waits: Set<Wait>;
 
-  constructor(first: Wait, cancel: () => void) {
+  constructor(first: Wait, cancel: () => void, clock: Clock) {
     this.lock = first.lock;
     this.classMs = first.classMs;
     this.cancel = cancel;
+    this.parking = new Parking(first.lock, clock);
     this.#waits = new Set([first]);
   }
 
@@ -24,6 +28,11 @@ export class WaiterGroup {
   /** Whether more readers may join the group. */
   get isOpen(): boolean {
     return this.lock.isReader && this.cancel !== undefined && !this.isOver;
+  }
+
+  /** Whether the group has a long statement in the server's queue, or is about to send one. */
+  get isQueued(): boolean {
+    return this.cancel !== undefined && !this.parking.isParked;
   }
 
   /** Whether every request in the group has settled. */

@@ -14,11 +14,12 @@ import type { LockSessions } from "../locks/lock-sessions.ts";
 import type { LockTable } from "../locks/lock-table.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
 import { notOpened } from "../protocol/classify-error.ts";
-import { INDEX_BUILDS } from "../protocol/sql.ts";
 import { Backlog } from "./backlog.ts";
 import { Gates } from "./gates.ts";
 import { tryOn, waitFault } from "./poll.ts";
+import { waitInSlices } from "./slices.ts";
 import { Wait } from "./wait.ts";
+import { WaitMonitor } from "./wait-monitor.ts";
 import { WaiterGroup } from "./waiter-group.ts";
 import { type Turn, WaiterSession } from "./waiter-session.ts";
 
@@ -29,15 +30,16 @@ interface PoolHost {
   readonly budget: ConnectionBudget;
   readonly answers: TimeLimit;
   opened(session: Session, validMs: () => number): void;
+  /** Receives holder requests on this session if no other session does, and returns whether it does. */
+  listenOn(session: Session): boolean;
   startRelease(lock: HeldLock): void;
 }
 
-/** A blocked statement holds back vacuum, so a long wait is split into slices of this length. */
-const SLICE_MS = 60_000;
-/** The slice length while other local requests are waiting for a session. */
-const SLICE_SHARED_MS = 2_000;
 /** The polling interval for requests that have no session. */
 const POLL_INTERVAL_MS = 100;
+/** On a full server, whole fleets may have to poll. They do so less often, and close gates only once per period. */
+const POLL_INTERVAL_FULL_MS = 750;
+const GATE_PERIOD_FULL = 4;
 /** The maximum number of requests polled per interval, in addition to those that hold a gate. */
 const TRY_COUNT_MAX = 64;
 /** The interval between checks for unresponsive sessions, idle sessions and blocked index builds. */
@@ -45,6 +47,9 @@ const CHECK_INTERVAL_MS = 500;
 /** An idle session stays open for this long, or for `KEEP_WARM_SHARE` of its idle timeout if that is shorter. */
 const KEEP_WARM_MS = 30_000;
 const KEEP_WARM_SHARE = 1 / 3;
+/** How long any unused session stays open while all waits are parked. */
+const KEEP_WARM_PARKED_MS = 3_000;
+const IDLE_TIMEOUT = "57P05";
 
 /**
  * A bounded pool of sessions that block on locks. Requests without a session wait in a FIFO backlog. A lock
@@ -57,8 +62,8 @@ export class WaiterPool {
   readonly #busy = new Map<WaiterSession, WaiterGroup>();
   readonly #backlog = new Backlog();
   readonly #gates: Gates;
-  /** The index builds that were waiting for older statements at the last check. */
-  #builds: ReadonlySet<string> = new Set();
+  readonly #monitor: WaitMonitor;
+  #pollCount = 0;
   #openingCount = 0;
   #isClosed = false;
   #checkTimer: Timer | undefined;
@@ -67,11 +72,13 @@ export class WaiterPool {
   constructor(host: PoolHost) {
     this.#host = host;
     this.#gates = new Gates(host.sessions);
+    this.#monitor = new WaitMonitor(host.sessions);
   }
 
-  /** True while a request is waiting, or a session of this pool holds a lock. */
-  get isBusy(): boolean {
-    return this.#busy.size > 0 || this.#backlog.size > 0;
+  /** True while a request is waiting and is not parked, or a session of this pool holds a lock. */
+  get needsLockSession(): boolean {
+    if (this.#backlog.size > 0) return true;
+    return [...this.#busy.values()].some(({ parking }) => !parking.isParked);
   }
 
   /** Waits until the lock is granted, the signal aborts or the session fails. */
@@ -93,8 +100,10 @@ export class WaiterPool {
     return this.#backlog.isBehind(lock);
   }
 
-  /** Permits may be free, so this tries the first request in the backlog without waiting for the next poll. */
-  vacated({ key, permits }: HeldLock): void {
+  /** Called after a release. Permits may be free, so this tries the first request in the backlog without waiting for a poll. */
+  vacated({ key, permits, host }: HeldLock): void {
+    const isSpent = host instanceof WaiterSession && host.isListener && !this.#busy.has(host);
+    if (isSpent) void host.session.close();
     const next = permits === undefined ? undefined : this.#backlog.firstOf(key);
     if (next !== undefined && !next.isTried && !this.#isClosed) void this.#try(next);
   }
@@ -117,7 +126,7 @@ export class WaiterPool {
       if (wait.isTried) continue;
       const waiter = this.#takeIdle();
       if (waiter === undefined) break;
-      const group = new WaiterGroup(wait, () => waiter.cancel());
+      const group = new WaiterGroup(wait, () => waiter.cancel(), this.#host.settings.clock);
       wait.cancel = () => this.#leave(group, wait);
       this.#backlog.delete(wait);
       this.#busy.set(waiter, group);
@@ -144,7 +153,9 @@ export class WaiterPool {
 
   /** Removes a request from its group. The statement is cancelled only when the last request leaves. */
   #leave(group: WaiterGroup, wait: Wait): void {
-    if (group.drop(wait)) this.#host.table.end(wait.lock, "absent");
+    // A parked statement cannot acquire the lock, and ends by itself.
+    if (group.drop(wait) || group.parking.state === "parked")
+      this.#host.table.end(wait.lock, "absent");
     else group.cancel?.();
   }
 
@@ -158,6 +169,7 @@ export class WaiterPool {
   /** Reserves one connection for a lock session, which is needed to cancel waits. */
   #mayOpen(): boolean {
     const { budget, sessions } = this.#host;
+    if (sessions.isOpen && budget.server.isBackingOff) return false;
     const reserved = sessions.isOpen ? 0 : 1;
     return this.#openingCount < this.#backlog.size && budget.left > reserved;
   }
@@ -189,6 +201,8 @@ export class WaiterPool {
 
   /** Fails one request with the connection error. Otherwise requests would wait forever for an unreachable server. */
   #notOpened(error: unknown): void {
+    // A full server is reachable, so the backlog is polled on the session that is already open.
+    if (this.#host.budget.server.isFull && this.#host.sessions.any() !== undefined) return;
     const backlog = [...this.#backlog];
     const first = backlog.find(({ isTried }) => !isTried) ?? backlog[0];
     if (first === undefined) return;
@@ -203,39 +217,26 @@ export class WaiterPool {
   }
 
   async #run(waiter: WaiterSession, group: WaiterGroup): Promise<void> {
-    const turn = await this.#turns(waiter, group).catch(
+    const host = {
+      gates: this.#gates,
+      answers: this.#host.answers,
+      hasBacklog: () => this.#backlog.size > 0,
+      isShortOfSessions: () => this.#backlog.size > this.#openingCount,
+    };
+    const turn = await waitInSlices(waiter, group, host).catch(
       (error: unknown) => error as StatementFault,
     );
     group.cancel = undefined;
     for (const wait of group.waits) wait.cancel = undefined;
     if ("status" in turn && turn.status === "granted") return this.#granted(waiter, group, turn);
+    // A blocked event loop can leave the session idle between two slices. That is not a fault of the server.
+    const hasFailed = turn instanceof Error && turn.fault.reason !== IDLE_TIMEOUT;
     for (const wait of group.waits) {
-      if (turn instanceof Error) this.#failed(wait, turn);
+      if (hasFailed) this.#failed(wait, turn);
       else if (wait.isOver) this.#host.table.end(wait.lock, leftOn(waiter.session));
       else this.#backlog.add(wait);
     }
     this.#freed(waiter);
-  }
-
-  /** Waits slice by slice until the lock is granted, the group gives up, or the backlog needs the session. */
-  async #turns(waiter: WaiterSession, group: WaiterGroup): Promise<Turn> {
-    const { lock: wanted, classMs } = group;
-    const isOver = (): boolean => group.isOver;
-    const needsFullTtl = (): boolean => group.waits.some(({ lock }) => !lock.renewable);
-    const closeGate = (): Promise<void> =>
-      this.#host.answers.within(this.#gates.close(group.waits), () => undefined);
-    // Readers that queue behind a short slice would be granted as soon as it ends.
-    if (this.#backlog.size > 0) await closeGate();
-    for (;;) {
-      const sliceMs = this.#backlog.size > 0 ? SLICE_SHARED_MS : SLICE_MS;
-      const hasGate = this.#gates.isOwner(wanted);
-      const turn = await waiter.turn({ wanted, classMs, sliceMs, hasGate, isOver, needsFullTtl });
-      if (turn.status === "granted") return turn;
-      // Close the gate before queueing again, or readers would overtake at the end of every slice.
-      if (!turn.isNext) await closeGate();
-      // A session at the head of a semaphore's queue continues, to keep its position.
-      if (!turn.isNext && (group.isOver || this.#backlog.size > 0)) return turn;
-    }
   }
 
   #failed(wait: Wait, { fault: why }: StatementFault): void {
@@ -253,6 +254,7 @@ export class WaiterPool {
     const { table } = this.#host;
     const fencingToken = tokenOf(turn.position, waiter.session.facts.timeline);
     waiter.share(waits.length);
+    this.#listenOn(waiter);
     for (const { lock } of waits) table.grant(lock, waiter, fencingToken);
     for (const wait of waits) {
       if (wait.lock.isUnwanted) this.#host.startRelease(wait.lock);
@@ -262,7 +264,7 @@ export class WaiterPool {
 
   #freed(waiter: WaiterSession): void {
     this.#busy.delete(waiter);
-    if (!waiter.session.isEnded) this.#idle.push(waiter);
+    if (!waiter.session.isEnded && !waiter.isListener) this.#idle.push(waiter);
     this.#serve();
   }
 
@@ -279,57 +281,61 @@ export class WaiterPool {
   }
 
   #scheduleCheck(): Timer {
-    const { clock } = this.#host.settings;
-    return startPatientTimer(
-      clock,
-      CHECK_INTERVAL_MS,
-      () => {
-        this.#checkTimer = undefined;
-        for (const { session, isUnresponsive } of this.#busy.keys()) {
-          if (isUnresponsive) session.destroy("the server did not respond");
-        }
-        void this.#yieldToIndexBuilds();
-        const nowMs = clock.monotonicMs();
-        for (const waiter of this.#idle.splice(0)) {
-          const keptMs = Math.min(KEEP_WARM_MS, waiter.validMs * KEEP_WARM_SHARE);
-          if (nowMs - waiter.idleSinceMs < keptMs) this.#idle.push(waiter);
-          else void waiter.session.close();
-        }
-        if (this.#busy.size + this.#idle.length > 0) this.#checkTimer = this.#scheduleCheck();
-      },
-      { ref: false },
-    );
+    const check = (): void => {
+      this.#checkTimer = undefined;
+      this.#checkBusy();
+      this.#closeUnused();
+      if (this.#busy.size + this.#idle.length > 0) this.#checkTimer = this.#scheduleCheck();
+    };
+    return startPatientTimer(this.#host.settings.clock, CHECK_INTERVAL_MS, check, { ref: false });
   }
 
-  /**
-   * `CREATE INDEX CONCURRENTLY` waits for all older statements, including lock waits. This restarts every
-   * wait once for each newly blocked build. A restarted wait loses its position in the server's queue.
-   */
-  async #yieldToIndexBuilds(): Promise<void> {
-    const waits = [...this.#busy.values()].filter(({ cancel }) => cancel !== undefined);
-    if (waits.length === 0) return;
-    const before = this.#builds;
-    try {
-      const control = await this.#host.sessions.control();
-      const { result } = await control.query(INDEX_BUILDS);
-      this.#builds = new Set(result.rows.map(([build]) => String(build)));
-    } catch {
-      // The next periodic check retries.
-      return;
+  #checkBusy(): void {
+    const { sessions, budget } = this.#host;
+    for (const [waiter, { cancel }] of this.#busy) {
+      if (waiter.isUnresponsive) waiter.session.destroy("the server did not respond");
+      else if (cancel === undefined) this.#listenOn(waiter);
     }
-    if ([...this.#builds].some((build) => !before.has(build))) {
-      for (const { cancel } of waits) cancel?.();
+    const queued = [...this.#busy].filter(([, group]) => group.isQueued);
+    if (queued.length === 0 || (!sessions.isOpen && budget.server.isBackingOff)) return;
+    // Without PL/pgSQL, every slice of a parked wait would write an error to the server's log.
+    const hasBlocks = queued.every(([{ session }]) => session.facts.hasBlocks);
+    const groups = queued.map(([, group]) => group);
+    void this.#monitor.check(groups, hasBlocks && this.#backlog.size === 0);
+  }
+
+  #closeUnused(): void {
+    const { settings, sessions } = this.#host;
+    const onlyWaits = this.#busy.size > 0 && !this.needsLockSession;
+    if (onlyWaits) sessions.closeUnused(KEEP_WARM_PARKED_MS);
+    const keptMsMax = onlyWaits ? KEEP_WARM_PARKED_MS : KEEP_WARM_MS;
+    const nowMs = settings.clock.monotonicMs();
+    for (const waiter of this.#idle.splice(0)) {
+      const keptMs = Math.min(keptMsMax, waiter.validMs * KEEP_WARM_SHARE);
+      if (nowMs - waiter.idleSinceMs < keptMs) this.#idle.push(waiter);
+      else void waiter.session.close();
     }
+  }
+
+  /** A holder must receive `inspect` and `breakLock` requests, even if no lock session is open. */
+  #listenOn(holder: WaiterSession): void {
+    holder.isListener ||= this.#host.listenOn(holder.session);
   }
 
   #schedulePoll(): void {
     if (this.#pollTimer !== undefined || this.#isClosed) return;
-    const { clock, random } = this.#host.settings;
-    this.#pollTimer = clock.setTimer(POLL_INTERVAL_MS * (0.5 + random.fraction()), () => {
+    const { settings, budget } = this.#host;
+    const { isFull } = budget.server;
+    const fraction = settings.random.fraction();
+    const delayMs = isFull
+      ? POLL_INTERVAL_FULL_MS + POLL_INTERVAL_MS * fraction
+      : POLL_INTERVAL_MS * (0.5 + fraction);
+    this.#pollTimer = settings.clock.setTimer(delayMs, () => {
       this.#pollTimer = undefined;
+      this.#pollCount += 1;
       const waits = this.#backlog.nextToPoll(TRY_COUNT_MAX);
       for (const wait of waits) void this.#try(wait);
-      void this.#gates.close(waits);
+      if (!isFull || this.#pollCount % GATE_PERIOD_FULL === 0) void this.#gates.close(waits);
       if (this.#backlog.size > 0) this.#schedulePoll();
     });
   }

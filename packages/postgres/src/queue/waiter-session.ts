@@ -1,5 +1,5 @@
-import type { Clock } from "@holdfast/core";
-import { sleep, TimeLimit } from "@holdfast/core/provider";
+import type { Clock, Timer } from "@holdfast/core";
+import { sleep, startPatientTimer, TimeLimit } from "@holdfast/core/provider";
 import { type Answer, type Session, StatementFault } from "../driver/session.ts";
 import type { LockHost, Wanted } from "../locks/held-lock.ts";
 import type { LockSession } from "../locks/lock-session.ts";
@@ -15,6 +15,7 @@ import {
   unlocks,
   waitForLock,
 } from "../protocol/sql.ts";
+import type { PostgresResult, PostgresStatement } from "../protocol/statement.ts";
 
 /**
  * The result of one slice. `isNext` means that the session heads a semaphore's queue, so the caller must run
@@ -73,6 +74,8 @@ export class WaiterSession implements LockHost {
   #cancelling: Promise<void> | undefined;
   /** When the session became idle. */
   idleSinceMs: number;
+  /** The session is closed after its release, because a listener must not block in another wait. */
+  isListener = false;
 
   /** `validMs` is the idle timeout that the session was opened with. */
   constructor(session: Session, validMs: number, host: WaiterHost) {
@@ -100,7 +103,7 @@ export class WaiterSession implements LockHost {
     this.#limitMs = sliceMs + commandTimeoutMs;
     await this.#setIdleTimeout(classMs);
     if (isOver()) {
-      if (this.#isNext) await this.#clean();
+      if (this.#isNext) await this.clean();
       return this.#notGranted();
     }
     this.#isCancelled = false;
@@ -117,7 +120,7 @@ export class WaiterSession implements LockHost {
     await this.#cancelling;
     this.#cancelling = undefined;
     if (waited instanceof StatementFault) {
-      await this.#clean();
+      await this.clean();
       if (!isNoGrant(waited.fault)) throw waited;
       return this.#notGranted();
     }
@@ -125,12 +128,18 @@ export class WaiterSession implements LockHost {
     this.#isNext = position === IS_NEXT;
     if (position === null) return this.#notGranted();
     if (isOver()) {
-      await this.#clean();
+      await this.clean();
       return this.#notGranted();
     }
     if (this.#isNext) return this.#notGranted();
     const sentAtMs = await this.#provenAtMs(waited, needsFullTtl?.() === true);
     return { status: "granted", position, sentAtMs };
+  }
+
+  /** Runs a statement that blocks for less than a second, and therefore needs no cancellation. */
+  async runShort(statement: PostgresStatement): Promise<PostgresResult> {
+    this.#limitMs = this.#validMs + this.#host.commandTimeoutMs;
+    return (await this.session.run(statement)).result;
   }
 
   /** Cancels the current wait, which makes `turn` resolve. */
@@ -194,13 +203,13 @@ export class WaiterSession implements LockHost {
     try {
       return await this.prove();
     } catch (error) {
-      await this.#clean();
+      await this.clean();
       throw error;
     }
   }
 
   /** Releases all locks of the session. A wait that was cancelled or timed out may still have been granted. */
-  async #clean(): Promise<void> {
+  async clean(): Promise<void> {
     this.#isNext = false;
     try {
       await this.#retryIfCancelled(() => this.session.run(UNLOCK_ALL));
@@ -220,26 +229,34 @@ export class WaiterSession implements LockHost {
   /** Repeats the cancellation until the wait ends, because the server ignores one that arrives too early. */
   async #cancelUntilSettled(): Promise<void> {
     const { session } = this;
+    const { clock, commandTimeoutMs } = this.#host;
     const { sentAtMs } = session;
-    while (session.isBusy && session.sentAtMs === sentAtMs) {
+    const isWaiting = (): boolean => session.isBusy && session.sentAtMs === sentAtMs;
+    let limit: Timer | undefined;
+    while (isWaiting()) {
       if (!(await this.#sendCancel())) {
         // The cancellation could still arrive later, so the session cannot be reused.
         session.destroy("the server did not respond to a cancel request");
-        return;
+        break;
       }
-      if (!session.isBusy || session.sentAtMs !== sentAtMs) return;
-      await sleep(this.#host.clock, CANCEL_AGAIN_MS, { ref: false });
+      // On a dead connection, no cancellation would ever end the wait.
+      const giveUp = (): void => {
+        if (isWaiting()) session.destroy("the server did not end a cancelled wait");
+      };
+      limit ??= startPatientTimer(clock, commandTimeoutMs, giveUp, { ref: false });
+      if (isWaiting()) await sleep(clock, CANCEL_AGAIN_MS, { ref: false });
     }
+    limit?.cancel();
   }
 
-  /** Resolves false on a timeout. An error counts as a response, and the caller retries. */
+  /** Resolves false on a timeout or without a connection. An error counts as a response, and the caller retries. */
   #sendCancel(): Promise<boolean> {
     const { sessions, clock, commandTimeoutMs } = this.#host;
     const answered = (): boolean => true;
     const cancelled = sessions
       .control()
-      .then((control) => control.query(cancel(this.session.facts)))
-      .then(answered, answered);
+      .then((control) => control.query(cancel(this.session.facts)).then(answered, answered))
+      .catch(() => false);
     // Allow time to open a connection first.
     const limit = new TimeLimit(clock, 2 * commandTimeoutMs);
     return limit.within(cancelled, () => false);
