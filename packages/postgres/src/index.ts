@@ -17,11 +17,8 @@ export type {
   QueryBuilderTransaction,
   TransactionClient,
 } from "./transaction/transaction-client.ts";
-export {
-  type PrefixedNames,
-  type TransactionLockOptions,
-  withTransactionLock,
-} from "./transaction/transaction-lock.ts";
+export { tryWithTransactionLock, withTransactionLock } from "./transaction/transaction-lock.ts";
+export type { PrefixedNames, TransactionLockOptions } from "./transaction/transaction-request.ts";
 
 // Lets `connectLocks` find this adapter in a bundle, where it cannot resolve the package.
 offerAdapter("@holdfast/postgres", { postgres, postgresTable, loadDriver });

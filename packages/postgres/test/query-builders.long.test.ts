@@ -1,4 +1,4 @@
-import { exec } from "node:child_process";
+import { exec, spawnSync } from "node:child_process";
 import { cp, mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -16,11 +16,17 @@ const PACKAGES = [
   "prisma@6.19.3",
   "@prisma/client@6.19.3",
   "@prisma/adapter-pg@6.19.3",
+  "sequelize@6.37",
+  "typeorm@0.3",
+  "@mikro-orm/core@6.6.17",
+  "@mikro-orm/postgresql@6.6.17",
+  "postgres@3.4",
   "pg@8",
   "@types/pg@8",
   "typescript@5.9",
 ];
-const TIMEOUT_MS = 300_000;
+const TIMEOUT_MS = 600_000;
+const HAS_BUN = spawnSync("bun", ["--version"]).status === 0;
 
 let server: PostgresServer;
 let cwd: string;
@@ -44,7 +50,13 @@ beforeAll(async () => {
   await run("npx prisma generate");
   const scope = path.join(cwd, "node_modules", "@holdfast");
   await mkdir(scope);
-  await symlink(path.dirname(import.meta.dirname), path.join(scope, "postgres"), "junction");
+  for (const name of ["core", "postgres"]) {
+    await symlink(
+      path.join(import.meta.dirname, "../..", name),
+      path.join(scope, name),
+      "junction",
+    );
+  }
 }, TIMEOUT_MS);
 
 afterAll(async () => {
@@ -52,7 +64,7 @@ afterAll(async () => {
   await rm(cwd, { recursive: true, force: true });
 }, TIMEOUT_MS);
 
-test.each(["knex", "kysely", "drizzle", "prisma"])(
+test.each(["knex", "kysely", "drizzle", "prisma", "sequelize", "typeorm", "mikro"])(
   "G-01 withTransactionLock works inside a %s transaction",
   async (library) => {
     await using provider = providerOf(server);
@@ -60,6 +72,8 @@ test.each(["knex", "kysely", "drizzle", "prisma"])(
     await server.query(`CREATE TABLE ${library} (number int)`);
     expect(JSON.parse(await run(`node program.mjs ${library} "${server.url}"`))).toEqual({
       outside: "CONFIG_INVALID",
+      triedOutside: "CONFIG_INVALID",
+      tried: [{ ran: false }, { ran: true, value: 1 }],
       waitMs: ["WAIT_TIMEOUT", "granted"],
       signal: "ABORTED",
       lockTimeout: "WAIT_TIMEOUT",
@@ -71,11 +85,31 @@ test.each(["knex", "kysely", "drizzle", "prisma"])(
   TIMEOUT_MS,
 );
 
+test.for(["prisma", "drizzle", "kysely", "knex", "typeorm", "sequelize", "postgres", "bun"])(
+  "G-01 G-04 postgresTable({ query }) creates its table and excludes other providers through %s",
+  { timeout: TIMEOUT_MS },
+  async (library, { skip }) => {
+    skip(library === "bun" && !HAS_BUN, "bun is not on the PATH");
+    const runtime = library === "bun" ? "bun" : "node";
+    const output = await run(`${runtime} table-program.mjs ${library} "${server.url}"`);
+    expect(JSON.parse(output)).toEqual({
+      holderCountMax: 1,
+      increasingCount: 20,
+      missing: [],
+      errors: [],
+      refused: {
+        code: "BACKEND_REJECTED",
+        message: expect.stringContaining("violates check constraint"),
+      },
+    });
+  },
+);
+
 test(
-  "each library's transaction type is accepted without a cast",
+  "each library's transaction type and query function is accepted without a cast",
   async () => {
     const command =
-      "npx tsc --noEmit --strict --checkJs --skipLibCheck --module nodenext program.mjs";
+      "npx tsc --noEmit --strict --checkJs --skipLibCheck --module nodenext program.mjs table-queries.mjs";
     expect(await run(command).catch((error) => error.stdout || error.message)).toBe("");
   },
   TIMEOUT_MS,

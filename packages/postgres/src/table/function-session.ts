@@ -1,3 +1,4 @@
+import { unwrapError } from "../protocol/library-error.ts";
 import type { PostgresQuery } from "./table-options.ts";
 import { codedError, type TableSession, type TextRow } from "./table-session.ts";
 
@@ -22,7 +23,7 @@ export class FunctionSession implements TableSession {
   async verify(): Promise<this> {
     await this.query(SET_MARK, []);
     const [row] = await this.query(READ_MARK, []);
-    if (row === undefined) throw codedError("NO_ROWS");
+    if (row?.["mark"] === undefined) throw codedError("NO_ROWS");
     if (row["mark"] === "open") throw codedError("QUERY_IN_TRANSACTION");
     return this;
   }
@@ -31,10 +32,12 @@ export class FunctionSession implements TableSession {
     if (this.#pendingCount >= PENDING_COUNT_MAX) throw codedError("STILL_RUNNING");
     this.#pendingCount += 1;
     try {
-      const result = await this.#query(text, [...values]);
+      const result = await this.#query(text, values.map(parameterOf));
       const rows: unknown = Array.isArray(result) ? result : Object(result).rows;
       if (!Array.isArray(rows)) throw codedError("NO_ROWS");
       return Array.from(rows, textRow);
+    } catch (error) {
+      throw unwrapError(error);
     } finally {
       this.#pendingCount -= 1;
     }
@@ -47,6 +50,12 @@ export class FunctionSession implements TableSession {
   destroy(): void {
     // A running statement ends with the user's driver or with its timeout on the server.
   }
+}
+
+/** Drivers differ in how they send numbers and arrays, so every parameter is in PostgreSQL's text format. */
+function parameterOf(value: unknown): string {
+  if (!Array.isArray(value)) return String(value);
+  return `{${value.map((item) => `"${String(item).replace(/["\\]/g, "\\$&")}"`).join()}}`;
 }
 
 /** Undoes the driver's type parsers. */

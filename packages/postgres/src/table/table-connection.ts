@@ -72,7 +72,7 @@ export class TableConnection implements StoreConnection {
 
   async createTable(): Promise<void> {
     // PostgreSQL does not replicate DDL, so the first write to a new published table would stop every subscription.
-    const check = `SELECT WHERE ${IS_PUBLISHED} AND to_regclass($1::text) IS NULL`;
+    const check = `SELECT 1 AS found WHERE ${IS_PUBLISHED} AND to_regclass($1::text) IS NULL`;
     if ((await this.#session.query(check, [this.#sql.table])).length > 0)
       throw codedError("PUBLISHED");
     try {

@@ -1,5 +1,6 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
-import { classifyError } from "../protocol/classify-error.ts";
+import { classifyError, type PostgresFault } from "../protocol/classify-error.ts";
+import { classifyLibraryError } from "../protocol/library-error.ts";
 
 const IN_TRANSACTION = {
   kind: "passing",
@@ -56,10 +57,19 @@ const FAULTS: Readonly<Record<string, Omit<StoreFault, "reason">>> = {
 };
 
 export function classifyTableError(error: unknown): StoreFault {
+  return tableFault(error, classifyError);
+}
+
+/** Classifies an error of the user's `query` function. */
+export function classifyQueryError(error: unknown): StoreFault {
+  return tableFault(error, classifyLibraryError);
+}
+
+function tableFault(error: unknown, classify: (error: unknown) => PostgresFault): StoreFault {
   const reason = String(Object(error).code);
   const known = FAULTS[reason];
   if (known !== undefined) return { ...known, reason };
-  const fault = classifyError(error);
+  const fault = classify(error);
   // A session can be terminated, and a pooler can lose its server, after the statement has committed.
   const mayHaveCommitted = fault.kind === "passing" && (!fault.isAnswer || /^(08|XX)/.test(reason));
   return mayHaveCommitted ? { ...fault, kind: "unknown" } : fault;

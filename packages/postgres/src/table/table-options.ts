@@ -13,7 +13,7 @@ export interface PostgresPool {
   connect(): Promise<unknown>;
 }
 
-/** Runs one statement with `$1`-style parameters, which include arrays, and resolves with its rows as objects. */
+/** Runs one statement with `$1`-style parameters, which are all strings, and resolves with its rows as objects. */
 export type PostgresQuery = (
   text: string,
   // biome-ignore lint/suspicious/noExplicitAny: each driver has its own parameter type, which `unknown` does not satisfy

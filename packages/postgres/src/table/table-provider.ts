@@ -6,10 +6,10 @@ import { invalidConnection } from "../protocol/classify-error.ts";
 import { FunctionSession } from "./function-session.ts";
 import { PgSession, type TableClient } from "./pg-session.ts";
 import { type PreparedWrite, TableConnection } from "./table-connection.ts";
-import { classifyTableError } from "./table-faults.ts";
+import { classifyQueryError, classifyTableError } from "./table-faults.ts";
 import { checkedTableOptions, type PostgresTableOptions } from "./table-options.ts";
 import { borrowClient, unusedCount } from "./table-pool.ts";
-import { tableSql } from "./table-sql.ts";
+import { tableSql, textParameter, typedParameter } from "./table-sql.ts";
 
 /**
  * Creates a provider that stores leases in a PostgreSQL table, which it creates on first use. It works behind poolers
@@ -25,14 +25,14 @@ export function postgresTable(options: PostgresTableOptions): LeaseTableProvider
   const checked = checkedTableOptions(options);
   const { pool, query, prepare, random = systemRandom } = checked;
   const session = query && new FunctionSession(query);
-  const sql = tableSql(checked.schema, checked.table);
+  const sql = tableSql(checked.schema, checked.table, query ? textParameter : typedParameter);
   const requested = prepare ? requestedWrite(sql.writeOne) : undefined;
   const store: LeaseStore = {
     name: "postgres-table",
     schema: sql.create,
     isPooled: pool !== undefined,
     ...(pool && { unusedConnectionCount: () => unusedCount(pool) }),
-    classify: classifyTableError,
+    classify: query ? classifyQueryError : classifyTableError,
     async connect(signal) {
       if (session !== undefined) return new TableConnection(await session.verify(), sql, undefined);
       if (pool !== undefined) {

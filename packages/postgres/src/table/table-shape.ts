@@ -2,7 +2,7 @@
  * Takes the quoted table name, and fails if the table does not exist. A view has the keys of its base table.
  * The column names have no underscore, because a driver may convert them to camel case.
  */
-export const SHAPE_SQL = `SELECT a.attname AS name, format_type(a.atttypid, NULL) AS type,
+export const SHAPE_SQL = `SELECT a.attname::text AS name, format_type(a.atttypid, NULL) AS type,
   c.relkind = 'v' OR EXISTS (SELECT FROM pg_index i WHERE i.indrelid = c.oid AND i.indisunique AND i.indimmediate
     AND i.indisvalid AND i.indpred IS NULL AND i.indnkeyatts = 1 AND i.indkey[0] = a.attnum) AS keyed
   FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid WHERE c.oid = $1::text::regclass`;

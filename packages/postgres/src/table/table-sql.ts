@@ -20,21 +20,31 @@ export const WRITE_PARAMETERS: readonly (readonly [field: keyof RowWrite, type: 
  * Selects the running statements that begin like one of `$1` and are older than `$2` milliseconds. The server truncates
  * their text. A statement that waits for its dead client does not show that the table is blocked.
  */
-export const RUNNING_SQL = `SELECT FROM pg_stat_activity a, unnest($1::text[]) AS text
+export const RUNNING_SQL = `SELECT 1 AS found FROM pg_stat_activity a, unnest($1::text::text[]) AS text
   WHERE a.datname = current_database() AND a.state = 'active' AND a.wait_event_type IS DISTINCT FROM 'Client'
   AND starts_with(a.query, left(text, 300))
-  AND a.query_start < statement_timestamp() - $2::float8 * interval '1 millisecond'`;
+  AND a.query_start < statement_timestamp() - $2::text::float8 * interval '1 millisecond'`;
 
 const NOW = "(date_part('epoch', statement_timestamp()) * 1000000)::bigint";
 /** Makes this commit wait for the disk and for synchronous standbys, whatever the session's setting is. */
 const DURABLE = "set_config('synchronous_commit', 'on', true)";
 
-export function tableSql(schema: string, name: string): TableSql {
+/** Returns the expression for the parameter with this number and type. */
+type Parameter = (number: number, type: string) => string;
+
+export const typedParameter: Parameter = (number, type) => `$${number}::${type}`;
+
+/** For drivers that are sent only strings. The subquery parses an array once instead of once per row. */
+export const textParameter: Parameter = (number, type) =>
+  type.endsWith("[]") ? `(SELECT $${number}::text::${type})::${type}` : `$${number}::text::${type}`;
+
+export function tableSql(schema: string, name: string, parameter: Parameter): TableSql {
   const table = `${quote(schema)}.${quote(name)}`;
   // Limits waits for row locks, so that a statement that the client has abandoned does not keep occupying a connection.
   const bounded = `set_config('lock_timeout', '5s', true) IS NOT NULL`;
-  const scalars = WRITE_PARAMETERS.map(([, type], at) => `$${at + 1}::${type}`);
-  const arrays = scalars.map((parameter) => `${parameter}[]`);
+  const scalars = WRITE_PARAMETERS.map(([, type], at) => parameter(at + 1, type));
+  const arrays = WRITE_PARAMETERS.map(([, type], at) => parameter(at + 1, `${type}[]`));
+  const names = parameter(1, "text[]");
   const columns = WRITE_PARAMETERS.map(([field]) => `w.${field}`);
   const writes = `unnest(${arrays.join()}) AS w(${WRITE_PARAMETERS.map(([field]) => field).join()})`;
   const upsert = (source: string, update: string): string =>
@@ -54,12 +64,13 @@ export function tableSql(schema: string, name: string): TableSql {
     writeOne: upsert(newRow(scalars), updatedColumns(scalars)),
     writeMany: upsert(
       `${newRow(columns)} FROM ${writes}`,
-      `SELECT ${updatedColumns(elements)} FROM array_position($1, t.name) AS at`,
+      `SELECT ${updatedColumns(elements)} FROM array_position(${names}, t.name) AS at`,
     ),
-    read: `SELECT name, format, body, ${NOW} AS now FROM ${table} WHERE name = ANY($1::text[])`,
-    scan: `SELECT name, ${NOW} - free_at AS idle FROM ${table} WHERE name >= $1 ORDER BY name LIMIT $2`,
+    read: `SELECT name, format, body, ${NOW} AS now FROM ${table} WHERE name = ANY(${names})`,
+    scan: `SELECT name, ${NOW} - free_at AS idle FROM ${table} WHERE name >= $1
+      ORDER BY name LIMIT ${parameter(2, "bigint")}`,
     remove: `DELETE FROM ${table} WHERE name = ANY(ARRAY(SELECT name FROM ${table}
-      WHERE name = ANY($1::text[]) AND free_at < ${NOW} - $2::bigint FOR UPDATE SKIP LOCKED))`,
+      WHERE name = ANY(${names}) AND free_at < ${NOW} - ${parameter(2, "bigint")} FOR UPDATE SKIP LOCKED))`,
   };
 }
 

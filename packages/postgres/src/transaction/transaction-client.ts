@@ -1,4 +1,4 @@
-/** A `pg` client with an open transaction: a `Client`, or a client checked out from a pool. */
+/** A `pg` client with an open transaction: a `Client`, or a client checked out from a pool. TypeORM's `EntityManager` has the same method. */
 export interface TransactionClient {
   query(
     text: string,
@@ -6,13 +6,14 @@ export interface TransactionClient {
   ): Promise<{ readonly rows: readonly Readonly<Record<string, unknown>>[] }>;
 }
 
-/** The transaction object of Prisma, Kysely, Knex, Drizzle or postgres.js, in that order. */
+/** The transaction object of Prisma, Kysely, Knex, Drizzle or MikroORM, postgres.js, and Sequelize, in that order. */
 export type QueryBuilderTransaction =
   | { $queryRawUnsafe(sql: string): PromiseLike<unknown> }
   | { executeQuery(query: object): PromiseLike<unknown> }
   | { raw(sql: string): PromiseLike<unknown> }
   | { execute(sql: string): PromiseLike<unknown> }
-  | { unsafe(sql: string): PromiseLike<unknown> };
+  | { unsafe(sql: string): PromiseLike<unknown> }
+  | { readonly LOCK: object; afterCommit(hook: () => void): unknown };
 
 export type Row = Readonly<Record<string, unknown>>;
 
@@ -32,10 +33,14 @@ const ARGUMENTS: Readonly<Record<string, (sql: string) => unknown[]>> = {
   execute: (sql) => [sql],
   unsafe: (sql) => [sql],
 };
-const CAUSE_DEPTH_MAX = 5;
 
 /** Adapts the user's transaction object. Throws a `TypeError` if it has no supported method. */
 export function runnerOf(client: TransactionClient | QueryBuilderTransaction): RunStatement {
+  // A Sequelize transaction has no method of its own for statements.
+  const { sequelize, afterCommit } = Object(client);
+  if (typeof sequelize?.query === "function" && typeof afterCommit === "function") {
+    return async (sql) => (await sequelize.query(sql, { transaction: client }))[0][0] ?? {};
+  }
   for (const [name, argumentsOf] of Object.entries(ARGUMENTS)) {
     const method: unknown = Reflect.get(Object(client), name);
     if (typeof method !== "function") continue;
@@ -45,18 +50,7 @@ export function runnerOf(client: TransactionClient | QueryBuilderTransaction): R
     };
   }
   throw new TypeError(
-    "client must be a pg client, a postgres.js, Knex, Kysely, Drizzle or Prisma transaction, " +
-      "or an object whose query(text, values) method resolves with { rows }",
+    "client must be a pg client, a postgres.js, Knex, Kysely, Drizzle, Prisma, Sequelize, TypeORM or MikroORM " +
+      "transaction, or an object whose query(text, values) method resolves with { rows }",
   );
-}
-
-/** Extracts the driver's error, which Drizzle wraps in `cause` and Prisma describes in `meta`. */
-export function unwrapError(error: unknown, depth = 0): unknown {
-  const { cause, meta, severity } = Object(error) as Row;
-  if (severity !== undefined || depth === CAUSE_DEPTH_MAX) return error;
-  const { driverAdapterError, ...engineError } = Object(meta);
-  const code: unknown = driverAdapterError?.cause?.originalCode ?? engineError.code;
-  const message: unknown = driverAdapterError?.cause?.originalMessage ?? engineError.message;
-  if (typeof code === "string") return { code, message, severity: "ERROR" };
-  return cause === undefined ? error : unwrapError(cause, depth + 1);
 }

@@ -1,56 +1,33 @@
-import { LockError } from "@holdfast/core";
-import { checkBoolean, faultError } from "@holdfast/core/provider";
-import { ignoredSettingError } from "../driver/ignored-settings.ts";
-import { DEFAULT_PREFIX } from "../postgres-options.ts";
-import { classifyError } from "../protocol/classify-error.ts";
-import { advisoryKey, checkKeyOption } from "../protocol/lock-key.ts";
-import { countHeld } from "../protocol/transaction-sql.ts";
+import { LockError, type TryUsingResult } from "@holdfast/core";
+import { faultError } from "@holdfast/core/provider";
+import { classifyLibraryError } from "../protocol/library-error.ts";
+import { countHeld, tryLock } from "../protocol/transaction-sql.ts";
 import {
   type QueryBuilderTransaction,
   type Row,
+  type RunStatement,
   runnerOf,
   type TransactionClient,
-  unwrapError,
 } from "./transaction-client.ts";
-import { type TransactionRequest, throwIfAborted, waitInTransaction } from "./transaction-wait.ts";
+import {
+  type PrefixedNames,
+  requestOf,
+  type TransactionLockOptions,
+  type TransactionRequest,
+} from "./transaction-request.ts";
+import { throwIfAborted, waitInTransaction } from "./transaction-wait.ts";
 
-/** Lock names with a prefix other than the default. */
-export interface PrefixedNames {
-  /** Must equal the `prefix` option of `postgres()` for these locks to exclude its leases. */
-  readonly prefix: string;
-  /** 1 to 1,000 lock names. */
-  readonly names: readonly string[];
-}
-
-/** The options of {@link withTransactionLock}. */
-export interface TransactionLockOptions {
-  /** Acquires shared (read) locks. Default: `false`. */
-  readonly shared?: boolean;
-  /** Returns the advisory lock key of a name, like the `key` option of `postgres()`. Default: a hash of prefix and name. */
-  readonly key?: ((name: string) => bigint) | undefined;
-  /**
-   * The maximum wait for all names together, in milliseconds, or `Infinity`. The transaction remains usable
-   * after this timeout. Default: the session's `lock_timeout`.
-   */
-  readonly waitMs?: number | undefined;
-  /**
-   * Aborts the wait, usually within 250 ms. It does not interrupt `work`. A wait with a signal rejoins the
-   * server's queue at that interval, so other requests can overtake it. Default: none.
-   */
-  readonly signal?: AbortSignal | undefined;
-}
-
-/** The maximum number of names in one call. */
-const NAME_COUNT_MAX = 1_000;
 const LOCK_TIMEOUT = "55P03";
+
+let hasWarnedOfSerializable = false;
 
 /**
  * Acquires locks that last until your transaction commits or rolls back, then runs `work` and resolves with its
  * result. Changes made in that transaction need no TTL or fencing token.
  *
- * `client` is a `pg` client or a postgres.js, PGlite, Knex, Kysely, Drizzle or Prisma transaction, which you begin and
- * end. The locks exclude leases of `postgres()` with the same prefix. The names of one call are locked in a fixed
- * order; locking them in separate calls can deadlock.
+ * `client` is a `pg` client or a postgres.js, PGlite, Knex, Kysely, Drizzle, Prisma, Sequelize, TypeORM or MikroORM
+ * transaction, which you begin and end. The locks exclude leases of `postgres()` with the same prefix. The names of one
+ * call are locked in a fixed order; locking them in separate calls can deadlock.
  *
  * @example
  * ```ts
@@ -68,101 +45,125 @@ export async function withTransactionLock<Result>(
   work: () => Result | PromiseLike<Result>,
   options: TransactionLockOptions = {},
 ): Promise<Result> {
-  const run = runnerOf(client);
-  const request = requestOf(withPrefix(names), options);
-  if (typeof work !== "function")
-    throw new TypeError("work must be a function; pass options as the fourth argument");
-  throwIfAborted(request.signal);
-  let row: Row;
-  try {
-    await waitInTransaction(run, request);
-    row = await run(countHeld(request.keys));
-  } catch (error) {
-    throw LockError.is(error) ? error : lockFault(error);
-  }
-  if (row["isolation"] === "repeatable read") {
-    throw new LockError(
-      "CONFIG_INVALID",
-      "postgres: a REPEATABLE READ transaction would not see the previous holder's changes; " +
-        "use READ COMMITTED or SERIALIZABLE",
-    );
-  }
-  if (Number(row["held"] ?? 0) < request.keys.length) {
-    throw new LockError(
-      "CONFIG_INVALID",
-      "postgres: withTransactionLock was called outside a transaction; " +
-        "pass a client on which BEGIN has run, or your query builder's transaction object",
-    );
-  }
-  throwIfAborted(request.signal);
+  const { run, request } = prepare(client, { names, work, options });
+  await waitInTransaction(run, request);
+  checkHeld(await run(countHeld(request.keys)), request);
   return await work();
 }
 
-function requestOf(names: PrefixedNames, options: TransactionLockOptions): TransactionRequest {
-  checkKeyOption(options.key);
-  if ("key" in names && typeof names.key === "function") {
-    throw new TypeError("key is an option; use withTransactionLock(client, names, work, { key })");
+/**
+ * Like {@link withTransactionLock}, but does not wait. If another session holds one of the locks, it takes none of
+ * them, skips `work` and resolves with `{ ran: false }`. The transaction remains usable.
+ *
+ * @example
+ * ```ts
+ * const result = await knex.transaction((trx) => tryWithTransactionLock(trx, "outbox", () => flush(trx)));
+ * if (result.ran) console.log(result.value);
+ * ```
+ * @throws {LockError} Before `work` starts: `ABORTED`, `CONFIG_INVALID` outside a transaction or in REPEATABLE READ,
+ * `LIMIT_EXCEEDED` if the lock table is full, `BACKEND_UNAVAILABLE` or `BACKEND_REJECTED`.
+ * @throws {TypeError | RangeError} If an argument is invalid.
+ */
+export async function tryWithTransactionLock<Result>(
+  client: TransactionClient | QueryBuilderTransaction,
+  names: string | readonly string[] | PrefixedNames,
+  work: () => Result | PromiseLike<Result>,
+  options: Omit<TransactionLockOptions, "waitMs"> = {},
+): Promise<TryUsingResult<Result>> {
+  const { run, request } = prepare(client, { names, work, options });
+  if (request.waitMs !== undefined) {
+    throw new TypeError("tryWithTransactionLock does not wait; use withTransactionLock for waitMs");
   }
-  const keys = keysOf(names, options);
-  const { shared = false } = options;
-  // Earlier versions accepted null here, and `RequestInit.signal` uses it for "none".
-  const waitMs = options.waitMs ?? undefined;
-  const signal = options.signal ?? undefined;
-  checkBoolean(shared, "shared");
-  if (waitMs !== undefined && typeof waitMs !== "number")
-    throw new TypeError(`waitMs must be a number, not ${typeof waitMs}`);
-  if (waitMs !== undefined && !(waitMs >= 0))
-    throw new RangeError(`waitMs must be 0 or greater, not ${waitMs}`);
-  if (signal !== undefined && typeof signal?.aborted !== "boolean")
-    throw new TypeError("signal must be an AbortSignal");
-  refuseLeaseOptions(options as Row, names.prefix);
-  return { keys, way: shared ? "shared" : "alone", waitMs, signal };
+  const row = await tryInTransaction(run, request);
+  if (row === undefined) return { ran: false };
+  checkHeld(row, request);
+  return { ran: true, value: await work() };
 }
 
-/** Refuses the options of other Holdfast calls that would be unsafe to ignore. */
-function refuseLeaseOptions({ prefix, atMost, minHoldMs }: Row, usedPrefix: string): void {
-  if ((prefix ?? usedPrefix) !== usedPrefix) {
-    throw ignoredSettingError(
-      "options.prefix",
-      "withTransactionLock(client, { prefix, names }, work)",
+interface Arguments {
+  readonly names: string | readonly string[] | PrefixedNames;
+  readonly work: unknown;
+  readonly options: TransactionLockOptions;
+}
+
+/** Validates the arguments. The returned `run` rejects with a `LockError`. */
+function prepare(
+  client: TransactionClient | QueryBuilderTransaction,
+  { names, work, options }: Arguments,
+): { readonly run: RunStatement; readonly request: TransactionRequest } {
+  const runRaw = runnerOf(client);
+  const request = requestOf(names, options);
+  if (typeof work !== "function")
+    throw new TypeError("work must be a function; pass options as the fourth argument");
+  throwIfAborted(request.signal);
+  const run: RunStatement = (sql) =>
+    runRaw(sql).catch((error: unknown) => {
+      throw LockError.is(error) ? error : lockFault(error, request.lockName);
+    });
+  return { run, request };
+}
+
+/** Resolves with the row for {@link checkHeld}, or undefined if a lock is unavailable. */
+async function tryInTransaction(
+  run: RunStatement,
+  request: TransactionRequest,
+): Promise<Row | undefined> {
+  const { keys, way } = request;
+  const [key] = keys;
+  if (key !== undefined && keys.length === 1) {
+    const row = await run(tryLock(key, way));
+    // `held` is null in REPEATABLE READ.
+    if (String(row["held"]) === "0") return undefined;
+    if (Number(row["inside"]) === 1) return row;
+  } else {
+    // Only the rollback of a block can release the locks that were taken before a refusal.
+    try {
+      await waitInTransaction(run, { ...request, waitMs: 0, signal: undefined });
+    } catch (error) {
+      if (LockError.is(error) && error.code === "WAIT_TIMEOUT") return undefined;
+      throw error;
+    }
+  }
+  return await run(countHeld(keys));
+}
+
+/** Throws unless `work` may start. */
+function checkHeld({ held, isolation }: Row, request: TransactionRequest): void {
+  if (isolation === "repeatable read") {
+    throw new LockError(
+      "CONFIG_INVALID",
+      "postgres: a REPEATABLE READ transaction would not see the previous holder's changes; " +
+        "use READ COMMITTED, or take the lock with locks.using() before the transaction begins",
     );
   }
-  if ((atMost ?? 1) !== 1 || minHoldMs) {
-    throw new TypeError(
-      "withTransactionLock does not support atMost or minHoldMs; use locks.using() instead",
+  if (Number(held ?? 0) < request.keys.length) {
+    throw new LockError(
+      "CONFIG_INVALID",
+      "postgres: withTransactionLock or tryWithTransactionLock was called outside a transaction; " +
+        "pass a client on which BEGIN has run, or your query builder's transaction object",
     );
   }
+  if (isolation === "serializable" && !request.allSerializable) warnOfSerializable();
+  throwIfAborted(request.signal);
 }
 
-function keysOf(
-  { prefix, names }: PrefixedNames,
-  { key }: TransactionLockOptions,
-): readonly string[] {
-  if (!Array.isArray(names) || names.length === 0 || names.length > NAME_COUNT_MAX) {
-    throw new TypeError(
-      `names must be a string, an array of 1 to ${NAME_COUNT_MAX} strings, or { prefix, names }`,
-    );
-  }
-  if (names.some((name) => typeof name !== "string" || name === "")) {
-    throw new TypeError("lock names must be non-empty strings");
-  }
-  if (typeof prefix !== "string")
-    throw new TypeError(`prefix must be a string, not ${typeof prefix}`);
-  const keys = new Set(names.map((name: string) => advisoryKey({ prefix, key }, name)));
-  return [...keys].sort((one, other) => (BigInt(one) < BigInt(other) ? -1 : 1));
+function warnOfSerializable(): void {
+  if (hasWarnedOfSerializable) return;
+  hasWarnedOfSerializable = true;
+  process.emitWarning(
+    "postgres: a SERIALIZABLE transaction may not see the changes of a transaction lock's previous holder, and " +
+      "PostgreSQL detects this only if that holder was SERIALIZABLE too; use READ COMMITTED, or set " +
+      "allSerializable: true if every holder is SERIALIZABLE",
+    { type: "HoldfastWarning", code: "HOLDFAST_SERIALIZABLE" },
+  );
 }
 
-function withPrefix(names: string | readonly string[] | PrefixedNames): PrefixedNames {
-  if (typeof names === "string") return { prefix: DEFAULT_PREFIX, names: [names] };
-  return Array.isArray(names) ? { prefix: DEFAULT_PREFIX, names } : Object(names);
-}
-
-function lockFault(cause: unknown): LockError {
-  const fault = classifyError(unwrapError(cause));
+function lockFault(cause: unknown, lockName: string | undefined): LockError {
+  const fault = classifyLibraryError(cause);
   if (fault.reason === LOCK_TIMEOUT) {
     const message =
       "postgres: lock_timeout expired while waiting for the transaction lock; roll back the transaction";
-    return new LockError("WAIT_TIMEOUT", message, { cause });
+    return new LockError("WAIT_TIMEOUT", message, { lockName, cause });
   }
-  return faultError("postgres", fault, { outcome: "not-applied" });
+  return faultError("postgres", fault, { lockName, outcome: "not-applied" });
 }

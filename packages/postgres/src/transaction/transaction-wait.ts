@@ -1,6 +1,5 @@
 import { LockError, systemClock } from "@holdfast/core";
 import { abortedError } from "@holdfast/core/provider";
-import type { AdvisoryMode } from "../protocol/sql.ts";
 import {
   lockAll,
   lockWithinSlice,
@@ -9,13 +8,7 @@ import {
   SLICE_RESULT,
 } from "../protocol/transaction-sql.ts";
 import type { RunStatement } from "./transaction-client.ts";
-
-export interface TransactionRequest {
-  readonly keys: readonly string[];
-  readonly way: AdvisoryMode;
-  readonly waitMs: number | undefined;
-  readonly signal: AbortSignal | undefined;
-}
+import type { TransactionRequest } from "./transaction-request.ts";
 
 /** Cancelling a statement needs a second connection, so a signal is checked between slices of this length. */
 const SLICE_MS = 250;
@@ -52,5 +45,6 @@ export async function waitInTransaction(
   throw new LockError(
     "WAIT_TIMEOUT",
     `postgres: timed out after ${limitMs} ms waiting for the transaction lock`,
+    { lockName: request.lockName },
   );
 }

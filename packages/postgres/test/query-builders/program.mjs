@@ -1,11 +1,14 @@
 // Runs in a project that has the query builders installed. Usage: node program.mjs LIBRARY URL
-import { withTransactionLock } from "@holdfast/postgres";
+import { tryWithTransactionLock, withTransactionLock } from "@holdfast/postgres";
+import { MikroORM } from "@mikro-orm/postgresql";
 import { PrismaPg } from "@prisma/adapter-pg";
 import { PrismaClient } from "@prisma/client";
 import { drizzle } from "drizzle-orm/node-postgres";
 import createKnex from "knex";
 import { CamelCasePlugin, Kysely, PostgresDialect, sql } from "kysely";
 import pg from "pg";
+import { Sequelize } from "sequelize";
+import { DataSource } from "typeorm";
 
 const [library, connectionString] = process.argv.slice(2);
 const pool = new pg.Pool({ connectionString });
@@ -16,6 +19,12 @@ const kysely = new Kysely({
 });
 const db = drizzle(pool);
 const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString }) });
+const sequelize = new Sequelize(connectionString, { logging: false });
+const typeorm = await new DataSource({ type: "postgres", url: connectionString }).initialize();
+const mikro = await MikroORM.init({
+  clientUrl: connectionString,
+  discovery: { warnWhenNoEntities: false },
+});
 
 /** @typedef {Parameters<typeof withTransactionLock>[0]} Client */
 /** @typedef {(client: Client, run: (text: string) => PromiseLike<unknown>) => Promise<unknown>} Body */
@@ -35,6 +44,17 @@ const libraries = {
         timeout: 60_000,
       }),
   ],
+  sequelize: [
+    // The types reject a Sequelize instance, but JavaScript can pass one.
+    Object(sequelize),
+    (body) =>
+      sequelize.transaction((tx) => body(tx, (text) => sequelize.query(text, { transaction: tx }))),
+  ],
+  typeorm: [
+    typeorm.manager,
+    (body) => typeorm.transaction((tx) => body(tx, (text) => tx.query(text))),
+  ],
+  mikro: [mikro.em, (body) => mikro.em.transactional((tx) => body(tx, (text) => tx.execute(text)))],
 };
 const [outside, transaction] = libraries[library];
 
@@ -53,6 +73,11 @@ await Promise.all(
 );
 const results = {
   outside: await attempt(outside, "free"),
+  triedOutside: await tryWithTransactionLock(outside, "free", () => 1).catch((error) => error.code),
+  tried: await transaction(async (tx) => [
+    await tryWithTransactionLock(tx, "held", () => 1),
+    await tryWithTransactionLock(tx, "free", () => 1),
+  ]),
   waitMs: await transaction(async (tx) => [
     await attempt(tx, "held", { waitMs: 50 }),
     await attempt(tx, "free"),
@@ -65,3 +90,4 @@ const results = {
 };
 process.stdout.write(JSON.stringify(results));
 await Promise.all([knex.destroy(), prisma.$disconnect(), pool.end()]);
+await Promise.all([sequelize.close(), typeorm.destroy(), mikro.close()]);
