@@ -162,7 +162,7 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     for (const each of locks) await each.close();
   });
 
-  test("a hand-off is valid immediately, regardless of the TTL", async () => {
+  test("G-16 a hand-off with a long TTL starts with at least half of it", async () => {
     const locks = [await provide(driver), await provide(driver)].map((provider) =>
       createLocks({ provider, ttlMs: 600_000, localHandoffMax: 0 }),
     );
@@ -177,6 +177,7 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     await held.release();
     const lease = await waiting;
     lease.assertValid();
+    expect(lease.validForMs).toBeGreaterThan(300_000);
     // The fencing counter and the lock were each set once, so the lock was not released and reacquired.
     expect(await calls("set")).toEqual([2]);
     await lease.release();
