@@ -48,7 +48,7 @@ test.for([
   const grant = await take(provider, request("resent"));
   proxy.drop("to-client");
   const outcome = giveBack(provider, grant);
-  await until("the first copy is applied", async () => (await server.command("EXISTS", key)) === 0);
+  await until("the first reply is lost", () => proxy.traffic("to-client").lostBytes > 0);
   if (lockPrefix !== undefined) await server.command("HSET", key, "holder", "1");
   await proxy.heal();
   expect(await outcome).toBe("unknown");
