@@ -87,9 +87,9 @@ test("G-16 callbacks that block one after another each start with half of the TT
   const { locks, clock } = setUp();
   const job = (name: string) =>
     locks.using(name, ({ validForMs }) => {
-      clock.stall(28_000);
+      clock.stall(36_000);
       return validForMs;
     });
-  const validities = await Promise.all(["a", "b"].map(job));
-  expect(Math.min(...validities)).toBeGreaterThan(58_000);
+  const validities = await Promise.all(["a", "b", "c"].map(job));
+  expect(Math.min(...validities)).toBeGreaterThan(30_000);
 });

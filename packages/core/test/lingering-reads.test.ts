@@ -59,12 +59,13 @@ function scene(options: Partial<LocksOptions> = {}) {
       await clock.advance(ROUND_TRIP_MS);
     }
     const leases = await acquireReaders();
-    return (): Promise<string[]> => {
+    const release = (): Promise<string[]> => {
       network.requestCount = 0;
       const outcomes = Promise.all(leases.map((lease) => lease.release()));
       expect(network.requestCount).toBe(1);
       return outcomes;
     };
+    return Object.assign(release, { leases });
   }
   return {
     clock,
@@ -161,4 +162,14 @@ test("G-01 a lock that is lost while its release is delayed is not handed off", 
   await clock.advance(2 * ROUND_TRIP_MS);
   expect(new Set(await outcomes)).toEqual(new Set(["absent"]));
   (await reader).assertValid();
+});
+
+test("G-17 a lock that is broken while it lingers is reported as lost", async () => {
+  const { clock, other, linger } = scene();
+  const release = await linger();
+  const outcomes = release();
+  await other.breakLock("a", { any: true });
+  await clock.advance(20);
+  expect(new Set(await outcomes)).toEqual(new Set(["absent"]));
+  expect(release.leases.filter(({ signal }) => !signal.aborted)).toEqual([]);
 });

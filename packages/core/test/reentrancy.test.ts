@@ -213,7 +213,8 @@ test("lead with waitMs: 0 backs off during an outage", async () => {
   provider.faults.acquire = () => Promise.reject(refusedConnection());
   const leading = lead(createLocks({ provider }), "a", () => "led", { waitMs: 0 });
   await provider.clock.advance(1_000);
-  expect(provider.acquires.length).toBeLessThanOrEqual(21);
+  // Each of at most 21 attempts repeats its request twice.
+  expect(provider.acquires.length).toBeLessThanOrEqual(21 * 3);
   delete provider.faults.acquire;
   await provider.clock.advance(250);
   expect(await leading).toBe("led");

@@ -126,3 +126,27 @@ test("G-18 inspect is repeated, but a breakLock that may have been applied is no
   expect(await results).toMatchObject([{ held: false }, { error: { outcome: "unknown" } }]);
   expect(calls).toEqual(["inspect", "break", "inspect"]);
 });
+
+test("G-18 an attempt is repeated if the second try of its cleanup finds nothing to release", async () => {
+  const { provider, locks, clock } = setUp();
+  provider.faults.acquire = (_, real) =>
+    provider.acquires.length > 1 ? real() : Promise.reject(fault({ kind: "unknown" }));
+  provider.faults.release = (_, real) => (provider.releases.length > 1 ? real() : "unknown");
+  const result = locks.tryAcquire("a");
+  await clock.advance(100);
+  expect(await result).toBeDefined();
+});
+
+test("breakLock is not repeated after close()", async () => {
+  const provider = faultyProvider();
+  let requestCount = 0;
+  const breakLock = async (): Promise<boolean> => {
+    requestCount += 1;
+    throw fault();
+  };
+  const locks = createLocks({ provider: { ...provider, breakLock } });
+  const result = settled(locks.breakLock("a", { any: true }));
+  await locks.close();
+  await provider.clock.advance(1_000);
+  expect([(await result).error?.code, requestCount]).toEqual(["PROVIDER_CLOSED", 1]);
+});

@@ -47,7 +47,7 @@ test.each([0, 3_000])(
 test.each([
   [1_000, "enqueue"],
   [1_001, "tryAcquire"],
-])("%i ms after contention, a long wait starts with %s", async (idleMs, method) => {
+])("%i ms after contention, a wait without a timeout starts with %s", async (idleMs, method) => {
   const { clock, locks, unanswered } = await onceContended();
   await clock.advance(idleMs);
   void locks.acquire("a");

@@ -69,8 +69,9 @@ export class SliceTimer implements Timer {
     this.#lateAtMs = dueAtMs + LATE_MS_MIN;
     const onFired = (): void => {
       // Fake timers can replace `setTimeout` without the clock. The slice has then passed although the clock has not.
+      // A larger difference means that the clock itself was replaced.
       const earlyMs = dueAtMs - this.#clock.monotonicMs();
-      if (earlyMs > EARLY_MS_MAX) this.#blockedMs -= earlyMs;
+      if (earlyMs > EARLY_MS_MAX && earlyMs <= delayMs + EARLY_MS_MAX) this.#blockedMs -= earlyMs;
       callback(this.#settle());
     };
     this.#timer = this.#clock.setTimer(delayMs, onFired, { ref: this.#isKept });

@@ -76,7 +76,7 @@ export class Administration {
     const which = { incarnation: incarnation ?? "any", ...(force === undefined ? {} : { force }) };
     return await callProvider(this.#settings, async () => {
       const before = this.#holdingsOf(name);
-      const isBroken = await withRepeats(this.#settings, "write", () => breakLock(name, which));
+      const isBroken = await this.#send("write", () => breakLock(name, which));
       if (isBroken) await this.#endBroken(name, before);
       return isBroken;
     });
@@ -96,7 +96,14 @@ export class Administration {
   }
 
   #read<Value>(send: () => Promise<Value>): Promise<Value> {
-    return callProvider(this.#settings, () => withRepeats(this.#settings, "read", send));
+    return callProvider(this.#settings, () => this.#send("read", send));
+  }
+
+  #send<Value>(kind: "read" | "write", send: () => Promise<Value>): Promise<Value> {
+    return withRepeats(this.#settings, kind, () => {
+      this.#refuseIfClosed(undefined);
+      return send();
+    });
   }
 
   #holdingsOf(name: string): readonly Holding[] {

@@ -128,9 +128,9 @@ class ProviderLocks implements LockManager {
     // Fast path for programs that never use reentrancy: like `#usingInContext`, but without async context tracking.
     const lease = await this.acquire(name, options);
     // Instrumentation may have replaced `acquire` with a function that wraps the lease.
-    if (!(lease instanceof HeldLease)) return await runAndRelease(lease, () => work(lease), false);
-    const renewal = lease.restoreValidity();
-    if (renewal !== undefined) await renewal;
+    if (!(lease instanceof HeldLease) || lease.needsRenewal) {
+      return await runAndRelease(lease, () => work(lease), false);
+    }
     if (lease.loss !== undefined) throw lostDuringCallback(lease.loss, lease);
     lease.beginCallback(false);
     let result: Result;

@@ -1,5 +1,6 @@
 import type { Lease } from "../../api/lease.ts";
 import { LockError } from "../../api/lock-error.ts";
+import { BLOCK_COUNT_MAX, BlockDetector } from "../../time/block-detector.ts";
 import { type Frame, runInContext } from "../lease/context.ts";
 import { HeldLease } from "../lease/held-lease.ts";
 import { NestedLease } from "../lease/nested-lease.ts";
@@ -16,10 +17,11 @@ export async function runLocked<Result>(
   isReentrant: boolean,
 ): Promise<Result> {
   const own = leases.flatMap((lease) => unwrap(lease) ?? []);
-  const renewals = own.flatMap(
-    (lease) => (lease instanceof HeldLease && lease.restoreValidity()) || [],
-  );
-  if (renewals.length > 0) await Promise.all(renewals);
+  // Nothing is awaited between the last check and the callback, because another caller's callback could block there.
+  for (let count = 0; count < BLOCK_COUNT_MAX && own.some(needsRenewal); count += 1) {
+    const results = await Promise.all(own.filter(needsRenewal).map(restoreValidity));
+    if (results.includes(false)) break;
+  }
   throwIfLost(leases);
   const frames = own.map((lease) => beginFrame(lease, isReentrant));
   try {
@@ -60,6 +62,21 @@ export function throwIfLostAtRelease(leases: readonly Lease[], result: unknown):
     const loss = unwrap(lease)?.lossAtRelease;
     if (loss !== undefined) throw lostDuringCallback(loss, lease, result);
   }
+}
+
+function needsRenewal(lease: CoreLease): lease is HeldLease {
+  return lease instanceof HeldLease && lease.needsRenewal;
+}
+
+/** Resolves with false if another renewal would not help, because the backend is failing or slow. */
+async function restoreValidity(lease: HeldLease): Promise<boolean> {
+  const detector = new BlockDetector(lease.settings.clock, lease.ttlMs / 4);
+  const isRenewed = await lease.renew().then(
+    () => true,
+    () => false,
+  );
+  const wasBlocked = detector.stop();
+  return isRenewed && (wasBlocked || !lease.needsRenewal);
 }
 
 function beginFrame(lease: CoreLease, isReentrant: boolean): Frame {

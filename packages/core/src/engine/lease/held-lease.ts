@@ -3,7 +3,6 @@ import { LockError } from "../../api/lock-error.ts";
 import type { ReleaseOutcome } from "../../provider/provider.ts";
 import { composeToken } from "../../support/fencing-token.ts";
 import { withoutAsyncContext } from "../../time/async-context.ts";
-import { BLOCK_COUNT_MAX, BlockDetector } from "../../time/block-detector.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { Settings } from "../options/settings.ts";
 import { seenByCaller } from "../tracking/at-caller.ts";
@@ -140,22 +139,12 @@ export class HeldLease implements ManagedLease {
     }
   }
 
-  /**
-   * Renews the lease if it has too little validity left for its callback to start (G-16), because other work has blocked
-   * the event loop since the grant. Returns undefined if no renewal is needed. Never rejects.
-   */
-  restoreValidity(blockCount = 0): Promise<void> | undefined {
-    const { clock, elapsed, allowance } = this.settings;
-    const nowMs = elapsed.nowMs();
-    if (!this.#holding.isShort(nowMs, allowance) || this.validForMs === 0) return undefined;
+  /** True if work that blocked the event loop since the grant has left too little validity for a callback to start (G-16). */
+  get needsRenewal(): boolean {
+    const { elapsed, allowance } = this.settings;
+    if (!this.#holding.isShort(elapsed.nowMs(), allowance) || this.validForMs === 0) return false;
     // The acquirer has already renewed a grant that was short on arrival.
-    if (this.#holding.isShort(this.#holding.acceptedAtMs, allowance)) return undefined;
-    const detector = new BlockDetector(clock, this.ttlMs / 4);
-    const onRenewal = () =>
-      detector.stop() && blockCount < BLOCK_COUNT_MAX
-        ? this.restoreValidity(blockCount + 1)
-        : undefined;
-    return this.renew().then(onRenewal, () => void detector.stop());
+    return !this.#holding.isShort(this.#holding.acceptedAtMs, allowance);
   }
 
   /** Renews a lease with `renew: false` in the background, until the result is disposed or the lease is released. */

@@ -172,7 +172,10 @@ export class HeldLocks implements LeaseOwner, HoldingOwner, ReleasesOwner {
       inDoubt.begin(new NewRelease(holding), holding.trace);
     }
     publishLost(settings, holding, why);
-    lease?.markLost(leaseLost(holding, why, settings));
+    const loss = leaseLost(holding, why, settings);
+    lease?.markLost(loss);
+    // A lingering read lock has not been released on the backend yet, and its release would have shown this loss.
+    if (!hasExpired) holding.releasingLease?.markLostAtRelease(loss.error);
     this.onCapacityChange(false);
   }
 

@@ -33,6 +33,7 @@ interface PendingRelease {
   timer: Timer | undefined;
   /** True if the provider's client is closed, so that no attempt can succeed until it is reopened. */
   isClosed: boolean;
+  isConfirmed: boolean;
   readonly settled: (outcome: ReleaseOutcome) => void;
 }
 
@@ -79,35 +80,16 @@ export class InDoubt {
    * early and the retries continue. Never rejects.
    */
   release(request: ReleaseRequest, trace?: CallTrace, tried?: () => void): Promise<ReleaseOutcome> {
-    const { elapsed } = this.#settings;
-    return new Promise((settled) => {
-      const entry: PendingRelease = {
-        request,
-        trace,
-        untilMs: elapsed.nowMs() + request.ttlMs,
-        backoff: undefined,
-        timer: undefined,
-        isClosed: false,
-        settled,
-      };
-      this.#pending.add(entry);
-      if (request.inDoubt) this.#open(entry);
-      this.#try(entry, tried);
-    });
+    return new Promise((settled) => this.#try(this.#add(request, trace, settled), tried));
   }
 
   /** Like {@link release}, for a caller that waits only for the first attempt. Retries continue in the background. */
   begin(request: ReleaseRequest, trace?: CallTrace): Cleanup {
-    let outcome: ReleaseOutcome = "unknown";
-    const tried = new Promise<void>((resolve) => {
-      void this.release(request, trace, resolve).then((result) => {
-        outcome = result;
-      });
-    });
+    const entry = this.#add(request, trace, () => undefined);
     return {
-      tried,
+      tried: new Promise((tried) => this.#try(entry, tried)),
       get isConfirmed() {
-        return outcome !== "unknown";
+        return entry.isConfirmed;
       },
     };
   }
@@ -122,6 +104,26 @@ export class InDoubt {
   stop(): void {
     this.#isStopped = true;
     for (const entry of this.#pending) this.#settle(entry, "unknown");
+  }
+
+  #add(
+    request: ReleaseRequest,
+    trace: CallTrace | undefined,
+    settled: PendingRelease["settled"],
+  ): PendingRelease {
+    const entry: PendingRelease = {
+      request,
+      trace,
+      untilMs: this.#settings.elapsed.nowMs() + request.ttlMs,
+      backoff: undefined,
+      timer: undefined,
+      isClosed: false,
+      isConfirmed: false,
+      settled,
+    };
+    this.#pending.add(entry);
+    if (request.inDoubt) this.#open(entry);
+    return entry;
   }
 
   get #isDrained(): boolean {
@@ -174,6 +176,7 @@ export class InDoubt {
 
   #settle(entry: PendingRelease, outcome: ReleaseOutcome): void {
     entry.timer?.cancel();
+    entry.isConfirmed = outcome !== "unknown";
     this.#pending.delete(entry);
     if (entry.request.inDoubt) {
       this.#unknownCount -= 1;

@@ -112,16 +112,16 @@ test("an outage is timed for each waiter from its first fault, and starts again 
   expect(status.outageMsOf(first)).toBe(0);
 });
 
-test("contention is expected for one second after a wait in the queue, and only by a long wait", async () => {
+test("contention is expected for one second after a wait in the queue, and only by a wait without a timeout", async () => {
   const { clock, status } = setUp();
-  expect(status.expectsContention()).toBe(false);
+  expect(status.expectsContention(undefined)).toBe(false);
   await clock.advance(5_000);
   status.onQueueResponse(true);
   await clock.advance(1_000);
-  const expected = [undefined, 5_000, 4_999].map((waitMs) => status.expectsContention(waitMs));
-  expect(expected).toEqual([true, true, false]);
+  const expected = [undefined, 60_000].map((waitMs) => status.expectsContention(waitMs));
+  expect(expected).toEqual([true, false]);
   await clock.advance(1);
-  expect(status.expectsContention()).toBe(false);
+  expect(status.expectsContention(undefined)).toBe(false);
 });
 
 test("an immediate grant or an error from the queue ends the expectation of contention", () => {
@@ -129,7 +129,7 @@ test("an immediate grant or an error from the queue ends the expectation of cont
   for (const end of [() => status.onQueueResponse(false), () => status.onQueueError(0)]) {
     status.onQueueResponse(true);
     end();
-    expect(status.expectsContention()).toBe(false);
+    expect(status.expectsContention(undefined)).toBe(false);
   }
 });
 

@@ -43,8 +43,6 @@ const TRANSITIONS: Readonly<Record<NameEvent, Readonly<Record<NameState, NameSta
 
 /** For this long after a request has waited in the backend's queue, the next request joins that queue directly. */
 const CONTENDED_MS = 1_000;
-/** A queue sends no response until the grant, so a shorter wait could end before it notices an outage. */
-const DIRECT_WAIT_MS_MIN = 5_000;
 /** A request that fails sooner than this may never have entered the backend's queue. */
 const QUEUED_MS_MIN = 500;
 /** The mark of a waiter that arrives while the lock is known to be held. It precedes every observation. */
@@ -178,9 +176,12 @@ export class NameStatus {
     return nowMs - sinceMs;
   }
 
-  /** True if a wait with this timeout should join the backend's queue without a single attempt first. */
-  expectsContention(waitMs: number = Number.POSITIVE_INFINITY): boolean {
-    if (this.#contendedAtMs === undefined || waitMs < DIRECT_WAIT_MS_MIN) return false;
+  /**
+   * True if a wait should join the backend's queue without a single attempt first. A queue sends no response until the
+   * grant, so a wait with a timeout needs that attempt to learn which error applies.
+   */
+  expectsContention(waitMs: number | undefined): boolean {
+    if (this.#contendedAtMs === undefined || waitMs !== undefined) return false;
     return this.#settings.clock.monotonicMs() - this.#contendedAtMs <= CONTENDED_MS;
   }
 
