@@ -21,7 +21,7 @@ export const runRules: Readonly<Record<string, string>> = {
   hang: "a call was still pending long after all faults had healed",
   error: "a call failed with an unexpected error",
   leaks: "data or connections remained after all clients had closed",
-  "spurious-loss": "a renewed lock was lost although no fault was active",
+  "spurious-loss": "a lock was reported as lost, and no fault explains the loss",
   sleep: "a lease was still valid after a suspend that outlasted it",
   blocked: "a lease was still valid after its process had hung for blockedMsMax plus the TTL",
   untold: "a lease was invalid, but its signal had not aborted",

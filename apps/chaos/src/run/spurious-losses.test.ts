@@ -1,4 +1,4 @@
-import type { HistoryEvent } from "@holdfast/history";
+import type { CheckOptions, HistoryEvent } from "@holdfast/history";
 import { expect, test } from "vitest";
 import { spuriousLosses } from "./spurious-losses.ts";
 
@@ -22,6 +22,19 @@ function lostHold({ atMs, acquire = "acquire, no timeout", why = "absent" }: Los
   ];
 }
 
+/** A lease that is valid for 900 ms, and whose release reports after `afterMs` that the lock is gone. */
+function failedRelease(atMs: number, afterMs = 500): HistoryEvent[] {
+  const [requested, granted] = lostHold({ atMs }) as [HistoryEvent, HistoryEvent];
+  const { process, client, hold, name } = requested;
+  const release = { process, client, hold, name, operation: "release" } as const;
+  return [
+    requested,
+    granted,
+    { ...release, atNs: (atMs + 100) * 1e6, phase: "invoke" },
+    { ...release, atNs: (atMs + afterMs) * 1e6, phase: "fail" },
+  ];
+}
+
 interface Loss {
   readonly atMs: number;
   readonly acquire?: string;
@@ -29,17 +42,20 @@ interface Loss {
 }
 
 /** A fault from 10 s to 11 s. */
-function fault(): readonly HistoryEvent[] {
+function fault(id = "server-paused"): readonly HistoryEvent[] {
   const who = { process: "chaos", client: "", hold: "f1", name: "", phase: "ok" } as const;
   return [
-    { ...who, atNs: 10_000e6, operation: "fault", detail: "server-paused" },
+    { ...who, atNs: 10_000e6, operation: "fault", detail: id },
     { ...who, atNs: 11_000e6, operation: "heal" },
   ];
 }
 
-function found(history: readonly HistoryEvent[]): readonly string[] {
+function found(
+  history: readonly HistoryEvent[],
+  options: CheckOptions = OPTIONS,
+): readonly string[] {
   const inOrder = history.toSorted((one, other) => one.atNs - other.atNs);
-  return spuriousLosses(inOrder, OPTIONS).map(({ rule, message }) => `${rule}: ${message}`);
+  return spuriousLosses(inOrder, options).map(({ rule, message }) => `${rule}: ${message}`);
 }
 
 test.each([
@@ -58,4 +74,20 @@ test.each([
   ["that expires after a short TTL", { atMs: 1_000, why: "expired" }],
 ])("the loss of a lock %s is not reported as spurious", (_, loss) => {
   expect(found([...lostHold(loss), ...fault()])).toEqual([]);
+});
+
+test.each([
+  ["without a fault", 1_000, "data-lost"],
+  ["while connections are reset", 10_100, "connections-reset"],
+])("G-17 a release that reports a loss %s is a spurious loss", (_, atMs, id) => {
+  expect(found([...failedRelease(atMs), ...fault(id)])).toEqual([
+    expect.stringMatching(/^spurious-loss: the release of w1\/1 reported a loss/),
+  ]);
+});
+
+test("a release may report a loss after the deadline, a loss of data or the end of a session", () => {
+  expect(found(failedRelease(1_000, 901))).toEqual([]);
+  expect(found([...failedRelease(10_100), ...fault("data-lost")])).toEqual([]);
+  const reset = [...failedRelease(10_100), ...fault("connections-reset")];
+  expect(found(reset, { ...OPTIONS, endsBy: "session" })).toEqual([]);
 });

@@ -81,8 +81,8 @@ async function used(locks: Locks, request: AcquireRequest): Promise<Holding> {
     const isLoss = LockError.is(outcome) && outcome.code === "LEASE_LOST";
     const isRight = outcome === result || (isLoss && outcome.result === result);
     if (!isRight) throw new Error(`using ended with ${String(outcome)}`, { cause: outcome });
-    // `using` does not report the outcome of its release.
-    return "unknown";
+    // `using` reports the outcome of its release only if the lock was gone.
+    return isLoss ? "fail" : "unknown";
   };
   return leaseHolding(lease, release);
 }

@@ -13,7 +13,7 @@ const METHODS: readonly AcquireRequest["method"][] = [
   "acquire",
   "using",
 ];
-/** Excludes `using`, which does not report the outcome of its release. */
+/** Excludes `using`, which does not report that its release has succeeded. */
 const CALM_METHODS: readonly AcquireRequest["method"][] = ["try", "acquire", "acquire", "acquire"];
 const PAUSES_MS: readonly number[] = [5, 40, 200];
 const SIGNAL_CHANCE = 0.7;
