@@ -8,6 +8,7 @@ import {
   type BackendFixture,
   type Deployment,
   fixtureOf,
+  fixtures,
   testFixtures,
 } from "../../tools/backends/dist/index.js";
 import { BUNDLED_RELEASES, Installations, isBundledRelease } from "../released/installations.ts";
@@ -15,7 +16,8 @@ import { BUNDLED_RELEASES, Installations, isBundledRelease } from "../released/i
 /** The exports of the `holdfast` package. */
 export type Api = typeof Core & typeof Config;
 export type Factory = "createLocks" | "connectLocks";
-type Fixture = Pick<BackendFixture, "id" | "start">;
+export type Fixture = Pick<BackendFixture, "id" | "start" | "outages" | "chaos">;
+type StartOptions = Parameters<Fixture["start"]>[0];
 
 /** Long enough for a correct result on a loaded machine. Only a failing test waits this long. */
 export const PATIENCE_MS = 20_000;
@@ -40,26 +42,30 @@ export const memoryFixture: Fixture = {
   }),
 };
 
-/** The backends under test. `HOLDFAST_API_BACKENDS=memory,etcd` selects some of them. */
-export const backends: readonly Fixture[] = process.env["HOLDFAST_API_BACKENDS"]
+/** `HOLDFAST_API_BACKENDS=memory,etcd` selects backends by id. */
+const selection = process.env["HOLDFAST_API_BACKENDS"]
   ?.split(",")
-  .map((id) => (id === memoryFixture.id ? memoryFixture : fixtureOf(id))) ?? [
-  memoryFixture,
-  ...testFixtures,
-];
+  .map((id) => (id === memoryFixture.id ? memoryFixture : fixtureOf(id)));
+
+/** The selected backends. Default: those that the current test command covers. */
+export const backends: readonly Fixture[] = selection ?? [memoryFixture, ...testFixtures];
+
+/** The selected backends. Default: all. */
+export const selectedBackends: readonly Fixture[] = selection ?? [memoryFixture, ...fixtures];
 
 /** The installed package under test, on one running backend. */
 export interface Subject {
   readonly api: Api;
   /** False for a release whose clients have only the members of `Locks`. */
   readonly hasMethods: boolean;
+  readonly deployment: Deployment;
   readonly url: string;
   /** The folder of the project in which the package is installed. */
   readonly project: string;
   /** The messages of all `HOLDFAST_WAITS_FOR_ITSELF` warnings so far. */
   readonly selfWaitWarnings: readonly string[];
   /** Opens a client with its own connections, as another process would. The caller closes it. */
-  open(factory: Factory, options?: Config.LocksSettings): Promise<Core.LockManager>;
+  open(factory: Factory, options?: Config.LocksSettings, url?: string): Promise<Core.LockManager>;
 }
 
 /**
@@ -83,23 +89,24 @@ export function usePackage(version = process.env["HOLDFAST_API_PACKAGE"] ?? "cur
   const selfWaitWarnings = captureSelfWaitWarnings();
   const location = { cwd, schemes: { "shared-memory": "shared-memory" } };
 
-  return function useBackend(fixture: Fixture): Subject {
-    let url = "";
-    let deployment: Deployment | undefined;
+  return function useBackend(fixture: Fixture, startOptions?: StartOptions): Subject {
+    let deployment: Deployment;
     afterAll(() => deployment?.[Symbol.asyncDispose]());
     beforeAll(async () => {
-      deployment = await fixture.start();
-      url = deployment.url;
+      deployment = await fixture.start(startOptions);
     });
     return {
       api,
-      hasMethods: version === "current",
+      hasMethods: version !== "93df301" && version !== "17b08522",
       project: cwd,
       selfWaitWarnings,
-      get url() {
-        return url;
+      get deployment() {
+        return deployment;
       },
-      async open(factory, settings) {
+      get url() {
+        return deployment.url;
+      },
+      async open(factory, settings, url = deployment.url) {
         const options = { ...location, ...settings };
         const locks =
           factory === "connectLocks"

@@ -5,8 +5,7 @@ import type {
   ServerOutageId,
 } from "../../tools/backends/dist/index.js";
 import { socketsOf } from "../../tools/backends/dist/index.js";
-import type { LaunchedServer } from "../../tools/test-servers/dist/index.js";
-import { LoadBalancer } from "./load-balancer.ts";
+import { behindBalancers, type LoadBalancer } from "./load-balancer.ts";
 
 /** Longer than any request timeout, and shorter than any timeout for a first connection. */
 const SLOW_OPENING_MS = 3_000;
@@ -115,18 +114,4 @@ async function balancerOutage(
     begin: () => change((balancer) => Object.assign(balancer, during).reset()),
     end: () => change((balancer) => Object.assign(balancer, after)),
   };
-}
-
-/** Puts a load balancer in front of every server. Returns their URL, and a function that changes them all. */
-async function behindBalancers({ deployment, profile, own }: Setting, directUrl: string) {
-  const balancers = new Map<LaunchedServer, LoadBalancer>();
-  let url = directUrl;
-  for (const server of deployment.servers) {
-    const balancer = await LoadBalancer.start(server.address);
-    own(balancer);
-    balancers.set(server, balancer);
-    url = url.replace(new RegExp(`:${server.address.port}\\b`), `:${balancer.address.port}`);
-  }
-  await profile.announce?.(deployment, (server) => (balancers.get(server) ?? server).address);
-  return { url, change: async (step: (balancer: LoadBalancer) => void) => balancers.forEach(step) };
 }
