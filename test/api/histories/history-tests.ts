@@ -42,6 +42,8 @@ const BASIC_ROUTES = [free, waited];
 const TEST_MS_MAX = 120_000;
 /** After this time, an earlier refusal is no evidence that a lock is still held. */
 const CONTENTION_AGE_MS = 3_000;
+/** Long enough for background requests to end, and for a provider to distrust what it has last seen. */
+const IDLE_MS = 2_000;
 const OUTAGE_WAIT_MS = 500;
 
 /** Defines the tests that cross the promises of the API with the histories of a name and of a process. */
@@ -155,7 +157,10 @@ function defineConnectionTests(subject: Subject, { outages: profile }: Fixture):
     checkAfterIdle(subject, balanced.url, () => balanced.change((balancer) => balancer.reset())));
 
   test("if its idle connections were dropped silently", () =>
-    checkAfterIdle(subject, balanced.url, () => balanced.change((balancer) => balancer.forget())));
+    checkAfterIdle(subject, balanced.url, async () => {
+      await sleep(IDLE_MS);
+      await balanced.change((balancer) => balancer.forget());
+    }));
 }
 
 /** Uses a client, leaves it idle during `event`, and checks it as soon as a new client has acquired a lock. */
