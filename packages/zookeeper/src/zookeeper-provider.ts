@@ -22,7 +22,7 @@ import { Sessions } from "./driver/sessions.ts";
 import { nodeKey } from "./locks/lock-node.ts";
 import { Parents } from "./locks/parents.ts";
 import { renewAll } from "./locks/renew-all.ts";
-import { toLockError } from "./protocol/faults.ts";
+import { type ErrorContext, toLockError } from "./protocol/faults.ts";
 import { Attempt, type AttemptContext } from "./queue/attempt.ts";
 import { type Settings, settingsOf, type ZookeeperOptions } from "./zookeeper-options.ts";
 
@@ -133,8 +133,13 @@ class Ensemble implements ZookeeperProvider {
   }
 
   /** Ignores `force`: deleting a node needs no cooperation from its holder. */
-  breakLock(name: string, target: BreakTarget): Promise<boolean> {
-    return this.#query((inspection) => inspection.breakLock(name, target));
+  async breakLock(name: string, target: BreakTarget): Promise<boolean> {
+    // The reads change nothing, so core may repeat a call that fails during them.
+    const { inspection, paths } = await this.#query(
+      async (inspection) => ({ inspection, paths: await inspection.pathsToBreak(name, target) }),
+      { outcome: "not-applied" },
+    );
+    return await this.#call(inspection.remove(paths));
   }
 
   async ping(): Promise<void> {
@@ -157,19 +162,23 @@ class Ensemble implements ZookeeperProvider {
     this.#calls.stop();
   }
 
-  #query<Value>(read: (inspection: Inspection) => Promise<Value>): Promise<Value> {
+  #query<Value>(
+    read: (inspection: Inspection) => Promise<Value>,
+    context?: ErrorContext,
+  ): Promise<Value> {
     const { sessions, settings } = this.#context;
     return this.#call(
       sessions.synced().then((connection) => read(new Inspection(connection, settings.root))),
+      context,
     );
   }
 
-  async #call<Value>(work: Promise<Value>): Promise<Value> {
+  async #call<Value>(work: Promise<Value>, context?: ErrorContext): Promise<Value> {
     const keepAlive = this.#calls.start(() => undefined);
     try {
       return await work;
     } catch (error) {
-      throw toLockError(error);
+      throw toLockError(error, context);
     } finally {
       keepAlive.cancel();
     }

@@ -65,6 +65,7 @@ interface ChannelHost extends OwnLocks {
   readonly id: string;
   /** Returns another session to listen on after the current session ends. */
   next(): Session | undefined;
+  isUnresponsive(session: Session): boolean;
   /** Sends a statement on any session without waiting for the result. */
   send(statement: PlainStatement): void;
 }
@@ -98,17 +99,21 @@ export class HolderChannel {
   }
 
   get isListening(): boolean {
-    return this.#session !== undefined && !this.#session.isEnded;
+    const session = this.#session;
+    return session !== undefined && !session.isEnded && !this.#host.isUnresponsive(session);
   }
 
   /**
-   * Listens on this session unless another is already listening, and moves to another session when it ends.
+   * Listens on this session unless a responsive session is already listening, and moves to another session when it ends.
    * LISTEN is not awaited: if it fails, requests to this provider just time out. Returns whether it uses the session.
    */
   listenOn(session: Session): boolean {
     if (this.isListening) return false;
     this.#session = session;
-    session.onNotification((notification) => this.#onNotification(notification));
+    session.onNotification((notification) => {
+      // A replaced session that recovers receives every request too.
+      if (this.#session === session) this.#onNotification(notification);
+    });
     session.onEnd(() => {
       const next = this.#host.next();
       if (next !== undefined) this.listenOn(next);

@@ -64,6 +64,7 @@ export class Inspector {
       id: host.id,
       ...this.#own,
       next: () => host.sessions.any()?.session,
+      isUnresponsive: (session) => host.sessions.isUnresponsive(session),
       send: (statement) => this.#send(statement),
     });
   }
@@ -124,13 +125,15 @@ export class Inspector {
     return (await this.#query(endHolder(key, pid), name)).length > 0;
   }
 
+  /** The query changes nothing, so core may repeat a `breakLock` that fails here. */
   async #held(key: string, name: string): Promise<Held> {
-    return heldOf(await this.#query(holderQuery(key), name));
+    return heldOf(await this.#query(holderQuery(key), name, "not-applied"));
   }
 
   async #query(
     statement: PostgresStatement,
     lockName: string | undefined,
+    outcome: "not-applied" | "unknown" = "unknown",
   ): Promise<readonly (readonly unknown[])[]> {
     const { sessions, answers } = this.#host;
     const asked = sessions.control().then(async (control) => {
@@ -142,7 +145,7 @@ export class Inspector {
       if (!(error instanceof StatementFault)) throw error;
       const { fault } = error;
       if (fault.reason !== NOT_PERMITTED) {
-        throw faultError("postgres", fault, { outcome: "unknown", lockName });
+        throw faultError("postgres", fault, { outcome, lockName });
       }
       const text =
         "the role may not terminate the holder's session; grant it pg_signal_backend or connect as the holder's " +

@@ -82,6 +82,12 @@ export class LockSessions {
     return shared;
   }
 
+  /** True if this is a lock session whose statement is overdue. */
+  isUnresponsive(session: Session): boolean {
+    const sessions = [...this.#byClass.values(), ...this.#retired.keys()];
+    return sessions.some((lock) => lock.session === session && lock.isUnresponsive);
+  }
+
   /** Returns any open, responsive session. */
   any(): LockSession | undefined {
     return this.#isClosed ? undefined : this.#live().find((lock) => !lock.isUnresponsive);

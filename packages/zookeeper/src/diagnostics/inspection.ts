@@ -57,13 +57,17 @@ export class Inspection {
     return stateOf(name, await this.#read(name, []));
   }
 
-  /** Node names are unique, so a late deletion cannot affect a later holder. */
-  async breakLock(name: string, { incarnation }: BreakTarget): Promise<boolean> {
+  /** Returns the paths of the nodes that a break must delete. */
+  async pathsToBreak(name: string, { incarnation }: BreakTarget): Promise<readonly string[]> {
     const { nodes } = await this.#readChecked(name);
     const isSelected = ({ czxid }: HolderNode): boolean =>
       incarnation === "any" || String(czxid) === incarnation;
-    const selected = nodes.slice(0, nodes.findLastIndex(isSelected) + 1);
-    const results = await Promise.all(selected.map(({ path }) => this.#connection.remove(path)));
+    return nodes.slice(0, nodes.findLastIndex(isSelected) + 1).map(({ path }) => path);
+  }
+
+  /** Returns whether a node existed. Node names are unique, so a late deletion cannot affect a later holder. */
+  async remove(paths: readonly string[]): Promise<boolean> {
+    const results = await Promise.all(paths.map((path) => this.#connection.remove(path)));
     return results.some((result) => result !== undefined);
   }
 

@@ -70,7 +70,9 @@ export function hasReason(error: unknown, reason: string): boolean {
   return error instanceof Failure && error.fault.reason === reason;
 }
 
-export function toLockError(error: unknown, context?: Parameters<typeof faultError>[2]): LockError {
+export type ErrorContext = Parameters<typeof faultError>[2];
+
+export function toLockError(error: unknown, context?: ErrorContext): LockError {
   if (LockError.is(error)) return error;
   const fault: Fault =
     error instanceof Failure
