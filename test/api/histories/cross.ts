@@ -1,8 +1,9 @@
 import { AssertionError } from "node:assert";
-import type { LockManager } from "../../../packages/core/dist/index.js";
 import { supports } from "../subject.ts";
-import { CHECKS } from "./promises.ts";
+import { CHECKS, type Check } from "./promises.ts";
 import type { Route, Trial } from "./routes.ts";
+
+export type Clients = Pick<Trial, "locks" | "peer">;
 
 const MESSAGE_LENGTH_MAX = 300;
 
@@ -11,11 +12,12 @@ const MESSAGE_LENGTH_MAX = 300;
  * first call after whatever happened to the process. Resolves with one line per failure.
  */
 export async function cross(
-  clients: { readonly locks: LockManager; readonly peer: LockManager },
+  clients: Clients,
   routes: readonly Route[],
+  checks: readonly Check[] = CHECKS,
 ): Promise<readonly string[]> {
   const runs = routes.flatMap((route) =>
-    CHECKS.flatMap(({ title, call, options, run }) => {
+    checks.flatMap(({ title, call, options, run }) => {
       const trial: Trial = { ...clients, name: crypto.randomUUID(), call, options };
       const isSupported = supports(clients.locks.capabilities, options);
       if (!isSupported || route.appliesTo?.(trial) === false) return [];

@@ -9,7 +9,8 @@ import { behindBalancers } from "../../outages/load-balancer.ts";
 import { outcomeOf } from "../scenario.ts";
 import { type Fixture, memoryFixture, type Subject, usePackage } from "../subject.ts";
 import { using } from "./calls.ts";
-import { cross } from "./cross.ts";
+import { type Clients, cross } from "./cross.ts";
+import { CHECKS, involvesPeer } from "./promises.ts";
 import {
   adopted,
   afterSlowHolder,
@@ -138,7 +139,7 @@ function defineFailoverTest(subject: Subject): void {
 }
 
 /** These tests come last, because some servers keep announcing the addresses of the load balancers. */
-function defineConnectionTests(subject: Subject, { outages: profile }: Fixture): void {
+function defineConnectionTests(subject: Subject, { id, outages: profile }: Fixture): void {
   const resources: AsyncDisposable[] = [];
   let balanced: Awaited<ReturnType<typeof behindBalancers>>;
   beforeAll(async () => {
@@ -156,28 +157,38 @@ function defineConnectionTests(subject: Subject, { outages: profile }: Fixture):
   test("if its idle connections were closed", () =>
     checkAfterIdle(subject, balanced.url, () => balanced.change((balancer) => balancer.reset())));
 
-  test("if its idle connections were dropped silently", () =>
-    checkAfterIdle(subject, balanced.url, async () => {
+  test("if its idle connections were dropped silently", async () => {
+    const clients = await afterIdle(subject, balanced.url, async () => {
       await sleep(IDLE_MS);
       await balanced.change((balancer) => balancer.forget());
-    }));
+    });
+    // On PostgreSQL the holder responds to other processes, which it can do only after it has found its dead session.
+    const later = id === "postgres" ? CHECKS.filter(involvesPeer) : [];
+    const first = CHECKS.filter((check) => !later.includes(check));
+    expect(await cross(clients, BASIC_ROUTES, first)).toEqual([]);
+    expect(await cross(clients, BASIC_ROUTES, later)).toEqual([]);
+  });
 }
 
-/** Uses a client, leaves it idle during `event`, and checks it as soon as a new client has acquired a lock. */
-async function checkAfterIdle(
+async function checkAfterIdle(...history: Parameters<typeof afterIdle>): Promise<void> {
+  expect(await cross(await afterIdle(...history), BASIC_ROUTES)).toEqual([]);
+}
+
+/** Uses a client and leaves it idle during `event`. Resolves as soon as a new client, the peer, has acquired a lock. */
+async function afterIdle(
   subject: Subject,
   url: string,
   event: (locks: LockManager) => Promise<unknown>,
-): Promise<void> {
+): Promise<Clients> {
   const [locks, earlierPeer] = await Promise.all([open(subject, {}, url), open(subject, {}, url)]);
   await Promise.all(BASIC_ROUTES.map((route) => travel(route, { locks, peer: earlierPeer })));
   await earlierPeer.close();
   await event(locks);
-  expect(await cross({ locks, peer: await open(subject, {}, url) }, BASIC_ROUTES)).toEqual([]);
+  return { locks, peer: await open(subject, {}, url) };
 }
 
 /** Takes and releases a lock by this route if the backend supports it, and returns its name. */
-async function travel(route: Route, clients: Parameters<typeof cross>[0]): Promise<string> {
+async function travel(route: Route, clients: Clients): Promise<string> {
   const name = crypto.randomUUID();
   const trial = { ...clients, name, call: using, options: {} };
   if (route.appliesTo?.(trial) !== false) await route.run(trial, async () => {});

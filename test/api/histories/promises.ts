@@ -50,6 +50,11 @@ export const CHECKS: readonly Check[] = [
   check("keeps its minimum hold", using, keepsMinimumHold),
 ];
 
+/** The checks in which another process inspects or breaks the lock. */
+export function involvesPeer({ run }: Check): boolean {
+  return run === reportsLoss || run === isInspected;
+}
+
 function check(title: string, call: Call, run: Check["run"]): Check {
   const options = { ...call.options, waitMs: PATIENCE_MS, description: "history" };
   return { title: `${call.title}: ${title}`, call, options, run };
