@@ -102,7 +102,9 @@ describe("attempt errors", () => {
       { member: "three", answer: "unknown", why: "no answer within 500 ms" },
     ];
     provider.faults.acquire = () => ({ granted: false, why: "no-quorum", votes });
-    const error = await fieldsOf(createLocks({ provider }).tryAcquire("a"));
+    const fields = fieldsOf(createLocks({ provider }).tryAcquire("a"));
+    await provider.clock.advance(1_000);
+    const error = await fields;
     expect(error["message"]).toBe(
       'lock "a" was not acquired: no quorum (two: abstaining; three: no answer within 500 ms)',
     );

@@ -206,7 +206,8 @@ describe("messages", () => {
       memberNames: ["oslo", "rome", "bonn", "cork", "riga"],
     });
     const holderId = "the-secret-of-the-holder";
-    const random = { holderId: () => holderId, fraction: () => 0 };
+    let count = 0;
+    const random = { holderId: () => `${holderId}-${count++}`, fraction: () => 0 };
     const locks = createLocks({ provider, random });
     at(members, 0).behave("down");
     at(members, 1).behave("silent");

@@ -150,3 +150,17 @@ test("breakLock is not repeated after close()", async () => {
   await provider.clock.advance(1_000);
   expect([(await result).error?.code, requestCount]).toEqual(["PROVIDER_CLOSED", 1]);
 });
+
+test("G-18 a refusal that the votes of a failed quorum attempt may have caused is not reported", async () => {
+  const { provider, locks, clock } = setUp();
+  provider.faults.acquire = (_, real) => {
+    delete provider.faults.acquire;
+    real();
+    return { granted: false, why: "no-quorum", votes: [], outcome: "unknown" };
+  };
+  provider.faults.release = (_, real) => after(clock, 1_000).then(real);
+  const result = locks.tryAcquire("a");
+  await clock.advance(1_000);
+  expect(await result).toBeDefined();
+  expect(provider.acquires).toHaveLength(3);
+});

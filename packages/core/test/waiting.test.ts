@@ -178,7 +178,9 @@ test("tryAcquire rejects with the votes if there is no quorum, unless the lock i
   const unknown = { member: "m1", answer: "unknown" } as const;
   const refusal = { granted: false, why: "no-quorum" } as const;
   provider.faults.acquire = () => ({ ...refusal, votes: [unknown] });
-  const { error } = await settled(locks.tryAcquire("a"));
+  const result = settled(locks.tryAcquire("a"));
+  await provider.clock.advance(1_000);
+  const { error } = await result;
   expect([error?.code, error?.votes]).toEqual(["NO_QUORUM", [unknown]]);
   const held = { member: "m2", answer: "held" } as const;
   provider.faults.acquire = () => ({ granted: false, why: "held", votes: [unknown, held] });

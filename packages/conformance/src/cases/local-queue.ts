@@ -38,7 +38,11 @@ export const localQueueCases: readonly ConformanceCase[] = [
     title: "a lock passes between local waiters without a request, up to localHandoffMax times",
     async run(context) {
       const probe = await context.probe();
-      const locks = await context.locks({ provider: probe, localHandoffMax: 4 });
+      const locks = await context.locks({
+        provider: probe,
+        localHandoffMax: 4,
+        localHandoffMaxMs: 10_000,
+      });
       const name = context.name();
       await servedOrder(locks, name, 4);
       assert.deepEqual([probe.asked, probe.count("release")], [1, 1], "five holders, one grant");

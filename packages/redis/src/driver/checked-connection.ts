@@ -9,7 +9,7 @@ import type { Subscription, SubscriptionHandlers } from "./subscription.ts";
 export const LOADING_POLL_MS = 250;
 
 /** Errors for PING that still prove a responsive server. Lock commands then get their own replies. */
-const RESPONSIVE: ReadonlySet<string> = new Set(["NOPERM", NO_COMMAND, "MASTERDOWN"]);
+const RESPONSIVE: ReadonlySet<string> = new Set(["NOPERM", NO_COMMAND, "MASTERDOWN", "MISCONF"]);
 
 interface CheckOptions {
   readonly clock: Clock;

@@ -166,13 +166,15 @@ export class QuorumMember {
     const { open, isGranted, state } = seat;
     if (open === 0 && !isGranted) return "absent";
     const { name, holderId, ttlMs, share } = claim;
-    const request = { name, holderId, ttlMs, inDoubt: inDoubt || open > 0 };
-    if (state === undefined && share === undefined) return this.#inDoubt.release(request);
-    return this.#inDoubt.release({
-      ...request,
+    const request = {
+      name,
+      holderId,
+      ttlMs,
+      inDoubt: inDoubt || open > 0,
       ...(share && { share }),
       ...(state !== undefined && { state }),
-    });
+    };
+    return inDoubt ? this.#inDoubt.cleanUp(request) : this.#inDoubt.release(request);
   }
 
   /** Stops all retries and disposes of the provider. */

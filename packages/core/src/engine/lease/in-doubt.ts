@@ -83,6 +83,16 @@ export class InDoubt {
     return new Promise((settled) => this.#try(this.#add(request, trace, settled), tried));
   }
 
+  /** Like {@link release}, but also resolves with `absent` if an earlier attempt may have released the lock. */
+  cleanUp(request: ReleaseRequest): Promise<ReleaseOutcome> {
+    return new Promise((resolve) => {
+      const entry = this.#add(request, undefined, (outcome) =>
+        resolve(outcome === "unknown" && entry.isConfirmed ? "absent" : outcome),
+      );
+      this.#try(entry);
+    });
+  }
+
   /** Like {@link release}, for a caller that waits only for the first attempt. Retries continue in the background. */
   begin(request: ReleaseRequest, trace?: CallTrace): Cleanup {
     const entry = this.#add(request, trace, () => undefined);

@@ -18,6 +18,17 @@ type Result = Holding | Refusal | "fault" | "cancelled";
 /** Why the loop pauses: before a retry, before the repeat of a single attempt, or to give other processes a turn. */
 type Pause = "sleeping" | "repeating" | "yielding";
 
+/** A request in flight. */
+interface Sent {
+  readonly waiter: Waiter;
+  readonly next: (result: Result) => void;
+  readonly signal: AbortSignal | undefined;
+  /** Defined if the request joined the backend's queue. */
+  readonly joinedAtMs: number | undefined;
+  /** True if an earlier request of the same call may still hold the lock, so that a refusal proves nothing. */
+  readonly isInDoubt: boolean;
+}
+
 export interface AcquireLoopOwner {
   readonly name: string;
   readonly settings: Settings;
@@ -216,42 +227,65 @@ export class AcquireLoop {
     const expiryCount = this.#expiryCount;
     const isWait = kind === "wait";
     const join = isWait && expiryCount === 0 && owner.mayJoinQueue(isRetry) && acquirer.canEnqueue;
-    const { clock } = owner.settings;
-    const joinedAtMs = join ? clock.monotonicMs() : 0;
     const signal = join || isCancellable ? this.#signal() : undefined;
-    const enter = (state: "idle" | "attempting" | "queued"): void => {
-      this.#state = state;
-      if (join) owner.onTurnChange();
+    const sent: Sent = {
+      waiter,
+      next,
+      signal,
+      joinedAtMs: join ? owner.settings.clock.monotonicMs() : undefined,
+      isInDoubt: waiter.repeats?.doubt !== undefined,
     };
-    const finish = (result: Result): void => {
-      next(result);
-      this.#onAttemptEnd?.();
-    };
-    const settle = (response: Holding | Refusal | "expired"): void => {
-      enter("idle");
-      this.#expiryCount = response === "expired" ? expiryCount + 1 : 0;
-      if (join) owner.status.onQueueResponse(showsContention(response));
-      finish(response === "expired" ? "cancelled" : response);
-    };
-    const report = (error: LockError): void => {
-      enter("idle");
-      this.#requestedDelayMs = requestedDelayMs(error);
-      if (join) owner.status.onQueueError(clock.monotonicMs() - joinedAtMs);
-      const isCancelled = signal?.aborted === true;
-      if (!isCancelled) owner.onFault(error, settings.share);
-      finish(isCancelled ? "cancelled" : "fault");
-    };
-    const fail = (error: LockError, cleanup?: Cleanup): void => {
-      const delayMs = signal?.aborted ? undefined : this.#repeatDelayMs(waiter, error);
-      if (delayMs === undefined) report(error);
-      else {
-        void this.#prepareRepeat(waiter, delayMs, cleanup).then((mayRepeat) =>
-          mayRepeat ? finish("cancelled") : report(error),
-        );
-      }
-    };
-    enter(join ? "queued" : "attempting");
-    acquirer.send(name, settings, { join, isWait, expiryCount, signal, settle, fail });
+    this.#state = join ? "queued" : "attempting";
+    if (join) owner.onTurnChange();
+    acquirer.send(name, settings, {
+      join,
+      isWait,
+      expiryCount,
+      signal,
+      settle: (response) => this.#onResponse(sent, response),
+      fail: (error, cleanup) => this.#onFault(sent, error, cleanup),
+    });
+  }
+
+  #onResponse(sent: Sent, response: Holding | Refusal | "expired"): void {
+    if (sent.isInDoubt && isRefusal(response)) {
+      void this.#repeat(sent, 0, true);
+      return;
+    }
+    this.#state = "idle";
+    this.#expiryCount = response === "expired" ? this.#expiryCount + 1 : 0;
+    if (sent.joinedAtMs !== undefined) {
+      this.#owner.onTurnChange();
+      this.#owner.status.onQueueResponse(showsContention(response));
+    }
+    this.#finish(sent, response === "expired" ? "cancelled" : response);
+  }
+
+  #onFault(sent: Sent, error: LockError, cleanup: Cleanup | undefined): void {
+    const { waiter, signal } = sent;
+    const delayMs = signal?.aborted ? undefined : this.#repeatDelayMs(waiter, error);
+    if (cleanup !== undefined) waiter.repeats?.addCleanup(error, cleanup);
+    if (delayMs === undefined) this.#report(sent, error);
+    // A quorum confirms a cleanup only after all members have responded, so its repeat cannot wait for that.
+    else void this.#repeat(sent, delayMs, error.votes === undefined);
+  }
+
+  #report(sent: Sent, error: LockError): void {
+    const owner = this.#owner;
+    this.#state = "idle";
+    this.#requestedDelayMs = requestedDelayMs(error);
+    if (sent.joinedAtMs !== undefined) {
+      owner.onTurnChange();
+      owner.status.onQueueError(owner.settings.clock.monotonicMs() - sent.joinedAtMs);
+    }
+    const isCancelled = sent.signal?.aborted === true;
+    if (!isCancelled) owner.onFault(error, sent.waiter.settings.share);
+    this.#finish(sent, isCancelled ? "cancelled" : "fault");
+  }
+
+  #finish({ next }: Sent, result: Result): void {
+    next(result);
+    this.#onAttemptEnd?.();
   }
 
   /** Undefined unless the waiter makes a single attempt that is worth repeating. */
@@ -264,16 +298,18 @@ export class AcquireLoop {
   }
 
   /**
-   * Waits until a single attempt can be repeated. Resolves with false if the failed request may still hold the lock,
-   * because the repeat would then report a holder that does no work.
+   * Lets the loop send a single attempt again. If the cleanup of an earlier request is awaited in vain, the call fails
+   * with the error of that request, because the repeat could report a holder that does no work.
    */
-  async #prepareRepeat(waiter: Waiter, delayMs: number, cleanup?: Cleanup): Promise<boolean> {
-    this.#state = "attempting";
-    await cleanup?.tried;
-    const isNeeded = this.#owner.waiterFor(this) === waiter;
+  async #repeat(sent: Sent, delayMs: number, awaitsCleanup: boolean): Promise<void> {
+    const repeats = awaitsCleanup ? sent.waiter.repeats : undefined;
+    await repeats?.tried();
+    const isNeeded = this.#owner.waiterFor(this) === sent.waiter;
     if (isNeeded && delayMs > 0) await this.#sleep(delayMs, "repeating");
     this.#state = "idle";
-    return cleanup?.isConfirmed ?? true;
+    const doubt = repeats?.doubt;
+    if (doubt === undefined) this.#finish(sent, "cancelled");
+    else this.#report(sent, doubt);
   }
 
   /** All requests of a wait share one signal, so that the provider can keep state between them. */
@@ -305,6 +341,10 @@ export class AcquireLoop {
       };
     });
   }
+}
+
+function isRefusal(result: Holding | Refusal | "expired"): result is Refusal {
+  return result !== "expired" && !(result instanceof Holding);
 }
 
 function showsContention(result: Holding | Refusal | "expired"): boolean {

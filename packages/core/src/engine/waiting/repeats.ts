@@ -1,6 +1,7 @@
 import { LockError } from "../../api/lock-error.ts";
 import { isBackendFault } from "../../provider/fault.ts";
 import { sleep } from "../../time/waits.ts";
+import type { Cleanup } from "../lease/in-doubt.ts";
 import type { Settings } from "../options/settings.ts";
 
 /** The mean delay before each repeat of a single attempt, which gives a server or a connection time to recover. */
@@ -32,12 +33,27 @@ function retryAfterMsOf({ cause }: LockError): number {
 export class Repeats {
   readonly #settings: Pick<Settings, "clock" | "random">;
   readonly #firstFaultAtMs: number;
+  readonly #cleanups: { readonly error: LockError; readonly cleanup: Cleanup }[] = [];
   #count = 0;
 
   /** Create it at the first fault of the call. */
   constructor(settings: Pick<Settings, "clock" | "random">) {
     this.#settings = settings;
     this.#firstFaultAtMs = settings.clock.monotonicMs();
+  }
+
+  /** The error of an earlier request of this call that may still hold the lock, if there is such a request. */
+  get doubt(): LockError | undefined {
+    return this.#cleanups.find(({ cleanup }) => !cleanup.isConfirmed)?.error;
+  }
+
+  addCleanup(error: LockError, cleanup: Cleanup): void {
+    this.#cleanups.push({ error, cleanup });
+  }
+
+  /** Resolves when each cleanup has been tried. */
+  async tried(): Promise<void> {
+    await Promise.all(this.#cleanups.map(({ cleanup }) => cleanup.tried));
   }
 
   /** Returns the delay before the next request, or undefined if the call fails with this error. */
@@ -50,7 +66,7 @@ export class Repeats {
     if (clock.monotonicMs() - this.#firstFaultAtMs > REPEATING_MS_MAX) return undefined;
     this.#count += 1;
     // Any other error may come from a test double, whose test would hang on a timer that it does not advance.
-    if (!isBackendFault(error.cause)) return retryAfterMs;
+    if (!isBackendFault(error.cause) && error.votes === undefined) return retryAfterMs;
     return Math.max(retryAfterMs, delayMs * (0.75 + random.fraction() / 2));
   }
 }
