@@ -72,6 +72,8 @@ export class CaseContext {
     const locks = createLocks({
       backoffMsMin: 5,
       backoffMsMax: 40,
+      // Cases count the requests that hand-offs save, which must not depend on the speed of the machine.
+      localHandoffMaxMs: 10_000,
       ...(clock === undefined ? {} : { clock }),
       ...options,
       provider,
