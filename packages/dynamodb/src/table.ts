@@ -108,7 +108,7 @@ export async function findingsOf(
 }
 
 async function timeToLiveFindings(requests: Requests): Promise<readonly Finding[]> {
-  const remedy = `if the table stores only locks, enable Time to Live on the attribute ${TTL_ATTRIBUTE}; otherwise use a separate table, because it would delete other items too`;
+  const remedy = `if the table stores only locks, enable Time to Live on the attribute ${TTL_ATTRIBUTE}; it would delete other items too, so otherwise stop all holders and then use a separate table`;
   try {
     const { TimeToLiveDescription: setting } = await requests.send<{
       TimeToLiveDescription?: { TimeToLiveStatus?: string; AttributeName?: string };

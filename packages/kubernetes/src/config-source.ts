@@ -19,7 +19,7 @@ export class ConfigSource {
     this.#options = options;
   }
 
-  /** Rejects with `CONFIG_INVALID`. */
+  /** Rejects with `CONFIG_INVALID` or a `TokenFileError`. */
   async get(): Promise<KubeConfig> {
     this.#loaded ??= await this.#load();
     return this.#loaded.config;

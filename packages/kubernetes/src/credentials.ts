@@ -2,8 +2,9 @@ import type { RequestOptions } from "node:https";
 import { type Clock, systemClock } from "@holdfast/core";
 import { faultError, redactedMessage } from "@holdfast/core/provider";
 import { ConfigSource } from "./config-source.ts";
-import { configError } from "./kube-config.ts";
+import { configError, type KubeConfig } from "./kube-config.ts";
 import type { KubernetesOptions } from "./kubernetes-options.ts";
+import { TokenFileError } from "./token-file.ts";
 
 /** Resolving credentials reads files and can run a plugin, so requests share the result for this long. */
 const REUSE_MS = 30_000;
@@ -71,8 +72,22 @@ export class Credentials {
     if (await this.#source.reloadIfChanged()) this.#access = undefined;
   }
 
+  async #load(): Promise<KubeConfig> {
+    try {
+      return await this.#source.get();
+    } catch (error) {
+      if (!(error instanceof TokenFileError)) throw error;
+      if (!this.hasAuthenticated) throw configError(error.message);
+      throw faultError("kubernetes", {
+        kind: "passing",
+        reason: "CREDENTIALS",
+        text: error.message,
+      });
+    }
+  }
+
   async #resolve(): Promise<Access> {
-    const config = this.#options.client ?? (await this.#source.get());
+    const config = this.#options.client ?? (await this.#load());
     const cluster = config.getCurrentCluster();
     if (!cluster) {
       throw configError("the kubeconfig has no such context or cluster; check the context option");

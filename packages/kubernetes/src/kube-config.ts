@@ -1,7 +1,7 @@
 import { LockError } from "@holdfast/core";
 import { driverError, driverExport, redactedMessage } from "@holdfast/core/provider";
 import type { KubernetesClient, KubernetesOptions } from "./kubernetes-options.ts";
-import { type LoadYaml, tokenFromFile } from "./token-file.ts";
+import { type LoadYaml, TokenFileError, tokenFromFile } from "./token-file.ts";
 
 /** The members of the driver's `KubeConfig` that this package uses. */
 export interface KubeConfig extends KubernetesClient {
@@ -60,7 +60,7 @@ function driverMajorVersion(): number {
   }
 }
 
-/** Reads the kubeconfig or the pod's service account. Rejects with `CONFIG_INVALID`. */
+/** Reads the kubeconfig or the pod's service account. Rejects with `CONFIG_INVALID` or a `TokenFileError`. */
 export async function loadKubeConfig({
   kubeconfig,
   context,
@@ -75,6 +75,7 @@ export async function loadKubeConfig({
     const token = user && tokenFromFile(user.name, kubeconfig, driver.loadYaml);
     if (token) user.token = token;
   } catch (error) {
+    if (error instanceof TokenFileError) throw error;
     // The further lines of a YAML error quote the file, which contains credentials.
     const [reason] = String(Object(error).message).split("\n");
     throw configError(`cannot read the kubeconfig: ${redactedMessage(new Error(reason))}`);

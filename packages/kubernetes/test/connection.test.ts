@@ -252,6 +252,20 @@ test("G-15 a tokenFile is used, and is read again when its token is rejected", a
   await locks.inspect("a");
 });
 
+test("G-15 a tokenFile that is empty after its token has worked counts as an outage", async () => {
+  const api = await startApi(first);
+  writeFile("token", "old");
+  writeKubeconfig({ shop: api.cluster }, { tokenFile: "token" });
+  const locks = await connect();
+  writeFile("token", "");
+  api.failure = 401;
+  await expect(locks.inspect("a")).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+  writeFile("token", "new");
+  api.failure = undefined;
+  await recovers(locks);
+  expect(api.authorization).toBe("Bearer new");
+});
+
 test.each([
   { exec: { command: "./missing-plugin" } },
   { tokenFile: "missing-token" },

@@ -26,7 +26,7 @@ const CHECKS: readonly (Finding & { when(facts: Document): boolean })[] = [
     severity: "error",
     what: "the lock collection has a collation, so different names can be merged",
     remedy:
-      "use a separate collection for locks in every process; holdfast schema prints its definition",
+      "stop all holders, then use a separate collection for locks in every process; holdfast schema prints its definition",
   },
   {
     when: ({ isUnauthorized }) => isUnauthorized === true,

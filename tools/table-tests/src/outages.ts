@@ -63,7 +63,8 @@ export function testTimeouts(subject: TableSubject): void {
     for (const validForMs of await Promise.all(leases.map((lease) => lease.renew()))) {
       expect(validForMs).toBeGreaterThan(0);
     }
-    await expect(locks.ping()).rejects.toThrow("TIMEOUT");
+    // The first request times out, and its repeat uses the second connection.
+    await locks.ping();
     proxy.delay("to-client", 0);
   });
 

@@ -54,7 +54,7 @@ function decode(backend: string, row: Row, noteId?: string): ReturnType<typeof r
     return replay(row.body, noteId);
   } catch {
     const text =
-      "the row is malformed; if the table stores only locks, stop the lock's holders and delete the row, otherwise use a separate table";
+      "the row is malformed; if the table stores only locks, stop the lock's holders and delete the row, otherwise stop all holders and use a separate table";
     throw refusal("MALFORMED_ROW", text);
   }
 }
