@@ -1,3 +1,4 @@
+import { createLocks } from "@holdfast/core";
 import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { postgres, tryWithTransactionLock, withTransactionLock } from "../src/index.ts";
@@ -108,6 +109,15 @@ test("G-01 a key from hashtext() excludes a program that locks hashtext(name)", 
   const { rows } = await client.query("SELECT hashtext($1) AS hash", ["outbox"]);
   const key = () => BigInt(String(rows[0]?.hash));
   expect(await tryWithTransactionLock(client, "outbox", work, { key })).toEqual({ ran: false });
+});
+
+test("G-01 a lease and a transaction lock on a long name exclude each other", async () => {
+  const name = "n".repeat(1_000);
+  await using locks = createLocks({ provider: postgres({ url: server.url }) });
+  const client = await connect();
+  const result = await locks.using(name, () => tryWithTransactionLock(client, name, work));
+  expect(result).toEqual({ ran: false });
+  expect(await withTransactionLock(client, name, () => locks.tryAcquire(name))).toBeUndefined();
 });
 
 test("a pair and a bigint with the same bits are two locks", async () => {

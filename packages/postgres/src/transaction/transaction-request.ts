@@ -1,4 +1,4 @@
-import { checkBoolean } from "@holdfast/core/provider";
+import { checkBoolean, storedName } from "@holdfast/core/provider";
 import { ignoredSettingError } from "../driver/ignored-settings.ts";
 import { DEFAULT_PREFIX } from "../postgres-options.ts";
 import { checkKeyOption, type TransactionKey, transactionKey } from "../protocol/lock-key.ts";
@@ -111,7 +111,9 @@ function keysOf(
   }
   if (typeof prefix !== "string")
     throw new TypeError(`prefix must be a string, not ${typeof prefix}`);
-  const keys = names.map((name: string) => transactionKey({ prefix, key }, name)).sort(compareKeys);
+  // Leases lock a long name in its shortened form, and the transaction locks of version 0.2.0 lock it in full.
+  const forms = new Set(names.flatMap((name: string) => [name, storedName(name)]));
+  const keys = [...forms].map((name) => transactionKey({ prefix, key }, name)).sort(compareKeys);
   return keys.filter(
     (each, index) => index === 0 || compareKeys(keys[index - 1] ?? each, each) !== 0,
   );
