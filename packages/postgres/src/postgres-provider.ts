@@ -130,7 +130,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
       sessions: this.sessions,
       budget: this.#budget,
       opened: (session, validMs) => this.#opened(session, validMs),
-      listenOn: (session) => this.#inspector.channel.listenOn(session),
+      channel: () => this.#inspector.channel,
       startRelease: (lock) => this.startRelease(lock),
     });
     this.#inspector = new Inspector({

@@ -21,7 +21,7 @@ beforeAll(async () => {
 
 afterAll(() => server.stop());
 
-test("G-15 a request that was lost on a dead idle session does not make the lock appear held", async () => {
+test("G-15 a request that was lost on a dead idle session leaves the lock free and its next holder reachable", async () => {
   await using provider = providerOf(server);
   await giveBack(provider, await take(provider, request("warm")));
   const [pid = 0] = await sessionsOn(server);
@@ -30,7 +30,9 @@ test("G-15 a request that was lost on a dead idle session does not make the lock
   const lost = request("job");
   expect(await faultOf(provider.tryAcquire(lost))).toMatchObject({ outcome: "unknown" });
   expect(await provider.release({ ...lost, inDoubt: true })).toBe("unknown");
-  expect(await provider.tryAcquire(request("job"))).toMatchObject({ granted: true });
+  await take(provider, request("job", { description: "reachable" }));
+  await using other = providerOf(server);
+  expect(await other.inspect("job")).toMatchObject({ description: "reachable" });
 });
 
 test("G-15 a wait on a dead connection ends long before its slice", async () => {

@@ -63,8 +63,6 @@ export interface OwnLocks {
 interface ChannelHost extends OwnLocks {
   /** Identifies this provider's response channel. */
   readonly id: string;
-  /** Returns another session to listen on after the current session ends. */
-  next(): Session | undefined;
   isUnresponsive(session: Session): boolean;
   /** Sends a statement on any session without waiting for the result. */
   send(statement: PlainStatement): void;
@@ -77,6 +75,7 @@ const PAYLOAD_BYTES_MAX = 7_900;
 /** These limits leave room for the other fields, so that one lock always fits into a payload. */
 const LOCKS_BYTES_MAX = 7_500;
 const HOLDERS_BYTES_MAX = 5_000;
+const SEEN_COUNT_MAX = 1_024;
 
 function notify(channel: string, message: object): PlainStatement {
   const values = [channel, JSON.stringify(message)];
@@ -85,12 +84,14 @@ function notify(channel: string, message: object): PlainStatement {
 
 /**
  * Exchanges `inspect`, `list` and `break` requests with lock holders by NOTIFY. The server records only
- * which session holds a lock; the description and token are in the holder's process. Each provider listens on one
- * session.
+ * which session holds a lock; the description and token are in the holder's process. A provider listens on every
+ * lock session, because any one connection can be dead without notice.
  */
 export class HolderChannel {
   readonly #host: ChannelHost;
-  #session: Session | undefined;
+  #listenerCount = 0;
+  /** The latest requests, each of which arrives once per listening session. */
+  readonly #seen = new Set<string>();
   readonly #asked = new Map<string, (message: object) => void>();
   #count = 0;
 
@@ -99,28 +100,19 @@ export class HolderChannel {
   }
 
   get isListening(): boolean {
-    const session = this.#session;
-    return session !== undefined && !session.isEnded && !this.#host.isUnresponsive(session);
+    return this.#listenerCount > 0;
   }
 
-  /**
-   * Listens on this session unless a responsive session is already listening, and moves to another session when it ends.
-   * LISTEN is not awaited: if it fails, requests to this provider just time out. Returns whether it uses the session.
-   */
-  listenOn(session: Session): boolean {
-    if (this.isListening) return false;
-    this.#session = session;
-    session.onNotification((notification) => {
-      // A replaced session that recovers receives every request too.
-      if (this.#session === session) this.#onNotification(notification);
-    });
+  /** LISTEN is not awaited: if it fails, requests to this provider just time out. */
+  listenOn(session: Session): void {
+    if (session.isEnded) return;
+    this.#listenerCount += 1;
+    session.onNotification((notification) => this.#onNotification(notification));
     session.onEnd(() => {
-      const next = this.#host.next();
-      if (next !== undefined) this.listenOn(next);
+      this.#listenerCount -= 1;
     });
     const text = `LISTEN "${CHANNEL}"; LISTEN "${this.#own}"`;
     session.run({ text, rowMode: "array" }).catch(() => undefined);
-    return true;
   }
 
   /** Sends a request. `answer` may never settle, so call `forget` to stop waiting. */
@@ -157,10 +149,19 @@ export class HolderChannel {
     this.#asked.get(String(id))?.(message);
   }
 
+  #isDuplicate(request: string): boolean {
+    if (this.#seen.has(request)) return true;
+    this.#seen.add(request);
+    const [oldest = ""] = this.#seen;
+    if (this.#seen.size > SEEN_COUNT_MAX) this.#seen.delete(oldest);
+    return false;
+  }
+
   async #answer(message: Readonly<Record<string, unknown>>): Promise<void> {
     const { id, to } = message;
     const request = requestIn(message);
     if (typeof id !== "string" || typeof to !== "string" || request === undefined) return;
+    if (!this.#host.hasSession(request.pid) || this.#isDuplicate(`${to} ${id}`)) return;
     const answer = await (request.do === "list"
       ? answerToList(request, this.#host)
       : answerTo(request, this.#host));

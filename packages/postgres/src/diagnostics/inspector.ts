@@ -63,7 +63,6 @@ export class Inspector {
     this.channel = new HolderChannel({
       id: host.id,
       ...this.#own,
-      next: () => host.sessions.any()?.session,
       isUnresponsive: (session) => host.sessions.isUnresponsive(session),
       send: (statement) => this.#send(statement),
     });

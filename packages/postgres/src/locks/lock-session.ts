@@ -304,7 +304,7 @@ export class LockSession implements LockHost {
 
   #sendQuery(): void {
     const call = this.#queries.shift();
-    this.#idleTimer.noteUse();
+    if (!call?.statement.watches) this.#idleTimer.noteUse();
     this.#isQueryNext = false;
     if (call !== undefined) this.#send(call.statement, call.resolve, call.reject);
   }

@@ -263,6 +263,7 @@ export const INDEX_BUILDS: PreparedStatement = {
     "SELECT pid || ' ' || virtualtransaction FROM pg_locks WHERE locktype = 'virtualxid' AND NOT granted " +
     "AND (SELECT count(*) > 0 FROM pg_stat_progress_create_index WHERE datname = current_database())",
   values: [],
+  watches: true,
 };
 
 /** A heartbeat: confirms that the session is alive and restarts its idle timeout. */
@@ -296,7 +297,7 @@ const OF_SESSION = `FROM pg_stat_activity AS a WHERE a.pid = $1 AND ${STARTED_AT
 /** Cancels the running statement of another session of this provider. */
 export function cancel({ pid, startedAt }: SessionId): PreparedStatement {
   const text = `SELECT pg_cancel_backend(pid) ${OF_SESSION}`;
-  return { name: "holdfast_cancel", text, values: [String(pid), startedAt] };
+  return { name: "holdfast_cancel", text, values: [String(pid), startedAt], watches: true };
 }
 
 /** Terminates a session. Returns a row if the session still existed. */

@@ -6,6 +6,8 @@ export interface PostgresResult {
 interface Statement {
   /** The statement may acquire a lock and generate a fencing token. */
   readonly acquires?: true;
+  /** The statement only watches a wait, so it does not keep its session open afterwards. */
+  readonly watches?: true;
 }
 
 /** A statement that each session prepares once. Parameters and results are text. */

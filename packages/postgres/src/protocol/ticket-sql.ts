@@ -68,7 +68,7 @@ export function readHolders(key: string): PreparedStatement {
   // The first waiter of a semaphore holds the key for a moment whenever it polls.
   const hasTurn = `l.pid IN (SELECT l.pid FROM pg_locks AS l WHERE l.granted AND ${ofKey("~$1")})`;
   const text = `${holdersText("$1")} AND NOT ${hasTurn}`;
-  return { name: "holdfast_holders", text, values: [key] };
+  return { name: "holdfast_holders", text, values: [key], watches: true };
 }
 
 export function holdersOf({ rows }: PostgresResult): Holders {

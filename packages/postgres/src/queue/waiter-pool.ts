@@ -30,8 +30,8 @@ interface PoolHost {
   readonly budget: ConnectionBudget;
   readonly answers: TimeLimit;
   opened(session: Session, validMs: () => number): void;
-  /** Receives holder requests on this session if no other session does, and returns whether it does. */
-  listenOn(session: Session): boolean;
+  /** The channel on which a holder receives requests. */
+  channel(): { readonly isListening: boolean; listenOn(session: Session): void };
   startRelease(lock: HeldLock): void;
 }
 
@@ -319,7 +319,10 @@ export class WaiterPool {
 
   /** A holder must receive `inspect` and `breakLock` requests, even if no lock session is open. */
   #listenOn(holder: WaiterSession): void {
-    holder.isListener ||= this.#host.listenOn(holder.session);
+    const channel = this.#host.channel();
+    if (channel.isListening) return;
+    channel.listenOn(holder.session);
+    holder.isListener = true;
   }
 
   #schedulePoll(): void {
