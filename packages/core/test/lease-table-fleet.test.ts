@@ -83,6 +83,22 @@ describe("a fleet of waiting processes", () => {
     await service.run(leases[0]?.release());
   });
 
+  test("a single attempt only reads a lock whose queue was full, and acquires it once it is free", async () => {
+    const fleet = new Fleet();
+    const { service } = fleet;
+    const lease = await service.run(fleet.open().acquire("job"));
+    fleet.start(0);
+    await fleet.advance(500);
+    const locks = fleet.open({ maxQueued: 1 });
+    await service.run(locks.inspect("job"));
+    service.throttled.add("job");
+    expect(await service.run(locks.tryAcquire("job"))).toBeUndefined();
+    service.throttled.clear();
+    await service.run(lease.release());
+    await fleet.advance(1_000);
+    expect(await service.run(locks.tryUsing("job", () => "done"))).toMatchObject({ value: "done" });
+  });
+
   test("a waiter outside the queue writes nothing when it gives up", async () => {
     const fleet = new Fleet();
     const { service } = fleet;

@@ -96,6 +96,12 @@ export class Attempts {
   }
 
   async #tryOnce(request: AcquireRequest, operation: Acquire): Promise<Grant | Refusal> {
+    // After an outage, every waiter starts again with a single attempt.
+    if (this.#wasQueueFull(request, operation)) {
+      const { ledger } = await this.#readFirst(request);
+      const isRefused = !wouldGrant(ledger, operation) && dueWaiter(ledger) === undefined;
+      if (isRefused || this.#isOver(request)) return HELD;
+    }
     let receipt = await this.#write(request, operation, (ledger) => wouldGrant(ledger, operation));
     if (!receipt.ledger.holders.has(operation.id) && dueWaiter(receipt.ledger)) {
       receipt = await this.#passStalledQueue(request, operation, receipt);
@@ -104,15 +110,12 @@ export class Attempts {
   }
 
   async #enqueue(request: AcquireRequest, operation: Acquire): Promise<Grant | Refusal> {
-    const { name, holderId } = request;
+    const { name } = request;
     const place = new QueuePlace(operation, this.#maxQueued);
     const startedAtMs = this.#clock.monotonicMs();
-    const { state, stamp } = this.#batcher.lastView(name);
-    this.#lastWrites.set(holderId, "nothing");
-    // If the queue was full when this client last saw it, it probably still is.
-    const reading = place.mayWrite(new Ledger(state, stamp))
-      ? undefined
-      : await this.#batcher.read(name);
+    const reading = this.#wasQueueFull(request, operation)
+      ? await this.#readFirst(request)
+      : undefined;
     if (this.#isOver(request)) return HELD;
     const first =
       reading && !place.mayWrite(reading.ledger) ? reading : await this.#join(request, place);
@@ -129,6 +132,19 @@ export class Attempts {
     } finally {
       this.polls.countWaiter(name, -1);
     }
+  }
+
+  /** If the queue was full when this client last saw it, it probably still is. */
+  #wasQueueFull({ name }: Claim, operation: Acquire): boolean {
+    const { state, stamp } = this.#batcher.lastView(name);
+    if (state.waiters.length < this.#maxQueued) return false;
+    return !new QueuePlace(operation, this.#maxQueued).mayWrite(new Ledger(state, stamp));
+  }
+
+  /** Unlike a write, a read that fails leaves nothing to clean up. */
+  #readFirst({ name, holderId }: Claim): Promise<Reading> {
+    this.#lastWrites.set(holderId, "nothing");
+    return this.#batcher.read(name);
   }
 
   /** A single attempt cannot wait to see whether the waiters are alive. */
