@@ -160,6 +160,29 @@ test.concurrent(
   TIMEOUT_MS,
 );
 
+test.concurrent.for([
+  ["paused-writer", {}],
+  ["paused-reader", READER],
+] as const)(
+  "G-07 a %s at the head of the parked waits does not block a free lock",
+  { timeout: TIMEOUT_MS },
+  async ([name, more], { expect }) => {
+    await using proxy = await startFaultProxy({ target: server });
+    await using holder = providerOf(server);
+    await using paused = providerOf(proxy, { applicationName: name });
+    await using next = providerOf(server, { applicationName: name });
+    const held = await take(holder, request(name, HOLD));
+    const [stalled, granted] = await queueUp([paused, next], name, { ...more, ...HOLD });
+    stalled?.catch(() => undefined);
+    await untilParked(name, 2);
+    proxy.hold("to-client");
+    await giveBack(holder, held);
+    const releasedAtMs = performance.now();
+    await granted;
+    expect(performance.now() - releasedAtMs).toBeLessThan(5_000);
+  },
+);
+
 test.concurrent(
   "G-07 a parked wait continues after its session was idle for a TTL",
   async () => {

@@ -89,10 +89,19 @@ set_config('holdfast.free', 'no', true);
 DO $$ BEGIN PERFORM ${lock}, set_config('holdfast.free', 'yes', true); EXCEPTION WHEN lock_not_available THEN END $$`;
 }
 
-/** Waits for one slice until the ticket is returned. Read the result with {@link wasFree}. */
-export function awaitTicket(ticket: string, sliceMs: number): PlainStatement {
+/**
+ * Waits for one slice until the ticket is returned, and then probes `key`. Read the result with {@link wasFree} and
+ * {@link wasUnclaimed}.
+ */
+export function awaitTicket(ticket: string, key: string, sliceMs: number): PlainStatement {
   const wait = awaitFree(`pg_advisory_xact_lock_shared(${pairOf(AWAITED)})`, ticket, sliceMs);
-  return { text: `${wait}; ${WAS_FREE}`, rowMode: "array" };
+  const text = `${wait}; SELECT pg_try_advisory_xact_lock_shared('${key}'::bigint)::text, (${WAS_FREE})`;
+  return { text, rowMode: "array" };
+}
+
+/** Whether no session held or awaited the probed key exclusively. */
+export function wasUnclaimed({ rows }: PostgresResult): boolean {
+  return rows[0]?.[0] === TRUE;
 }
 
 /** Waits for one slice until the lock is free. Read the result with {@link wasFree} and {@link holdersOf}. */

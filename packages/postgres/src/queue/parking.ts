@@ -1,6 +1,7 @@
 import type { Clock } from "@holdfast/core";
 import { StatementFault } from "../driver/session.ts";
 import type { Wanted } from "../locks/held-lock.ts";
+import { turnKey } from "../protocol/holder-query.ts";
 import type { PostgresResult, PostgresStatement } from "../protocol/statement.ts";
 import {
   awaitLock,
@@ -12,6 +13,7 @@ import {
   takeTicket,
   ticketBefore,
   wasFree,
+  wasUnclaimed,
 } from "../protocol/ticket-sql.ts";
 import type { Turn, WaiterSession } from "./waiter-session.ts";
 
@@ -19,6 +21,8 @@ import type { Turn, WaiterSession } from "./waiter-session.ts";
 const SLICE_MS = 750;
 /** Longer, because the first waiter of a semaphore ends each slice early. */
 const ENTER_SLICE_MS = 900;
+/** A single probe can fall into the moment of a hand-off. */
+const UNCLAIMED_COUNT_MAX = 2;
 /** A younger wait is probably about to end, so it is not worth a scan of `pg_locks`. */
 const FIRST_SAMPLE_MS = 400;
 /** How long the holders must stay the same before a wait is first parked. */
@@ -130,13 +134,17 @@ export class Parking {
     return undefined;
   }
 
+  /** Also ends if the earlier tickets leave the lock or the semaphore's turn unused, as a paused process does. */
   async #untilFirst({ waiter, shouldLeave }: ParkedWait, ticket: string): Promise<void> {
-    while (!shouldLeave()) {
-      const previous = firstValue(await waiter.runShort(ticketBefore(this.#wanted.key, ticket)));
-      if (previous === undefined) return;
-      const slice = awaitTicket(previous, SLICE_MS);
-      let isReturned = false;
-      while (!isReturned && !shouldLeave()) isReturned = wasFree(await waiter.runShort(slice));
+    const { key, permits } = this.#wanted;
+    const probed = permits === undefined ? key : turnKey(key);
+    let previous = firstValue(await waiter.runShort(ticketBefore(key, ticket)));
+    let unclaimedCount = 0;
+    while (previous !== undefined && unclaimedCount < UNCLAIMED_COUNT_MAX && !shouldLeave()) {
+      const result = await waiter.runShort(awaitTicket(previous, probed, SLICE_MS));
+      const isReturned = wasFree(result);
+      unclaimedCount = !isReturned && wasUnclaimed(result) ? unclaimedCount + 1 : 0;
+      if (isReturned) previous = firstValue(await waiter.runShort(ticketBefore(key, ticket)));
     }
   }
 
