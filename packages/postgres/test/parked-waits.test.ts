@@ -95,6 +95,7 @@ test.concurrent.for([
     await using fleet = fleetOf(name, 3);
     let held = await take(holder, request(name, HOLD));
     const grants = await queueUp(fleet, name, more);
+    expect(await sessionCount(name)).toBeLessThanOrEqual(2 * 3);
     await untilOneSessionEach(name, 3);
     expect(await statementCount(name, 4_000)).toBeLessThanOrEqual(2 * 4 * 3);
     await until("all count as waiters", async () => (await holder.inspect(name)).waiters === 3);

@@ -171,7 +171,9 @@ export class WaiterPool {
     const { budget, sessions } = this.#host;
     if (sessions.isOpen && budget.server.isBackingOff) return false;
     const reserved = sessions.isOpen ? 0 : 1;
-    return this.#openingCount < this.#backlog.size && budget.left > reserved;
+    // A session stays idle while the request that it was opened for is being polled.
+    const expectedCount = this.#openingCount + this.#idle.length;
+    return expectedCount < this.#backlog.size && budget.left > reserved;
   }
 
   async #open(): Promise<void> {
