@@ -155,6 +155,23 @@ describe("a fleet of waiting processes", () => {
     await service.run(Promise.all(reads));
   });
 
+  test("G-07 a caller whose waits keep timing out gets into a queue that is always full", async () => {
+    const fleet = new Fleet();
+    const rival = {
+      holdMs: 50,
+      turnCount: Number.POSITIVE_INFINITY,
+      options: { maxQueued: 1_000 },
+    };
+    for (const id of ids(14)) fleet.start(id, rival);
+    await fleet.advance(3_000);
+    const locks = fleet.open();
+    let timeoutCount = 0;
+    const attempt = () => locks.using("job", () => true, { waitMs: 3_000 }).catch(() => false);
+    while (timeoutCount < 10 && !(await fleet.service.run(attempt()))) timeoutCount += 1;
+    expect(timeoutCount).toBeGreaterThan(0);
+    expect(timeoutCount).toBeLessThan(10);
+  });
+
   test.each([
     { rivals: "processes that return at once", options: {} },
     { rivals: "processes that always join the queue", options: { maxQueued: 1_000 } },

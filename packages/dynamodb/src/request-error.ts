@@ -12,17 +12,12 @@ const BAD_CREDENTIALS = /^(UnrecognizedClient|InvalidSignature|MissingAuthentica
 const TRANSIENT =
   /^(ExpiredToken|IDPCommunication|TransactionConflict|ResourceInUse|ConditionalCheckFailed)/;
 
-interface RequestFault extends StoreFault {
-  /** True if the request had no effect, and can be repeated after a delay. */
-  readonly isBusy?: boolean;
-}
-
 /** A classified failure. It has no `cause`, because the SDK's errors can quote the signed request. */
 export class RequestError extends Error {
   override readonly name = "RequestError";
-  readonly fault: RequestFault;
+  readonly fault: StoreFault;
 
-  constructor(fault: RequestFault) {
+  constructor(fault: StoreFault) {
     super(fault.text);
     this.fault = fault;
   }
@@ -38,7 +33,7 @@ export function isThrottled(error: unknown): boolean {
 }
 
 /** Classifies an error of the SDK. The kind is `passing` for an unrecognized error, even if it may have been applied. */
-export function faultOf(error: unknown, operation: Operation): RequestFault {
+export function faultOf(error: unknown, operation: Operation): StoreFault {
   if (error instanceof RequestError) return error.fault;
   const { name = "Error", code, message, $metadata } = Object(error);
   const status: number | undefined = $metadata?.httpStatusCode;
@@ -78,7 +73,7 @@ function denialOf(message: string, operation: Operation): string {
 }
 
 /** Classifies any rejection of the store. */
-export function classifyError(error: unknown): RequestFault {
+export function classifyError(error: unknown): StoreFault {
   if (error instanceof RequestError) return error.fault;
   return { kind: "unknown", reason: "UNEXPECTED", text: redactedMessage(error) };
 }

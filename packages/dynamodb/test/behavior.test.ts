@@ -96,7 +96,8 @@ describe("the SDK's retries", () => {
   test("a throttled item does not delay other locks, even if the user's client retries for long", async () => {
     const retrying = new sdk.DynamoDBClient({ ...server.clientOptions(), maxAttempts: 10 });
     onTestFinished(() => retrying.destroy());
-    const locks = createLocks({ provider: dynamodb({ client: retrying }) });
+    const provider = dynamodb({ client: retrying });
+    const locks = createLocks({ provider });
     onTestFinished(async () => void (await locks.close()));
     await locks.using("cold/0", () => undefined);
     let throttledCount = 0;
@@ -110,7 +111,7 @@ describe("the SDK's retries", () => {
       { step: "deserialize" },
     );
     let isSettled = false;
-    const hot = locks.inspect("hot").finally(() => {
+    const hot = Promise.resolve(provider.inspect("hot")).finally(() => {
       isSettled = true;
     });
     const failure = expect(hot).rejects.toThrow(/throttled/);
@@ -119,6 +120,17 @@ describe("the SDK's retries", () => {
     expect(isSettled).toBe(false);
     await failure;
     expect(throttledCount).toBeLessThanOrEqual(7);
+  });
+
+  test("a throttled listing is repeated by the provider, not by the SDK", async () => {
+    const single = new sdk.DynamoDBClient({ ...server.clientOptions(), maxAttempts: 1 });
+    onTestFinished(() => single.destroy());
+    await using locks = createLocks({ provider: dynamodb({ client: single }) });
+    await using _lease = await locks.acquire("scanned");
+    await server.behave({ replies: { Scan: { ...rejection("ThrottlingException"), count: 2 } } });
+    const names: string[] = [];
+    for await (const { name } of locks.list({ prefix: "scanned" })) names.push(name);
+    expect(names).toEqual(["scanned"]);
   });
 
   test("an update that failed on the server is not repeated, and its outcome is unknown", async () => {

@@ -72,11 +72,12 @@ export function testTimeouts(subject: TableSubject): void {
     const silent = await proxyTo(subject.address);
     const endpoint = await proxyTo(silent);
     const options = { commandTimeoutMs: 500, connectTimeoutMs: 60_000 };
-    const locks = locksOn(subject.open(subject.urlOf(endpoint), options));
+    const provider = subject.open(subject.urlOf(endpoint), options);
+    const locks = locksOn(provider);
     await expect.poll(() => locks.ping(), { timeout: 10_000 }).toBeUndefined();
     silent.blackHole();
     endpoint.redirect(subject.address);
-    await expect(locks.ping()).rejects.toThrow("TIMEOUT");
+    await expect(provider.ping()).rejects.toThrow("TIMEOUT");
     await expect.poll(() => locks.tryAcquire("rerouted"), { timeout: 10_000 }).toBeDefined();
   });
 }

@@ -16,6 +16,7 @@ import { dueWaiter, isClockBehind, removeDueWaiters, stallDetector } from "./sta
 import type { AnyStore } from "./store.ts";
 import type { Reading } from "./views.ts";
 
+const UNSERVED_NAMES_MAX = 1_024;
 const HELD: Refusal = { granted: false, why: "held" };
 
 /** What an abandoned attempt may have left: nothing, an entry in the row, or a write that can still arrive. */
@@ -40,6 +41,8 @@ export class Attempts {
   readonly #clock: Clock;
   /** The last write of each attempt that is running or still needs cleanup, unless it is known to have no entry. */
   readonly #lastWrites = new Map<string, Promise<Receipt> | "nothing">();
+  /** The `servedCount` of waits that ended without a grant, so that a caller with a short `waitMs` does not starve. */
+  readonly #servedCounts = new Map<string, number>();
   readonly #abandoned = new Tombstones();
 
   constructor(store: AnyStore, batcher: Batcher, settings: TableSettings) {
@@ -70,6 +73,7 @@ export class Attempts {
         abortedError(this.#backend, { lockName, signal, outcome: "unknown" }),
       );
       this.#lastWrites.delete(holderId);
+      if (result.granted) this.#servedCounts.delete(lockName);
       return result;
     } catch (error) {
       if (!LockError.is(error) || error.outcome !== "unknown") this.#lastWrites.delete(holderId);
@@ -111,7 +115,7 @@ export class Attempts {
 
   async #enqueue(request: AcquireRequest, operation: Acquire): Promise<Grant | Refusal> {
     const { name } = request;
-    const place = new QueuePlace(operation, this.#maxQueued);
+    const place = new QueuePlace(operation, this.#maxQueued, this.#servedCounts.get(name));
     const startedAtMs = this.#clock.monotonicMs();
     const reading = this.#wasQueueFull(request, operation)
       ? await this.#readFirst(request)
@@ -189,6 +193,7 @@ export class Attempts {
       if (this.#isOver(request)) return HELD;
       if (!reading.ledger.waiters.has(id)) this.#lastWrites.set(holderId, "nothing");
       place.observe(reading.ledger);
+      this.#rememberServed(name, place.servedCount);
       const nowMs = this.#clock.monotonicMs();
       const { nameCount } = this.polls;
       const waiter = { id, writeMs, waitedMs: nowMs - startedAtMs, nameCount };
@@ -199,6 +204,12 @@ export class Attempts {
       if (isWriteDue(reading)) reading = await this.#join(request, place);
     }
     return this.#resultOf(request, operation, reading);
+  }
+
+  #rememberServed(name: string, count: number): void {
+    if (count === 0) return;
+    if (this.#servedCounts.size >= UNSERVED_NAMES_MAX) this.#servedCounts.clear();
+    this.#servedCounts.set(name, count);
   }
 
   async #join(request: AcquireRequest, place: QueuePlace): Promise<Receipt> {

@@ -22,6 +22,8 @@ const READ_ROWS_MAX = 1_000;
 const NOTE_COUNT_MAX = 32;
 /** An operation that has no effect, because no holder has an empty ID. */
 export const NO_OPERATION: Operation = { op: "release", id: "", us: 0 };
+/** No lock has an empty name. */
+const NO_ROW = "";
 const NOTE_ID_LENGTH = 10;
 
 /** The result of a durable operation. */
@@ -133,9 +135,20 @@ export class Batcher {
 
   /** Runs a statement on its own. Returns `withoutTable` if the table does not exist. */
   run<Result>(statement: Statement<Result>, withoutTable: Result): Promise<Result> {
-    return this.#submit(({ resolve, reject }) => {
-      const send = (session: Session) => session.run(statement, withoutTable).then(resolve);
-      this.#tasks.push({ requests: [{ reject }], send });
+    // A rejection would make the session replace its connection.
+    const attempt: Statement<Result | BusyRow> = (connection) =>
+      statement(connection).catch((error: unknown) => {
+        const fault = LockError.is(error) ? undefined : this.#store.classify(error);
+        if (!fault?.isBusy || fault.retryAfterMs !== undefined) throw error;
+        return new BusyRow(faultError(this.#backend, fault));
+      });
+    return this.#backoff.run(NO_ROW, async () => {
+      const result = await this.#submit<Result | BusyRow>(({ resolve, reject }) => {
+        const send = (session: Session) => session.run(attempt, withoutTable).then(resolve);
+        this.#tasks.push({ requests: [{ reject }], send });
+      });
+      if (result instanceof BusyRow) throw result;
+      return result;
     });
   }
 

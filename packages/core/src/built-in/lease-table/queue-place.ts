@@ -18,11 +18,13 @@ export class QueuePlace {
   readonly operation: Acquire;
   /** When the waiter's entry must be written again, on the monotonic clock. */
   refreshAtMs: number = Number.NEGATIVE_INFINITY;
+  /** How many processes were served while this one waited for the name. */
+  servedCount: number;
   readonly #maxQueued: number;
-  #servedCount = 0;
   #previous: Ledger | undefined;
 
-  constructor(operation: Acquire, maxQueued: number) {
+  constructor(operation: Acquire, maxQueued: number, servedCount = 0) {
+    this.servedCount = servedCount;
     this.operation = operation;
     this.#maxQueued = maxQueued;
   }
@@ -33,7 +35,7 @@ export class QueuePlace {
     this.#previous = ledger;
     if (previous === undefined || hasSameNewestHolder(previous, ledger)) return;
     const served = [...previous.waiters.values()].filter(({ id }) => !ledger.waiters.has(id));
-    this.#servedCount += new Set(served.map(({ until }) => until)).size;
+    this.servedCount += new Set(served.map(({ until }) => until)).size;
   }
 
   isWriteDue(ledger: Ledger, nowMs: number): boolean {
@@ -44,7 +46,7 @@ export class QueuePlace {
   /** Whether the waiter could take the lock, join the queue or keep its position by writing to the row. */
   mayWrite(ledger: Ledger): boolean {
     const aheadCount = processesAhead(ledger, this.operation.id);
-    const limit = this.#maxQueued + Math.floor(this.#servedCount / SERVED_PER_EXTRA_ENTRY);
+    const limit = this.#maxQueued + Math.floor(this.servedCount / SERVED_PER_EXTRA_ENTRY);
     return aheadCount < limit || wouldGrant(ledger, this.operation);
   }
 }

@@ -159,6 +159,8 @@ export interface StoreLimits {
 export interface StoreFault extends Fault {
   /** How to recover from a statement that had no effect. Default: report the fault. */
   readonly recovery?: "retry" | "create-table";
+  /** As {@link RowFailure.isBusy}, for a call such as `list` that rejects as a whole. Default: false. */
+  readonly isBusy?: boolean;
 }
 
 /** The database-specific part of a lease table. It stores rows and contains no locking rules. */
