@@ -1,5 +1,6 @@
 import {
   type AcquireOptions,
+  type AdoptOptions,
   type BreakOptions,
   type Capabilities,
   type Clock,
@@ -167,8 +168,8 @@ export class BackendLocks implements ConnectedLockManager {
     return this.#chosen.breakLock(name, target);
   }
 
-  adopt(ticket: Ticket): Promise<ManagedLease> {
-    return this.#chosen.adopt(ticket);
+  adopt(ticket: Ticket, options?: AdoptOptions): Promise<ManagedLease> {
+    return this.#chosen.adopt(ticket, options);
   }
 
   ping(): Promise<void> {
