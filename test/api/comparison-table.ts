@@ -28,7 +28,7 @@ export function documentedColumn(id: string): Record<string, string> {
 
 /** The declared capabilities, formatted as in the table. `ttlMsMaxOption` only affects an error message. */
 export function declaredColumn(capabilities: Capabilities): Record<string, string> {
-  const withDefaults = { countsReaders: true, ...capabilities };
+  const withDefaults = { countsReaders: true, ownable: false, ...capabilities };
   const declared = Object.entries(withDefaults).filter(([key]) => key !== "ttlMsMaxOption");
   return Object.fromEntries(
     declared.map(([key, value]) => [

@@ -12,7 +12,7 @@ const CORE_LAYERS = [
   ["engine/options"],
   ["engine/lease"],
   ["engine/waiting"],
-  ["engine/composed"],
+  ["engine/composed", "engine/owned"],
   ["engine/calls"],
   ["built-in"],
 ];

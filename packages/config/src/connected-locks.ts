@@ -19,6 +19,7 @@ import {
   type ManagedLeaseSet,
   type OnceOptions,
   type OnceResult,
+  type OwnedLock,
   type Ticket,
   type TryAcquireOptions,
   type TryUsingOptions,
@@ -150,6 +151,10 @@ export class BackendLocks implements ConnectedLockManager {
     options?: UsingOptions,
   ): Promise<Result> {
     return this.#chosen.lead(name, work, options);
+  }
+
+  owned(name: string, owner: string): OwnedLock {
+    return this.#chosen.owned(name, owner);
   }
 
   list(options?: ListOptions): AsyncIterable<ListedLock> {

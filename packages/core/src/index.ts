@@ -37,6 +37,12 @@ export type {
   UsingOptions,
 } from "./api/locks-options.ts";
 export type {
+  OwnedAcquireOptions,
+  OwnedGrant,
+  OwnedLock,
+  OwnedTryAcquireOptions,
+} from "./api/owned-lock.ts";
+export type {
   OnceOptions,
   OnceResult,
   TryUsingOptions,

@@ -33,6 +33,7 @@ import { Attempts } from "./locks/attempts.ts";
 import { HeldWatch } from "./locks/held-watch.ts";
 import { Leases } from "./locks/leases.ts";
 import { Losses } from "./locks/losses.ts";
+import { OwnedLocks } from "./locks/owned-locks.ts";
 import { Releases } from "./locks/releases.ts";
 import { renewAll } from "./locks/renew-all.ts";
 import type { EtcdClient } from "./protocol/etcd-client.ts";
@@ -90,6 +91,7 @@ class EtcdCluster implements EtcdProvider {
   readonly #watches: Watches;
   readonly #heldWatch: HeldWatch;
   readonly #releases: Releases;
+  readonly #owned: OwnedLocks;
   readonly #suppliedClient: EtcdClient | undefined;
   #closing: Promise<void> | undefined;
 
@@ -111,6 +113,7 @@ class EtcdCluster implements EtcdProvider {
     this.#heldWatch = new HeldWatch(leases, this.#watches);
     this.#queue = new Queue(target, new Acquisition(target), this.#watches);
     this.#releases = new Releases({ caller, keyspace, leases, attempts });
+    this.#owned = new OwnedLocks(target);
   }
 
   tryAcquire(request: AcquireRequest): Promise<Grant | Refusal> {
@@ -119,7 +122,7 @@ class EtcdCluster implements EtcdProvider {
       const message = `etcd: mode ${JSON.stringify(mode)} is not supported`;
       return Promise.reject(new LockError("UNSUPPORTED", message, { lockName: name }));
     }
-    return this.#queue.tryAcquire(request);
+    return (request.isOwned ? this.#owned : this.#queue).tryAcquire(request);
   }
 
   enqueue(request: EnqueueRequest): Promise<Grant> {
@@ -127,12 +130,13 @@ class EtcdCluster implements EtcdProvider {
   }
 
   renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
+    if (requests[0]?.isOwned) return Promise.all(requests.map((each) => this.#owned.renew(each)));
     const [caller, keyspace, leases] = [this.#caller, this.#keyspace, this.#leases];
     return renewAll(requests, { caller, keyspace, leases, heldWatch: this.#heldWatch });
   }
 
   release(request: ReleaseRequest): Promise<ReleaseOutcome> {
-    return this.#releases.release(request);
+    return (request.isOwned ? this.#owned : this.#releases).release(request);
   }
 
   onLoss(listener: (loss: Loss) => void): Disposable {
@@ -187,6 +191,7 @@ function capabilitiesOf(ttlMsMax: number): EtcdProvider["capabilities"] {
     ttlMsMaxOption: "ttlMsMax of etcd()",
     ttlResolutionMs: 1_000,
     transferable: true,
+    ownable: true,
     scope: "network",
     exclusion: "exclusive",
     modes: ["exclusive"],

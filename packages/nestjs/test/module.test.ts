@@ -20,6 +20,15 @@ test.each([
   await expect(startService(class Service {}, options as never)).rejects.toThrow(message);
 });
 
+test("the injected locks can release an owned lock that another application acquired", async () => {
+  const provider = memory();
+  const start = () => startService(class Service {}, { locks: createLocks({ provider }) });
+  const [one, other] = [await start(), await start()];
+  await one.locks.owned("cart/42", "checkout").acquire();
+  expect(await other.locks.tryAcquire("cart/42")).toBeUndefined();
+  expect(await other.locks.owned("cart/42", "checkout").release()).toBe("released");
+});
+
 describe("two imports", () => {
   /** Returns the locks that two feature modules receive, and the codes of the warnings. */
   async function importTwice(...options: [HoldfastModuleOptions, HoldfastModuleOptions]) {

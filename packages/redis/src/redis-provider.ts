@@ -120,15 +120,18 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     const { mode, share } = request;
     if (mode !== "exclusive") return Promise.reject(unsupported(request));
     if (share !== undefined) return this.#sharing.tryAcquire(request);
-    return this.#runner.runBatched(new AcquireCall(this.#acquiring, request, this.#proposal()));
+    return this.#runner.runBatched(
+      new AcquireCall(this.#acquiring, request, this.#proposal(request)),
+    );
   }
 
   /** Returns the token to propose, or undefined if fencing is disabled. */
-  #proposal(): Proposal | undefined {
+  #proposal({ isOwned }: AcquireRequest): Proposal | undefined {
     if (!this.#settings.fencing) return undefined;
     const runner = this.#runner;
-    // On a cluster the target node is not known in advance, so the server chooses the token.
-    const connection = runner instanceof CommandRunner ? runner.current : undefined;
+    // On a cluster the target node is not known in advance, so the server chooses the token. It also does so for an
+    // owner, whose next request would keep a token that is in doubt.
+    const connection = runner instanceof CommandRunner && !isOwned ? runner.current : undefined;
     return this.#acquiring.proposals.next(connection, this.clock.monotonicMs());
   }
 
@@ -302,6 +305,7 @@ function capabilitiesOf(
     ttlMsMaxOption: "ttlMsMax of redis()",
     ttlResolutionMs: 1,
     transferable: true,
+    ownable: true,
     scope: "network",
     exclusion: "exclusive",
     modes: ["exclusive"],

@@ -51,7 +51,9 @@ export class RenewalSender {
   }
 
   /** The renewals in flight that would undo `request` if they arrived after it. The promises never reject. */
-  conflictsWith({ holderId, ttlMs, isFinal }: RenewRequest): Promise<unknown>[] {
+  conflictsWith({ holderId, ttlMs, isFinal, isOwned }: RenewRequest): Promise<unknown>[] {
+    // No request shortens an owned lock.
+    if (isOwned) return [];
     const inFlight = [...(this.#open.get(holderId)?.inFlight ?? [])];
     return inFlight.filter((each) => isFinal || each.ttlMs < ttlMs).map(({ settled }) => settled);
   }
@@ -89,7 +91,7 @@ export class RenewalSender {
 
   #capped(request: RenewRequest): RenewRequest {
     const open = this.#open.get(request.holderId);
-    if (open === undefined || request.isFinal) return request;
+    if (open === undefined || request.isFinal || request.isOwned) return request;
     const inFlightMs = [...open.inFlight].map(({ ttlMs }) => ttlMs);
     return { ...request, ttlMs: Math.min(request.ttlMs, open.lateTtlMs, ...inFlightMs) };
   }

@@ -114,7 +114,7 @@ class Forwarder {
       link.call(method, [request, shared?.id], {
         resolve: (response) => {
           if (signal && shared) this.#endUse(signal, shared, response.granted);
-          if (response.granted) claims.add(request);
+          if (response.granted && !request.isOwned) claims.add(request);
           resolve(response);
         },
         reject: (error) => {

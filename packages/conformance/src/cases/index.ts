@@ -19,6 +19,7 @@ import { memberCases } from "./members.ts";
 import { minimumHoldCases } from "./minimum-hold.ts";
 import { nameCases } from "./names.ts";
 import { outageCases } from "./outages.ts";
+import { ownerCases } from "./owners.ts";
 import { processCases } from "./processes.ts";
 import { programCases } from "./programs.ts";
 import { releaseCases } from "./release.ts";
@@ -60,6 +61,7 @@ export const cases: readonly ConformanceCase[] = [
   ...outageCases,
   ...programCases,
   ...handOverCases,
+  ...ownerCases,
   ...closeCases,
   ...eventCases,
   ...processCases,

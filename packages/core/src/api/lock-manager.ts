@@ -4,6 +4,7 @@ import type { LeaseSet } from "./lease-set.ts";
 import type { ListedLock, ListOptions } from "./listing.ts";
 import type { Locks } from "./locks.ts";
 import type { AcquireOptions, TryAcquireOptions, UsingOptions } from "./locks-options.ts";
+import type { OwnedLock } from "./owned-lock.ts";
 import type {
   OnceOptions,
   OnceResult,
@@ -146,6 +147,20 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
     work: (lease: ManagedLease<Token>) => Result | PromiseLike<Result>,
     options?: UsingOptions,
   ): Promise<Result>;
+
+  /**
+   * Returns the lock `name` as used by `owner`, without sending a request. Any process that knows the owner can extend
+   * or release the lock, so treat the owner as a secret, and use a new one for each piece of work.
+   *
+   * @example
+   * ```ts
+   * const grant = await locks.owned("cart/42", checkoutId).tryAcquire({ ttlMs: 300_000 });
+   * // In a later request, on any instance:
+   * await locks.owned("cart/42", checkoutId).release();
+   * ```
+   * @throws {TypeError | RangeError} Unless `name` and `owner` are 1 to 4,096 bytes of UTF-8 without control characters.
+   */
+  owned(name: string, owner: string): OwnedLock<Token>;
 
   /**
    * Lists the held locks of all processes, in no particular order. The result is not a snapshot: a lock that is

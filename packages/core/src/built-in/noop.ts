@@ -21,6 +21,7 @@ const CAPABILITIES = {
   ttlMsMax: 365 * 24 * 3600 * 1000,
   ttlResolutionMs: 1,
   transferable: true,
+  ownable: true,
   scope: "process",
   exclusion: "none",
   modes: ["exclusive"],

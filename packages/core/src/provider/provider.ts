@@ -56,6 +56,13 @@ export interface Claim {
    * exceed the request's `atMost`.
    */
   readonly share?: Share;
+  /**
+   * Marks a request for an owned lock, and is sent only to an `ownable` provider. Any process may send requests with this
+   * `holderId`, concurrently and also after a release. An acquire by the current holder keeps the token and lasts for
+   * at least `ttlMs`, and no request shortens the lock. Keep no state for it: core sends no cleanup, and may never
+   * release it. Core sends such a renewal alone.
+   */
+  readonly isOwned?: boolean;
 }
 
 /** One attempt to acquire a lock. A duplicate of a request must be treated as the same attempt. */
@@ -189,6 +196,8 @@ export interface Capabilities {
   readonly ttlResolutionMs: number;
   /** True if another process can adopt a grant. */
   readonly transferable: boolean;
+  /** True if the provider supports `locks.owned`, as {@link Claim.isOwned} describes. Default: `false`. */
+  readonly ownable?: boolean;
   readonly scope: "process" | "network";
   /** `none` is only for `noop`, which grants everything. Core then bypasses its local queue. */
   readonly exclusion: "exclusive" | "none";

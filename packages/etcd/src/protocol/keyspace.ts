@@ -10,6 +10,7 @@ interface KeyRange {
  * The key layout under prefix `p`. Every key is attached to a lease.
  *
  * - Exclusive: `p/name/<process>-<n>`
+ * - Owned: `p/name/owned`
  * - Reader: `p/name/~<process>-<n>`
  * - Semaphore: `p/name/~~<units>of<atMost>-<process>-<n>.<units>.<atMost>`
  * - Semaphore, written by older versions: `p/name/~<process>-<n>.<units>.<atMost>`

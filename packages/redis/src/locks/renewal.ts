@@ -3,7 +3,7 @@ import { type RenewOutcome, type RenewRequest, renewTogether } from "@holdfast/c
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { isLockOfOtherType } from "../protocol/other-type.ts";
 import { listOf, renewReply } from "../protocol/reply.ts";
-import { evalsha, RENEW, RENEW_AND_RAISE } from "../protocol/scripts.ts";
+import { EXTEND, evalsha, RENEW, RENEW_AND_RAISE } from "../protocol/scripts.ts";
 import type { Runner } from "./runner.ts";
 import type { CommandResponse } from "./sent-command.ts";
 
@@ -47,7 +47,8 @@ function renewBatch(
     keys.push(fence.key(lock));
     operands.push(String(raiseFenceTo > TOKEN_MAX ? 0 : raiseFenceTo), String(fence.ttlMs));
   }
-  const script = isRaising ? RENEW_AND_RAISE : RENEW;
+  const plain = batch[0]?.isOwned ? EXTEND : RENEW;
+  const script = isRaising ? RENEW_AND_RAISE : plain;
   const command = evalsha(script, String(keys.length), ...keys, ...operands);
   const decode = (response: CommandResponse): readonly RenewOutcome[] => {
     check?.(response);

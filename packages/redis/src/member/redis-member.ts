@@ -57,6 +57,7 @@ export class RedisMember implements LockProvider {
       fencing: "monotonic",
       waiting: "poll",
       fair: false,
+      ownable: false,
     };
   }
 

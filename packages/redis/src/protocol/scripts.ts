@@ -37,14 +37,15 @@ export { SHARE, SHARE_AS_MEMBER, SHARE_BEAT, UNSHARE } from "./share-scripts.ts"
 
 /**
  * Handles a lock that is already held. A duplicate request from the holder is granted again with a fresh TTL,
- * because the caller counts validity from that request. Any other request is refused with the remaining TTL.
+ * because the caller counts validity from that request. It never shortens the lock, on which another request of the
+ * same owner may rely. Any other request is refused with the remaining TTL.
  */
 const REPLY_IF_TAKEN = `
 local value = have[1]
 if value then
   local holder = ARGV[1]
   if string.sub(value, 1, #holder) == holder then
-    call('PEXPIRE', lock, ARGV[2])
+    call('PEXPIRE', lock, math.max(tonumber(ARGV[2]), call('PTTL', lock)))
     return '+' .. string.match(value, '^%d*', #holder + 1)
   end
   return '-' .. call('PTTL', lock)
@@ -227,6 +228,14 @@ local function renew(i)
   return '+' .. string.match(value, '^%d*', #holder + 1)
 end
 ${each("renew")}`);
+
+/** Like RENEW, but never shortens a lock. It writes in either case, so that a replica rejects it. */
+export const EXTEND: Script = script(
+  RENEW.text.replace(
+    "key, ARGV[2 * i])",
+    "key, math.max(tonumber(ARGV[2 * i]), redis.call('PTTL', key)))",
+  ),
+);
 
 /**
  * Renews locks, and raises each token and its counter to at least raiseTo.

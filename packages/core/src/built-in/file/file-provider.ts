@@ -26,6 +26,7 @@ import { accessFindings, defaultRoot, prepareRoot } from "./folders.ts";
 import { FreshGrants } from "./fresh-grants.ts";
 import { formatNote, holdersIn, listFolder, stateOf } from "./inspection.ts";
 import { hashOf } from "./lock-record.ts";
+import { acquireOwned, belongsTo, extendOwned } from "./owned-records.ts";
 import { removeOwnerLine } from "./owner-process.ts";
 import { type RecordRequest, RecordStore, type StoredRecord } from "./record-store.ts";
 import { Reservations } from "./reservations.ts";
@@ -52,6 +53,7 @@ const CAPABILITIES = {
   ttlMsMax: 365 * 24 * 3600 * 1000,
   ttlResolutionMs: 1,
   transferable: true,
+  ownable: true,
   scope: "network",
   exclusion: "exclusive",
   modes: ["exclusive"],
@@ -96,13 +98,16 @@ class FileProvider implements FencedProvider {
   }
 
   release(request: ReleaseRequest): Reply<ReleaseOutcome> {
-    const { name, holderId, ttlMs, inDoubt } = request;
+    const { name, holderId, ttlMs, inDoubt, isOwned } = request;
     try {
       const nowMs = this.clock.monotonicMs();
       if (inDoubt) tombstones.add(holderId, ttlMs, nowMs);
       else if (this.#freshGrants.release(request, nowMs)) return "released";
       const hash = hashOf(holderId);
-      return this.#storeOf(name).release(({ holder }) => holder === hash) ? "released" : "absent";
+      const isReleased = this.#storeOf(name).release((record) =>
+        isOwned ? belongsTo(hash, record) : record.holder === hash,
+      );
+      return isReleased ? "released" : "absent";
     } catch {
       return "unknown";
     }
@@ -187,25 +192,27 @@ class FileProvider implements FencedProvider {
   }
 
   #attempt(request: AcquireRequest): Grant | Refusal {
-    const { name, holderId, ttlMs, share, freeOnExit } = request;
+    const { name, holderId, ttlMs, share, freeOnExit, isOwned } = request;
     const store = this.#storeOf(name);
-    const reservations = this.#reservations.get(name);
+    // The reservations are those of this process's waiting leases.
+    const reservations = isOwned ? undefined : this.#reservations.get(name);
     const position = reservations?.positionOf(share);
     const sentAtMs = this.clock.monotonicMs();
     const note = formatNote(request, this.clock);
     let others: readonly StoredRecord[] = [];
-    const fencingToken = store.acquire(
-      Object.assign(recordRequest(request), { note, freeOnExit }),
-      (records) => {
-        if (admits(records, share, position)) return true;
-        others = store.removeAbandoned(records);
-        return others.length < records.length && admits(others, share, position);
-      },
-    );
+    const record = Object.assign(recordRequest(request), { note, freeOnExit });
+    const isAdmitted = (records: readonly StoredRecord[]): boolean => {
+      if (admits(records, share, position)) return true;
+      others = store.removeAbandoned(records);
+      return others.length < records.length && admits(others, share, position);
+    };
+    const fencingToken = isOwned
+      ? acquireOwned(store, record, isAdmitted)
+      : store.acquire(record, isAdmitted);
     if (fencingToken !== undefined) {
       reservations?.cancel(share);
       const validUntilMs = sentAtMs + ttlMs;
-      this.#freshGrants.add(holderId, { name, file: store.lastFile, validUntilMs });
+      if (!isOwned) this.#freshGrants.add(holderId, { name, file: store.lastFile, validUntilMs });
       return { granted: true, name, holderId, fencingToken, ttlMs, sentAtMs, validMs: ttlMs };
     }
     const delaysMs = others.map(({ remainingMs }) => remainingMs);
@@ -221,7 +228,11 @@ class FileProvider implements FencedProvider {
       if (this.#isClosed) throw closedError("file", { lockName: name });
       for (const request of requests) if (request.isFinal) this.outliveProcess(request);
       const sentAtMs = this.clock.monotonicMs();
-      const tokens = this.#storeOf(name).renew(requests.map(recordRequest));
+      const store = this.#storeOf(name);
+      const records = requests.map(recordRequest);
+      const tokens = requests[0]?.isOwned
+        ? records.map((record) => extendOwned(store, record))
+        : store.renew(records);
       return requests.map((request, index) => {
         const fencingToken = tokens[index];
         if (fencingToken === undefined)

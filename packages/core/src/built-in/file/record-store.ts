@@ -72,14 +72,22 @@ export class RecordStore {
     request: RecordRequest,
     admits: (records: readonly StoredRecord[]) => boolean,
   ): bigint | undefined {
+    return this.change((records, nextToken) => {
+      const replaced = records.filter(({ holder }) => holder === request.holder);
+      if (replaced.length === 0 && !admits(records)) return undefined;
+      return { request, token: replaced[0]?.token ?? nextToken, replaced };
+    });
+  }
+
+  /** Commits the change that `decide` derives from the current records, if any, and returns its token. */
+  change(
+    decide: (records: readonly StoredRecord[], nextToken: bigint) => Change | undefined,
+  ): bigint | undefined {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
       const version = readVersion(this.folder, this.#clock);
       if (version === undefined) continue;
-      const records = this.list();
-      const replaced = records.filter(({ holder }) => holder === request.holder);
-      if (replaced.length === 0 && !admits(records)) return undefined;
-      const token = replaced[0]?.token ?? version.next;
-      if (this.#apply([{ request, token, replaced }], version)) return token;
+      const change = decide(this.list(), version.next);
+      if (change === undefined || this.#apply([change], version)) return change?.token;
     }
     throw tooManyConflicts();
   }

@@ -222,7 +222,7 @@ export class Attempts {
     const { id } = operation;
     let receipt = await this.#send(request, operation, isNeeded);
     const release: Operation = { op: "release", id, us: 0 };
-    const isTokenStale = receipt.ledger.holders.has(id) && this.#times.isTokenStale(receipt);
+    const isTokenStale = mayHaveNewToken(request, id, receipt) && this.#times.isTokenStale(receipt);
     const needsRepeat =
       isTokenStale || this.#times.needsRepeat(receipt, { id, ttlMs: request.ttlMs });
     // Repeating the acquire alone would keep the token.
@@ -237,9 +237,14 @@ export class Attempts {
     return receipt;
   }
 
-  #send({ name, holderId }: Claim, operation: Operation, isNeeded?: IsNeeded): Promise<Receipt> {
+  #send(
+    { name, holderId, isOwned }: Claim,
+    operation: Operation,
+    isNeeded?: IsNeeded,
+  ): Promise<Receipt> {
     const write = this.#batcher.write(name, operation, isNeeded);
-    this.#lastWrites.set(holderId, write);
+    // No cleanup follows the request of an owner.
+    if (!isOwned) this.#lastWrites.set(holderId, write);
     return write;
   }
 
@@ -266,6 +271,13 @@ export class Attempts {
 /** True if a write has granted the lock, or has not queued the waiter. */
 function endsWait(reading: Reading | Receipt, { id }: Acquire): reading is Receipt {
   return "isSkipped" in reading && !reading.isSkipped && !reading.ledger.waiters.has(id);
+}
+
+/** An owner can hold the lock from an earlier call. That token is sound, and the lock must not be released. */
+function mayHaveNewToken({ isOwned }: Claim, id: string, receipt: Receipt): boolean {
+  const holder = receipt.ledger.holders.get(id);
+  if (holder === undefined) return false;
+  return !isOwned || holder.token > receipt.view.stamp - receipt.operationCount;
 }
 
 /** An earlier write of the attempt took effect, so core must clean up even if this one did not. */

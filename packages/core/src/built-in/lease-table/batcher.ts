@@ -29,6 +29,8 @@ const NOTE_ID_LENGTH = 10;
 /** The result of a durable operation. */
 export interface Receipt extends Reading {
   readonly noteId: string;
+  /** The number of operations in the note. Each uses one of the tokens up to its stamp. */
+  readonly operationCount: number;
   readonly sentAtMs: number;
   /** The `Date` of the response, if the store has a time bound. */
   readonly dateMs: number | undefined;
@@ -288,8 +290,9 @@ export class Batcher {
       if (results === undefined && view.stamp <= seen.stamp) throw staleReadError(this.#backend);
     }
     this.#views.set(write.name, view);
+    const receipt = { ...reading, ...sent, dateMs, isSkipped, operationCount: calls.length };
     for (const [at, call] of calls.entries()) {
-      call.resolve({ ...reading, ...sent, dateMs, isSkipped, result: results?.[at] });
+      call.resolve({ ...receipt, result: results?.[at] });
     }
   }
 

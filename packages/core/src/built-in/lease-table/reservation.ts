@@ -21,7 +21,9 @@ export class Reservation {
     this.#connection = connection;
   }
 
-  keepFor({ holderId, ttlMs }: Claim): void {
+  keepFor({ holderId, ttlMs, isOwned }: Claim): void {
+    // An owned lock has no background renewals.
+    if (isOwned) return;
     const expiryMs = this.#clock.monotonicMs() + ttlMs;
     this.#expiriesMs.set(holderId, Math.max(expiryMs, this.#expiriesMs.get(holderId) ?? 0));
   }

@@ -47,6 +47,7 @@ const CAPABILITIES: FencedProvider["capabilities"] = Object.freeze({
   ttlMsMax: YEAR_MS,
   ttlResolutionMs: 1,
   transferable: true,
+  ownable: true,
   scope: "network",
   exclusion: "exclusive",
   modes: Object.freeze(["exclusive"] as const),

@@ -41,6 +41,7 @@ const CAPABILITIES = {
   ttlMsMax: 365 * 24 * 3600 * 1000,
   ttlResolutionMs: 1,
   transferable: true,
+  ownable: true,
   scope: "process",
   exclusion: "exclusive",
   modes: ["exclusive"],
@@ -283,9 +284,10 @@ class MemoryProvider implements FencedProvider {
   }
 
   /** Handles a duplicate of a granted request: the token stays the same and the TTL restarts. */
-  #repeat({ name, holderId, ttlMs }: AcquireRequest, held: Held): Grant {
+  #repeat({ name, holderId, ttlMs, isOwned }: AcquireRequest, held: Held): Grant {
     const sentAtMs = this.clock.monotonicMs();
-    setExpiry(held, holderId, sentAtMs + ttlMs);
+    if (!isOwned || held.expiresAtMs < sentAtMs + ttlMs)
+      setExpiry(held, holderId, sentAtMs + ttlMs);
     return {
       granted: true,
       name,
@@ -297,14 +299,15 @@ class MemoryProvider implements FencedProvider {
     };
   }
 
-  #renewOne({ name, holderId, ttlMs, raiseFenceTo }: RenewRequest): RenewOutcome {
+  #renewOne({ name, holderId, ttlMs, raiseFenceTo, isOwned }: RenewRequest): RenewOutcome {
     if (this.#isClosed) return { status: "unknown", cause: closedError("memory") };
     const held = this.#present(name);
     if (held === undefined || !this.#isHolder(held, holderId)) {
       return { status: "lost", why: "not held any more" };
     }
     const sentAtMs = this.clock.monotonicMs();
-    setExpiry(held, holderId, sentAtMs + ttlMs);
+    if (!isOwned || held.expiresAtMs < sentAtMs + ttlMs)
+      setExpiry(held, holderId, sentAtMs + ttlMs);
     this.#watchExpiry(name);
     if (raiseFenceTo !== undefined) {
       held.token = largest(held.token, raiseFenceTo);

@@ -16,6 +16,7 @@ import type {
   TryAcquireOptions,
   UsingOptions,
 } from "../../api/locks-options.ts";
+import type { OwnedLock } from "../../api/owned-lock.ts";
 import type {
   OnceOptions,
   OnceResult,
@@ -37,6 +38,7 @@ import { readTicket } from "../lease/ticket.ts";
 import { withContext } from "../options/call-context.ts";
 import { capabilitiesOf } from "../options/check-call-options.ts";
 import { NO_OPTIONS, resolveLocksOptions, type Settings } from "../options/settings.ts";
+import { OwnedLocks } from "../owned/owned-locks.ts";
 import { callProvider } from "../tracking/at-caller.ts";
 import { closedError } from "../waiting/closed-error.ts";
 import { LockRequests } from "../waiting/lock-requests.ts";
@@ -65,6 +67,7 @@ class ProviderLocks implements LockManager {
   readonly #queues: NameQueues;
   readonly #requests: LockRequests;
   readonly #administration: Administration;
+  readonly #owned: OwnedLocks;
   readonly #lossWatch: Disposable | undefined;
   readonly #adoptions = new Set<Promise<ManagedLease>>();
   #closing: Promise<CloseReport> | undefined;
@@ -77,6 +80,7 @@ class ProviderLocks implements LockManager {
     };
     this.#requests = new LockRequests(this.#queues, refuseIfClosed);
     this.#administration = new Administration(this.#queues, refuseIfClosed);
+    this.#owned = new OwnedLocks(settings);
     requestSetsDirectly(this, ORIGINAL_ACQUIRE, () => this.#requests);
     provideListing(this, (prefix, options) =>
       this.#administration.list({
@@ -203,6 +207,10 @@ class ProviderLocks implements LockManager {
     return callWith(options, (checked) => lead(this, name, work as Work<Lease, Result>, checked));
   }
 
+  owned(name: string, owner: string): OwnedLock {
+    return this.#owned.lock(name, owner);
+  }
+
   list(options?: ListOptions): AsyncIterable<ListedLock> {
     return listLocks(this, options);
   }
@@ -269,7 +277,11 @@ class ProviderLocks implements LockManager {
     this.#closing = new Promise((resolve) => {
       finish = resolve;
     });
-    const pending = { adoptions: this.#adoptions, lossWatch: this.#lossWatch };
+    this.#owned.close();
+    const pending = {
+      calls: [...this.#adoptions, ...this.#owned.calls],
+      lossWatch: this.#lossWatch,
+    };
     finish(await shutDown(this.#queues, closeSettings, pending));
     return this.#closing;
   }

@@ -29,7 +29,8 @@ export async function shutDown(
   services: NameQueues,
   { drainMs, timeoutMs }: CloseSettings,
   pending: {
-    readonly adoptions: Iterable<Promise<unknown>>;
+    /** The running calls that have no queue: adoptions, and calls on owned locks. */
+    readonly calls: Iterable<Promise<unknown>>;
     readonly lossWatch: Disposable | undefined;
   },
 ): Promise<CloseReport> {
@@ -57,7 +58,7 @@ export async function shutDown(
   pending.lossWatch?.[Symbol.dispose]();
   for (const { held } of queues) held.releaseAll();
   const releases = queues.map(({ held }) => held.until(() => !held.isBusy));
-  const settled = Promise.allSettled([...requests, ...releases, ...pending.adoptions]).then(() =>
+  const settled = Promise.allSettled([...requests, ...releases, ...pending.calls]).then(() =>
     Promise.all([inDoubt.drained(), renewer.detachRenewalsSettled()]),
   );
   await waitAtMost(clock, leftMs(), settled);

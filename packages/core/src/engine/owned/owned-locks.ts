@@ -1,0 +1,100 @@
+import { LockError } from "../../api/lock-error.ts";
+import type { OwnedAcquireOptions, OwnedGrant, OwnedLock } from "../../api/owned-lock.ts";
+import { storedName } from "../../support/stored-name.ts";
+import { checkKeys, checkName, checkWellFormedText } from "../../support/validation.ts";
+import { resolveAcquireOptions, roundedTtlMs, type Settings } from "../options/settings.ts";
+import { callProvider } from "../tracking/at-caller.ts";
+import { closedError } from "../waiting/closed-error.ts";
+import { OwnerRequests } from "./owner-requests.ts";
+import { OwnerWait } from "./owner-wait.ts";
+
+const OWNER_BYTES_MAX = 4_096;
+const TRY_KEYS = ["ttlMs", "description", "signal"];
+const WAIT_KEYS = [...TRY_KEYS, "waitMs", "unavailableMs"];
+
+/** Validates the calls on the owned locks of one `LockManager`. It keeps state only while a call is running. */
+export class OwnedLocks {
+  /** The running calls, which `close()` waits for. */
+  readonly calls: Set<Promise<unknown>> = new Set();
+  readonly #settings: Settings;
+  readonly #waits = new Set<OwnerWait>();
+  #isClosed = false;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+  }
+
+  lock(name: string, owner: string): OwnedLock {
+    checkName(name);
+    checkWellFormedText(owner, "owner", { bytesMin: 1, bytesMax: OWNER_BYTES_MAX });
+    const requests = new OwnerRequests(this.#settings, storedName(name), owner);
+    const lock: OwnedLock = {
+      name: requests.name,
+      tryAcquire: async (options = {}) => {
+        checkKeys(options, "tryAcquire(options)", TRY_KEYS);
+        return await this.#acquire(requests, options, (wait) => wait.tryOnce());
+      },
+      acquire: async (options = {}) => {
+        checkKeys(options, "acquire(options)", WAIT_KEYS);
+        return await this.#acquire(requests, options, (wait) => wait.wait());
+      },
+      extend: (ttlMs) => this.#call(requests.name, () => this.#extend(requests, ttlMs)),
+      release: () => this.#call(requests.name, () => requests.release()),
+    };
+    return lock;
+  }
+
+  /** Rejects the acquiring calls and all later calls. The locks stay held. */
+  close(): void {
+    this.#isClosed = true;
+    for (const wait of this.#waits) wait.close();
+  }
+
+  #acquire<Result>(
+    requests: OwnerRequests,
+    options: OwnedAcquireOptions,
+    run: (wait: OwnerWait) => Promise<Result>,
+  ): Promise<Result> {
+    return this.#call(requests.name, () => {
+      const call = resolveAcquireOptions(this.#settings, options);
+      const wait = new OwnerWait(this.#settings, requests, call);
+      this.#waits.add(wait);
+      return run(wait).finally(() => this.#waits.delete(wait));
+    });
+  }
+
+  async #extend(requests: OwnerRequests, ttlMs: number): Promise<OwnedGrant> {
+    const grant = await requests.extend(roundedTtlMs(this.#settings, ttlMs));
+    if (grant !== undefined) return grant;
+    const { name: lockName } = requests;
+    const message = `lock ${JSON.stringify(lockName)} was not extended: this owner does not hold it; acquire it again`;
+    throw new LockError("LEASE_LOST", message, { lockName, why: "not held by this owner" });
+  }
+
+  async #call<Result>(lockName: string, send: () => Promise<Result>): Promise<Result> {
+    this.#admit(lockName);
+    const call = callProvider(this.#settings, send);
+    this.calls.add(call);
+    try {
+      return await call;
+    } finally {
+      this.calls.delete(call);
+    }
+  }
+
+  #admit(lockName: string): void {
+    const { provider, limits } = this.#settings;
+    if (this.#isClosed) throw closedError(lockName);
+    if (provider.capabilities.ownable !== true) {
+      const alternative = provider.capabilities.transferable
+        ? "pass the lock between processes with lease.detach() and locks.adopt()"
+        : "hold the lock in one process with locks.using()";
+      const message = `provider ${provider.name} does not support owned locks; use a backend that does, such as a lease table, or ${alternative}`;
+      throw new LockError("UNSUPPORTED", message, { lockName });
+    }
+    if (this.calls.size >= limits.waitersMax) {
+      const message = `${limits.waitersMax} calls on owned locks are already running; retry later, or raise limits.waitersMax`;
+      throw new LockError("LIMIT_EXCEEDED", message, { lockName });
+    }
+  }
+}
