@@ -1,5 +1,5 @@
 import { type ConnectedProvider, connectProvider } from "@holdfast/config";
-import { createLocks, type Locks, type LocksOptions } from "@holdfast/core";
+import { createLocks, type LockManager, type LocksOptions } from "@holdfast/core";
 import { UsageError } from "./usage-error.ts";
 
 /** The backend selected by `--url`, `--local` and `--env`, the environment or a configuration file. */
@@ -32,7 +32,7 @@ export class SelectedBackend {
   /** The caller must close the locks. */
   async openLocks(
     settings: Partial<LocksOptions> = {},
-  ): Promise<{ readonly locks: Locks; readonly locationId: string }> {
+  ): Promise<{ readonly locks: LockManager; readonly locationId: string }> {
     const { provider, options, locationId = "" } = await this.openProvider();
     try {
       return { locks: createLocks({ ...options, ...settings }), locationId };

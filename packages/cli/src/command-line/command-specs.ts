@@ -45,17 +45,29 @@ const TICKET_FLAGS = {
   "ticket-fd": { value: "N", about: "use this file descriptor instead of a ticket file" },
 };
 
+const OWNER_FLAG = {
+  owner: { value: "ID", about: "identify the holder by this secret instead of a ticket" },
+};
+
 const ACQUIRE: CommandSpec = {
   name: "acquire",
   usage: "NAME --ticket FILE [flags]",
   about: "acquire a lock and write a ticket for renewing and releasing it",
   wordCount: 1,
-  flags: { ...WAIT_FLAGS, ...TICKET_FLAGS, ...JSON_FLAG, ...BACKEND_FLAGS, ...GENERAL_FLAGS },
+  flags: {
+    ...WAIT_FLAGS,
+    ...TICKET_FLAGS,
+    ...OWNER_FLAG,
+    ...JSON_FLAG,
+    ...BACKEND_FLAGS,
+    ...GENERAL_FLAGS,
+  },
   notes:
-    "The lock is not renewed automatically. Set --ttl above the longest time between calls to holdfast renew.",
+    "The lock is not renewed automatically. Set --ttl above the longest time between calls to holdfast renew.\nWith --owner, extend the lock by repeating this command.",
   examples: [
     "holdfast acquire deploy --ttl 5m --ticket /run/deploy.ticket",
     "holdfast acquire deploy --ttl 5m --ticket-fd 3 3>/run/deploy.ticket",
+    "holdfast acquire deploy --ttl 5m --owner run-4711",
   ],
 };
 
@@ -71,12 +83,16 @@ const RENEW: CommandSpec = {
 
 const RELEASE: CommandSpec = {
   name: "release",
-  usage: "--ticket FILE [flags]",
-  about: "release the lock of a ticket and delete the ticket",
-  wordCount: 0,
-  flags: { ...TICKET_FLAGS, ...JSON_FLAG, ...BACKEND_FLAGS, ...GENERAL_FLAGS },
+  usage: "--ticket FILE | NAME --owner ID [flags]",
+  about: "release the lock of a ticket or an owner, and delete the ticket",
+  wordCount: 1,
+  areWordsOptional: true,
+  flags: { ...TICKET_FLAGS, ...OWNER_FLAG, ...JSON_FLAG, ...BACKEND_FLAGS, ...GENERAL_FLAGS },
   notes: "Exits with 76 if the lock was already lost.",
-  examples: ["holdfast release --ticket /run/deploy.ticket"],
+  examples: [
+    "holdfast release --ticket /run/deploy.ticket",
+    "holdfast release deploy --owner run-4711",
+  ],
 };
 
 const LIST: CommandSpec = {

@@ -9,6 +9,7 @@ import { acquireWithNotice } from "../acquire-with-notice.ts";
 import { readLockFlags } from "../command-line/lock-flags.ts";
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT, exitCodeOfSignal } from "../exit-code.ts";
+import { acquireOwned } from "../owner-commands.ts";
 import { jsonLine, print } from "../print.ts";
 import { SignalRelay } from "../run/signal-relay.ts";
 import type { SelectedBackend } from "../selected-backend.ts";
@@ -27,6 +28,7 @@ export async function acquireCommand(
   backend: SelectedBackend,
 ): Promise<number> {
   const { words, flags } = commandLine;
+  if (flags.has("owner")) return await acquireOwned(commandLine, backend);
   const [name = ""] = words;
   const { ttlMs, options } = readLockFlags(flags);
   const store = ticketStore(commandLine);

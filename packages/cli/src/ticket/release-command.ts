@@ -1,8 +1,10 @@
 import type { CommandLine } from "../command-line/parse-command-line.ts";
 import { EXIT } from "../exit-code.ts";
 import { printNotice } from "../notice.ts";
+import { releaseOwned } from "../owner-commands.ts";
 import { jsonLine, print } from "../print.ts";
 import type { SelectedBackend } from "../selected-backend.ts";
+import { UsageError } from "../usage-error.ts";
 import { discard } from "./ticket-store.ts";
 import { useTicket } from "./use-ticket.ts";
 
@@ -11,6 +13,12 @@ export function releaseCommand(
   commandLine: CommandLine,
   backend: SelectedBackend,
 ): Promise<number> {
+  if (commandLine.flags.has("owner")) return releaseOwned(commandLine, backend);
+  const [name] = commandLine.words;
+  if (name !== undefined) {
+    const message = `release does not take ${JSON.stringify(name)} without --owner`;
+    throw new UsageError(message, "expected NAME --owner ID, or --ticket FILE");
+  }
   return useTicket(commandLine, backend, async (lease, store) => {
     const outcome = await lease.release();
     if (outcome === "unknown") {

@@ -31,7 +31,8 @@ export function ticketStore({ spec, flags }: CommandLine): TicketStore {
       file === undefined
         ? `${spec.name} needs --ticket FILE`
         : "--ticket and --ticket-fd cannot be used together";
-    throw new UsageError(message, "expected --ticket FILE or --ticket-fd N");
+    const orOwner = "owner" in spec.flags ? ", or a NAME with --owner ID" : "";
+    throw new UsageError(message, `expected --ticket FILE or --ticket-fd N${orOwner}`);
   }
   if (file !== undefined) return { file };
   if (!/^\d{1,4}$/.test(fd ?? "") || Number(fd) > FD_MAX) {
