@@ -59,6 +59,8 @@ export interface SubjectClient {
     names: readonly string[],
     request: AcquireRequest,
   ): Promise<readonly Holding[] | Refused>;
+  /** Acquires an exclusive lock for a new owner. Ignores `request.kind` and `request.renew`. */
+  acquireOwned?(request: AcquireRequest): Promise<Holding | Refused>;
   /** Adopts a lock that another process detached. */
   adopt?(ticket: unknown): Promise<Holding | Refused>;
   /** Releases all locks and closes the client. Never rejects. */

@@ -43,7 +43,7 @@ export function figuresOf(
     ],
     [
       "locks",
-      `${number(counts.cycles)} granted, ${number(counts.shared)} of them shared, ${number(counts.inSets)} in sets, ${number(counts.refused)} refused, ${number(counts.unknown)} unknown, ${counted(counts.renewals, "renewal")}, ${counted(counts.losses, "loss", "losses")} reported`,
+      `${number(counts.cycles)} granted, ${number(counts.shared)} of them shared, ${number(counts.inSets)} in sets, ${number(counts.owned)} owned, ${number(counts.refused)} refused, ${number(counts.unknown)} unknown, ${counted(counts.renewals, "renewal")}, ${counted(counts.losses, "loss", "losses")} reported`,
     ],
     ["writes", written],
     [

@@ -52,6 +52,7 @@ export interface Counts {
   readonly shared: number;
   /** Granted acquires of names that were requested concurrently, as a set. */
   readonly inSets: number;
+  readonly owned: number;
   readonly refused: number;
   readonly unknown: number;
   readonly renewals: number;

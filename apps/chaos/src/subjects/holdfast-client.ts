@@ -12,6 +12,7 @@ import {
 } from "@holdfast/core";
 import type { AcquireRequest, Holding, Refused, SubjectClient, Target } from "../subject.ts";
 import { leaseHolding, releaseOutcome } from "./lease-holding.ts";
+import { ownedHolding } from "./owned-holding.ts";
 import { shiftedClock } from "./shifted-clock.ts";
 
 /** The errors that an acquire may reject with. A lease can be lost before the `using` callback starts. */
@@ -44,6 +45,9 @@ export async function openHoldfast(target: Target, blockedMsMax?: number): Promi
     sharing: provider.capabilities.sharing ?? "none",
     acquire: (request) => outcomeOf(request, () => granted(locks, request)),
     acquireAll: (names, request) => outcomeOf(request, () => grantedSet(locks, names, request)),
+    ...(provider.capabilities.ownable && {
+      acquireOwned: (request) => outcomeOf(request, () => ownedHolding(locks, request)),
+    }),
     adopt: (ticket) => outcomeOf(undefined, () => adopted(locks, ticket as Ticket)),
     close: async () => {
       await locks.close();

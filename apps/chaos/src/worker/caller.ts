@@ -22,6 +22,7 @@ const UNRENEWED_CHANCE = 0.1;
 const DETACH_CHANCE = 0.06;
 const SEVERAL_CHANCE = 0.1;
 const SET_CHANCE = 0.06;
+const OWNED_CHANCE = 0.06;
 /** Separate from the plan's names, because the time bounds cannot be checked for a name that a set requests. */
 const SET_NAMES: readonly string[] = [
   "account/1",
@@ -87,13 +88,15 @@ export class Caller {
   }
 
   async #cycle(): Promise<void> {
-    const { adopt, acquireAll } = this.#client;
+    const { adopt, acquireAll, acquireOwned } = this.#client;
     const ticket = adopt === undefined ? undefined : this.#host.tickets.shift();
     const { random, plan } = this.#host;
     if (ticket === undefined && this.#client.sharing && random.chance(SEVERAL_CHANCE))
       return await this.#acquireSeveral();
     if (ticket === undefined && acquireAll && random.chance(SET_CHANCE))
       return await this.#acquireSet(acquireAll);
+    if (ticket === undefined && acquireOwned && random.chance(OWNED_CHANCE))
+      return await this.#acquireOwned(acquireOwned);
     const tracked =
       ticket === undefined
         ? await this.#acquire(random.pick(plan.names))
@@ -159,6 +162,23 @@ export class Caller {
     const held = outcomes.filter((outcome) => outcome instanceof TrackedHolding);
     await Promise.all(held.map((tracked) => this.#work(tracked)));
     await Promise.all(held.map((tracked) => this.#release(tracked)));
+  }
+
+  /** Competes with the leases of sets. Their names have no time bounds, which an owner that polls would not meet. */
+  async #acquireOwned(acquireOwned: NonNullable<SubjectClient["acquireOwned"]>): Promise<void> {
+    const name = this.#host.random.pick(SET_NAMES);
+    const tracked = await this.#withRequest(name, (request, { ttlMs }) =>
+      this.#recordAcquire(this.#host.hold(name, this.#clientName), {
+        ttlMs,
+        kind: {},
+        setSize: 1,
+        detail: `owned, ${NOT_RENEWED}`,
+        call: () => acquireOwned(request),
+      }),
+    );
+    if (!(tracked instanceof TrackedHolding)) return;
+    await this.#work(tracked);
+    await this.#release(tracked);
   }
 
   /** The TTL of the current acquire. */
