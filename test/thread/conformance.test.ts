@@ -9,6 +9,7 @@ const SAMPLE = [
   "abort-provider-in-flight",
   "dispose-twice",
   "unknown-lost-replies",
+  "owner-any-client",
 ];
 
 await runThroughThread("redis", ({ id }) => SAMPLE.includes(id));
