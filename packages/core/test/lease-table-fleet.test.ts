@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { createLocks, type Locks, systemRandom } from "../src/index.ts";
+import { createLocks, type LockManager, systemRandom } from "../src/index.ts";
 import { type ClientOptions, DatedService, fractions } from "./dated-service.ts";
 
 const FOREVER = { waitMs: 3_600_000 };
@@ -10,7 +10,7 @@ class Fleet {
   readonly service = new DatedService();
   /** The processes that have held the lock, in order. */
   readonly served: number[] = [];
-  readonly #processes: Locks[] = [];
+  readonly #processes: LockManager[] = [];
   readonly #random = { holderId: () => systemRandom.holderId(), fraction: fractions(1) };
 
   constructor() {
@@ -21,7 +21,7 @@ class Fleet {
     });
   }
 
-  open(options: ClientOptions = {}): Locks {
+  open(options: ClientOptions = {}): LockManager {
     const random = this.#random;
     const provider = this.service.open({ commandTimeoutMs: 2_000, random, ...options });
     const locks = createLocks({ provider, random, localHandoffMax: 0 });

@@ -101,7 +101,8 @@ export function testServer(subject: MysqlSubject): void {
     const onConnection = vi.fn();
     pool.pool.on("connection", onConnection);
     await expect(locks.tryAcquire("job")).rejects.toThrow("autocommit off");
-    expect(onConnection.mock.calls.length).toBeLessThanOrEqual(10);
+    // Each of the attempt's three requests tries at most ten connections.
+    expect(onConnection.mock.calls.length).toBeLessThanOrEqual(3 * 10);
   });
 
   test("a user without CREATE can lock once an administrator has run schema()", async () => {

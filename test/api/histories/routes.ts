@@ -111,12 +111,13 @@ export const amongReaders: Route = {
   title: "local readers keep the lock busy",
   appliesTo: ({ call }) => call === reader,
   async run(trial, work) {
-    const readInTurns = async (index: number): Promise<unknown> => {
+    const readInTurns = async (): Promise<void> => {
       for (let turn = 0; turn < READERS.turnCount; turn += 1) await free.run(trial, async () => {});
-      return index === 0 ? free.run(trial, work) : undefined;
     };
-    const loops = Array.from({ length: READERS.loopCount }, (_, index) => readInTurns(index));
-    return (await Promise.all(loops))[0];
+    const [first, ...others] = Array.from({ length: READERS.loopCount }, readInTurns);
+    await first;
+    // The lease begins among the other readers. Its work waits for them, because a break would end their leases too.
+    return await free.run(trial, (lease) => Promise.all(others).then(() => work(lease)));
   },
 };
 
