@@ -1,7 +1,8 @@
-import { spawnSync } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { chmodSync, chownSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
 import { createLocks, file } from "../../packages/core/dist/index.js";
 import { skipNote } from "../../tools/test-servers/dist/index.js";
@@ -106,4 +107,20 @@ describe.runIf(isRoot)(`after a run as root${skipNote(isRoot, "root")}`, () => {
     const what = expect.stringContaining(path.join(root, ...readdirSync(root)));
     expect(await workspace.run("doctor", SERVICE)).toMatchObject([{ severity: "error", what }]);
   });
+});
+
+test("G-01 an owned lock stays held while several processes extend it at once", async () => {
+  const workspace = new Workspace();
+  await using locks = locksIn(workspace);
+  const grant = await locks.owned("cart", "x").acquire({ ttlMs: 60_000 });
+  const program = `
+    const { createLocks, file } = await import(process.argv[1]);
+    const cart = createLocks({ provider: file({ folder: process.argv[2] }) }).owned("cart", "x");
+    for (const endMs = Date.now() + 2_000; Date.now() < endMs; ) {
+      await cart.extend(60_000).catch((error) => { if (error.code === "LEASE_LOST") throw error; });
+    }`;
+  const core = new URL("../../packages/core/dist/index.js", import.meta.url).href;
+  const args = ["--input-type=module", "-e", program, core, path.join(workspace.folder, "locks")];
+  await Promise.all([1, 2, 3].map(() => promisify(execFile)(process.execPath, args)));
+  expect((await locks.owned("cart", "x").extend(60_000)).fencingToken).toBe(grant.fencingToken);
 });

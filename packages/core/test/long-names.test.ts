@@ -52,3 +52,9 @@ test("errors and events show a long name shortened", async () => {
   await expect(locks.acquire(LONG, { waitMs: 0 })).rejects.toMatchObject({ lockName: STORED });
   expect([...names]).toEqual([STORED]);
 });
+
+test("a set treats both forms of a long name as one lock", async () => {
+  await using locks = createLocks({ provider: memory() });
+  await using set = await locks.acquireAll([LONG, STORED], { waitMs: 0 });
+  expect(set.leases[0]).toBe(set.leases[1]);
+});

@@ -170,3 +170,26 @@ test.each([
     message: expect.stringContaining("lease.detach()"),
   });
 });
+
+test("a holder can extend and release its lock while waiters are at their limit", async () => {
+  const { clock, locks } = setUp({ waitersMax: 1 });
+  const holder = locks.owned("cart", "first");
+  await holder.acquire();
+  const waiting = locks.owned("cart", "second").acquire();
+  await holder.extend(60_000);
+  expect(await holder.release()).toBe("released");
+  await clock.advance(1_000);
+  await waiting;
+});
+
+test("work that close() drains can release its owned lock, but not acquire another", async () => {
+  const { locks } = setUp();
+  const cart = locks.owned("cart", "first");
+  await cart.acquire();
+  const lease = await locks.acquire("request");
+  const closing = locks.close({ drainMs: 10_000 });
+  expect(await cart.release()).toBe("released");
+  await expect(cart.tryAcquire()).rejects.toMatchObject({ code: "PROVIDER_CLOSED" });
+  await lease.release();
+  await closing;
+});

@@ -120,6 +120,12 @@ test("G-01 a lease and a transaction lock on a long name exclude each other", as
   expect(await withTransactionLock(client, name, () => locks.tryAcquire(name))).toBeUndefined();
 });
 
+test("a key function need not accept the shortened form of a long name", async () => {
+  const key = (name: string) => BigInt(name.split("/").at(-1) ?? "");
+  await withTransactionLock(await connect(), `${"n".repeat(300)}/42`, work, { key });
+  expect(await advisoryLocks(server)).toHaveLength(1);
+});
+
 test("a pair and a bigint with the same bits are two locks", async () => {
   const key = (name: string) => (name === "pair" ? ([0, 5] as const) : 5n);
   await withTransactionLock(await connect(), ["pair", "single", "pair"], work, { key });

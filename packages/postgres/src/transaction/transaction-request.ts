@@ -78,7 +78,7 @@ export function requestOf(
   if (signal !== undefined && typeof signal?.aborted !== "boolean")
     throw new TypeError("signal must be an AbortSignal");
   refuseLeaseOptions(options as Row, names.prefix);
-  const lockName = names.names.length === 1 ? names.names[0] : undefined;
+  const lockName = names.names.length === 1 ? storedName(names.names[0] as string) : undefined;
   return { keys, lockName, way: shared ? "shared" : "alone", allSerializable, waitMs, signal };
 }
 
@@ -111,12 +111,23 @@ function keysOf(
   }
   if (typeof prefix !== "string")
     throw new TypeError(`prefix must be a string, not ${typeof prefix}`);
-  // Leases lock a long name in its shortened form, and the transaction locks of version 0.2.0 lock it in full.
-  const forms = new Set(names.flatMap((name: string) => [name, storedName(name)]));
-  const keys = [...forms].map((name) => transactionKey({ prefix, key }, name)).sort(compareKeys);
+  const keys = names.flatMap((name: string) => keysOfName({ prefix, key }, name)).sort(compareKeys);
   return keys.filter(
     (each, index) => index === 0 || compareKeys(keys[index - 1] ?? each, each) !== 0,
   );
+}
+
+/** Leases lock a long name in its shortened form, and the transaction locks of version 0.2.0 lock it in full. */
+function keysOfName(options: Parameters<typeof transactionKey>[0], name: string): TransactionKey[] {
+  const full = transactionKey(options, name);
+  const short = storedName(name);
+  if (short === name) return [full];
+  try {
+    return [full, transactionKey(options, short)];
+  } catch {
+    // No lease can have this name if the user's `key` function rejects its shortened form.
+    return [full];
+  }
 }
 
 function compareKeys(one: TransactionKey, other: TransactionKey): number {

@@ -51,6 +51,6 @@ export function extendOwned(
     if (source === undefined) return undefined;
     const remainingMs = Math.ceil(Math.max(...replaced.map((record) => record.remainingMs)));
     const ttlMs = Math.max(request.ttlMs, remainingMs);
-    return { request: { ...request, ttlMs }, token: source.token, replaced };
+    return { request: { ...request, ttlMs }, token: source.token, replaced, endsLast: true };
   });
 }

@@ -277,9 +277,9 @@ class ProviderLocks implements LockManager {
     this.#closing = new Promise((resolve) => {
       finish = resolve;
     });
-    this.#owned.close();
+    this.#owned.drain();
     const pending = {
-      calls: [...this.#adoptions, ...this.#owned.calls],
+      endCalls: () => [...this.#adoptions, ...this.#owned.close()],
       lossWatch: this.#lossWatch,
     };
     finish(await shutDown(this.#queues, closeSettings, pending));

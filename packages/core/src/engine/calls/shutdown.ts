@@ -29,8 +29,8 @@ export async function shutDown(
   services: NameQueues,
   { drainMs, timeoutMs }: CloseSettings,
   pending: {
-    /** The running calls that have no queue: adoptions, and calls on owned locks. */
-    readonly calls: Iterable<Promise<unknown>>;
+    /** Refuses further calls on owned locks, and returns the running calls that have no queue. */
+    readonly endCalls: () => readonly Promise<unknown>[];
     readonly lossWatch: Disposable | undefined;
   },
 ): Promise<CloseReport> {
@@ -58,7 +58,7 @@ export async function shutDown(
   pending.lossWatch?.[Symbol.dispose]();
   for (const { held } of queues) held.releaseAll();
   const releases = queues.map(({ held }) => held.until(() => !held.isBusy));
-  const settled = Promise.allSettled([...requests, ...releases, ...pending.calls]).then(() =>
+  const settled = Promise.allSettled([...requests, ...releases, ...pending.endCalls()]).then(() =>
     Promise.all([inDoubt.drained(), renewer.detachRenewalsSettled()]),
   );
   await waitAtMost(clock, leftMs(), settled);

@@ -2,6 +2,7 @@ import type { Lease } from "../../api/lease.ts";
 import type { LeaseSet } from "../../api/lease-set.ts";
 import type { Locks } from "../../api/locks.ts";
 import type { AcquireOptions, UsingOptions } from "../../api/locks-options.ts";
+import { storedName } from "../../support/stored-name.ts";
 import { checkBoolean, checkFunction, checkName } from "../../support/validation.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import { SetSignal } from "./combined-signal.ts";
@@ -61,8 +62,8 @@ async function acquireSet<Token extends bigint | undefined>(
   given: readonly string[],
 ): Promise<LeaseSet<Token>> {
   checkNames(given);
-  // The caller may reuse its array while the set waits.
-  const names = [...given];
+  // Both forms of a long name must count as one name, and sort alike in every process.
+  const names = given.map((name) => storedName(name));
   const held = await acquisition.run(names);
   const assertValid = (): void => {
     for (const lease of leasesToCheck(held.values())) lease.assertValid();

@@ -14,11 +14,10 @@ const WAIT_KEYS = [...TRY_KEYS, "waitMs", "unavailableMs"];
 
 /** Validates the calls on the owned locks of one `LockManager`. It keeps state only while a call is running. */
 export class OwnedLocks {
-  /** The running calls, which `close()` waits for. */
-  readonly calls: Set<Promise<unknown>> = new Set();
+  readonly #calls = new Set<Promise<unknown>>();
   readonly #settings: Settings;
   readonly #waits = new Set<OwnerWait>();
-  #isClosed = false;
+  #state: "open" | "draining" | "closed" = "open";
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -44,10 +43,16 @@ export class OwnedLocks {
     return lock;
   }
 
-  /** Rejects the acquiring calls and all later calls. The locks stay held. */
-  close(): void {
-    this.#isClosed = true;
+  /** Rejects current and later acquiring calls. Work that is still running can extend and release its locks. */
+  drain(): void {
+    this.#state = "draining";
     for (const wait of this.#waits) wait.close();
+  }
+
+  /** Rejects all later calls, and returns the running calls. The locks stay held. */
+  close(): readonly Promise<unknown>[] {
+    this.#state = "closed";
+    return [...this.#calls];
   }
 
   #acquire<Result>(
@@ -56,6 +61,7 @@ export class OwnedLocks {
     run: (wait: OwnerWait) => Promise<Result>,
   ): Promise<Result> {
     return this.#call(requests.name, () => {
+      this.#admitAcquire(requests.name);
       const call = resolveAcquireOptions(this.#settings, options);
       const wait = new OwnerWait(this.#settings, requests, call);
       this.#waits.add(wait);
@@ -74,17 +80,17 @@ export class OwnedLocks {
   async #call<Result>(lockName: string, send: () => Promise<Result>): Promise<Result> {
     this.#admit(lockName);
     const call = callProvider(this.#settings, send);
-    this.calls.add(call);
+    this.#calls.add(call);
     try {
       return await call;
     } finally {
-      this.calls.delete(call);
+      this.#calls.delete(call);
     }
   }
 
   #admit(lockName: string): void {
-    const { provider, limits } = this.#settings;
-    if (this.#isClosed) throw closedError(lockName);
+    const { provider } = this.#settings;
+    if (this.#state === "closed") throw closedError(lockName);
     if (provider.capabilities.ownable !== true) {
       const alternative = provider.capabilities.transferable
         ? "pass the lock between processes with lease.detach() and locks.adopt()"
@@ -92,8 +98,14 @@ export class OwnedLocks {
       const message = `provider ${provider.name} does not support owned locks; use a backend that does, such as a lease table, or ${alternative}`;
       throw new LockError("UNSUPPORTED", message, { lockName });
     }
-    if (this.calls.size >= limits.waitersMax) {
-      const message = `${limits.waitersMax} calls on owned locks are already running; retry later, or raise limits.waitersMax`;
+  }
+
+  /** The limit does not apply to `extend` and `release`, because waiters must not cost the holder its lock. */
+  #admitAcquire(lockName: string): void {
+    const { limits } = this.#settings;
+    if (this.#state !== "open") throw closedError(lockName);
+    if (this.#waits.size >= limits.waitersMax) {
+      const message = `${limits.waitersMax} calls are already acquiring owned locks; retry later, or raise limits.waitersMax`;
       throw new LockError("LIMIT_EXCEEDED", message, { lockName });
     }
   }
