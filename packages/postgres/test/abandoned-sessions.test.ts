@@ -6,7 +6,7 @@ import {
   startPostgres,
   until,
 } from "@holdfast/test-servers";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
 import {
   type AnyPostgres,
@@ -129,10 +129,13 @@ test("G-07 a wait can be cancelled from a session with a different time format",
 });
 
 test("G-12 a session that hangs during setup is replaced, regardless of its TTL", async () => {
-  await using provider = providerOf(proxy, { commandTimeoutMs: 300 });
+  const endpoint = await startFaultProxy({ target: proxy });
+  onTestFinished(() => endpoint.close());
+  await using provider = providerOf(endpoint, { commandTimeoutMs: 300 });
   proxy.drop("to-server", "LISTEN");
   const asked = (name: string): AcquireRequest => request(name, { ttlMs: 60_000 });
   await faultOf(provider.tryAcquire(asked("first")));
+  endpoint.redirect(server);
   let count = 0;
   await until("another serves", async () => {
     count += 1;
