@@ -60,3 +60,17 @@ test("recent readings convert correctly after many suspends", async () => {
   expect(elapsed.at(200)).toBe(20_200);
   expect(elapsed.at(150)).toBe(15_150);
 });
+
+test("G-02 a pause between two clock readings does not hide part of a later suspend", () => {
+  const clock = manualClock();
+  const elapsed = new Elapsed(clock);
+  const bootMs = clock.bootMs.bind(clock);
+  clock.bootMs = () => {
+    clock.bootMs = bootMs;
+    clock.stall(200);
+    return bootMs();
+  };
+  const beforeMs = elapsed.nowSampledMs();
+  clock.suspend(300);
+  expect(elapsed.nowSampledMs() - beforeMs).toBe(300);
+});

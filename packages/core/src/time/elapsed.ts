@@ -3,6 +3,10 @@ import type { Clock } from "./clock.ts";
 /** The smallest gap between boot time and monotonic time that counts as a suspend. Smaller gaps are rounding errors. */
 const SUSPEND_MS_MIN = 50;
 
+/** Two clock readings that are further apart were separated by a pause of the process. */
+const READING_MS_MAX = 10;
+const READING_COUNT_MAX = 3;
+
 /** How many suspends are recorded individually. No request stays in flight across that many. */
 const SUSPENDS_MAX = 64;
 
@@ -24,8 +28,8 @@ export class Elapsed {
 
   constructor(clock: Clock) {
     this.#clock = clock;
-    const monotonicMs = clock.monotonicMs();
-    this.#originMs = clock.bootMs() - monotonicMs;
+    const { monotonicMs, bootMs } = readTogether(clock);
+    this.#originMs = bootMs - monotonicMs;
     this.#wallOffsetMs = clock.wallMs() - monotonicMs;
   }
 
@@ -63,8 +67,8 @@ export class Elapsed {
 
   /** Samples the boot clock and returns the elapsed time. */
   nowSampledMs(): number {
-    const monotonicMs = this.#clock.monotonicMs();
-    const gapMs = this.#clock.bootMs() - monotonicMs - this.#originMs;
+    const { monotonicMs, bootMs } = readTogether(this.#clock);
+    const gapMs = bootMs - monotonicMs - this.#originMs;
     if (gapMs - this.#suspendedMs >= SUSPEND_MS_MIN) this.#notice(gapMs, monotonicMs);
     this.#wallOffsetMs = this.#clock.wallMs() - monotonicMs;
     return monotonicMs + this.#suspendedMs;
@@ -76,5 +80,17 @@ export class Elapsed {
     if (this.#suspends.length > SUSPENDS_MAX) {
       this.#forgottenMs = this.#suspends.shift()?.totalMs ?? 0;
     }
+  }
+}
+
+/** A pause between the two readings would count as a suspend, and would hide that much of the next real suspend. */
+function readTogether(clock: Clock): { readonly monotonicMs: number; readonly bootMs: number } {
+  let monotonicMs = clock.monotonicMs();
+  for (let count = 1; ; count += 1) {
+    const bootMs = clock.bootMs();
+    const afterMs = clock.monotonicMs();
+    if (afterMs - monotonicMs <= READING_MS_MAX || count === READING_COUNT_MAX)
+      return { monotonicMs, bootMs };
+    monotonicMs = afterMs;
   }
 }
