@@ -61,6 +61,8 @@ export function leaseHolding(
 /** Releases the lease and converts the result to a history outcome. */
 export async function releaseOutcome(lease: Lease): Promise<"ok" | "fail" | "unknown"> {
   const outcome = await lease.release();
+  // A lock is also absent if its minimum hold ended before the response. Holdfast reports no loss then.
+  if (outcome === "absent" && !lease.signal.aborted) return "unknown";
   return ({ released: "ok", absent: "fail", unknown: "unknown" } as const)[outcome];
 }
 
