@@ -63,8 +63,7 @@ export function testTimeouts(subject: TableSubject): void {
     for (const validForMs of await Promise.all(leases.map((lease) => lease.renew()))) {
       expect(validForMs).toBeGreaterThan(0);
     }
-    // The first request times out, and its repeat uses the second connection.
-    await locks.ping();
+    await expect(locks.ping()).rejects.toThrow("TIMEOUT");
     proxy.delay("to-client", 0);
   });
 
