@@ -1,4 +1,4 @@
-import { fstatSync, lstatSync, readdirSync, readlinkSync } from "node:fs";
+import { type BigIntStats, fstatSync, lstatSync, readdirSync, readlinkSync } from "node:fs";
 
 /**
  * At startup, Node.js marks descriptors 3 to 15 close-on-exec, so a child does not inherit them.
@@ -53,10 +53,18 @@ function isInheritedLink(fd: number, links: readonly Link[]): boolean {
 
 /** Without /proc, a pipe is recognized only if it duplicates stdin, stdout or stderr. */
 function isInheritedFile(fd: number): boolean {
-  const stats = fstatSync(fd);
+  const stats = statsOf(fd);
   if (stats.isFIFO())
-    return [0, 1, 2].some((stdio) => stats.ino > 0 && fstatSync(stdio).ino === stats.ino);
+    return [0, 1, 2].some((stdio) => stats.ino > 0 && statsOf(stdio).ino === stats.ino);
   return stats.isFile() || stats.isDirectory() || stats.isCharacterDevice() || stats.isSocket();
+}
+
+/**
+ * After a plain `fstatSync` of a pipe or socket, the module loader stops resolving symbolic links, so a driver that
+ * pnpm installed would not find its dependencies. `bigint` avoids this: https://github.com/nodejs/node/issues/51142.
+ */
+function statsOf(fd: number): BigIntStats {
+  return fstatSync(fd, { bigint: true });
 }
 
 /** Returns undefined if the descriptor is closed or /proc is unavailable. */
