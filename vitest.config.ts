@@ -107,7 +107,7 @@ export default defineConfig({
     maxWorkers: hasLongFiles ? WORKER_COUNT + (isLong ? 2 : 4) : WORKER_COUNT,
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
-    setupFiles: ["open-handles.ts", "adapter-registry.ts"].map((file) =>
+    setupFiles: ["open-handles.ts", "adapter-registry.ts", "symbolic-links.ts"].map((file) =>
       path.join(rootFolder, "test", file),
     ),
     testTimeout: hasLongFiles ? 180_000 : 60_000,
