@@ -37,6 +37,11 @@ export const backendQueueCases: readonly ConformanceCase[] = [
         grants.push(granted);
         await eventually(JOIN_BOUND_MS, "the waiter is queued", () => probe.count("enqueue") === 1);
         await pause(50);
+        // Joining can take several requests, so the next waiter could overtake this one.
+        await eventually(JOIN_BOUND_MS, "the backend has queued the waiter", async () => {
+          const { waiters = index + 1 } = (await probe.inspect?.(lease.name)) ?? {};
+          return waiters > index;
+        });
       }
       const seen = (): readonly number[] =>
         probes.slice(1).flatMap(({ asked, answeredCount }) => [asked, answeredCount]);

@@ -92,13 +92,13 @@ export const programCases: readonly ConformanceCase[] = [
       const recorded = warnings((closer) => context.defer(closer));
       setFlagsFromString("--expose-gc");
       const collect = runInNewContext("gc") as () => void;
-      const locks = await context.locks({ ttlMs: context.ttl(1_500) });
+      // A full collection blocks renewals, and takes seconds in a test process with a large heap.
+      const locks = await context.locks({ ttlMs: context.ttl(6_000) });
       const [kept, lost] = [await locks.acquire(context.name()), context.name()];
       await acquireAndForget(locks, lost);
       await eventually(3 * kept.ttlMs, "a warning", async () => {
-        // Garbage collection can be slow, and blocks renewals while it runs.
         collect();
-        await pause(100);
+        await pause(kept.ttlMs / 5);
         return recorded.some((text) => text.includes(lost));
       });
       assert.match(recorded.join(), /acquireAndForget/);
