@@ -72,12 +72,13 @@ function fleetOf(applicationName: string, count: number): AnyPostgres[] & AsyncD
 /** Counts the statements that the application's sessions start in the next `durationMs`. */
 async function statementCount(applicationName: string, durationMs: number): Promise<number> {
   const text = `SELECT pid || ' ' || query_start AS id FROM pg_stat_activity
-    WHERE application_name = $1 AND query_start > $2::timestamptz`;
+    WHERE application_name = $1 AND query_start > $2::timestamptz
+      AND query_start <= $2::timestamptz + $3 * interval '1 millisecond'`;
   const [{ now } = {}] = await server.query("SELECT now()::text AS now");
   const endsAtMs = performance.now() + durationMs;
   const ids = new Set<unknown>();
   await until("the interval ends", async () => {
-    for (const { id } of await server.query(text, [applicationName, now])) ids.add(id);
+    for (const { id } of await server.query(text, [applicationName, now, durationMs])) ids.add(id);
     return performance.now() >= endsAtMs;
   });
   return ids.size;

@@ -1,4 +1,4 @@
-import type { PostgresServer } from "@holdfast/test-servers";
+import { type PostgresServer, until } from "@holdfast/test-servers";
 import type { Deployment } from "../fixture.ts";
 import {
   ACCOUNT,
@@ -14,6 +14,10 @@ type PostgresDeployment = Deployment<PostgresServer>;
 const FOOTPRINT = `SELECT count(*) AS connections, count(*) FILTER (WHERE state = 'active') AS requests
   FROM pg_stat_activity WHERE backend_type = 'client backend' AND application_name <> ''`;
 const END_SESSIONS = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name <> ''`;
+const WRITE_WAL = "SELECT pg_logical_emit_message(true, 'fixture', '')";
+/** A cancelled wait completes the commit with a warning. */
+const CANCEL_STANDBY_WAIT = `SELECT pg_cancel_backend(pid) FROM pg_stat_activity
+  WHERE application_name = '' AND wait_event = 'SyncRep'`;
 
 export const postgresOutages: OutageProfile<PostgresDeployment> = {
   limits: {
@@ -34,7 +38,7 @@ export const postgresOutages: OutageProfile<PostgresDeployment> = {
       };
       return {
         needsReset: true,
-        begin: () => requireStandby("walproposer"),
+        begin: () => requireStandby("walproposer").then(() => untilCommitsWait(server)),
         end: () => requireStandby(""),
       };
     }
@@ -48,6 +52,28 @@ export const postgresOutages: OutageProfile<PostgresDeployment> = {
     };
   },
 };
+
+/** Commits wait for a standby only after the checkpointer has reloaded the configuration, which a checkpoint delays. */
+async function untilCommitsWait(server: PostgresServer): Promise<void> {
+  const writer = await server.connect();
+  try {
+    await until("commits wait for the standby", async () => {
+      let hasCommitted = false;
+      let hasWaited = false;
+      const commit = writer.query(WRITE_WAL).finally(() => {
+        hasCommitted = true;
+      });
+      const cancellation = until("the commit ends", async () => {
+        hasWaited ||= (await server.query(CANCEL_STANDBY_WAIT)).length > 0;
+        return hasCommitted;
+      });
+      await Promise.all([commit, cancellation]);
+      return hasWaited;
+    });
+  } finally {
+    await writer.end();
+  }
+}
 
 /** The database server of a deployment. A pooler comes after it. */
 export function serverOf({ servers }: PostgresDeployment): PostgresServer {
