@@ -40,17 +40,37 @@ export function extendOwned(
   provisionalId?: string,
 ): bigint | undefined {
   const owner = request.holder;
-  return store.change((records) => {
-    const others = records.filter((record) => isHolder(record) && !belongsTo(owner, record));
-    // A later grant shows that the lock had ended, and that this record is a copy whose commit will fail.
-    const current = records.filter(({ token }) => others.every((other) => other.token <= token));
-    const replaced = [owner, provisionalId].flatMap((id) =>
-      current.filter(({ holder }) => holder === id),
-    );
-    const [source] = replaced;
+  let isContested = false;
+  const token = store.change((records) => {
+    const current = currentRecords(records, owner, provisionalId);
+    const source =
+      current.find(({ holder }) => holder === owner) ??
+      current.find(({ holder }) => holder === provisionalId);
     if (source === undefined) return undefined;
+    isContested = current.some(
+      (each) => each.token > source.token && each.holder !== provisionalId,
+    );
+    const replaced = [source, ...current.filter((record) => record !== source)];
     const remainingMs = Math.ceil(Math.max(...replaced.map((record) => record.remainingMs)));
     const ttlMs = Math.max(request.ttlMs, remainingMs);
     return { request: { ...request, ttlMs }, token: source.token, replaced, endsLast: true };
   });
+  // A concurrent request may have copied a higher provisional token to the owner's ID, where later requests would
+  // prefer it. Its provisional record is now removed and cannot be copied again, so the next listing shows any copy.
+  return token !== undefined && isContested ? extendOwned(store, request) : token;
+}
+
+/** Returns the owner's records that can belong to its current grant, highest token first. */
+function currentRecords(
+  records: readonly StoredRecord[],
+  owner: string,
+  provisionalId: string | undefined,
+): readonly StoredRecord[] {
+  // While the caller's committed provisional record exists, no other holder's record can be committed.
+  const isHeld = records.some(({ holder }) => holder === provisionalId);
+  const others = isHeld ? [] : records.filter((each) => isHolder(each) && !belongsTo(owner, each));
+  // A later grant shows that the lock had ended, and that this record is a copy whose commit will fail.
+  return records
+    .filter((each) => belongsTo(owner, each) && others.every(({ token }) => token <= each.token))
+    .sort((one, other) => Number(other.token - one.token));
 }
