@@ -135,6 +135,33 @@ describe("a fleet of waiting processes", () => {
     },
   );
 
+  test.each([
+    { queuedCount: 0, putCount: 8 },
+    { queuedCount: 1, putCount: 3 },
+  ])(
+    "G-07 a writer behind $queuedCount waiters backs off after $putCount conflicts",
+    async ({ queuedCount, putCount }) => {
+      const fleet = new Fleet();
+      const { service } = fleet;
+      await service.run(fleet.open().acquire("job", { shared: true }));
+      for (const id of ids(queuedCount)) fleet.start(id);
+      await fleet.advance(500);
+      const writer = fleet.open();
+      await service.run(writer.inspect("job"));
+      // Every write conflicts. Requests take no time, and the first backoff lasts at least 25 ms.
+      service.delayMs = () => {
+        const stored = service.rows.get("job");
+        if (stored) service.rows.set("job", { ...stored, version: -service.requestCount });
+        return 0;
+      };
+      const putsBefore = service.putCount;
+      writer.acquire("job", FOREVER).catch(() => undefined);
+      for (const _ of ids(20)) await nextTurn();
+      service.delayMs = () => 0;
+      expect(service.putCount - putsBefore).toBe(putCount);
+    },
+  );
+
   test("G-07 the readers of one process do not displace those of another from the queue", async () => {
     const fleet = new Fleet();
     const { service } = fleet;

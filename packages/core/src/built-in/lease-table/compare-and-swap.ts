@@ -3,10 +3,16 @@ import { ROW_FORMAT } from "./row-format.ts";
 import type { ItemConnection, ItemWrite, Row, RowFailure } from "./store.ts";
 import { applyWrite, type StoredRow } from "./stored-row.ts";
 import type { TimeBound } from "./time-bound.ts";
+import { readingOf } from "./views.ts";
 
 const CACHED_ROWS_MAX = 1_024;
 /** Waiters back off after a few conflicts, so that the holder, which does not, wins the row. */
 const SWAP_COUNT_MAX = 3;
+/**
+ * Overlapping readers rewrite a row until a waiter is queued, and they win most races because their cached version is
+ * current. The first waiter therefore backs off later. Once any waiter is queued, the lower limit applies to all others.
+ */
+const FIRST_WAITER_SWAP_COUNT_MAX = 8;
 const URGENT_SWAP_COUNT_MAX = 16;
 const CONTENDED: Fault = {
   kind: "passing",
@@ -90,9 +96,8 @@ export function compareAndSwap<Version>(
     expected: VersionedRow<Version> | undefined,
   ): Promise<Row | RowFailure> {
     const { name } = change;
-    const countMax = change.isUrgent ? URGENT_SWAP_COUNT_MAX : SWAP_COUNT_MAX;
     let seen = expected;
-    for (let count = 0; count < countMax; count += 1) {
+    for (let count = 0; count < SWAP_COUNT_MAX || count < countMaxOf(change, seen); count += 1) {
       const row = applyWrite(seen?.row, change, timeBound.nowUs());
       if (row.format !== ROW_FORMAT) return rowOf(name, row);
       const stored = await service.put(name, row, seen?.version);
@@ -105,6 +110,15 @@ export function compareAndSwap<Version>(
       if (skipped !== undefined) return skipped;
     }
     return { name, error: faultError(store.name, CONTENDED), isBusy: true };
+  }
+
+  function countMaxOf(change: ItemWrite, seen: VersionedRow<Version> | undefined): number {
+    if (change.isUrgent) return URGENT_SWAP_COUNT_MAX;
+    const hasWaiters = (row: StoredRow): boolean =>
+      readingOf(store.name, rowOf(change.name, row)).ledger.waiters.size > 0;
+    const isFirstWaiter =
+      seen && !hasWaiters(seen.row) && hasWaiters(applyWrite(seen.row, change, timeBound.nowUs()));
+    return isFirstWaiter ? FIRST_WAITER_SWAP_COUNT_MAX : SWAP_COUNT_MAX;
   }
 
   /** Returns the current row if the write need not be repeated. */
