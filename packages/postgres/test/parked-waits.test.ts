@@ -33,12 +33,16 @@ async function sessionCount(applicationName: string): Promise<number> {
   return (await server.query(text, [applicationName])).length;
 }
 
+function ticketsOf(applicationName: string): Promise<readonly unknown[]> {
+  const text = `SELECT classid, objid FROM pg_locks JOIN pg_stat_activity USING (pid)
+    WHERE application_name = $1 AND objsubid = 2 AND mode = 'ExclusiveLock' ORDER BY pid`;
+  return server.query(text, [applicationName]);
+}
+
 /** Resolves when this many sessions of the application hold a ticket. */
 async function untilParked(applicationName: string, count: number): Promise<void> {
-  const text = `SELECT FROM pg_locks JOIN pg_stat_activity USING (pid)
-    WHERE application_name = $1 AND objsubid = 2 AND mode = 'ExclusiveLock'`;
   const isParked = async (): Promise<boolean> =>
-    (await server.query(text, [applicationName])).length === count;
+    (await ticketsOf(applicationName)).length === count;
   await until(`${count} waits are parked`, isParked, TIMEOUT_MS);
 }
 
@@ -98,7 +102,10 @@ test.concurrent.for([
     const grants = await queueUp(fleet, name, more);
     expect(await sessionCount(name)).toBeLessThanOrEqual(2 * 3);
     await untilOneSessionEach(name, 3);
+    const tickets = await ticketsOf(name);
     expect(await statementCount(name, 4_000)).toBeLessThanOrEqual(2 * 4 * 3);
+    // Sampling misses the short statements of a wait that returns its ticket and takes a new one.
+    expect(await ticketsOf(name)).toEqual(tickets);
     await until("all count as waiters", async () => (await holder.inspect(name)).waiters === 3);
 
     let previous = holder;

@@ -90,16 +90,21 @@ DO $$ BEGIN PERFORM ${lock}, set_config('holdfast.free', 'yes', true); EXCEPTION
 }
 
 /**
- * Waits for one slice until the ticket is returned, and then probes `key`. Read the result with {@link wasFree} and
+ * Waits for one slice until the ticket is returned, and then probes `keys`. Read the result with {@link wasFree} and
  * {@link wasUnclaimed}.
  */
-export function awaitTicket(ticket: string, key: string, sliceMs: number): PlainStatement {
+export function awaitTicket(
+  ticket: string,
+  keys: readonly string[],
+  sliceMs: number,
+): PlainStatement {
   const wait = awaitFree(`pg_advisory_xact_lock_shared(${pairOf(AWAITED)})`, ticket, sliceMs);
-  const text = `${wait}; SELECT pg_try_advisory_xact_lock_shared('${key}'::bigint)::text, (${WAS_FREE})`;
+  const probes = keys.map((key) => `pg_try_advisory_xact_lock_shared('${key}'::bigint)`);
+  const text = `${wait}; SELECT (${probes.join(" AND ")})::text, (${WAS_FREE})`;
   return { text, rowMode: "array" };
 }
 
-/** Whether no session held or awaited the probed key exclusively. */
+/** Whether no session held or awaited a probed key exclusively. */
 export function wasUnclaimed({ rows }: PostgresResult): boolean {
   return rows[0]?.[0] === TRUE;
 }

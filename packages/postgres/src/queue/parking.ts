@@ -111,8 +111,8 @@ export class Parking {
       if (ticket === undefined) break;
       await this.#untilFirst(wait, ticket);
       const before = await holders();
-      // The first waiter of a semaphore keeps its position between slices, so it can request permits at once.
-      if (permits === undefined) await this.#untilHoldersChange(wait, before);
+      // The first waiter of a semaphore waits here only for writers. It then keeps its position between slices.
+      await this.#untilHoldersChange(wait, before);
       const granted = await this.#enter(wait, ticket);
       if (granted !== undefined) return granted;
       if (permits === undefined || !this.#isQuiet(before, await holders())) break;
@@ -137,7 +137,7 @@ export class Parking {
   /** Also ends if the earlier tickets leave the lock or the semaphore's turn unused, as a paused process does. */
   async #untilFirst({ waiter, shouldLeave }: ParkedWait, ticket: string): Promise<void> {
     const { key, permits } = this.#wanted;
-    const probed = permits === undefined ? key : turnKey(key);
+    const probed = permits === undefined ? [key] : [key, turnKey(key)];
     let previous = firstValue(await waiter.runShort(ticketBefore(key, ticket)));
     let unclaimedCount = 0;
     while (previous !== undefined && unclaimedCount < UNCLAIMED_COUNT_MAX && !shouldLeave()) {
