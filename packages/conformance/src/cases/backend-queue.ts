@@ -27,13 +27,17 @@ export const backendQueueCases: readonly ConformanceCase[] = [
       const holder = await context.locks();
       const lease = await holder.acquire(context.name());
       const probes: ProbeProvider[] = [];
-      const grants: Promise<Lease>[] = [];
+      // Opening a client can take seconds, and a backend may treat a long wait differently from a new one.
       for (let index = 0; index < 4; index += 1) {
         const probe = await context.probe();
+        await probe.ping?.();
+        probes.push(probe);
+      }
+      const grants: Promise<Lease>[] = [];
+      for (const [index, probe] of probes.entries()) {
         const locks = await context.locks({ provider: probe, localHandoffMax: 0 });
         const granted = locks.acquire(lease.name, { waitMs: WAIT_MS });
         granted.catch(() => undefined);
-        probes.push(probe);
         grants.push(granted);
         await eventually(JOIN_BOUND_MS, "the waiter is queued", () => probe.count("enqueue") === 1);
         await pause(50);
