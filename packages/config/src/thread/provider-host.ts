@@ -166,6 +166,7 @@ export class ProviderHost implements Methods {
 
   syncClock(): void {
     // `receive` has already observed the time.
+    this.#standby.resetTimer();
   }
 
   resetClock(): void {

@@ -108,6 +108,16 @@ export class StandbyRenewer {
     }
   }
 
+  /**
+   * Sets the timer from the current estimate of the main thread's clock. A replacement worker receives its locks in
+   * messages that waited for it to start, so its first estimate is behind by that time, and the timer is late.
+   */
+  resetTimer(): void {
+    const nowMs = this.#context.mainClock.nowMs();
+    this.#timer.cancel();
+    for (const lock of this.#locks.values()) this.#timer.wakeBy(this.#wakeAtMs(lock, nowMs));
+  }
+
   stop(): void {
     this.#locks.clear();
     this.#timer.cancel();
