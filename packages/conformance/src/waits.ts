@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
-import { systemClock } from "@holdfast/core";
+import { type LockProvider, systemClock } from "@holdfast/core";
 
 /** The interval at which `eventually` checks its condition. */
 const POLL_MS = 5;
+/** The time allowed for joining a queue. The first call of a process loads its driver and connects. */
+export const JOIN_BOUND_MS = 10_000;
 
 /** Reads the monotonic clock that providers use for `sentAtMs`, in milliseconds. */
 export function nowMs(): number {
@@ -55,6 +57,21 @@ export async function eventually(
     assert.ok(nowMs() < endMs, `${what}: timed out after ${boundMs} ms`);
     await pause(POLL_MS);
   }
+}
+
+/**
+ * Waits until the backend's queue has at least `count` waiters, unless the provider does not report their number.
+ * Joining a queue can take several requests, during which a later waiter could overtake an earlier one.
+ */
+export function untilQueued(
+  provider: Pick<LockProvider, "inspect">,
+  name: string,
+  count: number,
+): Promise<void> {
+  return eventually(JOIN_BOUND_MS, "the backend has queued the waiter", async () => {
+    const { waiters = count } = (await provider.inspect?.(name)) ?? {};
+    return waiters >= count;
+  });
 }
 
 /** Waits until the signal aborts. Fails the case after `boundMs`. */

@@ -4,14 +4,12 @@ import type { ConformanceCase } from "../conformance-case.ts";
 import { capability, harnessFault, member, needs, processes } from "../needs.ts";
 import type { ProbeProvider } from "../probe-provider.ts";
 import { LockProcess } from "../processes/child-process.ts";
-import { eventually, nowMs, pause, settlesWithin } from "../waits.ts";
+import { eventually, JOIN_BOUND_MS, nowMs, pause, settlesWithin, untilQueued } from "../waits.ts";
 
 const queued = capability("waiting", "queue");
 
 /** The time allowed for waking a waiter on a loaded machine. */
 const WAKE_BOUND_MS = 2_000;
-/** The first call of a process loads its driver and connects. */
-const JOIN_BOUND_MS = 10_000;
 /** The time allowed for a waiter to discover a grant whose notification was lost. */
 const LOST_NOTIFICATION_BOUND_MS = 3_000;
 const WAIT_MS = 20_000;
@@ -41,11 +39,7 @@ export const backendQueueCases: readonly ConformanceCase[] = [
         grants.push(granted);
         await eventually(JOIN_BOUND_MS, "the waiter is queued", () => probe.count("enqueue") === 1);
         await pause(50);
-        // Joining can take several requests, so the next waiter could overtake this one.
-        await eventually(JOIN_BOUND_MS, "the backend has queued the waiter", async () => {
-          const { waiters = index + 1 } = (await probe.inspect?.(lease.name)) ?? {};
-          return waiters > index;
-        });
+        await untilQueued(probe, lease.name, index + 1);
       }
       const seen = (): readonly number[] =>
         probes.slice(1).flatMap(({ asked, answeredCount }) => [asked, answeredCount]);

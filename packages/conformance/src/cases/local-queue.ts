@@ -4,7 +4,7 @@ import type { ConformanceCase } from "../conformance-case.ts";
 import { Gate } from "../gate.ts";
 import { capability, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { eventually, pause, settlesWithin } from "../waits.ts";
+import { eventually, pause, settlesWithin, untilQueued } from "../waits.ts";
 
 /** Queues `count` waiters for `name`, and returns the order in which they acquired the lock. */
 async function servedOrder(locks: Locks, name: string, count: number): Promise<number[]> {
@@ -105,11 +105,7 @@ export const localQueueCases: readonly ConformanceCase[] = [
         waiting.push(locks.using(lease.name, serve, { waitMs: 10_000 }));
         await eventually(1_000, "the waiter is queued", () => probe.count("enqueue") > 0);
         await pause(20);
-        // Joining can take several requests, so the next waiter could overtake this one.
-        await eventually(10_000, "the backend has queued the waiter", async () => {
-          const { waiters = index + 1 } = (await probe.inspect?.(lease.name)) ?? {};
-          return waiters > index;
-        });
+        await untilQueued(probe, lease.name, index + 1);
       }
       await lease.release();
       await Promise.all(waiting);
