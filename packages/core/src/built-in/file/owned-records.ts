@@ -55,8 +55,9 @@ export function extendOwned(
     const ttlMs = Math.max(request.ttlMs, remainingMs);
     return { request: { ...request, ttlMs }, token: source.token, replaced, endsLast: true };
   });
-  // A concurrent request may have copied a higher provisional token to the owner's ID, where later requests would
-  // prefer it. Its provisional record is now removed and cannot be copied again, so the next listing shows any copy.
+  // Another request of this owner had a record with a higher token. If that request has already copied the token to the
+  // owner's ID, later requests will return it, so this request must return it too. The commit above removed the
+  // provisional record, which prevents further copies. A second pass therefore finds the final token.
   return token !== undefined && isContested ? extendOwned(store, request) : token;
 }
 
@@ -69,7 +70,8 @@ function currentRecords(
   // While the caller's committed provisional record exists, no other holder's record can be committed.
   const isHeld = records.some(({ holder }) => holder === provisionalId);
   const others = isHeld ? [] : records.filter((each) => isHolder(each) && !belongsTo(owner, each));
-  // A later grant shows that the lock had ended, and that this record is a copy whose commit will fail.
+  // If another holder has a higher token, the owner's lock ended before that grant. An owner's record with a lower token
+  // is then an uncommitted write, which its writer will roll back.
   return records
     .filter((each) => belongsTo(owner, each) && others.every(({ token }) => token <= each.token))
     .sort((one, other) => Number(other.token - one.token));
