@@ -146,32 +146,36 @@ test.concurrent(
   TIMEOUT_MS,
 );
 
-test.concurrent(
-  "G-09 an aborted parked wait lets the next one go first, whose lock can be broken at once",
-  async () => {
+test.concurrent.for([
+  ["aborted-writer", {}],
+  ["aborted-permit", ONE_OF_TWO],
+] as const)(
+  "G-09 an %s among the parked waits lets the next one go first, whose lock can be broken at once",
+  { timeout: TIMEOUT_MS },
+  async ([name, more], { expect }) => {
     await using holder = providerOf(server);
-    await using first = providerOf(server, { applicationName: "aborted" });
-    await using second = providerOf(server, { applicationName: "aborted" });
-    const held = await take(holder, request("aborted", HOLD));
-    const [asked, controller] = waiting("aborted");
+    await using first = providerOf(server, { applicationName: name });
+    await using second = providerOf(server, { applicationName: name });
+    const held = await take(holder, request(name, HOLD));
+    const [asked, controller] = waiting(name, more);
     const left = faultOf(first.enqueue(asked));
-    await until("it waits", async () => (await holder.inspect("aborted")).waiters === 1);
-    const granted = second.enqueue(waiting("aborted")[0]);
-    await untilOneSessionEach("aborted", 2);
+    await until("it waits", async () => (await holder.inspect(name)).waiters === 1);
+    const granted = second.enqueue(waiting(name, more)[0]);
+    await untilOneSessionEach(name, 2);
     controller.abort();
     expect((await left).code).toBe("ABORTED");
     expect(await first.release({ ...asked, inDoubt: true })).toBe("absent");
-    await untilParked("aborted", 1);
+    await untilParked(name, 1);
     await giveBack(holder, held);
     await granted;
-    expect(await holder.breakLock("aborted", { incarnation: "any" })).toBe(true);
+    expect(await holder.breakLock(name, { incarnation: "any" })).toBe(true);
   },
-  TIMEOUT_MS,
 );
 
 test.concurrent.for([
   ["paused-writer", {}],
   ["paused-reader", READER],
+  ["paused-permit", ONE_OF_TWO],
 ] as const)(
   "G-07 a %s at the head of the parked waits does not block a free lock",
   { timeout: TIMEOUT_MS },
