@@ -27,7 +27,7 @@ import { accessFindings, defaultRoot, prepareRoot } from "./folders.ts";
 import { FreshGrants } from "./fresh-grants.ts";
 import { formatNote, holdersIn, listFolder, stateOf } from "./inspection.ts";
 import { hashOf } from "./lock-record.ts";
-import { acquireOwned, belongsTo, extendOwned } from "./owned-records.ts";
+import { acquireOwned, extendOwned } from "./owned-records.ts";
 import { removeOwnerLine } from "./owner-process.ts";
 import { type RecordRequest, RecordStore, type StoredRecord } from "./record-store.ts";
 import { Reservations } from "./reservations.ts";
@@ -99,15 +99,13 @@ class FileProvider implements FencedProvider {
   }
 
   release(request: ReleaseRequest): Reply<ReleaseOutcome> {
-    const { name, holderId, ttlMs, inDoubt, isOwned } = request;
+    const { name, holderId, ttlMs, inDoubt } = request;
     try {
       const nowMs = this.clock.monotonicMs();
       if (inDoubt) tombstones.add(holderId, ttlMs, nowMs);
       else if (this.#freshGrants.release(request, nowMs)) return "released";
       const hash = hashOf(holderId);
-      const isReleased = this.#storeOf(name).release((record) =>
-        isOwned ? belongsTo(hash, record) : record.holder === hash,
-      );
+      const isReleased = this.#storeOf(name).release(({ holder }) => holder === hash);
       return isReleased ? "released" : "absent";
     } catch {
       return "unknown";

@@ -1,36 +1,157 @@
-import fs, { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
-import { applySpies } from "../../../test/modelled-platform.ts";
+import fs, { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { expect, test, vi } from "vitest";
+import { applySpies, temporaryFolder } from "../../../test/modelled-platform.ts";
 import { systemClock } from "../../time/clock.ts";
 import { admits } from "./admission.ts";
 import { hashOf } from "./lock-record.ts";
 import { acquireOwned, extendOwned } from "./owned-records.ts";
 import { RecordStore, type StoredRecord } from "./record-store.ts";
 
-const OWNER = { holder: hashOf("owner"), units: 0, ttlMs: 60_000 };
+const OWNER = { holder: hashOf("owner"), units: 0, ttlMs: 60_000, note: "1 checkout\nname cart" };
 const OTHER = { ...OWNER, holder: hashOf("other") };
-const isFree = (records: readonly StoredRecord[]): boolean => admits(records, undefined, undefined);
+const FILE_CALLS = [
+  "readdirSync",
+  "readFileSync",
+  "writeFileSync",
+  "renameSync",
+  "openSync",
+  "appendFileSync",
+  "unlinkSync",
+] as const;
 
-function openStore(): RecordStore {
-  const root = mkdtempSync(path.join(tmpdir(), "holdfast-owned-"));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+const isFree = (records: readonly StoredRecord[]): boolean => admits(records, undefined, undefined);
+const acquire = (store: RecordStore) => acquireOwned(store, OWNER, isFree);
+const extend = (store: RecordStore) => extendOwned(store, OWNER);
+
+function openStore(root = temporaryFolder()): RecordStore {
   return new RecordStore(root, "cart", systemClock);
 }
 
-test("G-01 an owner's uncommitted record does not grant a lock that another holder has", () => {
+type Request = (store: RecordStore) => bigint | undefined;
+
+/** Pauses `first` before each of its file operations in turn, and runs `second` during the pause. */
+function* interleavings(requests: { setUp?: Request; first: Request; second: Request }) {
+  let onCall = (): void => undefined;
+  for (const name of FILE_CALLS) {
+    const original = fs[name];
+    vi.spyOn(fs, name).mockImplementation((...args: unknown[]): never => {
+      onCall();
+      return Reflect.apply(original, fs, args) as never;
+    });
+  }
+  applySpies();
+  for (let pauseAt = 0; ; pauseAt += 1) {
+    const root = temporaryFolder();
+    const store = openStore(root);
+    const initialToken = requests.setUp?.(store);
+    let secondToken: bigint | undefined;
+    let count = 0;
+    onCall = () => {
+      if (count++ === pauseAt) secondToken = requests.second(openStore(root));
+    };
+    const firstToken = requests.first(store);
+    onCall = () => undefined;
+    if (count <= pauseAt) return expect(pauseAt).toBeGreaterThan(5);
+    yield { store, initialToken, firstToken, secondToken };
+  }
+}
+
+test("G-04 an owner's concurrent requests for a free lock get the same token, and leave one record", () => {
+  for (const run of interleavings({ first: acquire, second: acquire })) {
+    expect(run.firstToken).toBeDefined();
+    expect(run.secondToken).toBe(run.firstToken);
+    expect(run.store.list()).toMatchObject([{ token: run.firstToken }]);
+  }
+});
+
+test("G-04 concurrent extensions keep the lock, its token and its note", () => {
+  for (const run of interleavings({ setUp: acquire, first: extend, second: extend })) {
+    expect([run.firstToken, run.secondToken]).toEqual([run.initialToken, run.initialToken]);
+    const contents = run.store.list().map(({ file }) => readFileSync(file, "utf8"));
+    expect(contents).toEqual([expect.stringContaining(OWNER.note)]);
+  }
+});
+
+test("G-01 exactly one of two concurrent owners gets the lock", () => {
+  const second: Request = (store) => acquireOwned(store, OTHER, isFree);
+  for (const { firstToken, secondToken } of interleavings({ first: acquire, second })) {
+    expect([firstToken, secondToken].filter((token) => token !== undefined)).toHaveLength(1);
+  }
+});
+
+test("G-01 a concurrent extension does not undo a release", () => {
+  const second: Request = (store) => void store.release(() => true);
+  for (const { store } of interleavings({ setUp: acquire, first: extend, second })) {
+    expect(store.list()).toEqual([]);
+  }
+});
+
+test("G-01 G-04 an extension that stalled before its commit does not revive a lock that has ended", () => {
   const store = openStore();
+  acquire(store);
+  let uncommitted = { file: "", content: "" };
+  const { renameSync } = fs;
+  vi.spyOn(fs, "renameSync").mockImplementationOnce((from, to) => {
+    uncommitted = { file: store.lastFile, content: readFileSync(store.lastFile, "utf8") };
+    renameSync(from, to);
+  });
+  applySpies();
+  extend(store);
+  store.release(() => true);
   const otherToken = store.acquire(OTHER, isFree) as bigint;
+  writeFileSync(uncommitted.file, uncommitted.content);
+
+  expect(acquire(store)).toBeUndefined();
+  expect(extend(store)).toBeUndefined();
+  store.release(({ holder }) => holder === OTHER.holder);
+  expect(extend(store)).toBeUndefined();
+  expect(acquire(store)).toBeGreaterThan(otherToken);
+});
+
+test("G-04 an extension that confirms its record after the old one has expired returns the current token", () => {
+  const root = temporaryFolder();
+  const store = openStore(root);
+  const oldToken = acquire(store) as bigint;
+  const expiring = store.lastFile;
+  let newToken: bigint | undefined;
+  const { renameSync } = fs;
+  vi.spyOn(fs, "renameSync").mockImplementationOnce((from, to) => {
+    renameSync(from, to);
+    rmSync(expiring);
+    newToken = acquire(openStore(root));
+  });
+  applySpies();
+  const token = extend(store);
+  expect(newToken).toBeGreaterThan(oldToken);
+  expect(token).toBe(newToken);
+});
+
+test("G-04 a request keeps the token if the confirmed record is replaced while it reads the records", () => {
+  const store = openStore();
+  const token = acquire(store);
+  const [old] = store.list() as [StoredRecord];
+  // Another request has committed this record, and confirms it after the listing.
+  const replacement = store.fileOf({ ...old, endsAtMs: old.endsAtMs + 1 });
+  const content = readFileSync(old.file, "utf8");
+  writeFileSync(replacement, OWNER.note);
+  const original = fs.readFileSync;
+  vi.spyOn(fs, "readFileSync").mockImplementation((file, options) => {
+    if (file === old.file) rmSync(old.file);
+    const result = original(file, options);
+    if (file === replacement) writeFileSync(replacement, content);
+    return result;
+  });
+  applySpies();
+  expect(acquire(store)).toBe(token);
+});
+
+test("an owner keeps its lock beside a loser's uncommitted record with a higher token", () => {
+  const store = openStore();
+  const token = acquire(store) as bigint;
   const [held] = store.list();
-  // A request of the owner read the same version, and was paused between its write and its commit.
-  const provisional = `${OWNER.holder.slice(0, 16)}${"1".repeat(16)}`;
-  writeFileSync(store.fileOf({ ...(held as StoredRecord), holder: provisional }), "");
-  // Another was paused while it extended an earlier grant.
-  const copy = { ...(held as StoredRecord), holder: OWNER.holder, token: otherToken - 1n };
-  writeFileSync(store.fileOf(copy), "");
-  expect(acquireOwned(store, OWNER, isFree)).toBeUndefined();
-  expect(extendOwned(store, OWNER)).toBeUndefined();
+  writeFileSync(store.fileOf({ ...(held as StoredRecord), ...OTHER, token: token + 1n }), "");
+  expect(extend(store)).toBe(token);
+  expect(acquire(store)).toBe(token);
 });
 
 test("G-04 after a conflict, an owner gets a higher token and leaves one record", () => {
@@ -48,48 +169,4 @@ test("G-04 after a conflict, an owner gets a higher token and leaves one record"
   });
   expect(token).toBeGreaterThan(tokenDuringAttempt as bigint);
   expect(store.list().map(({ holder }) => holder)).toEqual([OWNER.holder]);
-});
-
-/** Commits the provisional record of one of the owner's requests. */
-function commitProvisional(store: RecordStore, digit: string): StoredRecord {
-  const holder = OWNER.holder.slice(0, 16) + digit.repeat(16);
-  store.acquire({ ...OWNER, holder }, () => true);
-  return store.list().find((record) => record.holder === holder) as StoredRecord;
-}
-
-test.each([
-  ["lower", "before"],
-  ["lower", "after"],
-  ["higher", "before"],
-  ["higher", "after"],
-])(
-  "G-04 an owner keeps its token if a concurrent request copies a %s token %s the grant",
-  (rivalToken, when) => {
-    const store = openStore();
-    const [first, second] = [commitProvisional(store, "1"), commitProvisional(store, "2")];
-    const [rival, own] = rivalToken === "lower" ? [first, second] : [second, first];
-    // The rival listed no record of the owner, and is paused between its copy and its commit.
-    const copy = (): void => {
-      const file = store.fileOf({ ...rival, holder: OWNER.holder, ttlMs: OWNER.ttlMs - 1 });
-      if (existsSync(rival.file)) writeFileSync(file, "");
-    };
-    const { linkSync } = fs;
-    vi.spyOn(fs, "linkSync").mockImplementationOnce((from, to) => {
-      if (when === "before") copy();
-      linkSync(from, to);
-    });
-    applySpies();
-    const token = extendOwned(store, OWNER, own.holder);
-    if (when === "after") copy();
-    expect(token).toBeDefined();
-    expect(acquireOwned(store, OWNER, isFree)).toBe(token);
-    expect(store.list()).toMatchObject([{ holder: OWNER.holder, token }]);
-  },
-);
-
-test("an owner that commits first is granted the lock, even if the loser's record has a higher token", () => {
-  const store = openStore();
-  const own = commitProvisional(store, "1");
-  writeFileSync(store.fileOf({ ...own, holder: OTHER.holder, token: own.token + 1n }), "");
-  expect(extendOwned(store, OWNER, own.holder)).toBe(own.token);
 });

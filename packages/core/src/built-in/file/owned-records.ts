@@ -1,78 +1,116 @@
 /*
  * Several processes send requests with the holder ID of an owned lock, so a record with that ID does not prove a grant:
- * its writer may be about to roll it back. A new grant is therefore committed under a provisional ID first, and only
- * then copied to the owner's ID.
+ * its writer may be about to roll it back. A request therefore confirms its record after the commit, by appending a
+ * line to the file. Only a confirmed record can be extended. Other holders respect every record, confirmed or not.
  */
-import { systemRandom } from "../../support/random.ts";
-import { hashOf, isHolder, type LockRecord } from "./lock-record.ts";
-import type { RecordRequest, RecordStore, StoredRecord } from "./record-store.ts";
+import { appendFileSync, closeSync, constants, openSync, readFileSync } from "node:fs";
+import { orElse, remove } from "./file-calls.ts";
+import {
+  ATTEMPTS_MAX,
+  type RecordRequest,
+  type RecordStore,
+  type StoredRecord,
+  tooManyConflicts,
+} from "./record-store.ts";
 
-/** A provisional ID starts with this many characters of the owner's ID. */
-const COMMON_LENGTH = 16;
+const CONFIRMATION = "confirmed\n";
+/** The number of lines in a record's note. */
+const NOTE_LINES = 2;
 
-/** True for the owner's records, including provisional ones. */
-export function belongsTo(owner: string, { holder }: LockRecord): boolean {
-  return holder.startsWith(owner.slice(0, COMMON_LENGTH));
+type Admits = (records: readonly StoredRecord[]) => boolean;
+
+/** An owner's records in one listing. */
+interface OwnerRecords {
+  readonly own: readonly StoredRecord[];
+  readonly confirmed?: StoredRecord & { readonly note: string };
+  /** True if no record is confirmed, but one has disappeared. Its replacement may have been confirmed since it was read. */
+  readonly isStale: boolean;
 }
 
-/** Acquires or extends an owned lock, and returns its token. Returns undefined if `admits` rejects the other records. */
+/**
+ * Acquires an owned lock, or extends it without shortening it, and returns its token. Returns undefined if the owner
+ * does not hold the lock and `admits` rejects the other records.
+ */
 export function acquireOwned(
   store: RecordStore,
   request: RecordRequest,
-  admits: (records: readonly StoredRecord[]) => boolean,
+  admits: Admits,
 ): bigint | undefined {
-  const token = extendOwned(store, request);
-  if (token !== undefined) return token;
-  const owner = request.holder;
-  const holder =
-    owner.slice(0, COMMON_LENGTH) + hashOf(systemRandom.holderId()).slice(COMMON_LENGTH);
-  const provisionalToken = store.acquire({ ...request, holder }, (records) =>
-    admits(records.filter((record) => !belongsTo(owner, record))),
-  );
-  // Even after a refusal, a concurrent request of the owner may have the lock.
-  return extendOwned(store, request, provisionalToken === undefined ? undefined : holder);
+  for (let count = 0; count < ATTEMPTS_MAX; count += 1) {
+    const { token, isFinal } = replaceRecords(store, request, admits);
+    if (isFinal) return token;
+  }
+  throw tooManyConflicts();
 }
 
 /** Extends an owned lock without shortening it, and returns its token. Returns undefined if the owner does not hold it. */
-export function extendOwned(
-  store: RecordStore,
-  request: RecordRequest,
-  provisionalId?: string,
-): bigint | undefined {
-  const owner = request.holder;
-  let isContested = false;
-  const token = store.change((records) => {
-    const current = currentRecords(records, owner, provisionalId);
-    const source =
-      current.find(({ holder }) => holder === owner) ??
-      current.find(({ holder }) => holder === provisionalId);
-    if (source === undefined) return undefined;
-    isContested = current.some(
-      (each) => each.token > source.token && each.holder !== provisionalId,
-    );
-    const replaced = [source, ...current.filter((record) => record !== source)];
-    const remainingMs = Math.ceil(Math.max(...replaced.map((record) => record.remainingMs)));
-    const ttlMs = Math.max(request.ttlMs, remainingMs);
-    return { request: { ...request, ttlMs }, token: source.token, replaced, endsLast: true };
-  });
-  // Another request of this owner had a record with a higher token. If that request has already copied the token to the
-  // owner's ID, later requests will return it, so this request must return it too. The commit above removed the
-  // provisional record, which prevents further copies. A second pass therefore finds the final token.
-  return token !== undefined && isContested ? extendOwned(store, request) : token;
+export function extendOwned(store: RecordStore, request: RecordRequest): bigint | undefined {
+  return acquireOwned(store, request, () => false);
 }
 
-/** Returns the owner's records that can belong to its current grant, highest token first. */
-function currentRecords(
-  records: readonly StoredRecord[],
-  owner: string,
-  provisionalId: string | undefined,
-): readonly StoredRecord[] {
-  // While the caller's committed provisional record exists, no other holder's record can be committed.
-  const isHeld = records.some(({ holder }) => holder === provisionalId);
-  const others = isHeld ? [] : records.filter((each) => isHolder(each) && !belongsTo(owner, each));
-  // If another holder has a higher token, the owner's lock ended before that grant. An owner's record with a lower token
-  // is then an uncommitted write, which its writer will roll back.
-  return records
-    .filter((each) => belongsTo(owner, each) && others.every(({ token }) => token <= each.token))
-    .sort((one, other) => Number(other.token - one.token));
+/**
+ * Replaces the owner's records with one confirmed record.
+ *
+ * A request that sees no confirmed record commits a new token, so concurrent requests can commit different tokens. The
+ * token is final only if all of the owner's records had it, and one of them was confirmed and lasted until the new one
+ * was confirmed. Every request that commits later then sees the token. A new grant therefore takes two calls.
+ */
+function replaceRecords(
+  store: RecordStore,
+  request: RecordRequest,
+  admits: Admits,
+): { readonly token: bigint | undefined; readonly isFinal: boolean } {
+  let seen: OwnerRecords = { own: [], isStale: false };
+  const token = store.change((records, nextToken) => {
+    seen = readOwnerRecords(records, request.holder);
+    const { own, confirmed, isStale } = seen;
+    if (isStale) return undefined;
+    if (!confirmed && !admits(records.filter((record) => !own.includes(record)))) return undefined;
+    const ttlMs = Math.ceil(Math.max(request.ttlMs, ...own.map(({ remainingMs }) => remainingMs)));
+    // A hard link would share the confirmation of its source, so the store must create a new file.
+    return {
+      request: { ...request, ttlMs, note: confirmed?.note ?? request.note ?? "" },
+      token: confirmed?.token ?? nextToken,
+      replaced: [],
+      outlasted: own,
+    };
+  });
+  const { own, confirmed, isStale } = seen;
+  if (token === undefined) return { token, isFinal: !isStale };
+  confirm(store.lastFile);
+  const isFinal =
+    confirmed !== undefined &&
+    own.every((record) => record.token === token) &&
+    store.list().some(({ file }) => file === confirmed.file);
+  for (const { file } of own) remove(file, "unknown");
+  return { token, isFinal };
+}
+
+function readOwnerRecords(records: readonly StoredRecord[], owner: string): OwnerRecords {
+  const own = records.filter(({ holder }) => holder === owner);
+  let isStale = false;
+  for (const record of own) {
+    const content = orElse(undefined, () => readFileSync(record.file, "utf8"));
+    isStale ||= content === undefined;
+    if (!content?.endsWith(`\n${CONFIRMATION}`)) continue;
+    const note = content.slice(0, -CONFIRMATION.length).split("\n", NOTE_LINES).join("\n");
+    return { own, confirmed: { ...record, note }, isStale: false };
+  }
+  return { own, isStale };
+}
+
+/** Does nothing if the record has been replaced or released, or has expired. */
+function confirm(file: string): void {
+  const append = (): void => {
+    const descriptor = openSync(
+      file,
+      constants.O_WRONLY | constants.O_APPEND | constants.O_NOFOLLOW,
+    );
+    try {
+      appendFileSync(descriptor, CONFIRMATION);
+    } finally {
+      closeSync(descriptor);
+    }
+  };
+  orElse(undefined, append, { failure: "unknown" });
 }

@@ -9,7 +9,7 @@ import { abandonedFiles, ownerLine } from "./owner-process.ts";
 import { readVersion, type Version } from "./version-counter.ts";
 
 /** Attempts to commit one change before it fails with a transient error. */
-const ATTEMPTS_MAX = 1_000;
+export const ATTEMPTS_MAX = 1_000;
 /** A file name starts with the hash of the lock name and a dot. */
 const PREFIX_LENGTH = 33;
 
@@ -32,10 +32,10 @@ interface Change {
   readonly token: bigint;
   readonly replaced: readonly StoredRecord[];
   /**
-   * True if the new record must end after every replaced record. Its file name is then never that of an older record,
-   * which another process of the same holder may still be about to remove.
+   * Records that must end before the new record. Its file name is then never that of an older record, which another
+   * process of the same holder may still be about to remove.
    */
-  readonly endsLast?: boolean;
+  readonly outlasted?: readonly StoredRecord[];
 }
 
 /**
@@ -145,11 +145,11 @@ export class RecordStore {
     const expiry = new Expiry(this.#clock);
     let obsolete: string[] = [];
     try {
-      for (const { request, token, replaced, endsLast } of changes) {
+      for (const { request, token, replaced, outlasted } of changes) {
         const { holder, units, ttlMs } = request;
         const { endsAtMs, clockId } = expiry.after(ttlMs);
         const record = { holder, units, token, ttlMs, endsAtMs, clockId };
-        if (endsLast) record.endsAtMs = endAfter(record, replaced);
+        if (outlasted) record.endsAtMs = endAfter(record, outlasted);
         // Never reuse a file: another process may have written it in the same clock step and may still roll it back.
         while (replaced.some((old) => old.endsAtMs === record.endsAtMs)) record.endsAtMs += 1;
         const file = this.fileOf(record);
@@ -172,8 +172,8 @@ export class RecordStore {
   }
 }
 
-function endAfter({ endsAtMs, clockId }: LockRecord, replaced: readonly StoredRecord[]): number {
-  const comparable = replaced.filter((old) => old.clockId === clockId);
+function endAfter({ endsAtMs, clockId }: LockRecord, records: readonly StoredRecord[]): number {
+  const comparable = records.filter((old) => old.clockId === clockId);
   return Math.max(endsAtMs, ...comparable.map((old) => old.endsAtMs + 1));
 }
 
@@ -222,7 +222,7 @@ function duplicate(source: string, file: string): boolean {
   }
 }
 
-function tooManyConflicts(): Error {
+export function tooManyConflicts(): Error {
   const text = `${ATTEMPTS_MAX} consecutive attempts conflicted with other processes; retry, or reduce contention on the lock folder`;
   return faultError("file", { kind: "passing", reason: "CROWD", text });
 }
