@@ -162,6 +162,25 @@ describe("a fleet of waiting processes", () => {
     },
   );
 
+  test("G-14 a distant writer whose writes all conflict stays within its command timeout", async () => {
+    const fleet = new Fleet();
+    const { service } = fleet;
+    await service.run(fleet.open().acquire("job", { shared: true, ttlMs: 600_000 }));
+    const writer = fleet.open();
+    await service.run(writer.inspect("job"));
+    // A round trip takes 160 ms.
+    service.delayMs = () => {
+      const stored = service.rows.get("job");
+      if (stored) service.rows.set("job", { ...stored, version: -service.requestCount });
+      return 80;
+    };
+    const connectsBefore = service.connectCount;
+    writer.acquire("job", FOREVER).catch(() => undefined);
+    await fleet.advance(15_000);
+    service.delayMs = () => 0;
+    expect(service.connectCount).toBe(connectsBefore);
+  });
+
   test("G-07 the readers of one process do not displace those of another from the queue", async () => {
     const fleet = new Fleet();
     const { service } = fleet;

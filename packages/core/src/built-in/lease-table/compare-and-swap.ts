@@ -13,6 +13,8 @@ const SWAP_COUNT_MAX = 3;
  * current. The first waiter therefore backs off later. Once any waiter is queued, the lower limit applies to all others.
  */
 const FIRST_WAITER_SWAP_COUNT_MAX = 8;
+/** The further attempts start only this early, because all attempts of a write share one command timeout. */
+const FIRST_WAITER_SWAP_US_MAX = 1_000_000;
 const URGENT_SWAP_COUNT_MAX = 16;
 const CONTENDED: Fault = {
   kind: "passing",
@@ -97,7 +99,13 @@ export function compareAndSwap<Version>(
   ): Promise<Row | RowFailure> {
     const { name } = change;
     let seen = expected;
-    for (let count = 0; count < SWAP_COUNT_MAX || count < countMaxOf(change, seen); count += 1) {
+    const countMax = change.isUrgent ? URGENT_SWAP_COUNT_MAX : SWAP_COUNT_MAX;
+    const endsAtUs = timeBound.nowUs() + FIRST_WAITER_SWAP_US_MAX;
+    const mayExceed = (count: number): boolean =>
+      count < FIRST_WAITER_SWAP_COUNT_MAX &&
+      timeBound.nowUs() < endsAtUs &&
+      isFirstWaiter(change, seen);
+    for (let count = 0; count < countMax || mayExceed(count); count += 1) {
       const row = applyWrite(seen?.row, change, timeBound.nowUs());
       if (row.format !== ROW_FORMAT) return rowOf(name, row);
       const stored = await service.put(name, row, seen?.version);
@@ -106,26 +114,17 @@ export function compareAndSwap<Version>(
         return { ...rowOf(name, row), dateMs: stored.dateMs };
       }
       seen = await get(name);
-      const skipped = seen && afterConflict(change, rowOf(name, seen.row));
+      const skipped = seen && afterConflict(store.name, change, rowOf(name, seen.row));
       if (skipped !== undefined) return skipped;
     }
     return { name, error: faultError(store.name, CONTENDED), isBusy: true };
   }
 
-  function countMaxOf(change: ItemWrite, seen: VersionedRow<Version> | undefined): number {
-    if (change.isUrgent) return URGENT_SWAP_COUNT_MAX;
+  function isFirstWaiter(change: ItemWrite, seen: VersionedRow<Version> | undefined): boolean {
     const hasWaiters = (row: StoredRow): boolean =>
       readingOf(store.name, rowOf(change.name, row)).ledger.waiters.size > 0;
-    const isFirstWaiter =
-      seen && !hasWaiters(seen.row) && hasWaiters(applyWrite(seen.row, change, timeBound.nowUs()));
-    return isFirstWaiter ? FIRST_WAITER_SWAP_COUNT_MAX : SWAP_COUNT_MAX;
-  }
-
-  /** Returns the current row if the write need not be repeated. */
-  function afterConflict(change: ItemWrite, current: Row): Row | undefined {
-    // A proxy that resends a request causes a conflict with its first copy. A second release would find no lease.
-    if (current.body.includes(change.note)) throw faultError(store.name, RESENT);
-    return skip(change, current);
+    if (seen === undefined || hasWaiters(seen.row)) return false;
+    return hasWaiters(applyWrite(seen.row, change, timeBound.nowUs()));
   }
 
   async function read(name: string): Promise<Row | undefined> {
@@ -158,6 +157,13 @@ export function compareAndSwap<Version>(
       await Promise.all(names.map(removeOne));
     },
   };
+}
+
+/** Returns the current row if the write need not be repeated. */
+function afterConflict(storeName: string, change: ItemWrite, current: Row): Row | undefined {
+  // A proxy that resends a request causes a conflict with its first copy. A second release would find no lease.
+  if (current.body.includes(change.note)) throw faultError(storeName, RESENT);
+  return skip(change, current);
 }
 
 function skip(change: ItemWrite, current: Row): Row | undefined {
