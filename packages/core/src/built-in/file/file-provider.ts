@@ -26,7 +26,7 @@ import { withLockName } from "./file-calls.ts";
 import { accessFindings, defaultRoot, prepareRoot } from "./folders.ts";
 import { FreshGrants } from "./fresh-grants.ts";
 import { formatNote, holdersIn, listFolder, stateOf } from "./inspection.ts";
-import { hashOf } from "./lock-record.ts";
+import { hashOf, identityOf } from "./lock-record.ts";
 import { acquireOwned, extendOwned } from "./owned-records.ts";
 import { removeOwnerLine } from "./owner-process.ts";
 import { type RecordRequest, RecordStore, type StoredRecord } from "./record-store.ts";
@@ -104,8 +104,8 @@ class FileProvider implements FencedProvider {
       const nowMs = this.clock.monotonicMs();
       if (inDoubt) tombstones.add(holderId, ttlMs, nowMs);
       else if (this.#freshGrants.release(request, nowMs)) return "released";
-      const hash = hashOf(holderId);
-      const isReleased = this.#storeOf(name).release(({ holder }) => holder === hash);
+      const identity = identityOf({ holder: hashOf(holderId) });
+      const isReleased = this.#storeOf(name).release((record) => identityOf(record) === identity);
       return isReleased ? "released" : "absent";
     } catch {
       return "unknown";
@@ -153,8 +153,8 @@ class FileProvider implements FencedProvider {
     const store = this.#storeOf(name);
     const holders = holdersIn(store.removeAbandoned(store.list()));
     if (incarnation !== "any" && incarnation !== String(holders[0]?.token)) return false;
-    const targets = new Set(holders.map(({ holder }) => holder));
-    return store.release(({ holder }) => targets.has(holder));
+    const targets = new Set(holders.map(identityOf));
+    return store.release((record) => targets.has(identityOf(record)));
   }
 
   async ping(): Promise<void> {

@@ -1,6 +1,8 @@
+import { systemRandom } from "../../support/random.ts";
+
 /** A holder of a lock, or a waiter. All fields are stored in the name of the record's file. */
 export interface LockRecord {
-  /** A hash of the holderId, or the result of {@link waiterId}. */
+  /** A hash of the holderId, or the result of {@link uniqueHolder} or {@link waiterId}. */
   readonly holder: string;
   /** The number of permits; 0 means exclusive. */
   readonly units: number;
@@ -16,6 +18,9 @@ export interface LockRecord {
 /** The `holder` field of an exclusive waiter. Earlier versions use the same value, and ignore shared waiters. */
 const EXCLUSIVE_WAITER = "0".repeat(32);
 const SHARED_WAITER = "wait-";
+
+/** This many characters of the `holder` field identify a holder. In an owner's records, the others are random. */
+const IDENTITY_LENGTH = 20;
 
 const FILE_NAME =
   /^([0-9a-f]{32}|wait-(?:\d{1,5}|Infinity))\.(\d{1,5})\.(\d{1,20})\.(\d{1,14})\.(\d{1,16})\.([0-9a-f]{1,8})$/;
@@ -38,6 +43,16 @@ export function parseRecord(text: string): LockRecord | undefined {
     endsAtMs: Number(endsAtMs),
     clockId,
   };
+}
+
+/** Returns a `holder` field with the same identity that no other record has. */
+export function uniqueHolder(holder: string): string {
+  return identityOf({ holder }) + hashOf(systemRandom.holderId()).slice(IDENTITY_LENGTH);
+}
+
+/** Returns the part of the `holder` field that all records of one holder share. */
+export function identityOf({ holder }: Pick<LockRecord, "holder">): string {
+  return holder.slice(0, IDENTITY_LENGTH);
 }
 
 /** Returns the `holder` field for a waiter with this limit. An exclusive waiter has no limit. */

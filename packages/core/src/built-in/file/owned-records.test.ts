@@ -1,9 +1,10 @@
-import fs, { readFileSync, rmSync, writeFileSync } from "node:fs";
-import { expect, test, vi } from "vitest";
+import fs, { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { applySpies, temporaryFolder } from "../../../test/modelled-platform.ts";
+import { manualClock } from "../../index.ts";
 import { systemClock } from "../../time/clock.ts";
 import { admits } from "./admission.ts";
-import { hashOf } from "./lock-record.ts";
+import { hashOf, identityOf } from "./lock-record.ts";
 import { acquireOwned, extendOwned } from "./owned-records.ts";
 import { RecordStore, type StoredRecord } from "./record-store.ts";
 
@@ -145,6 +146,17 @@ test("G-04 a request keeps the token if the confirmed record is replaced while i
   expect(acquire(store)).toBe(token);
 });
 
+test.runIf(process.geteuid?.() === 0)(
+  "root's umask does not hide a confirmation from the folder's user",
+  () => {
+    const store = openStore();
+    const umask = process.umask(0o077);
+    onTestFinished(() => void process.umask(umask));
+    acquire(store);
+    expect(statSync(store.lastFile).mode & 0o777).toBe(0o644);
+  },
+);
+
 test("an owner keeps its lock beside a loser's uncommitted record with a higher token", () => {
   const store = openStore();
   const token = acquire(store) as bigint;
@@ -168,5 +180,15 @@ test("G-04 after a conflict, an owner gets a higher token and leaves one record"
     return isFree(records);
   });
   expect(token).toBeGreaterThan(tokenDuringAttempt as bigint);
-  expect(store.list().map(({ holder }) => holder)).toEqual([OWNER.holder]);
+  expect(store.list().map(identityOf)).toEqual([identityOf(OWNER)]);
+});
+
+test("G-01 requests in the same clock step write different files, and do not push the expiry ahead", () => {
+  const store = new RecordStore(temporaryFolder(), "cart", manualClock());
+  acquire(store);
+  const [first] = store.list() as [StoredRecord];
+  extend(store);
+  const [second] = store.list() as [StoredRecord];
+  expect(second.file).not.toBe(first.file);
+  expect(second.endsAtMs).toBe(first.endsAtMs);
 });

@@ -2,9 +2,12 @@
  * Several processes send requests with the holder ID of an owned lock, so a record with that ID does not prove a grant:
  * its writer may be about to roll it back. A request therefore confirms its record after the commit, by appending a
  * line to the file. Only a confirmed record can be extended. Other holders respect every record, confirmed or not.
+ *
+ * Each record has a unique file name, so that no request confirms or rolls back the file of another.
  */
-import { appendFileSync, closeSync, constants, openSync, readFileSync } from "node:fs";
+import { appendFileSync, closeSync, constants, fchmodSync, openSync, readFileSync } from "node:fs";
 import { orElse, remove } from "./file-calls.ts";
+import { identityOf, uniqueHolder } from "./lock-record.ts";
 import {
   ATTEMPTS_MAX,
   type RecordRequest,
@@ -62,17 +65,17 @@ function replaceRecords(
 ): { readonly token: bigint | undefined; readonly isFinal: boolean } {
   let seen: OwnerRecords = { own: [], isStale: false };
   const token = store.change((records, nextToken) => {
-    seen = readOwnerRecords(records, request.holder);
+    seen = readOwnerRecords(records, identityOf(request));
     const { own, confirmed, isStale } = seen;
     if (isStale) return undefined;
     if (!confirmed && !admits(records.filter((record) => !own.includes(record)))) return undefined;
     const ttlMs = Math.ceil(Math.max(request.ttlMs, ...own.map(({ remainingMs }) => remainingMs)));
+    const note = confirmed?.note ?? request.note ?? "";
     // A hard link would share the confirmation of its source, so the store must create a new file.
     return {
-      request: { ...request, ttlMs, note: confirmed?.note ?? request.note ?? "" },
+      request: { ...request, holder: uniqueHolder(request.holder), ttlMs, note },
       token: confirmed?.token ?? nextToken,
       replaced: [],
-      outlasted: own,
     };
   });
   const { own, confirmed, isStale } = seen;
@@ -86,17 +89,30 @@ function replaceRecords(
   return { token, isFinal };
 }
 
-function readOwnerRecords(records: readonly StoredRecord[], owner: string): OwnerRecords {
-  const own = records.filter(({ holder }) => holder === owner);
+function readOwnerRecords(records: readonly StoredRecord[], identity: string): OwnerRecords {
+  const own = records.filter((record) => identityOf(record) === identity);
   let isStale = false;
   for (const record of own) {
-    const content = orElse(undefined, () => readFileSync(record.file, "utf8"));
+    const content = contentOf(record);
     isStale ||= content === undefined;
     if (!content?.endsWith(`\n${CONFIRMATION}`)) continue;
     const note = content.slice(0, -CONFIRMATION.length).split("\n", NOTE_LINES).join("\n");
     return { own, confirmed: { ...record, note }, isStale: false };
   }
   return { own, isStale };
+}
+
+/** Returns undefined if the file is gone. A record that root has not confirmed can be unreadable, and counts as empty. */
+function contentOf({ file }: StoredRecord): string | undefined {
+  const read = (): string => {
+    try {
+      return readFileSync(file, "utf8");
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === "EACCES") return "";
+      throw error;
+    }
+  };
+  return orElse(undefined, read);
 }
 
 /** Does nothing if the record has been replaced or released, or has expired. */
@@ -107,6 +123,8 @@ function confirm(file: string): void {
       constants.O_WRONLY | constants.O_APPEND | constants.O_NOFOLLOW,
     );
     try {
+      // Root can share another user's folder, and its umask must not hide the confirmation from that user.
+      if (process.geteuid?.() === 0) fchmodSync(descriptor, 0o644);
       appendFileSync(descriptor, CONFIRMATION);
     } finally {
       closeSync(descriptor);

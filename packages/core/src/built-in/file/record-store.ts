@@ -31,11 +31,6 @@ interface Change {
   readonly request: RecordRequest;
   readonly token: bigint;
   readonly replaced: readonly StoredRecord[];
-  /**
-   * Records that must end before the new record. Its file name is then never that of an older record, which another
-   * process of the same holder may still be about to remove.
-   */
-  readonly outlasted?: readonly StoredRecord[];
 }
 
 /**
@@ -145,11 +140,10 @@ export class RecordStore {
     const expiry = new Expiry(this.#clock);
     let obsolete: string[] = [];
     try {
-      for (const { request, token, replaced, outlasted } of changes) {
+      for (const { request, token, replaced } of changes) {
         const { holder, units, ttlMs } = request;
         const { endsAtMs, clockId } = expiry.after(ttlMs);
         const record = { holder, units, token, ttlMs, endsAtMs, clockId };
-        if (outlasted) record.endsAtMs = endAfter(record, outlasted);
         // Never reuse a file: another process may have written it in the same clock step and may still roll it back.
         while (replaced.some((old) => old.endsAtMs === record.endsAtMs)) record.endsAtMs += 1;
         const file = this.fileOf(record);
@@ -170,11 +164,6 @@ export class RecordStore {
       for (const file of obsolete) remove(file, "unknown");
     }
   }
-}
-
-function endAfter({ endsAtMs, clockId }: LockRecord, records: readonly StoredRecord[]): number {
-  const comparable = records.filter((old) => old.clockId === clockId);
-  return Math.max(endsAtMs, ...comparable.map((old) => old.endsAtMs + 1));
 }
 
 /** Returns the records whose file names start with `prefix`, and removes all expired records of the shard. */
