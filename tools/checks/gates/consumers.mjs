@@ -125,10 +125,12 @@ async function install({ isCombined, ids, drivers }, cwd, { url, flags }) {
  * @param {string[]} urls
  */
 async function failedPrograms(cwd, { program, version }, urls) {
+  // The Kubernetes driver is only an ES module, so it cannot be loaded where `require` accepts only CommonJS.
+  const commonJsUrls = urls.filter((url) => !url.startsWith("kubernetes:"));
   const programs = {
     import: ["app.mjs", ...urls],
     require: ["app.cjs", ...urls],
-    "the CommonJS build": ["--no-experimental-require-module", "app.cjs", ...urls],
+    "the CommonJS build": ["--no-experimental-require-module", "app.cjs", ...commonJsUrls],
     "holdfast run": ["node_modules/.bin/holdfast", "run", "a", "--url", "memory:", "--", "true"],
   };
   /** @type {string[]} */
