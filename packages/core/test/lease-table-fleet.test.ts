@@ -43,6 +43,16 @@ class Fleet {
     run().catch(() => undefined);
   }
 
+  /** Makes every write conflict, and delays each request and each response by `delayMs`. */
+  forceConflicts(delayMs: number): void {
+    const { service } = this;
+    service.delayMs = () => {
+      const stored = service.rows.get("job");
+      if (stored) service.rows.set("job", { ...stored, version: -service.requestCount });
+      return delayMs;
+    };
+  }
+
   /** Advances time until the condition holds, and returns false if that takes longer than `limitMs`. */
   async advance(limitMs: number, isDone = (): boolean => false): Promise<boolean> {
     for (let passedMs = 0; passedMs < limitMs && !isDone(); passedMs += 10) {
@@ -149,11 +159,7 @@ describe("a fleet of waiting processes", () => {
       const writer = fleet.open();
       await service.run(writer.inspect("job"));
       // Every write conflicts. Requests take no time, and the first backoff lasts at least 25 ms.
-      service.delayMs = () => {
-        const stored = service.rows.get("job");
-        if (stored) service.rows.set("job", { ...stored, version: -service.requestCount });
-        return 0;
-      };
+      fleet.forceConflicts(0);
       const putsBefore = service.putCount;
       writer.acquire("job", FOREVER).catch(() => undefined);
       for (const _ of ids(20)) await nextTurn();
@@ -169,11 +175,7 @@ describe("a fleet of waiting processes", () => {
     const writer = fleet.open();
     await service.run(writer.inspect("job"));
     // A round trip takes 160 ms.
-    service.delayMs = () => {
-      const stored = service.rows.get("job");
-      if (stored) service.rows.set("job", { ...stored, version: -service.requestCount });
-      return 80;
-    };
+    fleet.forceConflicts(80);
     const connectsBefore = service.connectCount;
     writer.acquire("job", FOREVER).catch(() => undefined);
     await fleet.advance(15_000);

@@ -45,7 +45,7 @@ export function parseRecord(text: string): LockRecord | undefined {
   };
 }
 
-/** Returns a `holder` field with the same identity that no other record has. */
+/** Returns a unique `holder` field with the same identity as `holder`. */
 export function uniqueHolder(holder: string): string {
   return identityOf({ holder }) + hashOf(systemRandom.holderId()).slice(IDENTITY_LENGTH);
 }

@@ -26,7 +26,7 @@ type Admits = (records: readonly StoredRecord[]) => boolean;
 interface OwnerRecords {
   readonly own: readonly StoredRecord[];
   readonly confirmed?: StoredRecord & { readonly note: string };
-  /** True if no record is confirmed, but one has disappeared. Its replacement may have been confirmed since it was read. */
+  /** True if the listing must be repeated: no confirmed record was found, and a listed file has been removed. */
   readonly isStale: boolean;
 }
 

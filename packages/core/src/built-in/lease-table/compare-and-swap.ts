@@ -13,7 +13,7 @@ const SWAP_COUNT_MAX = 3;
  * current. The first waiter therefore backs off later. Once any waiter is queued, the lower limit applies to all others.
  */
 const FIRST_WAITER_SWAP_COUNT_MAX = 8;
-/** The further attempts start only this early, because all attempts of a write share one command timeout. */
+/** The time limit for the first waiter's extra attempts. All attempts of a write share one command timeout. */
 const FIRST_WAITER_SWAP_US_MAX = 1_000_000;
 const URGENT_SWAP_COUNT_MAX = 16;
 const CONTENDED: Fault = {
