@@ -100,6 +100,7 @@ test("G-02 a supplied client's resent release is not reported as a loss, but a d
   proxy.drop("to-client");
   const releasing = lease.release();
   await until("the key is deleted", async () => !(await direct.inspect("a")).held);
+  await until("the response is lost", () => proxy.traffic("to-client").lostBytes > 0);
   await proxy.heal();
   expect(await releasing).toBe("unknown");
 });
