@@ -9,6 +9,8 @@ const CYCLES = 25;
 const CONTENDERS = 4;
 /** A turn queue entry is abandoned after this long without a response. */
 const DIES_MS = 3_000;
+/** The longest time for which a request waits for a closed connection to be reopened. */
+const RECONNECT_MS = 1_000;
 /** The extra delay allowed for a loaded machine. */
 const LATE_MS = 2_000;
 
@@ -121,7 +123,10 @@ test.each(["killed", "stopped"])(
     await Promise.all(servers.all.map((each) => (how === "killed" ? each.kill() : each.pause())));
     const failedMs = performance.now();
     const ends = await Promise.allSettled(waiting);
-    expect(performance.now() - failedMs).toBeLessThan(DIES_MS + unavailableMs + LATE_MS);
+    // Three requests outside of unavailableMs wait for a reconnect: the last heartbeat, and the first and last attempts.
+    const reconnectsMs = how === "killed" ? 3 * RECONNECT_MS : 0;
+    const limitMs = DIES_MS + reconnectsMs + unavailableMs + LATE_MS;
+    expect(performance.now() - failedMs).toBeLessThan(limitMs);
     const codes = ends.map((end) => end.status === "rejected" && end.reason.code);
     expect(codes).toEqual(["NO_QUORUM", "NO_QUORUM"]);
     if (how === "stopped") await Promise.all(servers.all.map((each) => each.resume()));
