@@ -9,13 +9,16 @@ interface Claim {
 }
 
 /** Unlimited connections would overflow the service's listen backlog. */
-const CONNECTIONS_MAX = 256;
+const CONNECTIONS_MAX = 64;
 const TIMEOUT_MS = 3_000;
 
 /** A stand-in for the service's driver. It does not depend on Holdfast. */
 export class LeaseClient {
   readonly #url: string;
-  readonly #agent = new Agent({ keepAlive: true, maxSockets: CONNECTIONS_MAX });
+  readonly #agent = new Agent({ keepAlive: true });
+  /** The agent's own queue (`maxSockets`) would open connections for aborted requests, and after `close()`. */
+  readonly #queue: (() => void)[] = [];
+  #activeCount = 0;
   #isClosed = false;
 
   constructor(url: string) {
@@ -40,7 +43,21 @@ export class LeaseClient {
   }
 
   async #post(path: string, body: unknown, signal?: AbortSignal): Promise<unknown> {
+    if (this.#activeCount < CONNECTIONS_MAX) this.#activeCount += 1;
+    else await new Promise<void>((resolve) => this.#queue.push(resolve));
+    try {
+      return await this.#send(path, body, signal);
+    } finally {
+      const next = this.#queue.shift();
+      if (next === undefined) this.#activeCount -= 1;
+      else next();
+    }
+  }
+
+  async #send(path: string, body: unknown, signal?: AbortSignal): Promise<unknown> {
     if (this.#isClosed) throw new Error("the client was closed");
+    signal?.throwIfAborted();
+    // The timeout starts here. Otherwise a backlog would time out together and replace every connection.
     const limit = AbortSignal.timeout(TIMEOUT_MS);
     const ends = signal === undefined ? limit : AbortSignal.any([signal, limit]);
     const options = { method: "POST", agent: this.#agent, signal: ends };
