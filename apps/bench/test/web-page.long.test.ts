@@ -336,6 +336,9 @@ describe("a server that is killed during a run", () => {
   afterEach(async () => {
     await server.end("SIGKILL");
     server = await WebProcess.start(folder);
+    // The shared page may still show a run of the killed server, which cannot be stopped.
+    await page.context().close();
+    page = await openPage();
   });
 
   test(

@@ -165,12 +165,15 @@ describe("connections", () => {
     await until("the cleanup has listed the queue", () =>
       listings.mock.settledResults.some(({ type }) => type === "fulfilled"),
     );
+    // An unplanned reconnect must not remove the node before the test has seen it.
+    proxy.hold("to-server");
     const [prefix] = creates.mock.lastCall ?? [];
     await withConnection(server, (connection) =>
       connection.create(`${prefix}0000000009`, "persistent"),
     );
     expect(await childrenOf(server, "/late/job")).toHaveLength(2);
     proxy.reset();
+    await proxy.heal();
     await expect.poll(() => childrenOf(server, "/late/job"), POLL).toHaveLength(1);
   });
 
