@@ -29,6 +29,8 @@ interface Attempt {
   renewingCount: number;
   /** The number of acquires without a response, including duplicates and repairs. */
   openCount: number;
+  /** When the provider last reported a grant. */
+  grantedNs: number;
   /** The provider reported that the attempt was not applied. */
   isOver: boolean;
   /** The client has requested an in-doubt release. */
@@ -47,6 +49,7 @@ export class Auditor {
   readonly #server: Audited;
   readonly #attempts = new Map<string, Attempt>();
   #dataLostNs: number = Number.NEGATIVE_INFINITY;
+  #setBackNs: number = Number.NEGATIVE_INFINITY;
 
   constructor(server: Audited, world: World, observer: Observer) {
     this.#server = server;
@@ -125,6 +128,11 @@ export class Auditor {
     }
   }
 
+  /** Records a backward jump of the server's clock, which restores shares that expired but were not yet removed. */
+  clockSetBack(): void {
+    this.#setBackNs = this.#world.nowNs;
+  }
+
   #requested(holderId: string): void {
     const attempt = this.#attempt(holderId);
     attempt.isOver = false;
@@ -137,6 +145,7 @@ export class Auditor {
     const attempt = {
       sinceNs: this.#world.nowNs,
       openCount: 0,
+      grantedNs: Number.NEGATIVE_INFINITY,
       renewingCount: 0,
       isOver: false,
       isDisowned: false,
@@ -158,28 +167,33 @@ export class Auditor {
     { name, holderId }: AcquireRequest,
     reply: Promise<Grant | Refusal>,
   ): Promise<Grant | Refusal> {
+    const sentNs = this.#world.nowNs;
     try {
       const answer = await reply;
       this.#attempt(holderId).openCount -= 1;
-      if (!answer.granted) this.#over(name, holderId);
+      if (answer.granted) this.#attempt(holderId).grantedNs = this.#world.nowNs;
+      else this.#over(name, holderId, sentNs);
       return answer;
     } catch (error) {
       const hasNoEffect = LockError.is(error) && error.outcome === "not-applied";
       // A request with an unknown outcome stays open.
       if (hasNoEffect) this.#attempt(holderId).openCount -= 1;
-      if (hasNoEffect) this.#over(name, holderId);
+      if (hasNoEffect) this.#over(name, holderId, sentNs);
       throw error;
     }
   }
 
-  /** Handles an acquire that was not applied. The attempt ends only if no other acquire is open. */
-  #over(name: string, holderId: string): void {
+  /**
+   * Handles an acquire that was not applied. The attempt ends only if no other acquire is open or has been granted
+   * since this one was sent.
+   */
+  #over(name: string, holderId: string, sentNs: number): void {
     const attempt = this.#attempt(holderId);
-    if (attempt.openCount > 0) return;
+    if (attempt.openCount > 0 || attempt.grantedNs > sentNs) return;
     // After a data loss, the server may have reverted to a state in which this attempt was queued or held the lock.
     if (this.#dataLostNs >= attempt.sinceNs) return;
     attempt.isOver = true;
-    if (!this.#server.holds(name, holderId)) return;
+    if (this.#setBackNs >= sentNs || !this.#server.holds(name, holderId)) return;
     this.#observer.violate(
       "not-applied",
       `${holderId} holds ${name}, but the provider reported no grant`,

@@ -190,7 +190,7 @@ export class Faults {
     const byMs = this.#random.between(1, 2 * ttlMsMax);
     const { clock } = server.host;
     clock.jumpWall(byMs);
-    return memberCount > 1 ? () => clock.jumpWall(-byMs) : NOTHING;
+    return memberCount > 1 ? () => setClockBack(server, byMs) : NOTHING;
   }
 
   #setBack(server: Server): Heal {
@@ -198,7 +198,7 @@ export class Faults {
     const mostMs = memberCount > 1 ? restartGuardMs * GUARD_SHARE : SERVER_BACK_MS_MAX;
     const byMs = this.#random.between(0, mostMs - this.#setBackMs);
     this.#setBackMs += byMs;
-    server.host.clock.jumpWall(-byMs);
+    setClockBack(server, byMs);
     return NOTHING;
   }
 
@@ -257,4 +257,9 @@ export class Faults {
 function pause(host: Host): Heal {
   host.pause();
   return () => host.resume();
+}
+
+function setClockBack({ host, auditor }: Server, byMs: number): void {
+  host.clock.jumpWall(-byMs);
+  auditor.clockSetBack();
 }
