@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { nameOf } from "./test-runs.mjs";
 import { cacheFolder, readJson } from "./workspace.mjs";
 
 /**
@@ -11,6 +10,6 @@ const file = path.join(cacheFolder, "test-summary.json");
 const { passedCount, failedCount, skippedCount, failed } = existsSync(file)
   ? readJson(file)
   : { passedCount: 0, failedCount: 1, skippedCount: 0, failed: [] };
-for (const test of failed) console.log(`FAILED: ${nameOf(test)}`);
+for (const test of failed) console.log(`FAILED: ${[test.file, ...test.titles].join(" > ")}`);
 console.log(`${passedCount} passed, ${failedCount} failed, ${skippedCount} skipped`);
 if (failedCount > 0) process.exitCode = 1;

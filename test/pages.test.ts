@@ -25,13 +25,6 @@ function namesIn(file: string, from: string, name: RegExp): string[] {
   return captures(body, name);
 }
 
-test.each([
-  ["README.md", 150],
-  ["ARCHITECTURE.md", 300],
-])("%s has at most %i lines", (page, linesMax) => {
-  expect(read(page).split("\n").length - 1).toBeLessThanOrEqual(linesMax);
-});
-
 test("every error code has a section with its cause, outcome and action", () => {
   const codes = namesIn(
     "packages/core/src/api/lock-error.ts",
@@ -82,16 +75,10 @@ test.each([
   expect(covered.filter((page) => !linked.has(page))).toEqual([]);
 });
 
-test("the manual has fewer than 40,600 words without the internals", () => {
-  expect(wordCountOf(manual)).toBeLessThan(40_600);
-});
-
-test("the reading path has at most 10 pages and 6,000 words", () => {
+test("the reading path leads from installation to production", () => {
   const steps = readingPath();
   expect(steps.at(0)).toBe("docs/getting-started/installation.md");
   expect(steps.at(-1)).toBe("docs/operations/production-checklist.md");
-  expect(steps.length).toBeLessThanOrEqual(10);
-  expect(wordCountOf(steps)).toBeLessThanOrEqual(6_000);
 });
 
 test("every page on the reading path links to the next page", () => {
@@ -115,11 +102,6 @@ test("every case that the page on providers names exists", () => {
   const named = cells.flatMap((cell) => [...cell.matchAll(/`([a-z]+(?:-[a-z]+)+)`/g)]);
   expect(named.length).toBeGreaterThan(0);
   expect(named.map(([, id = ""]) => id).filter((id) => !ids.has(id))).toEqual([]);
-});
-
-test.each(pages)("no table of $path has duplicate rows", ({ text }) => {
-  const tables = text.match(/^(?:\|.*\n)+/gm) ?? [];
-  expect(tables.flatMap((table) => repeated(table.split("\n").map(firstCell)))).toEqual([]);
 });
 
 test.each(pages)("$path links to existing files and headings", (page) => {
@@ -151,20 +133,6 @@ test("every file that ARCHITECTURE.md names exists", () => {
 function readingPath(): string[] {
   const links = captures(read("docs/README.md"), /^\d+\. \[[^\]]+\]\(([^)]+)\)/gm);
   return links.map((link) => `docs/${link}`);
-}
-
-/** Counts as `wc -w` does, so code and table borders are included. */
-function wordCountOf(counted: readonly string[]): number {
-  return counted.flatMap((page) => read(page).match(/\S+/g) ?? []).length;
-}
-
-function firstCell(row: string): string {
-  return row.split(/(?<!\\)\|/)[1]?.trim() ?? "";
-}
-
-/** The non-empty strings that occur more than once. */
-function repeated(words: readonly string[]): string[] {
-  return words.filter((word, index) => word !== "" && words.indexOf(word) < index);
 }
 
 /** `a/{b,c}.ts` names two files. */

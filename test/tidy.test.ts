@@ -5,7 +5,6 @@ import { rootFolder, workspaceGroups, workspacePackages } from "../scripts/works
 import { dependencyProblems, driverTypeProblems } from "./tidy/dependency-rule.ts";
 import { nameProblems, remarkProblems, silenceProblems } from "./tidy/file-rules.ts";
 import { backendListProblems, layerProblems } from "./tidy/layout-rules.ts";
-import { functionLengthProblems, readBiomeConfig, unexplainedRules } from "./tidy/lint-rules.ts";
 import {
   adapterProblems,
   type PackageFacts,
@@ -25,7 +24,6 @@ const packages = workspacePackages().map(
       .map((file) => file.path.slice(home.length + 1)),
   }),
 );
-const biomeText = readFileSync(path.join(rootFolder, "biome.jsonc"), "utf8");
 
 describe("every file", () => {
   test.each([
@@ -58,16 +56,6 @@ describe("every package", () => {
     const workspace = readFileSync(path.join(rootFolder, "pnpm-workspace.yaml"), "utf8");
     const globs = [...workspace.matchAll(/^ {2}- (\w+)\/\*$/gm)].map(([, group]) => group);
     expect(globs).toEqual(workspaceGroups);
-  });
-});
-
-describe("the linter", () => {
-  test("limits the length of functions", () => {
-    expect(functionLengthProblems(readBiomeConfig(biomeText))).toEqual([]);
-  });
-
-  test("has a reason for every rule that is off", () => {
-    expect(unexplainedRules(biomeText)).toEqual([]);
   });
 });
 

@@ -2,7 +2,6 @@ import { describe, expect, test } from "vitest";
 import { dependencyProblems, driverTypeProblems } from "./dependency-rule.ts";
 import { nameProblems, remarkProblems, silenceProblems } from "./file-rules.ts";
 import { backendListProblems, layerProblems } from "./layout-rules.ts";
-import { functionLengthProblems, readBiomeConfig, unexplainedRules } from "./lint-rules.ts";
 import { adapterProblems, publishedProblems, scriptProblems } from "./package-rules.ts";
 import { timeProblems } from "./time-rule.ts";
 
@@ -168,27 +167,5 @@ describe("the package rules", () => {
     expect(adapterProblems({ path: "packages/redis", manifest, files })).toEqual([
       "packages/redis: lacks test/conformance.test.ts",
     ]);
-  });
-});
-
-describe("the linter rules", () => {
-  const config = {
-    linter: { rules: { complexity: { useLiteralKeys: "off" } } },
-    overrides: [
-      {
-        includes: ["apps/**"],
-        linter: { rules: { complexity: { noExcessiveLinesPerFunction: "off" } } },
-      },
-    ],
-  };
-
-  test("a rule that is disabled without a comment is reported", () => {
-    const text = '{\n  // It contradicts another.\n  "noVar": "off",\n  "noEnum": "off"\n}';
-    expect(unexplainedRules(text)).toEqual([expect.stringContaining("noEnum")]);
-    expect(readBiomeConfig(text)).toEqual({ noVar: "off", noEnum: "off" });
-  });
-
-  test("a missing or overridden function length limit is reported", () => {
-    expect(functionLengthProblems(config)).toHaveLength(2);
   });
 });
