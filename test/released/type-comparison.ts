@@ -32,6 +32,7 @@ const PACKAGES_IN_17B08522 = [
   "opentelemetry",
   "zookeeper",
 ];
+const PACKAGES_IN_72E5BE69 = [...PACKAGES_IN_17B08522, "dynamodb", "kubernetes"];
 
 const ENTRIES: Record<Release, readonly Entry[]> = {
   "5415524": SCOPED_PACKAGES.map((name) => ({
@@ -44,7 +45,8 @@ const ENTRIES: Record<Release, readonly Entry[]> = {
     bundledEntry(name, `dist/types/${name}/index.d.ts`),
   ),
   "17b08522": entriesOf(PACKAGES_IN_17B08522),
-  "72e5be69": entriesOf([...PACKAGES_IN_17B08522, "dynamodb", "kubernetes"]),
+  "72e5be69": entriesOf(PACKAGES_IN_72E5BE69),
+  "4ad05b12": entriesOf(PACKAGES_IN_72E5BE69),
 };
 
 /** The entries of these packages and of core's subpaths, in the layout of 17b08522 and later releases. */
