@@ -1,0 +1,88 @@
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { expect, test } from "vitest";
+import { rootFolder } from "../../scripts/workspace.mjs";
+import { BUNDLED_RELEASES, isBundledRelease, type Version } from "./installations.ts";
+
+/** The releases that the current build is compared with, and their versions in the changelog. */
+const COMPARED = { "72e5be69": "0.2.0", "4ad05b12": "0.3.0" } as const;
+type ComparedRelease = keyof typeof COMPARED;
+
+/** What programs observed, by title. The values must not depend on timing or chance. */
+export type Observations = Readonly<Record<string, unknown>>;
+
+/** A change of behavior that users have been told about. */
+export interface Difference {
+  /** The releases that behave differently from the current build. */
+  readonly from: readonly ComparedRelease[];
+  /** A quotation from a later section of the changelog, a pending changeset or the upgrade steps. */
+  readonly entry: string;
+  /** What the current build observes instead. */
+  readonly now: Observations;
+}
+
+/**
+ * Defines a test for each compared release: `observe` must return the same on that release and on the current build,
+ * except for `differences`. `HOLDFAST_CANDIDATE=4ad05b12` puts that release in the place of the current build.
+ */
+export function compareWithReleases(
+  observe: (version: Version) => Promise<Observations>,
+  differences: readonly Difference[],
+): void {
+  let candidate: Promise<Observations> | undefined;
+  test.each(Object.keys(COMPARED) as ComparedRelease[])(
+    "the current build differs from %s only as documented",
+    async (release) => {
+      candidate ??= observe(candidateVersion());
+      const current = await candidate;
+      const listed = differences.filter(({ from }) => from.includes(release));
+      const released = await observe(release);
+      expect(Object.keys(released), "the observations").not.toEqual([]);
+      expect(current).toStrictEqual(Object.assign({}, released, ...listed.map(({ now }) => now)));
+      expect(staleTitles(listed, released), "listed, but not different").toEqual([]);
+      expect(missingEntries(listed, release), "listed, but not documented").toEqual([]);
+    },
+  );
+}
+
+function candidateVersion(): Version {
+  const version = process.env["HOLDFAST_CANDIDATE"] ?? "current";
+  if (version === "current" || isBundledRelease(version)) return version;
+  throw new RangeError(
+    `HOLDFAST_CANDIDATE must be one of current, ${BUNDLED_RELEASES.join(", ")}, not "${version}"`,
+  );
+}
+
+export function staleTitles(listed: readonly Difference[], released: Observations): string[] {
+  return listed
+    .flatMap(({ now }) => Object.entries(now))
+    .filter(([title, now]) => !(title in released) || isDeepStrictEqual(released[title], now))
+    .map(([title]) => title);
+}
+
+export function missingEntries(listed: readonly Difference[], release: ComparedRelease): string[] {
+  const notes = withSingleSpaces(notesSince(COMPARED[release]));
+  return listed
+    .map(({ entry }) => entry)
+    .filter((entry) => entry === "" || !notes.includes(withSingleSpaces(entry)));
+}
+
+/** What a user who upgrades from `version` reads. Both pages start with their newest section. */
+function notesSince(version: string): string {
+  const changesets = readdirSync(path.join(rootFolder, ".changeset"))
+    .filter((file) => file.endsWith(".md"))
+    .map((file) => read(`.changeset/${file}`));
+  const [changes] = read("CHANGELOG.md").split(`\n## ${version}\n`);
+  const steps = read("docs/operations/upgrades.md").split(/^## Upgrading /m);
+  const lastStep = steps.findIndex((section) => section.startsWith(`from ${version}\n`));
+  return [...changesets, changes, ...steps.slice(0, lastStep + 1)].join("\n");
+}
+
+function read(file: string): string {
+  return readFileSync(path.join(rootFolder, file), "utf8");
+}
+
+function withSingleSpaces(text: string): string {
+  return text.replaceAll(/\s+/g, " ");
+}
