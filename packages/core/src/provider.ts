@@ -55,10 +55,11 @@ export {
   checkText,
 } from "./support/validation.ts";
 export { withoutAsyncContext } from "./time/async-context.ts";
-export { deadlineMs, RENEWAL_TIMING, type SafetyAllowance } from "./time/deadline.ts";
+export { deadlineMs, type SafetyAllowance } from "./time/deadline.ts";
 export { atEndOfIteration } from "./time/event-loop.ts";
 export { startPatientTimer } from "./time/patient-timer.ts";
 export { ReconnectRule } from "./time/reconnect-rule.ts";
 export { TimeLimit } from "./time/time-limit.ts";
+export { overdueMs, RENEWAL_TIMING } from "./time/timeouts.ts";
 export { sleep, untilAborted, waitAtMost } from "./time/waits.ts";
 export { WakeTimer } from "./time/wake-timer.ts";

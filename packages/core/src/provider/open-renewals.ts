@@ -12,6 +12,10 @@ export class OpenRenewals {
   /** The TTL of the most recent renewal. */
   latestTtlMs = 0;
 
+  get isPending(): boolean {
+    return this.#pendingCount > 0;
+  }
+
   /** No late renewal can set a TTL below this value. */
   get shortestTtlMs(): number {
     return Math.min(this.#pendingTtlMs, this.unknownTtlMs);

@@ -138,6 +138,12 @@ export interface RenewRequest extends Claim, QuorumRenew {
    * even if that shortens it, and must outlive this process. Sent only to providers with `endsBy: "ttl"`.
    */
   readonly isFinal?: boolean;
+  /**
+   * Marks the retry of a renewal that is still unanswered, and whose lease may expire before the request times out. If
+   * the connection or member has been silent since that renewal, send this one on another. Do not cancel the earlier
+   * requests: the server may only be slow, and core uses the first response.
+   */
+  readonly isOverdue?: boolean;
   readonly state?: string;
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { deadlineMs, renewalMs } from "./deadline.ts";
+import { deadlineMs } from "./deadline.ts";
+import { renewalMs } from "./timeouts.ts";
 
 const byDefault = { driftMs: undefined, marginMs: undefined };
 

@@ -29,25 +29,10 @@ export function deadlineMs(
   return sentAtMs + validMs - driftMs - marginMs;
 }
 
-/** The timing that core's renewals share with those of a standby. */
-export const RENEWAL_TIMING: {
-  /** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
-  readonly earlyFraction: number;
-  /** The shortest delay before a retry, which keeps a short TTL from causing a busy loop. */
-  readonly retryMsMin: number;
-  /** The longest delay before a failed renewal is retried. */
-  readonly retryMsMax: number;
-} = Object.freeze({ earlyFraction: 1 / 30, retryMsMin: 5, retryMsMax: 1_000 });
-
 /**
  * Returns the validity that a lease needs when it starts (G-16): half of its TTL, plus a reserve for its delivery to the
  * caller. It is lower only if the user's allowances leave too little of the TTL.
  */
 export function initialValidityMs(ttlMs: number, allowance: SafetyAllowance | undefined): number {
   return Math.min(ttlMs * 0.55, deadlineMs(0, { validMs: ttlMs, ttlMs }, allowance) * 0.75);
-}
-
-/** Returns when the next renewal is due: after a third of the validity, or halfway to the deadline if that is sooner. */
-export function renewalMs(sentAtMs: number, validMs: number, endMs: number): number {
-  return sentAtMs + Math.min(validMs / 3, (endMs - sentAtMs) / 2);
 }

@@ -1,5 +1,6 @@
 import type { Clock, Timer } from "./clock.ts";
 import { SliceTimer } from "./slice-timer.ts";
+import { SLICE_COUNTS } from "./timeouts.ts";
 
 /**
  * Starts a response timeout that does not count the time for which the event loop is blocked. Takes the arguments of
@@ -18,7 +19,7 @@ export function startPatientTimer(
   clock: Clock,
   ...[delayMs, callback, options]: Parameters<Clock["setTimer"]>
 ): Timer {
-  const timer = new SliceTimer(clock, delayMs, (unblockedMs) => {
+  const timer = new SliceTimer(clock, delayMs / SLICE_COUNTS.connecting, (unblockedMs) => {
     if (unblockedMs >= endsAtMs) callback();
     else timer.set(endsAtMs);
   });

@@ -1,10 +1,5 @@
 import type { Clock, Timer } from "./clock.ts";
 
-/**
- * A timeout is measured in this many slices. A request therefore gets about as many iterations of a loop that blocks
- * in each, which is enough to connect, authenticate and be answered, and a silent server still times out.
- */
-const SLICE_COUNT = 32;
 const SLICE_MS_MIN = 5;
 /** A timer that fires at least this late indicates a blocked event loop. */
 const LATE_MS_MIN = 5;
@@ -27,9 +22,9 @@ export class SliceTimer implements Timer {
   #lateAtMs = Number.POSITIVE_INFINITY;
   #blockedMs = 0;
 
-  constructor(clock: Clock, timeoutMs: number, onSlice: (unblockedMs: number) => void) {
+  constructor(clock: Clock, sliceMs: number, onSlice: (unblockedMs: number) => void) {
     this.#clock = clock;
-    this.#sliceMs = Math.max(SLICE_MS_MIN, timeoutMs / SLICE_COUNT);
+    this.#sliceMs = Math.max(SLICE_MS_MIN, sliceMs);
     this.#onSlice = onSlice;
   }
 

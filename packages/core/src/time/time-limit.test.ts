@@ -172,3 +172,16 @@ test("an idle timer is reused and does not keep the process alive", () => {
   expect(setTimer).toHaveBeenCalledTimes(1);
   expect(kept).toEqual([false, true, false]);
 });
+
+test("on an open connection, a call outlasts seven blocks and times out by the ninth", async () => {
+  const clock = manualClock();
+  const onEnd = vi.fn();
+  new TimeLimit(clock, 1_000, { isConnected: true }).start(onEnd);
+  const counts: number[] = [];
+  for (let round = 0; round < 9; round += 1) {
+    clock.stall(250);
+    await clock.advance(0);
+    counts.push(onEnd.mock.calls.length);
+  }
+  expect([counts[6], counts[8]]).toEqual([0, 1]);
+});

@@ -1,6 +1,7 @@
 import { withoutAsyncContext } from "./async-context.ts";
 import type { Clock, Timer } from "./clock.ts";
 import { SliceTimer } from "./slice-timer.ts";
+import { SLICE_COUNTS } from "./timeouts.ts";
 
 /** A node in the linked list of pending calls of a {@link TimeLimit}. */
 class LimitedCall implements Timer {
@@ -30,6 +31,9 @@ class LimitedCall implements Timer {
  * Calls time out in the order in which they started, so they share one reusable timer. The timer keeps the process
  * alive while calls are pending. Pass `ref: false` if a socket already does that.
  *
+ * Pass `isConnected: true` if each call is a round trip or two on an open connection. On an event loop that blocks in
+ * each iteration, a call then times out after 8 iterations instead of 32.
+ *
  * @example
  * ```ts
  * const limit = new TimeLimit(clock, 2_000);
@@ -53,11 +57,16 @@ export class TimeLimit {
     if (!this.#isIdle) this.#timer.cancel();
   };
 
-  constructor(clock: Clock, limitMs: number, options: { readonly ref?: boolean } = {}) {
+  constructor(
+    clock: Clock,
+    limitMs: number,
+    options: { readonly ref?: boolean; readonly isConnected?: boolean } = {},
+  ) {
     this.#clock = clock;
     this.limitMs = limitMs;
     this.#ref = options.ref ?? true;
-    this.#timer = new SliceTimer(clock, limitMs, (unblockedMs) => this.#end(unblockedMs));
+    const sliceMs = limitMs / SLICE_COUNTS[options.isConnected ? "connected" : "connecting"];
+    this.#timer = new SliceTimer(clock, sliceMs, (unblockedMs) => this.#end(unblockedMs));
   }
 
   /** Calls `onEnd` when `limitMs` has passed since `nowMs`. Cancel the returned timer when the response arrives. */

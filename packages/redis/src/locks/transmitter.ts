@@ -50,7 +50,7 @@ export class Transmitter {
     this.#source = source;
     this.#clock = clock;
     this.#replicas = new Replicas(settings);
-    this.#replies = new TimeLimit(clock, commandTimeoutMs, { ref: false });
+    this.#replies = new TimeLimit(clock, commandTimeoutMs, { ref: false, isConnected: true });
     this.#timeoutPolicy = { limit: this.#replies };
   }
 

@@ -12,6 +12,8 @@ export class Renewal {
   readonly previousDeadlineMs: number;
   /** When the renewal times out, in `Elapsed` milliseconds. */
   readonly endsAtMs: number;
+  /** True if this renewal repeats one that is still unanswered. */
+  readonly #isOverdue: boolean;
   /** Resolves with the remaining validity in milliseconds. */
   readonly promise: Promise<number>;
   resolve!: (validForMs: number) => void;
@@ -22,6 +24,7 @@ export class Renewal {
     this.ttlMs = holding.renewalTtlMs;
     this.previousDeadlineMs = holding.deadlineMs;
     this.endsAtMs = endsAtMs;
+    this.#isOverdue = holding.failure !== undefined && holding.openRenewals.isPending;
     this.promise = new Promise((resolve, reject) => {
       this.resolve = resolve;
       this.reject = reject;
@@ -31,7 +34,8 @@ export class Renewal {
   }
 
   request(): RenewRequest {
-    return renewRequest(this.holding, this.ttlMs);
+    const request = renewRequest(this.holding, this.ttlMs);
+    return this.#isOverdue ? { ...request, isOverdue: true } : request;
   }
 }
 

@@ -173,20 +173,49 @@ describe("renewals are sent", () => {
 });
 
 describe("a renewal without a response", () => {
-  test("times out after a third of the validity and is retried within a tenth of the TTL", async () => {
+  test("is overdue after a third of the validity, and retried at once and then within a tenth of the TTL", async () => {
     for (const [fraction, delayMs] of [
       [0, 150],
       [0.5, 225],
-      [0.999, 299.85],
+      [0.999, 300],
     ] as const) {
       const made = scene(fraction);
-      made.hold("a", { renewMs: 1_000, deadlineMs: 2_800 });
-      await made.clock.advance(1_599);
-      expect(made.sent).toHaveLength(1);
-      await made.clock.advance(1 + delayMs + 1);
-      expect(made.sent).toHaveLength(2);
-      expect(made.sent[1]?.[0]).toBe(Math.ceil(1_600 + delayMs));
+      made.hold("a", { renewMs: 1_000, deadlineMs: 2_805 });
+      await made.clock.advance(2_400);
+      const [first, second, third] = made.sent.map(([atMs]) => atMs);
+      expect([first, second]).toEqual([1_000, 1_607]);
+      expect(Math.abs((third ?? 0) - 2_007 - delayMs)).toBeLessThanOrEqual(1);
     }
+  });
+
+  test("marks its retries as overdue, until one of them succeeds", async () => {
+    const made = scene();
+    const marks: (boolean | undefined)[] = [];
+    made.provider.answer = (requests) => {
+      marks.push(requests[0]?.isOverdue);
+      return marks.length < 3 ? NEVER : renewing(made)(requests);
+    };
+    made.hold("a");
+    await made.clock.advance(3_500);
+    expect(marks).toEqual([undefined, true, true, undefined]);
+  });
+
+  test("is not repeated if its response arrived while the event loop was blocked", async () => {
+    const made = scene();
+    let respond = (): void => undefined;
+    made.provider.answer = (requests) => {
+      const outcomes = renewing(made)(requests);
+      return new Promise((resolve) => {
+        respond = () => resolve(outcomes);
+      });
+    };
+    made.hold("a");
+    await made.clock.advance(1_000);
+    made.clock.stall(800);
+    await made.clock.advance(0);
+    respond();
+    await made.clock.advance(50);
+    expect(made.sent).toEqual([[1_000, "a"]]);
   });
 
   test("is retried after 5 ms to 1 s", async () => {

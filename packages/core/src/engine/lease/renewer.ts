@@ -2,15 +2,14 @@ import { events, type RenewedEvent } from "../../api/events.ts";
 import type { RenewOutcome } from "../../provider/provider.ts";
 import { renewAt } from "../../provider/renew-together.ts";
 import type { Standby, StandbyReport } from "../../provider/standby.ts";
-import { deadlineMs, RENEWAL_TIMING, renewalMs } from "../../time/deadline.ts";
+import { deadlineMs } from "../../time/deadline.ts";
+import { overdueMs, RENEWAL_TIMING, renewalMs } from "../../time/timeouts.ts";
 import { WakeTimer } from "../../time/wake-timer.ts";
 import type { Settings } from "../options/settings.ts";
 import type { Holding } from "./holding.ts";
 import { leaseEnded, Renewal, renewalUnknown, renewRequest } from "./renewal.ts";
 import { WakeHeap } from "./wake-heap.ts";
 
-/** The timeout of a renewal, as a fraction of the remaining validity. */
-const TIMEOUT_FRACTION = 1 / 3;
 /** A standby renews after this fraction of the validity. Core renews after a third, so a standby is normally idle. */
 const STANDBY_FRACTION = 1 / 2;
 
@@ -163,8 +162,10 @@ export class Renewer {
 
   #tick(): void {
     const nowMs = this.#settings.elapsed.nowSampledMs();
-    const due = this.#takeDue(nowMs);
+    const { due, overdue } = this.#takeDue(nowMs);
     this.#gatherEarly(due, nowMs);
+    // A retry must not join this batch, because a response that arrived during a block has not been read yet.
+    for (const holding of overdue) if (!holding.ended) this.#timeOut(holding);
     // Abort listeners of an expired lease may have released other leases.
     const held = due.filter((holding) => !holding.ended);
     for (const holding of held) holding.owner?.onRenewalDue(holding);
@@ -177,19 +178,20 @@ export class Renewer {
     if (next !== undefined) this.#timer.wakeBy(next.wakeAtMs);
   }
 
-  /** Handles the deadlines and timeouts that have passed, and returns the holdings to renew. */
-  #takeDue(nowMs: number): Holding[] {
+  /** Handles the deadlines that have passed, and returns the holdings whose renewal is due or overdue. */
+  #takeDue(nowMs: number): { due: Holding[]; overdue: Holding[] } {
     const due: Holding[] = [];
+    const overdue: Holding[] = [];
     for (let first = this.#heap.first; first !== undefined; first = this.#heap.first) {
       if (first.wakeAtMs > nowMs) break;
       if (this.catchUp(first)) continue;
       this.#heap.remove(first);
       if (nowMs >= first.deadlineMs) this.expire(first);
-      else if (first.renewal !== undefined) this.#timeOut(first);
+      else if (first.renewal !== undefined) overdue.push(first);
       else if (nowMs >= first.maxHoldAtMs) this.#stopRenewing(first);
       else due.push(first);
     }
-    return due;
+    return { due, overdue };
   }
 
   /** Adds renewals that are due soon to the batch, so that many leases need few requests. */
@@ -221,7 +223,7 @@ export class Renewer {
   }
 
   #begin(holding: Holding, nowMs: number): Renewal {
-    const renewal = new Renewal(holding, nowMs + (holding.deadlineMs - nowMs) * TIMEOUT_FRACTION);
+    const renewal = new Renewal(holding, nowMs + overdueMs(holding.deadlineMs - nowMs));
     holding.renewal = renewal;
     holding.openRenewals.begin(renewal.ttlMs);
     this.#schedule(holding);
@@ -298,19 +300,23 @@ export class Renewer {
     holding.renewAtMs = Math.max(holding.renewAtMs, retryAtMs);
   }
 
-  /** A timeout is treated like any other unknown outcome. */
+  /**
+   * An overdue renewal has an unknown outcome. Its first retry needs the remaining time to connect, so it waits only until
+   * the responses that have already arrived are read.
+   */
   #timeOut(holding: Holding): void {
+    const isFirst = holding.failure === undefined;
     holding.failure = renewalUnknown(holding, undefined);
     holding.renewal?.reject(holding.failure);
     holding.renewal = undefined;
-    this.#retryLater(holding);
+    this.#retryLater(holding, isFirst ? RENEWAL_TIMING.retryMsMin : undefined);
     const validForMs = Math.max(0, holding.deadlineMs - this.#settings.elapsed.nowMs());
     this.#publish(holding, { status: "unknown", validForMs });
   }
 
-  #retryLater(holding: Holding): void {
+  #retryLater(holding: Holding, delayMs?: number): void {
     holding.renewAtMs = holding.isRenewed
-      ? this.#settings.elapsed.nowMs() + this.#retryDelayMs(holding)
+      ? this.#settings.elapsed.nowMs() + (delayMs ?? this.#retryDelayMs(holding))
       : Number.POSITIVE_INFINITY;
     this.#schedule(holding);
   }

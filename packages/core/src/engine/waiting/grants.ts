@@ -1,8 +1,9 @@
 import type { Grant } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
 import { BLOCK_COUNT_MAX, BlockDetector } from "../../time/block-detector.ts";
-import { deadlineMs, renewalMs } from "../../time/deadline.ts";
+import { deadlineMs } from "../../time/deadline.ts";
 import { TimeLimit } from "../../time/time-limit.ts";
+import { renewalMs } from "../../time/timeouts.ts";
 import { type Granted, Holding, type Requested } from "../lease/holding.ts";
 import { renewRequest } from "../lease/renewal.ts";
 import type { Settings } from "../options/settings.ts";

@@ -1,0 +1,53 @@
+/*
+ * How the timeouts relate to each other and to the TTL. ARCHITECTURE.md ("Time") gives the reasons.
+ *
+ * | A request is | After                                    | Counted in     | Then                                          |
+ * | ------------ | ---------------------------------------- | -------------- | --------------------------------------------- |
+ * | Overdue      | A third of the remaining validity        | Real time      | A copy goes to another connection or member   |
+ * | Timed out    | `commandTimeoutMs`                       | Unblocked time | It fails, and a silent connection is replaced |
+ *
+ * Only a request that keeps a lease alive can be overdue. It is not cancelled, because the server may only be slow, and
+ * the first response counts. `reconnect-rule.ts` chooses the timeout of a request that has to connect.
+ */
+
+/** The timing that core's renewals share with those of a standby. */
+export const RENEWAL_TIMING: {
+  /** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
+  readonly earlyFraction: number;
+  /** The shortest delay before a retry, which keeps a short TTL from causing a busy loop. */
+  readonly retryMsMin: number;
+  /** The longest delay before a failed renewal is retried. */
+  readonly retryMsMax: number;
+} = Object.freeze({ earlyFraction: 1 / 30, retryMsMin: 5, retryMsMax: 1_000 });
+
+/** Returns when the next renewal is due: after a third of the validity, or halfway to the deadline if that is sooner. */
+export function renewalMs(sentAtMs: number, validMs: number, endMs: number): number {
+  return sentAtMs + Math.min(validMs / 3, (endMs - sentAtMs) / 2);
+}
+
+/**
+ * Returns how long a request that keeps a lease alive may stay unanswered before it is repeated on another connection,
+ * given the validity that is left when it is sent. Two thirds of that validity remain to connect and retry.
+ *
+ * Core applies this to renewals, and marks the retry with `RenewRequest.isOverdue`. A provider needs it only for a
+ * heartbeat of its own. Use a plain timer, because the lease also expires while the event loop is blocked.
+ *
+ * @example
+ * ```ts
+ * const timer = clock.setTimer(overdueMs(expiresAtMs - clock.monotonicMs()), pingOnNewConnection);
+ * ```
+ */
+export function overdueMs(validForMs: number): number {
+  return validForMs / 3;
+}
+
+/**
+ * A timeout is measured in slices, and a block of the event loop costs at most one. On a loop that blocks in each
+ * iteration, a request therefore gets about this many iterations before it times out.
+ */
+export const SLICE_COUNTS = {
+  /** Enough to connect, negotiate TLS, authenticate and be answered. */
+  connecting: 32,
+  /** Enough for a few round trips. A busy process detects a silent connection four times sooner. */
+  connected: 8,
+} as const;
