@@ -11,6 +11,7 @@ import {
   withPrefix,
 } from "../src/index.ts";
 import { faultError } from "../src/provider.ts";
+import { after } from "./two-clients.ts";
 
 function setUp(options: { readonly waitersMax?: number } = {}) {
   const clock = manualClock();
@@ -79,6 +80,34 @@ test("a wait ends with WAIT_TIMEOUT, ABORTED or PROVIDER_CLOSED, and polls a few
   await locks.close();
   expect(await closed).toMatchObject({ code: "PROVIDER_CLOSED" });
   await expect(lock.release()).rejects.toMatchObject({ code: "PROVIDER_CLOSED" });
+});
+
+test.each([
+  [0, "BACKEND_UNAVAILABLE"],
+  [1, "WAIT_TIMEOUT"],
+])(
+  "G-20 waitMs ends a wait on a server that falls silent after %i refusals with %s",
+  async (count, code) => {
+    const { clock, locks, provider } = setUp();
+    const sent = vi.spyOn(provider, "tryAcquire").mockReturnValue(new Promise(() => undefined));
+    if (count > 0) sent.mockReturnValueOnce({ granted: false, why: "held" });
+    const onError = vi.fn();
+    locks.owned("cart", "a").acquire({ waitMs: 300 }).catch(onError);
+    await clock.advance(550);
+    expect(onError.mock.calls).toMatchObject([[{ code, outcome: "unknown" }]]);
+    expect(clock.pendingTimers).toBe(0);
+  },
+);
+
+test("a grant that arrives just after waitMs reaches the owner", async () => {
+  const { clock, locks, provider } = setUp();
+  const real = provider.tryAcquire.bind(provider);
+  vi.spyOn(provider, "tryAcquire").mockImplementation((request) =>
+    after(clock, 200).then(() => real(request)),
+  );
+  const grant = locks.owned("cart", "a").acquire({ waitMs: 10 });
+  await clock.advance(200);
+  expect(await grant).toMatchObject({ fencingToken: 64n });
 });
 
 test("a wait retries through an outage for unavailableMs, and not after a permanent error", async () => {

@@ -13,7 +13,8 @@ export interface OwnedTryAcquireOptions {
 /** Options for {@link OwnedLock.acquire}. */
 export interface OwnedAcquireOptions extends OwnedTryAcquireOptions {
   /**
-   * How long to keep trying, in milliseconds. A request in flight at that time is awaited, so that its outcome is known.
+   * How long to keep trying, in milliseconds. A request in flight at that time gets another 250 ms; after that, the
+   * error has the outcome `unknown`.
    * Default: the `waitMs` of the `LockManager`, or no timeout.
    */
   readonly waitMs?: number | undefined;

@@ -1,14 +1,22 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { OwnedGrant } from "../../api/owned-lock.ts";
 import { Backoff } from "../../time/backoff.ts";
+import type { Timer } from "../../time/clock.ts";
+import { startPatientTimer } from "../../time/patient-timer.ts";
 import { sleep, untilAborted } from "../../time/waits.ts";
 import type { AcquireSettings, Settings } from "../options/settings.ts";
 import { closedError } from "../waiting/closed-error.ts";
 import { isTransient, Repeats, requestedDelayMs } from "../waiting/repeats.ts";
+import { type Reason, timeoutReason } from "../waiting/wait-errors.ts";
 import { type OwnerRequests, withUnknownOutcome } from "./owner-requests.ts";
 
 /** Every waiting call polls separately, so the backoff may grow at least to this delay. */
 const BACKOFF_MS_MAX = 500;
+/**
+ * How long the last request may outlast `waitMs`. Nothing cleans up after an owner, so a healthy server must get the
+ * time to report whether it granted the lock.
+ */
+const LAST_RESPONSE_MS = 250;
 
 /**
  * One acquiring call of an owner. It polls, because leaving the backend's queue would write a tombstone for the owner's
@@ -21,6 +29,10 @@ export class OwnerWait {
   readonly #stop = new AbortController();
   /** True while a request is in flight, and after a request with an unknown outcome. */
   #mayHold = false;
+  #wasHeld = false;
+  /** The transient error of the last request, unless the backend has responded since. */
+  #fault: LockError | undefined;
+  #timeout: Timer | undefined;
 
   constructor(settings: Settings, requests: OwnerRequests, call: AcquireSettings) {
     this.#settings = settings;
@@ -37,7 +49,7 @@ export class OwnerWait {
     return this.#run(async () => {
       const grant = await (this.#call.waitMs === 0 ? this.#tryOnce() : this.#poll());
       if (grant !== undefined) return grant;
-      throw this.#error("WAIT_TIMEOUT", ` within ${this.#call.waitMs} ms: it has another holder`);
+      throw this.#timeoutError();
     });
   }
 
@@ -47,8 +59,9 @@ export class OwnerWait {
 
   async #run<Result>(acquire: () => Promise<Result>): Promise<Result> {
     const { signal } = this.#call;
+    const text = "was not acquired: the signal was aborted";
     const onAbort = (): void =>
-      this.#stop.abort(this.#error("ABORTED", ": the signal was aborted", signal?.reason));
+      this.#stop.abort(this.#error({ code: "ABORTED", text, cause: signal?.reason }));
     if (signal?.aborted) onAbort();
     signal?.addEventListener("abort", onAbort);
     try {
@@ -57,6 +70,7 @@ export class OwnerWait {
     } catch (error) {
       throw this.#mayHold && LockError.is(error) ? withUnknownOutcome(error) : error;
     } finally {
+      this.#timeout?.cancel();
       signal?.removeEventListener("abort", onAbort);
     }
   }
@@ -73,25 +87,33 @@ export class OwnerWait {
     }
   }
 
-  /** Resolves with undefined if `waitMs` has passed and the lock was held during the wait. */
+  /** Resolves with undefined if `waitMs` has passed. */
   async #poll(): Promise<OwnedGrant | undefined> {
     const { clock, random, backoffMsMin, backoffMsMax, defaults } = this.#settings;
     const { waitMs = Number.POSITIVE_INFINITY, unavailableMs = defaults.ttlMs } = this.#call;
     const backoff = new Backoff(backoffMsMin, Math.max(backoffMsMax, BACKOFF_MS_MAX), random);
     const endsAtMs = clock.monotonicMs() + waitMs;
     let outageSinceMs: number | undefined;
-    let wasHeld = false;
+    if (waitMs !== Number.POSITIVE_INFINITY) this.#endAfter(waitMs);
     for (;;) {
       const result = await this.#attempt();
       if (result !== undefined && !LockError.is(result)) return result;
       const nowMs = clock.monotonicMs();
-      wasHeld ||= result === undefined;
       outageSinceMs = result === undefined ? undefined : (outageSinceMs ?? nowMs);
-      if (nowMs >= endsAtMs && wasHeld) return undefined;
-      if (nowMs >= endsAtMs || nowMs - (outageSinceMs ?? nowMs) >= unavailableMs) throw result;
+      if (nowMs >= endsAtMs) return undefined;
+      if (result !== undefined && nowMs - (outageSinceMs ?? nowMs) >= unavailableMs) throw result;
       const delayMs = nextDelayMs(backoff, result);
       await sleep(clock, Math.min(delayMs, endsAtMs - nowMs), { signal: this.#stop.signal });
     }
+  }
+
+  /** Ends a wait whose request is not answered. */
+  #endAfter(waitMs: number): void {
+    const { clock } = this.#settings;
+    const end = (): void => this.#stop.abort(this.#timeoutError());
+    this.#timeout = clock.setTimer(waitMs, () => {
+      this.#timeout = startPatientTimer(clock, LAST_RESPONSE_MS, end);
+    });
   }
 
   /** Returns a transient error, and throws any other. */
@@ -101,20 +123,31 @@ export class OwnerWait {
     this.#mayHold = true;
     try {
       const grant = await this.#requests.acquire(this.#call);
-      if (grant === undefined) this.#mayHold = mayHoldAlready;
-      return grant;
+      if (grant !== undefined) return grant;
+      this.#mayHold = mayHoldAlready;
+      this.#wasHeld = true;
+      this.#fault = undefined;
+      return undefined;
     } catch (error) {
       if (!LockError.is(error)) throw error;
       if (error.outcome === "not-applied") this.#mayHold = mayHoldAlready;
-      if (isTransient(error)) return error;
-      throw error;
+      if (!isTransient(error)) throw error;
+      this.#fault = error;
+      return error;
     }
   }
 
-  #error(code: "ABORTED" | "WAIT_TIMEOUT", text: string, cause?: unknown): LockError {
+  #timeoutError(): LockError {
+    const error = this.#fault;
+    const record = { waitMs: this.#call.waitMs ?? 0, wasHeld: this.#wasHeld, error };
+    const reason = timeoutReason(record, this.#settings.provider.address);
+    // An outage has the backend's fault as its cause, whether `waitMs` or `unavailableMs` ends the wait.
+    return this.#error({ ...reason, cause: this.#wasHeld ? error : error?.cause });
+  }
+
+  #error({ code, text, cause }: Reason): LockError {
     const { name: lockName } = this.#requests;
-    const message = `lock ${JSON.stringify(lockName)} was not acquired${text}`;
-    return new LockError(code, message, { lockName, cause });
+    return new LockError(code, `lock ${JSON.stringify(lockName)} ${text}`, { lockName, cause });
   }
 }
 

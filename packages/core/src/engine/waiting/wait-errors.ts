@@ -16,25 +16,49 @@ export interface Reason {
   readonly cause?: unknown;
 }
 
+/** What a wait has observed. */
+export interface WaitRecord {
+  readonly waitMs: number;
+  /** True if the lock was held at any time during the wait. */
+  readonly wasHeld: boolean;
+  /** The error of the last request, unless the backend has responded since. */
+  readonly error: unknown;
+}
+
 /**
- * `waitMs` has passed. The code is `WAIT_TIMEOUT` if the lock was held at any time during this wait, even if the backend
- * has failed since. Otherwise it is the code of the last error, or `BACKEND_UNAVAILABLE` if no request has ended.
+ * `waitMs` has passed. The code is `WAIT_TIMEOUT` if the lock was held at any time during this wait; if the backend has
+ * failed since, the message reports both. Otherwise it is the code of the last error, or `BACKEND_UNAVAILABLE` if no
+ * request has ended.
  */
 export function timeoutReason(
+  { waitMs, wasHeld, error }: WaitRecord,
+  address: string | undefined,
+): Reason {
+  const within = `was not acquired within ${waitMs} ms`;
+  if (wasHeld) {
+    const text = LockError.is(error)
+      ? `it was held by another caller, and then a request failed: ${error.message}`
+      : "it is held by another caller";
+    return { code: "WAIT_TIMEOUT", text: `${within}: ${text}` };
+  }
+  if (LockError.is(error)) return { code: error.code, text: `${within}: ${error.message}` };
+  const where = address === undefined ? "" : ` (${address})`;
+  return { code: "BACKEND_UNAVAILABLE", text: `${within}: the backend did not respond${where}` };
+}
+
+/** Applies {@link timeoutReason} to a call in a name's queue. */
+export function waiterTimeoutReason(
   status: NameStatus,
   waiter: Waiter,
   address: string | undefined,
 ): Reason {
-  const within = `was not acquired within ${waiter.settings.waitMs ?? 0} ms`;
-  if (status.wasHeldDuring(waiter)) {
-    const mayBeNested = waiter.joinedCallback && status.isHeldLocally(waiter.settings.share);
-    const hint = mayBeNested ? " in this process; a nested call needs `reentrant: true`" : "";
-    return { code: "WAIT_TIMEOUT", text: `${within}: it is held by another caller${hint}` };
-  }
-  const { cause } = status.context;
-  if (LockError.is(cause)) return { code: cause.code, text: `${within}: ${cause.message}` };
-  const where = address === undefined ? "" : ` (${address})`;
-  return { code: "BACKEND_UNAVAILABLE", text: `${within}: the backend did not respond${where}` };
+  const { waitMs = 0, share } = waiter.settings;
+  const isHeldLocally = status.isHeldLocally(share);
+  const error = isHeldLocally ? undefined : status.context.cause;
+  const reason = timeoutReason({ waitMs, wasHeld: status.wasHeldDuring(waiter), error }, address);
+  if (!isHeldLocally || !waiter.joinedCallback) return reason;
+  const text = `${reason.text} in this process; a nested call needs \`reentrant: true\``;
+  return { ...reason, text };
 }
 
 /**

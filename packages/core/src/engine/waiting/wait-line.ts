@@ -7,7 +7,7 @@ import type { HeldLease } from "../lease/held-lease.ts";
 import type { AcquireSettings, Settings } from "../options/settings.ts";
 import { unitsOf } from "../options/share-options.ts";
 import type { NameStatus } from "./name-status.ts";
-import { type Reason, timeoutReason } from "./wait-errors.ts";
+import { type Reason, waiterTimeoutReason } from "./wait-errors.ts";
 import { Waiter, type WaiterKind } from "./waiter.ts";
 
 /** A timer that fires at least this late indicates a blocked event loop. */
@@ -129,12 +129,9 @@ export class WaitLine {
   }
 
   #timeOut(waiter: Waiter): void {
+    const { status, settings } = this.#owner;
     if (waiter.isAborted) this.#abort(waiter);
-    else
-      this.#leave(
-        waiter,
-        timeoutReason(this.#owner.status, waiter, this.#owner.settings.provider.address),
-      );
+    else this.#leave(waiter, waiterTimeoutReason(status, waiter, settings.provider.address));
   }
 
   #abort(waiter: Waiter): void {
