@@ -1,3 +1,5 @@
+import { once } from "node:events";
+import { createServer } from "node:tls";
 import { type AcquireRequest, createLocks, type Grant } from "@holdfast/core";
 import { createCertificate, type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
@@ -21,6 +23,19 @@ test("locks work over TLS with client certificates", async () => {
   await take(provider, asked);
   expect((await provider.renew([asked]))[0]).toMatchObject({ status: "renewed" });
   expect(await giveBack(provider, asked)).toBe("released");
+});
+
+test("an IP address is not sent as the TLS server name, which newer versions of Node.js reject", async () => {
+  const { certificatePem: cert, keyPem: key } = await createCertificate(["127.0.0.1"]);
+  const server = createServer({ cert, key, ALPNProtocols: ["h2"] }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const provider = etcd({ hosts: `127.0.0.1:${Object(server.address()).port}`, tls: { ca: cert } });
+  provider.ping().catch(() => undefined);
+  const [socket] = await once(server, "secureConnection");
+  server.close();
+  socket.destroy();
+  await provider[Symbol.asyncDispose]();
+  expect(socket.servername).toBe(false);
 });
 
 describe("a certificate error is reported immediately", async () => {

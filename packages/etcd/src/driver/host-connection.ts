@@ -1,4 +1,4 @@
-import type { Socket } from "node:net";
+import { isIP, type Socket } from "node:net";
 import { type Clock, systemRandom, type Timer } from "@holdfast/core";
 import { startPatientTimer } from "@holdfast/core/provider";
 import type { EtcdSettings } from "../etcd-options.ts";
@@ -19,6 +19,8 @@ interface AuthService {
 }
 
 interface Connector {
+  /** The options for `tls.connect`. Absent without TLS. */
+  readonly connectionOptions?: { host?: string; servername?: string };
   waitForReady(): Promise<void>;
   connect(socket: Socket): Promise<unknown>;
 }
@@ -195,6 +197,7 @@ class HostConnection {
     const observed: Credentials = Object.create(credentials);
     observed._createSecureConnector = (...values) => {
       const connector = credentials._createSecureConnector(...values);
+      omitAddressAsServerName(connector);
       const connect = connector.connect.bind(connector);
       const waitForReady = connector.waitForReady.bind(connector);
       // The driver closes a connecting channel only after a second, during which it would open another socket.
@@ -212,4 +215,11 @@ class HostConnection {
     this.#host.channelOptions = { "holdfast.connection_id": systemRandom.holderId() };
     return connection;
   }
+}
+
+/** grpc-js sends an IP address as the TLS server name, which Node.js 25 and later reject. The certificate is checked against `host`. */
+function omitAddressAsServerName({ connectionOptions: options }: Connector): void {
+  if (options?.servername === undefined || isIP(options.servername) === 0) return;
+  options.host = options.servername;
+  delete options.servername;
 }
