@@ -1,10 +1,10 @@
+import { certificateFault } from "@holdfast/core/provider";
 import { endIoredis } from "./client-end.ts";
 import { nodeRedisEnd } from "./node-redis-end.ts";
 import {
   adaptClient,
   type IoredisClient,
   type NodeRedisClient,
-  type RedisClient,
   type RedisConnection,
 } from "./redis-client.ts";
 
@@ -25,19 +25,19 @@ export interface OwnedNodeRedis extends NodeRedisClient {
 
 /** Takes ownership of an ioredis client, which connects automatically. */
 export function ownIoredis(client: IoredisClient): OwnClient {
-  ignoreErrorEvents(client);
+  // With TLS 1.3, the server rejects a client certificate after the first commands were written. ioredis would fail them
+  // with an error that has no cause.
+  client.on("error", (error: unknown) => {
+    if (certificateFault(error) !== undefined) Object(client).flushQueue?.(error);
+  });
   return { connection: adaptClient(client), close: () => endIoredis(client) };
 }
 
 /** Takes ownership of a node-redis client and connects it. */
 export function ownNodeRedis(client: OwnedNodeRedis): OwnClient {
-  ignoreErrorEvents(client);
+  // An `error` event without a listener crashes the process. Callers receive errors through their own commands.
+  client.on("error", () => {});
   const close = nodeRedisEnd(client);
   client.connect().catch(() => {});
   return { connection: adaptClient(client), close };
-}
-
-/** An `error` event without a listener crashes the process. Callers receive errors through their own commands. */
-function ignoreErrorEvents(client: RedisClient): void {
-  client.on("error", () => {});
 }
