@@ -1,10 +1,8 @@
 import { type Ending, onClientEnd } from "../driver/client-end.ts";
 import { type OwnedNodeRedis, ownNodeRedis } from "../driver/own-client.ts";
 import {
-  type AddressMap,
   addressesInUrl,
   addressOf,
-  applyAddressMap,
   type ClusterAccess,
   type Endpoint,
   endpointOf,
@@ -26,15 +24,22 @@ export interface NodeRedisCluster extends Ending {
   nodeClient(node: any): Promise<NodeRedisNode> | NodeRedisNode;
 }
 
+/** Behind a TLS proxy, several nodes can have the same host and port, and differ only in `servername`. */
+interface Route extends Partial<Endpoint> {
+  readonly servername?: string;
+}
+
 interface NodeOptions {
   readonly url?: string;
-  readonly socket?: Partial<Endpoint>;
+  readonly socket?: Route;
 }
 
 /** Version 4 does not expose these options. */
 interface ClusterOptions {
   readonly rootNodes?: readonly NodeOptions[];
-  readonly nodeAddressMap?: AddressMap;
+  readonly nodeAddressMap?:
+    | Readonly<Record<string, Route>>
+    | ((address: string) => Route | undefined);
   readonly keyPrefix?: string | Buffer;
 }
 
@@ -42,10 +47,14 @@ interface ClusterOptions {
 export function nodeRedisAccess(cluster: NodeRedisCluster): ClusterAccess {
   const { rootNodes = [], nodeAddressMap, keyPrefix }: ClusterOptions = cluster._options ?? {};
   const mapAddress = (address: string): string => {
-    if (cluster._options !== undefined) return applyAddressMap(address, nodeAddressMap);
+    if (cluster._options !== undefined) {
+      const route =
+        typeof nodeAddressMap === "function" ? nodeAddressMap(address) : nodeAddressMap?.[address];
+      return route ? routeText(route) : address;
+    }
     // node-redis 4 does not expose `nodeAddressMap`, so read the mapped address from its connection to the node.
     const client = clientOf(cluster.masters.find((master) => addressOf(master) === address));
-    return client === undefined ? address : addressOf(socketOf(client));
+    return client === undefined ? address : routeText(socketOf(client));
   };
   let template: NodeRedisNode | undefined;
   const currentTemplate = (): NodeRedisNode | undefined => {
@@ -53,7 +62,7 @@ export function nodeRedisAccess(cluster: NodeRedisCluster): ClusterAccess {
     return template;
   };
   const roots = rootNodes.flatMap(({ url, socket = {} }) =>
-    url === undefined ? addressOf(socket) : addressesInUrl(url),
+    url === undefined ? routeText(socket) : addressesInUrl(url),
   );
   return {
     keyPrefix: String(keyPrefix ?? ""),
@@ -74,7 +83,7 @@ export function nodeRedisAccess(cluster: NodeRedisCluster): ClusterAccess {
       const node = currentTemplate();
       if (node === undefined) throw notConnected();
       const client = node.duplicate({
-        socket: { ...socketOf(node), ...endpointOf(address), reconnectStrategy: false },
+        socket: { ...socketOf(node), ...routeOf(address), reconnectStrategy: false },
         disableOfflineQueue: true,
         // Closing a connection would otherwise clear the application's cache.
         clientSideCache: undefined,
@@ -91,6 +100,16 @@ function clientOf(node: object | undefined): NodeRedisNode | undefined {
   return client !== undefined && "duplicate" in client ? client : undefined;
 }
 
-function socketOf({ options }: NodeRedisNode): Partial<Endpoint> {
+function socketOf({ options }: NodeRedisNode): Route {
   return (options as NodeOptions | undefined)?.socket ?? {};
+}
+
+/** Formats `host:port`, or `servername@host:port`. */
+function routeText(route: Route): string {
+  return route.servername ? `${route.servername}@${addressOf(route)}` : addressOf(route);
+}
+
+function routeOf(text: string): Route {
+  const at = text.indexOf("@");
+  return { ...endpointOf(text.slice(at + 1)), ...(at !== -1 && { servername: text.slice(0, at) }) };
 }
