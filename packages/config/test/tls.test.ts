@@ -89,6 +89,19 @@ describe("rediss", () => {
     });
   });
 
+  test.each(["ioredis", "redis"] as const)(
+    "names a missing client certificate with %s",
+    async (driver) => {
+      await using strict = await startRedis({ tls: true });
+      await strict.command("CONFIG", "SET", "tls-auth-clients", "yes");
+      const config = { url: `rediss://${at(strict)}`, driver, tls: { ca: strict.ca }, ...PATIENCE };
+      expect(await refusal(config)).toMatchObject({
+        code: "BACKEND_REJECTED",
+        message: expect.stringContaining("requires a valid client certificate"),
+      });
+    },
+  );
+
   test("works for Redlock with a single server", async () => {
     const urls = [`rediss://${LOGIN}${at(redis)}`];
     const votes = { restartGuardMs: 0, memberTimeoutMs: 5_000 };
@@ -116,6 +129,7 @@ describe("postgres", () => {
     ["sslrootcert", () => url(`&sslmode=verify-full&sslrootcert=${fileOf(postgres.ca)}`)],
     ["sslmode=no-verify", () => url("&sslmode=no-verify")],
     ["tls", () => ({ url: url(), tls: { ca: postgres.ca } })],
+    ["sslmode with tls", () => ({ url: url("&sslmode=verify-full"), tls: { ca: postgres.ca } })],
   ])("is encrypted by %s", async (_how, config) => {
     await using locks = await connectLocks(config());
     await locks.using("secret", async () => {
@@ -132,7 +146,20 @@ describe("postgres", () => {
     expect(await isEncrypted()).toEqual([]);
   });
 
-  test("accepts sslmode or tls, and rejects conflicting settings", async () => {
+  test("ssl=false connects without TLS", async () => {
+    await using locks = await connectLocks(url("&ssl=false"));
+    expect(await locks.using("plain", isEncrypted)).toContain(false);
+  });
+
+  test.each(["channel_binding=require", "gssencmode=require"])(
+    "%s does not connect without encryption",
+    async (parameter) => {
+      const attempt = connectLocks(url(`&${parameter}&sslmode=disable`));
+      await expect(attempt).rejects.toThrow(parameter.replace("=require", " requires"));
+    },
+  );
+
+  test("rejects tls beside sslmode=disable", async () => {
     const config = { url: url("&sslmode=disable"), tls: { ca: postgres.ca } };
     await expect(connectLocks(config)).rejects.toMatchObject({
       code: "CONFIG_INVALID",

@@ -15,10 +15,11 @@ test.each([
   ["a host that is none", { url: "postgres://user:secret@[::a/db" }, /not a valid URL/],
   ["a connection that is none", { connection: "127.0.0.1" }, /must be an object/],
   [
-    "tls beside sslmode",
+    "tls beside sslmode=disable",
     { url: "postgres://a?sslmode=disable", tls: {} },
-    /either the tls option or SSL parameters/,
+    /the tls option requires TLS, but the url parameter sslmode disables it/,
   ],
+  ["an ssl that is text", { connection: { ssl: "false" } }, /ssl must be a boolean/],
   ["tls beside a connection", { connection: {}, tls: {} }, /tls applies only to url/],
   ["a pooling that cannot work", { url, pooling: "transaction" }, /pooling must be "session"/],
   ["a flushEachToken that is no boolean", { url, flushEachToken: 1 }, /flushEachToken must be/],

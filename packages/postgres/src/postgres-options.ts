@@ -8,6 +8,7 @@ import {
 } from "@holdfast/core/provider";
 import { checkConnectionKeys, checkUrlParameters, parseUrl } from "./driver/ignored-settings.ts";
 import type { PostgresConnection } from "./driver/postgres-client.ts";
+import { urlSettings } from "./driver/url-settings.ts";
 import { checkKeyOption } from "./protocol/lock-key.ts";
 import type { Minting } from "./protocol/sql.ts";
 import { serverAddress } from "./server-address.ts";
@@ -63,10 +64,7 @@ export interface PostgresUrlOptions extends PostgresCommonOptions {
   /** The connection string, `postgres://user:password@host:port/database`, in any form that `pg` accepts. */
   readonly url: string;
   readonly connection?: undefined;
-  /**
-   * Enables TLS with these `tls.connect` options. Cannot be combined with SSL parameters in `url`. Default:
-   * as set by `url`.
-   */
+  /** Enables TLS with these `tls.connect` options, which add to the parameters in `url`. Default: as set by `url`. */
   readonly tls?: object;
 }
 
@@ -104,9 +102,6 @@ const PREFIX_BYTES_MAX = 128;
 const APPLICATION_NAME_BYTES_MAX = 63;
 /** The idle time before the first TCP keepalive probe. */
 const KEEP_ALIVE_DELAY_MS = 5_000;
-
-/** Matches `sslmode`, `sslrootcert` and similar URL parameters. */
-const SSL_PARAMETER = /[?&]ssl/;
 
 const KNOWN = [
   "url",
@@ -173,6 +168,10 @@ function connectionOf(options: PostgresOptions, prefix: string): object {
       throw new TypeError("tls applies only to url; with connection, set connection.ssl");
     checkConnectionKeys(connection);
     const { host, port, user, password, database, ssl } = connection;
+    // The driver also accepts these two texts. Any other text would throw in a socket's listener.
+    if (ssl && typeof ssl !== "object" && !/^(true|no-verify)$/.test(String(ssl))) {
+      throw new TypeError("connection.ssl must be a boolean or an object with TLS options");
+    }
     // These keys of a pool's configuration affect how the driver authenticates, not where it connects.
     const { enableChannelBinding, sslnegotiation } = connection as Record<string, unknown>;
     return { host, port, user, password, database, ssl, enableChannelBinding, sslnegotiation };
@@ -187,10 +186,5 @@ function connectionOf(options: PostgresOptions, prefix: string): object {
     );
   }
   checkUrlParameters(parsed, prefix);
-  const { tls } = options as PostgresUrlOptions;
-  // The driver gives the URL precedence, which could silently disable encryption.
-  if (tls !== undefined && SSL_PARAMETER.test(url)) {
-    throw new TypeError("set either the tls option or SSL parameters in url, not both");
-  }
-  return { connectionString: url, ...(tls === undefined ? {} : { ssl: tls }) };
+  return urlSettings(url, (options as PostgresUrlOptions).tls);
 }

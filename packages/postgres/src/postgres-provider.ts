@@ -24,6 +24,7 @@ import { examine } from "./diagnostics/doctor.ts";
 import { Inspector } from "./diagnostics/inspector.ts";
 import { ConnectionBudget } from "./driver/connection-budget.ts";
 import { inTime, type Session, StatementFault } from "./driver/session.ts";
+import { urlFindings } from "./driver/url-settings.ts";
 import { Attempt, type AttemptHost } from "./locks/attempt.ts";
 import { aborted, grantOf } from "./locks/grant.ts";
 import { HeldLock, type LockHost } from "./locks/held-lock.ts";
@@ -215,8 +216,9 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
     await this.#answer(this.sessions.control().then((control) => control.query(HEARTBEAT)));
   }
 
-  doctor(): Promise<readonly Finding[]> {
-    return this.#answer(examine(this.sessions.control()));
+  async doctor(): Promise<readonly Finding[]> {
+    const ofServer = await this.#answer(examine(this.sessions.control()));
+    return [...ofServer, ...urlFindings(Object(this.#settings.client).connectionString)];
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,5 +1,6 @@
 import { driverError, driverExport, loadedDriver } from "@holdfast/core/provider";
 import type { PlainStatement, PostgresResult } from "../protocol/statement.ts";
+import { withoutTlsParameters } from "./url-settings.ts";
 
 /** A message delivered by NOTIFY. */
 export interface PostgresNotification {
@@ -69,18 +70,22 @@ interface PostgresModule {
 /** Creates an unconnected client. Rejects with `CONFIG_INVALID` if `pg` cannot be loaded. */
 export async function createClient(options: object): Promise<PostgresClient> {
   const { Client } = await loadDriver();
-  const { connectionString } = Object(options);
-  if (typeof connectionString !== "string") return new Client(options);
-  return new Client({ ...options, connectionString: withSystemRoots(connectionString) });
-}
-
-/** As in libpq, `sslrootcert=system` means the default authorities and `verify-full`. The driver would read a file. */
-function withSystemRoots(url: string): string {
-  const [, base, query = ""] = /^([^?]*)\?(.*)$/.exec(url) ?? [];
-  const parts = query.split("&");
-  if (!parts.includes("sslrootcert=system")) return url;
-  const others = parts.filter((part) => !/^(sslrootcert|sslmode)=/.test(part));
-  return `${base}?${[...others, "sslmode=verify-full"].join("&")}`;
+  const client = new Client(options);
+  const { connectionString = "", ssl } = Object(options);
+  const plainUrl = withoutTlsParameters(connectionString);
+  if (ssl === undefined || plainUrl === connectionString) return client;
+  // The driver lets the URL's TLS parameters replace `ssl`. They are combined instead, and an authority is always checked.
+  const { ssl: ofUrl } = Object(client);
+  return new Client({
+    ...options,
+    connectionString: plainUrl,
+    ssl: {
+      ...ofUrl,
+      key: ssl.key ?? ofUrl.key,
+      ...(ssl.ca && { rejectUnauthorized: true }),
+      ...ssl,
+    },
+  });
 }
 
 /** Rejects with `CONFIG_INVALID` if pg cannot be loaded. */

@@ -1,7 +1,7 @@
 import type { LockError } from "@holdfast/core";
 import { faultError } from "@holdfast/core/provider";
 import { IS_NEON, sessionSettings } from "../protocol/session-settings.ts";
-import { type Minting, STARTED_AT } from "../protocol/sql.ts";
+import { asLoginOf, type Minting, STARTED_AT } from "../protocol/sql.ts";
 import type { PlainStatement } from "../protocol/statement.ts";
 import { describeProblem, SHARED_SESSIONS, unsuitable } from "../protocol/unsuitable-server.ts";
 import type { PostgresClient } from "./postgres-client.ts";
@@ -47,15 +47,17 @@ function checkConnectionText(isOurs: string): string {
 
 function factsText(fencing: boolean): string {
   const timeline = fencing ? "left(pg_walfile_name(pg_current_wal_insert_lsn()), 8)" : "'0'";
-  return `SELECT pg_backend_pid(), ${STARTED_AT}, current_setting('server_version_num')::int,
+  return `SELECT pg_backend_pid(), current_setting('server_version_num')::int,
     CASE WHEN pg_is_in_recovery() THEN NULL ELSE ${timeline} END,
     current_setting('max_locks_per_transaction')::int *
       (current_setting('max_connections')::int + current_setting('max_prepared_transactions')::int),
     current_database(),
     (SELECT has_language_privilege(oid, 'USAGE') FROM pg_language WHERE lanname = 'plpgsql'),
-    version(), ${IS_NEON}
-    FROM (SELECT) AS one LEFT JOIN pg_stat_activity AS a ON a.pid = pg_backend_pid()`;
+    version(), ${IS_NEON}`;
 }
+
+/** Must be the last statement of its transaction, because it can change the role. */
+const STARTED_TEXT = `SELECT ${STARTED_AT} FROM pg_stat_get_activity(${asLoginOf("pg_backend_pid()")}) AS a`;
 
 /** The first version with `idle_session_timeout`. */
 const IDLE_TIMEOUT_VERSION = 140_000;
@@ -68,31 +70,23 @@ export async function readFacts(client: PostgresClient, setUp: SetUp): Promise<S
   const { minting, mark } = setUp;
   const { isShared, isOurs } = ownerOf(client, mark);
   // A multi-statement query needs only one round trip.
-  const text = `SELECT ${isShared}; ${settingsText(setUp, isOurs)}; ${factsText(minting !== "none")}`;
-  const [owner, , facts] = await runQuery(client, text).catch((error) => refuse(client, error));
+  const text = `SELECT ${isShared}; ${settingsText(setUp, isOurs)}; ${factsText(minting !== "none")}; ${STARTED_TEXT}`;
+  const [owner, , facts, started] = await runQuery(client, text).catch((error) =>
+    refuse(client, error),
+  );
   const pids = runQuery(client, checkConnectionText(isOurs)).catch(() =>
     runQuery(client, "SELECT pg_backend_pid()"),
   );
   const [row = []] = facts?.rows ?? [];
   const [again = []] = (await pids)[0]?.rows ?? [];
-  const [
-    pid,
-    startedAt,
-    versionNumber,
-    timeline,
-    lockTableSize,
-    database,
-    hasBlocks,
-    version,
-    isNeon,
-  ] = row;
+  const [pid, versionNumber, timeline, lockTableSize, database, hasBlocks, version, isNeon] = row;
   refuseUnsupported(String(version));
   if (owner?.rows[0]?.[0] === true || pid !== again[0]) throw pooled(mark);
   if (typeof timeline !== "string") throw standby();
   const padding = minting === "none" ? undefined : await planPadding(client, Number(versionNumber));
   return {
     pid: Number(pid),
-    startedAt: String(startedAt),
+    startedAt: String(started?.rows[0]?.[0]),
     versionNumber: Number(versionNumber),
     hasIdleTimeout: Number(versionNumber) >= IDLE_TIMEOUT_VERSION,
     timeline: BigInt(`0x${timeline}`),

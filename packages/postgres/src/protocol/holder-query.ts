@@ -1,4 +1,11 @@
-import { type AdvisoryMode, gateKey, OF_ANY_KEY, OF_KEY, OF_KEY_OR_TURN } from "./sql.ts";
+import {
+  type AdvisoryMode,
+  asLoginOf,
+  gateKey,
+  OF_ANY_KEY,
+  OF_KEY,
+  OF_KEY_OR_TURN,
+} from "./sql.ts";
 import type { PlainStatement } from "./statement.ts";
 import { MARKED_KEY, OF_ANY_MARKER } from "./ticket-sql.ts";
 
@@ -32,7 +39,8 @@ const TEXT = `
 
 /** Terminates the session if it still holds the lock, and returns a row if so. */
 export function endHolder(key: string, pid: number): PlainStatement {
-  const text = `SELECT pg_terminate_backend(l.pid) FROM pg_locks AS l WHERE l.granted AND l.pid = $2 AND ${OF_KEY}`;
+  const text = `SELECT pg_terminate_backend(${asLoginOf("$2::int")})
+    FROM pg_locks AS l WHERE l.granted AND l.pid = $2 AND ${OF_KEY}`;
   return { text, values: [key, pid], rowMode: "array" };
 }
 

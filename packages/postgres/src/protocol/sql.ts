@@ -292,7 +292,17 @@ export interface SessionId {
  */
 export const STARTED_AT = "(extract(epoch FROM a.backend_start) * 1000000)::bigint::text";
 
-const OF_SESSION = `FROM pg_stat_activity AS a WHERE a.pid = $1 AND ${STARTED_AT} = $2`;
+/**
+ * Evaluates to `pid`. If that session has the same login, the rest of the transaction runs as the login instead of its
+ * default role, which may neither see nor signal the session. The role is not reset for the whole session, because a
+ * login without INHERIT has no other privileges. The server checks EXECUTE before it evaluates this expression.
+ */
+export function asLoginOf(pid: string): string {
+  return `(SELECT ${pid} + 0 * count(set_config('role', 'none', true))::int FROM pg_stat_activity AS own
+    WHERE own.pid = ${pid} AND own.usename = session_user AND session_user <> current_user)`;
+}
+
+const OF_SESSION = `FROM pg_stat_get_activity(${asLoginOf("$1::int")}) AS a WHERE ${STARTED_AT} = $2`;
 
 /** Cancels the running statement of another session of this provider. */
 export function cancel({ pid, startedAt }: SessionId): PreparedStatement {

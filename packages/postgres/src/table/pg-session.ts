@@ -1,4 +1,5 @@
 import type { EventEmitter } from "node:events";
+import type { Finding } from "@holdfast/core/provider";
 import { codedError, type TableSession, type TextRow } from "./table-session.ts";
 
 /** The members of `pg.Client` that the lease table uses. Only a pooled client has `release`. */
@@ -20,11 +21,13 @@ const AS_TEXT = { getTypeParser: () => String };
 /** A session on one `pg` client. */
 export class PgSession implements TableSession {
   isOpen = true;
+  readonly findings: readonly Finding[];
   readonly #client: TableClient;
   #isInTransaction = false;
   #isUnreplicated = false;
 
-  constructor(client: TableClient) {
+  constructor(client: TableClient, findings: readonly Finding[] = []) {
+    this.findings = findings;
     this.#client = client;
     client.on("error", this.#onError).on("notice", this.#onNotice);
     client.connection.prependListener("readyForQuery", this.#onReady);

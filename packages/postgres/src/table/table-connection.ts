@@ -104,7 +104,7 @@ export class TableConnection implements StoreConnection {
 
   async doctor(): Promise<readonly Finding[]> {
     const [facts = {}] = await this.#session.query(doctorSql(), [this.#sql.table]);
-    return tableFindings(facts);
+    return [...tableFindings(facts), ...(this.#session.findings ?? [])];
   }
 
   close(): void {

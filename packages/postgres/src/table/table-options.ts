@@ -44,7 +44,7 @@ export interface PostgresTableOptions extends LeaseTableOptions {
    * the server, otherwise `false`.
    */
   readonly prepare?: boolean;
-  /** Enables TLS with these `tls.connect` options. Requires a `url` without SSL parameters. Default: as set by `url`. */
+  /** Enables TLS with these `tls.connect` options, which add to the parameters in `url`. Default: as set by `url`. */
   readonly tls?: object;
 }
 
@@ -71,8 +71,8 @@ export function checkedTableOptions(given: PostgresTableOptions): CheckedOptions
   if ([url, pool, query].filter((source) => source !== undefined).length !== 1) {
     throw new TypeError("postgresTable() requires exactly one of url, pool and query");
   }
-  if (tls !== undefined && (url === undefined || /[?&]ssl/.test(url))) {
-    throw new TypeError("tls requires a url without SSL parameters");
+  if (tls !== undefined && url === undefined) {
+    throw new TypeError("tls applies only to url; configure the pool or driver instead");
   }
   if (query !== undefined) checkQuery(query, prepare);
   else if (url === undefined) checkPool(pool);

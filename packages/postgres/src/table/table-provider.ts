@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { LockError, systemRandom } from "@holdfast/core";
 import { type LeaseStore, type LeaseTableProvider, leaseTable } from "@holdfast/core/lease-table";
 import { createClient } from "../driver/postgres-client.ts";
+import { type UrlSettings, urlFindings, urlSettings } from "../driver/url-settings.ts";
 import { invalidConnection } from "../protocol/classify-error.ts";
 import { serverAddress } from "../server-address.ts";
 import { FunctionSession } from "./function-session.ts";
@@ -25,6 +26,7 @@ import { tableSql, textParameter, typedParameter } from "./table-sql.ts";
 export function postgresTable(options: PostgresTableOptions): LeaseTableProvider {
   const checked = checkedTableOptions(options);
   const { pool, query, prepare, random = systemRandom } = checked;
+  const ofUrl = urlSettings(checked.url?.replace(/^[^:]+/, "postgres") ?? "", checked.tls);
   const session = query && new FunctionSession(query);
   const sql = tableSql(checked.schema, checked.table, query ? textParameter : typedParameter);
   const requested = prepare ? requestedWrite(sql.writeOne) : undefined;
@@ -43,13 +45,13 @@ export function postgresTable(options: PostgresTableOptions): LeaseTableProvider
         const borrowed = await borrowClient(pool, signal);
         return new TableConnection(new PgSession(borrowed), sql, requested);
       }
-      const { client, isDirect } = await openClient(checked, signal);
+      const { client, isDirect } = await openClient(ofUrl, signal);
       // The name is unique, because an embedded server such as PGlite gives every connection the same session.
       const prepared =
         prepare === undefined && isDirect
           ? { name: `holdfast_${random.holderId()}`, isOptional: true }
           : requested;
-      return new TableConnection(new PgSession(client), sql, prepared);
+      return new TableConnection(new PgSession(client, urlFindings(checked.url)), sql, prepared);
     },
   };
   return leaseTable(store, checked);
@@ -61,15 +63,14 @@ function requestedWrite(text: string): PreparedWrite {
 }
 
 async function openClient(
-  { url, tls }: PostgresTableOptions,
+  ofUrl: UrlSettings,
   signal: AbortSignal,
 ): Promise<{ readonly client: TableClient; readonly isDirect: boolean }> {
   const client = (await createClient({
-    connectionString: url?.replace(/^[^:]+/, "postgres"),
+    ...ofUrl,
     fallback_application_name: "holdfast",
     keepAlive: true,
     keepAliveInitialDelayMillis: 5_000,
-    ...(tls && { ssl: tls }),
   }).catch((error: unknown) => {
     throw LockError.is(error) ? error : invalidConnection(error);
   })) as unknown as TableClient;

@@ -1,4 +1,5 @@
 import { ROW_FORMAT, type RowWrite } from "@holdfast/core/lease-table";
+import { asLoginOf } from "../protocol/sql.ts";
 
 /** Each statement is its own transaction and leaves no session state, so it works behind any pooler. */
 export type TableSql = Readonly<
@@ -20,8 +21,10 @@ export const WRITE_PARAMETERS: readonly (readonly [field: keyof RowWrite, type: 
  * Selects the running statements that begin like one of `$1` and are older than `$2` milliseconds. The server truncates
  * their text. A statement that waits for its dead client does not show that the table is blocked.
  */
-export const RUNNING_SQL = `SELECT 1 AS found FROM pg_stat_activity a, unnest($1::text::text[]) AS text
-  WHERE a.datname = current_database() AND a.state = 'active' AND a.wait_event_type IS DISTINCT FROM 'Client'
+export const RUNNING_SQL: string = `SELECT 1 AS found
+  FROM pg_stat_get_activity(nullif(${asLoginOf("pg_backend_pid()")}, pg_backend_pid())) a
+    JOIN pg_database d ON d.oid = a.datid, unnest($1::text::text[]) AS text
+  WHERE d.datname = current_database() AND a.state = 'active' AND a.wait_event_type IS DISTINCT FROM 'Client'
   AND starts_with(a.query, left(text, 300))
   AND a.query_start < statement_timestamp() - $2::text::float8 * interval '1 millisecond'`;
 

@@ -189,7 +189,7 @@ test.each([
   [{ url: "redis://localhost" }, "url must be"],
   [{ url, table: "x".repeat(64) }, "1 to 63 bytes"],
   [{ url: `${url}?table=a`, table: "b" }, "different values"],
-  [{ url: `${url}?sslmode=disable`, tls: {} }, "without SSL parameters"],
+  [{ url: `${url}?sslmode=disable`, tls: {} }, "sslmode disables it"],
   [{ url, pooling: "session" }, "unknown option"],
 ])("invalid options are refused (%#)", (options, message) => {
   expect(() => postgresTable(options as PostgresTableOptions)).toThrow(message);
