@@ -62,7 +62,7 @@ async function granted(locks: Locks, request: AcquireRequest): Promise<Holding |
     ? locks.tryAcquire(name, optionsOf(request))
     : locks.acquire(name, { ...optionsOf(request), waitMs: request.waitMs }));
   if (lease === undefined) return { refused: "fail", detail: "held" };
-  return leaseHolding(lease, () => releaseOutcome(lease));
+  return leaseHolding(lease, () => releaseOutcome(lease, request.kind));
 }
 
 async function grantedSet(
@@ -71,7 +71,7 @@ async function grantedSet(
   request: AcquireRequest,
 ): Promise<readonly Holding[]> {
   const set = await locks.acquireAll(names, { ...optionsOf(request), waitMs: request.waitMs });
-  return set.leases.map((lease) => leaseHolding(lease, () => releaseOutcome(lease)));
+  return set.leases.map((lease) => leaseHolding(lease, () => releaseOutcome(lease, request.kind)));
 }
 
 async function used(locks: Locks, request: AcquireRequest): Promise<Holding> {

@@ -1,6 +1,6 @@
 import { channel } from "node:diagnostics_channel";
 import { type Lease, LockError, type RenewedEvent } from "@holdfast/core";
-import type { Holding } from "../subject.ts";
+import type { Holding, Kind } from "../subject.ts";
 
 const renewals = channel("holdfast:renewed");
 const listeners = new Map<string, Set<() => void>>();
@@ -59,10 +59,14 @@ export function leaseHolding(
 }
 
 /** Releases the lease and converts the result to a history outcome. */
-export async function releaseOutcome(lease: Lease): Promise<"ok" | "fail" | "unknown"> {
+export async function releaseOutcome(
+  lease: Lease,
+  kind: Kind = {},
+): Promise<"ok" | "fail" | "unknown"> {
   const outcome = await lease.release();
   // A lock is also absent if its minimum hold ended before the response. Holdfast reports no loss then.
-  if (outcome === "absent" && !lease.signal.aborted) return "unknown";
+  const mayHaveEnded = kind.minHoldMs !== undefined && !lease.signal.aborted;
+  if (outcome === "absent" && mayHaveEnded) return "unknown";
   return ({ released: "ok", absent: "fail", unknown: "unknown" } as const)[outcome];
 }
 
