@@ -2,11 +2,7 @@ import { type ExecFileException, execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { BROKEN_CASES } from "../src/models/broken-cases.ts";
-import { BROKEN_QUEUE_CASES, SOUND_QUEUE_CASES } from "../src/models/queue/queue-cases.ts";
 import { SOUND_CASES } from "../src/models/sound-cases.ts";
-
-const SOUND_ONES = [...SOUND_CASES, ...SOUND_QUEUE_CASES];
-const BROKEN_ONES = [...BROKEN_CASES, ...BROKEN_QUEUE_CASES];
 
 const MAIN = fileURLToPath(new URL("../dist/main.js", import.meta.url));
 /** Allows for a busy machine. */
@@ -46,6 +42,6 @@ describe("a model case", () => {
   test("is listed by the help", async () => {
     const { code, stdout } = await models("--help");
     expect(code).toBe(0);
-    for (const { id } of [...SOUND_ONES, ...BROKEN_ONES]) expect(stdout).toContain(id);
+    for (const { id } of [...SOUND_CASES, ...BROKEN_CASES]) expect(stdout).toContain(id);
   });
 });

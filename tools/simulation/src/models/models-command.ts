@@ -3,18 +3,11 @@ import { UsageError } from "@holdfast/command-line";
 import { BROKEN_CASES } from "./broken-cases.ts";
 import { exploreCase, type ModelCase } from "./model-case.ts";
 import { brokenTable, counterexampleText, type Explored, soundTable } from "./models-report.ts";
-import { BROKEN_QUEUE_CASES, DEEP_QUEUE_CASES, SOUND_QUEUE_CASES } from "./queue/queue-cases.ts";
 import { DEEP_CASES, SOUND_CASES } from "./sound-cases.ts";
 
-const TABLES: readonly ModelCase[] = [
-  ...SOUND_CASES,
-  ...SOUND_QUEUE_CASES,
-  ...BROKEN_CASES,
-  ...BROKEN_QUEUE_CASES,
-];
-const DEEP: readonly ModelCase[] = [...DEEP_CASES, ...DEEP_QUEUE_CASES];
-const CASES: readonly ModelCase[] = [...TABLES, ...DEEP];
-const HELP = `Explores small models of the quorum and the queue exhaustively, and prints the results.
+const TABLES: readonly ModelCase[] = [...SOUND_CASES, ...BROKEN_CASES];
+const CASES: readonly ModelCase[] = [...TABLES, ...DEEP_CASES];
+const HELP = `Explores small models of the quorum exhaustively, and prints the results.
 
 Usage: npm run sim -- models [--deep] [case ...]
 
@@ -44,7 +37,7 @@ export function modelsCommand(args: readonly string[]): number {
   if (stray !== undefined) throw new UsageError(`unknown model "${stray}"; see models --help`);
   if (unknownFlag !== undefined) throw new UsageError(`models has no flag --${unknownFlag}`);
   if (ids.length > 0) return show(CASES.filter(({ id }) => ids.includes(id)));
-  return tabulate(isDeep === true ? DEEP : TABLES);
+  return tabulate(isDeep === true ? DEEP_CASES : TABLES);
 }
 
 function show(modelCases: readonly ModelCase[]): number {
