@@ -15,11 +15,9 @@ import {
 import { CaseHistory } from "./case-history.ts";
 import type { Facts } from "./facts.ts";
 import type { Harness, OpenOptions } from "./harness.ts";
+import { assertNoLeftovers, storedData } from "./leftovers.ts";
 import { ProbeProvider } from "./probe-provider.ts";
 import { eventually } from "./waits.ts";
-
-/** How long a released or abandoned lock may stay on the backend before it counts as left behind. */
-const LEFTOVER_MS_MAX = 4_000;
 
 /** An acquire request without a signal, for calling a provider directly. */
 export type RawRequest = Omit<AcquireRequest, "signal">;
@@ -32,8 +30,7 @@ export class CaseContext {
   readonly history: CaseHistory = new CaseHistory();
   readonly #closers: (() => PromiseLike<unknown>)[] = [];
   #nameCount = 0;
-  /** Data left behind by earlier cases, which does not count against this case. */
-  #before: ReadonlySet<string> = new Set();
+  #isOwn: (entry: string) => boolean = () => true;
 
   constructor(facts: Facts, harness: Harness) {
     this.facts = facts;
@@ -72,8 +69,6 @@ export class CaseContext {
     const locks = createLocks({
       backoffMsMin: 5,
       backoffMsMax: 40,
-      // Cases count the requests that hand-offs save, which must not depend on the speed of the machine.
-      localHandoffMaxMs: 10_000,
       ...(clock === undefined ? {} : { clock }),
       ...options,
       provider,
@@ -146,19 +141,20 @@ export class CaseContext {
 
   /** Records the data that the backend stores before the case starts. */
   async begin(): Promise<void> {
-    this.#before = new Set(await this.harness.leftovers?.());
+    this.#isOwn = await this.ownData();
+  }
+
+  /** Returns a test for the lock data that counts against this case: all data that earlier cases did not leave. */
+  protected async ownData(): Promise<(entry: string) => boolean> {
+    const before = new Set(await storedData(this.harness));
+    return (entry) => !before.has(entry);
   }
 
   /** Closes all clients, checks the recorded history, and checks that no lock data was left behind. */
   async finish(): Promise<void> {
     await this.close();
     await this.#checkHistory();
-    let left: readonly string[] = [];
-    await eventually(LEFTOVER_MS_MAX, "the backend is empty", async () => {
-      const stored = (await this.harness.leftovers?.()) ?? [];
-      left = stored.filter((each) => !this.#before.has(each));
-      return left.length === 0;
-    }).catch(() => assert.fail(`G-09: left on the backend: ${left.slice(0, 10).join(", ")}`));
+    await assertNoLeftovers(this.harness, this.#isOwn);
   }
 
   async #checkHistory(): Promise<void> {

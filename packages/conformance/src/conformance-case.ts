@@ -29,6 +29,11 @@ export interface ConformanceCase {
   readonly skip?: (facts: Facts) => string | undefined;
   /** Also run the case on providers that declare `exclusion: "none"`. Default: skip it there. */
   readonly appliesWithoutExclusion?: true;
+  /**
+   * Never run the case beside other cases, because it blocks the event loop, loads the backend or uses process-wide
+   * state. Default: the case runs alone only if it needs a fault of the harness.
+   */
+  readonly runsAlone?: true;
   run(context: CaseContext): Promise<void>;
 }
 

@@ -1,5 +1,6 @@
 import { CaseContext } from "./case-context.ts";
 import { cases } from "./cases/index.ts";
+import { ConcurrentCases, canRunConcurrently } from "./concurrent-cases.ts";
 import { type ConformanceCase, caseTitle, skipReason } from "./conformance-case.ts";
 import { type Facts, readFacts } from "./facts.ts";
 import type { Harness } from "./harness.ts";
@@ -13,6 +14,11 @@ export interface ConformanceOptions {
   readonly runner: Runner;
   /** Which cases to register. Default: all. See {@link part}. */
   readonly choose?: (each: ConformanceCase) => boolean;
+  /**
+   * The number of cases that may run at the same time, within the runner's own limit. Needs `runner.test.concurrent`.
+   * Concurrent cases use TTLs of at least 1.5 seconds. Cases that inject faults still run alone. Default: 1.
+   */
+  readonly concurrency?: number;
   /** Receives a summary line, and one line per skipped case. Default: write to standard error. */
   readonly print?: (line: string) => void;
 }
@@ -28,9 +34,11 @@ export interface ConformanceOptions {
  *   runner: { describe, test, after: afterAll },
  * });
  * @throws The error from `harness.open()`, if the first client cannot be opened.
+ * @throws A `RangeError` or `TypeError`, if `concurrency` is invalid or the runner cannot provide it.
  */
 export async function runConformance(options: ConformanceOptions): Promise<void> {
-  const { harness, runner } = options;
+  const { harness, runner, concurrency = 1 } = options;
+  checkConcurrency(concurrency, runner);
   const print = options.print ?? ((line) => process.stderr.write(`${line}\n`));
   const facts = await factsOf(harness);
   const chosen = cases.filter(options.choose ?? (() => true));
@@ -39,7 +47,18 @@ export async function runConformance(options: ConformanceOptions): Promise<void>
   print(
     `conformance: ${harness.name}: ${chosen.length} cases, ${chosen.length - skipCount} to run, ${skipCount} skipped`,
   );
+  const together = chosen.filter((each) => concurrency > 1 && canRunConcurrently(each, facts));
   runner.describe(`conformance: ${harness.name}`, () => {
+    const group = new ConcurrentCases(facts, harness, concurrency);
+    for (const each of together) {
+      reasons.delete(each);
+      runner.test.concurrent?.(caseTitle(each), () =>
+        group.admit((context) => runIn(context, each)),
+      );
+    }
+    if (together.length > 0) {
+      runner.test("G-09 the concurrent cases left nothing on the backend", () => group.finish());
+    }
     for (const [each, reason] of reasons) {
       if (reason === undefined) {
         runner.test(caseTitle(each), () => runCase(each, facts, harness));
@@ -55,6 +74,15 @@ export async function runConformance(options: ConformanceOptions): Promise<void>
   });
 }
 
+function checkConcurrency(concurrency: number, runner: Runner): void {
+  if (!Number.isInteger(concurrency) || concurrency < 1) {
+    throw new RangeError(`concurrency must be a positive integer, but is ${concurrency}`);
+  }
+  if (concurrency > 1 && runner.test.concurrent === undefined) {
+    throw new TypeError("concurrency needs a runner with test.concurrent, such as Vitest or Jest");
+  }
+}
+
 /**
  * Runs one case without a test runner, then checks that it left no lock data on the backend. Does
  * not evaluate the case's `skip` function.
@@ -68,7 +96,10 @@ export async function runCase(
   facts: Facts,
   harness: Harness,
 ): Promise<void> {
-  const context = new CaseContext(facts, harness);
+  await runIn(new CaseContext(facts, harness), conformanceCase);
+}
+
+async function runIn(context: CaseContext, conformanceCase: ConformanceCase): Promise<void> {
   await context.begin();
   try {
     await conformanceCase.run(context);

@@ -13,4 +13,6 @@ export interface Runner {
 export interface RunnerTest {
   (title: string, body: () => Promise<void>): unknown;
   skip(title: string, body: () => Promise<void>): unknown;
+  /** Registers a test that runs beside its neighbors. Only the `concurrency` option needs it. */
+  readonly concurrent?: (title: string, body: () => Promise<void>) => unknown;
 }

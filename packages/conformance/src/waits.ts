@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { type LockProvider, systemClock } from "@holdfast/core";
+import { TimeBudget } from "./time-budget.ts";
 
 /** The interval at which `eventually` checks its condition. */
 const POLL_MS = 5;
@@ -23,38 +24,33 @@ export function nextTurn(): Promise<void> {
   return pause(0);
 }
 
-/** Keeps the event loop busy, as a long computation or a garbage collection does. */
+/** Blocks the event loop, as a long computation or a garbage collection does, but without using the CPU. */
 export function stall(durationMs: number): void {
   const endMs = nowMs() + durationMs;
-  while (nowMs() < endMs);
+  const cell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  while (nowMs() < endMs) Atomics.wait(cell, 0, 0, endMs - nowMs());
 }
 
-/** Settles like `promise`, or fails the case if `promise` is still pending after `boundMs`. */
+/** Settles like `promise`, or fails the case if `promise` is still pending after `boundMs` plus timer lag. */
 export async function settlesWithin<T>(
   boundMs: number,
   what: string,
   promise: PromiseLike<T>,
 ): Promise<T> {
-  const { promise: late, reject } = withReject();
-  const timer = systemClock.setTimer(boundMs, () =>
-    reject(new assert.AssertionError({ message: `${what}: timed out after ${boundMs} ms` })),
-  );
-  try {
-    return await Promise.race([promise, late]);
-  } finally {
-    timer.cancel();
-  }
+  using budget = new TimeBudget(boundMs);
+  const late = budget.spent.then(() => assert.fail(`${what}: timed out after ${boundMs} ms`));
+  return await Promise.race([promise, late]);
 }
 
-/** Waits until `condition` is true. Fails the case after `boundMs`. */
+/** Waits until `condition` is true. Fails the case if a check that starts after `boundMs` plus timer lag is false. */
 export async function eventually(
   boundMs: number,
   what: string,
   condition: () => boolean | Promise<boolean>,
 ): Promise<void> {
-  const endMs = nowMs() + boundMs;
-  while (!(await condition())) {
-    assert.ok(nowMs() < endMs, `${what}: timed out after ${boundMs} ms`);
+  using budget = new TimeBudget(boundMs);
+  for (let isLast = false; !(await condition()); isLast = budget.isSpent) {
+    assert.ok(!isLast, `${what}: timed out after ${boundMs} ms`);
     await pause(POLL_MS);
   }
 }
@@ -81,14 +77,6 @@ export function aborts(boundMs: number, what: string, signal: AbortSignal): Prom
     else signal.addEventListener("abort", () => resolve(), { once: true });
   });
   return settlesWithin(boundMs, what, aborted);
-}
-
-function withReject(): { promise: Promise<never>; reject: (reason: Error) => void } {
-  let reject: (reason: Error) => void = () => undefined;
-  const promise = new Promise<never>((_, rejectPromise) => {
-    reject = rejectPromise;
-  });
-  return { promise, reject };
 }
 
 /** Connects clients in advance, so that connecting does not use up a short TTL. */

@@ -5,7 +5,7 @@ import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { Gate } from "../gate.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { eventually, nextTurn, nowMs, pause, settlesWithin, stall } from "../waits.ts";
+import { eventually, nextTurn, pause, settlesWithin, stall } from "../waits.ts";
 
 /** More steps than any acquire takes. The loop stops once the acquire finishes before the abort. */
 const STEP_COUNT_MAX = 60;
@@ -80,10 +80,8 @@ export const abortCases: readonly ConformanceCase[] = [
       const controller = new AbortController();
       const waiting = locks.acquire(lease.name, { signal: controller.signal });
       await pause(100);
-      const startMs = nowMs();
       controller.abort(new Error("enough"));
-      await rejectsWith("ABORTED", settlesWithin(1_000, "the abort", waiting));
-      assert.ok(nowMs() - startMs < 200, "at once");
+      await rejectsWith("ABORTED", settlesWithin(200, "the abort", waiting));
       await lease.release();
     },
   },
@@ -192,6 +190,7 @@ export const abortCases: readonly ConformanceCase[] = [
     id: "abort-wins",
     invariants: ["G-06", "G-07"],
     title: "an abort takes precedence over a timeout whose timer has not fired yet",
+    runsAlone: true,
     async run(context) {
       const [locks, other] = [await context.locks(), await context.locks()];
       const lease = await other.acquire(context.name());

@@ -4,7 +4,7 @@ import type { ConformanceCase } from "../conformance-case.ts";
 import { capability, harnessFault, member, needs, processes } from "../needs.ts";
 import type { ProbeProvider } from "../probe-provider.ts";
 import { LockProcess } from "../processes/child-process.ts";
-import { eventually, JOIN_BOUND_MS, nowMs, pause, settlesWithin, untilQueued } from "../waits.ts";
+import { eventually, JOIN_BOUND_MS, pause, settlesWithin, untilQueued } from "../waits.ts";
 
 const queued = capability("waiting", "queue");
 
@@ -136,10 +136,8 @@ export const backendQueueCases: readonly ConformanceCase[] = [
         });
       }
       await witness.release(lease);
-      const releasedMs = nowMs();
-      await Promise.all(ends);
+      await settlesWithin(3 * WAKE_BOUND_MS, "three hand-offs", Promise.all(ends));
       assert.deepEqual(served, [0, 1, 2]);
-      assert.ok(nowMs() - releasedMs <= 3 * WAKE_BOUND_MS, "three hand-offs took too long");
     },
   },
 ];

@@ -4,7 +4,7 @@ import { CountingClock } from "../counting-clock.ts";
 import { Gate } from "../gate.ts";
 import { ProbeProvider } from "../probe-provider.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { eventually, nowMs, pause, settlesWithin } from "../waits.ts";
+import { eventually, pause, settlesWithin } from "../waits.ts";
 
 /** `close()` releases all locks and notifies all holders and waiters within its timeout. */
 export const closeCases: readonly ConformanceCase[] = [
@@ -100,9 +100,7 @@ export const closeCases: readonly ConformanceCase[] = [
       const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(500) });
       const never = new Gate();
       probe.plan = { sending: () => never.passed };
-      const startMs = nowMs();
-      const { inDoubt } = await settlesWithin(2_000, "close", locks.close({ timeoutMs: 200 }));
-      assert.ok(nowMs() - startMs <= 1_000);
+      const { inDoubt } = await settlesWithin(1_000, "close", locks.close({ timeoutMs: 200 }));
       assert.deepEqual(inDoubt, [lease.name]);
       assert.equal(lease.signal.aborted, true, "the signal must abort even if the release fails");
     },

@@ -70,6 +70,7 @@ export const exclusionCases: readonly ConformanceCase[] = [
     id: "exclusion-race",
     invariants: ["G-01", "G-11"],
     title: "of many simultaneous attempts by several clients exactly one is granted",
+    runsAlone: true,
     async run(context) {
       const clients = await Promise.all(Array.from({ length: 4 }, () => context.open()));
       for (let round = 0; round < 10; round += 1) {

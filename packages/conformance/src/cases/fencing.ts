@@ -65,6 +65,7 @@ export const fencingCases: readonly ConformanceCase[] = [
     invariants: ["G-04"],
     title: "a thousand rapid cycles give a thousand rising tokens",
     skip: needs(fencing),
+    runsAlone: true,
     async run(context) {
       const provider = await context.open();
       const name = context.name();

@@ -35,6 +35,7 @@ export const grantCases: readonly ConformanceCase[] = [
     invariants: ["G-01", "G-02"],
     title: "a grant echoes its request and counts its validity from before the request was sent",
     appliesWithoutExclusion: true,
+    runsAlone: true,
     async run(context) {
       const provider = await context.open();
       const request = context.request(context.name(), { ttlMs: 1_000 });

@@ -6,6 +6,9 @@ import { capability, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
 import { eventually, pause, settlesWithin, untilQueued } from "../waits.ts";
 
+/** For cases that count the requests that hand-offs save, which must not depend on the speed of the machine. */
+const UNTIMED_HAND_OFFS = { localHandoffMaxMs: 10_000 };
+
 /** Queues `count` waiters for `name`, and returns the order in which they acquired the lock. */
 async function servedOrder(locks: Locks, name: string, count: number): Promise<number[]> {
   const served: number[] = [];
@@ -41,7 +44,7 @@ export const localQueueCases: readonly ConformanceCase[] = [
       const locks = await context.locks({
         provider: probe,
         localHandoffMax: 4,
-        localHandoffMaxMs: 10_000,
+        ...UNTIMED_HAND_OFFS,
       });
       const name = context.name();
       await servedOrder(locks, name, 4);
@@ -213,7 +216,7 @@ export const localQueueCases: readonly ConformanceCase[] = [
     title: "aborted waiters are skipped, and the other waiters keep their order",
     async run(context) {
       const probe = await context.probe();
-      const locks = await context.locks({ provider: probe });
+      const locks = await context.locks({ provider: probe, ...UNTIMED_HAND_OFFS });
       const name = context.name();
       const first = await locks.acquire(name);
       const controllers = Array.from({ length: 10 }, () => new AbortController());

@@ -61,6 +61,7 @@ export const lossCases: readonly ConformanceCase[] = [
     id: "loss-after-stall",
     invariants: ["G-02"],
     title: "assertValid throws immediately after the event loop was blocked past the TTL",
+    runsAlone: true,
     async run(context) {
       const locks = await context.locks();
       await connect(locks);

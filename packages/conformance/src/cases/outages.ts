@@ -4,7 +4,7 @@ import { Gate } from "../gate.ts";
 import { harnessFault, needs } from "../needs.ts";
 import { fault, type ProbeCall } from "../probe-provider.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { nowMs, pause, settlesWithin } from "../waits.ts";
+import { pause, settlesWithin } from "../waits.ts";
 
 /** Longer than a provider's request timeout, but shorter than its connection timeout. */
 const COLD_START_MS = 2_500;
@@ -68,18 +68,18 @@ export const outageCases: readonly ConformanceCase[] = [
       const probe = await context.probe();
       const locks = await context.locks({ provider: probe, ttlMs: context.ttl(300) });
       const never = new Gate();
-      let lostAtMs = Number.POSITIVE_INFINITY;
+      const lost = new Gate();
       const work = locks.using(context.name(), async (lease) => {
         probe.plan = { sending: (call) => (isAsking(call) ? undefined : never.passed) };
         await new Promise((resolve) => {
           lease.signal.addEventListener("abort", resolve, { once: true });
         });
-        lostAtMs = nowMs();
+        lost.open();
         const outcome = await settlesWithin(100, "the release", lease.release());
         assert.equal(outcome, "absent");
       });
-      await rejectsWith("LEASE_LOST", work);
-      assert.ok(nowMs() - lostAtMs <= 200, `${nowMs() - lostAtMs} ms after the loss`);
+      await Promise.race([lost.passed, work]);
+      await rejectsWith("LEASE_LOST", settlesWithin(200, "using after the loss", work));
       never.open();
       probe.plan = {};
     },

@@ -7,7 +7,7 @@ import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { capability, expiry, fencing, needs, processes, revision } from "../needs.ts";
 import { LockProcess } from "../processes/child-process.ts";
-import { eventually, nowMs, pause } from "../waits.ts";
+import { eventually, pause, settlesWithin } from "../waits.ts";
 
 /** The time allowed beyond the TTL for recovery from a crash, on a loaded machine. */
 const CRASH_BOUND_MS = 1_000;
@@ -55,10 +55,8 @@ export const processCases: readonly ConformanceCase[] = [
       const waiting = witness.acquire(locks, name, { waitMs: WAIT_MS });
       await pause(ttlMs);
       await holder.kill();
-      const killedMs = nowMs();
-      const lease = await waiting;
-      const tookMs = nowMs() - killedMs;
-      assert.ok(tookMs <= ttlMs + crashBoundMs(context), `${tookMs} ms after the kill`);
+      const boundMs = ttlMs + crashBoundMs(context);
+      const lease = await settlesWithin(boundMs, "the grant after the kill", waiting);
       if (held.fencingToken !== undefined) {
         assert.ok((lease.fencingToken ?? 0n) > BigInt(held.fencingToken));
       }
@@ -147,10 +145,8 @@ export const processCases: readonly ConformanceCase[] = [
       await waiter.kill();
       assert.equal(await ended, "the child ended");
       await witness.release(lease);
-      const releasedMs = nowMs();
-      const next = await waiting;
-      const tookMs = nowMs() - releasedMs;
-      assert.ok(tookMs <= 3_000 + crashBoundMs(context), `${tookMs} ms after the release`);
+      const boundMs = 3_000 + crashBoundMs(context);
+      const next = await settlesWithin(boundMs, "the grant after the release", waiting);
       await witness.release(next);
     },
   },

@@ -44,6 +44,7 @@ export const programCases: readonly ConformanceCase[] = [
     id: "program-one-signal",
     invariants: ["G-09"],
     title: "many waiters can share a native or polyfilled signal without a warning",
+    runsAlone: true,
     async run(context) {
       const [locks, other] = [await context.locks(), await context.locks()];
       const recorded = warnings((closer) => context.defer(closer));
@@ -88,6 +89,7 @@ export const programCases: readonly ConformanceCase[] = [
     invariants: ["G-09"],
     title: "an unreferenced lease causes a warning, and a referenced lease does not",
     skip: capability("endsBy", "ttl"),
+    runsAlone: true,
     async run(context) {
       const recorded = warnings((closer) => context.defer(closer));
       setFlagsFromString("--expose-gc");

@@ -136,6 +136,7 @@ export const releaseCases: readonly ConformanceCase[] = [
     id: "release-nothing-left",
     invariants: ["G-09"],
     title: "after many cycles, failures and aborts nothing is left on the backend",
+    runsAlone: true,
     async run(context) {
       const locks = await context.locks();
       const cycle = async (index: number): Promise<void> => {

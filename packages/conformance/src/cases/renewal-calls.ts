@@ -143,6 +143,7 @@ export const renewalCallCases: readonly ConformanceCase[] = [
     id: "renewal-race-release",
     invariants: ["G-03", "G-05"],
     title: "a renewal that races with the release, a thousand times, never leaves the lock held",
+    runsAlone: true,
     async run(context) {
       const provider = await context.open();
       const cycle = async (index: number): Promise<void> => {

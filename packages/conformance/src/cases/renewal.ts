@@ -182,6 +182,7 @@ export const renewalCases: readonly ConformanceCase[] = [
     title: "a thousand leases are renewed in at most ten calls a period",
     skip: ({ batchesRenewals = true }) =>
       batchesRenewals ? undefined : "harness declares batchesRenewals: false",
+    runsAlone: true,
     async run(context) {
       const probe = await context.probe();
       const locks = await context.locks({ provider: probe, unavailableMs: PATIENCE_MS });

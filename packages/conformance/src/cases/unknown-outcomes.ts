@@ -4,7 +4,7 @@ import { Gate } from "../gate.ts";
 import { harnessFault, needs } from "../needs.ts";
 import { fault, type ProbeCall } from "../probe-provider.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { eventually, nextTurn, nowMs, pause, settlesWithin, stall } from "../waits.ts";
+import { eventually, nextTurn, pause, settlesWithin, stall } from "../waits.ts";
 
 /** Long enough that only cleanup, never expiry, can free a lock during a case. */
 const LONG_TTL_MS = 30_000;
@@ -209,10 +209,8 @@ export const unknownOutcomeCases: readonly ConformanceCase[] = [
       context.defer(async () => context.harness.faults?.resume?.());
       await context.harness.faults?.hang?.();
       const name = context.name();
-      const startMs = nowMs();
       const waiting = locks.acquire(name, { waitMs: 300 });
-      await rejectsWith("BACKEND_UNAVAILABLE", settlesWithin(2_000, "the wait", waiting));
-      assert.ok(nowMs() - startMs <= 1_000);
+      await rejectsWith("BACKEND_UNAVAILABLE", settlesWithin(1_000, "the wait", waiting));
       await context.harness.faults?.resume?.();
       await context.becomesFree(other, name, 10_000);
     },
@@ -222,6 +220,7 @@ export const unknownOutcomeCases: readonly ConformanceCase[] = [
     invariants: ["G-06"],
     title:
       "responses that arrive while the event loop is blocked are read before a request times out",
+    runsAlone: true,
     async run(context) {
       const locks = await context.locks({ provider: await context.open({ answerMs: ANSWER_MS }) });
       const held = await locks.acquire(context.name());

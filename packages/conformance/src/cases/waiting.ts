@@ -56,7 +56,7 @@ export const waitingCases: readonly ConformanceCase[] = [
         settlesWithin(1_000, "the call settles", waiting),
       );
       assert.equal(error.lockName, lease.name);
-      assert.ok(nowMs() - startMs >= 140, "the release gave up before its timeout");
+      assert.ok(nowMs() - startMs >= 140, "the call gave up before its timeout");
       await lease.release();
       await context.becomesFree(third, lease.name, WAKE_BOUND_MS);
     },
@@ -105,10 +105,10 @@ export const waitingCases: readonly ConformanceCase[] = [
       const [locks, vanished] = [await context.locks(), await context.open()];
       const request = context.request(context.name(), { ttlMs: 400 });
       const grant = await context.grant(vanished, request);
-      const lease = await locks.acquire(request.name, { waitMs: 10_000 });
-      const lateMs = nowMs() - (grant.sentAtMs + grant.validMs);
-      const boundMs = WAKE_BOUND_MS + (context.harness.expiryDelayMs ?? 0);
-      assert.ok(lateMs <= boundMs, `granted ${lateMs} ms after the TTL`);
+      const leftMs = grant.sentAtMs + grant.validMs - nowMs();
+      const boundMs = leftMs + WAKE_BOUND_MS + (context.harness.expiryDelayMs ?? 0);
+      const waiting = locks.acquire(request.name, { waitMs: 10_000 });
+      const lease = await settlesWithin(boundMs, "the grant after the TTL", waiting);
       await lease.release();
     },
   },
@@ -116,6 +116,7 @@ export const waitingCases: readonly ConformanceCase[] = [
     id: "waiting-bounded-attempts",
     invariants: ["G-07", "G-12"],
     title: "the request rate stays low regardless of the number of waiters",
+    runsAlone: true,
     async run(context) {
       const [probe, other] = [await context.probe(), await context.locks()];
       const locks = await context.locks({ provider: probe, backoffMsMin: 20, backoffMsMax: 100 });
