@@ -6,23 +6,10 @@ import { LoadLimiter } from "./test/load-limiter.ts";
 import { SummaryReporter } from "./test/summary-reporter.ts";
 
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
-/** Runs the conformance suite on every backend: `also` beside the files of `npm test`, or `only`. */
-const conformance = process.env["HOLDFAST_CONFORMANCE"];
 /** Whether the run includes files of `npm run test:all`, and so the slower servers. */
-const hasLongFiles = isLong || conformance !== undefined;
-
-/** Together, these files and their long variants run the whole conformance suite on every backend. */
-const CONFORMANCE = ["packages/*/test/**/conformance*.test.ts", "test/api/histories*.test.ts"];
-/** These long files repeat the suite with other drivers, prefixes or wrappers. */
-const CONFORMANCE_REPEATS = "**/conformance-{bridge,drivers,others,prefix,prefixes}.long.test.ts";
-/** `*.long.test.ts` take longer than all other tests together. */
-const LONG = isLong ? [] : longFilesToOmit();
-
-function longFilesToOmit(): string[] {
-  if (conformance === undefined) return ["**/*.long.test.ts"];
-  const otherNames = "**/!(conformance*|histories*).long.test.ts";
-  return [otherNames, "test/thread/*.long.test.ts", CONFORMANCE_REPEATS];
-}
+const hasLongFiles = isLong || process.env["HOLDFAST_EVERY_BACKEND"] === "1";
+/** The long files to omit. `test:ci` keeps those that complete the conformance suite and the histories on every backend. */
+const LONG = isLong ? [] : [`**/${hasLongFiles ? "!(conformance*|histories*)" : "*"}.long.test.ts`];
 
 /** Tests that install packages, and so may need the machine's extra certificates to reach a registry. */
 const ONLINE = [
@@ -73,17 +60,11 @@ const repository = [
   })),
 ];
 
-const conformanceOnly = [
-  { name: "conformance", include: CONFORMANCE, exclude: LONG, env: OFFLINE_ENV },
-];
-
 /** `vitest run` inside a package runs that package; at the root, everything. */
 const isInPackage = folders.includes(relativePath(rootFolder, process.cwd()));
 const onePackage = [
   { name: "package", include: ["{src,test}/**/*.test.ts"], exclude: LONG, env: OFFLINE_ENV },
 ];
-
-const atRoot = conformance === "only" ? conformanceOnly : repository;
 
 /** More than a machine with two cores has: most tests wait, for a ttl or for a server. */
 const WORKER_COUNT = 6;
@@ -92,7 +73,7 @@ const limiters = hasLongFiles ? [new LoadLimiter(isLong ? 3 : WORKER_COUNT)] : [
 
 export default defineConfig({
   test: {
-    projects: (isInPackage ? onePackage : atRoot).map((project) => ({
+    projects: (isInPackage ? onePackage : repository).map((project) => ({
       extends: true as const,
       root: isInPackage ? process.cwd() : rootFolder,
       plugins: limiters.map(({ plugin }) => plugin),

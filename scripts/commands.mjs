@@ -16,8 +16,7 @@ const RELEASE = "tools/checks/release/release.mjs";
 /** The test commands, and the variables with which `vitest.config.ts` selects their files. */
 const TEST_SUITES = {
   test: {},
-  "test:conformance": { HOLDFAST_CONFORMANCE: "only" },
-  "test:ci": { HOLDFAST_CONFORMANCE: "also" },
+  "test:ci": { HOLDFAST_EVERY_BACKEND: "1" },
   "test:all": { HOLDFAST_LONG_TESTS: "1" },
 };
 

@@ -6,7 +6,6 @@ import { rootFolder } from "./workspace.mjs";
 /** Programs that tests use directly, in addition to those of the backend fixtures. */
 const TEST_PROGRAMS = {
   test: ["pgbouncer"],
-  "test:conformance": [],
   "test:ci": ["pgbouncer"],
   "test:all": ["pgbouncer", "chromium"],
 };

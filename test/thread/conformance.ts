@@ -32,5 +32,10 @@ export async function runThroughThread(
       env: { HOLDFAST_TEST_URL: urlOf({ answerMs: 1_000 }) },
     },
   };
-  await runConformance({ harness, runner: { describe, test, after: afterAll }, choose });
+  await runConformance({
+    concurrency: 3,
+    harness,
+    runner: { describe, test, after: afterAll },
+    choose,
+  });
 }

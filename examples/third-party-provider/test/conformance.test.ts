@@ -8,6 +8,7 @@ const proxy = await startFaultProxy({ target: await service.listen() });
 const url = `http://127.0.0.1:${proxy.port}`;
 
 await runConformance({
+  concurrency: 5,
   runner: { describe, test, after: afterAll },
   // The whole suite takes a minute, so only `npm run test:all` runs all of it.
   ...(process.env["HOLDFAST_LONG_TESTS"] === "1" ? {} : { choose: part(1, 4) }),

@@ -3,6 +3,7 @@ import { part, runConformance } from "../src/index.ts";
 import { tableHarness } from "./table-harness.ts";
 
 await runConformance({
+  concurrency: 5,
   harness: tableHarness(),
   runner: { describe, test, after: afterAll },
   // Other in-memory providers already run the full suite, so this provider does so only in `npm run test:all`.

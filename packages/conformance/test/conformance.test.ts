@@ -6,8 +6,13 @@ const runner = { describe, test, after: afterAll };
 
 const plain = memory();
 await runConformance({
+  concurrency: 5,
   harness: { name: "memory", revision: 2, open: async () => shareProvider(plain) },
   runner,
 });
 
-await runConformance({ harness: { name: "noop", open: async () => noop() }, runner });
+await runConformance({
+  concurrency: 5,
+  harness: { name: "noop", open: async () => noop() },
+  runner,
+});

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
@@ -26,11 +26,16 @@ export function fileHarness(): Harness & { urlOf(): string } {
   };
 }
 
-/** Returns the locks that have not expired. */
+/** Returns the locks that have not expired. A file's name has only a hash, so its contents supply the lock's name. */
 function held(folder: string): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
-  return files.filter((file) => {
+  return files.flatMap((file) => {
     const [, endsAtMs] = /\.(\d+)\.\w+$/.exec(file) ?? [];
-    return endsAtMs !== undefined && Number(endsAtMs) > systemClock.bootMs();
+    if (endsAtMs === undefined || Number(endsAtMs) <= systemClock.bootMs()) return [];
+    try {
+      return [`${file} ${readFileSync(path.join(folder, file), "utf8")}`];
+    } catch {
+      return [file]; // A child process has renamed or removed the file.
+    }
   });
 }

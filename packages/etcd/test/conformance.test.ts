@@ -2,9 +2,10 @@ import { part, runConformance } from "@holdfast/conformance";
 import { afterAll, describe, test } from "vitest";
 import { etcdHarness } from "./harness.ts";
 
-/** A third of the suite, on a server of its own. */
+/** Two thirds of the suite. */
 await runConformance({
+  concurrency: 5,
   harness: { name: "etcd", ...(await etcdHarness()) },
   runner: { describe, test, after: afterAll },
-  choose: part(1, 3),
+  choose: (each) => !part(3, 3)(each),
 });

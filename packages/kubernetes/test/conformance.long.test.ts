@@ -17,6 +17,7 @@ const { api, kubeconfig } = cluster;
 const direct = { namespace: "locks", kubeconfig, skewMs: 0 };
 
 await runConformance({
+  concurrency: 3,
   runner: { describe, test, after: afterAll },
   harness: await tableHarness({
     name: "kubernetes",

@@ -1,4 +1,4 @@
-import { part, runConformance } from "@holdfast/conformance";
+import { runConformance } from "@holdfast/conformance";
 import { afterAll, describe, test } from "vitest";
 import { postgresHarness } from "./harness.ts";
 
@@ -11,9 +11,8 @@ import { postgresHarness } from "./harness.ts";
  *     npm test -- packages/postgres/test/conformance
  */
 
-/** A third of the suite, on a server of its own. */
 await runConformance({
+  concurrency: 5,
   harness: { name: "postgres", ...(await postgresHarness()) },
   runner: { describe, test, after: afterAll },
-  choose: part(1, 3),
 });

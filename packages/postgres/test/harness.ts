@@ -1,5 +1,4 @@
 import type { Harness, OpenOptions } from "@holdfast/conformance";
-import { withPrefix } from "@holdfast/core";
 import { problemsOf } from "@holdfast/history";
 import { type PostgresServer, startFaultProxy, startPostgres } from "@holdfast/test-servers";
 import { postgres } from "../src/index.ts";
@@ -18,7 +17,6 @@ const HISTORY_BOUNDS = {
 } as const;
 
 interface HarnessOptions {
-  readonly namePrefix?: string;
   readonly fencing?: boolean;
 }
 
@@ -27,10 +25,9 @@ type UrlHarness = Omit<Harness, "name"> & { urlOf(options?: OpenOptions): string
 
 /**
  * A conformance harness for one server. Local clients connect through a proxy that can drop replies. Child
- * processes connect directly. With `namePrefix`, both use a prefixed provider.
+ * processes connect directly.
  */
 export async function postgresHarness({
-  namePrefix,
   fencing = true,
 }: HarnessOptions = {}): Promise<UrlHarness> {
   const server = await startPostgres({ settings: { max_connections: "200" } });
@@ -40,8 +37,7 @@ export async function postgresHarness({
       const { host, port } = answerMs === undefined ? proxy : server;
       const connection = { host, port, user: "postgres" };
       const commandTimeoutMs = answerMs ?? COMMAND_TIMEOUT_MS;
-      const provider = postgres({ connection, fencing, commandTimeoutMs });
-      return namePrefix === undefined ? provider : withPrefix(provider, namePrefix);
+      return postgres({ connection, fencing, commandTimeoutMs });
     },
     urlOf: ({ answerMs } = {}) => {
       const { host, port } = answerMs === undefined ? proxy : server;
@@ -55,14 +51,11 @@ export async function postgresHarness({
       heal: () => proxy.heal(),
       killConnections: async () => proxy.reset(),
       delayReplies: async (delayMs) => proxy.delay("to-client", delayMs),
-      deleteOutside: (name) => endHolders(server, (namePrefix ?? "") + name),
+      deleteOutside: (name) => endHolders(server, name),
     },
     child: {
       module: new URL("conformance-child.mjs", import.meta.url).href,
-      env: {
-        HOLDFAST_TEST_POSTGRES_URL: server.url,
-        ...(namePrefix === undefined ? {} : { HOLDFAST_TEST_NAME_PREFIX: namePrefix }),
-      },
+      env: { HOLDFAST_TEST_POSTGRES_URL: server.url },
     },
     leftovers: () => advisoryLocks(server),
     checkHistory: (events) => problemsOf(events, HISTORY_BOUNDS),

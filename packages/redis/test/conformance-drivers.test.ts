@@ -8,8 +8,9 @@ const runner = { describe, test, after: afterAll };
 /** Drivers differ in how they handle connections and deliver messages. */
 const OF_CONNECTIONS = /^(?:unknown|waiting|close)-/;
 
-// conformance-drivers.long.test.ts runs every case with every supported major version.
+// driver-conformance.long.test.ts runs every case with every supported major version.
 await runConformance({
+  concurrency: 5,
   harness: { name: `redis (${nodeRedis6.name})`, ...(await redisHarness(nodeRedis6)) },
   runner,
   choose: ({ id }) => OF_CONNECTIONS.test(id),
@@ -19,6 +20,7 @@ await runConformance({
 const OF_NAMES = /^(?:names|inspect|break|hand-over|loss)-/;
 
 await runConformance({
+  concurrency: 5,
   harness: { name: "redis, with a prefix", ...(await redisHarness(ioredis6, "team:a/")) },
   runner,
   choose: ({ id }) => OF_NAMES.test(id),

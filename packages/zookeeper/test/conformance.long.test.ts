@@ -17,6 +17,7 @@ async function deleteBelow(parent: string): Promise<void> {
 }
 
 await runConformance({
+  concurrency: 5,
   runner: { describe, test, after: afterAll },
   harness: {
     name: "zookeeper",

@@ -17,6 +17,7 @@ export async function testConformance(
   const { name, server, address } = subject;
   const url = subject.urlOf(address);
   await runConformance({
+    concurrency: 5,
     runner: { describe, test, after: afterAll },
     ...(half !== undefined && { choose: part(half, 2) }),
     harness: await tableHarness({

@@ -10,5 +10,9 @@ for (const { driver, count } of [
   { driver: ioredis, count: 5 },
 ]) {
   const name = `redlock of ${count} (${driver.name}), whole`;
-  await runConformance({ harness: { name, ...(await redlockHarness(driver, count)) }, runner });
+  await runConformance({
+    concurrency: 5,
+    harness: { name, ...(await redlockHarness(driver, count)) },
+    runner,
+  });
 }

@@ -7,5 +7,16 @@ const runner = { describe, test, after: afterAll };
 
 for (const driver of drivers.filter((each) => each !== ioredis6)) {
   const name = `redis (${driver.name}), whole`;
-  await runConformance({ harness: { name, ...(await redisHarness(driver)) }, runner });
+  await runConformance({
+    concurrency: 5,
+    harness: { name, ...(await redisHarness(driver)) },
+    runner,
+  });
 }
+
+// `withPrefix` is in core, so one pass with a prefix covers every backend.
+await runConformance({
+  concurrency: 5,
+  harness: { name: "redis, with a prefix, whole", ...(await redisHarness(ioredis6, "team:a/")) },
+  runner,
+});
