@@ -1,5 +1,10 @@
 import type { LeaseTableProvider } from "@holdfast/core/lease-table";
-import { type LaunchedServer, type ServerAddress, startFaultProxy } from "@holdfast/test-servers";
+import {
+  type LaunchedServer,
+  type ServerAddress,
+  startFaultProxy,
+  until,
+} from "@holdfast/test-servers";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { findingsOf, locksOn } from "./clients.ts";
 
@@ -44,6 +49,31 @@ export function testFailover(
       await expect.poll(() => lease.renew(), { timeout: 20_000 }).toBeGreaterThan(0);
       expect(await lease.release()).toBe("released");
       expect((await other.acquire("held")).fencingToken).toBeGreaterThan(lease.fencingToken);
+    });
+
+    test("a lagging replica rejects an attempt instead of reporting a free lock as held", async () => {
+      const { primary, replica, disconnect, open } = await start(false);
+      const lease = await locksOn(open(primary.address)).acquire("job", LONG);
+      const stray = locksOn(open(replica.address));
+      await expect
+        .poll(() => stray.inspect("job"), { timeout: 30_000 })
+        .toMatchObject({ held: true });
+      await disconnect();
+      await lease.release();
+      await expect(stray.tryAcquire("job")).rejects.toThrow("read-only");
+
+      // After a request with an unknown outcome, an attempt starts with a read.
+      const endpoint = await startFaultProxy({ target: primary.address });
+      onTestFinished(() => endpoint.close());
+      const switched = locksOn(open(endpoint));
+      await switched.acquire("other", LONG);
+      endpoint.drop("to-server");
+      const attempt = switched.tryAcquire("job").catch((error: unknown) => error);
+      await until("the request is lost", () => endpoint.traffic("to-server").lostBytes > 0);
+      endpoint.redirect(replica.address);
+      endpoint.reset();
+      await endpoint.heal();
+      expect(await attempt).toMatchObject({ code: "BACKEND_UNAVAILABLE" });
     });
 
     test("an asynchronous failover can lose a grant, and the next token is higher", async () => {

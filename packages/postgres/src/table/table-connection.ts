@@ -57,8 +57,9 @@ export class TableConnection implements StoreConnection {
     }
   }
 
-  async read(names: readonly string[]): Promise<readonly Row[]> {
-    return (await this.#session.query(this.#sql.read, [names])).map(rowOf);
+  async read(names: readonly string[], isAfterWrite: boolean): Promise<readonly Row[]> {
+    const { read, readLatest } = this.#sql;
+    return (await this.#session.query(isAfterWrite ? readLatest : read, [names])).map(rowOf);
   }
 
   async scan(from: string, limit: number): Promise<readonly RowKey[]> {

@@ -3,7 +3,10 @@ import { asLoginOf } from "../protocol/sql.ts";
 
 /** Each statement is its own transaction and leaves no session state, so it works behind any pooler. */
 export type TableSql = Readonly<
-  Record<"table" | "create" | "writeOne" | "writeMany" | "read" | "scan" | "remove", string>
+  Record<
+    "table" | "create" | "writeOne" | "writeMany" | "read" | "readLatest" | "scan" | "remove",
+    string
+  >
 >;
 
 /** The parameters of a write, in order. `writeMany` takes an array for each. */
@@ -55,6 +58,7 @@ export function tableSql(schema: string, name: string, parameter: Parameter): Ta
     ON CONFLICT (name) DO UPDATE SET (stamp, free_at, body) = (${update}) WHERE t.format = ${ROW_FORMAT}
     RETURNING name, format, body, stamp AS now, ${DURABLE}`;
   const elements = arrays.map((array) => `(${array})[at]`);
+  const read = `SELECT name, format, body, ${NOW} AS now FROM ${table} WHERE name = ANY(${names})`;
   return {
     table,
     create: `CREATE TABLE IF NOT EXISTS ${table} (
@@ -69,7 +73,9 @@ export function tableSql(schema: string, name: string, parameter: Parameter): Ta
       `${newRow(columns)} FROM ${writes}`,
       `SELECT ${updatedColumns(elements)} FROM array_position(${names}, t.name) AS at`,
     ),
-    read: `SELECT name, format, body, ${NOW} AS now FROM ${table} WHERE name = ANY(${names})`,
+    read,
+    // A standby may lag, so it returns no rows. The write that follows then reports that the server is read-only.
+    readLatest: `${read} AND current_setting('transaction_read_only') = 'off'`,
     scan: `SELECT name, ${NOW} - free_at AS idle FROM ${table} WHERE name >= $1
       ORDER BY name LIMIT ${parameter(2, "bigint")}`,
     remove: `DELETE FROM ${table} WHERE name = ANY(ARRAY(SELECT name FROM ${table}
