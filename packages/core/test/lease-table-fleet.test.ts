@@ -83,6 +83,39 @@ describe("a fleet of waiting processes", () => {
     expect(await fleet.advance(1_000, () => fleet.served.length > 0)).toBe(true);
   });
 
+  test("G-14 100 followers still cost few requests after 30 changes of leader", async () => {
+    const fleet = new Fleet();
+    const { service } = fleet;
+    let resign = (): void => undefined;
+    const lead = (signal: AbortSignal): Promise<void> => {
+      fleet.served.push(0);
+      return new Promise((resolve) => {
+        resign = resolve;
+        signal.addEventListener("abort", () => resolve());
+      });
+    };
+    const campaign = async (locks: LockManager): Promise<void> => {
+      for (;;) await locks.lead("job", ({ signal }) => lead(signal));
+    };
+    // Closing the process ends its campaign.
+    for (const _ of ids(101)) campaign(fleet.open()).catch(() => undefined);
+    await fleet.advance(5_000);
+    for (const count of ids(30, 2)) {
+      resign();
+      expect(await fleet.advance(1_000, () => fleet.served.length === count)).toBe(true);
+      await fleet.advance(500);
+    }
+    await fleet.advance(10_000);
+    const [requestsBefore, putsBefore] = [service.requestCount, service.putCount];
+    await fleet.advance(5_000);
+    const { waiters } = await service.run(fleet.open().inspect("job"));
+    expect((service.requestCount - requestsBefore) / 5 / 100).toBeLessThanOrEqual(2);
+    // Eight waiters write every second, and four every other second. Nearly every write conflicts once.
+    expect((service.putCount - putsBefore) / 5).toBeLessThanOrEqual(24);
+    expect(waiters).toBeLessThanOrEqual(12);
+    expect(fleet.served).toHaveLength(31);
+  });
+
   test("G-14 100 simultaneous attempts are refused without rewriting the row", async () => {
     const fleet = new Fleet();
     const { service } = fleet;
@@ -202,6 +235,50 @@ describe("a fleet of waiting processes", () => {
     expect(await fleet.advance(300, () => readCount === 24)).toBe(true);
     await service.run(Promise.all(reads));
   });
+
+  test.each([
+    { kind: "readers", options: { shared: true } },
+    { kind: "semaphore holders", options: { atMost: 30 } },
+  ])("G-07 $kind that arrive one by one count as one process", async ({ options }) => {
+    const fleet = new Fleet();
+    const { service } = fleet;
+    const [holder, web, batch] = [fleet.open(), fleet.open(), fleet.open()];
+    const lease = await service.run(holder.acquire("doc"));
+    const order: string[] = [];
+    const calls: Promise<unknown>[] = [];
+    const share = (label: string): void =>
+      void calls.push(web.using("doc", () => order.push(label), options));
+    for (const _ of ids(12)) {
+      share("earlier");
+      await fleet.advance(20);
+    }
+    calls.push(batch.using("doc", () => order.push("writer")));
+    await fleet.advance(150);
+    for (const _ of ids(10)) share("later");
+    await fleet.advance(100);
+    await service.run(lease.release());
+    await service.run(Promise.all(calls));
+    expect(order.indexOf("writer")).toBeLessThan(order.indexOf("later"));
+  });
+
+  test.each([
+    { processCount: 12, holdMs: 200 },
+    { processCount: 12, holdMs: 2_000 },
+  ])(
+    "G-07 none of $processCount processes that hold for $holdMs ms waits for more than one and a half rounds",
+    async ({ processCount, holdMs }) => {
+      const fleet = new Fleet();
+      const { served } = fleet;
+      const turnCount = Number.POSITIVE_INFINITY;
+      for (const id of ids(processCount)) fleet.start(id, { holdMs, turnCount });
+      expect(await fleet.advance(200_000, () => served.length >= 3 * processCount)).toBe(true);
+      // The waits that have not ended count too.
+      const waits = [...served, ...ids(processCount)].map(
+        (id, at) => Math.min(at, served.length) - served.slice(0, at).lastIndexOf(id) - 1,
+      );
+      expect(Math.max(...waits)).toBeLessThanOrEqual(1.5 * processCount);
+    },
+  );
 
   test("G-07 a caller whose waits keep timing out gets into a queue that is always full", async () => {
     const fleet = new Fleet();

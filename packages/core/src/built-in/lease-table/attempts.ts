@@ -45,8 +45,8 @@ export class Attempts {
   /** The `servedCount` of waits that ended without a grant, so that a caller with a short `waitMs` does not starve. */
   readonly #servedCounts = new Map<string, number>();
   /**
-   * Names whose last attempt failed. The next attempt reads first, because a write that times out on an overloaded server
-   * needs another write to clean up.
+   * Names whose last attempt had an unknown outcome. The next attempt reads first, because a write that times out on an
+   * overloaded server needs another write to clean up. After a rejection it writes, because a read-only server serves reads.
    */
   readonly #failedNames = new Set<string>();
   readonly #abandoned = new Tombstones();
@@ -84,8 +84,7 @@ export class Attempts {
       return result;
     } catch (error) {
       if (!LockError.is(error) || error.outcome !== "unknown") this.#lastWrites.delete(holderId);
-      if (LockError.is(error) && error.code === "BACKEND_UNAVAILABLE")
-        this.#rememberFailed(lockName);
+      else if (error.code === "BACKEND_UNAVAILABLE") this.#rememberFailed(lockName);
       throw restated(error, { lockName });
     }
   }
@@ -136,14 +135,17 @@ export class Attempts {
       const result = this.#resultOf(request, operation, first);
       return result.granted ? { ...result, isAtOnce: true } : result;
     }
-    this.polls.countWaiter(name, 1);
+    const refresh = (): void => {
+      if (place.keepsEntry && !this.#isOver(request)) place.write ??= this.#rewrite(request, place);
+    };
+    this.polls.addWaiter(name, refresh);
     try {
       return await this.#wait(request, place, { first, startedAtMs });
     } catch (error) {
       // The waiter may still be queued in the row. The outcome `unknown` makes core send a release, which removes it.
       throw restated(error, { outcome: "unknown" });
     } finally {
-      this.polls.countWaiter(name, -1);
+      this.polls.removeWaiter(name, refresh);
     }
   }
 
@@ -200,17 +202,20 @@ export class Attempts {
     let reading = first;
     while (!endsWait(reading, operation)) {
       if (this.#isOver(request)) return HELD;
+      // Not cleared earlier, so that no other waiter can repeat a write that has ended the wait.
+      place.write = undefined;
       if (!reading.ledger.waiters.has(id)) this.#lastWrites.set(holderId, "nothing");
       place.observe(reading.ledger);
       this.#rememberServed(name, place.servedCount);
       const nowMs = this.#clock.monotonicMs();
       const { nameCount } = this.polls;
-      const waiter = { id, writeMs, waitedMs: nowMs - startedAtMs, nameCount };
+      const waitedMs = nowMs - startedAtMs;
+      const waiter = { id, writeMs, waitedMs, nameCount, maxQueued: this.#maxQueued };
       await this.polls.sleep(name, this.#schedule.pollAtMs(nowMs, waiter, reading));
       if (this.#isOver(request)) return HELD;
       // With a time bound, a write reports the time as a read does, so a refresh can replace the poll.
-      if (!this.#store.timeBound || !isWriteDue(reading)) reading = await read();
-      if (isWriteDue(reading)) reading = await this.#join(request, place);
+      if (!place.write && (!this.#store.timeBound || !isWriteDue(reading))) reading = await read();
+      if (place.write || isWriteDue(reading)) reading = await this.#join(request, place);
     }
     return this.#resultOf(request, operation, reading);
   }
@@ -226,10 +231,21 @@ export class Attempts {
     this.#servedCounts.set(name, count);
   }
 
+  /** Adds or refreshes the waiter's entry, unless another waiter of this process has started that write. */
   async #join(request: AcquireRequest, place: QueuePlace): Promise<Receipt> {
-    const receipt = await this.#write(request, place.operation, (ledger) => place.mayWrite(ledger));
+    place.write ??= this.#rewrite(request, place);
+    // The entries of a process count as one only if they come from one write.
+    if (!place.keepsEntry) this.polls.refreshWaiters(request.name);
+    const receipt = await place.write;
     place.refreshAtMs = this.#schedule.refreshAtMs(receipt.sentAtMs);
     return receipt;
+  }
+
+  #rewrite(request: AcquireRequest, place: QueuePlace): Promise<Receipt> {
+    const write = this.#write(request, place.operation, (ledger) => place.mayWrite(ledger));
+    // A wait that ends first never awaits this write. `abandon` deals with its outcome.
+    write.catch(() => undefined);
+    return write;
   }
 
   async #write(request: AcquireRequest, operation: Acquire, isNeeded?: IsNeeded): Promise<Receipt> {

@@ -28,8 +28,21 @@ test.each([
 ])(
   "behind $position waiters, with writes of $writeMs ms, a waiter polls after $intervalMs ms",
   ({ position, writeMs, intervalMs }) => {
-    const waiter = { id: String(position), writeMs, waitedMs: 0, nameCount: 1 };
+    const waiter = { id: String(position), writeMs, waitedMs: 0, nameCount: 1, maxQueued: 8 };
     expect(new PollSchedule(0).pollAtMs(0, waiter, READING)).toBe(intervalMs);
+  },
+);
+
+test.each([
+  { maxQueued: 4, sinceGrantMs: 10_000, intervalMs: 480 },
+  { maxQueued: 3, sinceGrantMs: 3_000, intervalMs: 480 },
+  { maxQueued: 3, sinceGrantMs: 10_000, intervalMs: 1_920 },
+])(
+  "with maxQueued $maxQueued, the fourth waiter polls after $intervalMs ms if the last grant was $sinceGrantMs ms ago",
+  ({ maxQueued, sinceGrantMs, intervalMs }) => {
+    const waiter = { id: "3", writeMs: 1, waitedMs: sinceGrantMs, nameCount: 1, maxQueued };
+    const reading = { ...READING, nowUs: sinceGrantMs * 1_000 };
+    expect(new PollSchedule(0).pollAtMs(0, waiter, reading)).toBe(intervalMs);
   },
 );
 
@@ -40,7 +53,7 @@ test.each([
 ])(
   "outside the queue, a waiter that has waited for $waitedMs ms polls after $intervalMs ms",
   ({ waitedMs, intervalMs }) => {
-    const waiter = { id: "outside", writeMs: 1, waitedMs, nameCount: 1 };
+    const waiter = { id: "outside", writeMs: 1, waitedMs, nameCount: 1, maxQueued: 8 };
     expect(new PollSchedule(0).pollAtMs(0, waiter, READING)).toBe(intervalMs);
   },
 );

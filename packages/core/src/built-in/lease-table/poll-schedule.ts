@@ -16,6 +16,7 @@ interface Waiter {
   readonly waitedMs: number;
   /** The number of names that the process waits for. With many names, it polls less often. */
   readonly nameCount: number;
+  readonly maxQueued: number;
 }
 
 /** Decides when waiters read and rewrite their rows. Times are on the monotonic clock. */
@@ -50,7 +51,7 @@ export class PollSchedule {
 
   /** Polls are frequent only near the front of a queue that has moved recently. */
   #intervalMs(
-    { id, writeMs, waitedMs, nameCount }: Waiter,
+    { id, writeMs, waitedMs, nameCount, maxQueued }: Waiter,
     { ledger, view, nowUs }: Reading,
   ): number {
     const position = [...ledger.waiters.keys()].indexOf(id);
@@ -58,9 +59,13 @@ export class PollSchedule {
     const sinceGrantMs = (nowUs - (view.state.holders.at(-1)?.token ?? view.stamp)) / 1_000;
     // Each waiter ahead needs two writes, to acquire and to release. Faster polls would only slow those writes down.
     const aheadMs = Math.max(2 + 4 * position, 2 * position * writeMs);
-    const isAtFront = processesAhead(ledger, id) < FRONT_COUNT;
+    const aheadCount = processesAhead(ledger, id);
     const wantedMs = Math.max(aheadMs, sinceGrantMs / 4, nameCount / 2);
-    return longestUpTo(wantedMs, isAtFront ? this.#frontIntervalsMs : this.#backIntervalsMs);
+    if (aheadCount < FRONT_COUNT) return longestUpTo(wantedMs, this.#frontIntervalsMs);
+    const intervalMs = longestUpTo(wantedMs, this.#backIntervalsMs);
+    // In a queue that rarely moves, as in an election, an entry beyond the limit costs one write per outside interval.
+    const isSurplus = aheadCount >= maxQueued && wantedMs > this.#refreshMs;
+    return isSurplus ? longestUpTo(wantedMs, this.#outsideIntervalsMs) : intervalMs;
   }
 
   #nextMultiple(afterMs: number, intervalMs: number): number {

@@ -11,8 +11,8 @@ interface Sleeper {
 export class PollTimer {
   readonly #clock: Clock;
   readonly #sleepers = new Map<string, Sleeper>();
-  /** The number of waiters by name. */
-  readonly #waiterCounts = new Map<string, number>();
+  /** For each name, the functions that make its waiters refresh their entries. */
+  readonly #waiters = new Map<string, Set<() => void>>();
   readonly #timer: WakeTimer;
 
   constructor(clock: Clock) {
@@ -22,13 +22,23 @@ export class PollTimer {
 
   /** The number of names that have waiters. */
   get nameCount(): number {
-    return this.#waiterCounts.size;
+    return this.#waiters.size;
   }
 
-  countWaiter(name: string, change: 1 | -1): void {
-    const count = (this.#waiterCounts.get(name) ?? 0) + change;
-    if (count === 0) this.#waiterCounts.delete(name);
-    else this.#waiterCounts.set(name, count);
+  addWaiter(name: string, refresh: () => void): void {
+    this.#waiters.set(name, (this.#waiters.get(name) ?? new Set()).add(refresh));
+  }
+
+  removeWaiter(name: string, refresh: () => void): void {
+    const waiters = this.#waiters.get(name);
+    waiters?.delete(refresh);
+    if (waiters?.size === 0) this.#waiters.delete(name);
+  }
+
+  /** Makes the waiters for a name refresh their entries in the next write, and wakes them to await its result. */
+  refreshWaiters(name: string): void {
+    for (const refresh of this.#waiters.get(name) ?? []) refresh();
+    this.wake(name);
   }
 
   /** Resolves at `dueMs`, or when another waiter for the name wakes. */

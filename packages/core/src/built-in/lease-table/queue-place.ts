@@ -5,12 +5,9 @@
  * The row's rules do not enforce this limit. Waiters that join together can exceed it, and the surplus entries then
  * expire. Clients with a higher limit, or with none, can keep the queue full indefinitely.
  */
+import type { Receipt } from "./request-queue.ts";
 import type { Acquire, Ledger } from "./rules.ts";
 
-/**
- * A waiter's limit grows by one each time this many queued processes have been served. It therefore joins even a queue
- * that is always full, and it joins before newer waiters do.
- */
 const SERVED_PER_EXTRA_ENTRY = 16;
 
 /** Decides whether one waiter belongs in the row's queue. */
@@ -18,6 +15,8 @@ export class QueuePlace {
   readonly operation: Acquire;
   /** When the waiter's entry must be written again, on the monotonic clock. */
   refreshAtMs: number = Number.NEGATIVE_INFINITY;
+  /** The write of the waiter's entry whose result the waiter has not yet seen. */
+  write: Promise<Receipt> | undefined;
   /** How many processes were served while this one waited for the name. */
   servedCount: number;
   readonly #maxQueued: number;
@@ -27,6 +26,11 @@ export class QueuePlace {
     this.servedCount = servedCount;
     this.operation = operation;
     this.#maxQueued = maxQueued;
+  }
+
+  /** True if the waiter was last seen in the queue, and within its limit. */
+  get keepsEntry(): boolean {
+    return this.#previous?.waiters.has(this.operation.id) === true && this.mayWrite(this.#previous);
   }
 
   /** Counts the processes that have left the queue. While the holders stay the same, none of them was served. */
@@ -46,9 +50,18 @@ export class QueuePlace {
   /** Whether the waiter could take the lock, join the queue or keep its position by writing to the row. */
   mayWrite(ledger: Ledger): boolean {
     const aheadCount = processesAhead(ledger, this.operation.id);
-    const limit = this.#maxQueued + Math.floor(this.servedCount / SERVED_PER_EXTRA_ENTRY);
+    const limit = this.#maxQueued + extraEntries(this.servedCount);
     return aheadCount < limit || wouldGrant(ledger, this.operation);
   }
+}
+
+/**
+ * By how many entries a waiter may exceed `maxQueued`. The limit grows quickly at first, so that the waiter joins before
+ * a process that has just released the lock, which polls more often. It then grows slowly, so that the queue of a large
+ * fleet stays short, but without bound, so that the waiter joins even a queue that other clients keep full.
+ */
+function extraEntries(servedCount: number): number {
+  return Math.floor(Math.max(Math.log2(1 + servedCount), servedCount / SERVED_PER_EXTRA_ENTRY));
 }
 
 /**
