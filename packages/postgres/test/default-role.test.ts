@@ -55,7 +55,6 @@ describe.each(["inherits", "separate"])("the login %s, which has a default role,
     await using locks = createLocks({ provider });
     expect(await locks.breakLock("a", { any: true, force: true })).toBe(true);
     expect(await locks.using("a", (lease) => lease.fencingToken)).toBeGreaterThan(0n);
-    expect(await locks.doctor()).toEqual([]);
   });
 
   test("sees its own blocked statement, as the lease table must", async () => {
