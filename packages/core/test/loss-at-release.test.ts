@@ -1,7 +1,14 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { expect, onTestFinished, test } from "vitest";
-import { createLocks, type Lease, type LockManager, type LockProvider } from "../src/index.ts";
-import { faultyProvider, settled } from "./faulty-provider.ts";
+import {
+  bridge,
+  createLocks,
+  type Lease,
+  type LockManager,
+  type LockProvider,
+} from "../src/index.ts";
+import { faultError } from "../src/provider.ts";
+import { faultyProvider, refusedConnection, settled, unknownFault } from "./faulty-provider.ts";
 import { after } from "./two-clients.ts";
 
 /** The provider sends no loss notifications, so only a renewal or a release can reveal a loss. */
@@ -81,6 +88,76 @@ test("G-17 a repeated release that finds the lock gone is no loss", async () => 
   await clock.advance(1_000);
   expect(provider.releases).toHaveLength(2);
   expect(ends).toEqual(["holdfast:released"]);
+});
+
+const NOT_SENT = faultError("faulty", { kind: "passing", reason: "ECONNREFUSED", text: "refused" });
+
+test.each([1, 3])(
+  "G-22 a release that was not applied %i times is repeated as a first release, and reports the loss",
+  async (failureCount) => {
+    const { provider, locks, clock, ends, vanish } = setUp();
+    provider.faults.release = (_, real) =>
+      provider.releases.length <= failureCount ? Promise.reject(NOT_SENT) : real();
+    const result = settled(locks.using("a", vanish));
+    await clock.advance(0);
+    await clock.advance(250);
+    expect((await result).error).toMatchObject({ code: "LEASE_LOST", result: 42 });
+    expect(provider.releases.filter(({ inDoubt }) => inDoubt)).toEqual([]);
+    expect(ends).toEqual(["holdfast:lost"]);
+  },
+);
+
+test.each([
+  ["a lost response between", [NOT_SENT, unknownFault(), NOT_SENT]],
+  ["an unclassified error", [refusedConnection()]],
+])("G-22 a repeated release after %s is no loss", async (_, errors) => {
+  const { provider, locks, clock, ends } = setUp();
+  provider.faults.release = (_, real) => {
+    const error = errors[provider.releases.length - 1];
+    const outcome = error === NOT_SENT ? "unknown" : real();
+    return error === undefined ? outcome : Promise.reject(error);
+  };
+  const result = locks.using("a", () => 42);
+  await clock.advance(0);
+  await clock.advance(1_000);
+  expect(await result).toBe(42);
+  expect(provider.releases).toHaveLength(errors.length + 1);
+  expect(ends).toEqual(["holdfast:released"]);
+});
+
+test("a release that is never applied resolves with unknown, and continues in the background", async () => {
+  const { provider, locks, clock } = setUp();
+  const lease = await locks.acquire("a");
+  provider.faults.release = () => Promise.reject(NOT_SENT);
+  const outcome = lease.release();
+  await clock.advance(0);
+  await clock.advance(250);
+  expect(await outcome).toBe("unknown");
+  delete provider.faults.release;
+  await clock.advance(1_000);
+  expect((await locks.inspect("a")).held).toBe(false);
+});
+
+test("G-22 an owner's release that was not applied is repeated as a first release", async () => {
+  const { provider, locks, clock } = setUp();
+  provider.faults.release = (_, real) =>
+    provider.releases.length === 1 ? Promise.reject(NOT_SENT) : real();
+  const outcome = locks.owned("a", "nobody").release();
+  await clock.advance(0);
+  await clock.advance(100);
+  expect(await outcome).toBe("absent");
+});
+
+test("G-22 a bridge reports no loss if only one of its backends applied the first release", async () => {
+  const from = faultyProvider();
+  const { clock } = from;
+  const to = faultyProvider(clock);
+  from.faults.release = (_, real) =>
+    from.releases.length === 1 ? Promise.reject(NOT_SENT) : real();
+  const result = createLocks({ provider: bridge({ from, to, id: "move" }) }).using("a", () => 42);
+  await clock.advance(0);
+  await clock.advance(1_000);
+  expect(await result).toBe(42);
 });
 
 test("G-17 a repeated final renewal that finds the minimum hold over is no loss", async () => {

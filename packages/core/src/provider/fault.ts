@@ -45,6 +45,14 @@ export function isBackendFault(cause: unknown): boolean {
 }
 
 /**
+ * True if a provider has classified the failure as not applied. The outcome alone proves nothing, because it is the
+ * default of every `LockError`.
+ */
+export function isNotApplied(error: unknown): error is LockError {
+  return LockError.is(error) && error.outcome === "not-applied" && isBackendFault(error.cause);
+}
+
+/**
  * Converts a fault to a `LockError`. Pass `outcome` to override the fault's, for example if the request was never
  * sent.
  *

@@ -328,8 +328,9 @@ export interface LockProvider extends AsyncDisposable, QuorumMembership {
 
   /**
    * Releases the lock only if the request's holder has it. Must be idempotent, and must accept a holder that never
-   * received a grant. A rejection counts as `unknown`. Reject with `PROVIDER_CLOSED` if the user has closed the
-   * client, so that `close()` does not wait for retries.
+   * received a grant. If the release certainly did not run, reject with a `faultError` whose outcome is `not-applied`:
+   * core then repeats it as a first release, whose `absent` is a loss. Any other rejection counts as `unknown`. Reject
+   * with `PROVIDER_CLOSED` if the user has closed the client, so that `close()` does not wait for retries.
    */
   release(request: ReleaseRequest): Reply<ReleaseOutcome>;
 

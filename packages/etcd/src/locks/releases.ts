@@ -42,6 +42,8 @@ export class Releases {
       return outcome;
     } catch (error) {
       if (!LockError.is(error)) throw error;
+      // Core repeats this as a first release, so no keepalive may delete the key before it.
+      if (!inDoubt && error.outcome === "not-applied" && reasonOf(error) !== "CLOSED") throw error;
       // Mark the claim as expired, so that the next keepalive of its lease retries the deletion.
       if (claim !== undefined) claim.validUntilMs = 0;
       if (reasonOf(error) !== "CLOSED") return "unknown";

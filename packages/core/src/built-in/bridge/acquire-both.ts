@@ -1,4 +1,5 @@
 import { LockError } from "../../api/lock-error.ts";
+import { isNotApplied } from "../../provider/fault.ts";
 import type {
   AcquireRequest,
   Grant,
@@ -127,8 +128,12 @@ async function releaseOrThrow(
   request: AcquireRequest,
   grant: Grant,
 ): Promise<void> {
-  const outcome = await provider.release({ ...claimOf(request, grant), inDoubt: false });
-  if (outcome !== "unknown") return;
+  try {
+    const outcome = await provider.release({ ...claimOf(request, grant), inDoubt: false });
+    if (outcome !== "unknown") return;
+  } catch (error) {
+    if (!isNotApplied(error)) throw error;
+  }
   throw unavailable(
     request,
     `was refused by the new backend, and ${provider.name} did not confirm its release`,

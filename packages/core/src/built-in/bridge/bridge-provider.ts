@@ -1,5 +1,6 @@
 import { LockError } from "../../api/lock-error.ts";
 import { addressOfAll } from "../../provider/address.ts";
+import { isNotApplied } from "../../provider/fault.ts";
 import type {
   AcquireRequest,
   BreakTarget,
@@ -119,7 +120,13 @@ class Bridge implements BridgeProvider {
   async release(request: ReleaseRequest): Promise<ReleaseOutcome> {
     const releaseOn = async (side: "from" | "to") =>
       await this.#sides[side].release(requestOn(side, request));
-    const outcomes = await Promise.all([releaseOn("to"), releaseOn("from")]);
+    const outcomes = await Promise.all([releaseOn("to"), releaseOn("from")]).catch(
+      (error: unknown) => {
+        // The other backend may have released its part, so a repeat would not be a first release.
+        if (isNotApplied(error)) return ["unknown"];
+        throw error;
+      },
+    );
     if (outcomes.includes("unknown")) return "unknown";
     return outcomes.includes("absent") ? "absent" : "released";
   }

@@ -1,4 +1,5 @@
 import { LockError } from "../../api/lock-error.ts";
+import { isNotApplied } from "../../provider/fault.ts";
 import type {
   AcquireRequest,
   BreakTarget,
@@ -140,6 +141,7 @@ class TableProvider implements FencedProvider {
         : releaseLease(this.#batcher, { name, id: entryId(holderId), readsBack }));
     } catch (error) {
       if (LockError.is(error) && error.code === "PROVIDER_CLOSED") throw error;
+      if (!inDoubt && isNotApplied(error)) throw error;
       return "unknown";
     } finally {
       this.#reservation?.forget(request);

@@ -34,6 +34,10 @@ interface PendingRelease {
   /** True if the provider's client is closed, so that no attempt can succeed until it is reopened. */
   isClosed: boolean;
   isConfirmed: boolean;
+  /** True once an attempt has ended that may have released the lock. */
+  mayHaveRun: boolean;
+  /** True if the request was in doubt from the start, or an attempt has failed. */
+  isOpen: boolean;
   readonly settled: (outcome: ReleaseOutcome) => void;
 }
 
@@ -76,8 +80,8 @@ export class InDoubt {
 
   /**
    * Retries a release until the backend responds. Resolves with the outcome, or with `unknown` after the TTL. A
-   * request with `inDoubt: false` is first sent as an ordinary release. If the client is closed, the promise resolves
-   * early and the retries continue. Never rejects.
+   * request with `inDoubt: false` is sent as an ordinary release until an attempt may have run. If the client is
+   * closed, the promise resolves early and the retries continue. Never rejects.
    */
   release(request: ReleaseRequest, trace?: CallTrace, tried?: () => void): Promise<ReleaseOutcome> {
     return new Promise((settled) => this.#try(this.#add(request, trace, settled), tried));
@@ -129,6 +133,8 @@ export class InDoubt {
       timer: undefined,
       isClosed: false,
       isConfirmed: false,
+      mayHaveRun: false,
+      isOpen: false,
       settled,
     };
     this.#pending.add(entry);
@@ -157,7 +163,7 @@ export class InDoubt {
   #tried(entry: PendingRelease, response: ReleaseAnswer): void {
     if (!this.#pending.has(entry)) return;
     entry.isClosed = response === "closed";
-    if (response !== "unknown" && response !== "closed") {
+    if (response === "released" || response === "absent") {
       this.#settle(entry, response);
       return;
     }
@@ -165,10 +171,9 @@ export class InDoubt {
       entry.settled("unknown");
       this.#notifyIfDrained();
     }
-    if (!entry.request.inDoubt) {
-      entry.request = { ...entry.request, inDoubt: true };
-      this.#open(entry);
-    }
+    entry.mayHaveRun ||= response !== "not-applied";
+    if (entry.mayHaveRun) entry.request = { ...entry.request, inDoubt: true };
+    if (!entry.isOpen) this.#open(entry);
     const { elapsed, clock, random } = this.#settings;
     const isOver = this.#isStopped || elapsed.nowSampledMs() >= entry.untilMs;
     if (isOver) {
@@ -180,6 +185,7 @@ export class InDoubt {
   }
 
   #open(entry: PendingRelease): void {
+    entry.isOpen = true;
     this.#unknownCount += 1;
     this.#publish(entry, "opened");
   }
@@ -188,12 +194,12 @@ export class InDoubt {
     entry.timer?.cancel();
     entry.isConfirmed = outcome !== "unknown";
     this.#pending.delete(entry);
-    if (entry.request.inDoubt) {
+    if (entry.isOpen) {
       this.#unknownCount -= 1;
       this.#publish(entry, outcome === "unknown" ? "given-up" : "settled");
     }
     // A repeat also finds the lock absent if an earlier attempt released it.
-    entry.settled(outcome === "absent" && entry.backoff !== undefined ? "unknown" : outcome);
+    entry.settled(outcome === "absent" && entry.mayHaveRun ? "unknown" : outcome);
     this.#notifyIfDrained();
   }
 

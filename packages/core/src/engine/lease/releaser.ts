@@ -1,4 +1,5 @@
 import { LockError } from "../../api/lock-error.ts";
+import { isNotApplied } from "../../provider/fault.ts";
 import type {
   LockProvider,
   ReleaseOutcome,
@@ -12,8 +13,11 @@ type ReleaserSettings = Pick<Settings, "clock" | "releaseTimeoutMs"> & {
   readonly provider: Pick<LockProvider, "release">;
 };
 
-/** `closed` is an unknown outcome that persists for as long as the provider's client is closed. */
-export type ReleaseAnswer = ReleaseOutcome | "closed";
+/**
+ * `closed` is an unknown outcome that persists for as long as the provider's client is closed. `not-applied` means that
+ * the release certainly did not run.
+ */
+export type ReleaseAnswer = ReleaseOutcome | "closed" | "not-applied";
 
 /** Sends releases, each bounded by `releaseTimeoutMs`. */
 export class Releaser {
@@ -26,8 +30,8 @@ export class Releaser {
   }
 
   /**
-   * Sends one release. Never rejects: every failure counts as `unknown`. `onResponse` runs synchronously with the
-   * response and produces the result.
+   * Sends one release. Never rejects. `onResponse` runs synchronously with the response and
+   * produces the result.
    */
   release<Result = ReleaseAnswer>(
     request: ReleaseRequest,
@@ -77,7 +81,8 @@ function identity(response: ReleaseAnswer): ReleaseAnswer {
 }
 
 function outcomeOfError(error: unknown): ReleaseAnswer {
-  return LockError.is(error) && error.code === "PROVIDER_CLOSED" ? "closed" : "unknown";
+  if (LockError.is(error) && error.code === "PROVIDER_CLOSED") return "closed";
+  return isNotApplied(error) ? "not-applied" : "unknown";
 }
 
 /** An unrecognized reply counts as `unknown`. */

@@ -1,4 +1,4 @@
-import type { ReleaseOutcome, Reply } from "../../provider/provider.ts";
+import type { ReleaseOutcome, ReleaseRequest, Reply } from "../../provider/provider.ts";
 import { waitAtMost } from "../../time/waits.ts";
 import type { Settings } from "../options/settings.ts";
 import { isReadLock, unitsOf } from "../options/share-options.ts";
@@ -18,6 +18,8 @@ import { NewRelease } from "./requests.ts";
  * when the handler returns, which would leave the lock held for its TTL.
  */
 const REPEAT_WITHIN_MS = 1_000;
+/** How long a release waits for further repeats if its first repeat did not run either. */
+const LATER_REPEATS_MS = 250;
 /** The `why` of a loss that the release revealed. */
 const GONE_AT_RELEASE = "absent at release";
 
@@ -110,6 +112,7 @@ export class Releases {
     const sentAtMs = settings.clock.monotonicMs();
     const reply = releaser.release(request, (response): Reply<ReleaseOutcome> => {
       if (response === "released" || response === "absent") return this.#finish(holding, response);
+      if (response === "not-applied") return this.#repeat(holding, request, sentAtMs);
       const { tried } = inDoubt.begin({ ...request, inDoubt: true }, holding.trace);
       this.#finish(holding, "unknown");
       const endsAtMs = sentAtMs + Math.min(REPEAT_WITHIN_MS, settings.releaseTimeoutMs);
@@ -120,6 +123,28 @@ export class Releases {
     return reply === "released"
       ? RELEASED
       : Promise.resolve<ReleaseOutcome>(reply as Reply<ReleaseOutcome>);
+  }
+
+  /** Repeats a release that did not run. Its caller waits, because the response can still reveal a loss (G-22). */
+  async #repeat(
+    holding: Holding,
+    request: ReleaseRequest,
+    sentAtMs: number,
+  ): Promise<ReleaseOutcome> {
+    const { inDoubt, settings } = this.#services;
+    const { clock, releaseTimeoutMs } = settings;
+    const leftMs = (): number => Math.max(0, sentAtMs + releaseTimeoutMs - clock.monotonicMs());
+    let outcome: ReleaseOutcome = "unknown";
+    let onTried = (): void => undefined;
+    const tried = new Promise<void>((resolve) => {
+      onTried = resolve;
+    });
+    const settled = inDoubt.release(request, holding.trace, onTried).then((result) => {
+      outcome = result;
+    });
+    await waitAtMost(clock, leftMs(), tried);
+    await waitAtMost(clock, Math.min(leftMs(), LATER_REPEATS_MS), settled);
+    return this.#finish(holding, outcome);
   }
 
   #begin(holding: Holding, sendsRelease: boolean): void {

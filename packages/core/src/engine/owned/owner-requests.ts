@@ -1,6 +1,6 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { OwnedGrant } from "../../api/owned-lock.ts";
-import { faultError } from "../../provider/fault.ts";
+import { faultError, isNotApplied } from "../../provider/fault.ts";
 import type { Claim, Grant, ReleaseOutcome } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
 import { composeToken } from "../../support/fencing-token.ts";
@@ -59,13 +59,17 @@ export class OwnerRequests {
   async release(): Promise<ReleaseOutcome> {
     const { provider, defaults } = this.#settings;
     const request = { ...this.#claim(defaults.ttlMs), inDoubt: false };
-    let sentCount = 0;
+    let mayHaveRun = false;
     const send = async (): Promise<ReleaseOutcome> => {
-      sentCount += 1;
-      const outcome = await provider.release(request);
-      if (outcome === "unknown") throw this.#unknown("UNCONFIRMED", "the release is unconfirmed");
-      // An earlier copy may have released the lock.
-      return outcome === "absent" && sentCount > 1 ? "unknown" : outcome;
+      try {
+        const outcome = await provider.release(request);
+        if (outcome === "unknown") throw this.#unknown("UNCONFIRMED", "the release is unconfirmed");
+        // An earlier copy may have released the lock.
+        return outcome === "absent" && mayHaveRun ? "unknown" : outcome;
+      } catch (error) {
+        mayHaveRun ||= !isNotApplied(error);
+        throw error;
+      }
     };
     return await withRepeats(this.#settings, "read", send).catch(() => "unknown");
   }
