@@ -177,7 +177,8 @@ describe("on a contended name", () => {
     await clock.advance(5);
     third.resolve(FREE);
     expect(await answer).toMatchObject({ granted: true });
-    await clock.advance(500);
+    // Repairs begin after 50 ms.
+    await clock.advance(49);
     expect(asked()).toEqual([1, 2, 1]);
   });
 

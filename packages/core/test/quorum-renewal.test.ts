@@ -175,18 +175,20 @@ test("G-06 a repair that arrives after the release is released", async () => {
   expect(others).toEqual(["plain", "plain"]);
 });
 
-test("G-04 only members that have not issued a higher token are repaired", async () => {
+test("G-04 a repair never lowers the token of a member", async () => {
   const { clock, members, provider } = await held(5);
   const { fencingToken } = await provider.inspect("a");
   const [first, second] = members as [FaultyMember, FaultyMember];
   for (const member of [first, second]) await member.breakLock("a", { incarnation: "any" });
   const successor = attempt("successor", { proposal: 10n ** 18n });
-  await granted(second.inner.tryAcquire(successor));
+  const { fencingToken: successorToken } = await granted(second.inner.tryAcquire(successor));
   await second.inner.release(giveBack(successor));
   expect(await provider.renew([mine])).toMatchObject([{ status: "renewed" }]);
   await clock.advance(0);
-  expect(await holders(members)).toEqual([1, 3, 4, 5]);
+  expect(await holders(members)).toEqual([1, 2, 3, 4, 5]);
   expect((await first.inspect("a")).fencingToken).toBe(fencingToken);
+  const raised = (await second.inspect("a")).fencingToken;
+  expect(raised).toBeGreaterThan(successorToken as bigint);
 });
 
 test("G-03 a member has at most one repair in flight", async () => {

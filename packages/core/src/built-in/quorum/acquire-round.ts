@@ -8,6 +8,7 @@ import { Ballot, inStates, isUndecided, largestToken, permanentFaults } from "./
 import {
   claimOf,
   forMembers,
+  isSuperseded,
   type QuorumHolding,
   raiseToken,
   requestVote,
@@ -15,6 +16,7 @@ import {
 } from "./quorum-holding.ts";
 import type { Joined } from "./quorum-member.ts";
 import { memberTimeoutMs } from "./quorum-options.ts";
+import { repairSoon } from "./repair.ts";
 import type { RoundHost, RoundOptions } from "./round-context.ts";
 import { grantOf, isBlocked, outcomeOf, refusalOf } from "./round-outcome.ts";
 import { sameServer } from "./same-server.ts";
@@ -167,6 +169,7 @@ export class AcquireRound {
     if (answer.granted && answer.serverTimeMs !== undefined) {
       this.#host.offsets.record(ballot.member, answer.sentAtMs, answer.serverTimeMs);
     }
+    if (this.#isWon) this.#answeredLate(ballot, answer);
     if (this.#isOver || ballot.state !== "pending") return;
     if (answer.granted) {
       if (this.#ballots.some(({ hasNewIdentity }) => hasNewIdentity)) {
@@ -180,6 +183,11 @@ export class AcquireRound {
       ballot.refused(answer, this.#host.settings.clock.wallMs());
     }
     this.#decide();
+  }
+
+  #answeredLate(ballot: Ballot, answer: Answer): void {
+    if (answer.granted) this.#repairIfOutvoted(ballot, answer.fencingToken);
+    else if (answer.why === "held") this.#repairIfOutvoted(ballot, undefined);
   }
 
   /** Whether to retry a member that refused. Attempts that did not get the lead's vote soon release their locks. */
@@ -310,7 +318,19 @@ export class AcquireRound {
     this.#isWon = true;
     this.#holding.token = fencingToken;
     this.#holding.isWon = true;
+    for (const ballot of this.#ballots) {
+      const isAnswered = ballot.state === "held" || ballot.heldCount > 0 || ballot.seat.isGranted;
+      if (isAnswered && ballot.seat.open === 0) this.#repairIfOutvoted(ballot, ballot.token);
+    }
     this.#resolve(grant);
+  }
+
+  /** Repairs a member whose response shows a rival's vote: a refusal, or a grant with a larger token. */
+  #repairIfOutvoted({ seat }: Ballot, token: bigint | undefined): void {
+    const holding = this.#holding;
+    if (this.#request.share || (seat.isGranted && !isSuperseded(holding, seat, token))) return;
+    const { settings, majority } = this.#host;
+    repairSoon({ request: this.#request, holding }, seat, { clock: settings.clock, majority });
   }
 
   #lose(why?: Refusal["why"]): void {

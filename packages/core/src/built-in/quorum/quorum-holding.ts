@@ -12,6 +12,7 @@ import type {
   Reply,
 } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
+import type { Timer } from "../../time/clock.ts";
 import type { QuorumMember } from "./quorum-member.ts";
 
 /**
@@ -35,6 +36,26 @@ export interface Seat {
   isLost: boolean;
   /** Absent until the first renewal. */
   renewals?: OpenRenewals;
+  /** True if the member granted the lock earlier, and has refused a repair since. */
+  wasGranted?: boolean;
+  /** The member's token, if it exceeds the lease's although the lock has had no other holder. */
+  acceptedToken?: bigint | undefined;
+  /** The next repair after a split vote. */
+  repairTimer?: Timer;
+}
+
+/**
+ * True if a member's token may show that another holder has used the member since this lease began. That holder's
+ * token is at least `token + 1`, so a lock granted afterwards has at least `token + 2`. Counting such a vote would
+ * revive an expired lease.
+ */
+export function isSuperseded(
+  { token }: QuorumHolding,
+  { acceptedToken }: Seat,
+  memberToken: bigint | undefined,
+): boolean {
+  if (token === undefined || memberToken === undefined) return false;
+  return memberToken > token + 1n && memberToken !== acceptedToken;
 }
 
 export function renewalsOf(seat: Seat): OpenRenewals {
@@ -80,6 +101,10 @@ export interface QuorumHolding {
   isWon: boolean;
   /** True once the holder has released the lock. No acquire request may be sent after that. */
   isReleased: boolean;
+  /** True once a renewal has been sent. Renewals repair the members from then on. */
+  isRenewed?: boolean;
+  /** True if a member that lost the lock has voted for another holder since. */
+  hasRival?: boolean;
   /** The release in progress, shared by concurrent callers. */
   release: Promise<ReleaseOutcome> | undefined;
 }
@@ -139,6 +164,7 @@ export function requestVote(
     seat.open -= 1;
     // A late refusal of an earlier request must not overwrite the grant of a later request.
     if (!answer.granted && number !== seat.requestCount) return answer;
+    if (seat.isGranted && !answer.granted) seat.wasGranted = true;
     seat.isGranted = answer.granted;
     if (answer.granted) seat.isLost = false;
     seat.state = answer.granted ? answer.state : undefined;

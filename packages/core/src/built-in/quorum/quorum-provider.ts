@@ -46,7 +46,6 @@ import {
 } from "./quorum-queries.ts";
 import { releaseEverywhere } from "./release-round.ts";
 import { RenewalRound } from "./renewal-round.ts";
-import { repair } from "./repair.ts";
 import type { RoundHost } from "./round-context.ts";
 import { Turns } from "./turns.ts";
 
@@ -214,8 +213,7 @@ export class QuorumProvider implements LockProvider, RoundHost {
     const leases = requests.map((request) => ({ request, holding: this.#holdingOf(request) }));
     // No release follows a final renewal, so the turn has to pass to the next waiter here.
     for (const { holderId, isFinal } of requests) if (isFinal) this.#turns.released(holderId);
-    const round = new RenewalRound(this, leases, (lease, seat) => void repair(lease, seat));
-    return await round.run();
+    return await new RenewalRound(this, leases).run();
   }
 
   release(request: ReleaseRequest): Promise<ReleaseOutcome> {
@@ -253,7 +251,8 @@ export class QuorumProvider implements LockProvider, RoundHost {
   }
 
   async #release(holding: QuorumHolding, request: ReleaseRequest): Promise<ReleaseOutcome> {
-    const outcome = await releaseEverywhere(holding, request, this.majority);
+    const options = { majority: this.majority, random: this.settings.random };
+    const outcome = await releaseEverywhere(holding, request, options);
     if (outcome !== "unknown") {
       this.#holdings.delete(request.holderId);
       return outcome;

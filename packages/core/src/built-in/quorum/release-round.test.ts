@@ -27,7 +27,9 @@ function round(answers: readonly Answer[], inDoubt = false) {
   const members = providers.map((one, index) => new QuorumMember(index, one, settings));
   const seats = newSeats(members, 0);
   for (const [index, seat] of seats.entries()) seat.isGranted = answers[index] !== "none";
-  const isNothing = { isWon: true, isReleased: true, release: undefined, token: undefined };
+  const majority = Math.floor(answers.length / 2) + 1;
+  const isWon = seats.filter(({ isGranted }) => isGranted).length >= majority;
+  const isNothing = { isWon, isReleased: true, release: undefined, token: undefined };
   const holding: QuorumHolding = {
     name: "a",
     holderId: "mine",
@@ -35,9 +37,8 @@ function round(answers: readonly Answer[], inDoubt = false) {
     endsAtMs: 1_000,
     ...isNothing,
   };
-  const majority = Math.floor(answers.length / 2) + 1;
   let outcome: ReleaseOutcome | "pending" = "pending";
-  void releaseEverywhere(holding, { ...CLAIM, inDoubt }, majority).then((said) => {
+  void releaseEverywhere(holding, { ...CLAIM, inDoubt }, { ...settings, majority }).then((said) => {
     outcome = said;
   });
   return {
@@ -56,7 +57,8 @@ describe("a quorum release", () => {
     [["released", "released", "none"], "released"],
     [["released", "absent", "absent"], "absent"],
     [["released", "none", "none"], "absent"],
-    [["absent", "none", "later"], "absent"],
+    [["absent", "none", "later"], "pending"],
+    [["absent", "none", "absent"], "absent"],
     [["released", "released", "later"], "released"],
     [["released", "absent", "later"], "pending"],
     [["released", "later", "later"], "pending"],

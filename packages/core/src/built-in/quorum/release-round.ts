@@ -1,10 +1,12 @@
 import type { ReleaseOutcome, ReleaseRequest } from "../../provider/provider.ts";
-import type { QuorumHolding } from "./quorum-holding.ts";
+import type { Random } from "../../support/random.ts";
+import { isWitness, lookForRival } from "./loss-evidence.ts";
+import type { QuorumHolding, Seat } from "./quorum-holding.ts";
 
 /**
  * Releases a lock on every member that may have it. Returns `released` if a majority released it,
- * and `absent` if no majority held it. Each member's release is retried in the background until the
- * member responds or the TTL has passed.
+ * and `absent` if too many members have lost it. Each member's release is retried in the background
+ * until the member responds or the TTL has passed.
  *
  * A normal release resolves as soon as the result is certain. An in-doubt release waits for all
  * members, because any of them could still hold the abandoned lock.
@@ -12,35 +14,39 @@ import type { QuorumHolding } from "./quorum-holding.ts";
 export function releaseEverywhere(
   holding: QuorumHolding,
   request: ReleaseRequest,
-  majority: number,
+  { majority, random }: { readonly majority: number; readonly random: Random },
 ): Promise<ReleaseOutcome> {
   const { seats } = holding;
+  const toleratedCount = seats.length - majority;
   return new Promise((resolve) => {
+    const lacking: Seat[] = [];
     let released = 0;
-    let absent = 0;
-    let pending = 0;
-    let isOver = false;
-    const end = (outcome: ReleaseOutcome): void => {
-      isOver = true;
-      resolve(outcome);
-    };
+    let lost = 0;
+    let pending = seats.length;
     const decide = (): void => {
-      if (isOver || (request.inDoubt && pending > 0)) return;
-      if (released >= majority) end("released");
-      else if (absent > seats.length - majority) end("absent");
-      else if (pending === 0) end("unknown");
+      if (request.inDoubt && pending > 0) return;
+      if (released >= majority) resolve("released");
+      else if (lost > toleratedCount) resolve("absent");
+      else if (pending === 0) resolve(withoutMajority());
     };
-    const count = (outcome: ReleaseOutcome): void => {
+    const withoutMajority = async (): Promise<ReleaseOutcome> => {
+      if (lacking.length <= toleratedCount) return "unknown";
+      await lookForRival(holding, lacking, { request, random });
+      if (holding.hasRival) return "absent";
+      return released + lacking.length === seats.length ? "released" : "unknown";
+    };
+    const count = (seat: Seat, outcome: ReleaseOutcome): void => {
       pending -= 1;
       if (outcome === "released") released += 1;
-      if (outcome === "absent") absent += 1;
+      if (outcome === "absent") lacking.push(seat);
+      if (outcome === "absent" && (request.inDoubt || isWitness(holding, seat))) lost += 1;
       decide();
     };
-    pending = seats.length;
     for (const seat of seats) {
+      seat.repairTimer?.cancel();
       const leaving = seat.member.leave(seat, request, request.inDoubt);
-      if (typeof leaving === "string") count(leaving);
-      else void leaving.then(count);
+      if (typeof leaving === "string") count(seat, leaving);
+      else void leaving.then((outcome) => count(seat, outcome));
     }
   });
 }

@@ -4,10 +4,18 @@ import type { RenewOutcome, RenewRequest } from "../../provider/provider.ts";
 import { renewAt } from "../../provider/renew-together.ts";
 import type { Timer } from "../../time/clock.ts";
 import { startPatientTimer } from "../../time/patient-timer.ts";
-import { claimOf, type QuorumHolding, renewalsOf, type Seat } from "./quorum-holding.ts";
+import { isWitness, lookForRival } from "./loss-evidence.ts";
+import {
+  claimOf,
+  isSuperseded,
+  type QuorumHolding,
+  renewalsOf,
+  type Seat,
+} from "./quorum-holding.ts";
 import type { Joined } from "./quorum-member.ts";
 import { memberTimeoutMs } from "./quorum-options.ts";
 import { reasonOf } from "./reason.ts";
+import { repair } from "./repair.ts";
 import type { RoundHost } from "./round-context.ts";
 
 /** One lease in a renewal round. */
@@ -16,9 +24,6 @@ export interface Renewable {
   readonly holding: QuorumHolding;
 }
 
-/** Called for a member that lost a lease which a majority renewed. */
-export type OnMissing = (lease: Renewable, seat: Seat) => void;
-
 /** The TTL of a final renewal may be very short, so its timeout is based on at least this TTL. */
 const FINAL_TIMEOUT_TTL_MS = 10_000;
 
@@ -26,8 +31,8 @@ type Renewed = RenewOutcome & { readonly status: "renewed" };
 
 /**
  * Renews a batch of leases on all members. A lease is renewed if a majority renews it, with its
- * validity measured from the start of the round. It is lost if too many members report it as lost
- * for a majority to remain. Otherwise the outcome is unknown and the previous deadline applies.
+ * validity measured from the start of the round. It is lost if too many members have lost it for
+ * a majority to remain. Otherwise the outcome is unknown and the previous deadline applies.
  *
  * Each renewal also raises the member's token to the lease's token, so late and repaired grants
  * count like any other. A member that lost the lock is repaired only after a majority has renewed
@@ -36,16 +41,14 @@ type Renewed = RenewOutcome & { readonly status: "renewed" };
 export class RenewalRound {
   readonly #host: RoundHost;
   readonly #tallies: readonly Tally[];
-  readonly #onMissing: OnMissing;
   readonly #startedAtMs: number;
   #pending = 0;
   #resolve!: (outcomes: readonly RenewOutcome[]) => void;
   #timer: Timer | undefined;
   #isOver = false;
 
-  constructor(host: RoundHost, leases: readonly Renewable[], onMissing: OnMissing) {
+  constructor(host: RoundHost, leases: readonly Renewable[]) {
     this.#host = host;
-    this.#onMissing = onMissing;
     this.#startedAtMs = host.settings.clock.monotonicMs();
     const memberCount = leases[0]?.holding.seats.length ?? 0;
     this.#tallies = leases.map((lease) => new Tally(host, lease, memberCount));
@@ -94,7 +97,14 @@ export class RenewalRound {
   }
 
   #repair(tally: Tally): void {
-    if (tally.isRenewed) for (const seat of tally.takeMissing()) this.#onMissing(tally.lease, seat);
+    const { majority, settings } = this.#host;
+    const { lease } = tally;
+    if (tally.isRenewed) for (const seat of tally.takeMissing()) void repair(lease, seat, majority);
+    else if (tally.mayBeLost) {
+      // Core retries the renewal, which then counts every member if there is a rival.
+      const options = { request: lease.request, random: settings.random };
+      void lookForRival(lease.holding, tally.takeMissing(), options);
+    }
   }
 
   #timeoutMs(): number {
@@ -116,6 +126,7 @@ class Tally {
   /** The TTL to which a late request could shorten an extended lock, by member index. */
   readonly #shorterTtlsMs = new Map<number, number>();
   #missing: Seat[] = [];
+  #lackingCount = 0;
   #lostCount = 0;
   #lostWhy = "";
   /** Why each member did not renew the lease, by member index. */
@@ -125,6 +136,8 @@ class Tally {
     this.#host = host;
     this.lease = lease;
     this.#memberCount = memberCount;
+    lease.holding.isRenewed = true;
+    for (const seat of lease.holding.seats) seat.repairTimer?.cancel();
   }
 
   /** Builds the request for one member, with that member's state and the lease's token. */
@@ -159,13 +172,13 @@ class Tally {
     const seat = this.lease.holding.seats[index];
     if (seat === undefined || identity === undefined) return;
     if (outcome?.status === "lost") {
-      this.#missing.push(seat);
-      this.#lost(index, outcome.why);
+      this.#lacks(seat, outcome.why);
     } else if (outcome?.status === "renewed") {
       seat.isGranted = true;
       seat.isLost = false;
-      if (this.#wasSuperseded(outcome)) this.#lost(index, "another held it since");
-      else this.#count(index, identity, outcome);
+      if (isSuperseded(this.lease.holding, seat, outcome.fencingToken)) {
+        this.#lacks(seat, "another held it since");
+      } else this.#count(index, identity, outcome);
     } else if (outcome?.status === "unknown") this.#objections.set(index, reasonOf(outcome.cause));
   }
 
@@ -176,18 +189,11 @@ class Tally {
     this.#renewed.set(index, { ...outcome, validMs });
   }
 
-  /**
-   * True if another holder has used the member since this lease began. That holder's token is at
-   * least `token + 1`, so a lock repaired afterwards has at least `token + 2`. Counting such a vote
-   * would revive an expired lease.
-   */
-  #wasSuperseded({ fencingToken }: Renewed): boolean {
-    const { token } = this.lease.holding;
-    return token !== undefined && fencingToken !== undefined && fencingToken > token + 1n;
-  }
-
-  #lost(index: number, why: string): void {
-    this.#objections.set(index, why);
+  #lacks(seat: Seat, why: string): void {
+    this.#objections.set(seat.member.index, why);
+    this.#missing.push(seat);
+    this.#lackingCount += 1;
+    if (!isWitness(this.lease.holding, seat)) return;
     this.#lostCount += 1;
     this.#lostWhy = why;
   }
@@ -207,6 +213,11 @@ class Tally {
 
   get #isLost(): boolean {
     return this.#lostCount > this.#memberCount - this.#host.majority;
+  }
+
+  /** True if the lease would be lost if the members that never held it counted. */
+  get mayBeLost(): boolean {
+    return !this.#isLost && this.#lackingCount > this.#memberCount - this.#host.majority;
   }
 
   get isDecided(): boolean {

@@ -35,7 +35,7 @@ async function missing(token: bigint | undefined) {
 
 test("a repair uses the same member interface as a vote", async () => {
   const { asked, askedAsItself, seat, lease } = await missing(7n);
-  await repair(lease, seat);
+  await repair(lease, seat, 1);
   const request = { ...CLAIM, mode: "exclusive", renewable: true, restore: 7n };
   expect([asked, askedAsItself]).toStrictEqual([[request], []]);
   expect([seat.isGranted, seat.isRepairing]).toEqual([true, false]);
@@ -43,16 +43,16 @@ test("a repair uses the same member interface as a vote", async () => {
 
 test("a lease without a token is repaired without a token", async () => {
   const { asked, seat, lease } = await missing(undefined);
-  await repair(lease, seat);
+  await repair(lease, seat, 1);
   expect(asked.map((request) => "restore" in request)).toEqual([false]);
 });
 
 test("a lease that was released or is being repaired is not repaired", async () => {
   const released = await missing(7n);
   released.lease.holding.isReleased = true;
-  await repair(released.lease, released.seat);
+  await repair(released.lease, released.seat, 1);
   const repairing = await missing(7n);
   repairing.seat.isRepairing = true;
-  await repair(repairing.lease, repairing.seat);
+  await repair(repairing.lease, repairing.seat, 1);
   expect([released.asked, repairing.asked]).toEqual([[], []]);
 });

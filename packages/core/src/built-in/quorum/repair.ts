@@ -1,29 +1,88 @@
-import { requestVote, type Seat, wouldShorten } from "./quorum-holding.ts";
+import type { AcquireRequest, Grant, Refusal } from "../../provider/provider.ts";
+import type { Clock } from "../../time/clock.ts";
+import { isSuperseded, requestVote, type Seat, wouldShorten } from "./quorum-holding.ts";
 import type { Renewable } from "./renewal-round.ts";
 
+/** The delays before the repairs that follow a split vote. The rival needs a round trip or two to release its votes. */
+const EARLY_DELAYS_MS: readonly number[] = [50, 100, 200, 400];
+
 /**
- * Restores a lease on a member that lost it, so that the lease survives another member's failure.
+ * Restores a lease on a member that lacks it, so that the lease survives another member's failure.
  * The member votes again from the next renewal. Shared leases are not restored, because there is no
  * way to tell whether a writer has used the member in the meantime.
  */
-export async function repair({ request, holding }: Renewable, seat: Seat): Promise<void> {
-  if (holding.isReleased || seat.isRepairing || request.share) return;
-  const { name, holderId, ttlMs } = request;
-  if (wouldShorten(seat, request)) return;
-  const { provider } = seat.member.joined ?? seat.member;
+export async function repair(lease: Renewable, seat: Seat, majority: number): Promise<void> {
+  const { request, holding } = lease;
+  if (seat.isRepairing || request.share || !mayAsk(lease, seat)) return;
+  const { token } = holding;
   seat.isRepairing = true;
   try {
-    await requestVote(seat, provider, {
-      name,
-      holderId,
-      ttlMs,
-      mode: "exclusive",
-      renewable: !request.isFinal,
-      ...(holding.token === undefined ? {} : { restore: holding.token }),
-    });
+    let answer = await ask(lease, seat, token === undefined ? {} : { restore: token });
+    // The member is free, but has issued a larger token. That is usual after a split vote.
+    const isOvertaken = !answer.granted && answer.why === "held" && !answer.retryAfterMs;
+    if (isOvertaken && token !== undefined && mayAsk(lease, seat)) {
+      answer = await ask(lease, seat, { proposal: token });
+    }
+    const larger = answer.granted ? answer.fencingToken : undefined;
+    if (isSuperseded(holding, seat, larger) && (await isStillHeld(lease, majority))) {
+      seat.acceptedToken = larger;
+    }
   } catch {
     // The next renewal retries the repair.
   }
   seat.isRepairing = false;
   if (holding.isReleased) void seat.member.leave(seat, request, false);
+}
+
+/**
+ * Repairs a member whose vote did not count for a new lease. Otherwise one failure would end the lease until its first
+ * renewal. Renewals and the release cancel the remaining attempts, so that a short lease costs no further request.
+ */
+export function repairSoon(
+  lease: Renewable,
+  seat: Seat,
+  { clock, majority }: { readonly clock: Clock; readonly majority: number },
+): void {
+  const { holding } = lease;
+  const schedule = (count: number): void => {
+    const delayMs = EARLY_DELAYS_MS[count];
+    if (delayMs === undefined || holding.isReleased || holding.isRenewed) return;
+    const attempt = async (): Promise<void> => {
+      await repair(lease, seat, majority);
+      if (!seat.isGranted) schedule(count + 1);
+    };
+    seat.repairTimer = clock.setTimer(delayMs, () => void attempt(), { ref: false });
+  };
+  if (seat.repairTimer === undefined) schedule(0);
+}
+
+function mayAsk({ request, holding }: Renewable, seat: Seat): boolean {
+  return !holding.isReleased && !wouldShorten(seat, request);
+}
+
+function ask(
+  { request: { name, holderId, ttlMs, isFinal } }: Renewable,
+  seat: Seat,
+  token: Pick<AcquireRequest, "restore" | "proposal">,
+): Promise<Grant | Refusal> {
+  const { provider } = seat.member.joined ?? seat.member;
+  const request = { name, holderId, ttlMs, mode: "exclusive", renewable: !isFinal } as const;
+  return requestVote(seat, provider, { ...request, ...token });
+}
+
+/**
+ * Resolves with true once a majority shows the lease's token. Another holder would have needed one of those members, so
+ * every token that was issued before this call belongs to a failed attempt or an earlier holder.
+ */
+function isStillHeld({ holding }: Renewable, majority: number): Promise<boolean> {
+  const seats = holding.seats.filter(({ isGranted }) => isGranted);
+  const servers = new Set<string>();
+  return new Promise((resolve) => {
+    const inspections = seats.map(async ({ member, acceptedToken = holding.token }) => {
+      const state = await member.provider.inspect?.(holding.name);
+      if (state?.held && state.fencingToken === acceptedToken) servers.add(member.identity);
+      if (servers.size >= majority) resolve(true);
+    });
+    void Promise.allSettled(inspections).then(() => resolve(false));
+  });
 }

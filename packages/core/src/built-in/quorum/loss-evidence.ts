@@ -1,0 +1,44 @@
+import type { Claim } from "../../provider/provider.ts";
+import type { Random } from "../../support/random.ts";
+import { newSeats, type QuorumHolding, requestVote, type Seat } from "./quorum-holding.ts";
+
+/**
+ * Whether it counts toward a loss that this member lacks the lock. A member that never held it counts only once a rival
+ * is known, whose majority it could complete. The votes for an adopted lease are unknown, so every member counts.
+ */
+export function isWitness({ isWon, hasRival }: QuorumHolding, seat: Seat): boolean {
+  return !isWon || hasRival === true || seat.isGranted || seat.wasGranted === true;
+}
+
+/**
+ * Sets `hasRival` if one of these members has voted for another holder since it lost the lock. A member refuses to
+ * restore a token in exactly that case, whereas a restarted member abstains. The request has its own holder ID and is
+ * released at once, so it cannot revive the lease. Never rejects.
+ */
+export async function lookForRival(
+  holding: QuorumHolding,
+  lacking: readonly Seat[],
+  { request, random }: { readonly request: Claim; readonly random: Random },
+): Promise<void> {
+  const { name, ttlMs, share } = request;
+  const check = async (lost: Seat): Promise<void> => {
+    const { member, acceptedToken: restore = holding.token } = lost;
+    const [seat] = newSeats([member], 0) as readonly [Seat];
+    const claim = { name, holderId: random.holderId(), ttlMs, ...(share && { share }) };
+    // Other readers raise the token of a read lock, so only a refusal by a writer counts there.
+    const token = restore === undefined || share ? {} : { restore };
+    const vote = { ...claim, ...token, mode: "exclusive", renewable: false } as const;
+    lost.isRepairing = true;
+    const answer = await requestVote(seat, (member.joined ?? member).provider, vote).catch(
+      () => {},
+    );
+    if (answer?.granted === false && answer.why === "held") holding.hasRival = true;
+    // The next check must not mistake this request for a rival.
+    void Promise.resolve(member.leave(seat, claim, false)).then(() => {
+      lost.isRepairing = false;
+    });
+  };
+  await Promise.all(
+    lacking.filter((seat) => isWitness(holding, seat) && !seat.isRepairing).map(check),
+  );
+}

@@ -1,0 +1,112 @@
+import { describe, expect, test } from "vitest";
+import { createLocks, quorum } from "../src/index.ts";
+import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
+
+/** Acquires a lease with the votes of the first two members, while a rival with a larger token has the third. */
+async function splitWin(isRivalGone: boolean) {
+  const { clock, members, provider } = testQuorum(3);
+  await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
+  const [first, third] = [at(members, 0), at(members, 2)];
+  const rival = attempt("rival", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
+  await granted(third.inner.tryAcquire(rival));
+  const lease = await createLocks({ provider }).acquire("a");
+  const leave = () => third.inner.release(giveBack(rival));
+  if (isRivalGone) await leave();
+  /** Deletes the lock on the first member, and lets another client hold it there and on the third. */
+  const succeed = async (): Promise<void> => {
+    await first.breakLock("a", { incarnation: "any" });
+    await leave();
+    const other = quorum(members);
+    await granted(other.tryAcquire(attempt("successor")));
+    await other.release(giveBack(attempt("successor")));
+  };
+  return { clock, members, lease, first, third, leave, succeed };
+}
+
+describe("after a split vote", () => {
+  test.each(["down", "silent", "restarted"] as const)(
+    "G-03 the lease survives when a member that voted for it is %s",
+    async (failure) => {
+      const { clock, members, lease, first } = await splitWin(true);
+      await clock.advance(100);
+      expect(await holders(members)).toEqual([1, 2, 3]);
+      if (failure === "restarted") first.restartEmpty();
+      else first.behave(failure);
+      await clock.advance(30_000);
+      expect(lease.signal.aborted).toBe(false);
+      expect(await lease.release()).toBe("released");
+    },
+  );
+
+  test("the repair is repeated until the rival has released its vote", async () => {
+    const { clock, members, lease, leave } = await splitWin(false);
+    await clock.advance(200);
+    await leave();
+    await clock.advance(200);
+    expect((await at(members, 2).inspect("a")).incarnation).toBe(
+      (await at(members, 0).inspect("a")).incarnation,
+    );
+    await lease.release();
+  });
+
+  test("a short lease sends no repair", async () => {
+    const { clock, lease, third } = await splitWin(true);
+    const requestCount = third.acquires.length;
+    await lease.release();
+    await clock.advance(5_000);
+    expect(third.acquires).toHaveLength(requestCount);
+  });
+
+  test("G-02 a restart and the member that never held the lock are no loss at the release", async () => {
+    const { lease, first } = await splitWin(false);
+    first.restartEmpty();
+    expect(await lease.release()).toBe("released");
+    expect(lease.signal.reason).not.toMatchObject({ code: "LEASE_LOST" });
+  });
+
+  test("G-02 a restart and the member that never held the lock do not end the lease early", async () => {
+    const { clock, lease, first } = await splitWin(false);
+    first.restartEmpty();
+    await clock.advance(9_000);
+    expect(lease.signal.aborted).toBe(false);
+    await clock.advance(1_000);
+    expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST", why: "expired" });
+  });
+
+  test("G-02 the release reports a second holder that had the votes of the other members", async () => {
+    const { lease, succeed } = await splitWin(false);
+    await succeed();
+    expect(await lease.release()).not.toBe("released");
+    expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+  });
+
+  test("G-03 a repair does not revive a lease that a second holder has succeeded", async () => {
+    const { clock, lease, succeed } = await splitWin(false);
+    await succeed();
+    await clock.advance(5_000);
+    expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+  });
+
+  test("G-02 the release reports a loss on both members that held the lock", async () => {
+    const { members, lease } = await splitWin(false);
+    for (const member of members.slice(0, 2)) member.restartEmpty();
+    expect(await lease.release()).not.toBe("released");
+    expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+  });
+});
+
+test("G-03 a late vote with a larger token counts after its repair", async () => {
+  const { clock, members, provider } = testQuorum(3);
+  await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
+  const third = at(members, 2);
+  const rival = attempt("rival", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
+  await granted(third.inner.tryAcquire(rival));
+  await third.inner.release(giveBack(rival));
+  third.behave("stopped");
+  const lease = await createLocks({ provider }).acquire("a");
+  third.resume();
+  await clock.advance(100);
+  at(members, 0).behave("down");
+  await clock.advance(30_000);
+  expect(lease.signal.aborted).toBe(false);
+});
