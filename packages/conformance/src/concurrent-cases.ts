@@ -5,7 +5,7 @@ import type { Harness } from "./harness.ts";
 import { assertNoLeftovers, storedData } from "./leftovers.ts";
 
 /** Concurrent cases delay each other's renewals, and lose no time by waiting for a longer TTL. */
-const TTL_MS_MIN = 1_500;
+const TTL_MS_MIN = 2_000;
 
 /** Whether a case can share the backend and the process with other cases. A harness fault would affect them all. */
 export function canRunConcurrently(each: ConformanceCase, facts: Facts): boolean {

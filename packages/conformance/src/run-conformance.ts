@@ -16,7 +16,7 @@ export interface ConformanceOptions {
   readonly choose?: (each: ConformanceCase) => boolean;
   /**
    * The number of cases that may run at the same time, within the runner's own limit. Needs `runner.test.concurrent`.
-   * Concurrent cases use TTLs of at least 1.5 seconds. Cases that inject faults still run alone. Default: 1.
+   * Concurrent cases use TTLs of at least 2 seconds. Cases that inject faults still run alone. Default: 1.
    */
   readonly concurrency?: number;
   /** Receives a summary line, and one line per skipped case. Default: write to standard error. */

@@ -132,6 +132,7 @@ export const abortCases: readonly ConformanceCase[] = [
     id: "abort-at-every-turn",
     invariants: ["G-06", "G-09"],
     title: "an abort at any turn of the microtask queue leaves nothing held",
+    runsAlone: true,
     async run(context) {
       const [locks, other] = [await context.locks(), await context.open()];
       for (const walk of [

@@ -50,6 +50,7 @@ export const fencingCases: readonly ConformanceCase[] = [
     invariants: ["G-04"],
     title: "tokens increase from holder to holder across clients",
     skip: needs(fencing),
+    runsAlone: true,
     async run(context) {
       const clients = [await context.open(), await context.open(), await context.open()];
       const name = context.name();

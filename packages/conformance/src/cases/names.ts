@@ -78,6 +78,7 @@ export const nameCases: readonly ConformanceCase[] = [
     id: "names-no-collision",
     invariants: ["G-01", "G-12"],
     title: "names that differ in any character are different locks",
+    runsAlone: true,
     async run(context) {
       const provider = await context.open();
       const base = context.name("");

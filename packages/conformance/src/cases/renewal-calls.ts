@@ -123,6 +123,7 @@ export const renewalCallCases: readonly ConformanceCase[] = [
     id: "renewal-batch",
     invariants: ["G-03"],
     title: "a batch of renewals returns an independent outcome for each request, in order",
+    runsAlone: true,
     async run(context) {
       const provider = await context.open();
       assert.deepEqual(await provider.renew([]), []);

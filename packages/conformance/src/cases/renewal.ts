@@ -186,7 +186,8 @@ export const renewalCases: readonly ConformanceCase[] = [
     async run(context) {
       const probe = await context.probe();
       const locks = await context.locks({ provider: probe, unavailableMs: PATIENCE_MS });
-      const ttlMs = context.ttl(6_000);
+      // Renewing a thousand files takes up to half a second of CPU time, which a loaded machine must find in each period.
+      const ttlMs = context.ttl(15_000);
       const leases: Lease[] = [];
       while (leases.length < 1_000) {
         const names = Array.from({ length: 50 }, () => context.name());
