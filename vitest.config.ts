@@ -93,6 +93,8 @@ export default defineConfig({
     ),
     testTimeout: hasLongFiles ? 180_000 : 60_000,
     hookTimeout: hasLongFiles ? 300_000 : 120_000,
+    /** A poll waits for a condition, so only a failing test waits this long. */
+    expect: { poll: { timeout: 20_000 } },
     teardownTimeout: 10_000,
     passWithNoTests: true,
     runner: path.join(rootFolder, "test", "no-server-runner.ts"),

@@ -86,7 +86,7 @@ test("a callback that waits for its own lock causes a warning", async () => {
   const nest = (name: string, outer: object, inner: object): Promise<unknown> =>
     settled(locks.using(name, () => locks.using(name, () => 1, inner), outer));
   const nested = [nest("inner forgot", reentrant, {}), nest("outer forgot", {}, reentrant)];
-  await vi.waitFor(() => expect(warn).toHaveBeenCalledTimes(2));
+  await expect.poll(() => warn).toHaveBeenCalledTimes(2);
   await locks.using("other", () => locks.using("free", () => 1), reentrant);
   expect(warn).toHaveBeenCalledTimes(2);
   warn.mockRestore();

@@ -143,7 +143,7 @@ describe("a waiting set with renew: false", () => {
     const [locks, other] = [createLocks({ provider, ...UNRENEWED }), createLocks({ provider })];
     const held = await other.acquire("b");
     const first = locks.using("b", () => undefined);
-    await vi.waitUntil(async () => (await other.inspect("b")).waiters === 1);
+    await expect.poll(() => other.inspect("b")).toMatchObject({ waiters: 1 });
     await held.release();
     await first;
     const renew = vi.spyOn(provider, "renew");
