@@ -5,6 +5,7 @@ import { createLocks, type Grant, type Loss } from "@holdfast/core";
 import {
   type FaultProxy,
   type PostgresServer,
+  Stopwatch,
   startFaultProxy,
   startPostgres,
   until,
@@ -78,10 +79,10 @@ describe("loss", () => {
     provider.onLoss((loss) => losses.push(loss));
     const grants: Grant[] = [];
     for (const name of ["a", "b"]) grants.push(await take(provider, request(name)));
-    const beganMs = performance.now();
+    using stopwatch = new Stopwatch();
     await terminateAll();
     await until("both losses are told", () => losses.length === 2);
-    expect(performance.now() - beganMs).toBeLessThan(AT_ONCE_MS);
+    expect(stopwatch.runningMs).toBeLessThan(AT_ONCE_MS);
     expect(losses.map(({ name }) => name).sort()).toEqual(["a", "b"]);
     expect(losses[0]?.why).toContain("terminated");
     for (const { name, holderId } of grants) {
@@ -289,10 +290,10 @@ describe("a holder that dies", () => {
     const [asked] = waiting("a");
     const next = provider.enqueue(asked);
     await until("it waits", async () => (await advisoryLocks(server)).length === 2);
-    const beganMs = performance.now();
+    using stopwatch = new Stopwatch();
     child.kill("SIGKILL");
     const grant = await next;
-    expect(performance.now() - beganMs).toBeLessThan(HOLDER_TTL_MS / 2);
+    expect(stopwatch.runningMs).toBeLessThan(HOLDER_TTL_MS / 2);
     expect(await giveBack(provider, grant)).toBe("released");
   }, 60_000);
 });

@@ -1,5 +1,11 @@
 import { createLocks, type Grant, type LockManager } from "@holdfast/core";
-import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
+import {
+  type PostgresServer,
+  Stopwatch,
+  startFaultProxy,
+  startPostgres,
+  until,
+} from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { lockKey } from "../src/protocol/lock-key.ts";
 import {
@@ -111,9 +117,9 @@ test.concurrent.for([
     let previous = holder;
     for (const [index, provider] of fleet.entries()) {
       await giveBack(previous, held);
-      const releasedAtMs = performance.now();
+      using stopwatch = new Stopwatch();
       [previous, held] = [provider, (await grants[index]) as Grant];
-      expect(performance.now() - releasedAtMs).toBeLessThan(1_000);
+      expect(stopwatch.runningMs).toBeLessThan(1_000);
     }
     expect(await giveBack(previous, held)).toBe("released");
     await untilParked(name, 0);
@@ -190,9 +196,9 @@ test.concurrent.for([
     await untilParked(name, 2);
     proxy.hold("to-client");
     await giveBack(holder, held);
-    const releasedAtMs = performance.now();
+    using stopwatch = new Stopwatch();
     await granted;
-    expect(performance.now() - releasedAtMs).toBeLessThan(5_000);
+    expect(stopwatch.runningMs).toBeLessThan(5_000);
   },
 );
 

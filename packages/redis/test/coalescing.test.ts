@@ -3,6 +3,7 @@ import type { AcquireRequest, Grant, Refusal } from "@holdfast/core";
 import {
   type FaultProxy,
   type RedisServer,
+  Stopwatch,
   startFaultProxy,
   startRedis,
   until,
@@ -295,11 +296,11 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
       ["a", "b"].map((name) => faultOf(provider.tryAcquire(request(name)))),
     );
     const startedAtMs = performance.now();
+    using stopwatch = new Stopwatch();
     const behind = [request("c"), request("d")];
     const errors = await Promise.all(behind.map((each) => faultOf(provider.tryAcquire(each))));
-    const tookMs = performance.now() - startedAtMs;
-    expect(tookMs).toBeGreaterThanOrEqual(COMMAND_TIMEOUT_MS - 5);
-    expect(tookMs).toBeLessThan(4 * COMMAND_TIMEOUT_MS);
+    expect(performance.now() - startedAtMs).toBeGreaterThanOrEqual(COMMAND_TIMEOUT_MS - 5);
+    expect(stopwatch.runningMs).toBeLessThan(4 * COMMAND_TIMEOUT_MS);
     for (const error of [...errors, ...(await filled)]) {
       expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
     }

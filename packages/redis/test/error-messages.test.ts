@@ -4,6 +4,7 @@ import { createLocks } from "@holdfast/core";
 import {
   createCertificate,
   type RedisServer,
+  Stopwatch,
   startRedis,
   startRedisCluster,
   until,
@@ -72,12 +73,12 @@ describe.each(DRIVERS)("through %s", (driver) => {
 
   test("an untrusted CA fails an acquire immediately, and the error names the option", async () => {
     await using locks = createLocks({ provider: redis({ url: secured.url, driver }) });
-    const startedAtMs = performance.now();
+    using stopwatch = new Stopwatch();
     const error = await faultOf(locks.acquire("a"));
     expect(error).toMatchObject({ code: "BACKEND_REJECTED", outcome: "not-applied" });
     expect(error.message).toContain("untrusted authority; set tls.ca");
     // An unreachable server would be retried for 10 s.
-    expect(performance.now() - startedAtMs).toBeLessThan(5_000);
+    expect(stopwatch.runningMs).toBeLessThan(5_000);
   });
 
   test("a cluster error names only the master that is down", async () => {

@@ -2,6 +2,7 @@ import { createLocks } from "@holdfast/core";
 import {
   type FaultProxy,
   type RedisServer,
+  Stopwatch,
   startFaultProxy,
   startRedis,
   until,
@@ -47,9 +48,9 @@ describe.each(drivers)("faults through $name", (driver) => {
     const { provider } = context;
     proxy.drop("to-client");
     const lockRequest = request("a");
-    const startedAtMs = performance.now();
+    using stopwatch = new Stopwatch();
     const error = await faultOf(provider.tryAcquire(lockRequest));
-    expect(performance.now() - startedAtMs).toBeLessThan(COMMAND_TIMEOUT_MS * 3);
+    expect(stopwatch.runningMs).toBeLessThan(COMMAND_TIMEOUT_MS * 3);
     expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown", lockName: "a" });
     expect(await provider.release({ ...lockRequest, inDoubt: true })).toBe("unknown");
     expect((await provider.renew([lockRequest]))[0]).toMatchObject({ status: "unknown" });

@@ -1,5 +1,11 @@
 import { createLocks } from "@holdfast/core";
-import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
+import {
+  type RedisServer,
+  Stopwatch,
+  startFaultProxy,
+  startRedis,
+  until,
+} from "@holdfast/test-servers";
 import { Redis } from "ioredis";
 import { createClient, RESP_TYPES } from "redis";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
@@ -28,9 +34,9 @@ test("a refused connection is reported immediately, even without an error listen
   await gone.stop();
   const client = new Redis({ port, host: "127.0.0.1" });
   const locks = createLocks({ provider: redis({ client }) });
-  const startMs = performance.now();
+  using stopwatch = new Stopwatch();
   await expect(locks.tryAcquire("a")).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
-  expect(performance.now() - startMs).toBeLessThan(1_000);
+  expect(stopwatch.runningMs).toBeLessThan(1_000);
   await locks.close();
   client.disconnect();
   shout.mockRestore();
@@ -100,10 +106,10 @@ describe.each(drivers)("a user-supplied client of $name", (driver) => {
     await waiting;
     await opened[Symbol.asyncDispose]();
     await until("its end", async () => (await connections()) < before);
-    const startMs = performance.now();
+    using stopwatch = new Stopwatch();
     expect(await others.close()).toEqual({ inDoubt: [name] });
     await locks.close();
-    expect(performance.now() - startMs).toBeLessThan(2_000);
+    expect(stopwatch.runningMs).toBeLessThan(2_000);
   });
 });
 

@@ -1,7 +1,13 @@
 import { type EventEmitter, once } from "node:events";
 import type { Clock, EnqueueRequest, Grant, Refusal, Timer } from "@holdfast/core";
 import { createLocks, systemClock } from "@holdfast/core";
-import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
+import {
+  type RedisServer,
+  Stopwatch,
+  startFaultProxy,
+  startRedis,
+  until,
+} from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { redis } from "../src/index.ts";
 import { type DriverClient, ioredis6, nodeRedis6, slowTestDrivers } from "./drivers.ts";
@@ -429,10 +435,10 @@ describe.each([ioredis6, nodeRedis6])("without messages, through $name", (driver
     const waiter = await provide(driver, { username, password: username });
     const held = await take(holder, request("a"));
     const { response } = await wait(waiter);
-    const releasedMs = performance.now();
+    using stopwatch = new Stopwatch();
     await giveBack(holder, held);
     const grant = await granted(response);
-    expect(performance.now() - releasedMs).toBeLessThan(1_000 + LATE_MS);
+    expect(stopwatch.runningMs).toBeLessThan(1_000 + LATE_MS);
     expect(grant.validMs).toBe(10_000);
   });
 });
@@ -442,9 +448,9 @@ describe("with any kind of holder", () => {
     const waiter = await provide();
     await server.command("SET", KEY, "foreign", "PX", 400);
     const { response } = await wait(waiter);
-    const startedMs = performance.now();
+    using stopwatch = new Stopwatch();
     await granted(response);
-    expect(performance.now() - startedMs).toBeLessThan(400 + LATE_MS);
+    expect(stopwatch.runningMs).toBeLessThan(400 + LATE_MS);
   });
 
   test("a waiter is granted when a foreign lock without a TTL is deleted", async () => {
@@ -452,9 +458,9 @@ describe("with any kind of holder", () => {
     await server.command("SET", KEY, "foreign");
     const { response } = await wait(waiter);
     await server.command("DEL", KEY);
-    const deletedMs = performance.now();
+    using stopwatch = new Stopwatch();
     await granted(response);
-    expect(performance.now() - deletedMs).toBeLessThan(1_000 + LATE_MS);
+    expect(stopwatch.runningMs).toBeLessThan(1_000 + LATE_MS);
   });
 
   test("a waiter whose connection has closed delays the next by at most 3 s", async () => {
@@ -468,9 +474,9 @@ describe("with any kind of holder", () => {
     await dead[Symbol.asyncDispose]();
     await untilListening(1);
     await giveBack(holder, held);
-    const releasedMs = performance.now();
+    using stopwatch = new Stopwatch();
     await granted(response);
-    expect(performance.now() - releasedMs).toBeLessThan(3_000 + LATE_MS);
+    expect(stopwatch.runningMs).toBeLessThan(3_000 + LATE_MS);
   });
 
   test.each([10_000, 1_500])(
@@ -486,10 +492,10 @@ describe("with any kind of holder", () => {
       await dead[Symbol.asyncDispose]();
       await untilListening(1);
       await giveBack(holder, held);
-      const releasedMs = performance.now();
+      using stopwatch = new Stopwatch();
       await granted(response);
       const claimMs = Math.min(ttlMs, 3_000);
-      expect(performance.now() - releasedMs).toBeLessThan(3_000 + claimMs + LATE_MS);
+      expect(stopwatch.runningMs).toBeLessThan(3_000 + claimMs + LATE_MS);
     },
   );
 
@@ -511,9 +517,9 @@ describe("with any kind of holder", () => {
     const diedMs = performance.now();
     await until("they count as dead", () => performance.now() - diedMs > 3_500);
     await giveBack(holder, held);
-    const releasedMs = performance.now();
+    using stopwatch = new Stopwatch();
     await granted(response);
-    expect(performance.now() - releasedMs).toBeLessThan(1_000 + LATE_MS);
+    expect(stopwatch.runningMs).toBeLessThan(1_000 + LATE_MS);
   });
 
   test("fenced and unfenced waiters share a queue, and each gets the right kind of grant", async () => {

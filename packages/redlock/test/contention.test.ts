@@ -1,5 +1,5 @@
 import type { Lease, Locks } from "@holdfast/core";
-import { type RedisServer, until } from "@holdfast/test-servers";
+import { type RedisServer, Stopwatch, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, expect, test } from "vitest";
 import { driverTimersGone, Servers } from "./servers.ts";
 
@@ -98,10 +98,10 @@ test.each(["killed", "stopped"])(
     });
     if (how === "killed") await lead.kill();
     else await lead.pause();
-    const failedMs = performance.now();
+    using stopwatch = new Stopwatch();
     expect(await lease.release()).toBe("released");
     for (const served of await Promise.all(waiting.map(servedBy))) expect(served).toBe("released");
-    expect(performance.now() - failedMs).toBeLessThan(DIES_MS + LATE_MS);
+    expect(stopwatch.runningMs).toBeLessThan(DIES_MS + LATE_MS);
     if (how === "stopped") await lead.resume();
   },
 );
@@ -121,12 +121,12 @@ test.each(["killed", "stopped"])(
       return (await lead.command("ZCARD", `${TURN}:q`)) === 1;
     });
     await Promise.all(servers.all.map((each) => (how === "killed" ? each.kill() : each.pause())));
-    const failedMs = performance.now();
+    using stopwatch = new Stopwatch();
     const ends = await Promise.allSettled(waiting);
     // Three requests outside of unavailableMs wait for a reconnect: the last heartbeat, and the first and last attempts.
     const reconnectsMs = how === "killed" ? 3 * RECONNECT_MS : 0;
     const limitMs = DIES_MS + reconnectsMs + unavailableMs + LATE_MS;
-    expect(performance.now() - failedMs).toBeLessThan(limitMs);
+    expect(stopwatch.runningMs).toBeLessThan(limitMs);
     const codes = ends.map((end) => end.status === "rejected" && end.reason.code);
     expect(codes).toEqual(["NO_QUORUM", "NO_QUORUM"]);
     if (how === "stopped") await Promise.all(servers.all.map((each) => each.resume()));

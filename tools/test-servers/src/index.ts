@@ -67,4 +67,5 @@ export {
   type ZookeeperServer,
   zookeeperKind,
 } from "./start-zookeeper.ts";
+export { Stopwatch } from "./stopwatch.ts";
 export { until } from "./until.ts";

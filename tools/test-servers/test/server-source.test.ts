@@ -4,7 +4,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { promisify } from "node:util";
 import { afterEach, expect, test, vi } from "vitest";
 import { findServer } from "../src/find-server.ts";
-import { ensureServers, startRedis } from "../src/index.ts";
+import { ensureServers, Stopwatch, startRedis } from "../src/index.ts";
 import { redisKind } from "../src/redis-plan.ts";
 import { redisSource } from "./sources.ts";
 
@@ -67,9 +67,9 @@ test("a Docker engine that accepts but never responds costs less than a second",
   vi.stubEnv("CI", "");
   vi.stubEnv("HOLDFAST_SERVERS", "docker");
   vi.stubEnv("DOCKER_HOST", `tcp://127.0.0.1:${(engine.address() as AddressInfo).port}`);
-  const startedAtMs = performance.now();
+  using stopwatch = new Stopwatch();
   const [found] = await ensureServers(["redis"]);
-  expect(performance.now() - startedAtMs).toBeLessThan(1_000);
+  expect(stopwatch.runningMs).toBeLessThan(1_000);
   expect(found).toHaveProperty("explanation", expect.stringContaining("not reachable"));
   for (const socket of sockets) socket.destroy();
   engine.close();
