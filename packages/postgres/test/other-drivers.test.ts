@@ -116,6 +116,12 @@ describe("withTransactionLock", () => {
     expect(await sql.begin((tx) => withTransactionLock(tx, "held", wait))).toBe("granted");
   });
 
+  test.each([undefined, 60_000])("accepts capitalized columns, with waitMs %s", async (waitMs) => {
+    const pascal = postgres(server.url, { transform: postgres.pascal });
+    onTestFinished(() => pascal.end());
+    expect(await pascal.begin((tx) => withTransactionLock(tx, "a", () => 1, { waitMs }))).toBe(1);
+  });
+
   test("rejects the postgres.js pool", async () => {
     const outside = withTransactionLock(sql, "outside", () => undefined);
     await expect(outside).rejects.toMatchObject({ code: "CONFIG_INVALID" });

@@ -75,6 +75,7 @@ test.each(["knex", "kysely", "drizzle", "prisma", "sequelize", "typeorm", "mikro
       triedOutside: "CONFIG_INVALID",
       tried: [{ ran: false }, { ran: true, value: 1 }],
       waitMs: ["WAIT_TIMEOUT", "granted"],
+      parallel: ["granted", "WAIT_TIMEOUT", "granted"],
       signal: "ABORTED",
       lockTimeout: "WAIT_TIMEOUT",
     });

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { createLocks } from "@holdfast/core";
 import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
@@ -37,6 +38,95 @@ test("G-01 tryWithTransactionLock runs or skips the work with one statement", as
   expect(await tryWithTransactionLock(second, "a", work)).toMatchObject({ ran: true });
 });
 
+test.each([
+  ["simple", {}, 1],
+  ["extended", {}, 2],
+  ["simple", { waitMs: 60_000 }, 3],
+])(
+  "a wait in the %s protocol with %j sends %i statements, and does not read pg_locks",
+  async (protocol, options, count) => {
+    const client = await connect();
+    const query = vi.fn((text: string) =>
+      client.query(protocol === "simple" ? { text } : { text, name: crypto.randomUUID() }),
+    );
+    await withTransactionLock({ query }, ["a", "b"], work, options);
+    expect(await advisoryLocks(server)).toHaveLength(2);
+    expect(query).toHaveBeenCalledTimes(count);
+    expect(query.mock.calls.join()).not.toContain("pg_locks");
+  },
+);
+
+test("G-01 a server whose clock has not advanced still tells a transaction from none", async () => {
+  const stopped = (client: Client) => ({
+    query: (text: string) =>
+      client.query(text.replace(/(clock|statement)_timestamp/g, "transaction_timestamp")),
+  });
+  expect(await withTransactionLock(stopped(await connect()), "a", work)).toBe("done");
+  const outside = withTransactionLock(stopped(await connect("SELECT")), "b", work);
+  expect((await faultOf(outside)).code).toBe("CONFIG_INVALID");
+});
+
+test.each([{ waitMs: 50 }, { waitMs: 50, signal: new AbortController().signal }])(
+  "G-01 parallel waits with %j each get their own outcome, and leave the transaction usable",
+  async (options) => {
+    const [other, client] = [
+      await connect(),
+      await connect("BEGIN; SET LOCAL lock_timeout = '77s'"),
+    ];
+    await withTransactionLock(other, "held", work);
+    for (const each of [other, client])
+      await withTransactionLock(each, "read", work, { shared: true });
+    // Each call has a client object of its own.
+    const wrap = () => ({ query: (text: string) => client.query(text) });
+    const wait = (names: string[], shared = false) =>
+      withTransactionLock(wrap(), names, work, { ...options, shared }).catch((error) => error.code);
+    const outcomes = await Promise.all([
+      wait(["read"]),
+      wait(["1"]),
+      wait(["2", "held"]),
+      wait(["read", "3"], true),
+      tryWithTransactionLock(wrap(), ["held", "4"], work),
+      withTransactionLock(wrap(), "5", work),
+    ]);
+    expect(outcomes).toEqual([
+      "WAIT_TIMEOUT",
+      "done",
+      "WAIT_TIMEOUT",
+      "done",
+      { ran: false },
+      "done",
+    ]);
+    const { rows } = await client.query(`SELECT current_setting('lock_timeout') AS timeout,
+      current_setting('holdfast.slices') || current_setting('holdfast.outcomes') AS leftovers`);
+    expect(rows).toEqual([{ timeout: "77s", leftovers: "" }]);
+    const isFree = async (name: string, shared = false) =>
+      (await tryWithTransactionLock(other, name, work, { shared })).ran;
+    expect([await isFree("2"), await isFree("3", true), await isFree("4")]).toEqual([
+      true,
+      true,
+      true,
+    ]);
+    expect([await isFree("1", true), await isFree("3"), await isFree("5")]).toEqual([
+      false,
+      false,
+      false,
+    ]);
+  },
+);
+
+test("transactions behind one client object do not wait for each other's calls", async () => {
+  const [first, second] = [await connect(), await connect()];
+  const current = new AsyncLocalStorage<Client>();
+  const manager = { query: (text: string) => (current.getStore() as Client).query(text) };
+  const lock = (client: Client, name: string) =>
+    current.run(client, () => withTransactionLock(manager, name, work, { waitMs: 60_000 }));
+  await lock(first, "a");
+  const waiting = lock(second, "a");
+  await lock(first, "b");
+  await first.query("COMMIT");
+  expect(await waiting).toBe("done");
+});
+
 test("shared attempts coexist, and exclude an exclusive attempt", async () => {
   for (const client of [await connect(), await connect()]) {
     const result = await tryWithTransactionLock(client, "a", work, { shared: true });
@@ -60,13 +150,14 @@ test("G-09 an attempt on several names takes all of them or none", async () => {
 test.each([
   ["outside a transaction", "SELECT"],
   ["in REPEATABLE READ", "BEGIN ISOLATION LEVEL REPEATABLE READ"],
-])("G-01 an attempt %s is rejected in both query protocols", async (_where, begin) => {
+])("G-01 a call %s is rejected in both query protocols", async (_where, begin) => {
   const client = await connect(begin);
   const extended = { query: (text: string) => client.query({ text, name: crypto.randomUUID() }) };
   for (const each of [client, extended]) {
     for (const names of ["a", ["a", "b"]]) {
       const error = await faultOf(tryWithTransactionLock(each, names, work));
       expect(error.code).toBe("CONFIG_INVALID");
+      expect((await faultOf(withTransactionLock(each, names, work))).code).toBe("CONFIG_INVALID");
     }
   }
 });

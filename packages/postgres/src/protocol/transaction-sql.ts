@@ -3,8 +3,8 @@ import { type AdvisoryMode, SUFFIX } from "./sql.ts";
 
 /**
  * The statements of transaction locks. They have no bind parameters, because each query builder has its
- * own syntax for those. Only integers are interpolated: names are hashed first. Column names are single words, which
- * case mappers leave alone.
+ * own syntax for those. Only integers and random IDs are interpolated: names are hashed first. Column names are single
+ * words, so that case mappers change at most their case.
  */
 
 /**
@@ -35,64 +35,100 @@ function callOnKey(lock: string): string {
   return `CASE WHEN is_pair THEN ${lock}((k >> 32)::int, k::bit(32)::int) ELSE ${lock}(k) END`;
 }
 
-/** Waits for the locks in order. The cast is for Prisma, which cannot read a `void` column. */
-export function lockAll(keys: readonly TransactionKey[], way: AdvisoryMode): string {
-  return `SELECT (${callOnKey(`pg_advisory_xact_lock${SUFFIX[way]}`)})::text FROM ${keyRows(keys)} WHERE ${IS_ALLOWED}`;
-}
+/**
+ * Identifies the transaction by its session and start time. It is null until the clock has advanced, because the next
+ * transaction could otherwise have the same start time.
+ */
+const TRANSACTION_ID = `CASE WHEN clock_timestamp() > transaction_timestamp()
+    THEN pg_backend_pid() || ' ' || extract(epoch FROM transaction_timestamp()) END AS xact`;
 
 /**
- * Takes one lock if it is free. `inside` is 1 if an earlier statement provably began the transaction. The timestamps
- * prove that only in the simple query protocol: the extended protocol, which lists an unnamed cursor, reads the clock
- * for each of a statement's messages.
+ * `inside` is 1 if an earlier statement provably began the transaction. The timestamps prove that only in the simple
+ * query protocol: the extended protocol, which lists an unnamed cursor, reads the clock for each of a statement's messages.
  */
+const ABOUT_TRANSACTION = `${ISOLATION}, ${TRANSACTION_ID},
+    (statement_timestamp() <> transaction_timestamp() AND NOT EXISTS (SELECT FROM pg_cursors WHERE name = ''))::int AS inside`;
+
+export const CURRENT_TRANSACTION: string = `SELECT ${TRANSACTION_ID}`;
+
+/** Waits for the locks in order. */
+export function lockAll(keys: readonly TransactionKey[], way: AdvisoryMode): string {
+  return `SELECT count(${callOnKey(`pg_advisory_xact_lock${SUFFIX[way]}`)})::int AS held, ${ABOUT_TRANSACTION}
+    FROM ${keyRows(keys)} WHERE ${IS_ALLOWED}`;
+}
+
+/** Takes one lock if it is free. */
 export function tryLock(key: TransactionKey, way: AdvisoryMode): string {
   return `SELECT (CASE WHEN ${IS_ALLOWED} THEN ${callOnKey(`pg_try_advisory_xact_lock${SUFFIX[way]}`)} END)::int AS held,
-    (statement_timestamp() <> transaction_timestamp() AND NOT EXISTS (SELECT FROM pg_cursors WHERE name = ''))::int AS inside,
-    ${ISOLATION} FROM ${keyRows([key])}`;
+    ${ABOUT_TRANSACTION} FROM ${keyRows([key])}`;
 }
 
-/** Sets the arguments of {@link lockWithinSlice}, whose constant text takes one entry in `pg_stat_statements`. */
-export function prepareSlice(keys: readonly TransactionKey[], sliceMs: number): string {
-  return `SELECT set_config('holdfast.keys', ${bitsOf(keys)}, true) AS keys,
-    set_config('holdfast.pairs', ${pairFlagsOf(keys)}, true) AS pairs,
-    set_config('holdfast.slice', '${sliceMs} ms', true) AS slice`;
+/** One wait for a set of locks, with a time limit. */
+export interface Slice {
+  /** Letters, digits, `-` and `_`. */
+  readonly id: string;
+  readonly keys: readonly TransactionKey[];
+  readonly way: AdvisoryMode;
+  readonly durationMs: number;
 }
 
 /**
- * Waits for the locks until one common deadline. A timeout rolls back only this block, which releases the
- * locks it took, restores `lock_timeout` and leaves the user's transaction usable.
+ * Appends a slice to a setting of the transaction, for {@link RUN_SLICES}. The statements of parallel calls interleave, so
+ * the setting is a list. The calls cannot take turns in this process instead: several client objects can stand for one
+ * transaction, and an ORM's global object for several.
  */
-export function lockWithinSlice(way: AdvisoryMode): string {
-  const rows = rowsOf("current_setting('holdfast.keys')", "current_setting('holdfast.pairs')");
-  return `DO $$ DECLARE
+export function addSlice({ id, keys, way, durationMs }: Slice): string {
+  const deadline = `extract(epoch FROM clock_timestamp()) * 1000 + ${durationMs}`;
+  const fields = `'${id}', '${way}', ${bitsOf(keys)}, ${pairFlagsOf(keys)}, ${deadline}`;
+  return `SELECT set_config('holdfast.slices',
+    concat_ws(';', nullif(current_setting('holdfast.slices', true), ''), concat_ws(' ', ${fields})), true) IS NULL AS unused`;
+}
+
+/**
+ * Runs the listed slices in order, and records each outcome as `id=1` or `id=0`. A timeout rolls back only the inner block,
+ * which releases the locks of that slice and leaves the user's transaction usable. The constant text takes one entry in
+ * `pg_stat_statements`.
+ */
+export const RUN_SLICES: string = `DO $$ DECLARE
     original text := current_setting('lock_timeout');
-    deadline timestamptz := clock_timestamp() + nullif(current_setting('holdfast.slice', true), '')::interval;
+    outcomes text := coalesce(current_setting('holdfast.outcomes', true), '');
+    slice text[];
     k bigint;
     is_pair boolean;
   BEGIN
-    IF deadline IS NULL OR NOT (${IS_ALLOWED}) THEN RETURN; END IF;
-    FOR k, is_pair IN SELECT * FROM ${rows} LOOP
-      PERFORM set_config('lock_timeout',
-        greatest(1, ceil(extract(epoch FROM deadline - clock_timestamp()) * 1000))::int::text, true);
-      PERFORM ${callOnKey(`pg_advisory_xact_lock${SUFFIX[way]}`)};
+    IF NOT (${IS_ALLOWED}) THEN RETURN; END IF;
+    FOR slice IN SELECT string_to_array(unnest(string_to_array(current_setting('holdfast.slices', true), ';')), ' ') LOOP
+      BEGIN
+        FOR k, is_pair IN SELECT * FROM ${rowsOf("slice[3]", "slice[4]")} LOOP
+          PERFORM set_config('lock_timeout',
+            greatest(1, ceil(slice[5]::numeric - extract(epoch FROM clock_timestamp()) * 1000))::int::text, true);
+          IF slice[2] = 'shared' THEN PERFORM ${callOnKey("pg_advisory_xact_lock_shared")};
+          ELSE PERFORM ${callOnKey("pg_advisory_xact_lock")};
+          END IF;
+        END LOOP;
+        outcomes := outcomes || slice[1] || '=1';
+      EXCEPTION WHEN lock_not_available THEN outcomes := outcomes || slice[1] || '=0';
+      END;
     END LOOP;
-    PERFORM set_config('lock_timeout', original, true);
-  EXCEPTION WHEN lock_not_available THEN PERFORM set_config('holdfast.slice', 'expired', true);
+    PERFORM set_config('lock_timeout', original, true), set_config('holdfast.slices', '', true),
+      set_config('holdfast.outcomes', outcomes, true);
   END $$`;
-}
 
-/** Returns whether the last slice timed out. */
-export const SLICE_RESULT =
-  "SELECT (current_setting('holdfast.slice', true) = 'expired')::int AS expired";
+/** Reads and removes the outcome of a slice. `held` is null outside a transaction, where the settings end with each statement. */
+export function takeOutcome({ id }: Slice): string {
+  return `SELECT substring(outcomes FROM '${id}=(.)')::int AS held, ${ISOLATION},
+    set_config('holdfast.outcomes', regexp_replace(outcomes, '${id}=.', ''), true) IS NULL AS unused
+    FROM current_setting('holdfast.outcomes', true) AS outcomes`;
+}
 
 /** Returns the session's own limit on a lock wait (null if there is none) and its `deadlock_timeout`, in milliseconds. */
 export const SERVER_TIMEOUTS: string = `SELECT min(nullif(setting::int, 0)) FILTER (WHERE name <> 'deadlock_timeout') AS timeout,
   min(setting::int) FILTER (WHERE name = 'deadlock_timeout') AS deadlock
   FROM pg_settings WHERE name IN ('lock_timeout', 'statement_timeout', 'deadlock_timeout')`;
 
-/** Counts the locks still held. Outside a transaction they ended with the statement that took them. */
-export function countHeld(keys: readonly TransactionKey[]): string {
-  return `SELECT count(*)::int AS held, ${ISOLATION}
-    FROM pg_locks WHERE pid = pg_backend_pid() AND granted AND locktype = 'advisory'
+/** Counts the locks still held. It reads every lock on the server. */
+export function countHeld(keys: readonly TransactionKey[], way: AdvisoryMode): string {
+  return `SELECT count(*)::int AS held FROM pg_locks WHERE pid = pg_backend_pid() AND granted AND locktype = 'advisory'
+    AND mode = '${way === "shared" ? "ShareLock" : "ExclusiveLock"}'
     AND (classid::bigint << 32 | objid::bigint, objsubid = 2) IN (SELECT * FROM ${keyRows(keys)})`;
 }

@@ -34,19 +34,28 @@ const ARGUMENTS: Readonly<Record<string, (sql: string) => unknown[]>> = {
   unsafe: (sql) => [sql],
 };
 
+/** Overrides the options in Sequelize's global `query` that would change the statement or the shape of its result. */
+const SEQUELIZE_OPTIONS = { type: "RAW", raw: true, nest: false, plain: false, bind: undefined };
+
+/** Undoes column mappers that capitalize, such as `postgres.pascal`. */
+function firstRow([row = {}]: readonly Row[] = []): Row {
+  return Object.fromEntries(Object.entries(row).map(([key, value]) => [key.toLowerCase(), value]));
+}
+
 /** Adapts the user's transaction object. Throws a `TypeError` if it has no supported method. */
 export function runnerOf(client: TransactionClient | QueryBuilderTransaction): RunStatement {
   // A Sequelize transaction has no method of its own for statements.
   const { sequelize, afterCommit } = Object(client);
   if (typeof sequelize?.query === "function" && typeof afterCommit === "function") {
-    return async (sql) => (await sequelize.query(sql, { transaction: client }))[0][0] ?? {};
+    const options = { ...SEQUELIZE_OPTIONS, transaction: client };
+    return async (sql) => firstRow((await sequelize.query(sql, options))[0]);
   }
   for (const [name, argumentsOf] of Object.entries(ARGUMENTS)) {
     const method: unknown = Reflect.get(Object(client), name);
     if (typeof method !== "function") continue;
     return async (sql) => {
       const result: Row[] | { readonly rows: Row[] } = await method.apply(client, argumentsOf(sql));
-      return (Array.isArray(result) ? result : result.rows)[0] ?? {};
+      return firstRow(Array.isArray(result) ? result : result?.rows);
     };
   }
   throw new TypeError(

@@ -1,10 +1,8 @@
 import { LockError, type TryUsingResult } from "@holdfast/core";
 import { faultError } from "@holdfast/core/provider";
 import { classifyLibraryError } from "../protocol/library-error.ts";
-import { countHeld, tryLock } from "../protocol/transaction-sql.ts";
 import {
   type QueryBuilderTransaction,
-  type Row,
   type RunStatement,
   runnerOf,
   type TransactionClient,
@@ -15,7 +13,12 @@ import {
   type TransactionLockOptions,
   type TransactionRequest,
 } from "./transaction-request.ts";
-import { throwIfAborted, waitInTransaction } from "./transaction-wait.ts";
+import {
+  type Taken,
+  throwIfAborted,
+  tryInTransaction,
+  waitInTransaction,
+} from "./transaction-wait.ts";
 
 const LOCK_TIMEOUT = "55P03";
 
@@ -46,8 +49,7 @@ export async function withTransactionLock<Result>(
   options: TransactionLockOptions = {},
 ): Promise<Result> {
   const { run, request } = prepare(client, { names, work, options });
-  await waitInTransaction(run, request);
-  checkHeld(await run(countHeld(request.keys)), request);
+  checkHeld(await waitInTransaction(run, request), request);
   return await work();
 }
 
@@ -74,9 +76,9 @@ export async function tryWithTransactionLock<Result>(
   if (request.waitMs !== undefined) {
     throw new TypeError("tryWithTransactionLock does not wait; use withTransactionLock for waitMs");
   }
-  const row = await tryInTransaction(run, request);
-  if (row === undefined) return { ran: false };
-  checkHeld(row, request);
+  const taken = await tryInTransaction(run, request);
+  if (taken === undefined) return { ran: false };
+  checkHeld(taken, request);
   return { ran: true, value: await work() };
 }
 
@@ -103,32 +105,8 @@ function prepare(
   return { run, request };
 }
 
-/** Resolves with the row for {@link checkHeld}, or undefined if a lock is unavailable. */
-async function tryInTransaction(
-  run: RunStatement,
-  request: TransactionRequest,
-): Promise<Row | undefined> {
-  const { keys, way } = request;
-  const [key] = keys;
-  if (key !== undefined && keys.length === 1) {
-    const row = await run(tryLock(key, way));
-    // `held` is null in REPEATABLE READ.
-    if (String(row["held"]) === "0") return undefined;
-    if (Number(row["inside"]) === 1) return row;
-  } else {
-    // Only the rollback of a block can release the locks that were taken before a refusal.
-    try {
-      await waitInTransaction(run, { ...request, waitMs: 0, signal: undefined });
-    } catch (error) {
-      if (LockError.is(error) && error.code === "WAIT_TIMEOUT") return undefined;
-      throw error;
-    }
-  }
-  return await run(countHeld(keys));
-}
-
 /** Throws unless `work` may start. */
-function checkHeld({ held, isolation }: Row, request: TransactionRequest): void {
+function checkHeld({ isHeld, isolation }: Taken, request: TransactionRequest): void {
   if (isolation === "repeatable read") {
     throw new LockError(
       "CONFIG_INVALID",
@@ -136,7 +114,7 @@ function checkHeld({ held, isolation }: Row, request: TransactionRequest): void 
         "use READ COMMITTED, or take the lock with locks.using() before the transaction begins",
     );
   }
-  if (Number(held ?? 0) < request.keys.length) {
+  if (!isHeld) {
     throw new LockError(
       "CONFIG_INVALID",
       "postgres: withTransactionLock or tryWithTransactionLock was called outside a transaction; " +

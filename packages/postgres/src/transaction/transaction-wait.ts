@@ -1,13 +1,16 @@
-import { LockError, systemClock } from "@holdfast/core";
+import { LockError, systemClock, systemRandom } from "@holdfast/core";
 import { abortedError } from "@holdfast/core/provider";
 import {
+  addSlice,
+  CURRENT_TRANSACTION,
+  countHeld,
   lockAll,
-  lockWithinSlice,
-  prepareSlice,
+  RUN_SLICES,
   SERVER_TIMEOUTS,
-  SLICE_RESULT,
+  takeOutcome,
+  tryLock,
 } from "../protocol/transaction-sql.ts";
-import type { RunStatement } from "./transaction-client.ts";
+import type { Row, RunStatement } from "./transaction-client.ts";
 import type { TransactionRequest } from "./transaction-request.ts";
 
 /** Cancelling a statement needs a second connection, so a signal is checked between slices of this length. */
@@ -18,17 +21,39 @@ const FIRST_DEADLOCK_CHECK = 4;
 /** One day, which is well within the range of `lock_timeout`. */
 const SLICE_MS_MAX = 86_400_000;
 
+/** The result of a request that no other holder prevented. */
+export interface Taken {
+  /** False outside a transaction, where the locks ended with the statement that took them. */
+  readonly isHeld: boolean;
+  /** In REPEATABLE READ, no lock was taken. */
+  readonly isolation: unknown;
+}
+
 export function throwIfAborted(signal: AbortSignal | undefined): void {
   if (signal?.aborted) throw abortedError("postgres", { signal });
 }
 
-/** Waits for the locks. When it settles, no statement is left running on the user's connection. */
+/** Takes the locks if all are free. Otherwise it takes none, and resolves with undefined. */
+export async function tryInTransaction(
+  run: RunStatement,
+  request: TransactionRequest,
+): Promise<Taken | undefined> {
+  const [key, ...others] = request.keys;
+  // Only the rollback of a block can release the locks that were taken before a refusal.
+  if (key === undefined || others.length > 0) return await runSlice(run, request, 0);
+  const row = await run(tryLock(key, request.way));
+  return String(row["held"]) === "0" ? undefined : await confirm(run, request, row);
+}
+
+/** Waits for the locks. When it settles, none of its statements is left running on the user's connection. */
 export async function waitInTransaction(
   run: RunStatement,
   request: TransactionRequest,
-): Promise<void> {
+): Promise<Taken> {
   const { keys, way, waitMs, signal } = request;
-  if (waitMs === undefined && signal === undefined) return void (await run(lockAll(keys, way)));
+  if (waitMs === undefined && signal === undefined) {
+    return await confirm(run, request, await run(lockAll(keys, way)));
+  }
   const startMs = systemClock.monotonicMs();
   const { timeout, deadlock } = signal === undefined ? {} : await run(SERVER_TIMEOUTS);
   const limitMs = waitMs ?? Number(timeout ?? Number.POSITIVE_INFINITY);
@@ -37,9 +62,8 @@ export async function waitInTransaction(
   for (let index = 0; index === 0 || remainingMs() > 0; index += 1) {
     const extraMs = index % DEADLOCK_CHECK_PERIOD === FIRST_DEADLOCK_CHECK ? Number(deadlock) : 0;
     const sliceMs = signal === undefined ? SLICE_MS_MAX : SLICE_MS + extraMs;
-    await run(prepareSlice(keys, Math.min(sliceMs, remainingMs())));
-    await run(lockWithinSlice(way));
-    if (Number((await run(SLICE_RESULT))["expired"]) !== 1) return;
+    const taken = await runSlice(run, request, Math.min(sliceMs, remainingMs()));
+    if (taken !== undefined) return taken;
     throwIfAborted(signal);
   }
   throw new LockError(
@@ -47,4 +71,30 @@ export async function waitInTransaction(
     `postgres: timed out after ${limitMs} ms waiting for the transaction lock`,
     { lockName: request.lockName },
   );
+}
+
+/** Resolves with undefined if the slice timed out. */
+async function runSlice(
+  run: RunStatement,
+  { keys, way }: TransactionRequest,
+  durationMs: number,
+): Promise<Taken | undefined> {
+  const slice = { id: systemRandom.holderId(), keys, way, durationMs };
+  await run(addSlice(slice));
+  await run(RUN_SLICES);
+  const { held, isolation } = await run(takeOutcome(slice));
+  return String(held) === "0" ? undefined : { isHeld: String(held) === "1", isolation };
+}
+
+/** Checks that the locks outlasted the statement that took them, with the cheapest proof that the driver and the clock allow. */
+async function confirm(
+  run: RunStatement,
+  { keys, way }: TransactionRequest,
+  { inside, xact, isolation }: Row,
+): Promise<Taken> {
+  if (Number(inside) === 1) return { isHeld: true, isolation };
+  const isHeld = xact
+    ? xact === (await run(CURRENT_TRANSACTION))["xact"]
+    : Number((await run(countHeld(keys, way)))["held"]) === keys.length;
+  return { isHeld, isolation };
 }

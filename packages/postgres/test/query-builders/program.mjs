@@ -5,21 +5,29 @@ import { PrismaPg } from "@prisma/adapter-pg";
 import { PrismaClient } from "@prisma/client";
 import { drizzle } from "drizzle-orm/node-postgres";
 import createKnex from "knex";
-import { CamelCasePlugin, Kysely, PostgresDialect, sql } from "kysely";
+import { CamelCasePlugin, Kysely, ParseJSONResultsPlugin, PostgresDialect, sql } from "kysely";
 import pg from "pg";
 import { Sequelize } from "sequelize";
 import { DataSource } from "typeorm";
 
 const [library, connectionString] = process.argv.slice(2);
 const pool = new pg.Pool({ connectionString });
-const knex = createKnex({ client: "pg", connection: connectionString });
+// Global options that change the results of the application's queries must not affect the locks.
+const knex = createKnex({
+  client: "pg",
+  connection: connectionString,
+  postProcessResponse: (result) => result?.rows ?? result,
+});
 const kysely = new Kysely({
   dialect: new PostgresDialect({ pool }),
-  plugins: [new CamelCasePlugin()],
+  plugins: [new CamelCasePlugin(), new ParseJSONResultsPlugin()],
 });
 const db = drizzle(pool);
 const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString }) });
-const sequelize = new Sequelize(connectionString, { logging: false });
+const sequelize = new Sequelize(connectionString, {
+  logging: false,
+  query: { raw: true, nest: true, plain: true, type: "SELECT" },
+});
 const typeorm = await new DataSource({ type: "postgres", url: connectionString }).initialize();
 const mikro = await MikroORM.init({
   clientUrl: connectionString,
@@ -82,6 +90,9 @@ const results = {
     await attempt(tx, "held", { waitMs: 50 }),
     await attempt(tx, "free"),
   ]),
+  parallel: await transaction((tx) =>
+    Promise.all(["a", "held", "b"].map((name) => attempt(tx, name, { waitMs: 50 }))),
+  ),
   signal: await transaction((tx) => attempt(tx, "held", { signal: AbortSignal.timeout(50) })),
   lockTimeout: await transaction(async (tx, run) => {
     await run("SET LOCAL lock_timeout = 50");
