@@ -25,10 +25,11 @@ export interface Topology {
 }
 
 /**
- * On a cluster each name has its own fence counter, which expires this long after its last use. By then the
- * server's clock has passed the counter, even after a failover to a node whose clock is behind.
+ * On a cluster each name has its own fence counter, which is kept until the server's clock is this far past it. After
+ * that, a clock that is set back further can lower the name's tokens. A counter takes about 200 bytes. One counter per
+ * slot would be bounded, but earlier versions would not read it.
  */
-const FENCE_TTL_MS = 3_600_000;
+const FENCE_TTL_MS = 600_000;
 
 /** Selects the topology for a user-supplied client, without connecting. Throws if the client is unsupported. */
 export function topologyOfClient(client: unknown, settings: RedisSettings): Topology {

@@ -43,7 +43,9 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
     for (const grant of grants) await giveBack(provider, grant);
     for (const { name } of grants) {
       const node = await cluster.masterOf(`{${name}}`);
-      expect(await node.command("PTTL", `holdfast:{${name}}:f`)).toBeGreaterThan(3_500_000);
+      const ttlMs = await node.command("PTTL", `holdfast:{${name}}:f`);
+      expect(ttlMs).toBeGreaterThan(500_000);
+      expect(ttlMs).toBeLessThanOrEqual(600_000);
       expect(await node.command("KEYS", "holdfast:fence")).toEqual([]);
     }
   });

@@ -6,10 +6,12 @@ import {
   ServerClock,
   serverCapabilities,
   startRedis,
+  startRedisCluster,
 } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { redis } from "../src/index.ts";
 
+const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 const TTL_MS = 60_000;
 
@@ -65,3 +67,27 @@ describe.runIf(canRun)(`the clock of the server jumps${without}`, () => {
     }
   });
 });
+
+test.runIf(canRun)(
+  `G-04 a cluster keeps a name's counter until its clock is 10 minutes past it${without}`,
+  async () => {
+    using clock = new ServerClock();
+    await using cluster = await startRedisCluster({ masterCount: 1, isReplicated: false, clock });
+    const url = `redis+cluster://${cluster.addresses[0]}`;
+    await using locks = createLocks({ provider: redis({ url }), ttlMs: TTL_MS });
+    const node = await cluster.masterOf("{a}");
+    let last = 0n;
+    // A step back is followed by a proposed token or one from the counter, and then by more than the counter's TTL.
+    for (const minutes of [0, -180, 90, 0, 60, 45, -9]) {
+      clock.jump(minutes * MINUTE_MS);
+      const options = minutes === 0 ? { shared: true } : {};
+      const token = await locks.using("a", ({ fencingToken }) => fencingToken, options);
+      expect(token).toBeGreaterThan(last);
+      last = token;
+    }
+    clock.jump(20 * MINUTE_MS);
+    expect(await node.command("EXISTS", "holdfast:{a}:f")).toBe(0);
+    clock.jump(-9 * MINUTE_MS);
+    expect((await locks.acquire("a")).fencingToken).toBeGreaterThan(last);
+  },
+);

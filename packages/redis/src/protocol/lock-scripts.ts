@@ -1,6 +1,6 @@
 import { HEARTBEAT, JOIN_QUEUE } from "./queue-scripts.ts";
 import { type Script, script } from "./script.ts";
-import { FENCE_WRITE } from "./script-parts.ts";
+import { FENCE_WRITE, RAISE, SET_FENCE, SWAP_FENCE } from "./script-parts.ts";
 import { ACQUIRE, BREAK, RELEASE, RELEASE_IN_DOUBT } from "./scripts.ts";
 import { SHARE, SHARE_BEAT, UNSHARE } from "./share-scripts.ts";
 
@@ -31,13 +31,27 @@ const SHARED_FENCE: LockScripts = {
 };
 
 /**
- * Returns the scripts for a keyspace. With `fenceTtlMs`, each name's counter expires that long after its last
- * write. Tokens then continue from the server's clock.
+ * Returns the scripts for a keyspace. With `fenceTtlMs`, each name's counter expires when the server's clock is that far
+ * past its value, and tokens then continue from the clock. A counter that is ahead of the clock therefore lasts longer.
  */
 export function lockScripts(fenceTtlMs: number | undefined): LockScripts {
   if (fenceTtlMs === undefined) return SHARED_FENCE;
-  const ending = `${FENCE_WRITE}, 'PX', ${fenceTtlMs}`;
-  const own = ({ text }: Script): Script => script(text.replaceAll(FENCE_WRITE, ending));
+  const expiring = (part: string, option: "PX" | "PXAT", us: string): string =>
+    part.replace(
+      FENCE_WRITE,
+      `${FENCE_WRITE}, '${option}', string.format('%.0f', ${us} / 1000 + ${fenceTtlMs})`,
+    );
+  // PXAT needs Redis 6.2, as the swap itself does. The script that restores a swapped counter goes on to raise it.
+  const swap = expiring(SWAP_FENCE, "PXAT", "token");
+  const raise = expiring(RAISE, "PX", "(token - nowUs)").trim();
+  const restore = `${FENCE_WRITE}, 'PX', ${fenceTtlMs})`;
+  const own = ({ text }: Script): Script =>
+    script(
+      text
+        .replaceAll(SWAP_FENCE, swap)
+        .replaceAll(RAISE.trim(), raise)
+        .replaceAll(SET_FENCE, restore),
+    );
   return {
     acquire: own(ACQUIRE),
     joinQueue: own(JOIN_QUEUE),
