@@ -58,6 +58,8 @@ export class DatedService {
   /** The number of attempts to store a row, including conflicts. */
   putCount = 0;
   hasDate = true;
+  /** Whether every statement that writes is rejected. */
+  isReadOnly = false;
   /** Whether a proxy sends every write twice, and returns the second response. */
   resendsWrites = false;
   pageRows = 2;
@@ -90,7 +92,18 @@ export class DatedService {
       };
       const read = async (names: readonly string[], isAfterWrite = false) =>
         (isAfterWrite ? undefined : this.replicaRows) ?? (await rows.read(names));
-      return { ...rows, read, isOpen: true, ping, doctor: async () => [], close, destroy: close };
+      const write: ItemConnection["write"] = (writes) =>
+        this.isReadOnly ? Promise.reject(new Error("read-only")) : rows.write(writes);
+      return {
+        ...rows,
+        read,
+        write,
+        isOpen: true,
+        ping,
+        doctor: async () => [],
+        close,
+        destroy: close,
+      };
     };
     const classify = () => ({ kind: "passing", reason: "THROTTLED", text: "throttled" }) as const;
     return leaseTable(

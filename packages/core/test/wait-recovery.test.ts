@@ -59,12 +59,12 @@ describe("a waiter in the backend's queue", () => {
     expect(queued).toHaveLength(1);
   });
 
-  test("fails after one outage that lasts for unavailableMs", async () => {
+  test("fails at the first retry after an outage has lasted for unavailableMs", async () => {
     const { clock, outage, locks, other } = setUp({ unavailableMs: 1_000 });
     await other.acquire("a");
     const waiting = settled(locks.acquire("a"));
     await clock.advance(10);
-    await outage(1_200);
+    await outage(1_750);
     expect((await waiting).error?.code).toBe("BACKEND_UNAVAILABLE");
   });
 
@@ -77,7 +77,7 @@ describe("a waiter in the backend's queue", () => {
     await clock.advance(2_000);
     await outage(500);
     await held.release();
-    await clock.advance(200);
+    await clock.advance(850);
     expect((await Promise.all(readers)).map(({ error }) => error)).toEqual([undefined, undefined]);
   });
 });

@@ -74,7 +74,10 @@ export interface LocksOptions<Provider extends LockProvider = LockProvider> exte
    * the holder's remaining TTL. Default: 10.
    */
   readonly backoffMsMin?: number;
-  /** Maximum delay between retries and polling attempts, in milliseconds. Default: 100, or `backoffMsMin` if higher. */
+  /**
+   * Maximum delay between retries and polling attempts, in milliseconds. Default: 100, or `backoffMsMin` if higher, and
+   * up to 750 more once requests have failed for 250 ms.
+   */
   readonly backoffMsMax?: number;
   /** Limits on waiters, leases and pending cleanups. See {@link Limits} for the defaults. */
   readonly limits?: Limits;

@@ -41,6 +41,16 @@ export function overdueMs(validForMs: number): number {
   return validForMs / 3;
 }
 
+/** The timing of retries after faults. `outage.ts` applies it. */
+export const OUTAGE_TIMING = {
+  /** Faults are retried promptly for this long, which is enough to replace a stale route or a dead connection. */
+  promptMs: 250,
+  /** The interval between later retries. It allows two connections a second, and a recovery within one second. */
+  roundMs: 750,
+  /** Faults that are further apart than this are not consecutive. */
+  quietMs: 2_000,
+} as const;
+
 /**
  * A timeout is measured in slices, and a block of the event loop costs at most one. On a loop that blocks in each
  * iteration, a request therefore gets about this many iterations before it times out.

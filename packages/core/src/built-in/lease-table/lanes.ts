@@ -1,3 +1,4 @@
+import { Outage } from "../../time/outage.ts";
 import { ReconnectRule } from "../../time/reconnect-rule.ts";
 import { TimeLimit } from "../../time/time-limit.ts";
 import { Connector } from "./connector.ts";
@@ -39,6 +40,8 @@ export class Lanes {
         connect: new TimeLimit(settings.clock, settings.connectTimeoutMs),
       },
       reconnectRule: new ReconnectRule(settings.clock, settings.connectTimeoutMs),
+      rejections: new Outage(settings.clock),
+      replacedAtMs: Number.NEGATIVE_INFINITY,
       isTableChecked: false,
       abandonedAtMs: undefined,
       onUnreachable: (error) => {

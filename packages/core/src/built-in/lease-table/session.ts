@@ -2,6 +2,7 @@ import { LockError } from "../../api/lock-error.ts";
 import { withAddress } from "../../provider/address.ts";
 import { closedError } from "../../provider/common-errors.ts";
 import { faultError } from "../../provider/fault.ts";
+import type { Outage } from "../../time/outage.ts";
 import type { ReconnectRule } from "../../time/reconnect-rule.ts";
 import type { TimeLimit } from "../../time/time-limit.ts";
 import type { Connector, Limits } from "./connector.ts";
@@ -11,6 +12,8 @@ import type { AnyConnection, AnyStore } from "./store.ts";
 
 /** Bounds the connections that one statement can discard, in case a whole pool is unusable. */
 const CONNECTION_COUNT_MAX = 10;
+/** The shortest interval between replacements of connections that work, while the server rejects statements. */
+const REPLACE_MS_MIN = 600;
 
 export type Statement<Result> = (connection: AnyConnection) => Promise<Result>;
 
@@ -27,6 +30,10 @@ export interface SessionHost {
   readonly settings: TableSettings;
   readonly limits: Limits;
   readonly reconnectRule: ReconnectRule;
+  /** The statements that the server has rejected. Reads can succeed between them, so no success ends it. */
+  readonly rejections: Outage;
+  /** When a connection was last replaced because of a rejected statement. */
+  replacedAtMs: number;
   isTableChecked: boolean;
   /** When a connection was last destroyed during a statement. Undefined once no such statement is running. */
   abandonedAtMs: number | undefined;
@@ -140,8 +147,18 @@ export class Session {
     if (fault.recovery && mayRetry) return fault.recovery;
     // Only a new connection reaches the new primary after a failover, or has the privileges of a repaired account.
     if (fault.kind === "unknown") this.#abandon();
-    else this.#connector.discard(this.#connection);
+    else if (this.#mayReplace()) this.#connector.discard(this.#connection);
     throw faultError(store.name, withAddress(fault, store.address));
+  }
+
+  /** A server that keeps rejecting statements must not also get a new connection for each of them (G-21). */
+  #mayReplace(): boolean {
+    const host = this.#host;
+    const nowMs = host.settings.clock.monotonicMs();
+    host.rejections.recordFault();
+    if (host.rejections.isLasting && nowMs - host.replacedAtMs < REPLACE_MS_MIN) return false;
+    host.replacedAtMs = nowMs;
+    return true;
   }
 
   async #prepare(

@@ -49,7 +49,7 @@ describe("an unknown outcome", () => {
     void inDoubt.release(request("a", true, 60_000));
     await clock.advance(20_000);
     const gaps = tries.map(([atMs], index) => atMs - (tries[index - 1]?.[0] ?? 0));
-    expect(Math.max(...gaps)).toBeCloseTo(1_000);
+    expect(Math.max(...gaps)).toBeCloseTo(750);
     inDoubt.stop();
   });
 

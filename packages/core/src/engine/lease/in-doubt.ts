@@ -3,12 +3,14 @@ import { LockError, type LockErrorCode } from "../../api/lock-error.ts";
 import type { LockProvider, ReleaseOutcome, ReleaseRequest } from "../../provider/provider.ts";
 import { Backoff } from "../../time/backoff.ts";
 import type { Timer } from "../../time/clock.ts";
+import { FaultBackoff, Outage } from "../../time/outage.ts";
 import type { Settings } from "../options/settings.ts";
 import type { CallTrace } from "../tracking/call-trace.ts";
 import type { ReleaseAnswer, Releaser } from "./releaser.ts";
 
-/** Maximum delay between two release attempts. */
-const RETRY_MS_MAX = 1_000;
+/** The range of the delay between two release attempts, until an {@link Outage} extends it. */
+const RETRY_MS_MIN = 10;
+const RETRY_MS_MAX = 100;
 
 type InDoubtSettings = Pick<Settings, "clock" | "elapsed" | "random"> & {
   readonly provider: Pick<LockProvider, "name" | "release">;
@@ -28,8 +30,9 @@ interface PendingRelease {
   readonly trace: CallTrace | undefined;
   /** When the TTL has passed, so that a lock left by the request has expired. */
   readonly untilMs: number;
-  /** Created when the first attempt fails. */
+  /** Both are created when the first attempt fails. */
   backoff: Backoff | undefined;
+  faultBackoff: FaultBackoff | undefined;
   timer: Timer | undefined;
   /** True if the provider's client is closed, so that no attempt can succeed until it is reopened. */
   isClosed: boolean;
@@ -49,6 +52,8 @@ export class InDoubt {
   readonly #settings: InDoubtSettings;
   readonly #releaser: Releaser;
   readonly #pending = new Set<PendingRelease>();
+  /** The failed attempts of all entries since the backend last responded to one. */
+  readonly #outage: Outage;
   /** The number of entries whose outcome is already unknown. */
   #unknownCount = 0;
   readonly #idle: (() => void)[] = [];
@@ -57,6 +62,7 @@ export class InDoubt {
   constructor(settings: InDoubtSettings, releaser: Releaser) {
     this.#settings = settings;
     this.#releaser = releaser;
+    this.#outage = new Outage(settings.clock);
   }
 
   get size(): number {
@@ -97,11 +103,16 @@ export class InDoubt {
     });
   }
 
-  /** Like {@link release}, for a caller that waits only for the first attempt. Retries continue in the background. */
-  begin(request: ReleaseRequest, trace?: CallTrace): Cleanup {
+  /**
+   * Like {@link release}, for a caller that waits only for the first attempt. Retries continue in the background. With
+   * `mayWait`, the first attempt during an outage joins the next round of retries, and `tried` does not wait for it.
+   */
+  begin(request: ReleaseRequest, trace?: CallTrace, mayWait = false): Cleanup {
     const entry = this.#add(request, trace, () => undefined);
+    const isDeferred = mayWait && this.#outage.isLasting && !this.#isStopped;
+    if (isDeferred) this.#tryAfter(entry, this.#outage.firstDelayMs());
     return {
-      tried: new Promise((tried) => this.#try(entry, tried)),
+      tried: isDeferred ? Promise.resolve() : new Promise((tried) => this.#try(entry, tried)),
       get isConfirmed() {
         return entry.isConfirmed;
       },
@@ -130,6 +141,7 @@ export class InDoubt {
       trace,
       untilMs: this.#settings.elapsed.nowMs() + request.ttlMs,
       backoff: undefined,
+      faultBackoff: undefined,
       timer: undefined,
       isClosed: false,
       isConfirmed: false,
@@ -164,6 +176,7 @@ export class InDoubt {
     if (!this.#pending.has(entry)) return;
     entry.isClosed = response === "closed";
     if (response === "released" || response === "absent") {
+      this.#outage.end();
       this.#settle(entry, response);
       return;
     }
@@ -180,8 +193,14 @@ export class InDoubt {
       this.#settle(entry, "unknown");
       return;
     }
-    entry.backoff ??= new Backoff(10, RETRY_MS_MAX, random);
-    entry.timer = clock.setTimer(entry.backoff.nextMs(), () => this.#try(entry), { ref: false });
+    this.#outage.recordFault();
+    entry.backoff ??= new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
+    entry.faultBackoff ??= new FaultBackoff(clock, this.#outage);
+    this.#tryAfter(entry, entry.faultBackoff.nextMs(entry.backoff.nextMs()));
+  }
+
+  #tryAfter(entry: PendingRelease, delayMs: number): void {
+    entry.timer = this.#settings.clock.setTimer(delayMs, () => this.#try(entry), { ref: false });
   }
 
   #open(entry: PendingRelease): void {

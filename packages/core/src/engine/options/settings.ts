@@ -18,6 +18,7 @@ import {
 import { type Clock, systemClock } from "../../time/clock.ts";
 import { deadlineMs, type SafetyAllowance } from "../../time/deadline.ts";
 import { Elapsed } from "../../time/elapsed.ts";
+import { Outage } from "../../time/outage.ts";
 import { Activity } from "../tracking/activity.ts";
 import type { CallTrace } from "../tracking/call-trace.ts";
 import { contextOf } from "./call-context.ts";
@@ -37,6 +38,8 @@ export interface Settings {
   readonly random: Random;
   readonly elapsed: Elapsed;
   readonly activity: Activity;
+  /** The faults of acquire requests since the backend last responded to one. */
+  readonly outage: Outage;
   readonly ttlMsMax: number;
   /** Undefined if both `driftMs` and `marginMs` have their defaults. */
   readonly allowance: SafetyAllowance | undefined;
@@ -146,6 +149,7 @@ export function resolveLocksOptions(options: LocksOptions): Settings {
     random: checkedRandom(options.random ?? systemRandom),
     elapsed: new Elapsed(clock),
     activity: new Activity(clock),
+    outage: new Outage(clock, options.backoffMsMax),
     // A lock that is handed off never becomes free, so other libraries could not acquire it.
     localHandoffMax: provider.capabilities.foreignHolders ? 0 : localHandoffMax,
     localHandoffMaxMs:

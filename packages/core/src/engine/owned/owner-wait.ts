@@ -2,11 +2,12 @@ import { LockError } from "../../api/lock-error.ts";
 import type { OwnedGrant } from "../../api/owned-lock.ts";
 import { Backoff } from "../../time/backoff.ts";
 import type { Timer } from "../../time/clock.ts";
+import { FaultBackoff } from "../../time/outage.ts";
 import { startPatientTimer } from "../../time/patient-timer.ts";
 import { sleep, untilAborted } from "../../time/waits.ts";
 import type { AcquireSettings, Settings } from "../options/settings.ts";
 import { closedError } from "../waiting/closed-error.ts";
-import { isTransient, Repeats, requestedDelayMs } from "../waiting/repeats.ts";
+import { isOutage, isTransient, Repeats, requestedDelayMs } from "../waiting/repeats.ts";
 import { type Reason, timeoutReason } from "../waiting/wait-errors.ts";
 import { type OwnerRequests, withUnknownOutcome } from "./owner-requests.ts";
 
@@ -89,12 +90,15 @@ export class OwnerWait {
 
   /** Resolves with undefined if `waitMs` has passed. */
   async #poll(): Promise<OwnedGrant | undefined> {
-    const { clock, random, backoffMsMin, backoffMsMax, defaults } = this.#settings;
+    const { clock, random, backoffMsMin, backoffMsMax, defaults, outage } = this.#settings;
     const { waitMs = Number.POSITIVE_INFINITY, unavailableMs = defaults.ttlMs } = this.#call;
     const backoff = new Backoff(backoffMsMin, Math.max(backoffMsMax, BACKOFF_MS_MAX), random);
+    const faultBackoff = new FaultBackoff(clock, outage);
     const endsAtMs = clock.monotonicMs() + waitMs;
     let outageSinceMs: number | undefined;
-    if (waitMs !== Number.POSITIVE_INFINITY) this.#endAfter(waitMs);
+    this.#endAfter(waitMs);
+    const { signal } = this.#stop;
+    if (outage.isLasting) await sleep(clock, outage.firstDelayMs(waitMs), { signal });
     for (;;) {
       const result = await this.#attempt();
       if (result !== undefined && !LockError.is(result)) return result;
@@ -102,13 +106,14 @@ export class OwnerWait {
       outageSinceMs = result === undefined ? undefined : (outageSinceMs ?? nowMs);
       if (nowMs >= endsAtMs) return undefined;
       if (result !== undefined && nowMs - (outageSinceMs ?? nowMs) >= unavailableMs) throw result;
-      const delayMs = nextDelayMs(backoff, result);
-      await sleep(clock, Math.min(delayMs, endsAtMs - nowMs), { signal: this.#stop.signal });
+      const delayMs = nextDelayMs(backoff, faultBackoff, result);
+      await sleep(clock, Math.min(delayMs, endsAtMs - nowMs), { signal });
     }
   }
 
   /** Ends a wait whose request is not answered. */
   #endAfter(waitMs: number): void {
+    if (waitMs === Number.POSITIVE_INFINITY) return;
     const { clock } = this.#settings;
     const end = (): void => this.#stop.abort(this.#timeoutError());
     this.#timeout = clock.setTimer(waitMs, () => {
@@ -123,6 +128,7 @@ export class OwnerWait {
     this.#mayHold = true;
     try {
       const grant = await this.#requests.acquire(this.#call);
+      this.#settings.outage.end();
       if (grant !== undefined) return grant;
       this.#mayHold = mayHoldAlready;
       this.#wasHeld = true;
@@ -132,6 +138,7 @@ export class OwnerWait {
       if (!LockError.is(error)) throw error;
       if (error.outcome === "not-applied") this.#mayHold = mayHoldAlready;
       if (!isTransient(error)) throw error;
+      if (isOutage(error)) this.#settings.outage.recordFault();
       this.#fault = error;
       return error;
     }
@@ -151,6 +158,7 @@ export class OwnerWait {
   }
 }
 
-function nextDelayMs(backoff: Backoff, fault: LockError | undefined): number {
-  return Math.max(backoff.nextMs(), fault === undefined ? 0 : requestedDelayMs(fault));
+function nextDelayMs(backoff: Backoff, faultBackoff: FaultBackoff, fault?: LockError): number {
+  if (fault === undefined) return backoff.nextMs();
+  return faultBackoff.nextMs(Math.max(backoff.nextMs(), requestedDelayMs(fault)));
 }

@@ -2,6 +2,7 @@ import { LockError } from "../../api/lock-error.ts";
 import type { Refusal, Share } from "../../provider/provider.ts";
 import { withoutAsyncContext } from "../../time/async-context.ts";
 import { Backoff } from "../../time/backoff.ts";
+import { FaultBackoff } from "../../time/outage.ts";
 import { Holding } from "../lease/holding.ts";
 import type { Cleanup } from "../lease/in-doubt.ts";
 import type { Settings } from "../options/settings.ts";
@@ -63,6 +64,8 @@ export class AcquireLoop {
   #wakeUp: (() => void) | undefined;
   /** Created at the first refusal or fault. */
   #backoff: Backoff | undefined;
+  /** Created at the first fault. */
+  #faultBackoff: FaultBackoff | undefined;
   /** When polling began for a lock that other libraries also use. */
   #pollingSinceMs: number | undefined;
   /** How many grants in a row have ended before a caller could use them. */
@@ -101,6 +104,10 @@ export class AcquireLoop {
     const owner = this.#owner;
     this.share = waiter.settings.share;
     const { foreignTurns } = owner.acquirer;
+    if (waiter.kind === "wait" && owner.settings.outage.isLasting) {
+      void this.#runInNextRound(waiter);
+      return;
+    }
     if (waiter.kind === "wait" && foreignTurns?.isOfferDue(owner.name)) {
       void this.#runAfterOffer(foreignTurns, waiter);
       return;
@@ -137,6 +144,12 @@ export class AcquireLoop {
       withoutAsyncContext(() => controller.abort(reason));
     }
     this.#wakeUp?.();
+  }
+
+  async #runInNextRound({ timeoutAtMs }: Waiter): Promise<void> {
+    const { clock, outage } = this.#owner.settings;
+    await this.#sleep(outage.firstDelayMs(timeoutAtMs && timeoutAtMs - clock.monotonicMs()));
+    await this.#run("cancelled");
   }
 
   async #runAfterDelay(): Promise<void> {
@@ -205,10 +218,19 @@ export class AcquireLoop {
     this.#backoff ??= new Backoff(settings.backoffMsMin, settings.backoffMsMax, settings.random);
     if (isFirst) this.#unwatch = watchName(settings.provider, owner.name, () => this.#wakeUp?.());
     if (refusal !== undefined && acquirer.canEnqueue && (isFirst || isRecovery)) return;
+    await this.#sleep(this.#delayMsAfter(refusal, this.#backoff));
+  }
+
+  /** `refusal` is undefined after a fault. */
+  #delayMsAfter(refusal: Refusal | undefined, backoff: Backoff): number {
+    const { settings, status } = this.#owner;
     const pollMs = Math.max(settings.backoffMsMin, refusal?.pollMs ?? Number.POSITIVE_INFINITY);
-    const backoffMs = Math.min(pollMs, this.#backoff.nextMs(refusal?.retryAfterMs));
+    const backoffMs = Math.min(pollMs, backoff.nextMs(refusal?.retryAfterMs));
     const restMs = refusal === undefined ? this.#requestedDelayMs : (refusal.restMs ?? 0);
-    await this.#sleep(Math.max(backoffMs, restMs));
+    const delayMs = Math.max(backoffMs, restMs);
+    if (status.state !== "failing") return delayMs;
+    this.#faultBackoff ??= new FaultBackoff(settings.clock, settings.outage);
+    return this.#faultBackoff.nextMs(delayMs);
   }
 
   #end(): void {

@@ -20,6 +20,7 @@ import type { CallTrace } from "../tracking/call-trace.ts";
 import { ForeignTurns } from "./foreign-turns.ts";
 import { confirm, holdingOf } from "./grants.ts";
 import { refusalError } from "./refusal-error.ts";
+import { isOutage } from "./repeats.ts";
 
 /** The result of an attempt: a valid lock, a refusal, or a grant that ended before a caller could use it. */
 type AttemptResult = Holding | Refusal | "expired";
@@ -125,10 +126,12 @@ export class Acquirer {
   }
 
   /** Releases whatever a request with an unknown outcome has left on the backend. */
-  #cleanUp({ request, trace }: SentRequest): Cleanup {
+  #cleanUp({ request, attempt, trace }: SentRequest): Cleanup {
     const { name, holderId, ttlMs, share } = request;
     const release = { name, holderId, ttlMs, inDoubt: true, ...(share && { share }) };
-    return this.#inDoubt.begin(release, trace);
+    // Only a wait that continues can leave its cleanup to the next round of retries. Other callers depend on it now.
+    const mayWait = attempt.isWait && attempt.signal?.aborted !== true;
+    return this.#inDoubt.begin(release, trace, mayWait);
   }
 
   /** Releases a grant that no caller needs. Resolves after the first attempt; retries continue in the background. */
@@ -193,6 +196,8 @@ export class Acquirer {
   #onResponse(sent: SentRequest, response: Grant | Refusal, nowMs: number): void {
     const { request, attempt } = sent;
     sent.isSlow = sent.detector?.stop() === false || attempt.expiryCount >= BLOCK_COUNT_MAX;
+    if (response.granted || response.why === "held") this.#settings.outage.end();
+    else this.#settings.outage.recordFault();
     if (!response.granted) {
       this.#publish(sent, response.why);
       if (attempt.isWait || response.why === "held") {
@@ -249,6 +254,7 @@ export class Acquirer {
   #onFault(sent: SentRequest, reason: unknown): void {
     sent.detector?.stop();
     const error = LockError.is(reason) ? reason : this.#unexpectedError(sent.request.name, reason);
+    if (isOutage(error) && !sent.attempt.signal?.aborted) this.#settings.outage.recordFault();
     this.#fail(sent, error, error.outcome === "not-applied" ? undefined : this.#cleanUp(sent));
   }
 

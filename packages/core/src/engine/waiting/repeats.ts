@@ -16,6 +16,14 @@ export function isTransient({ code }: LockError): boolean {
   return code === "BACKEND_UNAVAILABLE" || code === "NO_QUORUM";
 }
 
+/**
+ * True for a transient error that a provider has classified. Any other error may come from a test double, whose test
+ * would hang on a timer that it does not advance.
+ */
+export function isOutage(error: LockError): boolean {
+  return isTransient(error) && (isBackendFault(error.cause) || error.votes !== undefined);
+}
+
 /** The delay that the server has requested before a wait sends its next request, or 0. */
 export function requestedDelayMs(error: LockError): number {
   return Math.min(retryAfterMsOf(error), RETRY_AFTER_MS_MAX);
@@ -65,8 +73,7 @@ export class Repeats {
     if (retryAfterMs > RETRY_AFTER_MS_MAX) return undefined;
     if (clock.monotonicMs() - this.#firstFaultAtMs > REPEATING_MS_MAX) return undefined;
     this.#count += 1;
-    // Any other error may come from a test double, whose test would hang on a timer that it does not advance.
-    if (!isBackendFault(error.cause) && error.votes === undefined) return retryAfterMs;
+    if (!isOutage(error)) return retryAfterMs;
     return Math.max(retryAfterMs, delayMs * (0.75 + random.fraction() / 2));
   }
 }
