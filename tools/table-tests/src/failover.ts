@@ -74,6 +74,7 @@ export function testFailover(
       endpoint.reset();
       await endpoint.heal();
       expect(await attempt).toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+      await expect(switched.tryAcquire("job")).rejects.toThrow("read-only");
     });
 
     test("an asynchronous failover can lose a grant, and the next token is higher", async () => {
