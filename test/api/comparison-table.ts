@@ -11,8 +11,8 @@ const COMMON: Readonly<Record<string, string>> = {
   fencing: "monotonic",
 };
 
-/** Capabilities that affect only an error message, or the grouping of requests. */
-const UNLISTED = ["ttlMsMaxOption", "renewsSeparately"];
+/** Capabilities that affect only errors, or the grouping of requests. */
+const UNLISTED = ["ttlMsMaxOption", "renewsSeparately", "sharedKeys"];
 
 /** The column whose heading lists this fixture id, by capability. */
 export function documentedColumn(id: string): Record<string, string> {

@@ -212,3 +212,10 @@ test("G-04 a switch that was set without the fleet's fenceBase does not advise l
   expect(error).toContain("the printed base is too low");
   expect(error).not.toContain("set fenceBase=0");
 });
+
+test("G-18 a cleanup is confirmed although it finds the new backend's connection dead", async () => {
+  const { to, open } = fleet();
+  vi.spyOn(to, "release").mockReturnValueOnce("unknown");
+  const claim = { name: "a", holderId: "failed-on-the-old-backend", ttlMs: 1_000 };
+  expect(await open().release({ ...claim, inDoubt: true })).toBe("absent");
+});

@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { expect, onTestFinished, test } from "vitest";
-import { createLocks, memory, withPrefix } from "../src/index.ts";
+import { acquireAll, createLocks, memory, quorum, withPrefix } from "../src/index.ts";
 import { storedName } from "../src/provider.ts";
 
 const LONG = `unfurl:https://example.test/${"p".repeat(1_000)}`;
@@ -52,6 +52,23 @@ test("errors and events show a long name shortened", async () => {
   await expect(locks.acquire(LONG, { waitMs: 0 })).rejects.toMatchObject({ lockName: STORED });
   expect([...names]).toEqual([STORED]);
 });
+
+test("G-01 a set locks the same long name as acquire does through a wrapper that changes names", async () => {
+  await using locks = createLocks({ provider: memory() });
+  const wrapper = { acquire: (name: string) => locks.acquire(`tenant:${name}`, { waitMs: 0 }) };
+  await using _set = await acquireAll(wrapper, [LONG]);
+  await expect(wrapper.acquire(LONG)).rejects.toMatchObject({ code: "WAIT_TIMEOUT" });
+});
+
+test.each(["sharedKeys", "foreignHolders"])(
+  "G-01 a quorum rejects a long name if one member declares %s",
+  async (capability) => {
+    const member = withPrefix(memory(), "shared:");
+    const shared = { ...member, capabilities: { ...member.capabilities, [capability]: true } };
+    await using locks = createLocks({ provider: quorum([memory(), memory(), shared]) });
+    await expect(locks.acquire(LONG)).rejects.toThrow(RangeError);
+  },
+);
 
 test("a set treats both forms of a long name as one lock", async () => {
   await using locks = createLocks({ provider: memory() });

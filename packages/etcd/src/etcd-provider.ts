@@ -101,7 +101,10 @@ class EtcdCluster implements EtcdProvider {
     this.address = endpoints.addressOf();
     this.clock = clock;
     this.#suppliedClient = suppliedClient;
-    this.capabilities = capabilitiesOf(ttlMsMax);
+    this.capabilities = {
+      ...capabilitiesOf(ttlMsMax),
+      ...(settings.lockPrefix !== undefined && { sharedKeys: true }),
+    };
     const caller = new Caller(endpoints, settings);
     const keyspace = new Keyspace(prefix, settings.lockPrefix);
     const lost = (loss: Loss): void => this.#losses.emit(loss);

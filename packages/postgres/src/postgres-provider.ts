@@ -399,5 +399,6 @@ function capabilitiesOf({
     // Permits use the keys next to the lock's key, which are free only if keys are hashes.
     sharing: key === undefined ? "counted" : "any",
     countsReaders: false,
+    ...(key !== undefined && { sharedKeys: true }),
   };
 }

@@ -1,4 +1,6 @@
+import { createLocks } from "@holdfast/core";
 import { expect, test } from "vitest";
+import { zookeeper } from "./index.ts";
 import { lockNameOf, lockPath } from "./protocol/paths.ts";
 import { settingsOf, type ZookeeperOptions } from "./zookeeper-options.ts";
 
@@ -10,6 +12,16 @@ test("parses hosts and joins the chroot with the prefix", () => {
     ],
     root: "/app/x/y",
   });
+});
+
+test("G-01 a long name is rejected under a prefix that Curator can share, and shortened under the default", async () => {
+  const name = "n".repeat(256);
+  // Neither call connects.
+  const hosts = "127.0.0.1:1";
+  await using shared = createLocks({ provider: zookeeper({ hosts, prefix: "locks/orders" }) });
+  expect(() => shared.owned(name, "cart")).toThrow(RangeError);
+  await using own = createLocks({ provider: zookeeper({ hosts, chroot: "/shop" }) });
+  expect(own.owned(name, "cart").name).toHaveLength(244);
 });
 
 test.each([

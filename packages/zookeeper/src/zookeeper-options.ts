@@ -11,7 +11,10 @@ export interface ZookeeperOptions {
   readonly hosts: string | readonly string[];
   /** An existing node under which everything is stored, such as `/apps/shop`. Default: `/`. */
   readonly chroot?: string;
-  /** The path from `chroot` to the parent of all locks. It is created on first use. Default: `holdfast`. */
+  /**
+   * The path from `chroot` to the parent of all locks. It is created on first use. Other programs can share such a path,
+   * so any other value than the default limits lock names to 255 bytes. Default: `holdfast`.
+   */
   readonly prefix?: string;
   /** Credentials for the `digest` scheme. Default: none. */
   readonly auth?: ZookeeperAuth;
@@ -48,7 +51,11 @@ export interface Settings extends Required<Omit<ZookeeperOptions, "hosts" | "aut
   readonly auth: ZookeeperAuth | undefined;
   /** The absolute path of the parent of all locks. */
   readonly root: string;
+  /** True if `prefix` is not the default, so that Curator or kazoo may lock the same paths. */
+  readonly sharesPaths: boolean;
 }
+
+const PREFIX_DEFAULT = "holdfast";
 
 const KEYS = [
   "hosts",
@@ -67,7 +74,7 @@ const HOST = /^(?:([\w.-]+)|\[([\da-f:.]+)\])(?::(\d{1,5}))?$/i;
 export function settingsOf(options: ZookeeperOptions): Settings {
   checkKeys(options, "zookeeper(options)", KEYS);
   const { hosts, chroot } = withChroot(options);
-  const { prefix = "holdfast", auth, acl = auth ? "creator" : "open" } = options;
+  const { prefix = PREFIX_DEFAULT, auth, acl = auth ? "creator" : "open" } = options;
   if (typeof chroot !== "string" || (chroot !== "/" && !isPath(chroot))) {
     throw new TypeError("chroot must be an absolute ZooKeeper path, such as /apps/shop");
   }
@@ -83,7 +90,7 @@ export function settingsOf(options: ZookeeperOptions): Settings {
   });
   const servers = serversOf(hosts);
   const root = `${chroot === "/" ? "" : chroot}/${prefix}`;
-  return { ...settings, servers, chroot, root, auth, acl };
+  return { ...settings, servers, chroot, root, sharesPaths: prefix !== PREFIX_DEFAULT, auth, acl };
 }
 
 /** Splits the chroot from a connection string such as `zk1:2181,zk2:2181/apps/shop`. */

@@ -54,23 +54,25 @@ export function zookeeper(options: ZookeeperOptions): ZookeeperProvider {
 const YEAR_MS = 31_536_000_000;
 const PAGE_SIZE = 100;
 
+const CAPABILITIES: ZookeeperProvider["capabilities"] = {
+  fencing: "monotonic",
+  endsBy: "session",
+  waiting: "queue",
+  fair: true,
+  ttlMsMin: 1_000,
+  ttlMsMax: YEAR_MS,
+  ttlResolutionMs: 1,
+  transferable: false,
+  scope: "network",
+  exclusion: "exclusive",
+  modes: ["exclusive"],
+  sharing: "counted",
+};
+
 class Ensemble implements ZookeeperProvider {
   readonly name = "zookeeper";
   readonly address: string;
-  readonly capabilities: ZookeeperProvider["capabilities"] = {
-    fencing: "monotonic",
-    endsBy: "session",
-    waiting: "queue",
-    fair: true,
-    ttlMsMin: 1_000,
-    ttlMsMax: YEAR_MS,
-    ttlResolutionMs: 1,
-    transferable: false,
-    scope: "network",
-    exclusion: "exclusive",
-    modes: ["exclusive"],
-    sharing: "counted",
-  };
+  readonly capabilities: ZookeeperProvider["capabilities"];
   readonly clock: Clock;
   readonly #context: AttemptContext;
   readonly #listeners = new Set<(loss: Loss) => void>();
@@ -81,6 +83,7 @@ class Ensemble implements ZookeeperProvider {
   constructor(settings: Settings) {
     const sessions = new Sessions(settings);
     this.address = settings.servers.map(({ address }) => address).join(", ");
+    this.capabilities = { ...CAPABILITIES, ...(settings.sharesPaths && { sharedKeys: true }) };
     this.clock = settings.clock;
     this.#calls = new TimeLimit(settings.clock, YEAR_MS);
     this.#context = {

@@ -224,6 +224,11 @@ export interface Capabilities {
    * lock free at intervals. `inspect` must report their locks without `sinceMs`. Default: `false`.
    */
   readonly foreignHolders?: boolean;
+  /**
+   * True if other programs can derive their keys from the same names. Core then rejects a name of more than 255 bytes
+   * instead of shortening it. `foreignHolders` implies this. Default: `false`.
+   */
+  readonly sharedKeys?: boolean;
 }
 
 /** Selects the locks that a provider lists. */

@@ -1,4 +1,4 @@
-import { checkName, STORED_NAME_BYTES_MAX } from "./validation.ts";
+import { checkName, STORED_NAME_BYTES_MAX, showName } from "./validation.ts";
 
 /** How much of a long name is stored as it is. Changing it, or the hash, would change the keys of those locks. */
 const START_BYTES_MAX = 200;
@@ -22,11 +22,25 @@ export function storedName(name: string): string {
   return `${name.slice(0, read)}~${createHash("sha256").update(name).digest("base64url")}`;
 }
 
+/** The capabilities that decide whether a name may be shortened. */
+interface KeySharing {
+  readonly sharedKeys?: boolean;
+  readonly foreignHolders?: boolean;
+}
+
+/** True if other programs derive their keys from the same names. */
+export function sharesKeys({ sharedKeys, foreignHolders }: KeySharing): boolean {
+  return sharedKeys === true || foreignHolders === true;
+}
+
 /** Like {@link storedName}, for a caller's argument. Only a long name is validated, because its hash would hide a defect. */
-export function admittedName(name: string): string {
+export function admittedName(name: string, capabilities: KeySharing): string {
   if (typeof name !== "string" || !isLong(name)) return name;
   checkName(name);
-  return storedName(name);
+  if (!sharesKeys(capabilities)) return storedName(name);
+  throw new RangeError(
+    `name must have at most ${STORED_NAME_BYTES_MAX} bytes of UTF-8 where other programs can share the keys (lockPrefix, PostgreSQL's key or ZooKeeper's prefix), because its shortened form would not exclude them; ${showName(name)} has ${Buffer.byteLength(name)}, so use a shorter name in every program`,
+  );
 }
 
 function isLong(name: string): boolean {

@@ -217,7 +217,7 @@ export function show(value: unknown): string {
 }
 
 /** Formats a lock name or an option's key, truncated. */
-function showName(name: string): string {
+export function showName(name: string): string {
   if (CONNECTION_STRING.test(name)) return "<redacted>";
   return JSON.stringify(name.length > 40 ? `${name.slice(0, 40)}…` : name);
 }

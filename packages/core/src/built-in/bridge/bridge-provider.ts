@@ -21,6 +21,7 @@ import type {
 import { renewAt } from "../../provider/renew-together.ts";
 import { statesByName } from "../../provider/states-by-name.ts";
 import { composeToken } from "../../support/fencing-token.ts";
+import { sharesKeys } from "../../support/stored-name.ts";
 import { checkKeys } from "../../support/validation.ts";
 import { type Clock, systemClock } from "../../time/clock.ts";
 import { sleep } from "../../time/waits.ts";
@@ -118,15 +119,20 @@ class Bridge implements BridgeProvider {
   }
 
   async release(request: ReleaseRequest): Promise<ReleaseOutcome> {
-    const releaseOn = async (side: "from" | "to") =>
-      await this.#sides[side].release(requestOn(side, request));
-    const outcomes = await Promise.all([releaseOn("to"), releaseOn("from")]).catch(
-      (error: unknown) => {
+    const releaseOn = async (side: "from" | "to"): Promise<ReleaseOutcome> => {
+      try {
+        return await this.#sides[side].release(requestOn(side, request));
+      } catch (error) {
         // The other backend may have released its part, so a repeat would not be a first release.
-        if (isNotApplied(error)) return ["unknown"];
+        if (isNotApplied(error)) return "unknown";
         throw error;
-      },
-    );
+      }
+    };
+    const outcomes = await Promise.all([releaseOn("to"), releaseOn("from")]);
+    // A cleanup can be the first request to find the new backend's connection dead, and a single attempt waits for it.
+    if (request.inDoubt && outcomes[0] === "unknown" && outcomes[1] !== "unknown") {
+      outcomes[0] = await releaseOn("to");
+    }
     if (outcomes.includes("unknown")) return "unknown";
     return outcomes.includes("absent") ? "absent" : "released";
   }
@@ -253,6 +259,7 @@ function commonCapabilities(from: Capabilities, to: Capabilities): Capabilities 
     exclusion: "exclusive",
     partialLoss: true,
     ...((from.renewsSeparately || to.renewsSeparately) && { renewsSeparately: true }),
+    ...([from, to].some(sharesKeys) && { sharedKeys: true }),
     modes: ["exclusive"],
     sharing: (["none", "any"] as const).find((level) => sharing.includes(level)) ?? "counted",
     ...([from.countsReaders, to.countsReaders].includes(false) && { countsReaders: false }),

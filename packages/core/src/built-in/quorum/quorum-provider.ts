@@ -346,6 +346,7 @@ function capabilitiesOf(
     exclusion: "exclusive",
     modes: ["exclusive"],
     ...(all.some(({ foreignHolders }) => foreignHolders) && { foreignHolders: true }),
+    ...(all.some(({ sharedKeys }) => sharedKeys) && { sharedKeys: true }),
     // Without turn queues, overlapping readers would starve a writer.
     sharing: providers.every((one) => one.turns && (one.capabilities.sharing ?? "none") !== "none")
       ? "any"

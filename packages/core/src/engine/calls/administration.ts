@@ -2,7 +2,7 @@ import { LockError } from "../../api/lock-error.ts";
 import type { BreakOptions } from "../../api/locks-options.ts";
 import type { Finding, ListRequest, LockState } from "../../provider/provider.ts";
 import { composeToken } from "../../support/fencing-token.ts";
-import { storedName } from "../../support/stored-name.ts";
+import { admittedName } from "../../support/stored-name.ts";
 import { checkBoolean, checkKeys, checkName } from "../../support/validation.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { Holding } from "../lease/holding.ts";
@@ -28,7 +28,7 @@ export class Administration {
 
   async inspect(given: string): Promise<LockState> {
     checkName(given);
-    const name = storedName(given);
+    const name = admittedName(given, this.#settings.provider.capabilities);
     this.#refuseIfClosed(name);
     const { provider } = this.#settings;
     const inspect = provider.inspect?.bind(provider);
@@ -55,7 +55,7 @@ export class Administration {
 
   async breakLock(given: string, target: BreakOptions): Promise<boolean> {
     checkName(given);
-    const name = storedName(given);
+    const name = admittedName(given, this.#settings.provider.capabilities);
     checkKeys(target, "breakLock(target)", ["incarnation", "any", "force"]);
     const { incarnation, any, force } = target as {
       incarnation?: string;

@@ -65,9 +65,8 @@ async function acquireSet<Token extends bigint | undefined>(
   given: readonly string[],
 ): Promise<LeaseSet<Token>> {
   checkNames(given);
-  // Both forms of a long name must count as one name, and sort alike in every process.
   const names = given.map((name) => storedName(name));
-  const held = await acquisition.run(names);
+  const held = await acquisition.run(given);
   const assertValid = (): void => {
     for (const lease of leasesToCheck(held.values())) lease.assertValid();
   };

@@ -2,6 +2,7 @@ import type { Lease } from "../../api/lease.ts";
 import { LockError } from "../../api/lock-error.ts";
 import type { Locks } from "../../api/locks.ts";
 import type { AcquireOptions } from "../../api/locks-options.ts";
+import { admittedName } from "../../support/stored-name.ts";
 import { systemClock } from "../../time/clock.ts";
 import { HeldLease } from "../lease/held-lease.ts";
 import { unwrap } from "../lease/unwrap.ts";
@@ -18,6 +19,9 @@ interface Request extends Omit<NameRequest, "lease"> {
   readonly result: Promise<Acquired | { readonly error: unknown }>;
 }
 
+/** A wrapper need not have `capabilities`. */
+type SetLocks = Pick<Locks, "acquire"> & Partial<Pick<Locks, "capabilities">>;
+
 interface Acquired {
   readonly lease: Lease;
   /** Core's lease, unless the call entered an outer lease or an independent implementation served it. */
@@ -33,10 +37,12 @@ interface Acquired {
  * at most once, which rules out livelocks.
  */
 export class SetAcquisition {
-  readonly #locks: Pick<Locks, "acquire">;
+  readonly #locks: SetLocks;
   readonly #options: AcquireOptions;
   readonly #context: CallContext;
   readonly #held = new Map<string, Lease>();
+  /** The long names by their shortened form. `acquire` receives them in full, as it does outside a set. */
+  readonly #longNames = new Map<string, string>();
   readonly #systemStartMs = systemClock.monotonicMs();
   readonly #unrenewed = new UnrenewedLeases();
   #hadConflict = false;
@@ -48,15 +54,17 @@ export class SetAcquisition {
   /** The last name for which the set has waited behind another holder. */
   #heldName: string | undefined;
 
-  constructor(locks: Pick<Locks, "acquire">, options: AcquireOptions, isReentrant: boolean) {
+  constructor(locks: SetLocks, options: AcquireOptions, isReentrant: boolean) {
     this.#locks = locks;
     this.#options = options;
     this.#context = { isReentrant };
   }
 
-  /** Returns a valid lease for every name, or releases all leases and throws. */
-  async run(names: readonly string[]): Promise<ReadonlyMap<string, Lease>> {
+  /** Returns a valid lease for the stored form of every name, or releases all leases and throws. */
+  async run(given: readonly string[]): Promise<ReadonlyMap<string, Lease>> {
     const held = this.#held;
+    // Both forms of a long name must count as one name, and sort alike in every process.
+    const names = given.map((name) => this.#admit(name));
     // The default sort compares code units, so the order does not depend on the locale.
     const sorted = [...new Set(names)].sort();
     try {
@@ -73,6 +81,12 @@ export class SetAcquisition {
       await Promise.all([...held.values()].map((lease) => lease.release()));
       throw this.#explained(error);
     }
+  }
+
+  #admit(name: string): string {
+    const stored = admittedName(name, this.#locks.capabilities ?? {});
+    if (stored !== name) this.#longNames.set(stored, name);
+    return stored;
   }
 
   /** A wait for a holder can leave too little of `waitMs` for the next name's response, which is no outage. */
@@ -108,9 +122,10 @@ export class SetAcquisition {
     // The first request receives the caller's options unchanged, so that it validates them.
     const options = this.#held.size === 0 ? this.#options : this.#remainingOptions();
     const context = this.#hasWaited ? { ...this.#context, isContinuation: true } : this.#context;
-    const requests = requestNames(this.#locks, names, withContext(options, context));
-    return requests.map(({ name, lease, isGranted }) => ({
-      name,
+    const given = names.map((name) => this.#longNames.get(name) ?? name);
+    const requests = requestNames(this.#locks, given, withContext(options, context));
+    return requests.map(({ lease, isGranted }, at) => ({
+      name: names[at] as string,
       result: this.#resultOf(lease),
       isGranted,
     }));

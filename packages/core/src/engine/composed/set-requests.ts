@@ -2,6 +2,7 @@ import type { Lease } from "../../api/lease.ts";
 import { LockError } from "../../api/lock-error.ts";
 import type { Locks } from "../../api/locks.ts";
 import type { AcquireOptions } from "../../api/locks-options.ts";
+import { storedName } from "../../support/stored-name.ts";
 import { receiveContext } from "../options/call-context.ts";
 import { type AcquireSettings, resolveAcquireOptions } from "../options/settings.ts";
 import { type LockRequests, waitKindOf } from "../waiting/lock-requests.ts";
@@ -119,7 +120,7 @@ function requestName(
   if (isAhead && maySpeculate(settings)) {
     // Every limit applies to an attempt, because the set can still wait for that name afterwards.
     const own = settings.isContinuation ? { ...settings, isContinuation: false } : settings;
-    const lease = attemptAhead(name, () => send("timed-try", own));
+    const lease = attemptAhead(storedName(name), () => send("timed-try", own));
     return {
       name,
       lease,

@@ -1,6 +1,6 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { OwnedAcquireOptions, OwnedGrant, OwnedLock } from "../../api/owned-lock.ts";
-import { storedName } from "../../support/stored-name.ts";
+import { admittedName } from "../../support/stored-name.ts";
 import { checkKeys, checkName, checkWellFormedText } from "../../support/validation.ts";
 import { resolveAcquireOptions, roundedTtlMs, type Settings } from "../options/settings.ts";
 import { callProvider } from "../tracking/at-caller.ts";
@@ -26,7 +26,8 @@ export class OwnedLocks {
   lock(name: string, owner: string): OwnedLock {
     checkName(name);
     checkWellFormedText(owner, "owner", { bytesMin: 1, bytesMax: OWNER_BYTES_MAX });
-    const requests = new OwnerRequests(this.#settings, storedName(name), owner);
+    const stored = admittedName(name, this.#settings.provider.capabilities);
+    const requests = new OwnerRequests(this.#settings, stored, owner);
     const lock: OwnedLock = {
       name: requests.name,
       tryAcquire: async (options = {}) => {

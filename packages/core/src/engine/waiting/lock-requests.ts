@@ -67,7 +67,7 @@ export class LockRequests {
 
   /** Like {@link acquire}, with validated options and without entering an outer lease. */
   request(given: string, settings: AcquireSettings, call: Call): Promise<ManagedLease | undefined> {
-    const name = admittedName(given);
+    const name = admittedName(given, this.settings.provider.capabilities);
     const trace = traceCall(this.settings, settings.share);
     if (trace === undefined) return this.#enter(name, settings, call);
     return trace.observe(name, () => this.#enter(name, { ...settings, trace }, call));

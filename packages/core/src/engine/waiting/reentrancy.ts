@@ -14,7 +14,8 @@ const nestedJobs = new WeakMap<HeldLease, NestedLease>();
  * stale work a fresh fencing token.
  */
 export function outerLease(settings: Settings, name: string): HeldLease | undefined {
-  return framesOf(settings, admittedName(name)).find(({ kind }) => kind !== "plain")?.lease;
+  const stored = admittedName(name, settings.provider.capabilities);
+  return framesOf(settings, stored).find(({ kind }) => kind !== "plain")?.lease;
 }
 
 /** Begins a nested call. Returns undefined for a scheduled job that has already run under this lease in its period. */
