@@ -1,26 +1,10 @@
-import { createRequire } from "node:module";
-import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import * as current from "../../packages/config/dist/index.js";
-import type { LockManager, Locks } from "../../packages/core/dist/index.js";
-import { adaptersFolder } from "../../tools/backends/dist/index.js";
-
-/** A project with `holdfast` and the drivers installed, to run these tests on another version. */
-const INSTALLATION = process.env["HOLDFAST_INSTALLATION"];
-const { connectLocks }: typeof current =
-  INSTALLATION === undefined
-    ? current
-    : createRequire(path.join(INSTALLATION, "package.json"))("holdfast");
+import type { Locks } from "../../packages/core/dist/index.js";
 
 const CALLER_COUNT = 6;
 const WAIT_MS = 5_000;
 const HOLD_MS = 20;
 const PAUSE_MS = 1_000;
-
-/** Connects with default options. */
-export function connect(url: string): Promise<LockManager> {
-  return connectLocks(url, { cwd: INSTALLATION ?? adaptersFolder });
-}
 
 /**
  * A long-running service with one provider. Its callers keep locking their own names, which other

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, test } from "vitest";
 import type { BackendFixture } from "../../tools/backends/dist/index.js";
-import { connect } from "./application.ts";
+import { connect } from "./clients.mjs";
 import { slowConnections } from "./scenarios.ts";
 
 /** Long enough for a client to notice a reset. Its next attempt then needs no cleanup that keeps reconnecting. */

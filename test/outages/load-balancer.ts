@@ -5,14 +5,27 @@ import type { LaunchedServer, ServerAddress } from "../../tools/test-servers/dis
 
 const HOST = "127.0.0.1";
 
+/** The two sockets of a forwarded connection. */
+interface Link {
+  readonly client: Socket;
+  readonly server: Socket;
+  /** If false, the server is not told when the client closes. */
+  forwardsRequests: boolean;
+  forwardsResponses: boolean;
+}
+
 /** A TCP proxy that delays, refuses, closes or forgets connections. It never delays an established one. */
 export class LoadBalancer implements AsyncDisposable {
   /** How long a new connection waits before it is forwarded. */
   openingMs = 0;
   /** If false, connections are accepted and then closed. */
   hasServer = true;
+  /** If true, connections are accepted and never forwarded. */
+  isSilent = false;
+  acceptedCount = 0;
   readonly #target: ServerAddress;
   readonly #sockets = new Set<Socket>();
+  readonly #links = new Set<Link>();
   readonly #listener = createServer({ noDelay: true }, (client) => this.#accept(client));
 
   private constructor(target: ServerAddress) {
@@ -39,6 +52,21 @@ export class LoadBalancer implements AsyncDisposable {
     for (const socket of this.#sockets) socket.unpipe().resume();
   }
 
+  /** Like `forget`, but neither side of an established connection learns that the other has closed. */
+  silence(): void {
+    this.forget();
+    for (const link of this.#links)
+      Object.assign(link, { forwardsRequests: false, forwardsResponses: false });
+  }
+
+  /** Discards what the server sends on every established connection. Requests still arrive. */
+  loseResponses(): void {
+    for (const link of this.#links) {
+      link.forwardsResponses = false;
+      link.server.unpipe().resume();
+    }
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     const closed = once(this.#listener.close(), "close");
     this.reset();
@@ -46,18 +74,29 @@ export class LoadBalancer implements AsyncDisposable {
   }
 
   #accept(client: Socket): void {
+    this.acceptedCount += 1;
     this.#track(client);
     if (!this.hasServer) {
       client.destroy();
       return;
     }
-    const timer = setTimeout(() => {
-      const server = this.#track(createConnection({ ...this.#target, noDelay: true }));
-      client.pipe(server).pipe(client);
-      client.once("close", () => server.destroy());
-      server.once("close", () => client.destroySoon());
-    }, this.openingMs);
+    const timer = setTimeout(
+      () => (this.isSilent ? client.resume() : this.#forward(client)),
+      this.openingMs,
+    );
     client.once("close", () => clearTimeout(timer));
+  }
+
+  #forward(client: Socket): void {
+    const server = this.#track(createConnection({ ...this.#target, noDelay: true }));
+    const link = { client, server, forwardsRequests: true, forwardsResponses: true };
+    this.#links.add(link);
+    client.pipe(server).pipe(client);
+    client.once("close", () => link.forwardsRequests && server.destroy());
+    server.once("close", () => {
+      this.#links.delete(link);
+      if (link.forwardsResponses) client.destroySoon();
+    });
   }
 
   #track(socket: Socket): Socket {
@@ -73,7 +112,7 @@ interface Site {
   own(resource: AsyncDisposable): void;
 }
 
-/** Puts a load balancer in front of every server. Returns their URL, and a function that changes them all. */
+/** Puts a load balancer in front of every server. Returns them, their URL, and a function that changes them all. */
 export async function behindBalancers({ deployment, profile, own }: Site, directUrl: string) {
   const balancers = new Map<LaunchedServer, LoadBalancer>();
   let url = directUrl;
@@ -84,5 +123,9 @@ export async function behindBalancers({ deployment, profile, own }: Site, direct
     url = url.replace(new RegExp(`:${server.address.port}\\b`), `:${balancer.address.port}`);
   }
   await profile?.announce?.(deployment, (server) => (balancers.get(server) ?? server).address);
-  return { url, change: async (step: (balancer: LoadBalancer) => void) => balancers.forEach(step) };
+  return {
+    url,
+    balancers: [...balancers.values()],
+    change: async (step: (balancer: LoadBalancer) => void) => balancers.forEach(step),
+  };
 }

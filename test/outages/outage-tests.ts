@@ -5,10 +5,12 @@ import {
   type BackendFixture,
   type OutageLimits,
   type SharedClient,
+  timeLimitsOf,
   withOptions,
 } from "../../tools/backends/dist/index.js";
 import { until } from "../../tools/test-servers/dist/index.js";
-import { Application, connect } from "./application.ts";
+import { Application } from "./application.ts";
+import { connect } from "./clients.mjs";
 import { type Outage, type Sample, SCENARIOS, type Scenario, type Setting } from "./scenarios.ts";
 
 /** Two providers, so that each also waits for the other's locks. The server reports their sum. */
@@ -23,6 +25,7 @@ const SETUP_MS_MAX = 60_000;
 
 /** The state of one test. */
 interface Run extends Setting {
+  readonly fixture: BackendFixture;
   readonly scenario: Scenario;
   readonly outage: Outage;
   readonly applications: readonly Application[];
@@ -90,7 +93,7 @@ async function start(
     applications.push(application);
   }
   await untilAllServed(applications, SETUP_MS_MAX);
-  return { deployment, profile, own, scenario, outage, applications, clients, context };
+  return { fixture, deployment, profile, own, scenario, outage, applications, clients, context };
 }
 
 /** G-14: runs the outage and compares the largest footprint with the documented limits. */
@@ -143,7 +146,7 @@ function limitsOf(
 
 /** G-15: once a new provider has acquired a lock, the running ones must follow within the documented time. */
 async function checkRecovery({
-  profile,
+  fixture,
   outage,
   applications,
   clients,
@@ -156,7 +159,7 @@ async function checkRecovery({
   const possibleAtMs = performance.now();
   await Promise.all(
     applications.map(({ locks }) =>
-      retry("G-15 a running provider acquires a lock", profile.limits.recoveryMs, (signal) =>
+      retry("G-15 a running provider acquires a lock", timeLimitsOf(fixture).recoveryMs, (signal) =>
         locks.using(crypto.randomUUID(), () => {}, { signal }),
       ),
     ),
@@ -174,7 +177,7 @@ async function useClients(clients: readonly SharedClient[], timeoutMs: number): 
     throw new Error(`not within ${timeoutMs} ms: G-14 the application uses its own client`);
   });
   try {
-    await Promise.race([Promise.all(clients.map((client) => client.use())), timeout]);
+    await Promise.race([Promise.all(clients.map((client) => client.use?.())), timeout]);
   } finally {
     done.abort();
   }

@@ -5,7 +5,7 @@ import { defineOutageTests } from "./outage-tests.ts";
 defineOutageTests(
   fixtures.flatMap((fixture) => [
     { fixture },
-    ...(fixture.outages?.shareClient ? [{ fixture, sharesClient: true }] : []),
+    ...(fixture.outages?.sharesConnections ? [{ fixture, sharesClient: true }] : []),
   ]),
   45_000,
 );

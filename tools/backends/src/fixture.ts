@@ -19,7 +19,7 @@ export interface BackendFixture<Started extends Deployment = Deployment> {
   start(options?: StartOptions): Promise<Started>;
   /** Converts a deployment's URL to what raw drivers and other libraries accept. Default: the URL itself. */
   driverUrls?(url: string): readonly string[];
-  /** Enables the checks of G-14 and G-15. */
+  /** Enables the checks of G-14, G-15 and G-19 to G-22. */
   readonly outages?: OutageProfile<Started>;
   readonly bench?: BenchProfile<Started>;
   readonly chaos?: ChaosProfile<Started>;
@@ -32,6 +32,8 @@ export interface StartOptions {
   readonly purpose?: "bench" | "chaos" | "soak" | "outage";
   /** The outage that the test will cause, so that the fixture can enable any server commands that it needs. */
   readonly outage?: ServerOutageId | undefined;
+  /** Starts enough members to tolerate the failure of one, if the backend's outage profile has `members`. */
+  readonly isReplicated?: boolean;
   /** Creates an adjustable clock for one server, which enables the clock faults. The caller disposes of it. */
   readonly newClock?: () => ServerClock | undefined;
 }

@@ -10,6 +10,7 @@ export type {
   ServerOutageId,
   SharedClient,
 } from "./outage-profile.ts";
+export { type TimeLimits, timeLimitsOf } from "./time-limits.ts";
 
 /** Every cross-process backend, in the order of reports. Register a new backend with one line here. */
 export const fixtures: readonly BackendFixture[] = [

@@ -10,7 +10,7 @@ export interface Footprint {
   readonly requests: number;
 }
 
-/** The limits that docs/operations/outages.md states, for one provider with default options. */
+/** The limits on load that docs/operations/outages.md states, for one provider with default options. */
 export interface OutageLimits {
   /** G-14: the largest footprint on one server. */
   readonly footprint: Footprint;
@@ -19,8 +19,6 @@ export interface OutageLimits {
    * process cannot close its side, so its kernel keeps them until it continues.
    */
   readonly replacementsPerMinute: number;
-  /** G-15: the longest time from when a new process can acquire a lock until a running one can. */
-  readonly recoveryMs: number;
 }
 
 /** The outages that need the backend's own commands. */
@@ -44,10 +42,22 @@ export interface ServerOutage {
 export interface SharedClient extends AsyncDisposable {
   readonly provider: LockProvider;
   /** Runs one of the application's own requests on the client. It does not touch the stored locks. */
-  use(): Promise<unknown>;
+  use?(): Promise<unknown>;
 }
 
-/** Describes how to check G-14 and G-15 on a backend. */
+/** The roles in a deployment that was started with `isReplicated`. */
+export interface Members<Started extends Deployment> {
+  /** The member whose failure causes an election. Omit it if the backend has none. */
+  leader?(deployment: Started): Promise<LaunchedServer>;
+  /** Resolves when another member has replaced a leader that is paused or down. */
+  successor?(deployment: Started, leader: LaunchedServer): Promise<unknown>;
+  /** A member to which clients connect, and whose failure causes no election. */
+  follower?(deployment: Started): Promise<LaunchedServer>;
+  /** Whether the member stores the lock with this name. Default: every member does. */
+  stores?(deployment: Started, member: LaunchedServer, name: string): Promise<boolean>;
+}
+
+/** Describes how to test a backend in outages and partial failures. */
 export interface OutageProfile<Started extends Deployment = Deployment> {
   readonly limits: OutageLimits;
   /**
@@ -59,11 +69,18 @@ export interface OutageProfile<Started extends Deployment = Deployment> {
   prepare(id: ServerOutageId, deployment: Started): Promise<ServerOutage | string>;
   /** Makes clients that learn addresses from the servers connect through proxies. */
   announce?(deployment: Started, proxyOf: (server: LaunchedServer) => ServerAddress): Promise<void>;
-  /** Connects a client with the driver's default options. The long test then repeats every outage with such clients. */
+  /** Connects a client with the driver's default options. */
   shareClient?(url: string, clientIndex: number): Promise<SharedClient>;
+  /** Set if the provider competes with the application for the client's connections. G-14 is then checked with such clients too. */
+  readonly sharesConnections?: boolean;
+  /** Set if the backend can run on several members. */
+  readonly members?: Members<Started>;
   /** Returns URL options for one of the providers, such as its driver. */
   clientOptions?(clientIndex: number): Promise<UrlOptions>;
 }
+
+/** Enough for the providers of every test that shares a SQL server. */
+export const OUTAGE_CONNECTION_COUNT_MAX = "800";
 
 /** The login of the account that the `revoked` outage removes and creates again. */
 export const ACCOUNT = { user: "locker", password: "locker-password" } as const;

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Document } from "mongodb";
 import type { ServerAddress } from "./launch-plan.ts";
 import { launchServer } from "./launch-server.ts";
+import type { LaunchedServer } from "./launched-server.ts";
 import { ServerHandle } from "./server-handle.ts";
 import type { ServerKind } from "./server-kind.ts";
 import { until } from "./until.ts";
@@ -39,8 +40,8 @@ export class MongodbServer extends ServerHandle {
 export interface MongodbReplicaSet {
   readonly url: string;
   readonly members: readonly MongodbServer[];
-  /** Waits until a member is primary. */
-  primary(): Promise<MongodbServer>;
+  /** Waits until a member is primary. The member `failed` is not asked. */
+  primary(failed?: LaunchedServer): Promise<MongodbServer>;
   stop(): Promise<void>;
 }
 
@@ -68,7 +69,12 @@ export async function startMongodb({
     const url =
       memberCount === 1 ? primary.url : `mongodb://${hosts.join()}/app?replicaSet=${SET_NAME}`;
     await primary.command({ appendOplogNote: 1, data: {}, writeConcern: { w: memberCount } });
-    return { url, members, stop, primary: () => primaryOf(members) };
+    return {
+      url,
+      members,
+      stop,
+      primary: (failed) => primaryOf(members.filter((member) => member !== failed)),
+    };
   } catch (error) {
     await stop();
     throw error;

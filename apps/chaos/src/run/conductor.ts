@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { OutageProfile } from "@holdfast/backends";
+import { type OutageProfile, timeLimitsOf } from "@holdfast/backends";
 import type { ChaosDeployment } from "@holdfast/backends/chaos/fault";
 import { UsageError } from "@holdfast/command-line";
 import { RandomStream } from "@holdfast/command-line/random-stream";
@@ -199,7 +199,7 @@ export class Conductor {
 
   async #checkRecovery(): Promise<void> {
     if (this.#outages === undefined || this.#parts.signal.aborted) return;
-    await this.#fleet.checkRecovery(this.#outages.limits.recoveryMs);
+    await this.#fleet.checkRecovery(timeLimitsOf(this.#parts.request.fixture).recoveryMs);
   }
 
   /** Checks that a new process can acquire every lock while the workers keep running. */

@@ -18,7 +18,6 @@ export const dynamodbOutages: OutageProfile<Deployment<DynaliteServer>> = {
   limits: {
     footprint: { connections: 32, requests: 32 },
     replacementsPerMinute: 160,
-    recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, (server) => server.statistics()),
   async prepare(id, { servers }) {
@@ -30,6 +29,7 @@ export const dynamodbOutages: OutageProfile<Deployment<DynaliteServer>> = {
     };
   },
   shareClient,
+  sharesConnections: true,
 };
 
 async function shareClient(url: string): Promise<SharedClient> {

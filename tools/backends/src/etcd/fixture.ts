@@ -21,9 +21,9 @@ export const fixture: BackendFixture<EtcdDeployment> = {
   title: "etcd",
   programs: [serverKinds.etcd],
   suite: "test",
-  async start({ purpose, outage } = {}) {
+  async start({ purpose, outage, isReplicated } = {}) {
     const cluster =
-      purpose === "chaos" || outage === "blocked"
+      purpose === "chaos" || outage === "blocked" || isReplicated
         ? await startEtcdCluster(3, { isIsolable: purpose === "chaos" })
         : new EtcdCluster([await startEtcd({ args: purpose === "soak" ? COMPACTION : [] })]);
     const servers = cluster.members;

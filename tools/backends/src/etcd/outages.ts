@@ -1,5 +1,5 @@
-import type { EtcdServer } from "@holdfast/test-servers";
-import { hostsOf } from "../fixture.ts";
+import { EtcdCluster, type EtcdServer, until } from "@holdfast/test-servers";
+import { hostsOf, urlPerHost } from "../fixture.ts";
 import { socketsOf } from "../kernel-sockets.ts";
 import {
   ACCOUNT,
@@ -7,6 +7,7 @@ import {
   largestFootprint,
   type OutageProfile,
   type ServerOutage,
+  type SharedClient,
   withAccount,
 } from "../outage-profile.ts";
 import type { EtcdDeployment } from "./faults.ts";
@@ -18,7 +19,6 @@ export const etcdOutages: OutageProfile<EtcdDeployment> = {
     // A provider has two connections. The count also includes the probe's own.
     footprint: { connections: 3, requests: 256 },
     replacementsPerMinute: 6,
-    recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),
   async prepare(id, { servers, url }) {
@@ -39,7 +39,38 @@ export const etcdOutages: OutageProfile<EtcdDeployment> = {
       server.ask("/v3/maintenance/alarm", { action, memberID, alarm: "NOSPACE" });
     return { begin: () => alarm("ACTIVATE"), end: () => alarm("DEACTIVATE") };
   },
+  members: {
+    leader: (deployment) => leaderOf(deployment),
+    successor: leaderOf,
+    async follower(deployment) {
+      const leader = await leaderOf(deployment);
+      return deployment.servers.find((member) => member !== leader) as EtcdServer;
+    },
+  },
+  shareClient,
 };
+
+/** Waits until a member other than `failed` is the leader. */
+async function leaderOf({ servers }: EtcdDeployment, failed?: unknown): Promise<EtcdServer> {
+  const others = new EtcdCluster(servers.filter((member) => member !== failed));
+  let leader: EtcdServer | undefined;
+  await until("a member is the leader", async () => {
+    leader = await others.leader();
+    return leader !== undefined;
+  });
+  return leader as EtcdServer;
+}
+
+async function shareClient(url: string): Promise<SharedClient> {
+  const { etcd } = await import("@holdfast/etcd");
+  const { Etcd3 } = await import("etcd3");
+  const hasLogin = url.includes("@");
+  const client = new Etcd3({
+    hosts: [...urlPerHost(url.replace(/\/\/.*@/, "//"), "http")],
+    ...(hasLogin && { auth: { username: ACCOUNT.user, password: ACCOUNT.password } }),
+  });
+  return { provider: etcd({ client }), [Symbol.asyncDispose]: async () => client.close() };
+}
 
 async function revoked(server: EtcdServer, url: string): Promise<ServerOutage> {
   const addUser = async (login: typeof ROOT, token?: string): Promise<void> => {

@@ -9,7 +9,6 @@ export const fileOutages: OutageProfile<FileDeployment> = {
   limits: {
     footprint: { connections: 0, requests: 0 },
     replacementsPerMinute: 0,
-    recoveryMs: 1_000,
   },
   // Open files are counted instead of connections. Only this process's files are visible.
   footprint: async ({ url }) => ({ connections: openFileCount(fileURLToPath(url)), requests: 0 }),

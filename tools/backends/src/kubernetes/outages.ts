@@ -11,7 +11,6 @@ export const kubernetesOutages: OutageProfile<KubernetesDeployment> = {
   limits: {
     footprint: { connections: 16, requests: 16 },
     replacementsPerMinute: 80,
-    recoveryMs: 15_000,
   },
   async footprint({ api, ownConnectionCount }) {
     const connections = Math.max(0, (socketsOf(api.address)?.open ?? 0) - ownConnectionCount);

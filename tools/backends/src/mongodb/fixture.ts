@@ -1,16 +1,9 @@
-import {
-  type MongodbReplicaSet,
-  type MongodbServer,
-  mongodbKind,
-  startMongodb,
-} from "@holdfast/test-servers";
+import { mongodbKind, startMongodb } from "@holdfast/test-servers";
 import type { LockClient } from "../bench/strategy.ts";
 import { tableStrategies, tableTargets } from "../bench/table-strategies.ts";
 import type { Fault } from "../chaos/fault.ts";
-import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
-import { mongodbOutages } from "./outages.ts";
-
-type MongodbDeployment = Deployment<MongodbServer> & Pick<MongodbReplicaSet, "primary">;
+import { type BackendFixture, deploymentOf } from "../fixture.ts";
+import { type MongodbDeployment, mongodbOutages } from "./outages.ts";
 
 const id = "mongodb";
 const COMMANDS = ["findAndModify", "insert", "update", "delete", "aggregate", "getMore"];
@@ -30,9 +23,9 @@ export const fixture: BackendFixture<MongodbDeployment> = {
   title: "MongoDB",
   programs: [mongodbKind],
   suite: "test:all",
-  async start({ purpose } = {}) {
+  async start({ purpose, isReplicated } = {}) {
     const { url, members, primary } = await startMongodb({
-      memberCount: purpose === "chaos" ? 3 : 1,
+      memberCount: purpose === "chaos" || isReplicated ? 3 : 1,
     });
     return { ...deploymentOf(url, members), primary, ready: async () => void (await primary()) };
   },

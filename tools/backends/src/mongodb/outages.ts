@@ -1,4 +1,4 @@
-import { type MongodbServer, until } from "@holdfast/test-servers";
+import { type MongodbReplicaSet, type MongodbServer, until } from "@holdfast/test-servers";
 import type { Deployment } from "../fixture.ts";
 import {
   ACCOUNT,
@@ -9,6 +9,8 @@ import {
   withAccount,
 } from "../outage-profile.ts";
 
+export type MongodbDeployment = Deployment<MongodbServer> & Pick<MongodbReplicaSet, "primary">;
+
 interface Operation {
   readonly active?: boolean;
   readonly command?: object;
@@ -18,11 +20,10 @@ interface Operation {
 /** Longer than any outage. */
 const STEP_DOWN_SECONDS = 600;
 
-export const mongodbOutages: OutageProfile<Deployment<MongodbServer>> = {
+export const mongodbOutages: OutageProfile<MongodbDeployment> = {
   limits: {
     footprint: { connections: 8, requests: 4 },
     replacementsPerMinute: 48,
-    recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),
   async prepare(id, { servers, url }) {
@@ -55,7 +56,16 @@ export const mongodbOutages: OutageProfile<Deployment<MongodbServer>> = {
       end: create,
     };
   },
+  members: {
+    leader: (deployment) => deployment.primary(),
+    successor: (deployment, leader) => deployment.primary(leader),
+    async follower(deployment) {
+      const primary = await deployment.primary();
+      return deployment.servers.find((member) => member !== primary) as MongodbServer;
+    },
+  },
   shareClient,
+  sharesConnections: true,
 };
 
 async function shareClient(url: string): Promise<SharedClient> {

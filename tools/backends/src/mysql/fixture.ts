@@ -2,9 +2,11 @@ import { type MysqlServer, mysqlKind, type ServerKind, startMysql } from "@holdf
 import type { LockClient } from "../bench/strategy.ts";
 import { tableStrategies, tableTargets } from "../bench/table-strategies.ts";
 import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
+import { OUTAGE_CONNECTION_COUNT_MAX } from "../outage-profile.ts";
 import { mysqlOutages } from "./outages.ts";
 
 const DURABLE = { "innodb-flush-log-at-trx-commit": "1", "sync-binlog": "1" };
+const OUTAGE_SETTINGS = { "max-connections": OUTAGE_CONNECTION_COUNT_MAX };
 const BENCH_SETUP = "CREATE TABLE raw_locks (name VARBINARY(512) PRIMARY KEY)";
 const COUNT =
   "SHOW GLOBAL STATUS WHERE Variable_name IN ('Com_insert', 'Com_update', 'Com_delete', 'Com_select')";
@@ -24,7 +26,10 @@ export function mysqlFixture(
     suite,
     programs: [kind],
     async start({ purpose } = {}) {
-      const settings = purpose === "bench" ? DURABLE : {};
+      const settings = {
+        ...(purpose === "bench" && DURABLE),
+        ...(purpose === "outage" && OUTAGE_SETTINGS),
+      };
       // No adjustable clock: if it is behind the kernel's, InnoDB's timed waits end at once and its watchdog aborts.
       const server = await startMysql(kind, { settings });
       if (purpose === "bench") await server.query(BENCH_SETUP);

@@ -20,7 +20,6 @@ export const mysqlOutages: OutageProfile<Deployment<MysqlServer>> = {
   limits: {
     footprint: { connections: 4, requests: 4 },
     replacementsPerMinute: 12,
-    recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),
   async prepare(id, deployment) {
@@ -51,6 +50,7 @@ export const mysqlOutages: OutageProfile<Deployment<MysqlServer>> = {
     };
   },
   shareClient,
+  sharesConnections: true,
 };
 
 async function shareClient(url: string): Promise<SharedClient> {

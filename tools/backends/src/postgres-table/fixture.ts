@@ -7,6 +7,7 @@ import {
 import type { LockClient } from "../bench/strategy.ts";
 import { tableStrategies, tableTargets } from "../bench/table-strategies.ts";
 import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
+import { OUTAGE_SETTINGS } from "../postgres/outages.ts";
 import { postgresTableOutages } from "./outages.ts";
 
 const id = "postgres-table";
@@ -23,7 +24,10 @@ export const fixture: BackendFixture<Deployment<PostgresServer>> = {
   programs: [serverKinds.postgres, serverKinds.pgbouncer],
   suite: "test",
   async start({ purpose, newClock } = {}) {
-    const settings = purpose === "bench" ? BENCH_SETTINGS : {};
+    const settings = {
+      ...(purpose === "bench" && BENCH_SETTINGS),
+      ...(purpose === "outage" && OUTAGE_SETTINGS),
+    };
     const server = await startPostgres({ settings, clock: newClock?.() });
     // A pooler would hide how many connections the provider uses, and which account.
     if (purpose === "outage") return deploymentOf(tableUrl(server), [server]);

@@ -16,7 +16,6 @@ export const postgresTableOutages: OutageProfile<Deployment<PostgresServer>> = {
   limits: {
     footprint: { connections: 4, requests: 4 },
     replacementsPerMinute: 12,
-    recoveryMs: 15_000,
   },
   footprint: postgresFootprint,
   async prepare(id, deployment) {
@@ -35,6 +34,7 @@ export const postgresTableOutages: OutageProfile<Deployment<PostgresServer>> = {
     };
   },
   shareClient,
+  sharesConnections: true,
 };
 
 async function shareClient(url: string): Promise<SharedClient> {

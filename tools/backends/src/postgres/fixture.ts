@@ -2,7 +2,7 @@ import { type PostgresServer, serverKinds, startPostgres } from "@holdfast/test-
 import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
 import { postgresBench, startMeteredPostgres } from "./bench.ts";
 import { postgresFaults } from "./faults.ts";
-import { postgresOutages } from "./outages.ts";
+import { OUTAGE_SETTINGS, postgresOutages } from "./outages.ts";
 
 /** Enough for chaos workers with eight connections per client, and few enough for a fault to exhaust. */
 const SETTINGS = { max_connections: "120" };
@@ -23,7 +23,8 @@ export const fixture: BackendFixture<Deployment<PostgresServer>> = {
   suite: "test",
   async start({ purpose, newClock } = {}) {
     if (purpose === "bench") return await startMeteredPostgres();
-    const server = await startPostgres({ settings: SETTINGS, clock: newClock?.() });
+    const settings = purpose === "outage" ? OUTAGE_SETTINGS : SETTINGS;
+    const server = await startPostgres({ settings, clock: newClock?.() });
     return {
       ...deploymentOf(server.url, [server]),
       leftovers: async () => (await server.query(LEFTOVERS)).map(({ what }) => String(what)),

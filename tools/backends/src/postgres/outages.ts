@@ -3,6 +3,7 @@ import type { Deployment } from "../fixture.ts";
 import {
   ACCOUNT,
   type Footprint,
+  OUTAGE_CONNECTION_COUNT_MAX,
   type OutageProfile,
   type ServerOutage,
   withAccount,
@@ -19,11 +20,14 @@ const WRITE_WAL = "SELECT pg_logical_emit_message(true, 'fixture', '')";
 const CANCEL_STANDBY_WAIT = `SELECT pg_cancel_backend(pid) FROM pg_stat_activity
   WHERE application_name = '' AND wait_event = 'SyncRep'`;
 
+export const OUTAGE_SETTINGS: Readonly<Record<string, string>> = {
+  max_connections: OUTAGE_CONNECTION_COUNT_MAX,
+};
+
 export const postgresOutages: OutageProfile<PostgresDeployment> = {
   limits: {
     footprint: { connections: 17, requests: 17 },
     replacementsPerMinute: 6,
-    recoveryMs: 12_000,
   },
   footprint: postgresFootprint,
   async prepare(id, deployment) {

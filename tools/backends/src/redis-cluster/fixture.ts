@@ -35,8 +35,8 @@ export const fixture: BackendFixture<ClusterDeployment> = {
   title: "Redis Cluster",
   programs: [serverKinds.redis],
   suite: "test",
-  async start({ purpose } = {}) {
-    const cluster = await startRedisCluster({ isReplicated: purpose === "chaos" });
+  async start({ purpose, isReplicated = purpose === "chaos" } = {}) {
+    const cluster = await startRedisCluster({ isReplicated });
     return {
       ...deploymentOf(`redis+cluster://${hostsOf(cluster.nodes)}`, cluster.nodes),
       cluster,

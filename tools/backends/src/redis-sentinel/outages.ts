@@ -1,5 +1,6 @@
-import type { RedisSentinels } from "@holdfast/test-servers";
-import type { OutageProfile } from "../outage-profile.ts";
+import type { RedisSentinels, RedisServer } from "@holdfast/test-servers";
+import { urlPerHost } from "../fixture.ts";
+import type { OutageProfile, SharedClient } from "../outage-profile.ts";
 import type { ReplicatedDeployment } from "../redis/failover-faults.ts";
 import { prepareOn, redisOutages } from "../redis/outages.ts";
 
@@ -14,6 +15,12 @@ export const sentinelOutages: OutageProfile<
     await disableFailover(group);
     return await prepareOn(group.servers, id, url);
   },
+  members: {
+    leader: ({ group }) => group.master(),
+    successor: ({ group }, leader) => group.successorOf(leader as RedisServer),
+    follower: async ({ group }) => group.sentinels[0] as RedisServer,
+  },
+  shareClient,
   async announce({ group }, proxyOf) {
     const { host, port } = proxyOf(await group.master());
     await onSentinels(group, "REMOVE");
@@ -21,6 +28,17 @@ export const sentinelOutages: OutageProfile<
     await disableFailover(group);
   },
 };
+
+async function shareClient(url: string): Promise<SharedClient> {
+  const { redis } = await import("@holdfast/redis");
+  const { Redis } = await import("ioredis");
+  const sentinels = urlPerHost(url, "redis")
+    .map((one) => new URL(one))
+    .map(({ hostname, port }) => ({ host: hostname, port: Number(port) }));
+  const name = url.slice(url.lastIndexOf("/") + 1);
+  const client = new Redis({ sentinels, name }).on("error", () => {});
+  return { provider: redis({ client }), [Symbol.asyncDispose]: async () => client.disconnect() };
+}
 
 function disableFailover(group: RedisSentinels): Promise<unknown> {
   return onSentinels(group, "SET", "down-after-milliseconds", DOWN_AFTER_MS);

@@ -12,7 +12,7 @@ export const fixture: BackendFixture<Deployment<RedisServer>> = {
   programs: [serverKinds.redis],
   suite: "test",
   start: (options) => startIndependent("redis", 1, options),
-  outages: { ...redisOutages, shareClient },
+  outages: { ...redisOutages, shareClient, sharesConnections: true },
   bench: redisBench,
   chaos: {
     about: "one Redis server with appendfsync always",

@@ -23,7 +23,6 @@ export const redisOutages: OutageProfile<Deployment<RedisServer>> = {
   limits: {
     footprint: { connections: 3, requests: 3 },
     replacementsPerMinute: 12,
-    recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),
   async prepare(id, { url, servers }) {

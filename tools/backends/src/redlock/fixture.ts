@@ -1,10 +1,10 @@
 import { type RedisServer, serverKinds } from "@holdfast/test-servers";
 import { type BackendFixture, type Deployment, urlPerHost } from "../fixture.ts";
-import { redisOutages } from "../redis/outages.ts";
 import { redisServerFaults } from "../redis/server-faults.ts";
 import { alternateDrivers, connectClients, startIndependent } from "../redis/setup.ts";
 import { redlockBench } from "./bench.ts";
 import { quorumFaults } from "./faults.ts";
+import { redlockOutages } from "./outages.ts";
 
 export const fixture: BackendFixture<Deployment<RedisServer>> = {
   id: "redlock",
@@ -18,7 +18,7 @@ export const fixture: BackendFixture<Deployment<RedisServer>> = {
     return { ...deployment, url: `${deployment.url}?restartGuardMs=0` };
   },
   driverUrls: (url) => urlPerHost(url, "redis"),
-  outages: redisOutages,
+  outages: redlockOutages,
   bench: redlockBench,
   chaos: {
     about: "three independent Redis servers",

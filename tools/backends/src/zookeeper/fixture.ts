@@ -18,8 +18,9 @@ export const fixture: BackendFixture<ZookeeperDeployment> = {
   title: "ZooKeeper",
   programs: [zookeeperKind],
   suite: "test:all",
-  async start({ purpose } = {}) {
-    const ensemble = purpose === "chaos" ? await startZookeeperEnsemble() : undefined;
+  async start({ purpose, isReplicated } = {}) {
+    const ensemble =
+      purpose === "chaos" || isReplicated ? await startZookeeperEnsemble() : undefined;
     const servers = ensemble?.members ?? [await startZookeeper()];
     return {
       ...deploymentOf(`zookeeper://${hostsOf(servers)}`, servers),

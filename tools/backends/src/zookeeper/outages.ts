@@ -1,4 +1,4 @@
-import type { ZookeeperServer } from "@holdfast/test-servers";
+import { until, type ZookeeperServer } from "@holdfast/test-servers";
 import { type Footprint, largestFootprint, type OutageProfile } from "../outage-profile.ts";
 import type { ZookeeperDeployment } from "./faults.ts";
 
@@ -14,10 +14,22 @@ export const zookeeperOutages: OutageProfile<ZookeeperDeployment> = {
     // The callers of the test share one session. The server can still list the connection that was just replaced.
     footprint: { connections: 2, requests: 256 },
     replacementsPerMinute: 6,
-    recoveryMs: 15_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),
   prepare: async (id) => NOT_APPLICABLE[id],
+  members: {
+    leader: (deployment) => deployment.leader(),
+    successor: ({ servers }, leader) =>
+      until("the other members are serving under a new leader", async () => {
+        const others = servers.filter((member) => member !== leader);
+        const states = await Promise.all(others.map((one) => one.command("srvr").catch(String)));
+        return ["leader", "follower"].every((mode) => states.join().includes(`Mode: ${mode}`));
+      }),
+    async follower(deployment) {
+      const leader = await deployment.leader();
+      return deployment.servers.find((member) => member !== leader) as ZookeeperServer;
+    },
+  },
 };
 
 async function footprintOn(server: ZookeeperServer): Promise<Footprint> {

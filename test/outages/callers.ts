@@ -1,0 +1,317 @@
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { LockError, LockManager } from "../../packages/core/dist/index.js";
+import type { TimeLimits } from "../../tools/backends/dist/index.js";
+import { until } from "../../tools/test-servers/dist/index.js";
+import { type ClientPlan, openClient } from "./clients.mjs";
+import type { Incident, Route, Service } from "./failures.ts";
+import { type BusyThread, Holder } from "./holders.ts";
+import type { Lag } from "./lag.ts";
+
+export const TTLS_MS = [3_000, 10_000, 60_000] as const;
+const RIVAL_TTL_MS = 60_000;
+/** Longer than any failure. */
+const PATIENT_MS = 180_000;
+/** On a silent server, the same for every TTL, so that the limit is too. */
+const UNAVAILABLE_MS = 1_000;
+const OWNER_WAIT_MS = 1_000;
+/** How late a timer may end a call on a machine without lag. */
+const TIMER_SLACK_MS = 1_000;
+/** A request that was under way when the failure began has ended after this time. */
+const ONSET_MS = 1_000;
+/** Long enough for a member to be suspected and replaced, and for a lease of the default TTL to expire. */
+const HOLD_MS_MIN = 10_000;
+/** The backoff has reached its limit after this time. */
+const BACKOFF_MS = 4_000;
+const COUNTING_MS = 6_000;
+/** The servers and the busy thread lag about as much as this thread. */
+const LAG_FACTOR = 2;
+
+/** What the callers of one test share. */
+export interface Scene {
+  readonly service: Service;
+  readonly incident: Incident;
+  readonly limits: TimeLimits;
+  readonly lag: Lag;
+  /** Another process, which holds the locks that the waiters want. */
+  readonly rival: LockManager;
+  readonly thread: BusyThread;
+  /** Resolves when a new process could acquire locks, with how long it could not. */
+  readonly served: Promise<number>;
+  /** Registers a resource that is disposed of after the test. */
+  own(resource: AsyncDisposable): void;
+  /** Records why a result that normally fails the test is accepted. */
+  excuse(reason: string): void;
+}
+
+/** One caller with its own provider, so that no other caller's request replaces its connection. */
+export interface Cell extends Scene {
+  readonly plan: ClientPlan;
+  readonly route: Route;
+  readonly ttlMs: number;
+}
+
+/** The steps of a caller that has connected. A step throws if a rule is broken. */
+export interface Steps {
+  /** Runs ten seconds before the failure. */
+  before?(): Promise<void>;
+  /** Starts with the failure, which lasts until every caller has finished this step. */
+  during(): Promise<void>;
+  /** Runs after the failure has ended. */
+  after?(): Promise<void>;
+}
+
+export interface Caller {
+  readonly title: string;
+  /** Set if one provider uses all TTLs. */
+  readonly mixesTtls?: boolean;
+  connect(cell: Cell): Promise<Steps | undefined>;
+}
+
+export const CALLERS: readonly Caller[] = [
+  { title: "an idle holder", connect: (cell) => holder(cell, "idleMs") },
+  { title: "a busy holder", connect: (cell) => holder(cell, "busyMs") },
+  { title: "a new waiter", connect: (cell) => waiters(cell, [cell.ttlMs], "during") },
+  { title: "an old waiter", connect: (cell) => waiters(cell, [cell.ttlMs], "before") },
+  { title: "twenty waiters", mixesTtls: true, connect: twentyWaiters },
+  { title: "a single attempt", connect: singleAttempt },
+  { title: "an owner", connect: owner },
+  { title: "a release", connect: release },
+];
+
+async function locksOf(cell: Cell): Promise<LockManager> {
+  const client = await openClient(cell.plan);
+  cell.own(client);
+  return client.locks;
+}
+
+/** Resolves with the error instead of rejecting, and with undefined on success. */
+function errorOf(call: Promise<unknown>): Promise<LockError | undefined> {
+  return call.then(
+    () => undefined,
+    (error: LockError) => error,
+  );
+}
+
+function isOutage(error: LockError | undefined): boolean {
+  return error?.code === "BACKEND_UNAVAILABLE" || error?.code === "NO_QUORUM";
+}
+
+/** True unless the manual says that this client stays on its silent connection. */
+function reconnects({ incident, plan, limits }: Cell): boolean {
+  return !(incident.silencesConnections && plan.isSupplied && limits.suppliedClient === undefined);
+}
+
+/** False if the manual says that no TTL lets a lock outlast its connection. */
+function outlastsConnection({ limits }: Cell): boolean {
+  return Number.isFinite(limits.ownClient.idleMs);
+}
+
+/** Accepts a call that failed at `endMs` if the outage and lag took about half of its TTL. */
+async function isExcused(cell: Cell, ttlMs: number, endMs: number): Promise<boolean> {
+  const lagMs = cell.lag.before(endMs, ttlMs);
+  const outageMs = await cell.served;
+  if (outageMs + LAG_FACTOR * lagMs < ttlMs / 2) return false;
+  if (outageMs < ttlMs / 2) cell.excuse(`${Math.round(lagMs)} ms of lag`);
+  return true;
+}
+
+async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
+  const { incident, limits, plan, ttlMs } = cell;
+  const name = await incident.newName();
+  const one = new Holder({ ...plan, name, ttlMs }, kind === "busyMs" ? cell.thread : undefined);
+  cell.own(one);
+  await one.connected();
+  const shortest = plan.isSupplied ? limits.suppliedClient : limits.ownClient;
+  const isCovered = incident.silencesConnections
+    ? ttlMs >= (shortest?.[kind] ?? Number.POSITIVE_INFINITY)
+    : outlastsConnection(cell);
+
+  async function holdUntilRenewed(): Promise<void> {
+    await sleep(ONSET_MS);
+    const { untilMs } = one;
+    const isRenewed = () => one.untilMs > untilMs + ttlMs / 10;
+    await until("the lease is renewed or lost", () => isRenewed() || !!one.end, PATIENT_MS);
+  }
+
+  async function finish(): Promise<void> {
+    const error = await one.finish();
+    if (error === undefined || (await isExcused(cell, ttlMs, one.end?.atMs ?? 0))) return;
+    assert.fail(`G-19 the holder must keep its lease: ${error}`);
+  }
+
+  return {
+    before: () => one.acquire(),
+    async during() {
+      if (cell.service !== "served" || !isCovered) return;
+      await Promise.all([cell.served.then(holdUntilRenewed), sleep(HOLD_MS_MIN)]);
+      await finish();
+    },
+    async after() {
+      if (cell.service === "served" || !isCovered) return;
+      await holdUntilRenewed();
+      await finish();
+    },
+  };
+}
+
+function twentyWaiters(cell: Cell): Promise<Steps> {
+  const ttlsMs = Array.from({ length: 20 }, (_, at) => TTLS_MS[at % TTLS_MS.length] as number);
+  return waiters(cell, ttlsMs, "before");
+}
+
+/** Each call waits for its own name, which the rival holds until the backend serves requests. */
+async function waiters(
+  cell: Cell,
+  ttlsMs: readonly number[],
+  start: "before" | "during",
+): Promise<Steps> {
+  const { service, limits, lag, rival } = cell;
+  const locks = await locksOf(cell);
+  const names = await Promise.all(ttlsMs.map(() => cell.incident.newName()));
+  // A refusing server may still serve reads, so only a free lock makes a new waiter meet the refusal.
+  const held = start === "during" && service !== "served" ? [] : names;
+  const leases = await Promise.all(held.map((name) => rival.acquire(name, RIVAL_OPTIONS)));
+  const unavailableMs = { served: undefined, refused: PATIENT_MS, silent: UNAVAILABLE_MS }[service];
+  const endsMs: number[] = [];
+  let calls: Promise<LockError | undefined>[] = [];
+
+  async function wait(): Promise<void> {
+    calls = names.map((name, at) =>
+      errorOf(
+        locks
+          .using(name, () => {}, { ttlMs: ttlsMs[at], unavailableMs })
+          .finally(() => (endsMs[at] = Date.now())),
+      ),
+    );
+  }
+
+  async function acquire(): Promise<void> {
+    await cell.served;
+    await Promise.all(leases.map((lease) => lease.release()));
+    const goal = "G-19 the wait must succeed";
+    const errors = await lag.within(limits.recoveryMs, goal, Promise.all(calls));
+    for (const [at, error] of errors.entries()) {
+      if (error === undefined || (service === "refused" && error.code === "BACKEND_REJECTED"))
+        continue;
+      if (
+        isOutage(error) &&
+        (await isExcused(cell, unavailableMs ?? ttlsMs[at] ?? 0, endsMs[at] ?? 0))
+      )
+        continue;
+      assert.fail(`${goal}: ${error}`);
+    }
+  }
+
+  async function fail(): Promise<void> {
+    const goal = "G-20 silence must end the wait as an outage";
+    const errors = await lag.within(limits.waitEndsMs + UNAVAILABLE_MS, goal, Promise.all(calls));
+    for (const error of errors) assert(isOutage(error), `${goal}: ${error}`);
+  }
+
+  return {
+    ...(start === "before" && { before: wait }),
+    async during() {
+      if (start === "during") await wait();
+      if (service === "silent") await fail();
+      if (service === "refused") await checkConnectionRate(cell);
+      if (service === "served" && reconnects(cell)) await sleep(ONSET_MS).then(acquire);
+    },
+    ...(service === "refused" && { after: acquire }),
+  };
+}
+
+const RIVAL_OPTIONS = { ttlMs: RIVAL_TTL_MS, unavailableMs: PATIENT_MS };
+
+async function checkConnectionRate({ route, limits }: Cell): Promise<void> {
+  await sleep(BACKOFF_MS);
+  const startedAtMs = performance.now();
+  const before = route.connectionCounts();
+  await sleep(COUNTING_MS);
+  const count = Math.max(0, ...route.connectionCounts().map((now, at) => now - (before[at] ?? 0)));
+  const seconds = (performance.now() - startedAtMs) / 1_000;
+  assert(
+    count <= Math.ceil(limits.connectionsPerSecond * seconds),
+    `G-21 the waiter must back off: ${count} connections in ${seconds.toFixed(1)} s`,
+  );
+}
+
+/** Runs `call` when the failure is as the test intends: after an election, and otherwise at once. */
+async function succeeds(cell: Cell, goal: string, call: () => Promise<unknown>): Promise<void> {
+  if (!reconnects(cell)) return;
+  await cell.served;
+  const error = await cell.lag.within(cell.limits.recoveryMs, goal, errorOf(call()));
+  assert(error === undefined, `${goal}: ${error}`);
+}
+
+async function singleAttempt(cell: Cell): Promise<Steps> {
+  const { ttlMs, lag, limits } = cell;
+  const locks = await locksOf(cell);
+  const name = await cell.incident.newName();
+  // Rejects with WAIT_TIMEOUT if the free lock is reported as held.
+  const attempt = () => locks.using(name, () => {}, { ttlMs, waitMs: 0 });
+  return {
+    before: attempt,
+    async during() {
+      if (cell.service === "served")
+        return succeeds(cell, "G-19 the attempt must succeed", attempt);
+      const goal = "G-20 the attempt must report the outage";
+      const error = await lag.within(limits.attemptEndsMs, goal, errorOf(attempt()));
+      const isRejected = cell.service === "refused" && error?.code === "BACKEND_REJECTED";
+      assert(isOutage(error) || isRejected, `${goal}: ${error}`);
+    },
+  };
+}
+
+async function owner(cell: Cell): Promise<Steps | undefined> {
+  const { ttlMs, lag } = cell;
+  if (!cell.rival.capabilities.ownable) return undefined;
+  const lock = (await locksOf(cell)).owned(await cell.incident.newName(), "owner");
+  async function useLock(): Promise<void> {
+    await lock.acquire({ ttlMs });
+    await lock.extend(60_000);
+    assert.notEqual(await lock.release(), "absent", "G-22 the owner's release must find the lock");
+  }
+  return {
+    async during() {
+      if (cell.service === "served") return succeeds(cell, "G-19 the owner must succeed", useLock);
+      const goal = "G-20 waitMs must end the owner's wait as an outage";
+      const call = errorOf(lock.acquire({ ttlMs, waitMs: OWNER_WAIT_MS }));
+      const error = await lag.within(OWNER_WAIT_MS + TIMER_SLACK_MS, goal, call);
+      const isRejected = cell.service === "refused" && error?.code === "BACKEND_REJECTED";
+      assert(isOutage(error) || isRejected, `${goal}: ${error}`);
+    },
+  };
+}
+
+async function release(cell: Cell): Promise<Steps> {
+  const { ttlMs, lag, limits, rival } = cell;
+  const locks = await locksOf(cell);
+  const name = await cell.incident.newName();
+  let lease: Awaited<ReturnType<LockManager["acquire"]>>;
+
+  /** A lock that ends with its connection cannot be released on another. */
+  async function checkFreed(): Promise<void> {
+    if (!reconnects(cell) || !outlastsConnection(cell)) return;
+    await cell.served;
+    const call = rival.using(name, () => {}, RIVAL_OPTIONS);
+    await lag.within(limits.recoveryMs, "G-19 the release must free the lock", call);
+  }
+
+  return {
+    async before() {
+      lease = await locks.acquire(name, { ttlMs, unavailableMs: PATIENT_MS });
+    },
+    async during() {
+      const wasHeld = !lease.signal.aborted;
+      const goal = "G-20 the release must return";
+      const outcome = await lag.within(limits.attemptEndsMs, goal, lease.release());
+      if (outcome === "absent" && wasHeld && outlastsConnection(cell)) {
+        const isExpected = cell.service === "served" && (await isExcused(cell, ttlMs, Date.now()));
+        assert(isExpected, `G-22 the release must not invent a loss: ${lease.signal.reason}`);
+      }
+      if (cell.service === "served") await checkFreed();
+    },
+    ...(cell.service !== "served" && { after: checkFreed }),
+  };
+}

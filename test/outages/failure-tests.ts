@@ -1,0 +1,134 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, describe, type TestContext, test } from "vitest";
+import { type BackendFixture, timeLimitsOf } from "../../tools/backends/dist/index.js";
+import { CALLERS, type Scene, type Steps, TTLS_MS } from "./callers.ts";
+import { openClient } from "./clients.mjs";
+import { stopSharedDeployments } from "./deployments.ts";
+import { FAILURES, type Failure } from "./failures.ts";
+import { BusyThread } from "./holders.ts";
+import { Lag } from "./lag.ts";
+
+/** How long the old waiters wait before the failure. Some backends wait differently after a few seconds. */
+const LEAD_MS = 10_000;
+const TIMEOUT_MS = 600_000;
+const GUARANTEES = { served: "G-19 G-22", refused: "G-20 G-21 G-22", silent: "G-20 G-22" };
+
+/** A backend under test. */
+export interface Target {
+  readonly fixture: BackendFixture;
+  /** Default: every failure. */
+  readonly failureIds?: readonly string[];
+  /** Default: 3, 10 and 60 seconds. */
+  readonly ttlsMs?: readonly number[];
+}
+
+/** A caller with one TTL and one kind of client. */
+interface Case {
+  readonly title: string;
+  readonly steps: Steps;
+  error?: string;
+}
+
+/** Defines one test per backend and failure, which runs every caller with every TTL and kind of client. */
+export function defineFailureTests(targets: readonly Target[]): void {
+  afterAll(stopSharedDeployments);
+  describe.concurrent("partial failures", () => {
+    for (const failure of FAILURES) {
+      for (const target of targets) {
+        const { id, outages } = target.fixture;
+        if (outages === undefined || failure.appliesTo?.(outages) === false) continue;
+        if (target.failureIds?.includes(failure.id) === false) continue;
+        const title = `${GUARANTEES[failure.service]} ${id}: ${failure.title}`;
+        test(title, { timeout: TIMEOUT_MS }, (context) => run(target, failure, context));
+      }
+    }
+  });
+}
+
+async function run(target: Target, failure: Failure, context: TestContext): Promise<void> {
+  const { fixture } = target;
+  const profile = fixture.outages ?? context.skip("the fixture has no outage profile");
+  // Vitest runs these callbacks in reverse order.
+  const own = (resource: AsyncDisposable): void =>
+    context.onTestFinished(async () => await resource[Symbol.asyncDispose](), TIMEOUT_MS);
+  const incident = await failure.prepare({ fixture, profile, own });
+  if (typeof incident === "string") return context.skip(incident);
+  const { rivalUrl: url } = incident;
+  const rival = await openClient({ fixtureId: fixture.id, url, isSupplied: false, index: 0 });
+  const [lag, thread] = [new Lag(), new BusyThread()];
+  const clients: AsyncDisposable[] = [];
+  const excuses: string[] = [];
+  let serve: (outageMs: number) => void = () => {};
+  const scene: Scene = {
+    service: failure.service,
+    incident,
+    limits: timeLimitsOf(fixture),
+    lag,
+    rival: rival.locks,
+    thread,
+    served: new Promise((resolve) => (serve = resolve)),
+    own: (client) => clients.push(client),
+    excuse: (reason) => excuses.push(reason),
+  };
+  try {
+    const cases = await connectCallers(target, scene);
+    await runStep(cases, "before");
+    thread.startWork();
+    await sleep(LEAD_MS);
+    const begunAtMs = performance.now();
+    await incident.begin();
+    const during = runStep(cases, "during");
+    try {
+      await incident.elected?.();
+      if (failure.service === "served") serve(incident.elected ? performance.now() - begunAtMs : 0);
+      await Promise.all([during, incident.proceed?.()]);
+    } finally {
+      await incident.end();
+      serve(performance.now() - begunAtMs);
+    }
+    await runStep(cases, "after");
+    const outageMs = Math.round(await scene.served);
+    await context.annotate(
+      `${cases.length} callers, no service for ${outageMs} ms; excused: ${excuses.join("; ") || "none"}`,
+    );
+    const broken = cases.flatMap(({ title, error }) => (error ? [`${title}: ${error}`] : []));
+    if (broken.length > 0) context.expect.fail(`\n${broken.sort().join("\n")}`);
+  } finally {
+    await Promise.all([rival, lag, thread, ...clients].map((one) => one[Symbol.asyncDispose]()));
+  }
+}
+
+async function connectCallers({ fixture, ttlsMs = TTLS_MS }: Target, scene: Scene) {
+  const clientKinds = fixture.outages?.shareClient ? [false, true] : [false];
+  const cases: Case[] = [];
+  for (const [callerIndex, caller] of CALLERS.entries()) {
+    const settings = clientKinds.flatMap((isSupplied) =>
+      (caller.mixesTtls ? [0] : ttlsMs).map((ttlMs, at) => ({ isSupplied, ttlMs, at })),
+    );
+    const connecting = settings.map(async ({ isSupplied, ttlMs, at }) => {
+      const route = await scene.incident.newRoute();
+      const plan = { fixtureId: fixture.id, url: route.url, isSupplied, index: callerIndex + at };
+      const ttl = ttlMs === 0 ? "" : `, TTL ${ttlMs / 1_000} s`;
+      const title = `${caller.title}${ttl}, ${isSupplied ? "supplied" : "own"} client`;
+      const excuse = (reason: string) => scene.excuse(`${title}: ${reason}`);
+      const steps = await caller.connect({ ...scene, plan, route, ttlMs, excuse });
+      if (steps !== undefined) cases.push({ title, steps });
+    });
+    // Wait for all, so that every client is registered for disposal.
+    await Promise.allSettled(connecting);
+    await Promise.all(connecting);
+  }
+  return cases;
+}
+
+/** Runs one step of every case that has not failed yet, and records its error. */
+async function runStep(cases: readonly Case[], step: keyof Steps): Promise<void> {
+  await Promise.all(
+    cases.map(async (one) => {
+      if (one.error !== undefined) return;
+      await one.steps[step]?.().catch((error: Error) => {
+        one.error = error.message;
+      });
+    }),
+  );
+}

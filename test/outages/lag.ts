@@ -1,0 +1,47 @@
+import { setTimeout as sleep } from "node:timers/promises";
+
+const TICK_MS = 50;
+/** A timer is this late on an idle machine too. */
+const NORMAL_MS = 10;
+
+/** Sums up the time for which this process did not run, which time limits must allow for. */
+export class Lag implements AsyncDisposable {
+  #totalMs = 0;
+  readonly #history: { readonly atMs: number; readonly totalMs: number }[] = [];
+  #dueAtMs = performance.now() + TICK_MS;
+  readonly #timer = setInterval(() => {
+    this.#totalMs = this.totalMs;
+    this.#history.push({ atMs: Date.now(), totalMs: this.#totalMs });
+    this.#dueAtMs = performance.now() + TICK_MS;
+  }, TICK_MS);
+
+  get totalMs(): number {
+    return this.#totalMs + Math.max(0, performance.now() - this.#dueAtMs - NORMAL_MS);
+  }
+
+  /** The lag in the `spanMs` that ended at `endMs` since the epoch. */
+  before(endMs: number, spanMs: number): number {
+    const first = this.#history.filter(({ atMs }) => atMs <= endMs - spanMs).at(-1);
+    const last = this.#history.find(({ atMs }) => atMs >= endMs);
+    return (last?.totalMs ?? this.totalMs) - (first?.totalMs ?? 0);
+  }
+
+  /** Settles like `promise`, or rejects once `limitMs` plus the lag since this call has passed. */
+  async within<Value>(limitMs: number, goal: string, promise: Promise<Value>): Promise<Value> {
+    const endsAtMs = performance.now() - this.totalMs + limitMs;
+    const settled = promise.then(
+      () => true,
+      () => true,
+    );
+    while (!(await Promise.race([settled, sleep(TICK_MS, false)]))) {
+      if (performance.now() - this.totalMs > endsAtMs) {
+        throw new Error(`not within ${limitMs} ms: ${goal}`);
+      }
+    }
+    return await promise;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    clearInterval(this.#timer);
+  }
+}
