@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { createLocks, manualClock, memory } from "../src/index.ts";
+import { twoClients } from "./two-clients.ts";
 
 test.each([
   { acquired: false, adopted: true, isHeld: true },
@@ -25,4 +26,12 @@ test("adopt rejects invalid options, and the ticket stays usable", async () => {
   await expect(locks.adopt(ticket, { renew: "yes" } as never)).rejects.toThrow(/renew must be/);
   await expect(locks.adopt(ticket, { ttlMs: 1 } as never)).rejects.toThrow(/unknown option/);
   expect(await (await locks.adopt(ticket)).release()).toBe("released");
+});
+
+test("adopt can be passed to map, which adds an index", async () => {
+  const { locks, other } = twoClients();
+  const { leases } = await locks.acquireAll(["a", "b"]);
+  const tickets = leases.map((lease) => lease.detach());
+  const adopted = await Promise.all(tickets.map(other.adopt.bind(other)));
+  expect(adopted.map(({ name }) => name)).toEqual(["a", "b"]);
 });

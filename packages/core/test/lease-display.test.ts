@@ -1,5 +1,5 @@
 import { mock } from "node:test";
-import { format, inspect } from "node:util";
+import { format, inspect, isDeepStrictEqual } from "node:util";
 import { describe, expect, test, vi } from "vitest";
 import { createLocks, type LockManager, type ManagedLease, noop } from "../src/index.ts";
 import { twoClients } from "./two-clients.ts";
@@ -54,6 +54,32 @@ describe.each(SOURCES)("a lease from %s", (_title, run) => {
     });
   });
 
+  test("shows the fields that a program adds, without calling assertValid", async () => {
+    await run(twoClients().locks, async (lease) => {
+      const assertValid = vi.spyOn(lease, "assertValid");
+      Object.assign(lease, { orderId: 7n });
+      expect(JSON.parse(JSON.stringify(lease))).toMatchObject({ name: "a", orderId: "7" });
+      expect(inspect(lease)).toContain("orderId: 7n");
+      expect(assertValid).not.toHaveBeenCalled();
+    });
+  });
+
+  test("shows the redacted name and the token in a logger's copy", async () => {
+    await run(twoClients().locks, async (lease) => {
+      const copy = Object.assign(Object.create(Object.getPrototypeOf(lease)), lease, { name: "*" });
+      expect(JSON.stringify(copy)).toBe(JSON.stringify(lease).replace('"a"', '"*"'));
+    });
+  });
+
+  test("has a signal that equals a plain signal, and whose method can be mocked", async () => {
+    await run(twoClients().locks, async ({ signal }) => {
+      expect(isDeepStrictEqual(signal, new AbortController().signal)).toBe(true);
+      const method = mock.method(signal, "throwIfAborted");
+      signal.throwIfAborted();
+      expect(method.mock.callCount()).toBe(1);
+    });
+  });
+
   test("can be logged through a proxy", async () => {
     await run(twoClients().locks, async (lease) => {
       const proxy = new Proxy(lease, {});
@@ -93,6 +119,16 @@ test("an owned lock hides its owner, and its grant shows the token and validity"
   expect(inspect(grant)).toBe(
     `OwnedGrant { fencingToken: ${fencingToken}n, validForMs: ${validForMs} }`,
   );
+});
+
+test("a formatter that passes no inspect function receives the fields", async () => {
+  const { locks } = twoClients();
+  const fieldsOf = (value: object) => Reflect.get(value, inspect.custom).call(value, 2, {});
+  const set = await locks.acquireAll(["a"]);
+  expect(fieldsOf(set)).toMatchObject({ leases: [{ name: "a" }] });
+  expect(set.leases.map(fieldsOf)).toMatchObject([{ name: "a" }]);
+  const grant = await locks.owned("b", "owner").acquire();
+  expect(fieldsOf(grant)).toEqual(grant);
 });
 
 test("the methods of a lease can be spied on and replaced", async () => {

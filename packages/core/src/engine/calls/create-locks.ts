@@ -247,7 +247,8 @@ class ProviderLocks implements LockManager {
   }
 
   adopt(ticket: Ticket, options?: AdoptOptions): Promise<ManagedLease> {
-    const adoption = this.#adopt(ticket, options);
+    // `tickets.map(adopt)` passes an index.
+    const adoption = this.#adopt(ticket, typeof options === "number" ? undefined : options);
     this.#adoptions.add(adoption);
     const forget = (): void => void this.#adoptions.delete(adoption);
     adoption.then(forget, forget);

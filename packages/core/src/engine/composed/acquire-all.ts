@@ -11,6 +11,20 @@ import { SetSignal } from "./combined-signal.ts";
 import { leasesToCheck, runLocked, throwIfLostAtRelease } from "./run-locked.ts";
 import { SetAcquisition } from "./set-acquisition.ts";
 
+const READ_SIGNAL = Symbol("readSignal");
+
+/** All sets share the getter. V8 keeps the getter of an object literal, and so its leases, until a full collection. */
+const SET_MEMBERS: PropertyDescriptorMap = {
+  ...SET_DISPLAY,
+  signal: {
+    configurable: true,
+    enumerable: true,
+    get(this: { [READ_SIGNAL](): AbortSignal }) {
+      return this[READ_SIGNAL]();
+    },
+  },
+};
+
 /**
  * `locks.acquireAll` as a function, for a wrapper or mock that implements only `Locks`. Through a wrapper, the names
  * are acquired one by one.
@@ -77,20 +91,22 @@ async function acquireSet<Token extends bigint | undefined>(
     combined?.onRelease();
     await Promise.all([...held.values()].map((lease) => lease.release()));
   };
-  const set: LeaseSet<Token> = {
-    leases: names.map((name) => held.get(name) as Lease<Token>),
-    get signal() {
-      if (combined === undefined) {
-        combined = new SetSignal([...held.values()]);
-        if (isReleased) combined.onRelease();
-      }
-      return combined.signal;
-    },
+  const readSignal = (): AbortSignal => {
+    if (combined === undefined) {
+      combined = new SetSignal([...held.values()]);
+      if (isReleased) combined.onRelease();
+    }
+    return combined.signal;
+  };
+  const leases = names.map((name) => held.get(name) as Lease<Token>);
+  const set: Omit<LeaseSet<Token>, "signal"> = {
+    leases,
     assertValid,
     release,
     [Symbol.asyncDispose]: release,
   };
-  return Object.defineProperties(set, SET_DISPLAY);
+  Object.defineProperty(set, READ_SIGNAL, { value: readSignal });
+  return Object.defineProperties(set, SET_MEMBERS) as LeaseSet<Token>;
 }
 
 /** Starts the minimum holds, which apply only once the caller receives the whole set. */

@@ -1,38 +1,65 @@
-import type { InspectOptions } from "node:util";
 import type { Lease } from "../../api/lease.ts";
 import type { LeaseSet } from "../../api/lease-set.ts";
-import type { OwnedGrant } from "../../api/owned-lock.ts";
 import { unwrap } from "./unwrap.ts";
 
-type InspectArguments = [
-  depth: number,
-  options: InspectOptions,
-  inspect: (value: unknown, options: InspectOptions) => string,
-];
+type Fields = Record<string, unknown>;
 
-type Shown = OwnedGrant & { readonly name?: string };
+/** The enumerable properties other than methods, including those that a program has added or a logger has redacted. */
+function ownFields(value: object, keys = Object.keys(value)): Fields {
+  const entries = keys.map((key) => [key, (value as Fields)[key]]);
+  return Object.fromEntries(entries.filter(([, field]) => typeof field !== "function"));
+}
 
-function fieldsOf({ name, fencingToken, validForMs }: Shown): Shown {
-  return { ...(name !== undefined && { name }), fencingToken, validForMs: Math.floor(validForMs) };
+function validityOf({ fencingToken, validForMs }: Lease): Fields {
+  return { fencingToken, validForMs: Math.floor(validForMs) };
+}
+
+function summaryOf(lease: Lease): Fields {
+  const { name } = lease;
+  try {
+    return { name, ...validityOf(lease) };
+  } catch {
+    // The getters read private fields, which neither a proxy nor a logger's copy of the lease has.
+    const original = unwrap(lease);
+    return { name, ...(original && validityOf(original)) };
+  }
+}
+
+function leaseFields(lease: Lease): Fields {
+  return { ...summaryOf(lease), ...ownFields(lease) };
+}
+
+function setFields(set: LeaseSet, format = (fields: Fields) => fields): Fields {
+  // Reading `signal` would create it.
+  const keys = Object.keys(set).filter((key) => key !== "signal");
+  const leases = set.leases.map((lease) => {
+    // The other properties of a program's wrapper can be internal or circular.
+    return format("toJSON" in lease ? leaseFields(lease) : summaryOf(lease));
+  });
+  return { ...ownFields(set, keys), leases };
 }
 
 /** JSON has no `bigint`, and a token can exceed the precision of a number, so it becomes a decimal string. */
-function jsonOf(shown: Shown): object {
-  const fields = fieldsOf(shown);
-  return { ...fields, fencingToken: fields.fencingToken?.toString() };
+function jsonOf(fields: Fields): Fields {
+  const entries = Object.entries(fields);
+  return Object.fromEntries(
+    entries.map(([key, field]) => [key, typeof field === "bigint" ? `${field}` : field]),
+  );
 }
 
 /** Returns the non-enumerable methods that `JSON.stringify` and `util.inspect` call. */
 function display<Value>(
   label: string,
-  toFields: (value: Value) => object,
-  toJson: (value: Value) => object,
+  toFields: (value: Value, format?: typeof jsonOf) => Fields,
 ): PropertyDescriptorMap {
+  // Formatters print the name of an object's class, and a bundler may rename a declared class.
+  const Labelled = Object.defineProperty(class {}, "name", { value: label });
   function toJSON(this: Value): object {
-    return toJson(this);
+    return jsonOf(toFields(this, jsonOf));
   }
-  function show(this: Value, ...[, options, inspect]: InspectArguments): string {
-    return `${label} ${inspect(toFields(this), { ...options, showHidden: false, depth: 2 })}`;
+  /** Leaves the formatting to the caller, because only Node.js is certain to pass its `inspect` function. */
+  function show(this: Value): object {
+    return Object.assign(new Labelled(), toFields(this));
   }
   const method = { configurable: true, writable: true };
   return {
@@ -41,17 +68,10 @@ function display<Value>(
   };
 }
 
-/** `this` can be a proxy of a lease, through which the lease's getters cannot read their private fields. */
-export const LEASE_DISPLAY: PropertyDescriptorMap = display<Lease>(
-  "Lease",
-  (lease) => fieldsOf(unwrap(lease) ?? lease),
-  (lease) => jsonOf(unwrap(lease) ?? lease),
+export const LEASE_DISPLAY: PropertyDescriptorMap = display("Lease", leaseFields);
+
+export const GRANT_DISPLAY: PropertyDescriptorMap = display("OwnedGrant", (grant: object) =>
+  ownFields(grant),
 );
 
-export const GRANT_DISPLAY: PropertyDescriptorMap = display("OwnedGrant", fieldsOf, jsonOf);
-
-export const SET_DISPLAY: PropertyDescriptorMap = display<LeaseSet>(
-  "LeaseSet",
-  ({ leases }) => ({ leases: leases.map(fieldsOf) }),
-  ({ leases }) => ({ leases: leases.map(jsonOf) }),
-);
+export const SET_DISPLAY: PropertyDescriptorMap = display("LeaseSet", setFields);

@@ -1,51 +1,41 @@
-const CHECK = Symbol("check");
+const CHECKED = Symbol("checked");
 
-interface CheckedSignal extends AbortSignal {
-  [CHECK]: () => unknown;
+interface CheckedSignal {
+  /** A getter's `this` can be a proxy of the signal, or an object that inherits from it. */
+  readonly [CHECKED]: { readonly signal: AbortSignal; readonly check: () => unknown };
 }
 
-/** Keyed by the original prototype, because test environments and polyfills replace `AbortController`. */
-const checkedPrototypes = new WeakMap<object, object>();
+/** All signals share the accessors, because accessors of its own would give each signal a new hidden class. */
+const ABORTED = checkedAccessor("aborted");
+const REASON = checkedAccessor("reason");
 
 /**
  * Makes `aborted`, `reason` and `throwIfAborted()` call `check` first. Timers do not fire during synchronous work, so a
  * plain signal would still report a lease as held after its deadline.
+ *
+ * The signal keeps its prototype and its enumerable properties, so that assertions treat it like any other signal.
  */
 export function checkOnRead(signal: AbortSignal, check: () => unknown): AbortSignal {
-  const original: object = Object.getPrototypeOf(signal);
-  let prototype = checkedPrototypes.get(original);
-  if (prototype === undefined) {
-    prototype = createCheckedPrototype(original);
-    checkedPrototypes.set(original, prototype);
-  }
-  (signal as CheckedSignal)[CHECK] = check;
-  return Object.setPrototypeOf(signal, prototype);
+  // Separate calls are faster than `Object.defineProperties`.
+  Object.defineProperty(signal, CHECKED, { value: { signal, check } });
+  Object.defineProperty(signal, "aborted", ABORTED);
+  Object.defineProperty(signal, "reason", REASON);
+  // A data property can be mocked, and a bound function works after destructuring.
+  const method = { configurable: true, writable: true, value: throwIfAborted.bind(signal) };
+  return Object.defineProperty(signal, "throwIfAborted", method);
 }
 
-/** All signals share the accessors, because defining them on a signal costs more than acquiring a lock in memory. */
-function createCheckedPrototype(original: object): object {
-  const checked = (key: "aborted" | "reason"): PropertyDescriptor => ({
+function checkedAccessor(key: "aborted" | "reason"): PropertyDescriptor {
+  return {
     configurable: true,
     get(this: CheckedSignal) {
-      this[CHECK]();
-      return Reflect.get(original, key, this);
-    },
-  });
-  const throwIfAborted: PropertyDescriptor = {
-    configurable: true,
-    // The function is bound to its signal, so that it also works after destructuring.
-    get(this: AbortSignal) {
-      return (): void => {
-        if (this.aborted) throw this.reason;
-      };
-    },
-    set(this: AbortSignal, value: unknown) {
-      Object.defineProperty(this, "throwIfAborted", { value, configurable: true, writable: true });
+      const { signal, check } = this[CHECKED];
+      check();
+      return Reflect.get(Object.getPrototypeOf(signal), key, signal);
     },
   };
-  return Object.create(original, {
-    aborted: checked("aborted"),
-    reason: checked("reason"),
-    throwIfAborted,
-  });
+}
+
+function throwIfAborted(this: AbortSignal): void {
+  if (this.aborted) throw this.reason;
 }
