@@ -22,19 +22,21 @@ async function lossOf({ signal }: Lease): Promise<unknown> {
   return signal.reason;
 }
 
-/** Returns whether every server has the lock with the same holder and token. */
+/** Returns whether every server has the lock with the same holder. A server that votes late can have a larger token. */
 async function isWhole({ name }: Lease): Promise<boolean> {
-  const claims = (await servers.stored(name)).map((value) => value?.split(":", 2).join());
-  return claims[0] !== undefined && claims.every((claim) => claim === claims[0]);
+  const holders = (await servers.stored(name)).map((value) => value?.split(":")[0]);
+  return holders[0] !== undefined && holders.every((holder) => holder === holders[0]);
 }
 
 describe("G-03 renewal repairs", () => {
   test("a lock deleted on one member is restored with the same token", async () => {
     const lease = await servers.locks({ ttlMs: TTL_MS }).acquire("a");
     await until("all have it", () => isWhole(lease));
-    await servers.at(0).command("DEL", "holdfast:{a}");
-    expect(await isWhole(lease)).toBe(false);
+    expect(await servers.at(0).command("DEL", "holdfast:{a}")).toBe(1);
     await until("it was put back", () => isWhole(lease));
+    const [restored] = await servers.stored("a");
+    // A lease's token is the server's token times 64.
+    expect(BigInt(restored?.split(":")[1] ?? 0) * 64n).toBe(lease.fencingToken);
     lease.assertValid();
     expect(await lease.release()).toBe("released");
     await servers.nothingStored("a");
