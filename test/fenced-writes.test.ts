@@ -59,18 +59,33 @@ test("G-04 the documented SQL statement rejects stale writes", async () => {
   expect(rows).toEqual([{ status: `by ${LARGEST}`, token: String(LARGEST) }]);
   const late = await clients[0].query(statement, ["late", String(LARGEST - 1n), 42]);
   expect(late.rowCount).toBe(0);
+  const [read] = /UPDATE [^`]+ RETURNING status/.exec(PAGE.slice(PAGE.indexOf("## Read"))) ?? [];
+  const next = await clients[0].query(read, [String(LARGEST + 1n), 42]);
+  expect(next.rows).toEqual([{ status: `by ${LARGEST}` }]);
+  const afterRead = await clients[0].query(statement, ["late", String(LARGEST), 42]);
+  expect(afterRead.rowCount).toBe(0);
   await Promise.all(clients.map((client) => client.end()));
 });
 
 test("G-04 the documented Redis script rejects stale writes", async () => {
-  const [, script] = /SET_FENCED = `([^`]+)`/.exec(PAGE) ?? [];
+  const [, script] = /FENCED = `([^`]+)`/.exec(PAGE) ?? [];
   if (script === undefined) throw new Error("the page has no script");
   const { Redis } = driver("redis", "ioredis");
   const clients = Array.from({ length: CLIENT_COUNT }, () => new Redis(redisUrl));
-  const write = async (at: number, token: bigint, value = `by ${token}`) =>
-    (await clients[at].eval(script, 2, "a", "a:token", value, String(token))) === 1;
+  const run = (at: number, token: bigint, command: readonly string[]) =>
+    clients[at].eval(script, 2, "a", "a:token", String(token), ...command);
+  const write = (at: number, token: bigint, value = `by ${token}`) =>
+    run(at, token, ["SET", value]).then(
+      () => true,
+      (error: Error) => {
+        expect(error.message).toContain("STALE");
+        return false;
+      },
+    );
   expect(await race(write)).toContain(LARGEST);
   expect(await clients[0].mget("a", "a:token")).toEqual([`by ${LARGEST}`, String(LARGEST)]);
   expect(await write(0, LARGEST - 1n, "late")).toBe(false);
+  expect(await run(0, LARGEST + 1n, ["GET"])).toBe(`by ${LARGEST}`);
+  expect(await write(0, LARGEST, "after the next holder's read")).toBe(false);
   for (const client of clients) client.disconnect();
 });

@@ -8,11 +8,29 @@ import { fixtureOf } from "../../tools/backends/dist/index.js";
 import { STEP_MS_MAX, useApplication } from "./application.ts";
 
 const { cwd, run, start } = useApplication(
-  ["docs/getting-started/environments.md"],
+  [],
   ["ioredis@5", "pg@8", "jest@30", "jest-29@npm:jest@29", "esbuild"],
 );
 
+/** The project of "Test, development and production", in CommonJS and with the separate packages. */
+const FILES = {
+  "holdfast.config.cjs": `module.exports = {
+    backends: { memory: "memory:", files: "file:./.locks", server: process.env.LOCKS_URL },
+    environments: { test: "memory", development: "files", production: "server" },
+  };`,
+  "report.cjs": `const { connectLocks } = require("@holdfast/config");
+    exports.sendReport = async () => {
+      const locks = await connectLocks();
+      const send = ({ fencingToken }) => "sent with token " + fencingToken;
+      return await locks.using("report", send).finally(() => locks.close());
+    };
+    if (require.main === module) exports.sendReport().then(console.log);`,
+  "report.test.js": `const { sendReport } = require("./report.cjs");
+    test("sends the report", async () => expect(await sendReport()).toContain("sent"));`,
+};
+
 beforeAll(async () => {
+  for (const [file, text] of Object.entries(FILES)) writeText(path.join(cwd, file), text);
   rmSync(path.join(cwd, "node_modules/holdfast"), { recursive: true });
   for (const member of publishedPackages()) {
     if (!["core", "config", "redis", "postgres"].includes(member.id)) continue;
@@ -24,7 +42,7 @@ beforeAll(async () => {
   }
 }, STEP_MS_MAX);
 
-/** The page's project uses its file, which `HOLDFAST_URL` would override. */
+/** The project uses its file, which `HOLDFAST_URL` would override. */
 const inEnvironment = (variables: Record<string, string>) => ({ HOLDFAST_URL: "", ...variables });
 
 async function failure(args: string[], variables: Record<string, string>) {
@@ -57,7 +75,7 @@ describe("core plus an adapter", { timeout: STEP_MS_MAX }, () => {
   describe.each(["jest", "jest-29"])("under %s without flags", (name) => {
     const jest = [`node_modules/${name}/bin/jest.js`, "--runInBand", "--rootDir=."];
 
-    test("passes the page's test on memory and on Redis", async () => {
+    test("passes its test on memory and on Redis", async () => {
       await using server = await fixtureOf("redis").start();
       for (const variables of [{}, { HOLDFAST_ENV: "production", LOCKS_URL: server.url }]) {
         const output = await run([...jest, "report.test"], inEnvironment(variables));
