@@ -40,6 +40,7 @@ describe("accepted command lines", () => {
       seconds: undefined,
       rounds: undefined,
       gate: false,
+      isCountsOnly: false,
       isPublishing: false,
       urls: [],
       quick: false,
@@ -226,6 +227,7 @@ describe("invalid command lines", () => {
     [["--rounds", "1.5"], /--rounds takes a whole number from 1 to 1000, not "1\.5"/],
     [["--rounds=-1"], /--rounds takes a whole number/],
     [["--rounds", "2", "--rounds", "3"], /not "2,3"/],
+    [["--counts"], /--counts needs --gate/],
     [["--quick", "--gate"], /--gate and --quick cannot be combined/],
     [["--html", "-"], /--html takes the path of one file to write/],
     [

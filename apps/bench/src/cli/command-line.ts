@@ -32,6 +32,9 @@ const SECONDS_MAX = 600;
 const ROUNDS_MAX = 1_000;
 /** Fewer rounds could all miss an intermittent problem. */
 const GATING_ROUNDS_MIN = 5;
+/** Counts need no warm code, so `--counts` takes the median of a few short slices. */
+const COUNTS_SECONDS = 0.1;
+const COUNTS_ROUNDS = 3;
 /** The placeholder for each flag's value, or undefined for a boolean flag. */
 const FLAGS = {
   strategies: "<ids>",
@@ -41,6 +44,7 @@ const FLAGS = {
   full: undefined,
   publish: undefined,
   gate: undefined,
+  counts: undefined,
   seconds: "<n>",
   rounds: "<n>",
   latency: "<time>",
@@ -79,28 +83,21 @@ export function parseRun(args: readonly string[]): RunRequest {
 function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest {
   const quick = flags.quick === true;
   if (quick && flags.full === true) throw new UsageError("--full and --quick cannot be combined");
-  if (quick && flags.gate === true) {
-    throw new UsageError(
-      "--gate and --quick cannot be combined: a quick run is too short to check targets",
-    );
-  }
   const isPublishing = readPublish(flags);
-  const seconds = readNumber("seconds", flags.seconds, { min: SECONDS_MIN, max: SECONDS_MAX });
-  const rounds = readNumber("rounds", flags.rounds, { min: 1, max: ROUNDS_MAX, isWhole: true });
   const selected =
     readIds("scenarios", flags.scenarios, scenarios) ??
     (quick ? quickScenarios(scenarios) : scenarios);
-  if (flags.gate === true) checkGateEffort(selected, { seconds, rounds });
+  const effort = readEffort(flags, selected);
   const request = {
     strategies: chosenStrategies(flags),
     scenarios: selected,
-    seconds: seconds ?? (quick ? QUICK_SECONDS : undefined),
-    rounds: rounds ?? (quick ? QUICK_ROUNDS : undefined),
+    ...effort,
     latencyMs: readLatency(flags.latency),
     gate: flags.gate === true,
+    isCountsOnly: flags.counts === true,
     urls: readUrls(flags),
     isPublishing,
-    quick: quick || (isPublishing && (seconds ?? rounds) !== undefined),
+    quick: quick || (isPublishing && (flags.seconds ?? flags.rounds) !== undefined),
     json: readOutput("json", flags.json),
     html: readOutputFile("html", flags.html),
     flags: repeatFlags(flags),
@@ -108,6 +105,29 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
   };
   checkSelection(request);
   return request;
+}
+
+/** Returns the length and number of slices. Undefined selects the scenario's default. */
+function readEffort(
+  flags: Flags,
+  selected: readonly Scenario[],
+): Pick<RunRequest, "seconds" | "rounds"> {
+  const seconds = readNumber("seconds", flags.seconds, { min: SECONDS_MIN, max: SECONDS_MAX });
+  const rounds = readNumber("rounds", flags.rounds, { min: 1, max: ROUNDS_MAX, isWhole: true });
+  if (flags.counts === true && flags.gate !== true) throw new UsageError("--counts needs --gate");
+  if (flags.quick === true) {
+    if (flags.gate === true) {
+      throw new UsageError(
+        "--gate and --quick cannot be combined: a quick run is too short to check targets",
+      );
+    }
+    return { seconds: seconds ?? QUICK_SECONDS, rounds: rounds ?? QUICK_ROUNDS };
+  }
+  if (flags.counts === true) {
+    return { seconds: seconds ?? COUNTS_SECONDS, rounds: rounds ?? COUNTS_ROUNDS };
+  }
+  if (flags.gate === true) checkGateEffort(selected, { seconds, rounds });
+  return { seconds, rounds };
 }
 
 function checkSelection(request: RunRequest): void {

@@ -29,6 +29,7 @@ Servers
 
 Output
   --gate             check the performance targets, and exit with 1 if one is missed
+  --counts           with --gate, check only requests per call, code size and heap, in short rounds
   --json FILE        also write the results as JSON; "-" writes to standard output
   --html FILE        also write a self-contained HTML report with charts
   --from OLD         with --html, convert a saved result instead of running the benchmark

@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { Interruption } from "@holdfast/command-line";
 import { compareReports } from "../compare/compare-reports.ts";
+import { countGates, gates } from "../gates/gates.ts";
 import { gatePlanItems, judge } from "../gates/judge.ts";
 import { hasGateFailed } from "../gates/judgement.ts";
 import { type PlanItem, planItems, withLatency } from "../method/plan.ts";
@@ -34,6 +35,8 @@ export interface RunRequest {
   readonly latencyMs: number | undefined;
   /** Measure and check the performance targets. */
   readonly gate: boolean;
+  /** With `gate`, check only the targets that are counts. */
+  readonly isCountsOnly: boolean;
   /** Run the plan behind the manual's figures. */
   readonly isPublishing: boolean;
   /** The user's servers. Empty if the run starts its own. */
@@ -111,9 +114,11 @@ export async function runCommand(request: RunRequest): Promise<number> {
 
 /** Returns the plan items for a request. With `--gate`, only those that the targets need. */
 export function itemsOf(request: RunRequest): readonly PlanItem[] {
-  const { gate, isPublishing, scenarios, strategies, latencyMs } = request;
+  const { gate, isCountsOnly, isPublishing, scenarios, strategies, latencyMs } = request;
   if (isPublishing) return publishingItemsOf(scenarios, strategies);
-  const items = (gate ? gatePlanItems : planItems)(scenarios, strategies);
+  const items = gate
+    ? gatePlanItems(scenarios, strategies, isCountsOnly)
+    : planItems(scenarios, strategies);
   return items.map((item) => withLatency(item, latencyMs));
 }
 
@@ -126,11 +131,11 @@ function exitCodeOf({ gates: judged, givenServers }: Report): number {
 
 /** Adds the target verdicts and the comparison to the measurements. */
 function withVerdicts(measured: Measured, request: RunRequest): Report {
-  const { quick, compareWith, flags, gate } = request;
+  const { quick, compareWith, flags, gate, isCountsOnly } = request;
   const report = { ...measured, notForGating: quick, flags };
   return {
     ...report,
-    ...(gate && { gates: judge(measured) }),
+    ...(gate && { gates: judge(measured, isCountsOnly ? countGates : gates) }),
     ...(compareWith && {
       comparison: compareReports({ before: compareWith, after: report }),
     }),

@@ -47,3 +47,16 @@ export const gates: readonly GateRow[] = headings
     );
     return rows.flat().map((row, place) => ({ id: `T${index + 1}.${place + 1}`, ...row }));
   });
+
+/** Metrics that count requests per call, code or heap, and so do not depend on the speed of the machine. */
+const COUNTS: readonly string[] = [
+  "commandsPerCycle",
+  "commandsPerHandoff",
+  "commandsPerAcquisition",
+  "runtimeDependencies",
+  "codeKib",
+  "heapKibPerLease",
+];
+
+/** The targets of `--gate --counts`. */
+export const countGates: readonly GateRow[] = gates.filter(({ metric }) => COUNTS.includes(metric));

@@ -2,7 +2,7 @@ import { strategies } from "@holdfast/backends/bench/strategies";
 import { expect, test } from "vitest";
 import type { Gap, Outcome, Result } from "../method/outcome.ts";
 import { scenarios } from "../scenarios.ts";
-import { gates } from "./gates.ts";
+import { countGates, gates } from "./gates.ts";
 import { gatePlanItems, judge } from "./judge.ts";
 import { type Comparison, type GateRow, hasGateFailed, type Judgement } from "./judgement.ts";
 
@@ -75,5 +75,16 @@ test("a gate run includes every fault scenario, and peers only in published scen
   const withPeers = planned.filter((item) => item.strategies.some(({ isPeer }) => isPeer === true));
   expect(new Set(withPeers.map(({ scenario }) => scenario.id))).toEqual(
     new Set(["uncontended", "contended", "handoff", "pause"]),
+  );
+});
+
+test("a run of the counts measures exactly the strategies that have such a target", () => {
+  const planned = gatePlanItems(scenarios, strategies, true).flatMap((item) =>
+    item.strategies.map(({ id }) => `${id} ${item.scenario.id} ${item.variant.title}`),
+  );
+  const targets = countGates.map((each) => `${each.strategy} ${each.scenario} ${each.variant}`);
+  expect(new Set(planned)).toEqual(new Set(targets));
+  expect(countGates.map(({ metric }) => metric)).toEqual(
+    expect.arrayContaining(["commandsPerCycle", "codeKib", "heapKibPerLease"]),
   );
 });

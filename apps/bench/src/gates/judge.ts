@@ -3,7 +3,7 @@ import { isAt, type Outcome } from "../method/outcome.ts";
 import type { PlanItem } from "../method/plan.ts";
 import { spreadOf } from "../method/spread.ts";
 import type { Scenario } from "../scenario.ts";
-import { gates } from "./gates.ts";
+import { countGates, gates } from "./gates.ts";
 import type { GateRow, Judgement } from "./judgement.ts";
 
 /** These scenarios are published, so a gate run measures all selected strategies in them for comparison. */
@@ -13,14 +13,17 @@ const SHOWN: readonly string[] = ["uncontended", "contended", "handoff", "pause"
 export function gatePlanItems(
   scenarios: readonly Scenario[],
   strategies: readonly Strategy[],
+  isCountsOnly = false,
 ): readonly PlanItem[] {
+  const rows = isCountsOnly ? countGates : gates;
   return scenarios.flatMap((scenario) =>
     scenario.variants.flatMap((variant) => {
       const judged = strategies.filter(({ id: strategy }) =>
-        gates.some((row) => isAt(row, { strategy, scenario: scenario.id, variant: variant.title })),
+        rows.some((row) => isAt(row, { strategy, scenario: scenario.id, variant: variant.title })),
       );
       if (judged.length === 0) return [];
-      return [{ scenario, variant, strategies: SHOWN.includes(scenario.id) ? strategies : judged }];
+      const isShown = !isCountsOnly && SHOWN.includes(scenario.id);
+      return [{ scenario, variant, strategies: isShown ? strategies : judged }];
     }),
   );
 }
