@@ -16,14 +16,6 @@ const ONLINE = [
   "test/{frameworks/*,next-build}.long.test.ts",
   "packages/postgres/test/query-builders.long.test.ts",
 ];
-/**
- * These files keep both cores busy and also have fixed time limits, so they run after all other files. One starts over
- * 100 clients in one process; in the other, every request of contending clients passes through an API server and etcd.
- */
-const LAST = [
-  "test/api/documented-examples.long.test.ts",
-  "packages/kubernetes/test/conformance.long.test.ts",
-];
 const OUTAGES = ["test/outages/*.test.ts"];
 /** Node 20 parses these certificates at startup, which adds about 50 ms to every process that a test starts. */
 const OFFLINE_ENV = { NODE_EXTRA_CA_CERTS: "" };
@@ -48,16 +40,10 @@ const repository = [
   {
     name: "integration",
     include: ["test/**/*.test.ts", ...testsIn("test")],
-    exclude: [...LONG, ...ONLINE, ...OUTAGES, ...(isLong ? LAST : []), ...unit],
+    exclude: [...LONG, ...ONLINE, ...OUTAGES, ...unit],
     env: OFFLINE_ENV,
   },
   { name: "unit", include: unit, exclude: LONG, env: OFFLINE_ENV },
-  ...(isLong ? LAST : []).map((file, index) => ({
-    name: `last-${index + 1}`,
-    include: [file],
-    env: OFFLINE_ENV,
-    sequence: { groupOrder: index + 1 },
-  })),
 ];
 
 /** `vitest run` inside a package runs that package; at the root, everything. */
@@ -85,7 +71,7 @@ export default defineConfig({
     pool: "forks",
     /** The next file finds the sources and drivers loaded, which takes longer than most tests. */
     isolate: false,
-    maxWorkers: hasLongFiles ? WORKER_COUNT + (isLong ? 2 : 4) : WORKER_COUNT,
+    maxWorkers: hasLongFiles ? 2 * WORKER_COUNT : WORKER_COUNT,
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
     setupFiles: ["open-handles.ts", "adapter-registry.ts", "symbolic-links.ts"].map((file) =>

@@ -17,6 +17,8 @@ const RUN_MS_MAX = 150_000;
 /** Longer than the default TTL, so that the lock must be renewed. */
 const WORK_MS = 25_000;
 const POLL_MS = 500;
+/** A lock that ends early stays free, so frequent attempts are needed only near the documented time. */
+const EARLY_POLL_MS = 5_000;
 
 const read = (page: string) => readFileSync(path.join(rootFolder, page), "utf8");
 const pages = readdirSync(path.join(rootFolder, FOLDER)).map((file) => `${FOLDER}/${file}`);
@@ -63,20 +65,21 @@ test("every documented call holds its lock for the documented time", {
       );
     }),
   );
-  await Promise.all(
-    runs.flat().map(async ({ backend, call, rival, locks }) => {
-      const minimum = /(?:everyMs|minHoldMs): ([\d_]+)/.exec(call)?.[1];
-      const holdMs = minimum ? Number(minimum.replaceAll("_", "")) : WORK_MS;
-      const { sinceCallMs, sinceGrantMs } = await measureHold(call, {
-        locks,
-        rival,
-        workMs: minimum ? 0 : WORK_MS,
-      });
-      const label = `${call} on ${backend.id}`;
+  const checks: Promise<void>[] = [];
+  for (const { backend, call, rival, locks } of runs.flat()) {
+    const minimum = /(?:everyMs|minHoldMs): ([\d_]+)/.exec(call)?.[1];
+    const holdMs = minimum ? Number(minimum.replaceAll("_", "")) : WORK_MS;
+    const { granted, times } = measureHold(call, { locks, rival, holdMs, hasWork: !minimum });
+    const label = `${call} on ${backend.id}`;
+    const check = times.then(({ sinceCallMs, sinceGrantMs }) => {
       expect.soft(sinceCallMs, label).toBeGreaterThan(holdMs - 2);
       expect.soft(sinceGrantMs, label).toBeLessThan(latestEndMs(rival.capabilities, holdMs));
-    }),
-  );
+    });
+    checks.push(check.catch((error) => expect.soft(error, label).toBeUndefined()));
+    // The calls start in turn. A hundred at once would overload the machine, and a single attempt could time out.
+    await Promise.race([granted, checks.at(-1)]);
+  }
+  await Promise.all(checks);
 });
 
 test("every worked example prints its documented output", {
@@ -104,15 +107,20 @@ test("every worked example prints its documented output", {
   );
 });
 
-/** Evaluates `call`, and returns the time until a rival that keeps trying gets the lock. */
-async function measureHold(
-  call: string,
-  { locks, rival, workMs }: { locks: Locks; rival: Locks; workMs: number },
-) {
+interface Hold {
+  readonly locks: Locks;
+  readonly rival: Locks;
+  readonly holdMs: number;
+  /** False if a minimum hold keeps the lock instead of the work. */
+  readonly hasWork: boolean;
+}
+
+/** Evaluates `call`. `times` has the time until a rival that keeps trying gets the lock. */
+function measureHold(call: string, { locks, rival, holdMs, hasWork }: Hold) {
   const started = gate();
   const work = () => {
     started.open();
-    return sleep(workMs);
+    return sleep(hasWork ? holdMs : 0);
   };
   const scope = { locks, work, name: call, names: [call, `${call} 2`] };
   const startMs = performance.now();
@@ -127,14 +135,15 @@ async function measureHold(
       const nowMs = performance.now();
       if (lease !== undefined)
         return { sinceCallMs: nowMs - startMs, sinceGrantMs: nowMs - grantedMs };
-      await sleep(POLL_MS);
+      const leftMs = startMs + holdMs - nowMs;
+      await sleep(Math.min(EARLY_POLL_MS, Math.max(POLL_MS, leftMs - POLL_MS)));
     }
   });
-  const [times] = await Promise.all([
-    acquired,
-    compileFunction(`return ${call}`, [], { contextExtensions: [scope] })(),
-  ]);
-  return times;
+  const called = compileFunction(`return ${call}`, [], { contextExtensions: [scope] })();
+  return {
+    granted: started.opened,
+    times: Promise.all([acquired, called]).then(([times]) => times),
+  };
 }
 
 /** The most demanding mode that a piece of code uses. */
