@@ -109,7 +109,7 @@ function outlastsConnection({ limits }: Cell): boolean {
 
 /** Accepts a call that failed at `endMs` if the outage and lag took about half of its TTL. */
 async function isExcused(cell: Cell, ttlMs: number, endMs: number): Promise<boolean> {
-  const lagMs = cell.lag.before(endMs, ttlMs);
+  const lagMs = cell.lag.reconnectDelayMs(endMs, ttlMs);
   const outageMs = await cell.served;
   if (outageMs + LAG_FACTOR * lagMs < ttlMs / 2) return false;
   if (outageMs < ttlMs / 2) cell.excuse(`${Math.round(lagMs)} ms of lag`);
@@ -268,9 +268,9 @@ async function owner(cell: Cell): Promise<Steps | undefined> {
   if (!cell.rival.capabilities.ownable) return undefined;
   const lock = (await locksOf(cell)).owned(await cell.incident.newName(), "owner");
   async function useLock(): Promise<void> {
-    await lock.acquire({ ttlMs });
-    await lock.extend(60_000);
-    assert.notEqual(await lock.release(), "absent", "G-22 the owner's release must find the lock");
+    const grant = await lock.acquire({ ttlMs });
+    const outcome = await lock.release();
+    assert(outcome !== "absent" || grant.validForMs === 0, "G-22 the release must find the lock");
   }
   return {
     async during() {

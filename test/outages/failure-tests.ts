@@ -88,11 +88,10 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
     }
     await runStep(cases, "after");
     const outageMs = Math.round(await scene.served);
-    await context.annotate(
-      `${cases.length} callers, no service for ${outageMs} ms; excused: ${excuses.join("; ") || "none"}`,
-    );
+    await context.annotate(`${cases.length} callers, no service for ${outageMs} ms`);
     const broken = cases.flatMap(({ title, error }) => (error ? [`${title}: ${error}`] : []));
     if (broken.length > 0) context.expect.fail(`\n${broken.sort().join("\n")}`);
+    if (excuses.length > 0) context.skip(`inconclusive on this machine: ${excuses.join("; ")}`);
   } finally {
     await Promise.all([rival, lag, thread, ...clients].map((one) => one[Symbol.asyncDispose]()));
   }
