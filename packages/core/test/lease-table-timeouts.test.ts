@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { createLocks } from "../src/index.ts";
 import { DatedService } from "./dated-service.ts";
 
@@ -27,3 +27,34 @@ test.each([
     await service.run(locks.close());
   },
 );
+
+describe.each([
+  { store: "one statement at a time", concurrency: 0 },
+  { store: "concurrent calls", concurrency: 16 },
+])("on a store with $store", ({ concurrency }) => {
+  const options = { concurrency, commandTimeoutMs: 30_000, skewMs: 0 };
+
+  test("G-19 an overdue renewal uses a new connection before commandTimeoutMs has passed", async () => {
+    const service = new DatedService();
+    const locks = createLocks({ provider: service.open(options) });
+    const lease = await service.run(locks.acquire("a"));
+    service.hung.add("a");
+    while (service.hungCount === 0) await service.run(service.sleep(100));
+    service.hung.clear();
+    await service.run(service.sleep(20_000));
+    expect(lease.signal.aborted).toBe(false);
+    expect(service.connectCount).toBe(2);
+    await service.run(locks.close());
+  });
+
+  test("G-14 overdue renewals leave at most two statements on a server that blocks them", async () => {
+    const service = new DatedService();
+    const locks = createLocks({ provider: service.open(options) });
+    const lease = await service.run(locks.acquire("a"));
+    service.hung.add("a");
+    await service.run(service.sleep(12_000));
+    expect(lease.signal.aborted).toBe(true);
+    expect(service.hungCount).toBe(2);
+    await service.run(locks.close());
+  });
+});

@@ -61,6 +61,12 @@ export class Batcher {
     return receipt;
   }
 
+  /** Call this before writing renewals of these rows. `isOverdue` is set if they repeat unanswered ones. */
+  prepareRenewal(names: readonly string[], isOverdue: boolean): void {
+    const lanes = new Set(names.map((name) => this.#lanes.of(name)));
+    for (const lane of lanes) lane.prepareRenewal(isOverdue);
+  }
+
   /** The row as this client last saw it. Other clients may have changed it since. */
   lastView(name: string): View {
     return this.#jobs.views.get(name);

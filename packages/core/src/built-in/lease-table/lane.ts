@@ -15,7 +15,7 @@ interface LaneParts {
 
 /**
  * Sends one statement at a time, and combines the requests that arrive meanwhile into the next statement. After a
- * timeout, it continues without waiting for the overdue statement.
+ * timeout, or when a renewal is overdue, it continues without waiting for the running statement.
  */
 export class Lane {
   readonly queue: RequestQueue = new RequestQueue();
@@ -25,6 +25,10 @@ export class Lane {
   readonly #onIdle: () => void;
   readonly #inFlight = new Set<Job>();
   #isRunning = false;
+  /** Stops waiting for the running statement, without failing it. */
+  #bypass: (() => void) | undefined;
+  /** True if no statement has ended since the last renewal was requested. */
+  #isSilent = false;
 
   constructor({ jobs, sessions, slots, onIdle }: LaneParts) {
     this.#slots = slots;
@@ -41,6 +45,12 @@ export class Lane {
   start(): void {
     if (this.#isRunning) this.#slots.review(this.queue);
     else void this.#drain();
+  }
+
+  /** Call this before adding renewals. If they repeat overdue ones, a silent statement no longer delays them. */
+  prepareRenewal(isOverdue: boolean): void {
+    if (isOverdue && this.#isSilent && this.#sessions.free() !== undefined) this.#bypass?.();
+    this.#isSilent = true;
   }
 
   disconnectIfIdle(): void {
@@ -79,6 +89,10 @@ export class Lane {
     const job = take();
     if (job === undefined) return slot.release(false);
     await new Promise<void>((resolve) => {
+      this.#bypass = () => {
+        session.retireIfSilent();
+        resolve();
+      };
       session.reserve((error) => {
         this.queue.timeOut(error, job);
         slot.markOverdue(error);
@@ -89,6 +103,7 @@ export class Lane {
         resolve();
       });
     });
+    this.#bypass = undefined;
   }
 
   async #send(job: Job, session: Session): Promise<void> {
@@ -99,6 +114,7 @@ export class Lane {
       rejectAll(job.requests, error);
     }
     this.#inFlight.delete(job);
+    this.#isSilent = false;
     this.#sessions.release(session);
     if (!this.#isRunning) this.#onIdle();
   }

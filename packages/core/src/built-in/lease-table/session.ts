@@ -99,6 +99,12 @@ export class Session {
     if (!this.isReserved) this.#connector.disconnect();
   }
 
+  /** The other sockets of a silent connection may be dead too, so later statements use a new connection. */
+  retireIfSilent(): void {
+    if (this.#host.store.concurrency && this.#isSilent?.())
+      this.#connector.retire(this.#connection);
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#connector.close();
@@ -206,8 +212,7 @@ export class Session {
     const { store, limits, reconnectRule } = this.#host;
     const error = timeoutError(store, limitMs);
     reconnectRule.recordUse();
-    // The other sockets of a silent connection may be dead too, so later statements use a new connection.
-    if (store.concurrency && this.#isSilent?.()) this.#connector.retire(this.#connection);
+    this.retireIfSilent();
     if (!this.#isOverdue) this.#onOverdue?.(error);
     this.#isOverdue = true;
     return await limits.connect.within(response, () => {

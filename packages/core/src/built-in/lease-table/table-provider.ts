@@ -129,6 +129,10 @@ class TableProvider implements FencedProvider {
 
   renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
     const unknown = (cause: unknown): RenewOutcome => ({ status: "unknown", cause });
+    this.#batcher.prepareRenewal(
+      requests.map(({ name }) => name),
+      requests.some(({ isOverdue }) => isOverdue),
+    );
     return Promise.all(requests.map((request) => this.#renew(request).catch(unknown)));
   }
 
