@@ -116,6 +116,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
       budget: this.#budget,
       answers: this.answers,
       isNeeded: () => this.#waiters.needsLockSession,
+      hasHolders: (session) => this.table.hasHolders(session),
       opened: (session, validMs) => {
         this.#opened(session, validMs);
         this.#inspector.channel.listenOn(session);
@@ -185,13 +186,8 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
     const { name, holderId, ttlMs, inDoubt } = request;
     if (inDoubt) this.#tombstones.add(holderId, ttlMs, this.clock.monotonicMs());
     const lock = this.table.find(name, holderId);
-    if (lock === undefined) return this.#absent();
-    if (lock.state === "held") this.startRelease(lock);
-    else if (lock.state === "asking") {
-      lock.isUnwanted = true;
-      lock.withdraw?.();
-    }
-    return this.answers.within(lock.ended(), () => "unknown");
+    const ended = lock === undefined ? this.#absent() : this.#end(lock);
+    return this.answers.within(ended, () => "unknown");
   }
 
   onLoss(listener: (loss: Loss) => void): Disposable {
@@ -341,11 +337,20 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
     }
   }
 
+  /** Releases a lock or withdraws a request. */
+  #end(lock: HeldLock): Promise<ReleaseOutcome> {
+    if (lock.state !== "asking") {
+      this.startRelease(lock);
+      return lock.ended();
+    }
+    lock.isUnwanted = true;
+    lock.withdraw?.();
+    return lock.ended().then((outcome) => (outcome === "unknown" ? this.#absent() : outcome));
+  }
+
   /** Reports `absent` only after all orphaned sessions have ended, because they may still hold the lock. */
   #absent(): Promise<ReleaseOutcome> {
-    if (this.#orphans.isEmpty) return Promise.resolve("absent");
-    const gone = this.#orphans.gone().then((): ReleaseOutcome => "absent");
-    return this.answers.within(gone, () => "unknown");
+    return this.#orphans.gone().then(() => "absent");
   }
 
   #opened(session: Session, validMs: () => number): void {

@@ -31,6 +31,7 @@ test("G-14 unresponsive server processes are limited to twice connectionCountMax
       stopped.add(pid);
     }
     expect(stopped.size).toBeLessThanOrEqual(4);
+    if (result.granted) await giveBack(provider, result);
     return false;
   });
   expect(stopped.size).toBe(4);

@@ -22,6 +22,8 @@ const RETRY_MS = 100;
  */
 export class ConnectionBudget {
   readonly server: FullServer;
+  /** True from a timeout on a lock session or of a connection attempt, until the server responds to either. */
+  isSilent = false;
   readonly #settings: PostgresSettings;
   readonly #sessions = new Set<Session>();
   readonly #abandoned = new AbandonedSessions();
@@ -104,10 +106,12 @@ export class ConnectionBudget {
       if (this.#abandoned.size > 0) await this.#endAbandoned(session);
       this.#reconnectRule.recordConnected();
       this.#failedAtMs = undefined;
+      this.isSilent = false;
       this.server.connected();
       return session;
     } catch (error) {
       this.#failedAtMs = clock.monotonicMs();
+      this.isSilent = Object(error).cause?.code === "TIMEOUT";
       throw this.server.failed(error);
     }
   }

@@ -157,7 +157,7 @@ export class Attempt implements TryCall {
     if (!this.isSent) this.#host.table.end(this.#lock, "absent");
     // On a dead connection, the claim would refuse a free lock until the session is abandoned. If the statement is
     // only slow, the session releases its grant before it sends the next attempt.
-    else if (this.way === "alone") this.#host.table.unclaim(this.#lock);
+    else this.#host.table.unclaim(this.#lock);
     this.#fail(error(this.isSent ? "unknown" : "not-applied"));
   }
 

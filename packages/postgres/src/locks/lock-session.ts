@@ -36,6 +36,9 @@ interface SessionHost {
   readonly answers: TimeLimit;
   /** Whether waiters need the session even if it holds no locks. */
   isNeeded(): boolean;
+  onResponse?(): void;
+  /** Called when a response becomes overdue, and for each release while it is. */
+  onOverdue?(lock: LockSession): void;
   /**
    * Resolves true if no request is waiting for a lock that this session holds in shared mode. Rejects with a
    * `StatementFault`.
@@ -53,7 +56,7 @@ const UNLOCK_TRY_COUNT_MAX = 3;
  */
 export class LockSession implements LockHost {
   readonly session: Session;
-  readonly #answers: TimeLimit;
+  readonly #host: SessionHost;
   readonly #shared: SharedAdmission;
   readonly #idleTimer: IdleTimer;
   #validMs: number;
@@ -69,7 +72,7 @@ export class LockSession implements LockHost {
 
   constructor(session: Session, settings: PostgresSettings, host: SessionHost) {
     this.session = session;
-    this.#answers = host.answers;
+    this.#host = host;
     this.#validMs = host.validMs;
     this.#shared = new SharedAdmission(this, (wanted) => host.isOpen(wanted, this));
     this.#idleTimer = new IdleTimer(this, settings.clock, () => host.isNeeded());
@@ -118,6 +121,7 @@ export class LockSession implements LockHost {
     const had = isLast ? this.#unlock(key, way) : Promise.resolve(true);
     const taken = permits?.taken.map((permit) => this.#unlock(permitKey(key, permit), "alone"));
     if (permits !== undefined) permits.taken = [];
+    if (this.#isOverdue) this.#host.onOverdue?.(this);
     this.#pump();
     if (taken === undefined) return had;
     return Promise.all([had, ...taken]).then((answers) => answers.every(Boolean));
@@ -188,11 +192,13 @@ export class LockSession implements LockHost {
     this.#proofs = [];
     this.#isBusy = true;
     // Unlike the clock, the limit does not count time in which the event loop was blocked.
-    const limit = this.#answers.start(() => {
+    const limit = this.#host.answers.start(() => {
       this.#isOverdue = true;
+      this.#host.onOverdue?.(this);
     });
     const finish = (): void => {
       limit.cancel();
+      if (!this.session.isEnded) this.#host.onResponse?.();
       this.#isBusy = false;
       this.#isOverdue = false;
     };

@@ -22,6 +22,8 @@ interface Host {
   readonly answers: TimeLimit;
   /** Whether waiters need a session even if it holds no locks. */
   isNeeded(): boolean;
+  /** Whether a caller relies on a lock of this session. A lock that is being released does not count. */
+  hasHolders(session: Session): boolean;
   /** Called for each new session before it is used. */
   opened(session: Session, validMs: () => number): void;
 }
@@ -76,10 +78,7 @@ export class LockSessions {
     const opening = this.#opening.get(classMs);
     if (opening !== undefined) return await opening;
     if (this.#mayOpen()) return await this.#open(classMs);
-    const shared = this.#shared(classMs);
-    if (shared === undefined) return await this.#next(classMs);
-    if (shared.validMs < classMs) await this.#raise(shared, classMs);
-    return shared;
+    return await (this.#shared(this.#live(), classMs) ?? this.#next(classMs));
   }
 
   /** True if this is a lock session whose statement is overdue. */
@@ -88,9 +87,10 @@ export class LockSessions {
     return sessions.some((lock) => lock.session === session && lock.isUnresponsive);
   }
 
-  /** Returns any open, responsive session. */
+  /** Returns the responsive session that has responded most recently, because idle connections can be dead. */
   any(): LockSession | undefined {
-    return this.#isClosed ? undefined : this.#live().find((lock) => !lock.isUnresponsive);
+    const responsive = this.#isClosed ? [] : this.#live().filter((lock) => !lock.isUnresponsive);
+    return responsive.sort((one, other) => other.session.provenAtMs - one.session.provenAtMs)[0];
   }
 
   /** Returns a session for control queries, such as cancellation and inspection. */
@@ -188,36 +188,47 @@ export class LockSessions {
   }
 
   /** Chooses an existing session when no more can be opened: the next longer TTL class, or else the longest. */
-  #shared(classMs: number): LockSession | undefined {
-    const live = this.#live().sort((one, other) => one.validMs - other.validMs);
-    return live.find(({ validMs }) => validMs >= classMs) ?? live.at(-1);
+  #shared(locks: LockSession[], classMs: number): Promise<LockSession> | undefined {
+    locks.sort((one, other) => one.validMs - other.validMs);
+    const lock = locks.find(({ validMs }) => validMs >= classMs) ?? locks.at(-1);
+    return lock && this.#raise(lock, classMs);
   }
 
-  /** Used when no session is usable: waits for one that is opening, or frees a connection and opens one. */
+  /**
+   * Used when no session is usable: waits for one that is opening, or frees the connection of a retired session. If all
+   * of those have holders, the request queues on one of them, because the server may only be slow.
+   */
   async #next(classMs: number): Promise<LockSession> {
     const [opening] = this.#opening.values();
+    const retired = [...this.#retired.keys()];
+    const spares = retired.filter(({ session }) => !this.#host.hasHolders(session));
+    const spare = spares.find(({ isUnresponsive }) => isUnresponsive) ?? spares[0];
     if (opening !== undefined) await opening;
-    else if (!this.#makeRoom()) return await this.#open(classMs);
+    else if (spare !== undefined) spare.session.destroy("silent, and its connection is needed");
+    else return await (this.#shared(retired, classMs) ?? this.#open(classMs));
     // Start again, because the end of a destroyed session can itself open one.
     return await this.get(classMs);
   }
 
   /**
-   * Frees a connection by destroying the oldest retired session, preferably one that is still unresponsive. Its locks
-   * are lost. Returns false if there is no such session.
+   * Ends an overdue session without holders, so that its requests fail and the server can free what they have acquired.
+   * It waits until another session has responded to a later statement. On a server that is only slow, the overdue
+   * response arrives first.
    */
-  #makeRoom(): boolean {
-    const open = [...this.#retired.keys()].filter(({ session }) => !session.isEnded);
-    const lock = open.find(({ isUnresponsive }) => isUnresponsive) ?? open[0];
-    if (lock === undefined) return false;
-    this.#retired.delete(lock);
-    lock.session.destroy("silent, and its connection is needed");
-    return true;
+  async #endIfSilent(lock: LockSession, classMs: number): Promise<void> {
+    const { session } = lock;
+    const { sentAtMs } = session;
+    const isSpare = (): boolean =>
+      session.isBusy && session.sentAtMs === sentAtMs && !this.#host.hasHolders(session);
+    if (!isSpare()) return;
+    await (await this.get(classMs)).prove();
+    if (isSpare()) session.destroy("the server did not respond on this connection");
   }
 
-  async #raise(lock: LockSession, classMs: number): Promise<void> {
+  async #raise(lock: LockSession, classMs: number): Promise<LockSession> {
     try {
-      await lock.raise(classMs);
+      if (lock.validMs < classMs) await lock.raise(classMs);
+      return lock;
     } catch (cause) {
       const message = `postgres: could not raise the session's idle timeout to ${classMs} ms: ${redactedMessage(cause)}`;
       throw new LockError("BACKEND_UNAVAILABLE", message, { cause });
@@ -240,6 +251,14 @@ export class LockSessions {
       answers,
       isNeeded,
       isOpen,
+      onResponse: () => {
+        budget.isSilent = false;
+      },
+      onOverdue: (silent) => {
+        budget.isSilent = true;
+        // If no other session responds, the idle timer ends this one.
+        this.#endIfSilent(silent, classMs).catch(() => undefined);
+      },
     });
     opened(session, () => lock.validMs);
     if (this.#isClosed) {

@@ -76,6 +76,14 @@ export class LockTable {
     return this.values().filter(({ host }) => host?.session === session);
   }
 
+  /** Whether a caller relies on a lock of this session. */
+  hasHolders(session: Session): boolean {
+    for (const { state, host } of this.#byHolder.values()) {
+      if (state === "held" && host?.session === session) return true;
+    }
+    return false;
+  }
+
   #enter(lock: HeldLock): void {
     const { key, way } = lock;
     if (way === "alone") {

@@ -59,7 +59,7 @@ export class OrphanedSessions {
       const isOver = clock.monotonicMs() >= (this.#untilMs.get(facts) ?? 0);
       if (isOver || (await this.#isGone(facts))) break;
       await sleep(clock, delayMs, { ref: false });
-      delayMs = Math.min(2 * delayMs, RETRY_MS_MAX);
+      delayMs = Math.min(1.5 * delayMs, RETRY_MS_MAX);
     }
     this.#untilMs.delete(facts);
     this.#notify();

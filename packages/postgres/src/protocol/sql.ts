@@ -254,17 +254,16 @@ export function setIdleTimeout(idleTimeoutMs: number): PlainStatement {
 }
 
 /**
- * Lists the concurrent index builds that are waiting for older transactions. A build keeps the same row for
- * the whole wait. `pg_locks` is scanned only while an index is being built.
+ * Returns two kinds of rows. The first column has each of these sessions that still runs a statement. The second has the
+ * concurrent index builds that are waiting for older transactions; a build keeps the same value for the whole wait.
+ * `pg_locks` is scanned only while an index is being built.
  */
-export const INDEX_BUILDS: PreparedStatement = {
-  name: "holdfast_builds",
-  text:
-    "SELECT pid || ' ' || virtualtransaction FROM pg_locks WHERE locktype = 'virtualxid' AND NOT granted " +
-    "AND (SELECT count(*) > 0 FROM pg_stat_progress_create_index WHERE datname = current_database())",
-  values: [],
-  watches: true,
-};
+export function checkWaits(pids: readonly number[]): PreparedStatement {
+  const text = `SELECT pid::text, NULL FROM pg_stat_activity WHERE pid = ANY ($1::int[]) AND state IS DISTINCT FROM 'idle'
+    UNION ALL SELECT NULL, pid || ' ' || virtualtransaction FROM pg_locks WHERE locktype = 'virtualxid' AND NOT granted
+    AND (SELECT count(*) > 0 FROM pg_stat_progress_create_index WHERE datname = current_database())`;
+  return { name: "holdfast_check_waits", text, values: [`{${pids.join(",")}}`], watches: true };
+}
 
 /** A heartbeat: confirms that the session is alive and restarts its idle timeout. */
 export const HEARTBEAT: PreparedStatement = {

@@ -1,45 +1,56 @@
+import type { Answer } from "../driver/session.ts";
 import type { LockSessions } from "../locks/lock-sessions.ts";
-import { INDEX_BUILDS } from "../protocol/sql.ts";
-import type { PostgresResult, PostgresStatement } from "../protocol/statement.ts";
+import { checkWaits } from "../protocol/sql.ts";
+import type { PostgresStatement } from "../protocol/statement.ts";
 import type { WaiterGroup } from "./waiter-group.ts";
+import type { WaiterSession } from "./waiter-session.ts";
+
+/** The waits that are in the server's queue, by their sessions. */
+type Queued = ReadonlyMap<WaiterSession, WaiterGroup>;
 
 /** Watches the waits that are in the server's queue from a lock session, and interrupts them when necessary. */
 export class WaitMonitor {
   readonly #sessions: LockSessions;
   /** The index builds that were waiting for older statements at the last check. */
-  #builds: ReadonlySet<string> = new Set();
+  #builds: ReadonlySet<unknown> = new Set();
 
   constructor(sessions: LockSessions) {
     this.#sessions = sessions;
   }
 
   /** Never rejects, because the next check retries. */
-  async check(queued: readonly WaiterGroup[], mayPark: boolean): Promise<void> {
-    const checks = [this.#yieldToIndexBuilds(queued)];
-    if (mayPark) checks.push(...queued.map((group) => this.#parkIfQuiet(group)));
+  async check(queued: Queued, mayPark: boolean): Promise<void> {
+    const checks = [this.#checkStatements(queued)];
+    if (mayPark) checks.push(...[...queued.values()].map((group) => this.#parkIfQuiet(group)));
     await Promise.allSettled(checks);
   }
 
   /**
+   * A blocked statement cannot be distinguished from a dead connection, so each session learns whether the server still
+   * runs its statement.
+   *
    * `CREATE INDEX CONCURRENTLY` waits for all older statements, including lock waits. This restarts every
    * wait once for each newly blocked build. A restarted wait loses its position in the server's queue.
    */
-  async #yieldToIndexBuilds(queued: readonly WaiterGroup[]): Promise<void> {
+  async #checkStatements(queued: Queued): Promise<void> {
     const before = this.#builds;
-    const { rows } = await this.#query(INDEX_BUILDS);
-    this.#builds = new Set(rows.map(([build]) => String(build)));
-    if ([...this.#builds].some((build) => !before.has(build))) {
-      for (const { cancel } of queued) cancel?.();
+    const pids = [...queued.keys()].map(({ session }) => session.facts.pid);
+    const { result, sentAtMs } = await this.#query(checkWaits(pids));
+    const running = new Set(result.rows.map(([pid]) => Number(pid)));
+    this.#builds = new Set(result.rows.flatMap(([, build]) => build ?? []));
+    const hasNewBuild = [...this.#builds].some((build) => !before.has(build));
+    for (const [waiter, { cancel }] of queued) {
+      waiter.recordCheck(sentAtMs, running.has(waiter.session.facts.pid));
+      if (hasNewBuild) cancel?.();
     }
   }
 
   async #parkIfQuiet(group: WaiterGroup): Promise<void> {
-    await group.parking.sample((statement) => this.#query(statement));
+    await group.parking.sample(async (statement) => (await this.#query(statement)).result);
     if (group.parking.state === "due") group.cancel?.();
   }
 
-  async #query(statement: PostgresStatement): Promise<PostgresResult> {
-    const control = await this.#sessions.control();
-    return (await control.query(statement)).result;
+  async #query(statement: PostgresStatement): Promise<Answer> {
+    return await (await this.#sessions.control()).query(statement);
   }
 }

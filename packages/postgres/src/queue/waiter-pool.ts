@@ -13,7 +13,7 @@ import type { HeldLock } from "../locks/held-lock.ts";
 import type { LockSessions } from "../locks/lock-sessions.ts";
 import type { LockTable } from "../locks/lock-table.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
-import { notOpened } from "../protocol/classify-error.ts";
+import { faultAt, noAnswer, notOpened } from "../protocol/classify-error.ts";
 import { Backlog } from "./backlog.ts";
 import { Gates } from "./gates.ts";
 import { tryOn, waitFault } from "./poll.ts";
@@ -21,7 +21,7 @@ import { waitInSlices } from "./slices.ts";
 import { Wait } from "./wait.ts";
 import { WaitMonitor } from "./wait-monitor.ts";
 import { WaiterGroup } from "./waiter-group.ts";
-import { type Turn, WaiterSession } from "./waiter-session.ts";
+import { silenceMsMax, type Turn, WaiterSession } from "./waiter-session.ts";
 
 interface PoolHost {
   readonly settings: PostgresSettings;
@@ -50,6 +50,7 @@ const KEEP_WARM_SHARE = 1 / 3;
 /** How long any unused session stays open while all waits are parked. */
 const KEEP_WARM_PARKED_MS = 3_000;
 const IDLE_TIMEOUT = "57P05";
+const SILENT = "the server did not respond";
 
 /**
  * A bounded pool of sessions that block on locks. Requests without a session wait in a FIFO backlog. A lock
@@ -65,6 +66,8 @@ export class WaiterPool {
   readonly #monitor: WaitMonitor;
   #pollCount = 0;
   #openingCount = 0;
+  /** For how long the checks have found the server silent. Blocks of the event loop do not count. */
+  #silentMs = 0;
   #isClosed = false;
   #checkTimer: Timer | undefined;
   #pollTimer: Timer | undefined;
@@ -134,6 +137,7 @@ export class WaiterPool {
       void this.#run(waiter, group);
     }
     if (this.#backlog.size === 0) return;
+    this.#checkTimer ??= this.#scheduleCheck();
     if (this.#mayOpen()) void this.#open();
     else this.#schedulePoll();
   }
@@ -201,21 +205,21 @@ export class WaiterPool {
     }
   }
 
-  /** Fails one request with the connection error. Otherwise requests would wait forever for an unreachable server. */
+  /** Fails the backlog with the connection error. Otherwise requests would wait forever for an unreachable server. */
   #notOpened(error: unknown): void {
     // A full server is reachable, so the backlog is polled on the session that is already open.
     if (this.#host.budget.server.isFull && this.#host.sessions.any() !== undefined) return;
-    const backlog = [...this.#backlog];
-    const first = backlog.find(({ isTried }) => !isTried) ?? backlog[0];
-    if (first === undefined) return;
-    first.connectError = notOpened(error, first.lock.name);
-    if (!first.isTried) this.#failInBacklog(first, first.connectError);
+    for (const wait of this.#backlog) {
+      wait.connectError = notOpened(error, wait.lock.name);
+      if (!wait.isTried) this.#failInBacklog(wait, wait.connectError);
+    }
   }
 
-  #failInBacklog(wait: Wait, connectError: LockError): void {
-    this.#backlog.delete(wait);
-    this.#host.table.end(wait.lock, "absent");
-    wait.failed(connectError);
+  /** An attempt in flight still completes, and its grant is released. */
+  #failInBacklog(wait: Wait, error: LockError): void {
+    wait.lock.isUnwanted = true;
+    wait.failed(error);
+    this.#left(wait);
   }
 
   async #run(waiter: WaiterSession, group: WaiterGroup): Promise<void> {
@@ -255,7 +259,7 @@ export class WaiterPool {
   ): void {
     const { table } = this.#host;
     const fencingToken = tokenOf(turn.position, waiter.session.facts.timeline);
-    waiter.share(waits.length);
+    waiter.hold(waits.length);
     this.#listenOn(waiter);
     for (const { lock } of waits) table.grant(lock, waiter, fencingToken);
     for (const wait of waits) {
@@ -270,40 +274,50 @@ export class WaiterPool {
     this.#serve();
   }
 
-  /** Removes a failed or aborted request from the backlog, unless it has a statement in flight. */
+  /** Removes a failed or aborted request from the backlog. If it has an attempt in flight, that attempt ends its record. */
   #left(wait: Wait): void {
-    if (!this.#backlog.has(wait) || wait.isUnderWay) return;
+    if (!this.#backlog.has(wait)) return;
     this.#backlog.delete(wait);
-    this.#host.table.end(wait.lock, "absent");
-  }
-
-  #leftUnknown(wait: Wait): void {
-    this.#backlog.delete(wait);
-    this.#host.table.end(wait.lock, "unknown");
+    if (wait.isTried) this.#host.table.unclaim(wait.lock);
+    else this.#host.table.end(wait.lock, "absent");
   }
 
   #scheduleCheck(): Timer {
     const check = (): void => {
-      this.#checkTimer = undefined;
+      this.#endSilent();
       this.#checkBusy();
       this.#closeUnused();
-      if (this.#busy.size + this.#idle.length > 0) this.#checkTimer = this.#scheduleCheck();
+      const isInUse = this.#busy.size + this.#idle.length + this.#backlog.size > 0;
+      this.#checkTimer = isInUse ? this.#scheduleCheck() : undefined;
     };
     return startPatientTimer(this.#host.settings.clock, CHECK_INTERVAL_MS, check, { ref: false });
   }
 
+  /** Ends the sessions whose response is overdue. If the whole server is silent, all waits fail together. */
+  #endSilent(): void {
+    const { budget, settings } = this.#host;
+    const isOutage = budget.isSilent && this.#silentMs >= silenceMsMax(settings.commandTimeoutMs);
+    this.#silentMs = budget.isSilent ? this.#silentMs + CHECK_INTERVAL_MS : 0;
+    for (const wait of isOutage ? this.#backlog : []) {
+      const fault = faultAt(settings.address, noAnswer(SILENT));
+      this.#failInBacklog(wait, waitFault(wait.lock, fault, wait.isTried));
+    }
+    for (const [waiter, { isQueued }] of [...this.#busy]) {
+      if (!waiter.isUnresponsive && !(isOutage && isQueued)) continue;
+      // The idle sessions are probably dead too, and each would fail another wait.
+      for (const idle of this.#idle.splice(0)) void idle.session.close();
+      waiter.session.destroy(SILENT);
+    }
+  }
+
   #checkBusy(): void {
     const { sessions, budget } = this.#host;
-    for (const [waiter, { cancel }] of this.#busy) {
-      if (waiter.isUnresponsive) waiter.session.destroy("the server did not respond");
-      else if (cancel === undefined) this.#listenOn(waiter);
-    }
+    for (const [waiter, { cancel }] of this.#busy) if (cancel === undefined) this.#listenOn(waiter);
     const queued = [...this.#busy].filter(([, group]) => group.isQueued);
     if (queued.length === 0 || (!sessions.isOpen && budget.server.isBackingOff)) return;
     // Without PL/pgSQL, every slice of a parked wait would write an error to the server's log.
     const hasBlocks = queued.every(([{ session }]) => session.facts.hasBlocks);
-    const groups = queued.map(([, group]) => group);
-    void this.#monitor.check(groups, hasBlocks && this.#backlog.size === 0);
+    void this.#monitor.check(new Map(queued), hasBlocks && this.#backlog.size === 0);
   }
 
   #closeUnused(): void {
@@ -351,9 +365,9 @@ export class WaiterPool {
     if (!table.claim(lock)) return;
     wait.isTried = true;
     try {
-      const session = await sessions.get(classMs);
-      const grant = await tryOn(session, wait);
-      if (grant === undefined) return table.unclaim(lock);
+      const session = await sessions.get(classMs).catch((error) => this.#notOpened(error));
+      const grant = session && !wait.isOver ? await tryOn(session, wait) : undefined;
+      if (!session || !grant) return table.unclaim(lock);
       this.#backlog.delete(wait);
       table.grant(lock, session, tokenOf(grant.position, session.session.facts.timeline));
       if (lock.isUnwanted) this.#host.startRelease(lock);
@@ -362,15 +376,24 @@ export class WaiterPool {
     } catch (error) {
       table.unclaim(lock);
       if (!LockError.is(error)) throw error;
-      if (wait.isOver && error.outcome === "unknown") this.#leftUnknown(wait);
+      if (wait.isOver && error.outcome === "unknown") table.end(lock, "unknown");
     } finally {
-      wait.isTried = false;
-      if (wait.isOver) this.#left(wait);
-      else if (wait.connectError !== undefined) this.#failInBacklog(wait, wait.connectError);
-      else this.#joins(wait);
-      // `#serve` skipped this request while the attempt was in flight.
-      this.#serve();
+      this.#tried(wait);
     }
+  }
+
+  /** Applies what happened to a request while its attempt was in flight. */
+  #tried(wait: Wait): void {
+    wait.isTried = false;
+    if (wait.isOver) {
+      this.#backlog.delete(wait);
+      if (wait.lock.state === "asking") this.#host.table.end(wait.lock, "absent");
+    } else if (wait.connectError !== undefined) {
+      this.#failInBacklog(wait, wait.connectError);
+    } else {
+      this.#joins(wait);
+    }
+    this.#serve();
   }
 }
 

@@ -53,8 +53,18 @@ const CANCEL_AGAIN_MS = 20;
 const WAITED_SHARE_MAX = 0.2;
 /** The maximum number of attempts at a cleanup statement, which a late cancellation can interrupt. */
 const CLEAN_TRY_COUNT_MAX = 5;
+/** The longest time for which the statement of `runShort` blocks. */
+const SHORT_MS_MAX = 1_000;
 const CANCELLED = "57014";
 const LOCK_TIMEOUT = "55P03";
+
+/**
+ * How long a wait tolerates silence before it fails. It exceeds the timeout of a statement, because the wait then loses
+ * its position and its connection.
+ */
+export function silenceMsMax(commandTimeoutMs: number): number {
+  return 2 * commandTimeoutMs;
+}
 
 /**
  * A session that waits in the server's queue for one lock, holds it until release, and is then reused. It
@@ -67,7 +77,11 @@ export class WaiterSession implements LockHost {
   #validMs: number;
   /** The number of local holders of this session's lock. */
   #holderCount = 1;
-  #limitMs = 0;
+  readonly #silenceMsMax: number;
+  /** How long the current statement may block on the server, or how long the session's lock stays valid. */
+  #expectedMs = 0;
+  /** The send times of the first and the latest of consecutive checks that found no statement running on the server. */
+  #idle: { readonly fromMs: number; readonly toMs: number } | undefined;
   #isCancelled = false;
   /** The session holds a semaphore's turn lock, so it is first in the queue. */
   #isNext = false;
@@ -82,6 +96,7 @@ export class WaiterSession implements LockHost {
     this.session = session;
     this.#validMs = validMs;
     this.#host = host;
+    this.#silenceMsMax = silenceMsMax(host.commandTimeoutMs);
     this.idleSinceMs = host.clock.monotonicMs();
   }
 
@@ -89,18 +104,27 @@ export class WaiterSession implements LockHost {
     return this.#validMs;
   }
 
-  /** True if a response is overdue: beyond the slice while waiting, or beyond the TTL while holding. */
+  /** True if a response is overdue: beyond the slice or the statement's end while waiting, or beyond the TTL while holding. */
   get isUnresponsive(): boolean {
-    if (!this.session.isBusy) return false;
-    return this.#host.clock.monotonicMs() - this.session.sentAtMs >= this.#limitMs;
+    const { isBusy, sentAtMs } = this.session;
+    if (!isBusy) return false;
+    const lateMs = this.#host.clock.monotonicMs() - sentAtMs - this.#expectedMs;
+    const idleMs =
+      this.#idle && this.#idle.fromMs >= sentAtMs ? this.#idle.toMs - this.#idle.fromMs : 0;
+    return Math.max(lateMs, idleMs) >= this.#silenceMsMax;
+  }
+
+  /** Records whether a check, sent on another session at `atMs`, found the current statement running. */
+  recordCheck(atMs: number, isRunning: boolean): void {
+    const fromMs =
+      this.#idle && this.#idle.fromMs >= this.session.sentAtMs ? this.#idle.fromMs : atMs;
+    this.#idle = isRunning ? undefined : { fromMs, toMs: atMs };
   }
 
   /** Waits for one slice. If it rejects with a `StatementFault`, the session holds no locks or has ended. */
   async turn(request: SliceRequest): Promise<Turn> {
     const { wanted, classMs, sliceMs, hasGate, isOver, needsFullTtl } = request;
-    const { commandTimeoutMs } = this.#host;
     const { minting, hasBlocks } = this.session.facts;
-    this.#limitMs = sliceMs + commandTimeoutMs;
     await this.#setIdleTimeout(classMs);
     if (isOver()) {
       if (this.#isNext) await this.clean();
@@ -113,8 +137,7 @@ export class WaiterSession implements LockHost {
       permits === undefined
         ? waitForLock({ ...slice, way })
         : waitForPermits({ ...slice, permits, hasGate, isNext: this.#isNext });
-    const waited = await settled(this.session.run(wait));
-    this.#limitMs = Math.max(classMs, commandTimeoutMs);
+    const waited = await settled(this.#runBlocking(wait, sliceMs));
     // Wait for every cancellation to be acknowledged, so that none interrupts the next statement.
     this.#isCancelled = true;
     await this.#cancelling;
@@ -138,8 +161,16 @@ export class WaiterSession implements LockHost {
 
   /** Runs a statement that blocks for less than a second, and therefore needs no cancellation. */
   async runShort(statement: PostgresStatement): Promise<PostgresResult> {
-    this.#limitMs = this.#validMs + this.#host.commandTimeoutMs;
-    return (await this.session.run(statement)).result;
+    return (await this.#runBlocking(statement, SHORT_MS_MAX)).result;
+  }
+
+  async #runBlocking(statement: PostgresStatement, blockMs: number): Promise<Answer> {
+    this.#expectedMs = blockMs;
+    try {
+      return await this.session.run(statement);
+    } finally {
+      this.#expectedMs = 0;
+    }
   }
 
   /** Cancels the current wait, which makes `turn` resolve. */
@@ -149,8 +180,9 @@ export class WaiterSession implements LockHost {
     this.#cancelling = this.#cancelUntilSettled();
   }
 
-  /** Sets the number of local holders that share the grant. */
-  share(holderCount: number): void {
+  /** Starts holding the grant for this number of local holders. Silence then ends the session only after the TTL. */
+  hold(holderCount: number): void {
+    this.#expectedMs = this.#validMs;
     this.#holderCount = holderCount;
   }
 
@@ -158,6 +190,7 @@ export class WaiterSession implements LockHost {
   async unlock({ key, way, permits }: Wanted): Promise<boolean> {
     this.#holderCount -= 1;
     if (this.#holderCount > 0) return true;
+    this.#expectedMs = 0;
     const unlock = permits === undefined ? unlocks([{ key, way }]) : leaveAll(key);
     let tryCount = 0;
     const unlocking = this.#retryIfCancelled(() => {
@@ -251,15 +284,13 @@ export class WaiterSession implements LockHost {
 
   /** Resolves false on a timeout or without a connection. An error counts as a response, and the caller retries. */
   #sendCancel(): Promise<boolean> {
-    const { sessions, clock, commandTimeoutMs } = this.#host;
+    const { sessions, clock } = this.#host;
     const answered = (): boolean => true;
     const cancelled = sessions
       .control()
       .then((control) => control.query(cancel(this.session.facts)).then(answered, answered))
       .catch(() => false);
-    // Allow time to open a connection first.
-    const limit = new TimeLimit(clock, 2 * commandTimeoutMs);
-    return limit.within(cancelled, () => false);
+    return new TimeLimit(clock, this.#silenceMsMax).within(cancelled, () => false);
   }
 }
 
