@@ -18,8 +18,9 @@ import {
 import { examine } from "./diagnostics/doctor.ts";
 import { breakHolder, inspectLock, listHeld } from "./diagnostics/inspection.ts";
 import { Caller } from "./driver/caller.ts";
-import { type Endpoints, OpenedClients, SuppliedClient } from "./driver/endpoints.ts";
+import { type Endpoints, OpenedClients } from "./driver/endpoints.ts";
 import { openClients } from "./driver/open-clients.ts";
+import { SuppliedClient } from "./driver/supplied-client.ts";
 import { Watches } from "./driver/watches.ts";
 import {
   type EtcdOptions,
@@ -74,7 +75,7 @@ export function etcd(options: EtcdOptions): EtcdProvider {
 }
 
 function endpointsOf(options: EtcdOptions, settings: EtcdSettings): Endpoints {
-  if (options.client !== undefined) return new SuppliedClient(options.client);
+  if (options.client !== undefined) return new SuppliedClient(options.client, settings);
   const urls = hostUrls(options);
   return new OpenedClients(urls, () => openClients(urls, options, settings));
 }

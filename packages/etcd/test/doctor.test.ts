@@ -1,14 +1,14 @@
 import { startEtcd } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { faultOf, openOn, request } from "./requests.ts";
+import { faultOf, findingsOf, openOn, request } from "./requests.ts";
 
 test("doctor finds nothing on a healthy server and leaves no data behind", async () => {
   await using server = await startEtcd();
   await using provider = openOn(server);
-  expect(await provider.doctor()).toEqual([]);
+  expect(await findingsOf(provider)).toEqual([]);
   const contents = new EtcdContents(server);
   expect([await contents.keys(), await contents.leases()]).toEqual([[], []]);
 });
@@ -17,7 +17,7 @@ test("reports the policies of a user-supplied client", async () => {
   await using server = await startEtcd();
   const client = new Etcd3({ hosts: server.url });
   await using provider = etcd({ client });
-  const what = (await provider.doctor()).map((finding) => finding.what);
+  const what = (await findingsOf(provider)).map((finding) => finding.what);
   expect(what).toEqual([
     expect.stringContaining("retries calls"),
     expect.stringContaining("blocks calls for seconds"),
@@ -28,7 +28,7 @@ test("reports the policies of a user-supplied client", async () => {
 test("reports the minimum TTL of a server with a long election timeout", async () => {
   await using server = await startEtcd({ args: ["--election-timeout", "4000"] });
   await using provider = openOn(server);
-  expect(await provider.doctor()).toEqual([
+  expect(await findingsOf(provider)).toEqual([
     expect.objectContaining({
       severity: "warning",
       what: expect.stringContaining("lease TTL is 6 s"),
@@ -43,7 +43,7 @@ test("a full database is an error, and acquires fail permanently", async () => {
   await using server = await startEtcd();
   await server.ask("/v3/maintenance/alarm", { action: "ACTIVATE", memberID: 0, alarm: "NOSPACE" });
   await using provider = openOn(server);
-  expect(await provider.doctor()).toEqual([
+  expect(await findingsOf(provider)).toEqual([
     expect.objectContaining({ severity: "error", what: expect.stringContaining("NOSPACE") }),
   ]);
   expect(await faultOf(provider.tryAcquire(request("a")))).toMatchObject({
@@ -51,4 +51,24 @@ test("a full database is an error, and acquires fail permanently", async () => {
     outcome: "not-applied",
     message: expect.stringContaining("NOSPACE"),
   });
+});
+
+test("warns about the versions that can revoke live leases after a disk stall", async () => {
+  await using server = await startEtcd();
+  const client = new Etcd3({ hosts: server.url });
+  const status = await client.maintenance.status();
+  await using provider = etcd({ client });
+  const warned: string[] = [];
+  for (const version of ["3.4.30", "3.4.31", "3.5.12", "3.5.13", "3.6.0"]) {
+    using _status = vi
+      .spyOn(client.maintenance, "status")
+      .mockResolvedValue({ ...status, version });
+    const finding = (await provider.doctor()).find(({ what }) => what.includes(version));
+    if (finding !== undefined) warned.push(`${version}: ${finding.severity}: ${finding.remedy}`);
+  }
+  expect(warned).toEqual([
+    expect.stringMatching(/^3.4.30: warning: .* 3.4.31 or later/),
+    expect.stringMatching(/^3.5.12: warning: .* 3.5.13 or later/),
+  ]);
+  client.close();
 });

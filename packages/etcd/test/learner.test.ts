@@ -6,7 +6,7 @@ import {
 } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
 import { etcd } from "../src/index.ts";
-import { faultOf, giveBack, request, take } from "./requests.ts";
+import { faultOf, findingsOf, giveBack, request, take } from "./requests.ts";
 
 const [found] = await ensureServers(["etcd"]);
 const isLocal = found?.available === true && found.source === "local";
@@ -27,7 +27,7 @@ test.runIf(isLocal)(
       outcome: "not-applied",
       message: expect.stringContaining("learner"),
     });
-    expect(await alone.doctor()).toEqual([
+    expect(await findingsOf(alone)).toEqual([
       expect.objectContaining({ severity: "error", what: expect.stringContaining("learner") }),
     ]);
   },

@@ -1,4 +1,5 @@
 import { type AcquireRequest, type Grant, LockError, systemRandom } from "@holdfast/core";
+import type { Finding } from "@holdfast/core/provider";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 
 /** Builds an acquire request with a new holder ID. */
@@ -40,4 +41,9 @@ export function openOn(
   commandTimeoutMs = 1_000,
 ): EtcdProvider {
   return etcd({ hosts: `${host}:${port}`, commandTimeoutMs });
+}
+
+/** The findings of `doctor()`, without the warning that depends on the version of the installed server. */
+export async function findingsOf(provider: EtcdProvider): Promise<readonly Finding[]> {
+  return (await provider.doctor()).filter(({ what }) => !what.includes("can revoke live leases"));
 }

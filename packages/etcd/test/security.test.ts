@@ -6,7 +6,7 @@ import { Etcd3 } from "etcd3";
 import { describe, expect, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { faultOf, giveBack, request, take } from "./requests.ts";
+import { faultOf, findingsOf, giveBack, request, take } from "./requests.ts";
 
 const PASSWORD = "p4ssw0rd";
 
@@ -110,7 +110,7 @@ describe("users", () => {
     await withUsers(server);
     const auth = { username: "app", password: PASSWORD };
     await using provider = etcd({ hosts: server.url, auth, prefix: "locks" });
-    expect(await provider.doctor()).toEqual([]);
+    expect(await findingsOf(provider)).toEqual([]);
     const held = request("a");
     await take(provider, held);
     const asked = { ...request("a"), signal: new AbortController().signal };
@@ -139,7 +139,7 @@ describe("users", () => {
       expect(fault).toMatchObject({ code: "BACKEND_REJECTED", outcome: "not-applied" });
       expect(`${fault.message} ${fault.cause}`).not.toMatch(/p4ssw0rd|wr0ng/);
     }
-    expect(await outside.doctor()).toEqual([
+    expect(await findingsOf(outside)).toEqual([
       expect.objectContaining({ severity: "error", remedy: expect.stringContaining("holdfast/") }),
     ]);
     await using shared = etcd({ hosts, auth, prefix: "locks", lockPrefix: "jobs/" });

@@ -16,6 +16,9 @@ export interface DoctorTarget {
   readonly suppliedClient: EtcdClient | undefined;
 }
 
+/** By minor version, the first patch release with the fix for https://github.com/etcd-io/etcd/issues/15247. */
+const LEASES_FIXED_IN: Readonly<Record<number, number>> = { 4: 31, 5: 13 };
+
 /** Reports settings that make locks unsafe or slow. Its only write is one lease, which it revokes. */
 export async function examine(target: DoctorTarget): Promise<readonly Finding[]> {
   const { suppliedClient } = target;
@@ -52,6 +55,12 @@ function versionFindings(version: string): readonly Finding[] {
   if (major === 3 && minor === 5 && patch <= 2) {
     const what = `etcd ${version} can lose a member's data when that member is killed (3.5.0 to 3.5.2)`;
     return [error(what, "upgrade to etcd 3.5.3 or later, and compare the members' data first")];
+  }
+  const fixedPatch = major === 3 ? LEASES_FIXED_IN[minor] : undefined;
+  if (fixedPatch !== undefined && patch < fixedPatch) {
+    const what = `etcd ${version} can revoke live leases after the leader's disk stalls, which gives a held lock to a second holder`;
+    const remedy = `upgrade every member to etcd 3.${minor}.${fixedPatch} or later, and check fencing tokens`;
+    return [{ severity: "warning", what, remedy }];
   }
   return [];
 }

@@ -13,12 +13,12 @@ import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
 import { cancelLater } from "./cancel-later.ts";
 import { isDisconnected } from "./channel-state.ts";
 import type { Endpoints } from "./endpoints.ts";
+import { reportSilence } from "./host-connection.ts";
 import { forgetLogin, loginOf } from "./login.ts";
 import { Slots } from "./slots.ts";
 
 /** The context of one attempt of a call. */
-export interface Sending {
-  readonly client: EtcdClient;
+export interface Sending extends Route {
   readonly options: CallOptions;
   /** Registers a function that cancels the call's open streams if it times out. */
   onTimeout(cancel: () => void): void;
@@ -35,6 +35,12 @@ export interface Answer<Response> {
   readonly sentAtMs: number;
   /** True if the response may belong to a second copy of the request, sent by a user-supplied client. */
   readonly mayBeResent?: boolean;
+}
+
+/** Where and when a call was sent. */
+export interface Route {
+  readonly client: EtcdClient;
+  readonly sentAtMs: number;
 }
 
 /** Maximum number of endpoints that one call fails over to. */
@@ -70,6 +76,10 @@ export class Caller {
   readonly #slots: Slots;
   readonly #pending = new Set<() => void>();
   readonly #reconnectRule: ReconnectRule;
+  /** The send time of the latest call to which each client has responded. */
+  readonly #provenAtMs = new WeakMap<EtcdClient, number>();
+  /** True while every endpoint is failing. A call then tries only one, so that each retry opens one connection. */
+  #isDown = false;
   #isClosed = false;
 
   constructor(
@@ -110,6 +120,15 @@ export class Caller {
     }
   }
 
+  /**
+   * Makes later calls avoid the member of an overdue call, and also its connection if that has been silent since. The
+   * call itself continues, because the member may only be slow.
+   */
+  avoid({ client, sentAtMs }: Route): void {
+    this.#endpoints.failed(client);
+    if ((this.#provenAtMs.get(client) ?? sentAtMs) <= sentAtMs) reportSilence(client, sentAtMs);
+  }
+
   async #send<Response>(call: Call<Response>, first: EtcdClient): Promise<Answer<Response>> {
     let client = first;
     const endpointCountMax = Math.min(ENDPOINT_COUNT_MAX, this.#endpoints.count);
@@ -118,11 +137,14 @@ export class Caller {
       const outcome = await this.#request(call, client);
       if (!("fault" in outcome)) return outcome;
       const fault = withAddress(outcome.fault, this.#endpoints.addressOf(client));
-      if (fault.isOfEndpoint || fault.kind !== "permanent") this.#endpoints.failed(client);
-      if (!fault.isOfEndpoint) throw faultError("etcd", fault, call);
+      if (isOfMember(fault)) this.#endpoints.failed(client);
+      if (!fault.isOfEndpoint || fault.kind === "unknown") throw faultError("etcd", fault, call);
       // Prefer to report a transient fault: that endpoint may recover even if the others cannot.
       if (fault.kind === "passing") passing = fault;
-      if (endpointCount >= endpointCountMax) throw faultError("etcd", passing ?? fault, call);
+      if (endpointCount >= endpointCountMax || (this.#isDown && passing !== undefined)) {
+        this.#isDown = true;
+        throw faultError("etcd", passing ?? fault, call);
+      }
       client = await this.#endpoints.client();
     }
   }
@@ -135,7 +157,7 @@ export class Caller {
     for (let loginCount = 0; ; loginCount += 1) {
       this.assertOpen(call.lockName);
       const sentAtMs = this.#clock.monotonicMs();
-      const outcome = await this.#try(call, client);
+      const outcome = await this.#try(call, { client, sentAtMs });
       if (!("fault" in outcome)) return { ...outcome, sentAtMs };
       if (!outcome.fault.isLoginStale || loginCount === LOGIN_COUNT_MAX) return outcome;
     }
@@ -157,7 +179,8 @@ export class Caller {
   }
 
   /** Settles on the driver's result, the timeout or `close`, whichever comes first. */
-  #try<Response>(call: Call<Response>, client: EtcdClient): Promise<Tried<Response>> {
+  #try<Response>(call: Call<Response>, route: Route): Promise<Tried<Response>> {
+    const { client, sentAtMs } = route;
     const limits = this.#reconnectRule.failsFast ? this.#answers : this.#firstAnswer;
     const { limitMs } = limits;
     return new Promise((resolve) => {
@@ -177,6 +200,7 @@ export class Caller {
           if (this.#isClosed) cancelLater(cancel);
           else cancel();
         }
+        if (!this.#isClosed) this.avoid(route);
       };
       this.#pending.add(giveUp);
       const limit = limits.start(giveUp);
@@ -185,20 +209,33 @@ export class Caller {
         if (isOver) queueMicrotask(cancel);
         else cancels.push(cancel);
       };
-      const options = this.#endpoints.callOptions(this.#clock.wallMs() + limitMs, onTimeout);
-      const sending = call.send({ client, options, onTimeout });
+      const options = this.#endpoints.callOptions({
+        client,
+        endMs: this.#clock.wallMs() + limitMs,
+        onTimeout,
+      });
+      const sending = call.send({ client, sentAtMs, options, onTimeout });
       const login = loginOf(client);
       sending.then(
         (response) => {
           this.#reconnectRule.recordConnected();
+          this.#provenAtMs.set(client, sentAtMs);
+          this.#isDown = false;
           settle({ response, mayBeResent: this.#endpoints.mayHaveResent(options) });
         },
         (error: unknown) => {
           const fault = classifyError(error);
           if (fault.isLoginStale) forgetLogin(client, login);
-          settle({ fault });
+          // The fault of a repeat does not show that the first copy was not applied.
+          const isInDoubt = fault.kind === "passing" && this.#endpoints.mayHaveResent(options);
+          settle({ fault: isInDoubt ? { ...fault, kind: "unknown" } : fault });
         },
       );
     });
   }
+}
+
+/** True if another member might not have this fault. */
+function isOfMember({ isOfEndpoint, kind, reason }: EtcdFault): boolean {
+  return isOfEndpoint === true || (kind !== "permanent" && reason !== "LEASE");
 }

@@ -1,8 +1,13 @@
 import { addressInUrl } from "@holdfast/core/provider";
 import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
 import { cancellableOptions } from "./cancellable-options.ts";
-import { type InterceptedCall, withoutDriverLogin } from "./intercepted-call.ts";
-import { hasCallOptions } from "./login.ts";
+
+/** One attempt of a call, which times out at the wall-clock time `endMs`. */
+export interface CallPlan {
+  readonly client: EtcdClient;
+  readonly endMs: number;
+  onTimeout(cancel: () => void): void;
+}
 
 /** The source of clients: either one user-supplied client, or one provider-owned client per host. */
 export interface Endpoints {
@@ -12,60 +17,12 @@ export interface Endpoints {
   client(): Promise<EtcdClient>;
   /** Reports a failed call, so that the next call uses another host if there is one. */
   failed(client: EtcdClient): void;
-  /** Builds the gRPC options for a call that times out at wall-clock time `endMs`. */
-  callOptions(endMs: number, onTimeout: (cancel: () => void) => void): CallOptions;
-  /** True if the driver may have sent the call with these options more than once. */
+  /** Builds the gRPC options for a call. */
+  callOptions(plan: CallPlan): CallOptions;
+  /** True if the driver may have repeated the call with these options after a copy that was applied. */
   mayHaveResent(options: CallOptions): boolean;
   /** Closes provider-owned clients. A user-supplied client stays open. */
   close(): void;
-}
-
-/**
- * How far the gRPC deadline exceeds the provider's timeout. It only frees abandoned calls: unlike the provider's
- * timeout, it would fire immediately after a process pause.
- */
-const CLEAN_UP_MS = 10_000;
-
-/** A user-supplied client. It does its own host selection, and the provider never closes it. */
-export class SuppliedClient implements Endpoints {
-  readonly count = 1;
-  readonly #client: EtcdClient;
-  /** How often the driver has sent each call. Its default policy retries calls that may have been applied. */
-  readonly #sendCounts = new WeakMap<CallOptions, number>();
-
-  constructor(client: EtcdClient) {
-    this.#client = client;
-  }
-
-  client(): Promise<EtcdClient> {
-    return Promise.resolve(this.#client);
-  }
-
-  addressOf(): string | undefined {
-    // The driver has no public accessor for its hosts.
-    return addressOfHosts([Object(this.#client).pool?.options?.hosts ?? []].flat());
-  }
-
-  failed(): void {}
-
-  /** Adds no interceptor if that could replace the client's own interceptors. */
-  callOptions(endMs: number): CallOptions {
-    const deadline = endMs + CLEAN_UP_MS;
-    if (hasCallOptions(this.#client)) return { deadline };
-    const intercept = (sent: object, next: (sent: object) => InterceptedCall): InterceptedCall => {
-      this.#sendCounts.set(options, (this.#sendCounts.get(options) ?? 0) + 1);
-      return withoutDriverLogin(next(sent));
-    };
-    const options = { deadline, interceptors: [intercept] };
-    return options;
-  }
-
-  /** Without the interceptor, sends are not counted. */
-  mayHaveResent(options: CallOptions): boolean {
-    return this.#sendCounts.get(options) !== 1;
-  }
-
-  close(): void {}
 }
 
 /** One client per host. Calls use the same host until it fails, so a hung member delays only one call. */
@@ -102,7 +59,7 @@ export class OpenedClients implements Endpoints {
     if (client === this.#clients[this.#at]) this.#at = (this.#at + 1) % this.count;
   }
 
-  callOptions(_endMs: number, onTimeout: (cancel: () => void) => void): CallOptions {
+  callOptions({ onTimeout }: CallPlan): CallOptions {
     return cancellableOptions(onTimeout);
   }
 
@@ -116,6 +73,6 @@ export class OpenedClients implements Endpoints {
   }
 }
 
-function addressOfHosts(urls: readonly string[]): string | undefined {
+export function addressOfHosts(urls: readonly string[]): string | undefined {
   return urls.flatMap((url) => addressInUrl(url) ?? []).join(", ") || undefined;
 }

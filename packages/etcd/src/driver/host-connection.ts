@@ -33,7 +33,7 @@ interface Credentials {
 /** The private members of etcd3 1.x that manage the channels to one host. */
 interface Host extends HostChannels {
   channelCredentials: Credentials;
-  channelOptions: object;
+  channelOptions: object | undefined;
   getServiceClient(name: "Auth"): AuthService;
   resetAllServices(): void;
   close(): void;
@@ -52,11 +52,19 @@ interface WithPool {
 
 type Timing = Pick<EtcdSettings, "clock" | "commandTimeoutMs" | "connectTimeoutMs">;
 
+const connections = new WeakMap<EtcdClient, HostConnection>();
+
+/** Reports that a provider-owned client has not responded since `sinceMs`. Calls in flight continue. */
+export function reportSilence(client: EtcdClient, sinceMs: number): void {
+  connections.get(client)?.onSilence(sinceMs);
+}
+
 /** Takes over the reconnection and the login of a provider-owned client with one host. */
 export function manageConnection(client: EtcdClient, timing: Timing): void {
   const { hosts, authenticator } = (client as unknown as WithPool).pool;
   const [host] = hosts;
   const connection = new HostConnection(host, timing);
+  connections.set(client, connection);
   const getServiceClient = host.getServiceClient.bind(host);
   const close = host.close.bind(host);
   host.getServiceClient = (name) => {
@@ -146,6 +154,15 @@ class HostConnection {
     if (!isAlive || !this.#isProtected) this.#replace();
   }
 
+  onSilence(sinceMs: number): void {
+    const wasOpen = this.#openAtMs !== undefined && this.#openAtMs <= sinceMs;
+    if (wasOpen && !this.#wasJustReplaced) this.#replace();
+  }
+
+  get #wasJustReplaced(): boolean {
+    return this.#clock.monotonicMs() - this.#replacedAtMs < this.#connectTimeoutMs;
+  }
+
   /**
    * A recent connection is kept if the failed calls may have been waiting for it to open. It is also kept after a recent
    * replacement, so that an outage does not cause a new connection for every failure.
@@ -153,7 +170,7 @@ class HostConnection {
   get #isProtected(): boolean {
     const nowMs = this.#clock.monotonicMs();
     const wasOpening = nowMs - (this.#openAtMs ?? nowMs) < this.#commandTimeoutMs / 2;
-    return this.#isRecent && (wasOpening || nowMs - this.#replacedAtMs < this.#connectTimeoutMs);
+    return this.#isRecent && (wasOpening || this.#wasJustReplaced);
   }
 
   close(): void {
@@ -212,7 +229,10 @@ class HostConnection {
     };
     this.#host.channelCredentials = observed;
     // grpc-js shares a connection only between channels with equal options.
-    this.#host.channelOptions = { "holdfast.connection_id": systemRandom.holderId() };
+    this.#host.channelOptions = {
+      ...this.#host.channelOptions,
+      "holdfast.connection_id": systemRandom.holderId(),
+    };
     return connection;
   }
 }

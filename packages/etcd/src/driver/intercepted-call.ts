@@ -17,10 +17,14 @@ const OLD_LOGIN = "etcdserver: revision of auth store is old";
  * Hides a rejected token from the driver. The driver would start a login for every failed call and
  * discard the login in progress, so a hundred concurrent calls never completed after a server restart.
  */
-export function withoutDriverLogin(call: InterceptedCall): InterceptedCall {
+export function withoutDriverLogin(
+  call: InterceptedCall,
+  onStatus?: (status: CallStatus) => void,
+): InterceptedCall {
   const start = call.start.bind(call);
   call.start = (metadata, listener) => {
     const onReceiveStatus = (status: CallStatus): void => {
+      onStatus?.(status);
       const isRefused = status.details === REFUSED_TOKEN;
       listener.onReceiveStatus(isRefused ? { ...status, details: OLD_LOGIN } : status);
     };

@@ -1,4 +1,4 @@
-import type { Answer } from "../driver/caller.ts";
+import type { Answer, Route } from "../driver/caller.ts";
 import type { KeepAliveResponse, ResponseHeader } from "../protocol/etcd-client.ts";
 
 /** A held or queued acquisition whose key is attached to a lease. */
@@ -11,6 +11,8 @@ export interface LeasedClaim {
   /** The end of the validity reported to the holder. The key is deleted if it is not renewed by then. */
   validUntilMs: number;
   isHeld: boolean;
+  /** The route of the latest renewal. */
+  renewal?: Route | undefined;
   /** Stops watching the key, if it is being watched. */
   stopWatching?: (() => void) | undefined;
 }
@@ -78,6 +80,8 @@ export class Lease {
   }
 
   keptAlive({ response, sentAtMs }: Answer<KeepAliveResponse>): void {
+    // The response to an overdue keepalive can arrive after that of its repeat.
+    if (sentAtMs < (this.#kept?.sentAtMs ?? sentAtMs)) return;
     this.#kept = { sentAtMs, term: response.header.raft_term };
   }
 

@@ -164,7 +164,7 @@ export class Leases {
     this.#sweep(lease);
     const { caller } = this.#host;
     const pending = caller.run({ send: (sending) => keepAliveOnce(lease.id, sending) });
-    lease.refreshing = pending
+    const refreshing = pending
       .then(
         (answer) => {
           // A newly elected leader may not have the lease yet, so only a missing key proves a loss.
@@ -176,9 +176,10 @@ export class Leases {
         (error: unknown) => error,
       )
       .finally(() => {
-        lease.refreshing = undefined;
+        if (lease.refreshing === refreshing) lease.refreshing = undefined;
       });
-    return lease.refreshing;
+    lease.refreshing = refreshing;
+    return refreshing;
   }
 
   /** Closes a lease to new claims, because a delayed request may still use it. It is revoked once empty. */

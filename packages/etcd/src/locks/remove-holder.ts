@@ -1,5 +1,6 @@
 import type { ReleaseOutcome } from "@holdfast/core/provider";
 import type { Caller } from "../driver/caller.ts";
+import { withOutcome } from "../protocol/classify-error.ts";
 import type { KeyValue } from "../protocol/etcd-client.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { keyOf } from "../protocol/stored-value.ts";
@@ -50,10 +51,9 @@ async function find(removal: Removal, target: RemovalTarget): Promise<FoundKey |
     return { key: claim.key, create_revision: claim.createRevision };
   }
   const range = target.keyspace.range(name);
-  const { response } = await target.caller.run({
-    send: ({ client, options }) => client.kv.range(range, options),
-    lockName: name,
-  });
+  const { response } = await target.caller
+    .run({ send: ({ client, options }) => client.kv.range(range, options) })
+    .catch((error: unknown) => Promise.reject(withOutcome(error, name, "not-applied")));
   return keyOf(holderId, response.kvs);
 }
 

@@ -28,6 +28,15 @@ export function renewAll(
   requests: readonly RenewRequest[],
   target: RenewTarget,
 ): Promise<readonly RenewOutcome[]> {
+  const { caller, leases } = target;
+  for (const { holderId, isOverdue } of requests) {
+    const lease = isOverdue ? leases.of(holderId) : undefined;
+    const route = lease?.claims.get(holderId)?.renewal;
+    if (lease === undefined || route === undefined) continue;
+    caller.avoid(route);
+    // The repeat must not wait for the overdue keepalive.
+    lease.refreshing = undefined;
+  }
   return renewTogether(requests, KEYS_PER_TXN, (batch) => renewBatch(batch, target));
 }
 
@@ -41,7 +50,11 @@ async function renewBatch(
   const claims = batch.map(({ holderId }) => known(leases.claimOf(holderId)));
   const txn = readTxn(batch.map(({ name }, at) => claims[at]?.key ?? keyspace.range(name)));
   const answer = await caller.run({
-    send: ({ client, options }) => client.kv.txn(txn, options),
+    send: ({ client, sentAtMs, options }) => {
+      const route = { client, sentAtMs };
+      for (const claim of claims) if (claim !== undefined) claim.renewal = route;
+      return client.kv.txn(txn, options);
+    },
   });
   const keepAliveErrors = new Map<Lease, unknown>();
   for (const [lease, pending] of refreshing) {

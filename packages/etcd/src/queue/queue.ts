@@ -22,8 +22,12 @@ import { exactQuery, type Obstacle, quickQuery } from "./admission.ts";
 
 /** A waiter's polling interval as a fraction of its TTL. Each poll also keeps its lease alive. */
 const POLL_FRACTION = 1 / 3;
-/** Delay before retrying a failed read or watch. */
+/** Only a poll detects an outage or a stalled watch, so longer TTLs poll as often as the default one, of 16 seconds. */
+const POLL_MS_MAX = 16_000 * POLL_FRACTION;
+/** Delay before retrying a failed watch, and a failed read for the first time. */
 const RETRY_MS = 100;
+/** How long a waiter keeps its position while its reads fail. It outlasts an election with etcd's default timeouts. */
+const OUTAGE_MS_MAX = 3_000;
 
 /** Why a waiter woke up: keys were deleted, the watch failed, or a timer or abort fired. */
 type Hint = "deleted" | "watch-failed" | "none";
@@ -48,7 +52,7 @@ interface Reading {
 
 /**
  * FIFO waiting by create revision. A waiter watches its predecessor's key, or all keys of a semaphore,
- * and rereads after enough deletions or one third of its TTL. Watch events are only hints: a grant
+ * and rereads after enough deletions or at its next poll. Watch events are only hints: a grant
  * requires a read that finds the waiter's own key on its lease and nothing blocking it.
  */
 export class Queue {
@@ -62,7 +66,7 @@ export class Queue {
     this.#watches = watches;
   }
 
-  /** Resolves with the grant. Rejects on abort, on a permanent fault, or if an outage outlasts the lease. */
+  /** Resolves with the grant. Rejects on abort, on a permanent fault, or in an outage. */
   async enqueue(request: EnqueueRequest): Promise<Grant> {
     const progress = this.#acquisition.begin(request);
     return await untilAborted(this.#queueUp(request, progress), progress.signal, () =>
@@ -178,7 +182,9 @@ export class Queue {
         resolve(hint);
       };
       const onAbort = (): void => settle("none");
-      const timer = clock.setTimer(lease.ttlMs * POLL_FRACTION, () => settle("none"));
+      const timer = clock.setTimer(Math.min(lease.ttlMs * POLL_FRACTION, POLL_MS_MAX), () =>
+        settle("none"),
+      );
       const stop = this.#watches.watch(keys, String(BigInt(revision) + 1n), (deleted) => {
         if (deleted === undefined) return settle("watch-failed");
         unitsLeft -= unitsOf([shareAt(deleted)]);
@@ -223,14 +229,15 @@ export class Queue {
     return { ...entry, obstacle, revision: header.revision };
   }
 
-  /** Retries a read through transient faults until the waiter's lease may have expired. */
+  /** Retries a read through transient faults, at least once, because the retry can use another member. */
   async #read(
     txn: TxnRequest,
     { request, lease }: QueueEntry,
     progress: AbortableRequest,
   ): Promise<Reading> {
     const { caller, clock, leases } = this.#target;
-    for (;;) {
+    const endsAtMs = clock.monotonicMs() + OUTAGE_MS_MAX;
+    for (let retryCount = 0; ; retryCount += 1) {
       if (request.signal?.aborted) throw aborted(progress);
       // Force a keepalive for an unrenewed lock, so that its grant starts with the full TTL.
       const refreshing = leases.refresh(lease, !request.renewable);
@@ -242,23 +249,23 @@ export class Queue {
         return { answer, keepAliveError: await refreshing };
       } catch (error) {
         const isTransient = LockError.is(error) && error.code === "BACKEND_UNAVAILABLE";
-        if (!isTransient || lease.mayHaveExpired(clock.monotonicMs())) {
+        if (!isTransient || (retryCount > 0 && clock.monotonicMs() >= endsAtMs)) {
           // The waiter's key may still exist, so core must release it.
           throw withOutcome(error, request.name, "unknown");
         }
       }
-      await this.#pause(request.signal);
+      await this.#pause(request.signal, RETRY_MS * 2 ** retryCount);
     }
   }
 
-  #pause(signal: AbortSignal | undefined): Promise<void> {
+  #pause(signal: AbortSignal | undefined, delayMs = RETRY_MS): Promise<void> {
     return new Promise((resolve) => {
       const settle = (): void => {
         timer.cancel();
         signal?.removeEventListener("abort", settle);
         resolve();
       };
-      const timer = this.#target.clock.setTimer(RETRY_MS, settle);
+      const timer = this.#target.clock.setTimer(delayMs, settle);
       signal?.addEventListener("abort", settle);
     });
   }
