@@ -114,7 +114,8 @@ class Ensemble implements ZookeeperProvider {
     const { nodes, tombstones } = this.#context;
     if (request.inDoubt) tombstones.add(request.holderId, request.ttlMs, this.clock.monotonicMs());
     const node = nodes.get(nodeKey(request));
-    return node === undefined ? Promise.resolve("absent") : this.#call(node.remove());
+    if (node === undefined) return Promise.resolve("absent");
+    return this.#call(request.inDoubt ? node.remove() : node.release(), { lockName: request.name });
   }
 
   onLoss(listener: (loss: Loss) => void): Disposable {

@@ -65,6 +65,8 @@ export class Connection {
   #validity: SessionValidity | undefined;
   #endedBy: Fault | undefined;
   #requestCount = 0;
+  /** Increases with each response, so an unchanged value shows that the connection has been silent. */
+  responseCount = 0;
 
   constructor(driver: Driver, { auth, acl, clock, commandTimeoutMs }: Settings, target: Target) {
     // The driver requires a connection string, but `connectOnce` selects the server.
@@ -229,6 +231,7 @@ export class Connection {
     return (error, value, stat) => {
       if (!this.#pending.delete(reject)) return;
       const answeredAtMs = this.#clock.monotonicMs();
+      this.responseCount += 1;
       this.#restartTimeout(answeredAtMs);
       if (error && !EXPECTED_CODES.includes(error.code)) {
         reject(this.#onError(faultOfCode(error.code)));

@@ -32,6 +32,14 @@ export class ServerRotation {
     throw new Failure(faults[0] as Fault);
   }
 
+  /** The server that {@link tryEach} will try first. */
+  async peek(): Promise<ResolvedServer> {
+    const { servers: hosts } = this.#settings;
+    const host = hosts[(this.#hostIndex + 1) % hosts.length] as Server;
+    const servers = await resolveHost(host, this.#settings);
+    return servers[this.#nextIndex(host, servers)] as ResolvedServer;
+  }
+
   async #tryHost<Value>(
     host: Server,
     open: Open<Value>,
@@ -44,7 +52,9 @@ export class ServerRotation {
     });
     const shareMs = Math.ceil(hostTimeoutMs(settings) / servers.length);
     for (let count = 0; count < servers.length; count += 1) {
-      const server = this.#nextOf(host, servers);
+      const index = this.#nextIndex(host, servers);
+      this.#addressIndexes.set(host, index);
+      const server = servers[index] as ResolvedServer;
       try {
         return await open(server, Math.max(shareMs, settings.commandTimeoutMs));
       } catch (error) {
@@ -59,10 +69,8 @@ export class ServerRotation {
     return undefined;
   }
 
-  #nextOf(host: Server, servers: readonly ResolvedServer[]): ResolvedServer {
+  #nextIndex(host: Server, servers: readonly ResolvedServer[]): number {
     const last = this.#addressIndexes.get(host) ?? Math.floor(this.#startFraction * servers.length);
-    const index = (last + 1) % servers.length;
-    this.#addressIndexes.set(host, index);
-    return servers[index] as ResolvedServer;
+    return (last + 1) % servers.length;
   }
 }

@@ -1,6 +1,18 @@
 import type { Timer } from "@holdfast/core";
-import { type Fault, withoutAsyncContext } from "@holdfast/core/provider";
-import { CLOSED, Failure, isRetryable, permanent, SESSION_EXPIRED } from "../protocol/faults.ts";
+import {
+  atEndOfIteration,
+  type Fault,
+  overdueMs,
+  withoutAsyncContext,
+} from "@holdfast/core/provider";
+import {
+  CLOSED,
+  Failure,
+  isRetryable,
+  permanent,
+  SESSION_EXPIRED,
+  SILENT,
+} from "../protocol/faults.ts";
 import { SESSION_BYTES_MAX } from "../protocol/session-size.ts";
 import type { Settings } from "../zookeeper-options.ts";
 import { type Driver, loadDriver, type SessionOptions } from "./client.ts";
@@ -11,6 +23,8 @@ import type { ResolvedServer } from "./servers.ts";
 
 /** Two intervals just exceed the ping gap of `SessionValidity`, so about half the timeout is always proven. */
 const HEARTBEAT_FRACTION = 0.17;
+/** Only a heartbeat detects an outage, so longer sessions beat as often as the longest that servers allow by default. */
+const HEARTBEAT_MS_MAX = 40_000 * HEARTBEAT_FRACTION;
 /** With less than this fraction of the timeout proven, a lease could end before heartbeats extend it. */
 const PROVEN_FRACTION_MIN = 0.35;
 /** After a suspend of this fraction of the timeout, a new handshake restores the full validity. */
@@ -41,6 +55,8 @@ export class Session {
   #connecting: Promise<Connection> | undefined;
   #timer: Timer | undefined;
   #usedAtMs = 0;
+  /** No probe starts before this time. */
+  #probeAtMs = Number.NEGATIVE_INFINITY;
   #endedBy: Fault | undefined;
 
   constructor(settings: Settings, sessionTimeout: number) {
@@ -95,6 +111,42 @@ export class Session {
     if (connection.validUntilMs >= wantedMs) return connection.validUntilMs;
     connection.end();
     return (await this.connect()).validUntilMs;
+  }
+
+  /**
+   * Checks the nodes of locks with this TTL, and leaves a silent connection in time for a repeat. Two connections have to
+   * open before that repeat, so the check is overdue earlier than its renewal: after a third of the renewal interval.
+   */
+  async renew(connection: Connection, paths: readonly string[], ttlMs: number): Promise<unknown> {
+    const { responseCount } = connection;
+    const isSilent = (): boolean => connection.isOpen && connection.responseCount === responseCount;
+    const intervalMs = Math.min(ttlMs, this.timeoutMs / 2) / 3;
+    const onOverdue = (): void => void this.#leaveIf(isSilent, connection).catch(() => undefined);
+    const timer = this.#settings.clock.setTimer(overdueMs(intervalMs), onOverdue, { ref: false });
+    return await connection.check(paths).finally(() => timer.cancel());
+  }
+
+  /**
+   * A session has only one connection, so moving it fails the requests that a slow server would still answer. A temporary
+   * session therefore probes the next server first. On an ensemble that is only slow, the overdue response arrives sooner.
+   */
+  async #leaveIf(isSilent: () => boolean, connection: Connection): Promise<void> {
+    const settings = this.#settings;
+    const { clock, connectTimeoutMs } = settings;
+    if (clock.monotonicMs() < this.#probeAtMs) return;
+    const [driver, server] = await Promise.all([loadDriver(), this.#rotation.peek()]);
+    // After a blocked event loop, timers run before the response is read.
+    await new Promise<void>((resolve) => atEndOfIteration(clock, resolve));
+    if (!isSilent()) return;
+    this.#probeAtMs = clock.monotonicMs() + connectTimeoutMs;
+    const session = { sessionTimeout: this.timeoutMs };
+    const probe = new Connection(driver, settings, { server, session, onEnd: () => undefined });
+    await probe.handshake(connectTimeoutMs);
+    void probe.closeSession();
+    if (!isSilent()) return;
+    this.#probeAtMs = Number.NEGATIVE_INFINITY;
+    connection.end(SILENT);
+    await this.#reconnect();
   }
 
   /** Requests that still need the session fail with `fault`. */
@@ -152,7 +204,7 @@ export class Session {
     this.#timer?.cancel();
     if (this.isEnded) return;
     const delayMs = this.#current?.isOpen
-      ? this.timeoutMs * HEARTBEAT_FRACTION
+      ? Math.min(this.timeoutMs * HEARTBEAT_FRACTION, HEARTBEAT_MS_MAX)
       : (RECONNECT_MS_MAX * (1 + random.fraction())) / 2;
     this.#timer = clock.setTimer(delayMs, () => void this.#heartbeat(), { ref: false });
   }

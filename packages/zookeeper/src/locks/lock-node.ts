@@ -5,7 +5,7 @@ import { removeByPrefix } from "../driver/late-creates.ts";
 import type { Session, SessionNode } from "../driver/session.ts";
 import type { OpenSession } from "../driver/sessions.ts";
 import { nodePrefix } from "../protocol/contenders.ts";
-import { Failure, hasReason, SESSION_EXPIRED, transient } from "../protocol/faults.ts";
+import { Failure, hasReason, isRetryable, SESSION_EXPIRED, transient } from "../protocol/faults.ts";
 import { lockPath } from "../protocol/paths.ts";
 import { sessionBytes } from "../protocol/session-size.ts";
 import type { Settings } from "../zookeeper-options.ts";
@@ -64,6 +64,10 @@ export class LockNode implements SessionNode {
   #expiry: Timer | undefined;
   #unwatch: (() => void) | undefined;
   #removal: Promise<ReleaseOutcome> | undefined;
+  /** True if a delete request was sent, but its outcome is unknown. */
+  #mayBeDeleted = false;
+  /** Until this time, core repeats a release that did not run. It would take a deletion by a heartbeat for a loss. */
+  #leftToCoreUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(
     context: NodeContext,
@@ -116,13 +120,31 @@ export class LockNode implements SessionNode {
   }
 
   /** Deletes the node. After an unknown outcome, every heartbeat retries for as long as the session lasts. */
-  async remove(): Promise<ReleaseOutcome> {
+  remove(): Promise<ReleaseOutcome> {
+    this.#leftToCoreUntilMs = Number.NEGATIVE_INFINITY;
+    return this.#remove().catch(() => "unknown");
+  }
+
+  /** Like {@link remove}, but rejects with a `Failure` if the node was certainly not deleted. */
+  async release(): Promise<ReleaseOutcome> {
+    try {
+      return await this.#remove();
+    } catch (error) {
+      this.#leftToCoreUntilMs = this.#context.settings.clock.monotonicMs() + this.#request.ttlMs;
+      throw error;
+    }
+  }
+
+  async #remove(): Promise<ReleaseOutcome> {
     if (this.#state === "gone") return "absent";
     this.#leave("leaving");
     this.#removal ??= this.#delete().catch((error: unknown) => {
       this.#removal = undefined;
       // Only the server's report proves that the node was gone. The client can also end a session, at any moment.
-      return hasReason(error, SESSION_EXPIRED.reason) ? "absent" : "unknown";
+      if (hasReason(error, SESSION_EXPIRED.reason)) return "absent";
+      this.#mayBeDeleted ||= !isRetryable(error) || error.fault.kind === "unknown";
+      if (this.#mayBeDeleted) return "unknown";
+      throw error;
     });
     return await this.#removal;
   }
@@ -136,7 +158,8 @@ export class LockNode implements SessionNode {
   }
 
   onHeartbeat(): void {
-    if (this.#state === "leaving") void this.remove();
+    const isDue = this.#context.settings.clock.monotonicMs() >= this.#leftToCoreUntilMs;
+    if (this.#state === "leaving" && isDue) void this.remove();
   }
 
   onSessionEnd(): void {

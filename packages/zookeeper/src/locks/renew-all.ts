@@ -33,7 +33,8 @@ export function renewAll(
         const paths = nodes.flatMap((each) =>
           each?.session === session && each.isHeld ? each.path : [],
         );
-        checks.set(session, connection.check(paths));
+        const ttlMs = Math.min(...batch.map((request) => request.ttlMs));
+        checks.set(session, session.renew(connection, paths, ttlMs));
       }
       return checks.get(session);
     }

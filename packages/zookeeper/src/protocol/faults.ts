@@ -22,6 +22,11 @@ export const CONNECTION_LOSS: Fault = {
   reason: "CONNECTION_LOSS",
   text: "the connection was closed",
 };
+export const SILENT: Fault = {
+  kind: "unknown",
+  reason: "TIMEOUT",
+  text: "the connection did not respond, although a new one did",
+};
 export const SESSION_EXPIRED: Fault = transient("SESSION_EXPIRED", "the session has expired");
 export const AUTH_FAILED: Fault = permanent(
   "AUTH_FAILED",

@@ -106,6 +106,8 @@ export class Attempt {
     let failedAtMs: number | undefined;
     for (let queue = first; node.isActive; queue = undefined) {
       try {
+        // The outage counts from the start of the connection attempt, which can take `connectTimeoutMs` to fail.
+        failedAtMs ??= clock.monotonicMs();
         const connection = await node.session.connect();
         queue ??= await stale.readQueue(connection);
         failedAtMs = undefined;
