@@ -52,6 +52,19 @@ export const OUTAGE_TIMING = {
 } as const;
 
 /**
+ * Returns the least time between a failed connection attempt and the next, given how long attempts have been failing. It
+ * is for a provider that also connects by itself, such as for a heartbeat. The delay stays short during an election.
+ *
+ * @example
+ * ```ts
+ * await sleep(clock, reconnectDelayMs(clock.monotonicMs() - firstFailureAtMs));
+ * ```
+ */
+export function reconnectDelayMs(failingForMs: number): number {
+  return Math.min(failingForMs / 4, OUTAGE_TIMING.roundMs);
+}
+
+/**
  * A timeout is measured in slices, and a block of the event loop costs at most one. On a loop that blocks in each
  * iteration, a request therefore gets about this many iterations before it times out.
  */

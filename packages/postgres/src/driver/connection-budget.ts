@@ -3,6 +3,7 @@ import {
   closedError,
   faultError,
   ReconnectRule,
+  reconnectDelayMs,
   sleep,
   TimeLimit,
   untilAborted,
@@ -34,6 +35,8 @@ export class ConnectionBudget {
   #brokenAtMs = Number.NEGATIVE_INFINITY;
   /** When the latest connection attempt failed. Undefined if it succeeded. */
   #failedAtMs: number | undefined;
+  /** When the first of the consecutive attempts failed. */
+  #firstFailedAtMs = 0;
   /** The only connection attempt in progress after a failure. Other requests share its error. */
   #trial: Promise<Session> | undefined;
 
@@ -94,7 +97,9 @@ export class ConnectionBudget {
   async #connect(idleTimeoutMs: number): Promise<Session> {
     const { clock, connectTimeoutMs: limitMs, isPooled } = this.#settings;
     const { signal } = this.#closed;
-    const delayMs = (this.#failedAtMs ?? Number.NEGATIVE_INFINITY) + RETRY_MS - clock.monotonicMs();
+    const failedAtMs = this.#failedAtMs ?? Number.NEGATIVE_INFINITY;
+    const pauseMs = Math.max(RETRY_MS, reconnectDelayMs(failedAtMs - this.#firstFailedAtMs));
+    const delayMs = failedAtMs + pauseMs - clock.monotonicMs();
     if (delayMs > 0) await sleep(clock, delayMs, { signal });
     try {
       if (signal.aborted) throw closedError("postgres");
@@ -110,6 +115,7 @@ export class ConnectionBudget {
       this.server.connected();
       return session;
     } catch (error) {
+      if (this.#failedAtMs === undefined) this.#firstFailedAtMs = clock.monotonicMs();
       this.#failedAtMs = clock.monotonicMs();
       this.isSilent = Object(error).cause?.code === "TIMEOUT";
       throw this.server.failed(error);

@@ -1,4 +1,4 @@
-import type { Fault } from "@holdfast/core/provider";
+import { type Fault, reconnectDelayMs, sleep } from "@holdfast/core/provider";
 import { Failure, hasReason, isRetryable } from "../protocol/faults.ts";
 import type { Server, Settings } from "../zookeeper-options.ts";
 import { refusalOf, serverStatus } from "./server-status.ts";
@@ -13,6 +13,10 @@ export class ServerRotation {
   /** For each host, the index of the address that was tried last. */
   readonly #addressIndexes = new Map<Server, number>();
   #hostIndex: number;
+  /** When the first of the consecutive attempts failed. */
+  #failingSinceMs: number | undefined;
+  /** No attempt starts before this time. */
+  #retryAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -55,18 +59,37 @@ export class ServerRotation {
       const index = this.#nextIndex(host, servers);
       this.#addressIndexes.set(host, index);
       const server = servers[index] as ResolvedServer;
+      const delayMs = this.#retryAtMs - settings.clock.monotonicMs();
+      if (delayMs > 0) await sleep(settings.clock, delayMs, { ref: false });
+      const startedAtMs = settings.clock.monotonicMs();
       try {
-        return await open(server, Math.max(shareMs, settings.commandTimeoutMs));
+        const value = await open(server, Math.max(shareMs, settings.commandTimeoutMs));
+        this.#failingSinceMs = undefined;
+        return value;
       } catch (error) {
         if (!isRetryable(error) || hasReason(error, "SESSION_EXPIRED")) throw error;
-        const isRefused = hasReason(error, "CONNECTION_LOSS") || hasReason(error, "ECONNRESET");
-        const refusal = isRefused && refusalOf(await serverStatus(server, "srvr", settings));
+        const refusal = await this.#onFailure(server, error, startedAtMs);
         // A server that explains its refusal gives the most useful error.
         if (refusal) faults.unshift({ ...refusal, address: server.address });
         else faults.push({ ...error.fault, kind: "passing" });
       }
     }
     return undefined;
+  }
+
+  /** Delays the next attempt, and returns the server's reason if it has refused the session. */
+  async #onFailure(
+    server: ResolvedServer,
+    error: Failure,
+    startedAtMs: number,
+  ): Promise<Fault | undefined> {
+    const isRefused = hasReason(error, "CONNECTION_LOSS") || hasReason(error, "ECONNRESET");
+    this.#failingSinceMs ??= startedAtMs;
+    // Asking for the reason takes a second connection.
+    const connectionCount = isRefused ? 2 : 1;
+    this.#retryAtMs =
+      startedAtMs + connectionCount * reconnectDelayMs(startedAtMs - this.#failingSinceMs);
+    return isRefused ? refusalOf(await serverStatus(server, "srvr", this.#settings)) : undefined;
   }
 
   #nextIndex(host: Server, servers: readonly ResolvedServer[]): number {
