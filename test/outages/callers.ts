@@ -8,7 +8,6 @@ import type { Incident, Route, Service } from "./failures.ts";
 import { type BusyThread, Holder } from "./holders.ts";
 import type { Lag } from "./lag.ts";
 
-export const TTLS_MS = [3_000, 10_000, 60_000] as const;
 const RIVAL_TTL_MS = 60_000;
 /** Longer than any failure. */
 const PATIENT_MS = 180_000;
@@ -30,6 +29,7 @@ const LAG_FACTOR = 2;
 /** What the callers of one test share. */
 export interface Scene {
   readonly service: Service;
+  readonly ttlsMs: readonly number[];
   readonly incident: Incident;
   readonly limits: TimeLimits;
   readonly lag: Lag;
@@ -63,7 +63,7 @@ export interface Steps {
 
 export interface Caller {
   readonly title: string;
-  /** Set if one provider uses all TTLs. */
+  /** Set if one provider makes a call for each TTL, because polling by many providers would overload the test. */
   readonly mixesTtls?: boolean;
   connect(cell: Cell): Promise<Steps | undefined>;
 }
@@ -71,8 +71,16 @@ export interface Caller {
 export const CALLERS: readonly Caller[] = [
   { title: "an idle holder", connect: (cell) => holder(cell, "idleMs") },
   { title: "a busy holder", connect: (cell) => holder(cell, "busyMs") },
-  { title: "a new waiter", connect: (cell) => waiters(cell, [cell.ttlMs], "during") },
-  { title: "an old waiter", connect: (cell) => waiters(cell, [cell.ttlMs], "before") },
+  {
+    title: "a new waiter",
+    mixesTtls: true,
+    connect: (cell) => waiters(cell, cell.ttlsMs, "during"),
+  },
+  {
+    title: "an old waiter",
+    mixesTtls: true,
+    connect: (cell) => waiters(cell, cell.ttlsMs, "before"),
+  },
   { title: "twenty waiters", mixesTtls: true, connect: twentyWaiters },
   { title: "a single attempt", connect: singleAttempt },
   { title: "an owner", connect: owner },
@@ -156,7 +164,10 @@ async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
 }
 
 function twentyWaiters(cell: Cell): Promise<Steps> {
-  const ttlsMs = Array.from({ length: 20 }, (_, at) => TTLS_MS[at % TTLS_MS.length] as number);
+  const ttlsMs = Array.from(
+    { length: 20 },
+    (_, at) => cell.ttlsMs[at % cell.ttlsMs.length] as number,
+  );
   return waiters(cell, ttlsMs, "before");
 }
 
@@ -199,7 +210,7 @@ async function waiters(
         (await isExcused(cell, unavailableMs ?? ttlsMs[at] ?? 0, endsMs[at] ?? 0))
       )
         continue;
-      assert.fail(`${goal}: ${error}`);
+      assert.fail(`${goal} with a TTL of ${ttlsMs[at]} ms: ${error}`);
     }
   }
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, describe, type TestContext, test } from "vitest";
 import { type BackendFixture, timeLimitsOf } from "../../tools/backends/dist/index.js";
-import { CALLERS, type Scene, type Steps, TTLS_MS } from "./callers.ts";
+import { CALLERS, type Scene, type Steps } from "./callers.ts";
 import { openClient } from "./clients.mjs";
 import { stopSharedDeployments } from "./deployments.ts";
 import { FAILURES, type Failure } from "./failures.ts";
@@ -10,6 +10,7 @@ import { Lag } from "./lag.ts";
 
 /** How long the old waiters wait before the failure. Some backends wait differently after a few seconds. */
 const LEAD_MS = 10_000;
+const TTLS_MS = [3_000, 10_000, 60_000];
 const TIMEOUT_MS = 600_000;
 const GUARANTEES = { served: "G-19 G-22", refused: "G-20 G-21 G-22", silent: "G-20 G-22" };
 
@@ -61,6 +62,7 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
   let serve: (outageMs: number) => void = () => {};
   const scene: Scene = {
     service: failure.service,
+    ttlsMs: target.ttlsMs ?? TTLS_MS,
     incident,
     limits: timeLimitsOf(fixture),
     lag,
@@ -71,7 +73,7 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
     excuse: (reason) => excuses.push(reason),
   };
   try {
-    const cases = await connectCallers(target, scene);
+    const cases = await connectCallers(fixture, scene);
     await runStep(cases, "before");
     thread.startWork();
     await sleep(LEAD_MS);
@@ -97,12 +99,12 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
   }
 }
 
-async function connectCallers({ fixture, ttlsMs = TTLS_MS }: Target, scene: Scene) {
+async function connectCallers(fixture: BackendFixture, scene: Scene) {
   const clientKinds = fixture.outages?.shareClient ? [false, true] : [false];
   const cases: Case[] = [];
   for (const [callerIndex, caller] of CALLERS.entries()) {
     const settings = clientKinds.flatMap((isSupplied) =>
-      (caller.mixesTtls ? [0] : ttlsMs).map((ttlMs, at) => ({ isSupplied, ttlMs, at })),
+      (caller.mixesTtls ? [0] : scene.ttlsMs).map((ttlMs, at) => ({ isSupplied, ttlMs, at })),
     );
     const connecting = settings.map(async ({ isSupplied, ttlMs, at }) => {
       const route = await scene.incident.newRoute();
