@@ -56,6 +56,13 @@ const calls = {
     leases.set(keyOf({ url, name: ticket.name }), lease);
     return lease.fencingToken;
   },
+  async tryAcquireOwned({ url, name, owner, ttlMs }) {
+    return (await (await locksAt(url)).owned(name, owner).tryAcquire({ ttlMs }))?.fencingToken;
+  },
+  async extendOwned({ url, name, owner, ttlMs }) {
+    return (await (await locksAt(url)).owned(name, owner).extend(ttlMs)).fencingToken;
+  },
+  releaseOwned: async ({ url, name, owner }) => (await locksAt(url)).owned(name, owner).release(),
   inspect: async ({ url, name }) => (await locksAt(url)).inspect(name),
   breakLock: async ({ url, name }) => (await locksAt(url)).breakLock(name, { any: true }),
 

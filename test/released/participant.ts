@@ -25,6 +25,10 @@ interface AcquirePlace extends LockPlace {
   readonly minHoldMs?: number;
 }
 
+interface OwnerPlace extends LockPlace {
+  readonly owner: string;
+}
+
 /** Passed unchanged from one version to the other. */
 interface Ticket {
   readonly name: string;
@@ -59,6 +63,9 @@ export interface Calls {
   release(input: LockPlace): string;
   detach(input: LockPlace): Ticket;
   adopt(input: { readonly url: string; readonly ticket: Ticket }): bigint;
+  tryAcquireOwned(input: OwnerPlace & { readonly ttlMs: number }): bigint | undefined;
+  extendOwned(input: OwnerPlace & { readonly ttlMs: number }): bigint;
+  releaseOwned(input: OwnerPlace): string;
   inspect(input: LockPlace): State;
   breakLock(input: LockPlace): boolean;
   /** Acquires and releases the lock in a loop until `endTurns`. */

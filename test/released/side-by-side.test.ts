@@ -18,20 +18,23 @@ const TTL_MS = 30_000;
 
 /** The version that acquires a lock first, and the version that follows it. */
 type Pair = readonly [Version, Version];
-/** 5415524 has only exclusive locks. */
-const SHARING_PAIRS: readonly Pair[] = BUNDLED_RELEASES.flatMap((release): Pair[] => [
+const bothWays = (release: Version): Pair[] => [
   [release, "current"],
   ["current", release],
-]);
-const RELEASE_PAIRS: readonly Pair[] = [
-  ["5415524", "current"],
-  ["current", "5415524"],
-  ...SHARING_PAIRS,
 ];
+/** 5415524 has only exclusive locks. Only `npm run test:all` includes 17b08522, which lies between tested releases. */
+const SHARING_RELEASES = BUNDLED_RELEASES.filter(
+  (release) => release !== "17b08522" || process.env["HOLDFAST_LONG_TESTS"] === "1",
+);
+const SHARING_PAIRS = SHARING_RELEASES.flatMap(bothWays);
+/** 4ad05b12 introduced owned locks and long names. */
+const OWNER_PAIRS = releasesSince("4ad05b12").flatMap(bothWays);
+const RELEASE_PAIRS: readonly Pair[] = [...bothWays("5415524"), ...SHARING_PAIRS];
 const PAIRS: readonly Pair[] = [...RELEASE_PAIRS, ["core-upgraded", "current"]];
 
 /** A lock that ends with its session has no ticket. */
 const TICKET_BACKENDS = BACKENDS.filter((name) => name !== "postgres" && name !== "zookeeper");
+const OWNER_BACKENDS = TICKET_BACKENDS.filter((name) => name !== "redlock" && name !== "quorum");
 const READER_BACKENDS = BACKENDS.filter((name) => name !== "quorum");
 const SEMAPHORE_BACKENDS = READER_BACKENDS.filter((name) => name !== "redlock");
 const SHARERS = [
@@ -205,7 +208,7 @@ describe.each(SEMAPHORE_BACKENDS)("G-13 over %s", (backend) => {
     },
   );
 
-  test.each(BUNDLED_RELEASES.filter((release) => supports(release, backend)))(
+  test.each(SHARING_RELEASES.filter((release) => supports(release, backend)))(
     "callers of %s and of the current version stay within one limit",
     async (release) => {
       const options = { atMost: 3, callerCount: 4 };
@@ -265,6 +268,39 @@ describe.each(SHARERS.filter(([backend]) => TICKET_BACKENDS.some((name) => name 
     );
   },
 );
+
+describe.each(OWNER_BACKENDS)("over %s", (backend) => {
+  test.each(OWNER_PAIRS)("an owned lock of %s has the same owner in %s", async (...pair) => {
+    const [first, second] = pair.map(participant) as [Participant, Participant];
+    const lock = placeOn(backend, `owned in ${pair}`);
+    const alice = { ...lock, owner: "alice", ttlMs: TTL_MS };
+    const bob = { ...alice, owner: "bob" };
+    const token = await first.ask("tryAcquireOwned", alice);
+    expect(await second.ask("tryAcquire", lock)).toBeUndefined();
+    expect(await second.ask("tryAcquireOwned", bob)).toBeUndefined();
+    expect(await second.ask("releaseOwned", bob)).toBe("absent");
+    expect(await second.ask("tryAcquireOwned", alice)).toBe(token);
+    expect(await second.ask("extendOwned", { ...alice, ttlMs: 2 * TTL_MS })).toBe(token);
+    expect(await first.ask("extendOwned", alice)).toBe(token);
+    expect(await second.ask("releaseOwned", alice)).toBe("released");
+    await expect(first.ask("extendOwned", alice)).rejects.toMatchObject({ code: "LEASE_LOST" });
+    expect(await first.ask("tryAcquireOwned", bob)).toBeGreaterThan(token as bigint);
+  });
+});
+
+describe.each(BACKENDS)("over %s", (backend) => {
+  test.each(OWNER_PAIRS)("a long name of %s is the same lock in %s", async (...pair) => {
+    const [holder, other] = pair.map(participant) as [Participant, Participant];
+    const { url, name } = placeOn(backend, `long name of ${pair}`);
+    const lock = { url, name: name + "é".repeat(200) };
+    const token = await holder.ask("acquire", lock);
+    expect(await other.ask("tryAcquire", lock)).toBeUndefined();
+    expect(await other.ask("inspect", lock)).toMatchObject({ held: true, fencingToken: token });
+    expect(await other.ask("tryAcquire", { url, name: `${lock.name}!` })).toBeDefined();
+    expect(await holder.ask("release", lock)).toBe("released");
+    expect(await acquireFreed(other, lock, backend)).toBeGreaterThan(token);
+  });
+});
 
 test.each(PAIRS)("a transaction of %s on PostgreSQL excludes %s", async (...pair) => {
   const [holder, other] = pair.map(participant) as [Participant, Participant];
