@@ -13,7 +13,7 @@ const LONG = isLong ? [] : [`**/${hasLongFiles ? "!(conformance*|histories*)" : 
 
 /** Tests that install packages, and so may need the machine's extra certificates to reach a registry. */
 const ONLINE = [
-  "test/{frameworks/*,next-build}.long.test.ts",
+  "test/{frameworks/*,next-build,released/objects}.long.test.ts",
   "packages/postgres/test/query-builders.long.test.ts",
 ];
 const OUTAGES = ["test/outages/*.test.ts"];

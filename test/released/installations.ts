@@ -55,9 +55,9 @@ export function releasesSince(first: Release): readonly Release[] {
 export class Installations {
   readonly folder: string;
 
-  constructor() {
-    mkdirSync(cacheFolder, { recursive: true });
-    this.folder = mkdtempSync(path.join(cacheFolder, "released-"));
+  constructor(parent = cacheFolder) {
+    mkdirSync(parent, { recursive: true });
+    this.folder = mkdtempSync(path.join(parent, "released-"));
   }
 
   folderOf(version: Version): string {
