@@ -32,6 +32,7 @@ test("adopt can be passed to map, which adds an index", async () => {
   const { locks, other } = twoClients();
   const { leases } = await locks.acquireAll(["a", "b"]);
   const tickets = leases.map((lease) => lease.detach());
+  // @ts-expect-error: TypeScript rejects the index, but JavaScript programs pass it.
   const adopted = await Promise.all(tickets.map(other.adopt.bind(other)));
   expect(adopted.map(({ name }) => name)).toEqual(["a", "b"]);
 });
