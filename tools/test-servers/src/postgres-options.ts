@@ -1,3 +1,4 @@
+import type { Certificate } from "./certificate.ts";
 import type { LaunchedServer } from "./launched-server.ts";
 import type { ServerClock } from "./server-clock.ts";
 
@@ -7,8 +8,8 @@ export interface PostgresOptions {
    * a killed server but not a power failure.
    */
   readonly settings?: Readonly<Record<string, string>>;
-  /** Enables TLS with a new certificate, which is available as `server.ca`. */
-  readonly tls?: boolean;
+  /** Enables TLS with this certificate or a new one, which is available as `server.ca`. */
+  readonly tls?: boolean | Certificate;
   /** Starts as a read-only standby of this server, until `promote()` is called. */
   readonly standbyOf?: Pick<LaunchedServer, "peerAddress">;
   /** The wall clock that the server sees. Local servers only. */

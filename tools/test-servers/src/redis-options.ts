@@ -1,3 +1,4 @@
+import type { Certificate } from "./certificate.ts";
 import type { RedisServer } from "./redis-server.ts";
 import type { ServerClock } from "./server-clock.ts";
 
@@ -17,8 +18,8 @@ export interface RedisOptions {
   /** Password of the user `default`. */
   readonly password?: string;
   readonly users?: readonly RedisUser[];
-  /** Accepts only TLS, with a new self-signed certificate for localhost and 127.0.0.1. */
-  readonly tls?: boolean;
+  /** Accepts only TLS, with this certificate or a new one for localhost and 127.0.0.1. */
+  readonly tls?: boolean | Certificate;
   /** Listens on a Unix socket as well. Local servers only. */
   readonly unixSocket?: boolean;
   /** The number of databases. Default: 16. */

@@ -6,8 +6,10 @@ import { launchServer } from "./launch-server.ts";
 
 /** Starts etcd on a random loopback port, and resolves when it is ready. */
 export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> {
-  const certificates = options.tls
-    ? { server: await createCertificate(), client: await createCertificate() }
+  const { tls } = options;
+  const certificate = async () => (typeof tls === "object" ? tls : await createCertificate());
+  const certificates = tls
+    ? { server: await certificate(), client: await certificate() }
     : undefined;
   const launched = await launchServer(etcdPlan(options, soleMember(), certificates));
   return new EtcdServer(launched, certificates && trustOf(certificates));

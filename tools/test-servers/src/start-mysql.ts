@@ -26,7 +26,7 @@ export const mysqlKind: ServerKind = {
 interface MysqlOptions {
   /** Server options without the leading dashes. By default, commits survive a killed server but not a power failure. */
   readonly settings?: Readonly<Record<string, string>>;
-  /** Enables TLS. */
+  /** Enables TLS. The certificate is also the authority for client certificates. */
   readonly certificate?: Certificate;
 }
 
@@ -107,6 +107,7 @@ export async function startMysql(
         "init-file": `${filesDir}/init.sql`,
         ...(certificate && {
           "ssl-cert": `${filesDir}/cert.pem`,
+          "ssl-ca": `${filesDir}/cert.pem`,
           "ssl-key": `${filesDir}/key.pem`,
         }),
         ...SETTINGS,

@@ -6,7 +6,7 @@ import { PostgresServer } from "./postgres-server.ts";
 
 /** Starts PostgreSQL on a random loopback port, and resolves when it is ready. */
 export async function startPostgres(options: PostgresOptions = {}): Promise<PostgresServer> {
-  const certificate = options.tls ? await createCertificate() : undefined;
+  const certificate = options.tls === true ? await createCertificate() : options.tls || undefined;
   const launched = await launchServer(postgresPlan(options, certificate));
   return new PostgresServer(launched, certificate?.certificatePem);
 }

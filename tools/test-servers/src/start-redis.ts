@@ -8,7 +8,7 @@ import { RedisServer } from "./redis-server.ts";
 
 /** Starts Redis on a random loopback port, and resolves when it is ready. */
 export async function startRedis(options: RedisOptions = {}): Promise<RedisServer> {
-  const certificate = options.tls ? await createCertificate() : undefined;
+  const certificate = options.tls === true ? await createCertificate() : options.tls || undefined;
   const launched = await launchServer(redisPlan(options, certificate));
   return new RedisServer({
     launched,
