@@ -65,6 +65,8 @@ test("zk: is a scheme of ZooKeeper", async () => {
 
 test("a StackExchange.Redis setting that selects other servers is rejected without the password", async () => {
   const error = await connectLocks(`127.0.0.1:1,password=${KEY},serviceName=main`).catch((e) => e);
-  expect(error.message).toContain("StackExchange.Redis setting that is not supported");
+  expect(error.message).toContain(
+    "StackExchange.Redis setting that is not supported (serviceName)",
+  );
   expect(error.message).not.toContain("s3cret");
 });

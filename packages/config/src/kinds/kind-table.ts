@@ -23,7 +23,7 @@ import { redisSentinelKind } from "./redis-sentinel-kind.ts";
 import type { REDIS_SERVER_FIELDS } from "./redis-server-fields.ts";
 import { type REDLOCK_FIELDS, redlockKind } from "./redlock-kind.ts";
 import type { LEASE_TABLE_FIELDS, SQL_TABLE_FIELDS } from "./table-fields.ts";
-import type { TLS_FIELDS } from "./tls-fields.ts";
+import type { REDIS_TLS_FIELDS } from "./tls-fields.ts";
 import type { VOTE_FIELDS } from "./vote-fields.ts";
 import { type ZOOKEEPER_FIELDS, zookeeperKind } from "./zookeeper-kind.ts";
 
@@ -73,7 +73,7 @@ export interface BackendOptions
     OptionsOf<typeof LOCK_PREFIX_FIELDS>,
     OptionsOf<typeof VOTE_FIELDS>,
     OptionsOf<typeof COMMAND_FIELDS>,
-    OptionsOf<typeof TLS_FIELDS> {
+    OptionsOf<typeof REDIS_TLS_FIELDS> {
   /** The backend URL, such as `redis://localhost:6379`. Its query can set further options. */
   readonly url: string;
 }

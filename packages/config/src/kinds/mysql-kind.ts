@@ -49,6 +49,7 @@ const IGNORED_PARAMETERS = [
 export const mysqlKind: BackendKind = {
   name: "mysql",
   schemes: ["mysql", "mariadb"],
+  standardUrl: (text) => text.replace(/^jdbc:(?=(mysql|mariadb):\/\/)/i, ""),
   service: "mysql",
   packageName: "@holdfast/mysql",
   drivers: ["mysql2"],

@@ -5,7 +5,7 @@ import { COMMAND_FIELDS } from "./command-fields.ts";
 import { LOCK_PREFIX_FIELDS } from "./lock-prefix-fields.ts";
 import { REDIS_SERVER_FIELDS } from "./redis-server-fields.ts";
 import { fromStackExchange } from "./stack-exchange.ts";
-import { TLS_FIELDS } from "./tls-fields.ts";
+import { REDIS_TLS_FIELDS } from "./tls-fields.ts";
 
 /** Options of Redis that do not apply to Redlock members. */
 export const REDIS_FIELDS = {
@@ -22,6 +22,8 @@ export const REDIS_FIELDS = {
 } as const;
 
 export const REDIS_PORT = 6379;
+export const REDLOCK_WITH_TLS =
+  'for Redlock with TLS, set url to "redlock:" and list rediss:// URLs in urls';
 
 /** The properties common to all Redis URL schemes. */
 export const REDIS_SERVER: Omit<BackendKind, "schemes" | "addressesOf"> = {
@@ -33,7 +35,7 @@ export const REDIS_SERVER: Omit<BackendKind, "schemes" | "addressesOf"> = {
     ...REDIS_SERVER_FIELDS,
     ...REDIS_FIELDS,
     ...COMMAND_FIELDS,
-    ...TLS_FIELDS,
+    ...REDIS_TLS_FIELDS,
     ...LOCK_PREFIX_FIELDS,
   },
   create: (exports, { url, options, clock, random }) => {
@@ -49,8 +51,16 @@ export const redisKind: BackendKind = {
   standardUrl: (text, configPath) =>
     fromStackExchange(text, configPath) ?? text.replace(/^valkey(s?):/i, "redis$1:"),
   urlParameters: ["family", "db", "username", "password", "ssl", "ssl_cert_reqs", "protocol"],
-  addressesOf: (url, configPath) =>
-    oneAddress(url.replace(/(:\/\/(?:[^/]*@)?)(?=\/|$)/, "$1localhost"), REDIS_PORT, configPath),
+  addressesOf: (url, configPath) => {
+    if (/^rediss:\/\/([^/]*@)?[^/@]*,[^@]*$/i.test(url)) {
+      throw configPath.error(`has several hosts; use rediss+cluster:// or, ${REDLOCK_WITH_TLS}`);
+    }
+    return oneAddress(
+      url.replace(/(:\/\/(?:[^/]*@)?)(?=\/|$)/, "$1localhost"),
+      REDIS_PORT,
+      configPath,
+    );
+  },
 };
 
 /** A Redis server on a Unix socket: `redis+unix:///path`. Credentials and database go in the query. */

@@ -3,9 +3,9 @@ import type { BackendKind } from "./backend-kind.ts";
 import { type HostsUrl, hostsUrl, isBare, withPort } from "./checked-url.ts";
 import { COMMAND_FIELDS } from "./command-fields.ts";
 import { LOCK_PREFIX_FIELDS } from "./lock-prefix-fields.ts";
-import { REDIS_PORT } from "./redis-kind.ts";
+import { REDIS_PORT, REDLOCK_WITH_TLS } from "./redis-kind.ts";
 import { REDIS_SERVER_FIELDS } from "./redis-server-fields.ts";
-import { TLS_FIELDS } from "./tls-fields.ts";
+import { REDIS_TLS_FIELDS } from "./tls-fields.ts";
 import { VOTE_FIELDS } from "./vote-fields.ts";
 
 /** Options specific to Redlock. */
@@ -33,7 +33,7 @@ export const redlockKind: BackendKind = {
     ...REDIS_SERVER_FIELDS,
     ...VOTE_FIELDS,
     ...COMMAND_FIELDS,
-    ...TLS_FIELDS,
+    ...REDIS_TLS_FIELDS,
     ...LOCK_PREFIX_FIELDS,
   },
   addressesOf: (url, configPath) =>
@@ -43,6 +43,8 @@ export const redlockKind: BackendKind = {
     if (isBare(url) === (options["urls"] === undefined)) {
       throw configPath.error("must list its servers either in url or in urls, but not in both");
     }
+    if (!isBare(url) && options["tls"] !== undefined)
+      throw configPath.error(`has tls; ${REDLOCK_WITH_TLS}`);
     const servers = isBare(url) ? {} : { urls: serverUrls(hostsUrl(url, configPath)) };
     return redlock({ ...options, ...servers, clock, random });
   },

@@ -12,6 +12,9 @@ const STACK_EXCHANGE_IGNORED = [
   "keepAlive",
   "syncTimeout",
 ];
+/** Only documented names appear in errors, because any other text could be part of a password. */
+const STACK_EXCHANGE_OTHERS =
+  /^(ssl(Host|Protocols)?|checkCertificateRevocation|serviceName|proxy|tunnel|name|version|protocol|tiebreaker|resolveDns|channelPrefix|config(Channel|CheckSeconds)|setlib|highIntegrity)$/i;
 
 /** Returns the URL for a StackExchange.Redis connection string, or undefined for any other text. */
 export function fromStackExchange(text: string, configPath: ConfigPath): string | undefined {
@@ -23,8 +26,9 @@ export function fromStackExchange(text: string, configPath: ConfigPath): string 
     const [, name = "", value = ""] = /^(\w+)=(.*)$/s.exec(setting) ?? [];
     const key = known.find((each) => each.toLowerCase() === name.toLowerCase());
     if (key === undefined || (key === "ssl" && !/^(true|false)$/i.test(value))) {
+      const named = STACK_EXCHANGE_OTHERS.test(name) ? ` (${name})` : "";
       throw configPath.error(
-        "has a StackExchange.Redis setting that is not supported; use a URL such as rediss://:password@host:6380",
+        `has a StackExchange.Redis setting that is not supported${named}; use a URL such as rediss://:password@host:6380`,
       );
     }
     values.set(key, value);

@@ -8,26 +8,30 @@ type QueryOption = Extract<GivenOption, { readonly texts: unknown }>;
 
 const URL_PARAMETER = { type: "string", writeOnly: true } as const;
 
-/** Moves driver parameters back into the URL, and returns it with the remaining options. */
+/**
+ * Moves driver parameters back into the URL, and returns it with the rest of the query. A parameter can have the name of
+ * an option, as MongoDB's `tls` does.
+ */
 export function urlOf(
   base: string,
   options: Options,
   { kind, env }: { readonly kind: BackendKind | undefined; readonly env: Environment },
-): { readonly url: string; readonly given: Options } {
-  if (kind === undefined) return { url: base, given: options };
-  const given = translated(options, kind);
+): { readonly url: string; readonly rest: Options } {
+  if (kind === undefined) return { url: base, rest: options };
+  const rest = new Map(options);
   const parts: string[] = [];
   for (const name of kind.urlParameters ?? []) {
-    for (const [key, option] of takeParameters(given, name, kind)) {
+    for (const [key, option] of takeParameters(rest, name, kind)) {
       const value = readOptions({ [key]: URL_PARAMETER }, new Map([[key, option]]), env)[key];
       parts.push(`${key}=${encodeURIComponent(`${value}`)}`);
     }
   }
-  return { url: parts.length === 0 ? base : `${base}?${parts.join("&")}`, given };
+  return { url: parts.length === 0 ? base : `${base}?${parts.join("&")}`, rest };
 }
 
 /** Translates the query parameters of other tools to Holdfast options. */
-function translated(options: Options, kind: BackendKind): Map<string, GivenOption> {
+export function translated(options: Options, kind: BackendKind | undefined): Options {
+  if (kind === undefined) return options;
   const given = new Map(options);
   for (const [name, meaning] of Object.entries(kind.foreignParameters ?? {})) {
     for (const [, found] of takeParameters(given, name, kind)) {

@@ -7,7 +7,7 @@ import { LOCKS_FIELDS } from "../locks-fields.ts";
 import { recordEntries } from "../schema/read-value.ts";
 import { type Environment, expandUrl } from "../variables.ts";
 import type { BackendPlan, GivenOption } from "./backend-plan.ts";
-import { urlOf } from "./foreign-parameters.ts";
+import { translated, urlOf } from "./foreign-parameters.ts";
 import { planMembers, planParts } from "./plan-members.ts";
 import { readOptions } from "./read-options.ts";
 import { type SplitUrl, splitUrl } from "./split-url.ts";
@@ -69,11 +69,11 @@ function planned(
     }
     throw unknownScheme(split.scheme, configPath, foreignSchemes);
   }
-  const options = withQuery(inObject, split, configPath);
   const base = expandUrl(split.base, env, configPath).text;
   hidePassword(base, configPath);
   const addresses = kind?.addressesOf(base, configPath) ?? [];
-  const { url, given } = urlOf(base, options, { kind, env });
+  const { url, rest } = urlOf(base, queryOptions(split, configPath), { kind, env });
+  const given = translated(merged(inObject, rest), kind);
   if (kind !== undefined) checkKeys(kind, given);
   const own = kind === undefined ? {} : readOptions(kind.fields, given, env);
   return {
@@ -118,19 +118,25 @@ function unknownScheme(scheme: string, configPath: ConfigPath, foreign: readonly
   );
 }
 
-/** Merges the object's options with the query's. An option set in both is an error. */
-function withQuery(
-  inObject: ReadonlyMap<string, GivenOption>,
+function queryOptions(
   { query }: SplitUrl,
   configPath: ConfigPath,
 ): ReadonlyMap<string, GivenOption> {
-  const options = new Map(inObject);
-  for (const [key, texts] of query) {
-    const where = configPath.at(key);
-    if (options.has(key)) throw where.error("is set both in the URL and as an option; remove one");
-    options.set(key, { texts, configPath: where });
+  return new Map(
+    [...query].map(([key, texts]) => [key, { texts, configPath: configPath.at(key) }]),
+  );
+}
+
+/** Merges the object's options with the query's. An option set in both is an error. */
+function merged(
+  inObject: ReadonlyMap<string, GivenOption>,
+  inQuery: ReadonlyMap<string, GivenOption>,
+): ReadonlyMap<string, GivenOption> {
+  for (const [key, { configPath }] of inQuery) {
+    if (inObject.has(key))
+      throw configPath.error("is set both in the URL and as an option; remove one");
   }
-  return options;
+  return new Map([...inObject, ...inQuery]);
 }
 
 function checkKeys(kind: BackendKind, given: ReadonlyMap<string, GivenOption>): void {
