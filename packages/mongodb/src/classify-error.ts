@@ -5,7 +5,7 @@ const NOT_PRIMARY =
   "the server is not the primary; connect to the replica set instead of one member";
 const PERMANENT: Readonly<Record<string, string>> = {
   Unauthorized:
-    "the user cannot access the lock collection; grant find, insert, update and remove on it",
+    "access to the lock collection was denied; log in as a user, and grant that user find, insert, update and remove on it",
   AuthenticationFailed: "authentication failed; check the user name, the password and authSource",
   AtlasError:
     "Atlas rejected the request; check the credentials, the user's roles and the cluster's limits",

@@ -26,6 +26,7 @@ export function ownClient(url: string, tls: object | undefined): ClientSource {
         connectTimeoutMS: connectTimeoutMs,
         // Detects a new primary well within a lease's TTL. The driver's default is 10 seconds.
         heartbeatFrequencyMS: 2_000,
+        ...(namesCertificates(url) && { tls: true }),
         ...(tls && { tls: true, ...tls }),
       });
       return current;
@@ -37,6 +38,11 @@ export function ownClient(url: string, tls: object | undefined): ClientSource {
       await closed;
     },
   };
+}
+
+/** The driver would ignore these files and connect without TLS. Other MongoDB drivers enable TLS for them. */
+function namesCertificates(url: string): boolean {
+  return /[?&]tls(CA|CertificateKey|CRL)File=/i.test(url) && !/[?&](tls|ssl)=/i.test(url);
 }
 
 export function sharedClient(client: Client): ClientSource {

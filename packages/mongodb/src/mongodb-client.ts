@@ -47,10 +47,19 @@ export async function createClient(url: string, options: object): Promise<Client
   try {
     return new MongoClient(url, options);
   } catch (error) {
-    const reason = String(Object(error).message).replace(/mongodb(\+srv)?:\/\/.*/s, "<url>");
+    const reason = String(Object(error).message)
+      .replace(/mongodb(\+srv)?:\/\/.*/s, "<url>")
+      .replace(/(?<=options, at position: )\d+/, (position) => withName(url, position));
     throw new LockError(
       "CONFIG_INVALID",
       `mongodb: the driver rejected the connection settings: ${reason}`,
     );
   }
+}
+
+/** Adds the name of a parameter to its position. An @ in the query suggests that the name is part of a password. */
+function withName(url: string, position: string): string {
+  const [, query = ""] = /^[^?]*\?([^@]*)$/.exec(url) ?? [];
+  const name = [...new URLSearchParams(query).keys()][Number(position) - 1];
+  return name === undefined ? position : `${position} (${name})`;
 }
