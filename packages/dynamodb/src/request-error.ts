@@ -44,9 +44,14 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
     return { kind: "permanent", reason: "NO_REGION", text, code: "CONFIG_INVALID" };
   }
   if (status === undefined) {
-    return (
-      certificateFault(error) ?? fault("passing", `the request failed: ${redactedMessage(error)}`)
-    );
+    const certificate = certificateFault(error);
+    if (certificate === undefined)
+      return fault("passing", `the request failed: ${redactedMessage(error)}`);
+    // This backend has no `tls` option.
+    return {
+      ...certificate,
+      text: certificate.text.replace(/tls\.ca.*/, "NODE_EXTRA_CA_CERTS to its file"),
+    };
   }
   if (isThrottled(error)) {
     return fault("passing", "DynamoDB throttled the request; check the table's capacity");

@@ -143,7 +143,10 @@ export function hostUrls({ hosts, tls }: EtcdHostsOptions): readonly string[] {
   if (secureCount !== 0 && secureCount !== urls.length) {
     throw new TypeError("hosts must not mix https:// and http://");
   }
-  if (tls !== undefined && secureCount === 0) throw new TypeError("tls needs hosts with https://");
+  if (tls !== undefined && secureCount === 0)
+    throw new TypeError(
+      "tls needs hosts with https:// or an etcds:// URL; for a server without TLS, remove tls",
+    );
   if (new Set(urls).size !== urls.length) throw new TypeError("hosts must not contain duplicates");
   return urls;
 }

@@ -60,7 +60,9 @@ export function classifyError(error: unknown): StoreFault {
   if (!(error instanceof ApiError)) {
     const { code = "CONNECTION" } = Object(error);
     const text = `the connection failed: ${redactedMessage(error)}`;
-    return certificateFault(error) ?? { kind: "unknown", reason: String(code), text };
+    const certificate = certificateFault(error);
+    if (certificate === undefined) return { kind: "unknown", reason: String(code), text };
+    return { ...certificate, text: inKubeconfigTerms(certificate.text) };
   }
   // A write that timed out on the server may still be committed.
   const { text, ...rest } = meaningOf(error) ?? { kind: "unknown", text: "the request failed" };
@@ -70,6 +72,16 @@ export function classifyError(error: unknown): StoreFault {
     text: `${text} (${redactedMessage(error)})`,
     retryAfterMs: error.details.retryAfterMs,
   };
+}
+
+/** This backend has no `tls` option. */
+function inKubeconfigTerms(advice: string): string {
+  return advice
+    .replace(/tls\.ca.*/, "certificate-authority in the kubeconfig")
+    .replace(
+      /tls\.cert and tls\.key(, or .*)?/,
+      "the kubeconfig's client-certificate and client-key",
+    );
 }
 
 function meaningOf({ status, message, details }: ApiError): Meaning | undefined {

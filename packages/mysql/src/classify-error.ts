@@ -35,7 +35,7 @@ const FAULTS: readonly (Omit<StoreFault, "reason"> & { readonly codes: RegExp })
   {
     codes: /^ER_ACCESS_DENIED/,
     kind: "permanent",
-    text: "authentication failed; check the user name, the password and whether the server requires TLS",
+    text: "authentication failed; check the user name, the password and whether the user requires TLS or a client certificate",
   },
   {
     codes: /^ER_(BAD_DB|DBACCESS_DENIED)_ERROR$/,
@@ -50,17 +50,17 @@ const FAULTS: readonly (Omit<StoreFault, "reason"> & { readonly codes: RegExp })
   {
     codes: /^ER_SECURE_TRANSPORT_REQUIRED$/,
     kind: "permanent",
-    text: "the server requires TLS; add ssl-mode=VERIFY_IDENTITY to the URL",
+    text: "the server requires TLS; replace any TLS parameter in the URL with ssl-mode=VERIFY_IDENTITY",
   },
   {
     codes: /^PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED$/,
     kind: "permanent",
-    text: "the password is wrong, or the server needs TLS to check it; add ssl-mode to the URL or, on a trusted network, allowPublicKeyRetrieval=true",
+    text: "the password is wrong, or the server needs TLS to check it; replace any TLS parameter in the URL with ssl-mode=REQUIRED or, on a trusted network, add allowPublicKeyRetrieval=true",
   },
   {
     codes: /^HANDSHAKE_NO_SSL_SUPPORT$/,
     kind: "permanent",
-    text: "the server does not support TLS; enable it on the server, or connect without TLS",
+    text: "the server does not support TLS; enable it on the server, or remove the TLS settings",
   },
 ];
 
@@ -82,7 +82,11 @@ export function classifyError(error: unknown): StoreFault {
   if (sqlState !== undefined)
     return { kind: "unknown", reason, text: "the server reported an error" };
   const certificate = certificateFault(error);
-  if (certificate !== undefined) return { ...certificate, reason };
+  if (certificate !== undefined) {
+    // The certificate that MySQL generates lists no name at all.
+    const alternative = certificate.text.includes("host name") ? ", or set ssl-mode=VERIFY_CA" : "";
+    return { ...certificate, reason, text: `${certificate.text}${alternative}` };
+  }
   const message = redactedMessage(error);
   // mysql2 replaces the error code, so rarer problems, such as a revoked certificate, have only their message.
   if (reason === "HANDSHAKE_SSL_ERROR" && /cert/i.test(message)) {

@@ -71,20 +71,31 @@ export function connectionConfig(text: string, tls: object | undefined): Connect
 
 function sslOf(query: URLSearchParams, tls: object | undefined): object | false {
   const known = [...MODE_PARAMETERS, ...CA_PARAMETERS];
-  if ([...query.keys()].some((key) => /ssl|tls/i.test(key) && !known.includes(key))) {
+  const unknown = [...query.keys()].find((key) => /ssl|tls/i.test(key) && !known.includes(key));
+  if (unknown !== undefined) {
+    // Anything but a word could be part of a password that is not percent-encoded.
+    const name = /^[\w-]+$/.test(unknown) ? `, ${unknown}` : "";
     throw new TypeError(
-      `url has an unsupported TLS parameter; use the tls option or ${known.join(", ")}`,
+      `url has an unsupported TLS parameter${name}; use the tls option or ${known.join(", ")}`,
     );
   }
   // JDBC's `requireSSL=false` does not disable TLS.
   query.delete("requireSSL", "false");
-  const modes = MODE_PARAMETERS.flatMap((key) => query.getAll(key)).map(modeOf);
-  const [caPath] = CA_PARAMETERS.flatMap((key) => query.getAll(key));
-  const certificates = caPath === undefined ? tls : { ca: readCa(caPath), ...tls };
+  const modes = MODE_PARAMETERS.flatMap((key) =>
+    query.getAll(key).map((value) => modeOf(key, value)),
+  );
+  const caKey = CA_PARAMETERS.find((key) => query.has(key));
+  const certificates = caKey === undefined ? tls : { ca: readCa(query, caKey), ...tls };
   const enabled = modes.filter((mode) => mode !== false);
   if (enabled.length === 0 && certificates === undefined) return false;
-  if (modes.includes(false))
-    throw new TypeError("url disables TLS, but another setting enables it");
+  if (modes.includes(false)) {
+    const key = MODE_PARAMETERS.find((each) =>
+      query.getAll(each).some((value) => !modeOf(each, value)),
+    );
+    throw new TypeError(
+      `url disables TLS, but another setting enables it; remove ${key} or that setting`,
+    );
+  }
   if (certificates === undefined && enabled.every((each) => each === PREFERRED)) return PREFERRED;
   // If the TLS parameters conflict, verify the certificate. As in the MySQL client, setting a CA also enables
   // verification.
@@ -93,27 +104,30 @@ function sslOf(query: URLSearchParams, tls: object | undefined): object | false 
   return { ...mode, ...(Object(certificates).ca && { rejectUnauthorized: true }), ...certificates };
 }
 
-function modeOf(value: string): object | false {
+function modeOf(key: string, value: string): object | false {
   const mode = MODES.get(value.toLowerCase().replace("-", "_")) ?? jsonMode(value);
   if (mode !== undefined) return mode;
   throw new TypeError(
-    "url has an unsupported TLS mode; set ssl-mode to DISABLED, PREFERRED, REQUIRED, VERIFY_CA or VERIFY_IDENTITY",
+    `url has an unsupported TLS mode in ${key}; use DISABLED, PREFERRED, REQUIRED, VERIFY_CA or VERIFY_IDENTITY`,
   );
 }
 
-/** Reads mysql2's form, `ssl={"rejectUnauthorized":true}`. */
+/** Reads mysql2's form, `ssl={"rejectUnauthorized":true}`. Returns undefined unless Node.js accepts the options. */
 function jsonMode(value: string): object | undefined {
   try {
-    return value.startsWith("{") ? { rejectUnauthorized: true, ...JSON.parse(value) } : undefined;
+    if (!value.startsWith("{")) return undefined;
+    const options = { rejectUnauthorized: true, ...JSON.parse(value) };
+    process.getBuiltinModule("node:tls").createSecureContext(options);
+    return options;
   } catch {
     return undefined;
   }
 }
 
-function readCa(path: string): string {
+function readCa(query: URLSearchParams, key: string): string {
   try {
-    return readFileSync(path, "utf8");
+    return readFileSync(query.get(key) ?? "", "utf8");
   } catch (error) {
-    throw new TypeError(`cannot read the CA file that url names (${Object(error).code})`);
+    throw new TypeError(`cannot read the CA file that url names in ${key} (${Object(error).code})`);
   }
 }

@@ -1,5 +1,10 @@
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { connect } from "node:net";
+import { createServer } from "node:tls";
 import { createLocks, type LockManager } from "@holdfast/core";
 import {
+  createCertificate,
   ensureServers,
   type RedisCluster,
   skipNote,
@@ -12,7 +17,7 @@ import { Redis as Iovalkey, Cluster as IovalkeyCluster } from "iovalkey";
 import { createCluster as createCluster6 } from "redis";
 import { createCluster as createCluster4 } from "redis4";
 import { createCluster as createCluster5 } from "redis5";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type RedisClientOptions, redis } from "../src/index.ts";
 import { faultOf, request } from "./requests.ts";
 
@@ -135,6 +140,68 @@ describe.runIf(isLocal)(`a user-supplied cluster client${note}`, () => {
     expect(count()).toEqual(before);
     await close();
   });
+
+  /** Takes locks in the slots of every master. */
+  async function expectLocks(client: RedisClientOptions["client"]): Promise<void> {
+    await using locks = createLocks({ provider: redis({ client, commandTimeoutMs: 20_000 }) });
+    for (const name of "abcdefgh") expect(await locks.using(name, () => name)).toBe(name);
+  }
+
+  test("of ioredis works with the permissions that the manual lists", async () => {
+    const manual = readFileSync(
+      new URL("../../../docs/backends/redis-setup.md", import.meta.url),
+      "utf8",
+    );
+    const [, common, ofCluster] =
+      /needs:\s+```([^`]+).*`([^`]+)` for a cluster/s.exec(manual) ?? [];
+    const rules = `${common} ${ofCluster}`.trim().split(/\s+/);
+    for (const node of cluster.nodes)
+      await node.command("ACL", "SETUSER", "app", "on", ">pw", ...rules);
+    const redisOptions = { username: "app", password: "pw" };
+    const client = new Ioredis6(seeds(), {
+      redisOptions,
+      lazyConnect: true,
+      slotsRefreshTimeout: 20_000,
+    });
+    onTestFinished(() => client.disconnect());
+    await expectLocks(await opened(client));
+  });
+
+  test.each([
+    ["6", createCluster6],
+    ["4", createCluster4],
+  ])(
+    "of node-redis %s reaches nodes that a TLS proxy selects by servername",
+    async (_version, create) => {
+      const nameOf = (port: unknown): string => `node-${port}.localhost`;
+      const { certificatePem: ca, keyPem: key } = await createCertificate(
+        seeds().map(({ port }) => nameOf(port)),
+      );
+      const proxy = createServer({ cert: ca, key }, (socket) => {
+        const upstream = connect(Number(/\d+/.exec(`${Object(socket).servername}`)), "127.0.0.1");
+        upstream.on("error", () => socket.destroy());
+        socket.on("error", () => upstream.destroy());
+        socket.pipe(upstream).pipe(socket);
+      }).listen(0, "127.0.0.1");
+      onTestFinished(() => void proxy.close());
+      await once(proxy, "listening");
+      const routeOf = (port: number) => ({
+        host: "127.0.0.1",
+        port: Object(proxy.address()).port,
+        servername: nameOf(port),
+      });
+      const routes = seeds().map(({ host, port }) => [`${host}:${port}`, routeOf(port)] as const);
+      const client = await opened(
+        (create as typeof createCluster4)({
+          rootNodes: routes.map(([, socket]) => ({ socket })),
+          nodeAddressMap: Object.fromEntries(routes),
+          defaults: { ...defaults, socket: { tls: true, ca, connectTimeout: 20_000 } },
+        }),
+      );
+      onTestFinished(() => client.disconnect());
+      await expectLocks(client);
+    },
+  );
 
   test("a single-server iovalkey client is accepted like ioredis", async () => {
     const [node] = cluster.nodes;

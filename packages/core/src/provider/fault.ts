@@ -87,7 +87,7 @@ const CERTIFICATE_FAULTS = [
   {
     codes: /ALTNAME_INVALID|HOSTNAME_MISMATCH/,
     messages: /does not match certificate/,
-    text: "the server's certificate is for another host name",
+    text: "the server's certificate is for another host name; connect by a name that the certificate lists",
   },
   {
     codes: /^ERR_SSL_.*ALERT.*(CERT|_CA$)/,
@@ -97,7 +97,18 @@ const CERTIFICATE_FAULTS = [
   {
     codes: /^(?!ERR_).*(CERT|ISSUER|LEAF_SIGNATURE)/,
     messages: /self.signed certificate|unable to (get|verify) .*certificate/,
-    text: "the server's certificate was issued by an untrusted authority; set tls.ca, or the driver's equivalent",
+    text: "the server's certificate was issued by an untrusted authority; set tls.ca, or the driver's equivalent, to its PEM text",
+  },
+  {
+    // A server with TLS 1.2 reports a missing client certificate in this way.
+    codes: /^ERR_SSL_.*ALERT_HANDSHAKE_FAILURE/,
+    messages: /SSL alert number 40\b/,
+    text: "the server rejected the TLS handshake; if it requires a client certificate, set tls.cert and tls.key",
+  },
+  {
+    codes: /^ERR_OSSL_(UNSUPPORTED|PEM_|X509_|BAD_DECRYPT)/,
+    messages: /DECODER routines|PEM routines|key values mismatch/,
+    text: "tls.cert and tls.key must be a matching certificate and private key, as PEM text",
   },
 ] as const;
 

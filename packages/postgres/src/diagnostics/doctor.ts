@@ -2,6 +2,7 @@ import { LockError } from "@holdfast/core";
 import type { Finding } from "@holdfast/core/provider";
 import type { SessionFacts } from "../driver/session-setup.ts";
 import type { LockSession } from "../locks/lock-session.ts";
+import { NOT_PERMITTED } from "../protocol/classify-error.ts";
 import { problemOf } from "../protocol/unsuitable-server.ts";
 
 /** Server settings and statistics, in addition to the session's properties. */
@@ -35,7 +36,8 @@ const FACTS = `SELECT current_setting('fsync'), current_setting('synchronous_sta
   (SELECT reset_val::int FROM pg_settings WHERE name = 'statement_timeout'),
   (SELECT coalesce(string_agg(oid::regprocedure::text, ', '), '') FROM pg_proc
     WHERE pronamespace = 'pg_catalog'::regnamespace AND 'bytea'::regtype <> ALL (proargtypes)
-    AND proname IN ('pg_logical_emit_message', 'pg_terminate_backend', 'pg_cancel_backend', 'pg_notify')
+    AND (proname IN ('pg_logical_emit_message', 'pg_terminate_backend', 'pg_cancel_backend', 'pg_notify')
+      OR (proname ~ '^pg_(try_)?advisory_' AND pronargs < 2))
     AND NOT has_function_privilege(oid, 'EXECUTE')),
   (SELECT coalesce(string_agg(DISTINCT datname, ', '), '') FROM pg_stat_activity
     WHERE datname <> current_database() AND application_name = current_setting('application_name'))`;
@@ -120,6 +122,12 @@ export async function examine(control: Promise<LockSession>): Promise<readonly F
     const facts = await factsOf(session);
     return RULES.map((rule) => rule(facts)).filter((each) => each !== undefined);
   } catch (reason) {
+    // The error of a statement has a fault, and the error of a session that could not be opened has a cause.
+    const { fault, cause, message } = Object(reason);
+    if ((fault?.reason ?? cause?.code) === NOT_PERMITTED) {
+      const what = message.replace(/; grant.*/, "");
+      return [{ severity: "error", what, remedy: "grant the privilege, and run doctor again" }];
+    }
     if (!LockError.is(reason)) throw reason;
     const problem = problemOf(reason);
     if (problem !== undefined) return [{ severity: "error", ...problem }];

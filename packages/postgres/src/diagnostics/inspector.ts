@@ -9,7 +9,7 @@ import {
 import { inTime, StatementFault } from "../driver/session.ts";
 import type { HeldLock } from "../locks/held-lock.ts";
 import type { LockSessions } from "../locks/lock-sessions.ts";
-import { faultAt } from "../protocol/classify-error.ts";
+import { faultAt, NOT_PERMITTED } from "../protocol/classify-error.ts";
 import {
   ALL_LOCKS,
   endHolder,
@@ -45,8 +45,6 @@ interface InspectorHost {
   holdersOf(key: string): readonly HeldLock[];
   giveUp(lock: HeldLock): Promise<boolean>;
 }
-
-const NOT_PERMITTED = "42501";
 
 /** Implements `inspect`, `list` and `breakLock`. */
 export class Inspector {

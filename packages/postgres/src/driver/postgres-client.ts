@@ -75,10 +75,11 @@ export async function createClient(options: object): Promise<PostgresClient> {
   const plainUrl = withoutTlsParameters(connectionString);
   if (ssl === undefined || plainUrl === connectionString) return client;
   // The driver lets the URL's TLS parameters replace `ssl`. They are combined instead, and an authority is always checked.
-  const { ssl: ofUrl } = Object(client);
+  const { ssl: ofUrl, sslNegotiation } = Object(client);
   return new Client({
     ...options,
     connectionString: plainUrl,
+    sslnegotiation: sslNegotiation,
     ssl: {
       ...ofUrl,
       key: ssl.key ?? ofUrl.key,

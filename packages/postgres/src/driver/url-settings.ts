@@ -52,7 +52,7 @@ export function urlSettings(url: string, tls: object | undefined): UrlSettings {
 /** Removes the parameters that take precedence over the driver's `ssl` setting. */
 export function withoutTlsParameters(url: string): string {
   const [base, parts] = splitQuery(url);
-  const others = parts.filter((part) => !/^ssl(mode|rootcert|cert|key)?=/.test(part));
+  const others = parts.filter((part) => !/^ssl(mode|rootcert|cert|key|negotiation)?=/.test(part));
   return others.length === parts.length ? url : `${base}?${others.join("&")}`;
 }
 

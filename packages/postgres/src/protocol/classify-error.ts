@@ -43,7 +43,6 @@ const MEANINGS: Readonly<Record<string, Meaning>> = {
   ],
   "28P01": ["permanent", "authentication failed: the user name or password is wrong"],
   "3D000": ["permanent", "the database does not exist"],
-  "42501": ["permanent", "the role lacks a required privilege; run holdfast doctor for details"],
   "42883": ["permanent", "a required function does not exist; use PostgreSQL 12 or later"],
   // 22012 (division by zero) comes from the session mark check. The next two mean that prepared statements
   // are missing or belong to another client.
@@ -64,7 +63,7 @@ const CONNECTIONS: readonly (readonly [pattern: RegExp, text: string])[] = [
   [/^ERR_SSL_.*ALERT/, "the server rejected the TLS handshake; check the client certificate"],
   [
     /does not support SSL/,
-    "the server does not support TLS; enable it on the server, or connect without TLS",
+    "the server does not support TLS; enable it on the server, or remove the TLS settings",
   ],
   [
     /password must be a (non-empty )?string/,
@@ -78,6 +77,7 @@ const TRANSIENT_CLASSES: ReadonlySet<string> = new Set(["08", "40", "53", "55", 
 const SESSION_OVER: ReadonlySet<string> = new Set(["57P01", "57P02", "57P04", "57P05"]);
 /** Supavisor's message for an unknown user or project. It uses XX000 for all errors. */
 const NO_TENANT = /tenant.*not found/i;
+export const NOT_PERMITTED = "42501";
 const SQLSTATE = /^[0-9A-Z]{5}$/;
 
 /** Classifies an error from the driver. `failure` describes an error that is from neither the server nor the network. */
@@ -89,6 +89,7 @@ export function classifyError(error: unknown, failure = "the connection failed")
   if (typeof code !== "string" || typeof severity !== "string" || !SQLSTATE.test(code)) {
     return connectionFault(error, code, failure);
   }
+  if (code === NOT_PERMITTED) return privilegeFault(error, severity);
   const isUnknownTenant = code === "XX000" && NO_TENANT.test(redactedMessage(error));
   const [kind, meaning, ours] = MEANINGS[isUnknownTenant ? "28000" : code] ?? meaningOfClass(code);
   // The server's message can name users and hosts, so it is added only if the code does not explain the error.
@@ -97,6 +98,14 @@ export function classifyError(error: unknown, failure = "the connection failed")
   const isEnd = SESSION_OVER.has(code);
   const isAnswer = !isEnd && severity !== "FATAL" && severity !== "PANIC";
   return { kind, reason: code, text, code: ours, isAnswer, isEnd };
+}
+
+function privilegeFault(error: unknown, severity: string): PostgresFault {
+  const isAnswer = severity !== "FATAL";
+  const text = isAnswer
+    ? `the role lacks a required privilege (${redactedMessage(error)}); grant it, and run holdfast doctor to find others`
+    : "the role may not connect; grant it CONNECT on the database, and remove any setting in options that it may not change";
+  return { kind: "permanent", reason: NOT_PERMITTED, text, isAnswer, isEnd: false };
 }
 
 function connectionFault(error: unknown, code: unknown, failure: string): PostgresFault {

@@ -65,7 +65,7 @@ const CHECKS: readonly (Finding & { readonly when: string })[] = [
     severity: "error",
     what: "the lock table does not exist, and the role cannot create it",
     remedy:
-      "run the output of holdfast schema as an administrator, and grant the role SELECT, INSERT, UPDATE and DELETE on the table",
+      "as an administrator, create the schema if it is missing, run the output of holdfast schema, and grant the role SELECT, INSERT, UPDATE and DELETE on the table and USAGE on its schema",
   },
   {
     when: `c.oid IS NULL AND ${IS_PUBLISHED}`,

@@ -1,5 +1,5 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
-import { classifyError, type PostgresFault } from "../protocol/classify-error.ts";
+import { classifyError, NOT_PERMITTED, type PostgresFault } from "../protocol/classify-error.ts";
 import { classifyLibraryError } from "../protocol/library-error.ts";
 
 const IN_TRANSACTION = {
@@ -67,7 +67,9 @@ export function classifyQueryError(error: unknown): StoreFault {
 
 function tableFault(error: unknown, classify: (error: unknown) => PostgresFault): StoreFault {
   const reason = String(Object(error).code);
-  const known = FAULTS[reason];
+  // An error that refuses the connection is not about the table.
+  const isRefusal = reason === NOT_PERMITTED && Object(error).severity === "FATAL";
+  const known = isRefusal ? undefined : FAULTS[reason];
   if (known !== undefined) return { ...known, reason };
   const fault = classify(error);
   // A session can be terminated, and a pooler can lose its server, after the statement has committed.

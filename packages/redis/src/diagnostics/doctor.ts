@@ -113,13 +113,13 @@ async function serverFindings(
 const SENTINEL: Finding = {
   severity: "error",
   what: "the server is a sentinel, which cannot store locks",
-  remedy: "use redis+sentinel://host/master-name",
+  remedy: "use redis+sentinel://host/master-name (with TLS, rediss+sentinel://)",
 };
 
 const CLUSTER: Finding = {
   severity: "error",
   what: "the server is a node of a Redis Cluster",
-  remedy: "use redis+cluster:// or a cluster client",
+  remedy: "use redis+cluster:// or a cluster client (with TLS, rediss+cluster://)",
 };
 
 /** A hash tag in the client's `keyPrefix` maps all keys to one slot, and therefore to one node. */

@@ -42,13 +42,19 @@ export function firstFaultAt(connection: RedisConnection, fault: RedisFault): Re
   if (!isOfConnection || kind === "permanent") return located;
   const { isTls } = endpointOf(connection);
   if (isTls && MAY_LACK_TLS.test(reason)) {
-    return { ...located, text: `${located.text}; if the server does not use TLS, use redis://` };
+    return {
+      ...located,
+      text: `${located.text}; if the server does not use TLS, use redis:// and no TLS settings`,
+    };
   }
   // A timeout alone does not indicate TLS. After a clean close ioredis reconnects without an error, so check the
   // epoch.
   const wasEnded = kind === "unknown" || connection.epoch > 1;
   if (!isTls && wasEnded && MAY_WANT_TLS.test(reason)) {
-    return { ...located, text: `${located.text}; if the server requires TLS, use rediss://` };
+    return {
+      ...located,
+      text: `${located.text}; if the server requires TLS, use rediss:// (or rediss+cluster://, rediss+sentinel://)`,
+    };
   }
   return located;
 }

@@ -15,7 +15,7 @@ type Meaning = readonly [kind: Fault["kind"], text: string];
 const REFUSED: Meaning = ["permanent", "the server refused the command"];
 const CLUSTER: Meaning = [
   "permanent",
-  "the server is a node of a Redis Cluster; use redis+cluster:// or a cluster client",
+  "the server is a node of a Redis Cluster; use redis+cluster:// or a cluster client (with TLS, rediss+cluster://)",
 ];
 
 /** The fault reason for a command that the server does not support. */
@@ -64,7 +64,7 @@ const REPLIES: Readonly<Record<string, Meaning>> = {
   ],
   SENTINEL: [
     "permanent",
-    "the server is a sentinel, which cannot store locks; use redis+sentinel://host/master-name",
+    "the server is a sentinel, which cannot store locks; use redis+sentinel://host/master-name (with TLS, rediss+sentinel://)",
   ],
   NOSENTINEL: [
     "permanent",
@@ -141,6 +141,10 @@ function connectionFault(error: unknown, code: unknown): RedisFault {
     return { kind: "passing", reason, text: "the client is not connected", isUnsent: true };
   }
   const certificate = certificateFault(error);
+  if (certificate?.reason === "ERR_TLS_CERT_ALTNAME_INVALID") {
+    // The user does not choose the addresses that sentinels and cluster nodes announce.
+    return { ...certificate, text: `${certificate.text}, or set tls.servername to that name` };
+  }
   if (certificate !== undefined) return certificate;
   // A system error such as "connect ECONNREFUSED host:port" only repeats the reason and the address.
   const detail = errorText.split(" ")[1] === reason ? "" : detailOf(errorText);
@@ -164,9 +168,15 @@ function withoutCommand(command: string): RedisFault {
   return { kind: "permanent", reason: NO_COMMAND, text };
 }
 
+/** Only some calls and clients need these commands, so `doctor` does not check them. */
+const OPTIONAL_COMMAND = /^(SCAN|PING|ASKING|CLUSTER\|INFO)$/;
+
 function withoutPermission(denied: string): RedisFault {
   const what = denied === denied.toUpperCase() ? denied : `these ${denied}`;
-  const text = `the user lacks the permission for ${what}; run holdfast doctor for the ACL command that grants it`;
+  const remedy = OPTIONAL_COMMAND.test(denied)
+    ? `add +${denied.toLowerCase()} to its ACL rules`
+    : "run holdfast doctor for the ACL command that grants it";
+  const text = `the user lacks the permission for ${what}; ${remedy}`;
   return { kind: "permanent", reason: "NOPERM", text };
 }
 
