@@ -1,0 +1,82 @@
+import { type KubernetesServer, startKubernetes } from "@holdfast/test-servers";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { doctorOf, expectAdvice, expectSuccess, schemaOf } from "./advice.ts";
+import { TRUST, writeFile } from "./certificates.ts";
+import { rowsOf, testRows, testTlsRows } from "./table.ts";
+
+let api: KubernetesServer;
+const KUBECONFIG = writeFile("kubeconfig", "");
+
+async function applyRole(namespace: string): Promise<void> {
+  const path = `/apis/rbac.authorization.k8s.io/v1/namespaces/${namespace}/roles`;
+  const body = await schemaOf(`kubernetes://${namespace}?kubeconfig=${KUBECONFIG}`);
+  await api.send({ method: "POST", path, body });
+  await api.bindRole(namespace, "holdfast-locks", "locker");
+}
+
+async function createNamespace(name: string): Promise<void> {
+  await api.send({ method: "POST", path: "/api/v1/namespaces", body: { metadata: { name } } });
+}
+
+beforeAll(async () => {
+  api = await startKubernetes();
+  writeFile("kubeconfig", api.kubeconfig({ token: "locker" }));
+  await createNamespace("locks");
+  await applyRole("locks");
+});
+
+afterAll(async () => {
+  await api?.stop();
+  await api?.etcd.stop();
+});
+
+const base = `kubernetes://locks?kubeconfig=${KUBECONFIG}`;
+const target = { base, server: () => api.address };
+
+describe("parameters", () => {
+  testRows(target, [
+    ...rowsOf(
+      "refused",
+      "server=http://127.0.0.1:<PORT> context=other insecure-skip-tls-verify=true token=x tls=true",
+    ),
+    [base, /^CONFIG_INVALID: .*tls/, { tls: TRUST }],
+  ]);
+});
+
+describe("a private authority", () => {
+  testTlsRows(
+    target,
+    rowsOf(
+      "encrypted",
+      "server=https://127.0.0.1:<PORT> context=test&server=https://localhost:<PORT>",
+    ),
+  );
+});
+
+describe("advice", () => {
+  function urlWith(cluster: object, user: object = { token: "locker" }): string {
+    const config = JSON.parse(api.kubeconfig(user));
+    config.clusters[0].cluster = { server: api.url, ...cluster };
+    return `kubernetes://locks?kubeconfig=${writeFile("changed", JSON.stringify(config))}`;
+  }
+
+  test("the authority and a token are set in the kubeconfig", async () => {
+    const trust = { "certificate-authority": writeFile("api.pem", api.ca) };
+    await expectAdvice(urlWith({}), "set certificate-authority in the kubeconfig");
+    expect(await doctorOf(urlWith({ "insecure-skip-tls-verify": true }))).toContain(
+      "set certificate-authority",
+    );
+    await expectAdvice(urlWith(trust, {}), "set a token");
+    await expectSuccess(urlWith(trust));
+    expect(await doctorOf(urlWith(trust))).toBe("");
+  });
+
+  test("the Role that holdfast schema prints is enough", async () => {
+    const url = base.replace("//locks", "//other");
+    await createNamespace("other");
+    await expectAdvice(url, "apply and bind the Role that holdfast schema prints");
+    expect(await doctorOf(url)).toContain("apply the Role that holdfast schema prints");
+    await applyRole("other");
+    await expectSuccess(url);
+  });
+});

@@ -1,0 +1,157 @@
+import { type LaunchedServer, launchServer, mongodbKind } from "@holdfast/test-servers";
+import { type Document, MongoClient } from "mongodb";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { doctorOf, expectAdvice, expectSuccess } from "./advice.ts";
+import { FILES, IDENTITY, TRUST } from "./certificates.ts";
+import { rowsOf, testRows, testTlsRows } from "./table.ts";
+
+const UNTRUSTED = /^BACKEND_REJECTED: .*untrusted authority; set tls\.ca/;
+
+/** Accepts connections with and without TLS, and requires a login. */
+let secure: LaunchedServer;
+/** Requires TLS and a client certificate. */
+let strict: LaunchedServer;
+
+function start(options: string): Promise<LaunchedServer> {
+  return launchServer({
+    kind: mongodbKind,
+    // The first user can be created only from the server's own host.
+    isLocalOnly: true,
+    files: {},
+    command: ({ host, port, dataDir }, program) => [
+      program,
+      ...`--bind_ip ${host} --port ${port} --nounixsocket --wiredTigerCacheSizeGB 0.25 ${options}`.split(
+        " ",
+      ),
+      ...[
+        "--dbpath",
+        dataDir,
+        "--tlsCertificateKeyFile",
+        `${FILES["BOTH"]}`,
+        "--tlsCAFile",
+        `${FILES["CA"]}`,
+      ],
+    ],
+    isReady: async ({ port }) => (await run(`127.0.0.1:${port}/admin`, { ping: 1 }))["ok"] === 1,
+  });
+}
+
+async function run(location: string, command: Document): Promise<Document> {
+  const options = { ...IDENTITY, tls: true, authSource: "admin", serverSelectionTimeoutMS: 10_000 };
+  const client = new MongoClient(`mongodb://${location}`, options);
+  try {
+    return await client.db().command(command);
+  } finally {
+    await client.close();
+  }
+}
+
+const asRoot = (command: Document) => run(`root:pw@127.0.0.1:${secure.address.port}/app`, command);
+const urlOf = (login: string): string => `mongodb://${login}127.0.0.1:${secure.address.port}/app`;
+
+beforeAll(async () => {
+  [secure, strict] = await Promise.all([
+    start("--auth --tlsMode preferTLS --tlsAllowConnectionsWithoutCertificates"),
+    start("--tlsMode requireTLS"),
+  ]);
+  await run(`127.0.0.1:${secure.address.port}/admin`, {
+    createUser: "root",
+    pwd: "pw",
+    roles: ["root"],
+  });
+  const resource = { db: "app", collection: "holdfast_locks" };
+  const privileges = [{ resource, actions: ["find", "insert", "update", "remove"] }];
+  await asRoot({ createRole: "locks", privileges, roles: [] });
+  await asRoot({ createUser: "worker", pwd: "pw", roles: ["locks"] });
+});
+
+afterAll(() => Promise.all([secure, strict].map((server) => server?.stop())));
+
+const at = (login: string, host = "127.0.0.1"): string => `mongodb://${login}${host}:<PORT>/app`;
+const target = { base: at("worker:pw@"), server: () => secure.address, factory: "mongodb" };
+
+// SRV records, cloud logins and proxies need other hosts, so they have no rows.
+describe("parameters", () => {
+  testRows(target, [
+    ...rowsOf(
+      "plain",
+      `directConnection=true loadBalanced=false authSource=app authsource=app authMechanism=SCRAM-SHA-256
+      authMechanism=SCRAM-SHA-1 authMechanism=DEFAULT appName=jobs retryWrites=true retryWrites=false retryReads=false
+      maxIdleTimeMS=120000 serverMonitoringMode=poll compressors=zlib zlibCompressionLevel=1 w=0 w=majority journal=false
+      wtimeoutMS=30000 readConcernLevel=majority readPreference=secondary readPreference=nearest&readPreferenceTags=dc:a
+      readPreference=nearest&maxStalenessSeconds=90 localThresholdMS=1 maxPoolSize=1 minPoolSize=1 maxConnecting=1
+      waitQueueTimeoutMS=30000 timeoutMS=30000 socketTimeoutMS=30000 serverSelectionTimeoutMS=30000
+      heartbeatFrequencyMS=10000 connectTimeoutMS=30000 tls=false ssl=false`,
+    ),
+    ...rowsOf(
+      "refused",
+      `tls=maybe ssl=1 tls=true&ssl=false srvMaxHosts=1 srvServiceName=other authMechanism=NONE compressors=none,other
+      tlsInsecure=true&tlsAllowInvalidCertificates=true tlsDisableOCSPEndpointCheck=true sslValidate=false
+      serverSelectionTryOnce=true directConnection=maybe`,
+    ),
+    ["tls=false", "refused", { tls: TRUST }],
+    ["tlsCAFile=missing.pem&tls=true", /^BACKEND_REJECTED: .*missing\.pem/],
+    ["compressors=zstd", /^BACKEND_REJECTED: .*@mongodb-js\/zstd/],
+    ["compressors=snappy", /^BACKEND_REJECTED: .*snappy/],
+    ["loadBalanced=true", /^BACKEND_REJECTED: .*load balancing/],
+    // Atlas
+    [
+      `${at("worker:pw@", "localhost")}?ssl=true&authSource=app&retryWrites=true&w=majority&appName=Cluster0`,
+      "encrypted",
+      { tls: TRUST },
+    ],
+  ]);
+});
+
+describe("a private authority", () => {
+  testTlsRows(target, [
+    ...rowsOf(
+      "encrypted",
+      `tls=true&tlsCAFile=<CA> tlsCAFile=<CA> tls=true&tlsInsecure=true tls=true&tlsAllowInvalidCertificates=true
+      tls=true&tlsAllowInvalidHostnames=true&tlsCAFile=<CA>`,
+    ),
+    // Each of these fails with the advice to set `tls.ca`, and then works with it.
+    ...rowsOf(UNTRUSTED, "tls=true ssl=true tlsCertificateKeyFile=<BOTH>").flatMap((row) => [
+      [row[0], row[1], { connectTimeoutMs: 3_000 }] as const,
+      [row[0], "encrypted", { tls: TRUST }] as const,
+    ]),
+    [at("worker:pw@", "localhost"), "encrypted", { tls: TRUST }],
+  ]);
+});
+
+describe("a required client certificate", () => {
+  testTlsRows({ ...target, base: at(""), server: () => strict.address }, [
+    ["tls=true&tlsCAFile=<CA>&tlsCertificateKeyFile=<BOTH>", "encrypted"],
+    ["tls=true", "encrypted", { tls: IDENTITY }],
+    ["tls=true", /^BACKEND_REJECTED: .*tls\.key must be/, { tls: { ...IDENTITY, key: "none" } }],
+    [at("", "localhost"), "encrypted", { tls: IDENTITY }],
+  ]);
+});
+
+describe("advice", () => {
+  test("missing credentials and a wrong authSource are corrected in the URL", async () => {
+    await expectAdvice(urlOf(""), "log in as a user");
+    await expectAdvice(urlOf("root:pw@"), "check the user name, the password and authSource");
+    await expectSuccess(`${urlOf("root:pw@")}?authSource=admin`);
+  });
+
+  test("the four actions that the error lists are enough, and readWrite satisfies doctor", async () => {
+    await asRoot({ createUser: "guest", pwd: "pw", roles: [] });
+    await expectAdvice(urlOf("guest:pw@"), "find, insert, update and remove");
+    await asRoot({ grantRolesToUser: "guest", roles: ["locks"] });
+    await expectSuccess(urlOf("guest:pw@"));
+    expect(await doctorOf(urlOf("guest:pw@"))).toContain(
+      "grant the readWrite role on the database",
+    );
+    await asRoot({ grantRolesToUser: "guest", roles: ["readWrite"] });
+    expect(await doctorOf(urlOf("guest:pw@"))).toBe("");
+  });
+
+  test("a separate collection replaces one with a collation", async () => {
+    await asRoot({ create: "merged", collation: { locale: "en", strength: 2 } });
+    const url = `${urlOf("root:pw@")}?authSource=admin&collection=`;
+    expect(await doctorOf(`${url}merged`)).toContain("use a separate collection");
+    await expectSuccess(`${url}separate`);
+    expect(await doctorOf(`${url}separate`)).toBe("");
+  });
+});

@@ -1,0 +1,33 @@
+import { startZookeeper, type ZookeeperServer } from "@holdfast/test-servers";
+import { afterAll, beforeAll, describe, test } from "vitest";
+import { expectAdvice, expectSuccess } from "./advice.ts";
+import { TRUST } from "./certificates.ts";
+import { rowsOf, testRows } from "./table.ts";
+
+let server: ZookeeperServer;
+
+beforeAll(async () => {
+  server = await startZookeeper();
+});
+
+afterAll(() => server?.stop());
+
+// The driver has no TLS, so every setting that asks for it must be refused.
+describe("parameters", () => {
+  testRows({ base: "zookeeper://127.0.0.1:<PORT>", server: () => server.address }, [
+    ...rowsOf(
+      "plain",
+      "prefix=jobs acl=open zk://localhost:<PORT> zookeeper://app:pw@localhost:<PORT>",
+    ),
+    ...rowsOf("refused", "ssl=true tls=true secure=true sessionTimeout=30000"),
+    ["zookeeper://localhost:<PORT>", /^CONFIG_INVALID: .*tls/, { tls: TRUST }],
+  ]);
+});
+
+test("a denied user locks with the credentials of the prefix node's creator", async () => {
+  const urlOf = (login: string): string =>
+    `zookeeper://${login}127.0.0.1:${server.port}?prefix=private`;
+  await expectSuccess(urlOf("app:pw@"));
+  await expectAdvice(urlOf(""), "check the user name, the password and the ACLs");
+  await expectSuccess(urlOf("app:pw@"));
+});
