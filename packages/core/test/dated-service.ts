@@ -65,6 +65,8 @@ export class DatedService {
   pageRows = 2;
   /** The delay of each request and of each response. */
   delayMs = (): number => 0;
+  /** The additional time that opening a connection takes. */
+  connectMs = 0;
   #version = 0;
 
   open({
@@ -83,6 +85,7 @@ export class DatedService {
     const route = { bound: store.timeBound, behindMs };
     const ping = async () => void (await this.#request(route, () => undefined));
     const connect = async () => {
+      if (this.connectMs > 0) await this.sleep(this.connectMs);
       await ping();
       const rows = compareAndSwap(this.#service(route), store);
       this.connectionCount += 1;

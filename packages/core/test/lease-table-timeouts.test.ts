@@ -58,3 +58,19 @@ describe.each([
     await service.run(locks.close());
   });
 });
+
+test("G-19 a renewal behind a slow statement does not wait for a second connection that opens slowly", async () => {
+  const service = new DatedService();
+  const locks = createLocks({ provider: service.open({ concurrency: 0, skewMs: 0 }) });
+  const lease = await service.run(locks.acquire("a"));
+  await service.clock.advance(3_000);
+  service.connectMs = 8_000;
+  // This read ends after the renewal has become overdue.
+  service.delayMs = () => 5_800;
+  const slow = locks.inspect("b");
+  await service.clock.advance(100);
+  service.delayMs = () => 0;
+  await service.run(Promise.all([slow, service.sleep(15_000)]));
+  expect(lease.signal.aborted).toBe(false);
+  await service.run(locks.close());
+});

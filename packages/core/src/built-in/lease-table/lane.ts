@@ -25,8 +25,8 @@ export class Lane {
   readonly #onIdle: () => void;
   readonly #inFlight = new Set<Job>();
   #isRunning = false;
-  /** Stops waiting for the running statement, without failing it. */
-  #bypass: (() => void) | undefined;
+  /** The session whose statement the lane is waiting for. `bypass` ends that wait without failing the statement. */
+  #awaited: { readonly session: Session; bypass(): void } | undefined;
   /** True if no statement has ended since the last renewal was requested. */
   #isSilent = false;
 
@@ -49,8 +49,13 @@ export class Lane {
 
   /** Call this before adding renewals. If they repeat overdue ones, a silent statement no longer delays them. */
   prepareRenewal(isOverdue: boolean): void {
-    if (isOverdue && this.#isSilent && this.#sessions.free() !== undefined) this.#bypass?.();
+    const awaited = isOverdue && this.#isSilent ? this.#awaited : undefined;
+    const spare = awaited && this.#sessions.free();
     this.#isSilent = true;
+    if (awaited === undefined || spare === undefined) return;
+    awaited.session.retireIfSilent();
+    // The queue stays on the first connection until the second is open, which takes long on an overloaded server.
+    spare.open().then(awaited.bypass, () => undefined);
   }
 
   disconnectIfIdle(): void {
@@ -89,10 +94,7 @@ export class Lane {
     const job = take();
     if (job === undefined) return slot.release(false);
     await new Promise<void>((resolve) => {
-      this.#bypass = () => {
-        session.retireIfSilent();
-        resolve();
-      };
+      this.#awaited = { session, bypass: resolve };
       session.reserve((error) => {
         this.queue.timeOut(error, job);
         slot.markOverdue(error);
@@ -103,7 +105,7 @@ export class Lane {
         resolve();
       });
     });
-    this.#bypass = undefined;
+    this.#awaited = undefined;
   }
 
   async #send(job: Job, session: Session): Promise<void> {

@@ -84,6 +84,12 @@ export class Session {
     this.#onOverdue = undefined;
   }
 
+  /** Connects ahead of a statement. Unlike a statement's connection, a failure rejects no queued request. */
+  async open(): Promise<void> {
+    this.#checkOpen();
+    if (!this.isConnected) await this.#connector.connect(this.#host.limits.connect);
+  }
+
   /** Returns `withoutTable` if the table does not exist. Rejects with a `LockError`. */
   run<Result>(statement: Statement<Result>, withoutTable: Result): Promise<Result> {
     return this.#run(statement, { withoutTable });
