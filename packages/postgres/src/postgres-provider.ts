@@ -187,7 +187,8 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
     if (inDoubt) this.#tombstones.add(holderId, ttlMs, this.clock.monotonicMs());
     const lock = this.table.find(name, holderId);
     const ended = lock === undefined ? this.#absent() : this.#end(lock);
-    return this.answers.within(ended, () => "unknown");
+    const outcome = this.answers.within<ReleaseOutcome>(ended, () => "unknown");
+    return inDoubt ? Promise.race([ended, this.#afterReconnect(outcome, ended)]) : outcome;
   }
 
   onLoss(listener: (loss: Loss) => void): Disposable {
@@ -335,6 +336,16 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
       });
       return { status: "unknown", cause };
     }
+  }
+
+  /** A cleanup ends a silent session through a new one, and connecting must not use up the time for that. */
+  async #afterReconnect(
+    outcome: Promise<ReleaseOutcome>,
+    ended: Promise<ReleaseOutcome>,
+  ): Promise<ReleaseOutcome> {
+    if ((await outcome) !== "unknown") return await outcome;
+    await this.sessions.whileOpening();
+    return this.#budget.isSilent ? "unknown" : await this.answers.within(ended, () => "unknown");
   }
 
   /** Releases a lock or withdraws a request. */

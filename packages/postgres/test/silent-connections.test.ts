@@ -49,11 +49,19 @@ function untilQueued(name: string): Promise<void> {
 }
 
 describe.concurrent("while new connections work", { timeout: TIMEOUT_MS }, () => {
-  test("G-18 a single attempt survives a silent idle connection", async (context) => {
-    const { locks, silence } = await connect(context, { commandTimeoutMs: 3_000 });
+  test("G-18 a single attempt survives a silent idle connection and a slow reconnect", async (context) => {
+    const options = { commandTimeoutMs: 3_000, connectTimeoutMs: 60_000 };
+    const { locks, endpoint, silence } = await connect(context, options, { releaseTimeoutMs: 30_000 });
     await locks.using("earlier", () => undefined);
     silence();
-    context.expect(await locks.tryUsing("attempt", () => 1)).toEqual({ ran: true, value: 1 });
+    // Only a startup message contains this text.
+    endpoint.hold("to-server", "application_name");
+    const attempt = locks.tryUsing("attempt", () => 1);
+    await until("it reconnects", () => endpoint.connections === 2);
+    // A request that waits for this connection times out after the cleanup's first timeout.
+    await locks.ping().catch(() => undefined);
+    await endpoint.heal();
+    context.expect(await attempt).toEqual({ ran: true, value: 1 });
   });
 
   test("G-15 a release on a silent connection frees the lock", async (context) => {

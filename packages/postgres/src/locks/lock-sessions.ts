@@ -57,6 +57,11 @@ export class LockSessions {
     return this.#host.budget.hasFailedRecently || sessions.some((lock) => lock.isUnresponsive);
   }
 
+  /** Resolves when the sessions that are opening now have opened or failed. */
+  async whileOpening(): Promise<void> {
+    await Promise.allSettled(this.#opening.values());
+  }
+
   /** Returns the session of a TTL class if it is usable now. */
   ready(classMs: number): LockSession | undefined {
     const lock = this.#byClass.get(classMs);
@@ -221,7 +226,8 @@ export class LockSessions {
     const isSpare = (): boolean =>
       session.isBusy && session.sentAtMs === sentAtMs && !this.#host.hasHolders(session);
     if (!isSpare()) return;
-    await (await this.get(classMs)).prove();
+    const other = await this.get(classMs);
+    if (other.session.provenAtMs <= sentAtMs) await other.prove();
     if (isSpare()) session.destroy("the server did not respond on this connection");
   }
 
