@@ -83,6 +83,17 @@ describe.concurrent("a silent member or connection", { timeout: 60_000 }, () => 
     context.expect(await fault).toMatchObject({ code: "BACKEND_UNAVAILABLE" });
   });
 
+  test("G-22 an owner's release that timed out before its write still finds the lock gone", async (context) => {
+    const route = await startMember(context);
+    const endpoint = await startMember(context, route);
+    const lock = open(context, { hosts: hostOf(endpoint) }).owned("owned", "owner");
+    await lock.acquire({ ttlMs: 120_000 });
+    await other.breakLock("owned", { any: true });
+    endpoint.redirect(server);
+    route.blackHole();
+    context.expect(await lock.release()).toBe("absent");
+  });
+
   test("G-02 a release that a supplied client has sent once is not reported as not applied", async (context) => {
     const member = await startMember(context);
     const client = clientOf(context, { hosts: hostOf(member) });

@@ -51,7 +51,9 @@ function untilQueued(name: string): Promise<void> {
 describe.concurrent("while new connections work", { timeout: TIMEOUT_MS }, () => {
   test("G-18 a single attempt survives a silent idle connection and a slow reconnect", async (context) => {
     const options = { commandTimeoutMs: 3_000, connectTimeoutMs: 60_000 };
-    const { locks, endpoint, silence } = await connect(context, options, { releaseTimeoutMs: 30_000 });
+    const { locks, endpoint, silence } = await connect(context, options, {
+      releaseTimeoutMs: 30_000,
+    });
     await locks.using("earlier", () => undefined);
     silence();
     // Only a startup message contains this text.

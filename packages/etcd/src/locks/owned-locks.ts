@@ -1,4 +1,4 @@
-import type { Clock } from "@holdfast/core";
+import { type Clock, LockError } from "@holdfast/core";
 import {
   type AcquireRequest,
   type Claim,
@@ -9,6 +9,7 @@ import {
   type RenewOutcome,
 } from "@holdfast/core/provider";
 import type { Caller } from "../driver/caller.ts";
+import { withOutcome } from "../protocol/classify-error.ts";
 import type { KeyValue, TxnRequest, TxnResponse } from "../protocol/etcd-client.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { keyOf, storedValue } from "../protocol/stored-value.ts";
@@ -59,7 +60,10 @@ export class OwnedLocks {
 
   async release({ name, holderId }: Claim): Promise<ReleaseOutcome> {
     try {
-      const own = keyOf(holderId, await this.#readHolder(name));
+      const found = await this.#readHolder(name).catch((error: unknown) => {
+        throw withOutcome(error, name, "not-applied");
+      });
+      const own = keyOf(holderId, found);
       if (own === undefined) return "absent";
       const { response, mayBeResent } = await this.#target.caller.run({
         send: ({ client, options }) => client.kv.txn(removeTxn(own), options),
@@ -68,7 +72,8 @@ export class OwnedLocks {
       if (!response.succeeded) return mayBeResent ? "unknown" : "absent";
       this.#revoke(own.lease);
       return "released";
-    } catch {
+    } catch (error) {
+      if (LockError.is(error) && error.outcome === "not-applied") throw error;
       return "unknown";
     }
   }
