@@ -45,6 +45,7 @@ export { renewTogether } from "./provider/renew-together.ts";
 export { sharedState } from "./provider/shared-state.ts";
 export type { Standby, StandbyReport, StandbySchedule } from "./provider/standby.ts";
 export { Tombstones, tombstoneMs } from "./provider/tombstones.ts";
+export { ChurnMap } from "./support/churn-map.ts";
 export { nearestWord } from "./support/nearest-word.ts";
 export { storedName } from "./support/stored-name.ts";
 export {

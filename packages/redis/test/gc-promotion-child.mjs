@@ -2,7 +2,7 @@ import { Session } from "node:inspector/promises";
 import { createLocks } from "@holdfast/core";
 import { redis } from "@holdfast/redis";
 
-/** Runs many concurrent lock cycles, and prints the bytes per lock that survive until a major GC. */
+/** Runs many concurrent lock cycles on new names, and prints the bytes per lock that survive until a major GC. */
 const CALLERS = 64;
 /** Enough cycles for V8 to compile the code and make its pretenuring decisions. */
 const WARM_UP_CYCLES = 40_000;
@@ -11,11 +11,14 @@ const SAMPLE_BYTES = 2_048;
 
 const { OLD_URL: url, OLD_DRIVER: driver } = process.env;
 const locks = createLocks({ provider: redis({ url, driver }) });
+let nameCount = 0;
 
 async function cycle(cycles) {
   let leftCount = cycles;
-  const call = async (_, index) => {
-    for (; leftCount > 0; leftCount -= 1) await (await locks.acquire(`old-${index}`)).release();
+  const call = async () => {
+    for (; leftCount > 0; leftCount -= 1) {
+      await locks.using(`name-${nameCount++}`, () => {});
+    }
   };
   await Promise.all(Array.from({ length: CALLERS }, call));
 }

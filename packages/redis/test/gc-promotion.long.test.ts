@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { type RedisServer, startRedis } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-/** Measured with Node 20: 600 through ioredis, 90 through node-redis. Literals in place of classes made it 1,800. */
+/** Measured with Node 20: 530 through ioredis, 330 through node-redis. There, reading `signal` adds about 2,000. */
 const BYTES_MAX = 1_000;
 
 let server: RedisServer;

@@ -119,7 +119,7 @@ export class Attempt implements TryCall {
 
   #begin(classMs: number): void {
     const { sessions } = this.#host;
-    this.#lock.withdraw = () => this.#giveUp((outcome) => aborted(this.#lock, outcome));
+    this.#lock.withdraw = this.#onAbort;
     this.#request.signal?.addEventListener("abort", this.#onAbort);
     const ready = sessions.ready(classMs);
     if (ready !== undefined) {

@@ -1,4 +1,4 @@
-import type { ReleaseOutcome } from "@holdfast/core/provider";
+import { ChurnMap, type ReleaseOutcome } from "@holdfast/core/provider";
 import type { Session } from "../driver/session.ts";
 import type { HeldLock, LockHost } from "./held-lock.ts";
 
@@ -8,9 +8,9 @@ import type { HeldLock, LockHost } from "./held-lock.ts";
  * by any number of shared requests.
  */
 export class LockTable {
-  readonly #byHolder = new Map<string, HeldLock>();
-  readonly #alone = new Map<string, HeldLock>();
-  readonly #shared = new Map<string, Set<HeldLock>>();
+  readonly #byHolder = new ChurnMap<string, HeldLock>();
+  readonly #alone = new ChurnMap<string, HeldLock>();
+  readonly #shared = new ChurnMap<string, Set<HeldLock>>();
   #permitCount = 0;
 
   /** The number of advisory locks requested or held, including permits. */
@@ -40,7 +40,7 @@ export class LockTable {
   /** Claims the key. Returns false if a conflicting local request has claimed it. */
   claim(lock: HeldLock): boolean {
     const { key, way } = lock;
-    if (this.#alone.has(key) || (way === "alone" && this.#shared.has(key))) return false;
+    if (this.#alone.get(key) || (way === "alone" && this.#shared.get(key))) return false;
     this.#enter(lock);
     return true;
   }

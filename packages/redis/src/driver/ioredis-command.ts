@@ -69,16 +69,18 @@ function driverCommand({ call }: Commands): object | undefined {
 function commandClass(model: object): CommandClass {
   class OwnCommand {
     readonly name: string;
-    readonly resolve: (reply: unknown) => void;
+    /** A function that is assigned to a property, unlike a field, keeps its batch alive until a full collection. */
+    readonly resolve = (reply: unknown): void => this.#succeed(withoutBuffers(reply));
     readonly reject: (error: unknown) => void;
     readonly promise = undefined;
     isTraced = false;
     readonly #command: readonly string[];
+    readonly #succeed: (reply: unknown) => void;
 
     constructor(command: readonly string[], { succeed, fail }: ReplyHandlers) {
       this.name = command[0] as string;
       this.#command = command;
-      this.resolve = (reply) => succeed(withoutBuffers(reply));
+      this.#succeed = succeed;
       this.reject = fail;
     }
 

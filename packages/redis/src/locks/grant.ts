@@ -50,16 +50,10 @@ export function unsupported({ mode, name }: AcquireRequest): LockError {
   });
 }
 
-/** Caches the formatted timestamp, which is the same for every member of a quorum. */
-let since = { wallMs: Number.NaN, text: "" };
-
 /** Formats the part of a lock's value that follows the token: `:since:description`. */
 export function valueTail({ description }: AcquireRequest, clock: Clock): string {
-  const wallMs = Math.trunc(clock.wallMs());
-  if (wallMs !== since.wallMs) {
-    since = { wallMs, text: String(wallMs).padStart(SINCE_DIGITS, "0") };
-  }
-  return `:${since.text}:${description ?? ""}`;
+  const since = String(Math.trunc(clock.wallMs())).padStart(SINCE_DIGITS, "0");
+  return `:${since}:${description ?? ""}`;
 }
 
 /** The error for a request that reached the server after its attempt was abandoned. The request had no effect. */

@@ -49,9 +49,6 @@ export class TokenProposals {
   #serverUs = 0;
   #observedAtMs = 0;
   #last = 0;
-  /** Caches the millisecond part of the last proposal, because formatting a 16-digit number is slow. */
-  #lastMs = 0;
-  #textOfMs = "";
 
   next(connection: RedisConnection | undefined, nowMs: number): Proposal {
     const sinceMs = nowMs - this.#observedAtMs;
@@ -59,16 +56,7 @@ export class TokenProposals {
     if (source === undefined || connection !== source.connection) return NONE;
     if (connection.epoch !== source.epoch || !(sinceMs >= 0 && sinceMs < FRESH_MS)) return NONE;
     this.#last = Math.max(this.#last + 1, Math.floor(this.#serverUs + sinceMs * PACE_US));
-    return new Proposal(this.#textOfLast(), this.#last, source);
-  }
-
-  #textOfLast(): string {
-    const ms = Math.floor(this.#last / 1_000);
-    if (ms !== this.#lastMs) {
-      this.#lastMs = ms;
-      this.#textOfMs = String(ms);
-    }
-    return this.#textOfMs + String(this.#last - ms * 1_000).padStart(3, "0");
+    return new Proposal(String(this.#last), this.#last, source);
   }
 
   /** Records the server time contained in a reply. */

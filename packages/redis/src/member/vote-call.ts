@@ -39,7 +39,7 @@ export class VoteCall implements LockCall<Grant | Refusal | undefined> {
     this.#parts = parts;
     this.#request = request;
     this.#verification = verification;
-    this.#lock = parts.keyspace.keysOf(request.name)[0];
+    this.#lock = parts.keyspace.lock(request.name);
     this.batch = request.restore === undefined ? verification.votes : verification.repairs;
   }
 

@@ -15,9 +15,6 @@ interface KeyspaceOptions {
   readonly lockPrefix?: string | undefined;
 }
 
-/** The size of the key cache. Most names are needed again soon, for the release. */
-const NAMES_KEPT_MAX = 1_024;
-
 /** The keys of a name that all its holders share: lock, fence, queue, waiters. */
 export type NameKeys = readonly [lock: string, fence: string, queue: string, waiters: string];
 
@@ -45,7 +42,6 @@ export class Keyspace {
   readonly #lockPrefix: string;
   readonly #ownPrefix: string;
   readonly #options: KeyspaceOptions;
-  readonly #kept = new Map<string, NameKeys>();
 
   constructor(ownPrefix: string, options: KeyspaceOptions = {}) {
     const { kind = "", fenceTtlMs, keyPrefix = "" } = options;
@@ -92,14 +88,9 @@ export class Keyspace {
   }
 
   keysOf(name: string): NameKeys {
-    const kept = this.#kept.get(name);
-    if (kept !== undefined) return kept;
     const lock = this.lock(name);
     const stem = this.stem(lock);
-    const keys: NameKeys = [lock, this.fence(lock), queueKey(stem), waitersKey(stem)];
-    if (this.#kept.size >= NAMES_KEPT_MAX) this.#kept.clear();
-    this.#kept.set(name, keys);
-    return keys;
+    return [lock, this.fence(lock), queueKey(stem), waitersKey(stem)];
   }
 
   /** Returns the common start of the lock keys of all names with this prefix. */

@@ -60,7 +60,7 @@ class MemoryProvider implements FencedProvider {
   readonly capabilities: typeof CAPABILITIES = CAPABILITIES;
   readonly clock: Clock;
   readonly #identity: string = `memory ${++providerCount}`;
-  readonly #held = new Map<string, Held>();
+  #held = new Map<string, Held>();
   readonly #queues = new Map<string, MemoryQueue>();
   readonly #lossListeners = new Set<(loss: Loss) => void>();
   /** One token counter serves all names, so released names need no state. */
@@ -359,6 +359,8 @@ class MemoryProvider implements FencedProvider {
       this.#sweptToken = largest(this.#sweptToken, held.token);
       this.#held.delete(name);
     }
+    // The old map would keep every later entry alive until a full collection; see `ChurnMap`.
+    this.#held = new Map(this.#held);
     this.#sweepAt = Math.max(NAMES_KEPT_MIN, 2 * this.#held.size);
   }
 }

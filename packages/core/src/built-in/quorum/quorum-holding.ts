@@ -12,6 +12,7 @@ import type {
   Reply,
 } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
+import { ChurnMap } from "../../support/churn-map.ts";
 import type { Timer } from "../../time/clock.ts";
 import type { QuorumMember } from "./quorum-member.ts";
 
@@ -111,7 +112,7 @@ export interface QuorumHolding {
 
 /** A quorum's holdings by holder ID. Holdings that are never released are evicted after expiry. */
 export class QuorumHoldings {
-  readonly #holdings = new Map<string, QuorumHolding>();
+  readonly #holdings = new ChurnMap<string, QuorumHolding>();
   #youngest: QuorumHolding | undefined;
 
   get(holderId: string): QuorumHolding | undefined {
@@ -124,7 +125,7 @@ export class QuorumHoldings {
     this.#youngest = holding;
     this.#holdings.delete(holding.holderId);
     this.#holdings.set(holding.holderId, holding);
-    for (const [holderId, { endsAtMs }] of this.#holdings) {
+    for (const { holderId, endsAtMs } of this.#holdings.values()) {
       if (endsAtMs > nowMs) return;
       this.#holdings.delete(holderId);
     }

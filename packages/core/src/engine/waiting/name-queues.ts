@@ -19,7 +19,7 @@ export class NameQueues implements QueueServices {
   readonly renewer: Renewer;
   readonly minimumHold: MinimumHold;
   readonly reportedCallSites: Set<string> = new Set();
-  readonly #byName = new Map<string, NameQueue>();
+  #byName = new Map<string, NameQueue>();
   /** With a provider that gives no mutual exclusion, every call has its own queue. */
   readonly #perCall: Set<NameQueue> | undefined;
   #sweepAt = NAMES_KEPT_MIN;
@@ -98,7 +98,10 @@ export class NameQueues implements QueueServices {
   #sweep(): void {
     this.#idleCount = 0;
     this.#isSweepDue = false;
-    for (const [name, queue] of this.#byName) if (!queue.isBusy) this.#byName.delete(name);
+    // Deleting from the map would keep the removed queues alive until a full collection; see `ChurnMap`.
+    const busy = new Map<string, NameQueue>();
+    for (const queue of this.#byName.values()) if (queue.isBusy) busy.set(queue.name, queue);
+    this.#byName = busy;
     this.#sweepAt = Math.max(NAMES_KEPT_MIN, 2 * this.#byName.size);
   }
 
