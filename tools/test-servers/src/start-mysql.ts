@@ -32,19 +32,32 @@ interface MysqlOptions {
 
 type Rows = readonly Readonly<Record<string, unknown>>[];
 
-/** Initializes the data directory on the first start, then runs the server with the same pid. */
+/**
+ * Initializes the data directory on the first start, then runs the server with the same pid. MariaDB's directory is
+ * copied from a cache, because creating it takes most of the startup time. MySQL's contains a unique server ID.
+ */
 const START = `
 set -eu
-program=$1 data=$2
-shift 2
+program=$1 data=$2 cache=$3
+shift 3
 mkdir -p "$data/tmp"
 common() {
   "$@" --user="$(id -un)" --datadir="$data/db" --tmpdir="$data/tmp" --innodb-flush-log-at-trx-commit=2 \\
     --loose-innodb-log-file-size=16M --loose-innodb-redo-log-capacity=16M
 }
+install_mariadb() {
+  template=$cache/$({ "$program" --version; id -un; cat "$0"; } | cksum | tr " " -).tar
+  if [ -r "$template" ]; then
+    tar -xpf "$template" -C "$data"
+  else
+    common mariadb-install-db --no-defaults --skip-test-db --skip-name-resolve
+    { mkdir -p "$cache" && part=$(mktemp "$template.XXXXXX") && tar -cf "$part" -C "$data" db &&
+      mv "$part" "$template"; } || true
+  fi
+}
 if ! [ -d "$data/db/mysql" ]; then
   case $program in
-    *mariadbd) common mariadb-install-db --no-defaults --skip-test-db --skip-name-resolve ;;
+    *mariadbd) install_mariadb ;;
     *) common "$program" --no-defaults --initialize-insecure ;;
   esac
 fi
@@ -96,11 +109,12 @@ export async function startMysql(
       "init.sql": INIT,
       ...(certificate && { "cert.pem": certificate.certificatePem, "key.pem": certificate.keyPem }),
     },
-    command: ({ host, port, dataDir, filesDir }, program) => [
+    command: ({ host, port, dataDir, filesDir, cacheDir }, program) => [
       "sh",
       `${filesDir}/start.sh`,
       program,
       dataDir,
+      cacheDir,
       ...Object.entries({
         "bind-address": host,
         port,
