@@ -33,8 +33,7 @@ const repository = [
     include: OUTAGES,
     exclude: LONG,
     env: OFFLINE_ENV,
-    // The long outages also start ZooKeeper, MongoDB and Kubernetes, which need more CPU time.
-    maxConcurrency: isLong ? 7 : 15,
+    maxConcurrency: 20,
   },
   { name: "online", include: ONLINE, exclude: LONG },
   {

@@ -1,11 +1,10 @@
 import type { BackendFixture, Deployment } from "../../tools/backends/dist/index.js";
+import { takingTurns } from "./turns.ts";
 
 type StartOptions = NonNullable<Parameters<BackendFixture["start"]>[0]>;
 
-/** Starting servers takes most of the CPU time of these tests, and would delay the running ones. */
-const STARTING_COUNT_MAX = 2;
-
-const turns: Promise<unknown>[] = Array(STARTING_COUNT_MAX).fill(Promise.resolve());
+/** A server that starts beside many others can miss its time limit, and they delay the running tests. */
+const inTurn = takingTurns(4);
 const shared = new Map<BackendFixture, Promise<Deployment>>();
 
 /** Starts servers for one test. */
@@ -13,11 +12,7 @@ export function startDeployment(
   fixture: BackendFixture,
   options: StartOptions = {},
 ): Promise<Deployment> {
-  const starting = Promise.resolve(turns.shift()).then(() =>
-    fixture.start({ purpose: "outage", ...options }),
-  );
-  turns.push(starting.catch(() => {}));
-  return starting;
+  return inTurn(() => fixture.start({ purpose: "outage", ...options }));
 }
 
 /**

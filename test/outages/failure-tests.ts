@@ -1,17 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, describe, type TestContext, test } from "vitest";
+import { describe, type TestContext, test } from "vitest";
 import { type BackendFixture, timeLimitsOf } from "../../tools/backends/dist/index.js";
 import { CALLERS, type Scene, type Steps } from "./callers.ts";
 import { openClient } from "./clients.mjs";
-import { stopSharedDeployments } from "./deployments.ts";
 import { FAILURES, type Failure } from "./failures.ts";
 import { BusyThread } from "./holders.ts";
 import { Lag } from "./lag.ts";
+import { takingTurns } from "./turns.ts";
 
 /** How long the old waiters wait before the failure. Some backends wait differently after a few seconds. */
 const LEAD_MS = 10_000;
 const TTLS_MS = [3_000, 10_000, 60_000];
-const TIMEOUT_MS = 600_000;
+/** Includes the wait for a turn. */
+const TIMEOUT_MS = 3_600_000;
+const CLEANUP_MS_MAX = 120_000;
+/** The callers and proxies of all tests share one thread, which more tests would overload. */
+const inTurn = takingTurns(5);
 const GUARANTEES = { served: "G-19 G-22", refused: "G-20 G-21 G-22", silent: "G-20 G-22" };
 
 /** A backend under test. */
@@ -32,7 +36,6 @@ interface Case {
 
 /** Defines one test per backend and failure, which runs every caller with every TTL and kind of client. */
 export function defineFailureTests(targets: readonly Target[]): void {
-  afterAll(stopSharedDeployments);
   describe.concurrent("partial failures", () => {
     for (const failure of FAILURES) {
       for (const target of targets) {
@@ -40,7 +43,9 @@ export function defineFailureTests(targets: readonly Target[]): void {
         if (outages === undefined || failure.appliesTo?.(outages) === false) continue;
         if (target.failureIds?.includes(failure.id) === false) continue;
         const title = `${GUARANTEES[failure.service]} ${id}: ${failure.title}`;
-        test(title, { timeout: TIMEOUT_MS }, (context) => run(target, failure, context));
+        test(title, { timeout: TIMEOUT_MS }, (context) =>
+          inTurn(() => run(target, failure, context)),
+        );
       }
     }
   });
@@ -51,7 +56,7 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
   const profile = fixture.outages ?? context.skip("the fixture has no outage profile");
   // Vitest runs these callbacks in reverse order.
   const own = (resource: AsyncDisposable): void =>
-    context.onTestFinished(async () => await resource[Symbol.asyncDispose](), TIMEOUT_MS);
+    context.onTestFinished(async () => await resource[Symbol.asyncDispose](), CLEANUP_MS_MAX);
   const incident = await failure.prepare({ fixture, profile, own });
   if (typeof incident === "string") return context.skip(incident);
   const { rivalUrl: url } = incident;

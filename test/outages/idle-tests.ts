@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, test } from "vitest";
 import type { BackendFixture } from "../../tools/backends/dist/index.js";
 import { connect } from "./clients.mjs";
+import { deploymentBehindProxies } from "./deployments.ts";
 import { slowConnections } from "./scenarios.ts";
 
 /** Long enough for a client to notice a reset. Its next attempt then needs no cleanup that keeps reconnecting. */
@@ -10,19 +11,16 @@ const RESET_MS = 500;
 const RECONNECT_MS = 5_000;
 /** Longer than the default `connectTimeoutMs`. */
 const IDLE_MS = 11_000;
-/** On a busy machine, a single attempt can time out by chance. */
-const RUN_COUNT_MAX = 3;
 
 /** Defines a test of G-15 for a process that never retries, such as one that runs a scheduled job. */
 export function defineIdleTests(fixtures: readonly BackendFixture[]): void {
   describe.concurrent("G-15 an occasional single attempt waits for a slow connection", () => {
     for (const fixture of fixtures) {
-      test(fixture.id, { timeout: 240_000 }, async (context) => {
+      test(fixture.id, { timeout: 600_000 }, async (context) => {
         const profile = fixture.outages ?? context.skip("the fixture has no outage profile");
         const own = (resource: AsyncDisposable): void =>
           context.onTestFinished(async () => await resource[Symbol.asyncDispose]());
-        const deployment = await fixture.start({ purpose: "outage" });
-        own(deployment);
+        const deployment = await deploymentBehindProxies(fixture, own);
         const outage = await slowConnections({ deployment, profile, own });
         if (typeof outage === "string") return context.skip(outage);
         await using locks = await connect(outage.url);
@@ -34,16 +32,12 @@ export function defineIdleTests(fixtures: readonly BackendFixture[]): void {
         await sleep(RESET_MS);
         await attempt(10_000);
 
-        let result: unknown;
-        for (let count = 0; count < RUN_COUNT_MAX && result !== "ran"; count += 1) {
-          await sleep(RECONNECT_MS);
-          // A load balancer closes the idle connections.
-          await outage.begin();
-          await sleep(IDLE_MS);
-          // PostgreSQL and ZooKeeper need another session for this TTL.
-          result = await attempt(30_000);
-        }
-        context.expect(result).toBe("ran");
+        await sleep(RECONNECT_MS);
+        // A load balancer closes the idle connections.
+        await outage.begin();
+        await sleep(IDLE_MS);
+        // PostgreSQL and ZooKeeper need another session for this TTL.
+        context.expect(await attempt(30_000)).toBe("ran");
       });
     }
   });

@@ -8,9 +8,10 @@ import {
   timeLimitsOf,
   withOptions,
 } from "../../tools/backends/dist/index.js";
-import { until } from "../../tools/test-servers/dist/index.js";
 import { Application } from "./application.ts";
 import { connect } from "./clients.mjs";
+import { startDeployment } from "./deployments.ts";
+import { Lag } from "./lag.ts";
 import { type Outage, type Sample, SCENARIOS, type Scenario, type Setting } from "./scenarios.ts";
 
 /** Two providers, so that each also waits for the other's locks. The server reports their sum. */
@@ -30,6 +31,7 @@ interface Run extends Setting {
   readonly outage: Outage;
   readonly applications: readonly Application[];
   readonly clients: readonly SharedClient[];
+  readonly lag: Lag;
   readonly context: TestContext;
 }
 
@@ -43,7 +45,7 @@ export interface Target {
 
 /** Defines a test of G-14 and G-15 for the scenarios of every target. Each test starts its own servers. */
 export function defineOutageTests(targets: readonly Target[], outageMs: number): void {
-  const timeout = outageMs + 4 * SETUP_MS_MAX;
+  const timeout = outageMs + 10 * SETUP_MS_MAX;
   describe.concurrent("G-14 G-15 the footprint is bounded and a running process recovers", () => {
     for (const scenario of SCENARIOS) {
       for (const target of targets) {
@@ -73,10 +75,12 @@ async function start(
   // Vitest runs these callbacks in reverse order.
   const own = (resource: AsyncDisposable): void =>
     context.onTestFinished(async () => await resource[Symbol.asyncDispose]());
-  const deployment = await fixture.start({ purpose: "outage", outage: scenario.serverOutage });
+  const deployment = await startDeployment(fixture, { outage: scenario.serverOutage });
   own(deployment);
   const outage = await scenario.prepare({ deployment, profile, own });
   if (typeof outage === "string") return context.skip(outage);
+  const lag = new Lag();
+  own(lag);
   const applications: Application[] = [];
   const clients: SharedClient[] = [];
   for (let index = 0; index < APPLICATION_COUNT; index += 1) {
@@ -92,8 +96,19 @@ async function start(
     own(application);
     applications.push(application);
   }
-  await untilAllServed(applications, SETUP_MS_MAX);
-  return { fixture, deployment, profile, own, scenario, outage, applications, clients, context };
+  await untilAllServed(applications, lag);
+  return {
+    fixture,
+    deployment,
+    profile,
+    own,
+    scenario,
+    outage,
+    applications,
+    clients,
+    lag,
+    context,
+  };
 }
 
 /** G-14: runs the outage and compares the largest footprint with the documented limits. */
@@ -107,7 +122,7 @@ async function checkFootprint(run: Run, outageMs: number): Promise<void> {
     while (performance.now() - begunAtMs < outageMs) {
       await sleep(SAMPLE_EVERY_MS);
       samples.push(await (outage.footprint?.() ?? profile.footprint(deployment)));
-      if (allowsOtherRequests) await useClients(run.clients, USE_MS_MAX);
+      if (allowsOtherRequests) await useClients(run, USE_MS_MAX);
     }
     const served = applications.map((one) => one.callersServedSince(begunAtMs + ONSET_MS));
     if (!scenario.staysUsable) {
@@ -145,73 +160,74 @@ function limitsOf(
 }
 
 /** G-15: once a new provider has acquired a lock, the running ones must follow within the documented time. */
-async function checkRecovery({
-  fixture,
-  outage,
-  applications,
-  clients,
-  context,
-}: Run): Promise<void> {
-  await retry("a new provider acquires a lock", SETUP_MS_MAX, async (signal) => {
-    await using locks = await connect(outage.url);
-    await locks.using(crypto.randomUUID(), () => {}, { signal });
-  });
+async function checkRecovery(run: Run): Promise<void> {
+  const { fixture, outage, applications, lag, context } = run;
+  await retry(
+    lag,
+    { goal: "a new provider acquires a lock", limitMs: SETUP_MS_MAX },
+    async (signal) => {
+      await using locks = await connect(outage.url);
+      await locks.using(crypto.randomUUID(), () => {}, { signal });
+    },
+  );
   const possibleAtMs = performance.now();
   await Promise.all(
     applications.map(({ locks }) =>
-      retry("G-15 a running provider acquires a lock", timeLimitsOf(fixture).recoveryMs, (signal) =>
-        locks.using(crypto.randomUUID(), () => {}, { signal }),
+      retry(
+        lag,
+        {
+          goal: "G-15 a running provider acquires a lock",
+          limitMs: timeLimitsOf(fixture).recoveryMs,
+        },
+        (signal) => locks.using(crypto.randomUUID(), () => {}, { signal }),
       ),
     ),
   );
   await context.annotate(`recovered in ${Math.round(performance.now() - possibleAtMs)} ms`);
-  await useClients(clients, SETUP_MS_MAX);
+  await useClients(run, SETUP_MS_MAX);
   // A name that was held when the outage began may stay locked, for new processes too, until its TTL has passed.
-  await untilAllServed(applications, SETUP_MS_MAX);
+  await untilAllServed(applications, lag);
 }
 
 /** G-14: a request of the application must succeed on every shared client, without a retry. */
-async function useClients(clients: readonly SharedClient[], timeoutMs: number): Promise<void> {
-  const done = new AbortController();
-  const timeout = sleep(timeoutMs, undefined, { signal: done.signal }).then(() => {
-    throw new Error(`not within ${timeoutMs} ms: G-14 the application uses its own client`);
-  });
-  try {
-    await Promise.race([Promise.all(clients.map((client) => client.use?.())), timeout]);
-  } finally {
-    done.abort();
+async function useClients({ clients, lag }: Run, limitMs: number): Promise<void> {
+  const requests = Promise.all(clients.map((client) => client.use?.()));
+  await lag.within(limitMs, "G-14 the application uses its own client", requests);
+}
+
+async function untilAllServed(applications: readonly Application[], lag: Lag): Promise<void> {
+  const sinceMs = performance.now();
+  const endsAtMs = sinceMs - lag.totalMs + SETUP_MS_MAX;
+  while (!applications.every((one) => one.areAllServedSince(sinceMs))) {
+    if (performance.now() - lag.totalMs > endsAtMs) {
+      const errors = applications.map(({ lastError }) => lastError).join("; ");
+      throw new Error(`not within ${SETUP_MS_MAX} ms: every caller acquires its lock; ${errors}`);
+    }
+    await sleep(100);
   }
 }
 
-async function untilAllServed(
-  applications: readonly Application[],
-  timeoutMs: number,
-): Promise<void> {
-  const sinceMs = performance.now();
-  const areServed = () => applications.every((one) => one.areAllServedSince(sinceMs));
-  await until("every caller acquires its lock", areServed, timeoutMs).catch((error: Error) => {
-    throw new Error(
-      `${error.message}; ${applications.map(({ lastError }) => lastError).join("; ")}`,
-    );
-  });
-}
-
-/** Repeats `attempt` until it succeeds. Rejects with the last errors after `timeoutMs`. */
+/** Repeats `attempt` until it succeeds. Rejects with the last errors once the limit and the lag have passed. */
 async function retry(
-  goal: string,
-  timeoutMs: number,
+  lag: Lag,
+  { goal, limitMs }: { readonly goal: string; readonly limitMs: number },
   attempt: (signal: AbortSignal) => Promise<unknown>,
 ): Promise<void> {
-  const signal = AbortSignal.timeout(timeoutMs);
+  const stop = new AbortController();
   const errors = new Set<string>();
-  while (!signal.aborted) {
-    try {
-      await attempt(signal);
-      return;
-    } catch (error) {
-      errors.add(String(error));
-      await sleep(100);
+  async function repeat(): Promise<void> {
+    while (!stop.signal.aborted) {
+      try {
+        await attempt(stop.signal);
+        return;
+      } catch (error) {
+        errors.add(String(error));
+        await sleep(100);
+      }
     }
   }
-  throw new Error(`not within ${timeoutMs} ms: ${goal}; ${[...errors].slice(-2).join("; ")}`);
+  await lag.within(limitMs, goal, repeat()).catch((error: Error) => {
+    stop.abort();
+    throw new Error(`${error.message}; ${[...errors].slice(-2).join("; ")}`);
+  });
 }
