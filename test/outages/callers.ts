@@ -262,7 +262,7 @@ async function singleAttempt(cell: Cell): Promise<Steps> {
   // Rejects with WAIT_TIMEOUT if the free lock is reported as held.
   const attempt = () => locks.using(name, () => {}, { ttlMs, waitMs: 0 });
   return {
-    before: attempt,
+    before: () => locks.using(name, () => {}, { ttlMs, unavailableMs: PATIENT_MS }),
     async during() {
       if (cell.service === "served")
         return succeeds(cell, "G-19 the attempt must succeed", attempt);
