@@ -36,7 +36,7 @@ async function send({ port }: Instance, method: string, editor: string): Promise
   const options = { method, headers: { "editor-id": editor } };
   let status = 503;
   for (let count = 0; count < 5 && status === 503; count += 1) {
-    ({ status } = await fetch(`http://127.0.0.1:${port}/documents/7`, options));
+    ({ status } = await fetch(`http://127.0.0.1:${port}/documents/7?editor=${editor}`, options));
   }
   return status;
 }
@@ -82,4 +82,27 @@ test("the work runs without its lock while the server is down", async () => {
   const program = programOf("isOutage", ["connectLocks()", `connectLocks("${redis.url}")`]);
   const { stdout } = await promisify(execFile)(process.execPath, [program]);
   expect(stdout).toBe("rendered\n");
+});
+
+test("a failed set of owned locks is rolled back, except for the names held before", async () => {
+  const scenario = `
+    await locks.owned("d", "rival").acquire();
+    await acquireNames(["b"], "cart", 0);
+    console.log(await acquireNames(["e", "d", "c", "b", "a", "a"], "cart", 0).catch(({ code }) => code));
+    for await (const { name } of locks.list()) console.log(name);
+    const work = async (names, owner) => {
+      await acquireNames(names, owner, 60_000);
+      for (const name of names) console.log(await locks.owned(name, owner).release());
+    };
+    await Promise.all([work(["x", "y"], "one"), work(["y", "x"], "two")]);`;
+  const call = 'await acquireNames(["stock/9", "stock/4"], crypto.randomUUID(), 5_000);';
+  const program = programOf("acquireNames", [call, scenario]);
+  const env = { ...process.env, HOLDFAST_URL: "memory:" };
+  const { stdout } = await promisify(execFile)(process.execPath, [program], { env });
+  expect(stdout.trim().split("\n").sort()).toEqual([
+    "WAIT_TIMEOUT",
+    "b",
+    "d",
+    ...Array(4).fill("released"),
+  ]);
 });
