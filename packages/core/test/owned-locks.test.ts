@@ -222,3 +222,41 @@ test("work that close() drains can release its owned lock, but not acquire anoth
   await lease.release();
   await closing;
 });
+
+test("an array of names is rejected without advice that takes no owner", () => {
+  expect(() => setUp().locks.owned(["a", "b"] as never, "a")).toThrow(
+    /each with the same owner, in sorted order$/,
+  );
+});
+
+test("an incarnation lasts through an owner's extensions, and does not select its next grant", async () => {
+  const { locks } = setUp();
+  const lock = locks.owned("cart", "a");
+  await lock.acquire();
+  const { incarnation = "" } = await locks.inspect("cart");
+  await lock.acquire();
+  expect(await locks.inspect("cart")).toMatchObject({ incarnation });
+  await lock.release();
+  await lock.acquire();
+  expect(await locks.breakLock("cart", { incarnation })).toBe(false);
+});
+
+test("a late grant is not requested again after its call has ended", async () => {
+  const { clock, locks, provider } = setUp();
+  const original = provider.tryAcquire.bind(provider);
+  const sent = vi.spyOn(provider, "tryAcquire").mockImplementation(async (request) => {
+    const response = await original(request);
+    await after(clock, 8_000);
+    return response;
+  });
+  const [lock, hangUp] = [locks.owned("cart", "a"), new AbortController()];
+  const aborted = expect(lock.acquire({ signal: hangUp.signal })).rejects.toMatchObject({
+    code: "ABORTED",
+  });
+  await clock.advance(100);
+  hangUp.abort();
+  await aborted;
+  expect(await lock.release()).toBe("released");
+  await clock.advance(9_000);
+  expect(sent).toHaveBeenCalledTimes(1);
+});

@@ -121,9 +121,9 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     const { mode, share } = request;
     if (mode !== "exclusive") return Promise.reject(unsupported(request));
     if (share !== undefined) return this.#sharing.tryAcquire(request);
-    return this.#runner.runBatched(
-      new AcquireCall(this.#acquiring, request, this.#proposal(request)),
-    );
+    const call = new AcquireCall(this.#acquiring, request, this.#proposal(request));
+    // A batch is resent after NOSCRIPT, including its aborted calls. No tombstone would stop that of an owner.
+    return request.isOwned ? this.#runner.run(call) : this.#runner.runBatched(call);
   }
 
   /** Returns the token to propose, or undefined if fencing is disabled. */

@@ -1,4 +1,4 @@
-import { createLocks, type Locks, listLocks } from "@holdfast/core";
+import { createLocks, type Locks, listLocks, systemClock } from "@holdfast/core";
 import { type RedisServer, startRedis } from "@holdfast/test-servers";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { redis } from "../src/index.ts";
@@ -66,3 +66,27 @@ test("with an empty lockPrefix, the internal keys of another provider are not li
   await using _lease = await plain.acquire("a", { shared: true });
   expect(await namesOf(mixed)).toEqual([]);
 });
+
+test.each([true, false])(
+  "an incarnation selects one grant of an owner, with fencing: %s",
+  async (fencing) => {
+    // The time and description are the same for both grants.
+    const clock = { ...systemClock, wallMs: () => 1e12 };
+    await using locks = createLocks({
+      provider: redis({ url: server.url, fencing, clock }),
+      clock,
+    });
+    const lock = locks.owned("owned", "a");
+    await lock.acquire({ ttlMs: 300_000 });
+    const { incarnation = "" } = await locks.inspect("owned");
+    await lock.acquire({ description: "again" });
+    expect(await locks.inspect("owned")).toMatchObject({ incarnation });
+    await lock.release();
+    expect(typeof (await lock.acquire({ ttlMs: 300_000 })).fencingToken).toBe(
+      fencing ? "bigint" : "undefined",
+    );
+    expect(await locks.breakLock("owned", { incarnation })).toBe(false);
+    const { incarnation: current = "" } = await locks.inspect("owned");
+    expect(await locks.breakLock("owned", { incarnation: current })).toBe(true);
+  },
+);

@@ -60,7 +60,8 @@ export interface Claim {
    * Marks a request for an owned lock, and is sent only to an `ownable` provider. Any process may send requests with this
    * `holderId`, concurrently and also after a release. An acquire by the current holder keeps the token and lasts for
    * at least `ttlMs`, and no request shortens the lock. Keep no state for it: core sends no cleanup, and may never
-   * release it. Core sends such a renewal alone.
+   * release it. Core sends such a renewal alone. Once the `signal` of an acquire has aborted, start no request that could
+   * take the lock. Each grant needs its own `incarnation`, although the `holderId` is the same.
    */
   readonly isOwned?: boolean;
 }

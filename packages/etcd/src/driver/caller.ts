@@ -1,5 +1,6 @@
 import type { Clock } from "@holdfast/core";
 import {
+  abortedError,
   closedError,
   type Fault,
   faultError,
@@ -27,6 +28,8 @@ export interface Sending extends Route {
 export interface Call<Response> {
   send(sending: Sending): Promise<Response>;
   readonly lockName?: string | undefined;
+  /** Prevents any further sending. A request in flight is still awaited. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface Answer<Response> {
@@ -156,6 +159,7 @@ export class Caller {
   ): Promise<Answer<Response> | Failed> {
     for (let loginCount = 0; ; loginCount += 1) {
       this.assertOpen(call.lockName);
+      if (call.signal?.aborted) throw abortedError("etcd", call);
       const sentAtMs = this.#clock.monotonicMs();
       const outcome = await this.#try(call, { client, sentAtMs });
       if (!("fault" in outcome)) return { ...outcome, sentAtMs };

@@ -29,14 +29,16 @@ const SECOND_MS = 1_000;
 /** An owner never queues, so all owners of a name can use one key. */
 const KEY = "owned";
 /** Each conflict means that another request has changed the lock, usually one of the same owner. */
-const TRY_COUNT_MAX = 8;
+const TRY_COUNT_MAX = 64;
 
 /**
- * Owned locks, without state in this process. The key is on a lease of its own, which is never kept alive. An extension
+ * Owned locks, with no state in this process between calls. The key is on a lease of its own, which is never kept alive. An extension
  * moves the key to a new lease, which ends no sooner than the lease that it replaces.
  */
 export class OwnedLocks {
   readonly #target: OwnedTarget;
+  /** The transactions in flight that create a key, with their holder IDs. */
+  readonly #creations = new Map<Promise<unknown>, string>();
 
   constructor(target: OwnedTarget) {
     this.#target = target;
@@ -59,6 +61,9 @@ export class OwnedLocks {
   }
 
   async release({ name, holderId }: Claim): Promise<ReleaseOutcome> {
+    // A read does not wait for an earlier write to commit, such as that of a call which was just aborted.
+    const creations = [...this.#creations].filter(([, id]) => id === holderId);
+    await Promise.allSettled(creations.map(([creation]) => creation));
     try {
       const found = await this.#readHolder(name).catch((error: unknown) => {
         throw withOutcome(error, name, "not-applied");
@@ -83,11 +88,17 @@ export class OwnedLocks {
     claim: Claim,
     create: (() => Promise<Proof | undefined>) | undefined,
   ): Promise<Proof | undefined> {
+    const startedAtMs = this.#target.clock.monotonicMs();
+    let first: readonly KeyValue[] | undefined;
     for (let tryCount = 0; tryCount < TRY_COUNT_MAX; tryCount += 1) {
       const found = await this.#readHolder(claim.name);
+      first ??= found;
       const own = keyOf(claim.holderId, found);
       if (own === undefined && (found.length > 0 || create === undefined)) return undefined;
-      const proof = await (own === undefined ? create?.() : this.#extend(claim, own));
+      const grantedAfterMs = own && hasLeaseSince(own, first[0]) ? startedAtMs : undefined;
+      const proof = await (own === undefined
+        ? create?.()
+        : this.#extend(claim, own, grantedAfterMs));
       if (proof !== undefined) return proof;
     }
     const text = `${TRY_COUNT_MAX} attempts conflicted with other requests for this lock; retry`;
@@ -100,23 +111,39 @@ export class OwnedLocks {
     const { name, holderId } = request;
     const subject = { keyspace, name, holderId, key: keyspace.key(name, KEY) };
     const { id, ...validity } = await this.#grantLease(request);
-    const response = await this.#txn(
-      name,
-      acquireTxn(subject, { id }, storedValue(request, clock)),
-    );
+    const txn = acquireTxn(subject, { id }, storedValue(request, clock));
+    const creation = this.#txn(name, txn, request.signal);
+    this.#creations.set(creation, holderId);
+    const response = await creation
+      .catch((error: unknown) => {
+        if (LockError.is(error) && error.code === "ABORTED") this.#revoke(id);
+        throw error;
+      })
+      .finally(() => this.#creations.delete(creation));
     if (response.succeeded) return { ...validity, fencingToken: BigInt(response.header.revision) };
     // A resent transaction finds the key of its first copy.
     if (response.responses[0]?.response_range?.kvs[0]?.lease !== id) this.#revoke(id);
     return undefined;
   }
 
-  /** Always moves the key, so that a delayed move to a shorter lease fails. */
-  async #extend(claim: Claim, own: KeyValue): Promise<Proof | undefined> {
+  /**
+   * Moves the key, so that a delayed move to a shorter lease fails. That is unnecessary if its lease was granted for long
+   * enough during this call, after `grantedAfterMs`.
+   */
+  async #extend(
+    claim: Claim,
+    own: KeyValue,
+    grantedAfterMs: number | undefined,
+  ): Promise<Proof | undefined> {
+    const proof = { validMs: claim.ttlMs, fencingToken: BigInt(own.create_revision) };
     const { name } = claim;
     const { response } = await this.#target.caller.run({
       send: ({ client, options }) => client.leaseClient.leaseTimeToLive({ ID: own.lease }, options),
       lockName: name,
     });
+    if (grantedAfterMs !== undefined && Number(response.grantedTTL) * SECOND_MS >= claim.ttlMs) {
+      return { ...proof, sentAtMs: grantedAfterMs };
+    }
     // The server rounds the remaining time down.
     const ttlMs = Math.max(claim.ttlMs, (Number(response.TTL) + 1) * SECOND_MS);
     const { id, sentAtMs } = await this.#grantLease({ ...claim, ttlMs });
@@ -125,7 +152,7 @@ export class OwnedLocks {
     const isMoved = succeeded || (await this.#readHolder(name))[0]?.lease === id;
     this.#revoke(isMoved ? own.lease : id);
     if (!isMoved) return undefined;
-    return { sentAtMs, validMs: claim.ttlMs, fencingToken: BigInt(own.create_revision) };
+    return { ...proof, sentAtMs };
   }
 
   /** Returns the key of the holder, or nothing if the lock is free. */
@@ -147,10 +174,11 @@ export class OwnedLocks {
     return { id: response.ID, sentAtMs, validMs: ttlMs };
   }
 
-  async #txn(lockName: string, txn: TxnRequest): Promise<TxnResponse> {
+  async #txn(lockName: string, txn: TxnRequest, signal?: AbortSignal): Promise<TxnResponse> {
     const { response } = await this.#target.caller.run({
       send: ({ client, options }) => client.kv.txn(txn, options),
       lockName,
+      signal,
     });
     return response;
   }
@@ -164,4 +192,13 @@ export class OwnedLocks {
       }),
     );
   }
+}
+
+/**
+ * Whether the key's lease was granted after `earlier` was read. An extension reads the key before it obtains its lease, so
+ * the second write after that read proves it.
+ */
+function hasLeaseSince(key: KeyValue, earlier: KeyValue | undefined): boolean {
+  const versionBefore = earlier?.create_revision === key.create_revision ? earlier.version : 0;
+  return Number(key.version) >= Number(versionBefore) + 2;
 }

@@ -51,6 +51,8 @@ export interface KeyValue {
   readonly key: Buffer;
   readonly value: Buffer;
   readonly create_revision: string;
+  /** The number of writes since the key was created. */
+  readonly version?: string;
   /** The lease ID, or `0` if the key has no lease. */
   readonly lease: string;
 }
@@ -139,6 +141,8 @@ interface LeaseGrantResponse {
 interface TimeToLiveResponse {
   /** Remaining seconds, rounded down, or -1 if the lease does not exist. */
   readonly TTL: string;
+  /** The seconds for which the lease was granted. */
+  readonly grantedTTL?: string;
 }
 
 export interface KeepAliveResponse {

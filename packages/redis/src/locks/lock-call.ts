@@ -53,8 +53,13 @@ export class AcquireCall implements LockCall<Grant | Refusal> {
     this.#proposal = proposal;
   }
 
+  /** An owner's grant always has a token, because nothing else distinguishes it from the owner's next grant. */
+  get #hasToken(): boolean {
+    return this.#proposal !== undefined || this.#request.isOwned === true;
+  }
+
   get script(): Script {
-    return this.#proposal ? this.#parts.keyspace.scripts.acquire : ACQUIRE_UNFENCED;
+    return this.#hasToken ? this.#parts.keyspace.scripts.acquire : ACQUIRE_UNFENCED;
   }
 
   get batch(): BatchHeader {
@@ -62,7 +67,7 @@ export class AcquireCall implements LockCall<Grant | Refusal> {
   }
 
   get letter(): string {
-    return this.#proposal === undefined ? "u" : "a";
+    return this.#hasToken ? "a" : "u";
   }
 
   get lockName(): string {
@@ -95,7 +100,7 @@ export class AcquireCall implements LockCall<Grant | Refusal> {
     const request = this.#request;
     const tail = valueTail(request, this.#parts.clock);
     operands.push(`${request.holderId}:`, String(request.ttlMs), tail);
-    if (this.#proposal !== undefined) operands.push(this.#proposal.text);
+    if (this.#hasToken) operands.push(this.#proposal?.text ?? "");
   }
 
   decode(response: CommandResponse): Grant | Refusal {

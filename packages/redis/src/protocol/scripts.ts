@@ -273,11 +273,14 @@ const OURS = `'^([%w_-]+):(%d*):(${"%d".repeat(SINCE_DIGITS)}):(.*)$'`;
 
 /**
  * An incarnation identifies one acquisition without revealing the holder ID that could release it. It is a hash of
- * that ID, so raising the token does not change it. For another library's lock, the whole value is hashed.
+ * that ID, so raising the token does not change it. The whole value is hashed for another library's lock, and for
+ * an owner, whose ID is the same for all of its grants.
  */
 const INCARNATION = `
 local function incarnation(value)
-  return redis.sha1hex(string.match(value, ${OURS}) or value)
+  local id = string.match(value, ${OURS})
+  local isOwner = id and #id == 45 and string.sub(id, 1, 2) == 'o-'
+  return redis.sha1hex(not isOwner and id or value)
 end`;
 
 /** Limits INSPECT to a few milliseconds of server time. */

@@ -21,13 +21,14 @@ import type {
 import { Tombstones } from "../../provider/tombstones.ts";
 import { checkKeys } from "../../support/validation.ts";
 import { type Clock, systemClock } from "../../time/clock.ts";
+import { sleep } from "../../time/waits.ts";
 import { admits } from "./admission.ts";
 import { withLockName } from "./file-calls.ts";
 import { accessFindings, defaultRoot, prepareRoot } from "./folders.ts";
 import { FreshGrants } from "./fresh-grants.ts";
 import { formatNote, holdersIn, listFolder, stateOf } from "./inspection.ts";
-import { hashOf, identityOf } from "./lock-record.ts";
-import { acquireOwned, extendOwned } from "./owned-records.ts";
+import { hashOf, identityOf, type LockRecord } from "./lock-record.ts";
+import { acquireOwned, DECISION_MS_MAX, extendOwned, isUndecided } from "./owned-records.ts";
 import { removeOwnerLine } from "./owner-process.ts";
 import { type RecordRequest, RecordStore, type StoredRecord } from "./record-store.ts";
 import { Reservations } from "./reservations.ts";
@@ -61,6 +62,9 @@ const CAPABILITIES = {
   sharing: "counted",
 } as const satisfies Capabilities;
 
+/** The delay between an owner's attempts while a race for the lock is undecided. */
+const DECISION_POLL_MS = 2;
+
 /** Shared by all file providers of the process, because a late request can arrive through any of them. */
 const tombstones = new Tombstones();
 
@@ -82,12 +86,7 @@ class FileProvider implements FencedProvider {
   }
 
   tryAcquire(request: AcquireRequest): Reply<Grant | Refusal> {
-    try {
-      this.#assertUsable(request);
-      return this.#attempt(request);
-    } catch (error) {
-      return Promise.reject(withLockName(error, request.name));
-    }
+    return this.#tryAcquire(request, undefined);
   }
 
   async renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
@@ -153,8 +152,10 @@ class FileProvider implements FencedProvider {
     const store = this.#storeOf(name);
     const holders = holdersIn(store.removeAbandoned(store.list()));
     if (incarnation !== "any" && incarnation !== String(holders[0]?.token)) return false;
-    const targets = new Set(holders.map(identityOf));
-    return store.release((record) => targets.has(identityOf(record)));
+    // An owner's next grant has the same identity.
+    const grantOf = (record: LockRecord): string => `${identityOf(record)}.${record.token}`;
+    const targets = new Set(holders.map(grantOf));
+    return store.release((record) => targets.has(grantOf(record)));
   }
 
   async ping(): Promise<void> {
@@ -194,7 +195,17 @@ class FileProvider implements FencedProvider {
     return new RecordStore(this.#root, name, this.clock);
   }
 
-  #attempt(request: AcquireRequest): Grant | Refusal {
+  #tryAcquire(request: AcquireRequest, startedAtMs: number | undefined): Reply<Grant | Refusal> {
+    try {
+      this.#assertUsable(request);
+      return this.#attempt(request, startedAtMs);
+    } catch (error) {
+      return Promise.reject(withLockName(error, request.name));
+    }
+  }
+
+  /** `startedAtMs` is the time of the request's first attempt, if this is a later one. */
+  #attempt(request: AcquireRequest, startedAtMs: number | undefined): Reply<Grant | Refusal> {
     const { name, holderId, ttlMs, share, freeOnExit, isOwned } = request;
     const store = this.#storeOf(name);
     // The reservations are those of this process's waiting leases.
@@ -217,6 +228,10 @@ class FileProvider implements FencedProvider {
       const validUntilMs = sentAtMs + ttlMs;
       if (!isOwned) this.#freshGrants.add(holderId, { name, file: store.lastFile, validUntilMs });
       return { granted: true, name, holderId, fencingToken, ttlMs, sentAtMs, validMs: ttlMs };
+    }
+    const firstAtMs = startedAtMs ?? sentAtMs;
+    if (isOwned && sentAtMs - firstAtMs < DECISION_MS_MAX && isUndecided(others)) {
+      return sleep(this.clock, DECISION_POLL_MS).then(() => this.#tryAcquire(request, firstAtMs));
     }
     const delaysMs = others.map(({ remainingMs }) => remainingMs);
     if (reservations?.reserve(request, others)) delaysMs.push(reservations.refreshMs);

@@ -1,7 +1,7 @@
 import fs, { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { applySpies, temporaryFolder } from "../../../test/modelled-platform.ts";
-import { manualClock } from "../../index.ts";
+import { createLocks, file, manualClock } from "../../index.ts";
 import { systemClock } from "../../time/clock.ts";
 import { admits } from "./admission.ts";
 import { hashOf, identityOf } from "./lock-record.ts";
@@ -191,4 +191,49 @@ test("G-01 requests in the same clock step write different files, and do not pus
   const [second] = store.list() as [StoredRecord];
   expect(second.file).not.toBe(first.file);
   expect(second.endsAtMs).toBe(first.endsAtMs);
+});
+
+/** An owned lock, and the record of a rival that has not committed yet. */
+function besideUncommittedRival() {
+  const [clock, folder] = [manualClock(), temporaryFolder()];
+  const store = new RecordStore(folder, "cart", clock);
+  acquireOwned(store, OTHER, isFree);
+  const rival = store.lastFile;
+  writeFileSync(rival, readFileSync(rival, "utf8").replace("confirmed\n", ""));
+  return {
+    clock,
+    rival,
+    lock: createLocks({ provider: file({ folder, clock }) }).owned("cart", "a"),
+  };
+}
+
+test("an owner is not refused because of a record that its rival rolls back", async () => {
+  const { clock, rival, lock } = besideUncommittedRival();
+  const attempt = lock.tryAcquire();
+  await clock.advance(100);
+  rmSync(rival);
+  await clock.advance(100);
+  expect(await attempt).toBeDefined();
+});
+
+test("G-01 an owner is refused within a second if its rival never confirms a record", async () => {
+  const { clock, lock } = besideUncommittedRival();
+  const attempt = lock.tryAcquire();
+  await clock.advance(1_100);
+  expect(await attempt).toBeUndefined();
+});
+
+test("breakLock spares a grant that the same owner obtains during the call", async () => {
+  const folder = temporaryFolder();
+  const store = openStore(folder);
+  const incarnation = String(acquire(store));
+  const { release } = RecordStore.prototype;
+  vi.spyOn(RecordStore.prototype, "release").mockImplementationOnce((matches) => {
+    release.call(store, () => true);
+    acquire(store);
+    return release.call(store, matches);
+  });
+  onTestFinished(() => void vi.restoreAllMocks());
+  expect(await file({ folder }).breakLock?.("cart", { incarnation })).toBe(false);
+  expect(store.list()).toHaveLength(1);
 });

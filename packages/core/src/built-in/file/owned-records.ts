@@ -7,7 +7,7 @@
  */
 import { appendFileSync, closeSync, constants, fchmodSync, openSync, readFileSync } from "node:fs";
 import { orElse, remove } from "./file-calls.ts";
-import { identityOf, uniqueHolder } from "./lock-record.ts";
+import { identityOf, isHolder, uniqueHolder } from "./lock-record.ts";
 import {
   ATTEMPTS_MAX,
   type RecordRequest,
@@ -16,6 +16,11 @@ import {
   tooManyConflicts,
 } from "./record-store.ts";
 
+/** How long after its creation a record is expected to be confirmed or rolled back, unless its writer has died. */
+export const DECISION_MS_MAX = 1_000;
+
+/** Distinguishes an owner's unconfirmed record from the record of a lease, which is never confirmed. */
+const OWNED = "owned\n";
 const CONFIRMATION = "confirmed\n";
 /** The number of lines in a record's note. */
 const NOTE_LINES = 2;
@@ -52,6 +57,19 @@ export function extendOwned(store: RecordStore, request: RecordRequest): bigint 
 }
 
 /**
+ * Whether the records that caused a refusal may belong to the loser of a race, who will roll them back. The winner could
+ * be another request of the refused owner.
+ */
+export function isUndecided(records: readonly StoredRecord[]): boolean {
+  const holders = records.filter(isHolder).map((record) => ({ record, text: contentOf(record) }));
+  if (holders.some(({ text }) => text?.endsWith(`\n${CONFIRMATION}`))) return false;
+  return holders.some(
+    ({ record, text }) =>
+      record.ttlMs - record.remainingMs < DECISION_MS_MAX && (!text || text.endsWith(`\n${OWNED}`)),
+  );
+}
+
+/**
  * Replaces the owner's records with one confirmed record.
  *
  * A request that sees no confirmed record commits a new token, so concurrent requests can commit different tokens. The
@@ -73,7 +91,7 @@ function replaceRecords(
     const note = confirmed?.note ?? request.note ?? "";
     // A hard link would share the confirmation of its source, so the store must create a new file.
     return {
-      request: { ...request, holder: uniqueHolder(request.holder), ttlMs, note },
+      request: { ...request, holder: uniqueHolder(request.holder), ttlMs, note, trailer: OWNED },
       token: confirmed?.token ?? nextToken,
       replaced: [],
     };

@@ -24,6 +24,8 @@ export interface RecordRequest extends Pick<LockRecord, "holder" | "units" | "tt
   /** The first lines of the file, read by `inspect` and `list`. */
   readonly note?: string;
   readonly freeOnExit?: boolean | undefined;
+  /** The last lines of the file. */
+  readonly trailer?: string;
 }
 
 /** A record to write, and the same holder's records that it replaces. */
@@ -184,10 +186,10 @@ export function readShard(folder: string, prefix: string, clock: Clock): readonl
 
 /** Returns the content of a new record's file. */
 export function contentOf(
-  { note = "", freeOnExit }: Partial<RecordRequest>,
+  { note = "", freeOnExit, trailer = "" }: Partial<RecordRequest>,
   expiry: Expiry,
 ): string {
-  return `${note}\n${expiry.clockLine()}${freeOnExit ? ownerLine() : ""}`;
+  return `${note}\n${expiry.clockLine()}${freeOnExit ? ownerLine() : ""}${trailer}`;
 }
 
 function create(file: string, content: string): boolean {

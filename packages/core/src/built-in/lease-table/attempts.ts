@@ -5,7 +5,8 @@ import { Tombstones } from "../../provider/tombstones.ts";
 import type { Clock } from "../../time/clock.ts";
 import { untilAborted } from "../../time/waits.ts";
 import type { Batcher } from "./batcher.ts";
-import { restated, staleReadError } from "./errors.ts";
+import { type Confirmed, ordinaryLease, ownedLease } from "./confirmation.ts";
+import { restated } from "./errors.ts";
 import { LeaseTimes } from "./lease-times.ts";
 import type { TableSettings } from "./options.ts";
 import { PollSchedule } from "./poll-schedule.ts";
@@ -118,7 +119,14 @@ export class Attempts {
     if (!receipt.ledger.holders.has(operation.id) && dueWaiter(receipt.ledger)) {
       receipt = await this.#passStalledQueue(request, operation, receipt);
     }
-    return this.#resultOf(request, operation, receipt);
+    if (!request.isOwned) return this.#resultOf(request, operation, receipt);
+    const lease = await ownedLease(receipt, {
+      backend: this.#backend,
+      operation,
+      isRefused: (ledger) => this.#isOver(request) || !ledger.admits(operation),
+      repeat: () => this.#write(request, operation).catch(throwUnknown),
+    });
+    return this.#grantOf(request, lease);
   }
 
   async #enqueue(request: AcquireRequest, operation: Acquire): Promise<Grant | Refusal> {
@@ -268,21 +276,30 @@ export class Attempts {
   }
 
   #send(
-    { name, holderId, isOwned }: Claim,
+    { name, holderId, isOwned, signal }: AcquireRequest,
     operation: Operation,
     isNeeded?: IsNeeded,
   ): Promise<Receipt> {
-    const write = this.#batcher.write(name, operation, isNeeded);
-    // No cleanup follows the request of an owner.
-    if (!isOwned) this.#lastWrites.set(holderId, write);
+    // No cleanup follows the request of an owner, so it must not be sent after its call has ended.
+    if (isOwned) {
+      return this.#batcher.write(
+        name,
+        operation,
+        operation.op === "acquire" ? { isNeeded, signal } : {},
+      );
+    }
+    const write = this.#batcher.write(name, operation, { isNeeded });
+    this.#lastWrites.set(holderId, write);
     return write;
   }
 
   #resultOf(claim: Claim, { id }: Acquire, receipt: Receipt): Grant | Refusal {
-    const { ledger, noteId, sentAtMs } = receipt;
-    const holder = ledger.holders.get(id);
-    if (holder === undefined) return HELD;
-    if (holder.note !== noteId) throw staleReadError(this.#backend);
+    return this.#grantOf(claim, ordinaryLease(receipt, id, this.#backend));
+  }
+
+  #grantOf(claim: Claim, lease: Confirmed | undefined): Grant | Refusal {
+    if (lease === undefined) return HELD;
+    const { holder, receipt } = lease;
     const { name, holderId, ttlMs, share } = claim;
     const fencingToken = BigInt(holder.token);
     return {
@@ -291,7 +308,7 @@ export class Attempts {
       holderId,
       ttlMs,
       fencingToken,
-      sentAtMs,
+      sentAtMs: receipt.sentAtMs,
       validMs: this.#times.validMs(holder, receipt, ttlMs),
       ...(share && { share }),
     };

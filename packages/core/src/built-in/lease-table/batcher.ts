@@ -3,18 +3,11 @@ import { closedError } from "../../provider/common-errors.ts";
 import { faultError } from "../../provider/fault.ts";
 import { Lanes, NO_ROW } from "./lanes.ts";
 import type { TableSettings } from "./options.ts";
-import type {
-  Call,
-  IsNeeded,
-  ReadCall,
-  Receipt,
-  RequestQueue,
-  WriteRequest,
-} from "./request-queue.ts";
+import type { Call, ReadCall, Receipt, RequestQueue, WriteRequest } from "./request-queue.ts";
 import { BusyRow, RowBackoff } from "./row-backoff.ts";
 import type { View } from "./row-format.ts";
 import { type OnWritten, RowJobs } from "./row-jobs.ts";
-import type { Operation } from "./rules.ts";
+import { NO_OPERATION, type Operation } from "./rules.ts";
 import type { Session, Statement } from "./session.ts";
 import type { AnyStore } from "./store.ts";
 import type { Reading } from "./views.ts";
@@ -24,8 +17,6 @@ import type { Reading } from "./views.ts";
  * client writes again to compact it.
  */
 const NOTE_COUNT_MAX = 32;
-/** An operation that has no effect, because no holder has an empty ID. */
-export const NO_OPERATION: Operation = { op: "release", id: "", us: 0 };
 
 interface BatcherEvents {
   readonly onWritten: OnWritten;
@@ -50,9 +41,13 @@ export class Batcher {
     this.#lanes = new Lanes(store, settings, { jobs: this.#jobs, onIdle });
   }
 
-  async write(name: string, operation: Operation, isNeeded?: IsNeeded): Promise<Receipt> {
+  async write(
+    name: string,
+    operation: Operation,
+    conditions?: Omit<WriteRequest, "operation">,
+  ): Promise<Receipt> {
     const receipt = await this.#backoff.run(name, () =>
-      this.#append(name, { operation, isNeeded }, operation.op === "renew"),
+      this.#append(name, { operation, ...conditions }, operation.op === "renew"),
     );
     if (receipt.view.noteCount > NOTE_COUNT_MAX) {
       // Awaited, because a short-lived process would close the provider before the write is sent.

@@ -3,9 +3,9 @@
  * result of the operation is then lost, and only the states before and after it are known.
  */
 import type { ReleaseOutcome } from "../../provider/provider.ts";
-import { type Batcher, NO_OPERATION } from "./batcher.ts";
+import type { Batcher } from "./batcher.ts";
 import type { View } from "./row-format.ts";
-import type { Holder } from "./rules.ts";
+import { type Holder, NO_OPERATION } from "./rules.ts";
 
 interface Release {
   readonly name: string;

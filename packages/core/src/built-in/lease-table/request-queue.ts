@@ -1,5 +1,5 @@
 import { restated } from "./errors.ts";
-import type { Ledger, Operation } from "./rules.ts";
+import type { Holder, Ledger, Operation } from "./rules.ts";
 import type { Session } from "./session.ts";
 import type { Reading } from "./views.ts";
 
@@ -15,6 +15,8 @@ export interface Receipt extends Reading {
   readonly dateMs: number | undefined;
   /** What the operation returned. Undefined if another client compacted the write before this client read it back. */
   readonly result: boolean | undefined;
+  /** The holder's lease directly after the operation. Undefined if it had none, or if `result` is undefined. */
+  readonly lease: Holder | undefined;
   /** True if the store only read the row, because the write was not needed. */
   readonly isSkipped: boolean;
 }
@@ -30,6 +32,8 @@ export interface Call<Result> {
 export interface WriteRequest {
   readonly operation: Operation;
   readonly isNeeded?: IsNeeded | undefined;
+  /** Withdraws the operation unless it has been sent. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export type WriteCall = Call<Receipt> & WriteRequest;

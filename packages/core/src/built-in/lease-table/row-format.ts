@@ -6,7 +6,14 @@
  * The text from a tab to the semicolon is the note's mark. JSON escapes tabs and newlines, so user text cannot imitate
  * a mark or a note.
  */
-import { Ledger, type Note, type Operation, type State, WAITER_LIFE_US } from "./rules.ts";
+import {
+  type Holder,
+  Ledger,
+  type Note,
+  type Operation,
+  type State,
+  WAITER_LIFE_US,
+} from "./rules.ts";
 import type { RowWrite } from "./store.ts";
 
 /** The value of the `format` column that this version reads and writes. */
@@ -29,25 +36,35 @@ export const EMPTY_VIEW: View = {
   noteCount: 0,
 };
 
-/** Replays a row's body, and returns the results of note `noteId` if present. Throws if the body is malformed. */
-export function replay(
-  body: string,
-  noteId?: string,
-): { readonly view: View; readonly results: readonly boolean[] | undefined } {
+/** The effects of a note's operations, in order. */
+export interface NoteEffects {
+  /** Undefined if the body does not contain the note. */
+  readonly results: readonly boolean[] | undefined;
+  /** The lease of each operation's holder directly after that operation. */
+  readonly leases: readonly (Holder | undefined)[];
+}
+
+/** Replays a row's body, and returns the effects of note `noteId`. Throws if the body is malformed. */
+export function replay(body: string, noteId?: string): NoteEffects & { readonly view: View } {
   const [snapshot, ...lines] = body.split("\n");
   if (lines.length === 0) throw new SyntaxError("the body has no note");
   let state: State = snapshot ? JSON.parse(snapshot) : EMPTY_VIEW.state;
   let stamp = 0;
   let results: readonly boolean[] | undefined;
+  const leases: (Holder | undefined)[] = [];
   for (const note of lines.map(parseNote)) {
     const ledger = new Ledger(state, note.stamp);
-    const applied = ledger.apply(note);
-    if (note.id === noteId) results = applied;
+    if (note.id !== noteId) ledger.apply(note);
+    else {
+      results = ledger.apply(note, (operation) =>
+        leases.push("id" in operation ? ledger.holders.get(operation.id) : undefined),
+      );
+    }
     state = ledger.state;
     stamp = note.stamp;
   }
   const mark = body.slice(body.lastIndexOf("\t"));
-  return { view: { state, stamp, mark, noteCount: lines.length }, results };
+  return { view: { state, stamp, mark, noteCount: lines.length }, results, leases };
 }
 
 function parseNote(line: string): Note {

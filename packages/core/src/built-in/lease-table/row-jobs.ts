@@ -14,6 +14,7 @@ import {
 } from "./request-queue.ts";
 import { BusyRow } from "./row-backoff.ts";
 import { EMPTY_VIEW, rowWrite, type View } from "./row-format.ts";
+import { NO_OPERATION } from "./rules.ts";
 import type { Session } from "./session.ts";
 import type { AnyStore, ItemWrite, Row, RowFailure, RowWrite } from "./store.ts";
 import { type Reading, readingOf, Views } from "./views.ts";
@@ -59,7 +60,13 @@ export class RowJobs {
       let sentAtMs = 0;
       const returned = await session.write((connection) => {
         sentAtMs = clock.monotonicMs();
-        return this.#recoverable(connection.write(writes));
+        // A call can be withdrawn while the session connects or retries.
+        const current = batch.map((entry) =>
+          entry.calls.some(isWithdrawn)
+            ? this.#writeOf(entry.write.name, noteId, entry)
+            : entry.write,
+        );
+        return this.#recoverable(connection.write(current));
       });
       const rows = await readBack(session, writes, returned);
       for (const entry of batch) {
@@ -100,12 +107,17 @@ export class RowJobs {
     let chars = 0;
     for (const [name, calls] of queue.takeWrites(rowsMax)) {
       const seen = this.views.get(name);
-      const write = rowWrite(name, seen, { id, operations: calls.map((call) => call.operation) });
-      batch.push({ write: { ...write, ...hintsOf(this.#backend, calls) }, seen, calls });
+      const write = this.#writeOf(name, id, { seen, calls });
+      batch.push({ write, seen, calls });
       chars += write.snapshot.length + write.note.length;
       if (chars > WRITE_CHARS_MAX) break;
     }
     return batch.sort((one, other) => (one.write.name < other.write.name ? -1 : 1));
+  }
+
+  #writeOf(name: string, id: string, { seen, calls }: Omit<BatchEntry, "write">): ItemWrite {
+    const operations = calls.map((call) => (isWithdrawn(call) ? NO_OPERATION : call.operation));
+    return { ...rowWrite(name, seen, { id, operations }), ...hintsOf(this.#backend, calls) };
   }
 
   #settle(
@@ -125,7 +137,7 @@ export class RowJobs {
     this.views.set(write.name, view);
     const receipt = { ...reading, ...sent, dateMs, isSkipped, operationCount: calls.length };
     for (const [at, call] of calls.entries()) {
-      call.resolve({ ...receipt, result: results?.[at] });
+      call.resolve({ ...receipt, result: results?.[at], lease: reading.leases[at] });
     }
   }
 
@@ -160,6 +172,10 @@ export class RowJobs {
   }
 }
 
+function isWithdrawn({ signal }: WriteRequest): boolean {
+  return signal?.aborted === true;
+}
+
 function hintsOf(backend: string, calls: readonly WriteRequest[]): Omit<ItemWrite, keyof RowWrite> {
   return {
     // A release with a tombstone follows a failed request, so it must not add to the load that caused the failure.
@@ -169,7 +185,7 @@ function hintsOf(backend: string, calls: readonly WriteRequest[]): Omit<ItemWrit
     ),
     isNeeded(row) {
       const { ledger } = readingOf(backend, row);
-      return calls.some(({ isNeeded }) => isNeeded?.(ledger) ?? true);
+      return calls.some((call) => !isWithdrawn(call) && (call.isNeeded?.(ledger) ?? true));
     },
   };
 }

@@ -54,6 +54,9 @@ export type Operation =
   | { readonly op: "release"; readonly id: string; readonly us: number }
   | { readonly op: "break"; readonly token: string };
 
+/** An operation that has no effect, because no holder has an empty ID. */
+export const NO_OPERATION: Operation = { op: "release", id: "", us: 0 };
+
 /** The operations of one write, with the stamp that the server gave them. */
 export interface Note {
   readonly id: string;
@@ -99,9 +102,13 @@ export class Ledger {
   }
 
   /** Applies a note. Returns, for each operation, whether it granted, renewed or ended a lease. */
-  apply(note: Note): readonly boolean[] {
+  apply(note: Note, afterEach?: (operation: Operation) => void): readonly boolean[] {
     const firstToken = note.stamp - note.operations.length + 1;
-    return note.operations.map((operation, at) => this.#applyOne(operation, note, firstToken + at));
+    return note.operations.map((operation, at) => {
+      const result = this.#applyOne(operation, note, firstToken + at);
+      afterEach?.(operation);
+      return result;
+    });
   }
 
   #applyOne(operation: Operation, note: Note, token: number): boolean {

@@ -20,11 +20,12 @@ import type { Clock } from "../../time/clock.ts";
 import { withPrefix } from "../with-prefix.ts";
 import { Attempts, entryId } from "./attempts.ts";
 import { Batcher } from "./batcher.ts";
-import { staleReadError } from "./errors.ts";
+import { ordinaryLease, ownedLease } from "./confirmation.ts";
 import { findings, heldLocks, lockState } from "./inspection.ts";
 import { LeaseTimes } from "./lease-times.ts";
 import { type LeaseTableOptions, type TableSettings, tableSettings, YEAR_MS } from "./options.ts";
 import { releaseLease } from "./release.ts";
+import type { Receipt } from "./request-queue.ts";
 import { Reservation } from "./reservation.ts";
 import type { Holder } from "./rules.ts";
 import { isClockBehind, removeDueWaiters } from "./stalled-queue.ts";
@@ -226,17 +227,22 @@ class TableProvider implements FencedProvider {
     const { name, holderId, ttlMs, isFinal: final = false } = request;
     const id = entryId(holderId);
     const operation = { op: "renew", id, us: this.#times.lifeUs(ttlMs), final } as const;
-    let receipt = await this.#batcher.write(name, operation);
-    if (this.#times.needsRepeat(receipt, { id, ttlMs, isFinal: final })) {
-      receipt = await this.#batcher.write(name, operation);
-    }
-    const holder = receipt.ledger.holders.get(id);
-    if (holder === undefined || final) this.#reservation?.forget(request);
+    const write = (): Promise<Receipt> => this.#batcher.write(name, operation);
+    let receipt = await write();
+    if (this.#times.needsRepeat(receipt, { id, ttlMs, isFinal: final })) receipt = await write();
+    const lease = request.isOwned
+      ? await ownedLease(receipt, {
+          backend: this.name,
+          operation,
+          isRefused: () => true,
+          repeat: write,
+        })
+      : ordinaryLease(receipt, id, this.name);
+    if (lease === undefined || final) this.#reservation?.forget(request);
     else this.#reservation?.keepFor(request);
-    if (holder === undefined) return { status: "lost", why: "the lease expired or was broken" };
-    if (holder.note !== receipt.noteId) throw staleReadError(this.name);
-    const fencingToken = BigInt(holder.token);
-    const validMs = this.#times.validMs(holder, receipt, ttlMs);
-    return { status: "renewed", sentAtMs: receipt.sentAtMs, validMs, fencingToken };
+    if (lease === undefined) return { status: "lost", why: "the lease expired or was broken" };
+    const fencingToken = BigInt(lease.holder.token);
+    const validMs = this.#times.validMs(lease.holder, lease.receipt, ttlMs);
+    return { status: "renewed", sentAtMs: lease.receipt.sentAtMs, validMs, fencingToken };
   }
 }

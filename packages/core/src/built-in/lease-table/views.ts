@@ -1,19 +1,17 @@
 import { faultError } from "../../provider/fault.ts";
-import { EMPTY_VIEW, ROW_FORMAT, replay, type View } from "./row-format.ts";
+import { EMPTY_VIEW, type NoteEffects, ROW_FORMAT, replay, type View } from "./row-format.ts";
 import { Ledger } from "./rules.ts";
 import type { Row } from "./store.ts";
 
 const VIEW_COUNT_MAX = 4_096;
 
 /** A row as it was at `nowUs` on the server's clock. */
-export interface Reading {
+export interface Reading extends NoteEffects {
   readonly view: View;
   readonly ledger: Ledger;
   readonly nowUs: number;
   /** How far the server's clock is behind the row's stamp. */
   readonly clockLagUs: number;
-  /** The results of the requested note, unless another client has already compacted it. */
-  readonly results: readonly boolean[] | undefined;
 }
 
 /** The last seen state of recently used rows. It lets writes compact a body, and may be stale or missing. */
@@ -36,11 +34,13 @@ export class Views {
 
 /** Decodes a row. Throws `BACKEND_REJECTED` if this version cannot interpret it. */
 export function readingOf(backend: string, row: Row | undefined, noteId?: string): Reading {
-  const { view, results } =
-    row === undefined ? { view: EMPTY_VIEW, results: undefined } : decode(backend, row, noteId);
+  const { view, results, leases } =
+    row === undefined
+      ? { view: EMPTY_VIEW, results: undefined, leases: [] }
+      : decode(backend, row, noteId);
   const nowUs = Math.max(row?.nowUs ?? 0, view.stamp);
   const clockLagUs = nowUs - (row?.nowUs ?? 0);
-  return { view, results, nowUs, clockLagUs, ledger: new Ledger(view.state, nowUs) };
+  return { view, results, leases, nowUs, clockLagUs, ledger: new Ledger(view.state, nowUs) };
 }
 
 function decode(backend: string, row: Row, noteId?: string): ReturnType<typeof replay> {

@@ -23,9 +23,11 @@ export function setExpiry(held: Held, holderId: string, endsAtMs: number): void 
   held.expiresAtMs = held.sharers ? Math.max(held.expiresAtMs, endsAtMs) : endsAtMs;
 }
 
+/** An owner has the same holder ID for all of its grants. Its token is never raised. */
+const OWNER_ID = /^o-.{43}$/;
+
 /** Identifies one grant, even after its token is raised. The 64-bit hash does not reveal the 132-bit holder ID. */
-export function incarnationOf({ holderId }: Held): string {
-  return [holderId, `${holderId}:`]
-    .map((text) => hash(text).toString(16).padStart(8, "0"))
-    .join("");
+export function incarnationOf({ holderId, token }: Held): string {
+  const grant = OWNER_ID.test(holderId) ? `${token}:${holderId}` : holderId;
+  return [grant, `${grant}:`].map((text) => hash(text).toString(16).padStart(8, "0")).join("");
 }

@@ -24,6 +24,11 @@ export class OwnedLocks {
   }
 
   lock(name: string, owner: string): OwnedLock {
+    if (Array.isArray(name)) {
+      throw new TypeError(
+        "an owned lock has one name; to hold several, acquire each with the same owner, in sorted order",
+      );
+    }
     checkName(name);
     checkWellFormedText(owner, "owner", { bytesMin: 1, bytesMax: OWNER_BYTES_MAX });
     const stored = admittedName(name, this.#settings.provider.capabilities);

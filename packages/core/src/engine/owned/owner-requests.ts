@@ -31,15 +31,20 @@ export class OwnerRequests {
     this.#holderId = `o-${createHash("sha256").update(`${name}\0${owner}`).digest("base64url")}`;
   }
 
-  /** Makes one attempt, without repeating it after a fault. */
-  acquire({ ttlMs, description }: AcquireSettings): Promise<OwnedGrant | undefined> {
+  /** Makes one attempt, without repeating it after a fault. No request starts after `signal` has aborted. */
+  acquire(
+    { ttlMs, description }: AcquireSettings,
+    signal: AbortSignal,
+  ): Promise<OwnedGrant | undefined> {
     const { provider, fenceBase } = this.#settings;
     return this.#prove(ttlMs, async () => {
+      signal.throwIfAborted();
       const response = await provider.tryAcquire({
         ...this.#claim(ttlMs),
         mode: "exclusive",
         renewable: false,
         description,
+        signal,
         ...(fenceBase !== 0n && { fenceBase }),
       });
       return response.granted ? response : undefined;

@@ -71,6 +71,8 @@ export class OwnerWait {
     } catch (error) {
       throw this.#mayHold && LockError.is(error) ? withUnknownOutcome(error) : error;
     } finally {
+      // The provider may still be working on a request that timed out.
+      this.#stop.abort("the call has ended");
       this.#timeout?.cancel();
       signal?.removeEventListener("abort", onAbort);
     }
@@ -127,7 +129,7 @@ export class OwnerWait {
     const mayHoldAlready = this.#mayHold;
     this.#mayHold = true;
     try {
-      const grant = await this.#requests.acquire(this.#call);
+      const grant = await this.#requests.acquire(this.#call, this.#stop.signal);
       this.#settings.outage.end();
       if (grant !== undefined) return grant;
       this.#mayHold = mayHoldAlready;

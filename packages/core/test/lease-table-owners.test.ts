@@ -1,0 +1,120 @@
+import { expect, test } from "vitest";
+import { createLocks } from "../src/index.ts";
+import {
+  applyWrite,
+  leaseTable,
+  type RowWrite,
+  type StoreConnection,
+  type StoredRow,
+} from "../src/lease-table.ts";
+import { DatedService } from "./dated-service.ts";
+
+/** A table whose writes are read back, as on MySQL, so that other clients can write in between. */
+class ReadBackTable {
+  readonly #time = new DatedService();
+  readonly clock = this.#time.clock;
+  readonly run = this.#time.run.bind(this.#time);
+  readonly rows = new Map<string, StoredRow>();
+  #nowUs = 1e15;
+
+  open({ afterWrite = async () => {}, rows = this.rows } = {}) {
+    const connection: StoreConnection = {
+      isOpen: true,
+      write: async (writes: readonly RowWrite[]) => {
+        this.#nowUs += 1_000;
+        for (const write of writes)
+          this.rows.set(write.name, applyWrite(this.rows.get(write.name), write, this.#nowUs));
+        await afterWrite();
+        return [];
+      },
+      read: async (names) => {
+        this.#nowUs += 1_000;
+        return names.flatMap((name) => {
+          const row = rows.get(name);
+          return row ? [{ name, format: row.format, body: row.body, nowUs: this.#nowUs }] : [];
+        });
+      },
+      scan: async () => [],
+      remove: async () => 0,
+      doctor: async () => [],
+      close: () => undefined,
+      destroy: () => undefined,
+    };
+    const classify = () => ({ kind: "permanent", reason: "TEST", text: "failed" }) as const;
+    const store = { name: "table", schema: "", isPooled: false, readsBack: true, classify };
+    const provider = leaseTable(
+      { ...store, connect: async () => connection },
+      { clock: this.clock },
+    );
+    return createLocks({ provider });
+  }
+}
+
+test.each([
+  ["follows", 1],
+  ["compacts", 2],
+])("an owner's calls succeed if another of its requests %s every write", async (_how, count) => {
+  const table = new ReadBackTable();
+  const near = table.open().owned("page", "a");
+  const { fencingToken } = await near.acquire();
+  const afterWrite = async () => {
+    for (let index = 0; index < count; index += 1) await near.extend(1_000);
+  };
+  const far = table.open({ afterWrite }).owned("page", "a");
+  expect(await far.extend(60_000)).toMatchObject({ fencingToken });
+  expect(await far.tryAcquire({ ttlMs: 90_000 })).toMatchObject({ fencingToken });
+  expect((await table.open().inspect("page")).remainingMs).toBeGreaterThan(89_000);
+});
+
+test.each([
+  ["follows", 0],
+  ["compacts", 1],
+])("an attempt is granted if the owner's release %s its write", async (_how, count) => {
+  const table = new ReadBackTable();
+  const near = table.open().owned("page", "a");
+  let releaseCount = count + 1;
+  const afterWrite = async () => {
+    for (; releaseCount > 0; releaseCount -= 1) await near.release();
+  };
+  expect(await table.open({ afterWrite }).owned("page", "a").tryAcquire()).toBeDefined();
+});
+
+test("G-01 a replica that still shows a released lock does not confirm an extension", async () => {
+  const table = new ReadBackTable();
+  const near = table.open().owned("page", "a");
+  await near.acquire({ ttlMs: 600_000 });
+  const locks = table.open({ rows: new Map(table.rows) });
+  await near.release();
+  await expect(table.run(locks.owned("page", "a").extend(1_000))).rejects.toThrow(
+    "did not reflect",
+  );
+});
+
+test("an attempt that shares a write with the owner's release is granted", async () => {
+  const service = new DatedService();
+  const lock = createLocks({ provider: service.open() }).owned("page", "a");
+  const results = await service.run(Promise.all([lock.tryAcquire(), lock.release()]));
+  expect(results).toEqual([
+    expect.objectContaining({ fencingToken: expect.any(BigInt) }),
+    "released",
+  ]);
+});
+
+test("an attempt that is aborted while its client connects does not take the lock", async () => {
+  const service = new DatedService();
+  service.delayMs = () => 100;
+  const [locks, other] = [
+    createLocks({ provider: service.open() }),
+    createLocks({ provider: service.open() }),
+  ];
+  const hangUp = new AbortController();
+  const attempt = locks
+    .owned("page", "a")
+    .tryAcquire({ signal: hangUp.signal })
+    .catch(({ code }) => code);
+  await service.run(service.sleep(50));
+  hangUp.abort();
+  expect(await attempt).toBe("ABORTED");
+  await service.run(service.sleep(2_000));
+  expect(await service.run(other.inspect("page"))).toMatchObject({ held: false });
+});
