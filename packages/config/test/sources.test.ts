@@ -47,7 +47,13 @@ describe("the source", () => {
     expect((await chosen({ cwd, env, configFile: "etc/locks.mjs" })).ttlMs).toBe(5_000);
   });
 
+  test("can be a JSON file whose extension is in capitals", async () => {
+    const cwd = folderWith({ "LOCKS.JSON": one });
+    expect((await chosen({ cwd, configFile: "LOCKS.JSON" })).ttlMs).toBe(5_000);
+  });
+
   test.each([
+    ["LOCKS.MJS", undefined, /in lowercase \.js, \.mjs/],
     ["missing.json", undefined, /missing\.json: does not exist/],
     ["locks.yaml", undefined, /configFile must be the path of a file that ends in \.json/],
     ["redis://u:canary@host/a.json", undefined, /^(?!.*canary).*must be the path/],

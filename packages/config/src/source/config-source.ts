@@ -6,8 +6,10 @@ import { Secrets } from "../secrets.ts";
 import type { Environment } from "../variables.ts";
 import { assertTrusted, findConfigFile } from "./find-config-file.ts";
 import { readConfigFile } from "./read-config-file.ts";
+import { isJson } from "./read-limited.ts";
 
-const FILE_ENDING = /\.(?:json|[cm]?js|m?ts)$/;
+/** Node.js does not load a module whose extension has capitals. */
+const MODULE_ENDING = /\.(?:[cm]?js|m?ts)$/;
 
 /** A configuration that has been loaded but not validated. */
 export interface ConfigSource {
@@ -54,9 +56,13 @@ export async function namedSource(
     throw optionPath.error("cannot be used with a URL or a configuration; remove one");
   }
   // The value is not quoted, because a misplaced URL can contain a password.
-  if (typeof name !== "string" || name.includes("://") || !FILE_ENDING.test(name)) {
+  if (
+    typeof name !== "string" ||
+    name.includes("://") ||
+    !(isJson(name) || MODULE_ENDING.test(name))
+  ) {
     throw optionPath.error(
-      "must be the path of a file that ends in .json, .js, .mjs, .cjs, .ts or .mts",
+      "must be the path of a file that ends in .json, or in lowercase .js, .mjs, .cjs, .ts or .mts",
     );
   }
   const file = path.resolve(cwd, name);

@@ -8,7 +8,7 @@ import {
   loadModule,
 } from "./load-module.ts";
 import { plainJson, textOf } from "./normalize-text.ts";
-import { checkFile, readLimited } from "./read-limited.ts";
+import { checkFile, isJson, readLimited } from "./read-limited.ts";
 
 const AS_MODULE = '; use the extension .mjs or .mts, or set "type": "module" in package.json';
 
@@ -18,7 +18,7 @@ const AS_MODULE = '; use the extension .mjs or .mts, or set "type": "module" in 
  */
 export async function readConfigFile(file: string, configPath: ConfigPath): Promise<unknown> {
   await checkFile(file, configPath);
-  if (file.endsWith(".json")) return readJson(file, configPath);
+  if (isJson(file)) return readJson(file, configPath);
   if (/\.m?ts$/.test(file) && !stripsTypes()) {
     const { version } = process;
     throw configPath.error(

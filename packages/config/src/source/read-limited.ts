@@ -13,7 +13,7 @@ export async function checkFile(file: string, configPath: ConfigPath): Promise<v
   // The attempt to read the file reports why it is inaccessible.
   const found = await stat(file).catch(() => undefined);
   if (found === undefined || found.isDirectory()) return;
-  if (!found.isFile() && !(found.isFIFO() && file.endsWith(".json"))) {
+  if (!found.isFile() && !(found.isFIFO() && isJson(file))) {
     throw configPath.error("is not a regular file");
   }
   if (found.size > FILE_BYTES_MAX) throw configPath.error(TOO_LARGE);
@@ -39,4 +39,8 @@ export async function readLimited(file: string, configPath: ConfigPath): Promise
     }
   }
   throw configPath.error(TOO_LARGE);
+}
+
+export function isJson(file: string): boolean {
+  return file.toLowerCase().endsWith(".json");
 }
