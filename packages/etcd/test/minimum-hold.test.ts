@@ -1,6 +1,6 @@
 import { createLocks } from "@holdfast/core";
-import { type EtcdServer, startEtcd } from "@holdfast/test-servers";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { openOn, request, take } from "./requests.ts";
 
 let server: EtcdServer;
@@ -41,4 +41,24 @@ test("a final renewal by another process sets the TTL of an adopted lock", async
     await taker.renew([{ ...claim, ttlMs: 50_000, isFinal: true }]);
   }
   await expectHeldFor50Seconds("adopted");
+});
+
+test("a minimum hold is renewed during a NOSPACE alarm, warns, and is stored afterwards", async () => {
+  using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const provider = openOn(server, 10_000);
+  const renew = vi.spyOn(provider, "renew");
+  await using locks = createLocks({ provider, ttlMs: 16_000, releaseTimeoutMs: 100 });
+  const alarm = (action: string) =>
+    server.ask("/v3/maintenance/alarm", { action, memberID: 0, alarm: "NOSPACE" });
+  await locks.once("full", () => alarm("ACTIVATE"), { everyMs: 300_000 });
+  await until("the lock is renewed", async () => {
+    const outcomes = await Promise.all(renew.mock.results.map(({ value }) => value));
+    return outcomes.some(([outcome]) => outcome.status === "renewed");
+  });
+  await until("it warns", () => warn.mock.calls.join().includes("NOSPACE"));
+  await alarm("DEACTIVATE");
+  await until(
+    "the hold is stored",
+    async () => ((await locks.inspect("full")).remainingMs ?? 0) > 100_000,
+  );
 });

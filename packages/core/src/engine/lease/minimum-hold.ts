@@ -1,4 +1,5 @@
-import type { ReleaseOutcome } from "../../provider/provider.ts";
+import { LockError } from "../../api/lock-error.ts";
+import type { ReleaseOutcome, RenewRequest } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
 import { Backoff } from "../../time/backoff.ts";
 import { deadlineMs } from "../../time/deadline.ts";
@@ -67,7 +68,10 @@ export class MinimumHold {
     this.#limit.stop();
   }
 
-  /** Retries while the lock is valid. Without the renewal, the lock would expire after its normal TTL. */
+  /**
+   * Retries while the lock is valid. Without the renewal, the lock would expire after its normal TTL. A backend can reject
+   * it and still accept ordinary renewals, as etcd does when it is full. Those then keep the lock while this process runs.
+   */
   async #sendFinalRenewal(holding: Holding): Promise<ReleaseOutcome> {
     const { provider, clock, elapsed, random, allowance } = this.#settings;
     const { ttlMsMin, ttlResolutionMs } = provider.capabilities;
@@ -75,16 +79,35 @@ export class MinimumHold {
     const backoff = new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
     // A renewal that arrived after the final one would overwrite its TTL.
     await holding.renewal?.promise.catch(() => undefined);
+    let validUntilMs = holding.deadlineMs;
+    let hasWarned = false;
     do {
       const leftMs = Math.max(holding.minHoldLeftMs(elapsed), ttlMsMin);
       const ttlMs = Math.ceil(leftMs / ttlResolutionMs) * ttlResolutionMs;
       const endMs = deadlineMs(elapsed.nowMs(), { validMs: ttlMs, ttlMs }, allowance);
       holding.finalDeadlineMs = Math.min(holding.finalDeadlineMs, endMs);
-      const { status } = await renewOne(provider, { ...claim, ttlMs, isFinal: true });
-      if (status !== "unknown") return status === "renewed" ? "released" : "absent";
+      const outcome = await renewOne(provider, { ...claim, ttlMs, isFinal: true });
+      if (outcome.status !== "unknown") return outcome.status === "renewed" ? "released" : "absent";
+      const { cause } = outcome;
+      const isCovered = elapsed.nowMs() + holding.minHoldLeftMs(elapsed) <= validUntilMs;
+      if (LockError.is(cause) && cause.code === "BACKEND_REJECTED" && !isCovered) {
+        if (!hasWarned) warnOfRejectedHold(holding.name, cause);
+        hasWarned = true;
+        validUntilMs = Math.max(validUntilMs, await this.#renew(claim));
+      }
       await sleep(clock, backoff.nextMs(), { ref: false });
-    } while (this.#state !== "stopped" && elapsed.nowMs() < holding.deadlineMs);
+    } while (this.#state !== "stopped" && elapsed.nowMs() < validUntilMs);
     return "unknown";
+  }
+
+  /** Returns the new deadline, which is in the past if the renewal failed. */
+  async #renew(claim: RenewRequest): Promise<number> {
+    const { provider, clock, elapsed, allowance } = this.#settings;
+    const offsetMs = elapsed.nowMs() - clock.monotonicMs();
+    const outcome = await renewOne(provider, claim);
+    if (outcome.status !== "renewed") return Number.NEGATIVE_INFINITY;
+    const { sentAtMs, validMs } = outcome;
+    return deadlineMs(sentAtMs + offsetMs, { validMs, ttlMs: claim.ttlMs }, allowance);
   }
 }
 
@@ -95,5 +118,14 @@ function warnOfLongHold(name: string, leftMs: number): void {
     code: "HOLDFAST_STAYS_FOR_LOCK",
     detail:
       "Locks on this backend end with their session, so the process must keep running until minHoldMs (everyMs of once) has passed.",
+  });
+}
+
+function warnOfRejectedHold(name: string, { message }: LockError): void {
+  process.emitWarning(`the minimum hold of lock ${JSON.stringify(name)} was rejected: ${message}`, {
+    type: "HoldfastWarning",
+    code: "HOLDFAST_STAYS_FOR_LOCK",
+    detail:
+      "Until the backend accepts the hold, the lock lasts only while this process can renew it.",
   });
 }
