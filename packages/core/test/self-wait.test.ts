@@ -43,6 +43,15 @@ test("a caller that acquires its own lock again causes a warning, also behind ma
   ]);
 });
 
+test("a second candidate for leadership causes no warning", async () => {
+  const { clock, locks, warnings } = setUp();
+  const candidate = () => locks.lead("leader", () => after(clock, 60_000));
+  const first = candidate();
+  await clock.advance(1_000);
+  await Promise.all([first, candidate(), clock.advance(130_000)]);
+  expect(warnings).toEqual([]);
+});
+
 test("a long queue that advances causes no warning", async () => {
   const { clock, locks, warnings } = setUp();
   for (let count = 0; count < 20; count += 1) {

@@ -41,7 +41,7 @@ export async function lead<Token extends bigint | undefined, Result>(
   checkWork(work, name);
   checkBoolean(reentrant, "reentrant");
   if (signal !== undefined) checkSignal(signal, "signal");
-  const context: CallContext = { isReentrant: reentrant };
+  const context: CallContext = { isReentrant: reentrant, isCandidate: true };
   const acquireOptions: AcquireOptions = withContext({ ...rest, waitMs }, context);
   const isShortWait = waitMs > 0 && waitMs < RETRY_WAIT_MS_MIN;
   const retryOptions = isShortWait

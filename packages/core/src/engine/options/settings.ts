@@ -74,6 +74,8 @@ export interface AcquireSettings {
   readonly isScheduledJob: boolean;
   /** True if the minimum hold does not start with the lease, but when `startMinHold` is called. */
   readonly defersMinHold?: boolean;
+  /** See {@link CallContext.isCandidate}. */
+  readonly isCandidate?: boolean | undefined;
   /** See {@link CallContext.isContinuation}. */
   readonly isContinuation?: boolean | undefined;
   readonly trace?: CallTrace | undefined;
@@ -217,6 +219,7 @@ function resolveAcquire(
     signal: options.signal,
     share: resolveShare(options, defaults.share),
     isScheduledJob: context?.isScheduledJob === true,
+    isCandidate: context?.isCandidate,
     isContinuation: context?.isContinuation,
   };
 }

@@ -50,6 +50,7 @@ export function warnOfLongWait(queue: NameQueue, holding: Holding): void {
   const longWaitMs = longWaitsMs.get(settings) ?? LONG_WAIT_MS_MIN;
   const latestMs = settings.elapsed.nowMs() - longWaitMs;
   const mayBeNested = (waiter: Waiter): boolean =>
+    !waiter.settings.isCandidate &&
     startedUnder(holding, waiter, latestMs) &&
     !fitsBeside(waiter.settings.share, unitsOf(holding.share));
   // Each of many shared holdings repeats this search.
