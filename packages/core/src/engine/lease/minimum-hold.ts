@@ -79,7 +79,8 @@ export class MinimumHold {
     const backoff = new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
     // A renewal that arrived after the final one would overwrite its TTL.
     await holding.renewal?.promise.catch(() => undefined);
-    let validUntilMs = holding.deadlineMs;
+    let renewedUntilMs = Number.NEGATIVE_INFINITY;
+    const validUntilMs = (): number => Math.max(holding.deadlineMs, renewedUntilMs);
     let hasWarned = false;
     do {
       const leftMs = Math.max(holding.minHoldLeftMs(elapsed), ttlMsMin);
@@ -89,14 +90,14 @@ export class MinimumHold {
       const outcome = await renewOne(provider, { ...claim, ttlMs, isFinal: true });
       if (outcome.status !== "unknown") return outcome.status === "renewed" ? "released" : "absent";
       const { cause } = outcome;
-      const isCovered = elapsed.nowMs() + holding.minHoldLeftMs(elapsed) <= validUntilMs;
+      const isCovered = elapsed.nowMs() + holding.minHoldLeftMs(elapsed) <= validUntilMs();
       if (LockError.is(cause) && cause.code === "BACKEND_REJECTED" && !isCovered) {
         if (!hasWarned) warnOfRejectedHold(holding.name, cause);
         hasWarned = true;
-        validUntilMs = Math.max(validUntilMs, await this.#renew(claim));
+        renewedUntilMs = Math.max(renewedUntilMs, await this.#renew(claim));
       }
       await sleep(clock, backoff.nextMs(), { ref: false });
-    } while (this.#state !== "stopped" && elapsed.nowMs() < validUntilMs);
+    } while (this.#state !== "stopped" && elapsed.nowMs() < validUntilMs());
     return "unknown";
   }
 
