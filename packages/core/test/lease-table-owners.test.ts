@@ -35,7 +35,7 @@ class ReadBackTable {
         });
       },
       scan: async () => [],
-      remove: async () => 0,
+      remove: async () => undefined,
       doctor: async () => [],
       close: () => undefined,
       destroy: () => undefined,

@@ -9,7 +9,7 @@ const SLOT_COUNT = 16_384;
 /** A master that does not respond for this long is replaced by its replica. */
 const NODE_TIMEOUT_MS = 1_000;
 
-export interface RedisClusterOptions extends Omit<RedisOptions, "replicaOf" | "clock"> {
+export interface RedisClusterOptions extends Omit<RedisOptions, "replicaOf"> {
   /** Default: 3. */
   readonly masterCount?: number;
   /** Whether each master has a replica. Default: true. */

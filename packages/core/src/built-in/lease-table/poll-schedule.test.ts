@@ -16,6 +16,7 @@ const READING: Reading = {
   nowUs: 0,
   clockLagUs: 0,
   results: undefined,
+  leases: [],
 };
 
 test.each([
