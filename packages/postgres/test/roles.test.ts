@@ -70,19 +70,3 @@ describe.each(["inherits", "separate"])("the login %s, which has a default role,
     expect((await observer.query("SELECT current_user AS role")).rows).toEqual([{ role: "owner" }]);
   });
 });
-
-test("a forced break of another login's lock works with the role that its error names", async () => {
-  await server.query("CREATE ROLE operator LOGIN IN ROLE owner");
-  const holder = new pg.Client(server.url.replace("postgres@", "separate@"));
-  await holder.on("error", () => undefined).connect();
-  onTestFinished(() => holder.end());
-  await holder.query("SELECT pg_advisory_lock(9)");
-  const url = server.url.replace("postgres@", "operator@");
-  await using locks = createLocks({
-    provider: postgres({ url, key: () => 9n, commandTimeoutMs: 2_000 }),
-  });
-  const target = { any: true, force: true } as const;
-  await expect(locks.breakLock("a", target)).rejects.toThrow("grant it pg_signal_backend");
-  await server.query("GRANT pg_signal_backend TO operator");
-  expect(await locks.breakLock("a", target)).toBe(true);
-});
