@@ -25,25 +25,24 @@ export interface Difference {
 /**
  * Defines a test for each compared release: `observe` must return the same on that release and on the current build,
  * except for `differences`. `HOLDFAST_CANDIDATE=4ad05b12` puts that release in the place of the current build.
+ * `releases` omits a release whose observations depend on chance.
  */
 export function compareWithReleases(
   observe: (version: Version) => Promise<Observations>,
   differences: readonly Difference[],
+  releases = Object.keys(COMPARED) as readonly ComparedRelease[],
 ): void {
   let candidate: Promise<Observations> | undefined;
-  test.each(Object.keys(COMPARED) as ComparedRelease[])(
-    "the current build differs from %s only as documented",
-    async (release) => {
-      candidate ??= observe(candidateVersion());
-      const current = await candidate;
-      const listed = differences.filter(({ from }) => from.includes(release));
-      const released = await observe(release);
-      expect(Object.keys(released), "the observations").not.toEqual([]);
-      expect(current).toStrictEqual(Object.assign({}, released, ...listed.map(({ now }) => now)));
-      expect(staleTitles(listed, released), "listed, but not different").toEqual([]);
-      expect(missingEntries(listed, release), "listed, but not documented").toEqual([]);
-    },
-  );
+  test.each(releases)("the current build differs from %s only as documented", async (release) => {
+    candidate ??= observe(candidateVersion());
+    const current = await candidate;
+    const listed = differences.filter(({ from }) => from.includes(release));
+    const released = await observe(release);
+    expect(Object.keys(released), "the observations").not.toEqual([]);
+    expect(current).toStrictEqual(Object.assign({}, released, ...listed.map(({ now }) => now)));
+    expect(staleTitles(listed, released), "listed, but not different").toEqual([]);
+    expect(missingEntries(listed, release), "listed, but not documented").toEqual([]);
+  });
 }
 
 function candidateVersion(): Version {

@@ -1,16 +1,20 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { type Clock, type LockProvider, manualClock, type Random } from "../src/index.ts";
-import {
-  compareAndSwap,
-  type ItemConnection,
-  leaseTable,
-  type StoreLimits,
-  type SwapService,
+import type {
+  ItemConnection,
+  StoreLimits,
+  SwapService,
   TimeBound,
-  type VersionedRow,
+  VersionedRow,
 } from "../src/lease-table.ts";
+import * as sources from "../src/lease-table.ts";
+
+/** The exports of `holdfast/lease-table` that a client needs. */
+export type TableModule = Pick<typeof sources, "compareAndSwap" | "leaseTable" | "TimeBound">;
 
 export interface ClientOptions {
+  /** Default: the current sources. */
+  readonly module?: TableModule;
   readonly clock?: Clock;
   readonly random?: Random;
   readonly skewMs?: number;
@@ -70,6 +74,7 @@ export class DatedService {
   #version = 0;
 
   open({
+    module: { compareAndSwap, leaseTable, TimeBound } = sources,
     clock = this.clock,
     skewMs = 1_000,
     behindMs = 0,

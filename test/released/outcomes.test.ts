@@ -1,0 +1,277 @@
+import { randomUUID } from "node:crypto";
+import { afterAll, afterEach, beforeAll, describe } from "vitest";
+import type { LockManager } from "../../packages/core/dist/index.js";
+import type * as Postgres from "../../packages/postgres/dist/index.js";
+import {
+  type Deployment,
+  fixtureOf,
+  type OutageProfile,
+  withOptions,
+} from "../../tools/backends/dist/index.js";
+import { type PostgresServer, startPostgres, until } from "../../tools/test-servers/dist/index.js";
+import { BACKENDS } from "./backends.ts";
+import { compareWithReleases, type Difference, type Observations } from "./comparison.ts";
+import { Installations, type Version } from "./installations.ts";
+import {
+  connect,
+  granted,
+  HEALTHY_CALLS,
+  load,
+  observeCalls,
+  outcomeOf,
+  SINGLE_CALLS,
+  WAITING_CALLS,
+} from "./outcome-calls.ts";
+import { longestWait, PROCESS_COUNT, realTurns } from "./turns.ts";
+
+/** The result or error code of each kind of call, in each state of a real backend. */
+const SHORT = ["redis", "postgres-table"];
+const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
+const IDS = isLong ? BACKENDS.filter((id) => id !== "quorum") : SHORT;
+const NEVER_READ_ONLY = ["file", "zookeeper"];
+const VERSIONS: readonly Version[] = ["current", "72e5be69", "4ad05b12"];
+const CALLS = { ...SINGLE_CALLS, ...WAITING_CALLS };
+
+/** Timeouts that suit a loaded machine, for the backends that have no `commandTimeoutMs`. */
+const URL_OPTIONS: Readonly<Record<string, Record<string, number>>> = {
+  file: {},
+  redlock: { memberTimeoutMs: 10_000, ttlMsMax: 600_000 },
+};
+const SHARED_KEYS: Readonly<Record<string, Record<string, string>>> = {
+  redis: { lockPrefix: "mutex:" },
+  redlock: { lockPrefix: "mutex:" },
+  etcd: { lockPrefix: "/jobs/" },
+  zookeeper: { prefix: "locks/orders" },
+};
+/** A lease table's waiters poll less often after a few seconds, so a round must last that long. */
+const TABLE_TURN_MS = 200;
+const TURN_MS: Readonly<Record<string, number>> = {
+  redis: 10,
+  ...(isLong && { etcd: 20, "postgres-table": TABLE_TURN_MS, mariadb: TABLE_TURN_MS }),
+};
+
+const installations = new Installations();
+afterAll(() => installations.remove());
+
+const LONG_NAME = "n".repeat(256);
+const UNAVAILABLE = "rejects with BACKEND_UNAVAILABLE";
+
+const LONG_NAMES: Difference = {
+  from: ["72e5be69"],
+  entry: "A lock name can have up to 4,096 bytes",
+  now: { "a name of 256 bytes": "granted" },
+};
+const LONG_SHARED_NAMES: Difference = {
+  from: ["4ad05b12"],
+  entry: "a name of more than 255 bytes causes a `RangeError` again",
+  now: { "a name of 256 bytes": "rejects with RangeError" },
+};
+const STALE_REFUSALS: Difference = {
+  from: ["4ad05b12"],
+  entry: "a single attempt on a lagging standby or a read-only server rejects again",
+  now: Object.fromEntries(
+    Object.keys(SINGLE_CALLS)
+      .filter((title) => title !== "inspect" && title !== "list")
+      .map((title) => [`${title} on a held lock`, UNAVAILABLE]),
+  ),
+};
+
+async function observeNames(locks: LockManager): Promise<Observations> {
+  return {
+    "a name of 255 bytes": await outcomeOf(locks.tryAcquire(LONG_NAME.slice(1)).then(granted)),
+    "a name of 256 bytes": await outcomeOf(locks.tryAcquire(LONG_NAME).then(granted)),
+  };
+}
+
+describe.each(IDS)("%s", (id) => {
+  const fixture = fixtureOf(id);
+  let deployment: Deployment;
+  const opened: LockManager[] = [];
+  const staleRefusals = id === "postgres-table" ? [STALE_REFUSALS] : [];
+
+  async function open(version: Version, url = deployment.url): Promise<LockManager> {
+    const options = URL_OPTIONS[id] ?? { commandTimeoutMs: 10_000 };
+    const locks = await connect(installations, version, withOptions(url, options));
+    opened.push(locks);
+    return locks;
+  }
+
+  /** Returns a client that has used the backend. */
+  async function openWarm(version: Version, url?: string): Promise<LockManager> {
+    const locks = await open(version, url);
+    await locks.using(randomUUID(), () => {}, { unavailableMs: 50_000 });
+    return locks;
+  }
+
+  async function closeAll(): Promise<void> {
+    await Promise.all(opened.splice(0).map((locks) => locks.close({ timeoutMs: 0 })));
+  }
+
+  beforeAll(async () => {
+    deployment = await fixture.start({ purpose: "outage", outage: "read-only" });
+  });
+  afterAll(() => deployment?.[Symbol.asyncDispose]());
+
+  describe("a free lock", () => {
+    afterAll(closeAll);
+    compareWithReleases(
+      async (version) => {
+        const locks = await openWarm(version);
+        const calls = await observeCalls(locks, { ...CALLS, ...HEALTHY_CALLS });
+        const lease = await locks.acquire(randomUUID());
+        const renew = await outcomeOf(lease.renew().then((validMs) => validMs > 0));
+        const ping = await outcomeOf(locks.ping());
+        return {
+          ...calls,
+          ...(await observeNames(locks)),
+          renew,
+          release: await lease.release(),
+          ping,
+        };
+      },
+      [LONG_NAMES],
+    );
+  });
+
+  if (id in SHARED_KEYS) {
+    describe("keys that other programs share", () => {
+      afterAll(closeAll);
+      compareWithReleases(
+        async (version) => {
+          const url = withOptions(deployment.url, SHARED_KEYS[id] ?? {});
+          return await observeNames(await openWarm(version, url));
+        },
+        [LONG_SHARED_NAMES],
+      );
+    });
+  }
+
+  if (id === "postgres") {
+    describe("keys from a function", () => {
+      compareWithReleases(
+        async (version) => {
+          const { postgres } = load<typeof Postgres>(installations, version, "holdfast/postgres");
+          const key = (name: string) => BigInt(name.length);
+          const provider = postgres({ url: deployment.url, key, commandTimeoutMs: 10_000 });
+          await using locks = load(installations, version).createLocks({ provider });
+          return await observeNames(locks);
+        },
+        [LONG_SHARED_NAMES],
+      );
+    });
+  }
+
+  const holdMs = TURN_MS[id];
+  if (holdMs !== undefined) {
+    describe(`${PROCESS_COUNT} contending clients`, () => {
+      afterEach(closeAll);
+      const observe = async (version: Version) => {
+        const clients = await Promise.all(
+          Array.from({ length: PROCESS_COUNT }, () => openWarm(version)),
+        );
+        return { "the longest wait": await longestWait(clients, realTurns(holdMs)) };
+      };
+      // How unfair 0.3.0 is on a real lease table depends on timing, so fairness.test.ts compares it in virtual time.
+      compareWithReleases(observe, [], holdMs === TABLE_TURN_MS ? ["72e5be69"] : undefined);
+    });
+  }
+
+  describe("a held lock", () => {
+    afterAll(closeAll);
+    compareWithReleases(async (version) => {
+      const [locks, holder] = [await openWarm(version), await openWarm(version)];
+      const hold = () => holder.acquire(randomUUID());
+      const single = await observeCalls(locks, SINGLE_CALLS, {
+        nameFor: async () => (await hold()).name,
+      });
+      const waiting: Record<string, unknown> = {};
+      for (const [title, call] of Object.entries(WAITING_CALLS)) {
+        const lease = await hold();
+        const outcome = outcomeOf(call(locks, lease.name));
+        await locks.inspect(lease.name);
+        await lease.release();
+        waiting[`${title} until the release`] = await outcome;
+      }
+      const broken = holder.using(randomUUID(), ({ name }) =>
+        locks.breakLock(name, { any: true, force: true }),
+      );
+      return { ...single, ...waiting, breakLock: await broken.catch(({ result }) => result) };
+    }, []);
+  });
+
+  /** Observes each call on a free lock, and each single attempt on a lock that {@link holdAll} has taken. */
+  async function observeBoth(version: Version, url?: string): Promise<Observations> {
+    const onHeld = { nameFor: (title: string) => title, suffix: " on a held lock" };
+    const [free, held] = await Promise.all([
+      observeCalls(await open(version, url), CALLS),
+      observeCalls(() => open(version, url), SINGLE_CALLS, onHeld),
+    ]);
+    return { ...free, ...held };
+  }
+
+  async function holdAll(url?: string): Promise<AsyncDisposable> {
+    const holder = await openWarm("current", url);
+    return await holder.acquireAll(Object.keys(SINGLE_CALLS), { renew: false, ttlMs: 600_000 });
+  }
+
+  if (id.startsWith("postgres")) {
+    describe("a standby that has not replayed the releases", () => {
+      let standby: PostgresServer;
+      beforeAll(async () => {
+        const primary = deployment.servers[0] as PostgresServer;
+        const held = await holdAll();
+        const [row] = await primary.query("SHOW max_connections");
+        const settings = { max_connections: String(row?.["max_connections"]) };
+        standby = await startPostgres({ standbyOf: primary, settings });
+        await standby.query("SELECT pg_wal_replay_pause()");
+        const isPaused = "SELECT WHERE pg_get_wal_replay_pause_state() = 'paused'";
+        await until("replay is paused", async () => (await standby.query(isPaused)).length > 0);
+        await held[Symbol.asyncDispose]();
+      });
+      afterAll(() => closeAll().finally(() => standby?.stop()));
+      compareWithReleases(
+        (version) => observeBoth(version, standby.url.replace(/^\w+/, id.replace("-", "+"))),
+        staleRefusals,
+      );
+    });
+  }
+
+  if (!NEVER_READ_ONLY.includes(id)) {
+    describe("a read-only server", () => {
+      let outage: Exclude<Awaited<ReturnType<OutageProfile["prepare"]>>, string>;
+      beforeAll(async () => {
+        const prepared = await fixture.outages?.prepare("read-only", deployment);
+        if (typeof prepared !== "object") throw new Error(`${id} cannot be read-only: ${prepared}`);
+        outage = prepared;
+        await holdAll(outage.url);
+        await outage.begin();
+      });
+      afterAll(async () => {
+        await outage?.end();
+        await closeAll();
+      });
+      compareWithReleases((version) => observeBoth(version, outage.url), staleRefusals);
+    });
+  }
+
+  if (id !== "file") {
+    describe("an outage", () => {
+      const running = new Map<Version, LockManager>();
+      beforeAll(async () => {
+        for (const version of VERSIONS) running.set(version, await openWarm(version));
+        await Promise.all(deployment.servers.map((server) => server.kill()));
+      });
+      afterAll(closeAll);
+      compareWithReleases(async (version) => {
+        const ping = (locks: LockManager) => locks.ping();
+        const [fresh, warm] = await Promise.all([
+          observeCalls(await open(version), { ...CALLS, ping }),
+          observeCalls(running.get(version) as LockManager, CALLS, {
+            suffix: " in a running process",
+          }),
+        ]);
+        return { ...fresh, ...warm };
+      }, []);
+    });
+  }
+});
