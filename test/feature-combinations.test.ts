@@ -46,7 +46,7 @@ const redlock = () => `redlock://${at(2)},${at(3)},${at(4)}?${VOTES}`;
 const bridge = (from: string, to: string) =>
   `bridge:?${new URLSearchParams({ id: "a", from, to })}`;
 const quorum = (...members: string[]) =>
-  `quorum:?${VOTES}&${new URLSearchParams(members.map((url) => ["member", url]))}`;
+  `quorum:?${VOTES}&${new URLSearchParams(members.map((url): [string, string] => ["member", url]))}`;
 const key = (name: string) => createHash("sha256").update(name).digest().readBigInt64BE();
 
 const byUrl = (url: () => string) => () => connectLocks(url(), { ...OPTIONS, cwd: adaptersFolder });

@@ -87,7 +87,7 @@ describe.each(IDS)("%s", (id) => {
   const fixture = fixtureOf(id);
   let deployment: Deployment;
   const opened: LockManager[] = [];
-  const staleRefusals = id === "postgres-table" ? [STALE_REFUSALS] : [];
+  const staleRefusals = ["postgres-table", "dynamodb"].includes(id) ? [STALE_REFUSALS] : [];
 
   async function open(version: Version, url = deployment.url): Promise<LockManager> {
     const options = URL_OPTIONS[id] ?? { commandTimeoutMs: 10_000 };
