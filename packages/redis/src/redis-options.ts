@@ -31,8 +31,8 @@ export interface RedisCommonOptions {
    */
   readonly commandTimeoutMs?: number;
   /**
-   * The timeout for establishing a connection, in milliseconds (10 to 60,000). With the URL of a single server, it
-   * also applies to the first reply. A refused connection fails immediately. Default: 10,000, or
+   * The timeout for establishing a connection, in milliseconds (10 to 60,000). If the first connection takes longer than
+   * `commandTimeoutMs`, it also applies to the first reply. A refused connection fails immediately. Default: 10,000, or
    * `commandTimeoutMs` if that is larger.
    */
   readonly connectTimeoutMs?: number;

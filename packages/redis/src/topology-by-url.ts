@@ -1,9 +1,9 @@
 import { addressInUrl } from "@holdfast/core/provider";
 import { clusterByUrl } from "./cluster/cluster-by-url.ts";
-import { type ClientSettings, DRIVERS, loadDriver } from "./driver/open-driver.ts";
+import { OpenedClient } from "./driver/connection-source.ts";
+import { type ClientSettings, DRIVERS, openDriver } from "./driver/open-driver.ts";
 import { parseGroupUrl } from "./driver/parse-group-url.ts";
 import { parseUrl } from "./driver/parse-url.ts";
-import { QuickStart } from "./driver/quick-start.ts";
 import type { RedisSettings, RedisUrlOptions } from "./redis-options.ts";
 import { sentinelByUrl } from "./sentinel/sentinel-by-url.ts";
 import { SentinelSource } from "./sentinel/sentinel-source.ts";
@@ -18,11 +18,8 @@ export function topologyByUrl(options: RedisUrlOptions, settings: RedisSettings)
   if (group !== undefined) {
     return single(new SentinelSource(sentinelByUrl(group, client), settings), settings);
   }
-  const source = new QuickStart(async () => {
-    const open = await loadDriver(client.driver);
-    const { clock } = settings;
-    return (isTrial) => open({ ...client, target, ownHandshake: { clock, isTrial } });
-  });
+  const ownHandshake = { clock: settings.clock };
+  const source = new OpenedClient(() => openDriver({ ...client, target, ownHandshake }));
   const topology = single(source, settings);
   // There is no connection until the driver has loaded.
   return { ...topology, address: () => topology.address() ?? addressInUrl(options.url) };

@@ -100,8 +100,8 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
   });
 
   test.for([
-    { login: "", count: 1 },
-    { login: ":right@", count: 2 },
+    { login: "", count: 2 },
+    { login: ":right@", count: 3 },
   ])("gets a lock in $count round trips with the login $login", async ({ login, count }) => {
     await using relay = await startCountingRelay(login === "" ? open : guarded);
     const url = `redis://${login}${relay.address}`;
@@ -115,9 +115,7 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
   ])("rejects every call with $code", async ({ login, code }) => {
     const url = `redis://${login}${guarded.host}:${guarded.port}`;
     await using provider = redis({ url, driver });
-    // node-redis 4 and 5 ignore handshake errors, and Redis closes the connection after the first unauthenticated script.
-    const names = code === "NOAUTH" && /node-redis [45]/.test(name) ? ["a"] : ["a", "b", "c"];
-    const faults = names.map((each) => faultOf(provider.tryAcquire(request(each))));
+    const faults = ["a", "b", "c"].map((each) => faultOf(provider.tryAcquire(request(each))));
     for (const fault of await Promise.all(faults)) {
       expect(fault).toMatchObject({ code: "BACKEND_REJECTED", outcome: "not-applied" });
       expect(fault.cause).toMatchObject({ code });
@@ -131,21 +129,17 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
     expect(await open.command("EXISTS", "holdfast:{stranger}")).toBe(0);
   });
 
-  test("G-14 sends one command to a server that does not reply", async () => {
+  test("G-14 sends no lock command to a server that does not reply", async () => {
     await using proxy = await startFaultProxy({ target: open });
     proxy.drop("to-client");
     const url = `redis://${proxy.host}:${proxy.port}`;
     await using provider = redis({ url, driver, connectTimeoutMs: 300, commandTimeoutMs: 300 });
     const names = ["a", "b", "c"].map((each) => `${name}/mute/${each}`);
-    const [first, ...others] = names.map((each) => faultOf(provider.tryAcquire(request(each))));
-    expect(await first).toMatchObject({ code: "BACKEND_UNAVAILABLE" });
-    for (const fault of await Promise.all(others)) {
+    const faults = names.map((each) => faultOf(provider.tryAcquire(request(each))));
+    for (const fault of await Promise.all(faults)) {
       expect(fault).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
     }
-    const keys = (await open.command("KEYS", `holdfast:{${name}/mute/*}`)) as string[];
-    // On a busy machine, the time can run out before anything is sent.
-    const isSent = (await first)?.outcome === "unknown";
-    expect(keys).toEqual(isSent ? [`holdfast:{${names[0]}}`] : []);
+    expect(await open.command("KEYS", `holdfast:{${name}/mute/*}`)).toEqual([]);
   });
 
   test("is reopened with a handshake", async () => {

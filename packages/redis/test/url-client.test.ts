@@ -178,13 +178,9 @@ test.each(drivers)(
     const { port } = dead.address() as AddressInfo;
     // The server never responds, so without cancellation the call would take a minute.
     const provider = redis({ url: `redis://127.0.0.1:${port}`, driver, commandTimeoutMs: 60_000 });
-    const first = faultOf(provider.tryAcquire(request("a")));
     const waiting = faultOf(provider.tryAcquire(request("b")));
-    await until("the first command arrives", () =>
-      connected.some(({ bytesRead }) => bytesRead > 0),
-    );
+    await until("the handshake arrives", () => connected.some(({ bytesRead }) => bytesRead > 0));
     await provider[Symbol.asyncDispose]();
-    expect(await first).toMatchObject({ code: "PROVIDER_CLOSED", outcome: "unknown" });
     expect(await waiting).toMatchObject({ code: "PROVIDER_CLOSED", outcome: "not-applied" });
     for (const socket of connected) socket.destroy();
     await new Promise((resolve) => dead.close(resolve));

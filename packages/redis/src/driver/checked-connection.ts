@@ -11,32 +11,23 @@ export const LOADING_POLL_MS = 250;
 /** Errors for PING that still prove a responsive server. Lock commands then get their own replies. */
 const RESPONSIVE: ReadonlySet<string> = new Set(["NOPERM", NO_COMMAND, "MASTERDOWN", "MISCONF"]);
 
-interface CheckOptions {
-  readonly clock: Clock;
-  /** The first connection needs no check, because its first command takes the place of one. */
-  readonly isTrial: boolean;
-}
-
 /**
  * A connection that is ready only after the server has replied to PING, so that no lock command reaches a server that is
- * stopped or loading. The drivers' own checks use INFO, HELLO and CLIENT, which the first connection does not need. A
- * server or proxy without those commands would work only until the first reconnect.
+ * stopped or loading. The drivers' own checks use INFO, HELLO and CLIENT, which some proxies do not support.
  */
 export class CheckedConnection implements RedisConnection {
   readonly driver: RedisConnection["driver"];
   readonly keyPrefix: string;
   readonly #inner: RedisConnection;
   readonly #clock: Clock;
-  #skipsNextCheck: boolean;
   #checkedEpoch = 0;
   #pending: { readonly epoch: number; readonly result: Promise<void> } | undefined;
 
-  constructor(inner: RedisConnection, { clock, isTrial }: CheckOptions) {
+  constructor(inner: RedisConnection, clock: Clock) {
     this.driver = inner.driver;
     this.keyPrefix = inner.keyPrefix;
     this.#inner = inner;
     this.#clock = clock;
-    this.#skipsNextCheck = isTrial;
   }
 
   get isReady(): boolean {
@@ -77,8 +68,6 @@ export class CheckedConnection implements RedisConnection {
 
   /** Call this whenever the driver has connected. The check then costs an idle process no round trip later. */
   onConnected(): void {
-    if (this.#skipsNextCheck) this.#checkedEpoch = this.epoch;
-    this.#skipsNextCheck = false;
     this.#check().catch(() => {});
   }
 

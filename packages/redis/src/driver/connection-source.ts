@@ -20,11 +20,6 @@ export interface ConnectionSource {
   readonly destination?: string;
   /** Called before each command. Returns false if the connection may be out of date, so the command must wait for `open()`. */
   revalidate?(): boolean;
-  /**
-   * If no connection was opened yet, lets the next command replace the driver's handshake. Returns a function to call
-   * when that command has settled.
-   */
-  beginTrial?(): ((hasPassed: boolean) => void) | undefined;
   /** Problems with how the server is discovered, for `doctor()`. */
   findings?(): Promise<readonly Finding[]>;
 }

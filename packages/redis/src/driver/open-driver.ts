@@ -40,9 +40,9 @@ interface OpenOptions {
   readonly isSentinel?: boolean;
   /**
    * Reduces the driver's handshake to the login and the database selection, and checks each connection with PING
-   * instead. With `isTrial`, the first connection is not checked. Default: the driver's handshake.
+   * instead. Default: the driver's handshake.
    */
-  readonly ownHandshake?: { readonly clock: Clock; readonly isTrial: boolean };
+  readonly ownHandshake?: { readonly clock: Clock };
 }
 
 /** The connection settings that are the same for every server of a deployment. */
@@ -196,7 +196,7 @@ function openNodeRedis(
 function withHandshake(own: OwnClient, client: RedisClient, options: OpenOptions): OwnClient {
   const { ownHandshake } = options;
   if (ownHandshake === undefined) return own;
-  const connection = new CheckedConnection(own.connection, ownHandshake);
+  const connection = new CheckedConnection(own.connection, ownHandshake.clock);
   client.on("ready", () => connection.onConnected());
   return { ...own, connection };
 }

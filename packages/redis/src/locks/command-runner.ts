@@ -18,7 +18,6 @@ import {
   SentCommand,
 } from "./sent-command.ts";
 import { type Message, Transmitter, tooMany } from "./transmitter.ts";
-import { Trial } from "./trial.ts";
 
 type RunnerSettings = Pick<
   RedisSettings,
@@ -36,23 +35,16 @@ export class CommandRunner implements Runner {
   readonly #waiter: ConnectionWaiter;
   readonly #transmitter: Transmitter;
   readonly #coalescer: Coalescer;
-  readonly #trial: Trial;
+  readonly #settings: RunnerSettings;
   #isClosed = false;
 
   constructor(source: ConnectionSource, settings: RunnerSettings) {
     const { clock } = settings;
     this.#source = source;
+    this.#settings = settings;
     this.#waiter = new ConnectionWaiter(source, settings);
     this.#transmitter = new Transmitter(source, settings);
     this.#coalescer = new Coalescer(this, clock);
-    this.#trial = new Trial({
-      runner: this,
-      source,
-      clock,
-      limit: this.#waiter.connecting,
-      transmit: (sendContext, call, sent) => this.#transmit(sendContext, call, sent),
-      onPassed: () => this.#waiter.recordConnected(),
-    });
   }
 
   /** Sends one command, first waiting for a ready connection if necessary. */
@@ -61,8 +53,20 @@ export class CommandRunner implements Runner {
     if (!isAborted) this.#coalescer.flush();
     const { current } = this;
     if (current !== undefined && !isAborted) return this.send(current, call);
-    const trial = isAborted ? undefined : this.#trial.begin(call);
-    return trial ?? this.ready(call).then((ready) => this.send(ready, call));
+    return this.#connectAndSend(call);
+  }
+
+  /** If the first connection took longer than the command timeout, the first reply probably will too. */
+  async #connectAndSend<Result>(call: Call<Result>): Promise<Result> {
+    const { clock, commandTimeoutMs } = this.#settings;
+    const { wasConnected, connecting } = this.#waiter;
+    const startedAtMs = clock.monotonicMs();
+    const connection = await this.ready(call);
+    const isFar = !wasConnected && clock.monotonicMs() - startedAtMs > commandTimeoutMs;
+    return await this.#send(
+      this.#transmitter.sendContext(connection, isFar ? connecting : undefined),
+      call,
+    );
   }
 
   /** Like `run`, but under load the call shares a command with other calls. */
@@ -112,7 +116,6 @@ export class CommandRunner implements Runner {
     this.#isClosed = true;
     // Reject them first, so that they get PROVIDER_CLOSED instead of a connection error.
     this.#waiter.close();
-    this.#trial.close();
     this.#coalescer.flush();
     this.#source.close();
     this.#transmitter.close();
@@ -129,9 +132,16 @@ export class CommandRunner implements Runner {
     call: Call<Result>,
     onSettled?: () => void,
   ): Promise<Result> {
+    return this.#send(this.#transmitter.sendContext(connection), call, onSettled);
+  }
+
+  #send<Result>(
+    sendContext: SendContext,
+    call: Call<Result>,
+    onSettled?: () => void,
+  ): Promise<Result> {
     if (!this.hasRoom) return Promise.reject(tooMany(call));
     return new Promise((resolve, reject) => {
-      const sendContext = this.#transmitter.sendContext(connection);
       const pending = new PendingCall(call, resolve, reject);
       this.#transmit(sendContext, call, new SentCommand(sendContext, pending, onSettled));
     });
@@ -154,7 +164,6 @@ export class CommandRunner implements Runner {
   }
 
   #transmit(sendContext: SendContext, message: Message, sent: Sent): void {
-    if (!sendContext.timeoutPolicy.isTrial) this.#waiter.recordConnected();
     this.#waiter.recordSent(sendContext.sentAtMs);
     this.#transmitter.transmit(sendContext, message, sent);
   }

@@ -38,13 +38,13 @@ export class ConnectionWaiter {
     return this.#rule.isPaused && this.#source.connection === undefined;
   }
 
-  /** Records that the server has been reached, so that later connections count as reconnects. */
-  recordConnected(): void {
-    this.#rule.recordConnected();
+  get wasConnected(): boolean {
+    return this.#rule.wasConnected;
   }
 
-  /** Records that a command was sent, which completes the connection attempt. */
+  /** Records that a command was sent, which completes the connection attempt. Later connections count as reconnects. */
   recordSent(sentAtMs: number): void {
+    this.#rule.recordConnected();
     this.#rule.recordUse(sentAtMs);
     this.#attempt = undefined;
     this.#abandonedCount = 0;

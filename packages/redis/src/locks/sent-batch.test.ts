@@ -11,7 +11,7 @@ function batchOf(count: number): { batch: SentBatch; told: unknown[]; landed: ()
   const told: unknown[] = [];
   let landedCount = 0;
   const connection = { epoch: 1, clientOptions: {} } as RedisConnection;
-  const sending = { limit: new TimeLimit(systemClock, 1_000), timedOut: () => {} };
+  const limit = new TimeLimit(systemClock, 1_000);
   const items = Array.from({ length: count }, (_, at) => {
     const call = { command: [], lockName: `n-${at}`, decode: decoded };
     const landed = () => {
@@ -20,7 +20,7 @@ function batchOf(count: number): { batch: SentBatch; told: unknown[]; landed: ()
     const record = (outcome: unknown) => {
       told[at] = outcome;
     };
-    const departure = new SendContext(0, connection, sending);
+    const departure = new SendContext(0, connection, limit);
     return new SentCommand(departure, new PendingCall(call, record, record), landed);
   });
   return { batch: new SentBatch(items), told, landed: () => landedCount };

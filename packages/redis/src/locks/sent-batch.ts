@@ -38,8 +38,8 @@ export class SentBatch implements Sent {
     for (const item of this.#items) item.failTogether(error);
   }
 
-  expire(): void {
-    for (const item of this.#items) item.expire();
+  expire(text: string): void {
+    for (const item of this.#items) item.expire(text);
   }
 }
 

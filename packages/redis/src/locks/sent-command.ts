@@ -1,6 +1,6 @@
 import type { LockError, Outcome } from "@holdfast/core";
 import { abortedError, faultError, type TimeLimit } from "@holdfast/core/provider";
-import { faultAt, firstFaultAt } from "../driver/connection-fault.ts";
+import { faultAt } from "../driver/connection-fault.ts";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import { classifyError, type RedisFault } from "../protocol/classify-error.ts";
 import type { Script } from "../protocol/scripts.ts";
@@ -46,8 +46,8 @@ export interface Sent {
   readonly callerCount: number;
   succeed(reply: unknown): void;
   fail(error: unknown): void;
-  /** Called when the command times out. */
-  expire(): void;
+  /** Called when the command is abandoned without a reply. `text` states why. */
+  expire(text: string): void;
 }
 
 /** A call and the functions that settle its promise. `LockCall` explains why this is a class. */
@@ -79,26 +79,20 @@ export class PendingCall<Result> {
   }
 }
 
-/** The time limit for a reply. */
-export interface TimeoutPolicy {
-  readonly limit: TimeLimit;
-  /** Set for the first command on a connection without a handshake, whose errors get the hints for connecting. */
-  readonly isTrial?: boolean;
-}
-
 /** When and on which connection a command was sent. Shared by all calls in a batch. */
 export class SendContext {
   /** Monotonic time, read before the command was written. */
   readonly sentAtMs: number;
   readonly connection: RedisConnection;
   readonly epoch: number;
-  readonly timeoutPolicy: TimeoutPolicy;
+  /** The time limit for the reply. */
+  readonly limit: TimeLimit;
 
-  constructor(sentAtMs: number, connection: RedisConnection, timeoutPolicy: TimeoutPolicy) {
+  constructor(sentAtMs: number, connection: RedisConnection, limit: TimeLimit) {
     this.sentAtMs = sentAtMs;
     this.connection = connection;
     this.epoch = connection.epoch;
-    this.timeoutPolicy = timeoutPolicy;
+    this.limit = limit;
   }
 }
 
@@ -175,17 +169,13 @@ export class SentCommand<Result> implements CommandResponse, Sent {
     else this.fail(error);
   }
 
-  expire(): void {
-    if (this.isSettled) return;
-    const { timeoutPolicy } = this.#sendContext;
-    const text = `no reply within ${timeoutPolicy.limit.limitMs} ms`;
+  expire(text: string): void {
     this.#fault({ kind: "unknown", reason: "TIMEOUT", text, isOfConnection: true });
   }
 
   #fault(fault: RedisFault, outcome?: Outcome): void {
     const { lockName } = this.#pending.call;
-    const about = this.#sendContext.timeoutPolicy.isTrial ? firstFaultAt : faultAt;
-    this.#end(() => faultError("redis", about(this.connection, fault), { outcome, lockName }));
+    this.#end(() => faultError("redis", faultAt(this.connection, fault), { outcome, lockName }));
   }
 
   #end(error: () => LockError): void {

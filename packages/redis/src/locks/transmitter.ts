@@ -6,13 +6,7 @@ import type { RedisConnection } from "../driver/redis-client.ts";
 import { isFromReplica, isNoScript, isNoScripting } from "../protocol/classify-error.ts";
 import type { RedisSettings } from "../redis-options.ts";
 import { Replicas } from "./replicas.ts";
-import {
-  type Call,
-  type Purpose,
-  SendContext,
-  type Sent,
-  type TimeoutPolicy,
-} from "./sent-command.ts";
+import { type Call, type Purpose, SendContext, type Sent } from "./sent-command.ts";
 
 type TransmitterSettings = Pick<RedisSettings, "clock" | "commandTimeoutMs" | "replicas">;
 
@@ -39,7 +33,6 @@ export class Transmitter {
   readonly #clock: Clock;
   readonly #replicas: Replicas;
   readonly #replies: TimeLimit;
-  readonly #timeoutPolicy: TimeoutPolicy;
   #inFlight = 0;
   #replyCount = 0;
   #replicaGivenUpMs = Number.NEGATIVE_INFINITY;
@@ -51,7 +44,6 @@ export class Transmitter {
     this.#clock = clock;
     this.#replicas = new Replicas(settings);
     this.#replies = new TimeLimit(clock, commandTimeoutMs, { ref: false, isConnected: true });
-    this.#timeoutPolicy = { limit: this.#replies };
   }
 
   /** Whether another command fits within the in-flight limit. */
@@ -65,13 +57,13 @@ export class Transmitter {
     if (this.#inFlight === 0) this.#replies.stop();
   }
 
-  /** Returns the context for a command that is sent now, with the command timeout. */
-  sendContext(connection: RedisConnection): SendContext {
-    return new SendContext(this.#clock.monotonicMs(), connection, this.#timeoutPolicy);
+  /** Returns the context for a command that is sent now. `limit` replaces the command timeout. */
+  sendContext(connection: RedisConnection, limit: TimeLimit = this.#replies): SendContext {
+    return new SendContext(this.#clock.monotonicMs(), connection, limit);
   }
 
   transmit(
-    { connection, sentAtMs, timeoutPolicy }: SendContext,
+    { connection, sentAtMs, limit: timeLimit }: SendContext,
     message: Message,
     sent: Sent,
   ): void {
@@ -79,12 +71,12 @@ export class Transmitter {
     this.#inFlight += sent.callerCount;
     const replyCount = this.#replyCount;
     const expire = (): void => {
-      // Discard a silent connection first, so that a retry does not use it. A trial does that by itself.
-      const isSilent = replyCount === this.#replyCount && !timeoutPolicy.isTrial;
+      // Discard a silent connection first, so that a retry does not use it.
+      const isSilent = replyCount === this.#replyCount;
       if (isSilent && connection === this.#source.connection) this.#source.giveUp();
-      sent.expire();
+      sent.expire(`no reply within ${timeLimit.limitMs} ms`);
     };
-    const limit = timeoutPolicy.limit.start(expire, sentAtMs);
+    const limit = timeLimit.start(expire, sentAtMs);
     let isInFull = false;
     let isExplained = false;
     const succeed = (reply: unknown): void => {
