@@ -61,6 +61,6 @@ export { atEndOfIteration } from "./time/event-loop.ts";
 export { startPatientTimer } from "./time/patient-timer.ts";
 export { ReconnectRule } from "./time/reconnect-rule.ts";
 export { TimeLimit } from "./time/time-limit.ts";
-export { overdueMs, RENEWAL_TIMING, reconnectDelayMs } from "./time/timeouts.ts";
+export { overdueMs, RENEWAL_TIMING, reconnectDelayMs, SILENCE_MS } from "./time/timeouts.ts";
 export { sleep, untilAborted, waitAtMost } from "./time/waits.ts";
 export { WakeTimer } from "./time/wake-timer.ts";

@@ -180,7 +180,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     const own = isDoubtful ? this.#releaseInDoubt : this.#releaseConfirmed;
     const released = share ? this.#sharing.release(request, isDoubtful) : own.call(this, request);
     return released.catch((error: unknown) =>
-      !isDoubtful && this.#provesTaken(error) ? "absent" : this.#noOutcome(error),
+      !isDoubtful && this.#provesTaken(error) ? "absent" : this.#noOutcome(error, isDoubtful),
     );
   }
 
@@ -191,15 +191,19 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   }
 
   /**
-   * Reports a failed release as `unknown`, which core retries. Throws if the client is closed, because no retry
-   * can succeed.
+   * Reports a failed release as `unknown`, which core retries. Throws if it certainly did not run, so that core
+   * repeats it as a first release, or if the client is closed, because no retry can succeed.
    */
-  #noOutcome(error: unknown): ReleaseOutcome {
+  #noOutcome(error: unknown, isDoubtful: boolean): ReleaseOutcome {
     if (!LockError.is(error)) throw error;
-    if (!this.#runner.isClientEnded) return "unknown";
-    const { lockName, outcome, cause } = error;
-    const errorText = "redis: the client is closed";
-    throw new LockError("PROVIDER_CLOSED", errorText, { lockName, outcome, cause });
+    const { code, lockName, outcome, cause } = error;
+    if (this.#runner.isClientEnded) {
+      const errorText = "redis: the client is closed";
+      throw new LockError("PROVIDER_CLOSED", errorText, { lockName, outcome, cause });
+    }
+    // A permanent error, such as a missing permission, can occur after the script has deleted the lock.
+    if (!isDoubtful && code === "BACKEND_UNAVAILABLE" && outcome === "not-applied") throw error;
+    return "unknown";
   }
 
   #releaseConfirmed(request: ReleaseRequest): Promise<ReleaseOutcome> {

@@ -2,8 +2,8 @@ import type { ClusterAccess } from "./cluster/cluster-access.ts";
 import { ClusterRunner } from "./cluster/cluster-runner.ts";
 import { suppliedCluster } from "./cluster/supplied-cluster.ts";
 import { endpointOf } from "./driver/connection-fault.ts";
-import { type ConnectionSource, SuppliedClient } from "./driver/connection-source.ts";
-import { adaptClient } from "./driver/redis-client.ts";
+import type { ConnectionSource } from "./driver/connection-source.ts";
+import { SuppliedClient } from "./driver/supplied-client.ts";
 import { CommandRunner } from "./locks/command-runner.ts";
 import type { Runner } from "./locks/runner.ts";
 import { Keyspace } from "./protocol/keyspace.ts";
@@ -40,7 +40,7 @@ export function topologyOfClient(client: unknown, settings: RedisSettings): Topo
 
 function suppliedSource(client: unknown, settings: RedisSettings): ConnectionSource {
   if (isIoredisSentinel(client)) return new SentinelSource(ioredisSentinel(client), settings);
-  if (!isNodeRedisSentinel(client)) return new SuppliedClient(adaptClient(client));
+  if (!isNodeRedisSentinel(client)) return new SuppliedClient(client);
   const access = nodeRedisSentinel(client);
   return access === undefined ? followDriver(client) : new SentinelSource(access, settings);
 }

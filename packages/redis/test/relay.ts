@@ -4,6 +4,10 @@ import type { RedisServer } from "@holdfast/test-servers";
 
 interface Relay extends AsyncDisposable {
   readonly url: string;
+  readonly host: string;
+  readonly port: number;
+  /** The number of connections accepted so far. */
+  connectionCount(): number;
   /** Discards all further requests on the current connections, like a gateway that has forgotten them. */
   silenceOpenConnections(): void;
   closeOpenConnections(): void;
@@ -11,7 +15,7 @@ interface Relay extends AsyncDisposable {
 
 /** Starts a proxy that closes a connection when it receives one of the `unsupported` commands, as twemproxy does. */
 export async function startRelay(
-  { host, port }: RedisServer,
+  target: RedisServer | (() => RedisServer),
   unsupported: readonly string[] = [],
 ): Promise<Relay> {
   const clients: Socket[] = [];
@@ -19,6 +23,7 @@ export async function startRelay(
   const isUnsupported = (data: Buffer): boolean =>
     unsupported.some((name) => `${data}`.toUpperCase().includes(`\r\n${name}\r\n`));
   const relay = createServer((client) => {
+    const { host, port } = typeof target === "function" ? target() : target;
     const server = connect({ host, port });
     clients.push(client);
     client.on("error", () => {}).on("close", () => server.destroy());
@@ -33,8 +38,12 @@ export async function startRelay(
   const closeOpenConnections = (): void => {
     for (const client of clients) client.destroy();
   };
+  const { address: host, port } = relay.address() as AddressInfo;
   return {
-    url: `redis://127.0.0.1:${(relay.address() as AddressInfo).port}`,
+    url: `redis://${host}:${port}`,
+    host,
+    port,
+    connectionCount: () => clients.length,
     silenceOpenConnections() {
       for (const client of clients) silenced.add(client);
     },

@@ -3,6 +3,7 @@ import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { redis } from "../src/index.ts";
 import { ioredis6, slowTestDrivers } from "./drivers.ts";
+import { startRelay } from "./relay.ts";
 import { giveBack, request, take } from "./requests.ts";
 
 let server: RedisServer;
@@ -54,10 +55,28 @@ test.for([
   expect(await outcome).toBe("unknown");
 });
 
-test("a release on a replica that lacks the lock is unknown", async () => {
+test("a release on a replica that lacks the lock is not applied", async () => {
   await using replica = await startRedis({ replicaOf: server });
   await using provider = redis({ url: replica.url });
   const release = { ...request("stale"), inDoubt: false };
-  expect(await provider.release(release)).toBe("unknown");
-  expect(await provider.release({ ...release, share: { atMost: 2, units: 1 } })).toBe("unknown");
+  for (const each of [release, { ...release, share: { atMost: 2, units: 1 } }]) {
+    await expect(provider.release(each)).rejects.toMatchObject({ outcome: "not-applied" });
+  }
+  expect(await provider.release({ ...release, inDoubt: true })).toBe("unknown");
+});
+
+test("G-02 a release that a demoted master refuses still reports the loss", async () => {
+  await using demoted = await startRedis();
+  let target = demoted;
+  await using relay = await startRelay(() => target);
+  const provider = redis({ url: relay.url, commandTimeoutMs: 30_000 });
+  await using locks = createLocks({ provider, releaseTimeoutMs: 30_000 });
+  const failOver = async (): Promise<void> => {
+    await demoted.command("REPLICAOF", server.host, server.port);
+    target = server;
+  };
+  await expect(locks.using("failover", failOver, { ttlMs: 60_000 })).rejects.toMatchObject({
+    code: "LEASE_LOST",
+    why: "absent at release",
+  });
 });

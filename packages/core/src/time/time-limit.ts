@@ -100,6 +100,11 @@ export class TimeLimit {
     });
   }
 
+  /** Times out every pending call now, for example because their connection is dead. */
+  endAll(): void {
+    this.#end(this.#last?.endsAtMs ?? 0);
+  }
+
   /** Cancels the timer. Pending calls no longer time out. */
   stop(): void {
     this.#timer.cancel();

@@ -65,6 +65,13 @@ export function reconnectDelayMs(failingForMs: number): number {
 }
 
 /**
+ * How long a connection may be silent before a provider checks whether a new one is served, if it can do so without
+ * disturbing a slow server. The delays of a single attempt's repeats outlast this, so that its last request uses the new
+ * connection even if a quorum's votes end sooner.
+ */
+export const SILENCE_MS = 250;
+
+/**
  * A timeout is measured in slices, and a block of the event loop costs at most one. On a loop that blocks in each
  * iteration, a request therefore gets about this many iterations before it times out.
  */

@@ -67,10 +67,13 @@ export class ClusterRunner implements Runner {
     const slot = slotOf(key);
     const { clock, commandTimeoutMs } = this.#settings;
     let limit: Timer | undefined;
-    let isOverdue = false;
+    let isTimedOut = false;
     const expire = (): void => {
-      isOverdue = true;
+      isTimedOut = true;
     };
+    // A replica may have taken over from a frozen master, long before the first renewal times out.
+    const silent = call.isOverdue ? this.#nodes.masterOf(slot) : undefined;
+    if (silent !== undefined) this.#nodes.suspect(silent);
     let target: Target = { address: await this.#masterOf(slot, call), isAsking: false };
     try {
       for (let hopCount = 1; ; hopCount += 1) {
@@ -78,7 +81,7 @@ export class ClusterRunner implements Runner {
         if ("result" in outcome) return outcome.result;
         if (outcome.kind === "later" && call.duringMigration) return await call.duringMigration();
         limit ??= startPatientTimer(clock, commandTimeoutMs, expire, { ref: false });
-        if (isOverdue) throw transientError(call, "MOVED", MIGRATING);
+        if (isTimedOut) throw transientError(call, "MOVED", MIGRATING);
         if (hopCount > HOPS_AT_ONCE) await this.#pause(call);
         target = await this.#follow(outcome, slot, call);
       }
@@ -103,9 +106,9 @@ export class ClusterRunner implements Runner {
     };
     const node = this.#nodes.at(address);
     try {
-      const { command, script, lockName, signal } = call;
+      const { command, script, lockName, signal, isOverdue = false } = call;
       const decode = (response: CommandResponse): Result => call.decode(response);
-      const forwarded = { command, script, lockName, signal, isAsking, refused, decode };
+      const forwarded = { command, script, lockName, signal, isAsking, isOverdue, refused, decode };
       const connection = node.current;
       connection?.cork?.();
       const reply = node.run(forwarded);

@@ -14,6 +14,10 @@ export interface ConnectionSource {
   open(): Promise<RedisConnection>;
   /** Discards a connection that is unresponsive or leads to a replica. Has no effect on a user-supplied client. */
   giveUp(): void;
+  /** Opens a second connection to the same server, which the caller closes or passes to `replaceWith`. */
+  openSpare(): Promise<OwnClient | undefined>;
+  /** Discards a silent connection, after a second connection has reached the server. */
+  replaceWith(spare: OwnClient): void;
   /** Closes the connections that Holdfast opened. A user-supplied client stays open. */
   close(): void;
   /** What `open()` is connecting to, for timeout errors. */
@@ -22,33 +26,6 @@ export interface ConnectionSource {
   revalidate?(): boolean;
   /** Problems with how the server is discovered, for `doctor()`. */
   findings?(): Promise<readonly Finding[]>;
-}
-
-/** A user-supplied client. Holdfast never replaces or closes it. */
-export class SuppliedClient implements ConnectionSource {
-  readonly connection: RedisConnection;
-
-  constructor(connection: RedisConnection) {
-    this.connection = connection;
-  }
-
-  get keyPrefix(): string {
-    return this.connection.keyPrefix;
-  }
-
-  get isEnded(): boolean {
-    return this.connection.isEnded;
-  }
-
-  open(): Promise<RedisConnection> {
-    return Promise.resolve(this.connection);
-  }
-
-  giveUp(): void {}
-
-  close(): void {
-    this.connection.detach();
-  }
 }
 
 /** The user-supplied client whose settings were copied. */
@@ -95,6 +72,15 @@ export class OpenedClient implements ConnectionSource {
       this.#opening = undefined;
     });
     return this.#opening;
+  }
+
+  async openSpare(): Promise<OwnClient | undefined> {
+    return this.isEnded ? undefined : await this.#openNew();
+  }
+
+  replaceWith(spare: OwnClient): void {
+    this.giveUp();
+    this.#opened = spare;
   }
 
   giveUp(): void {

@@ -3,7 +3,15 @@ import type { IoredisClient } from "./redis-client.ts";
 /** The ioredis fields that hold the last selected database and the configured one. */
 interface Databases {
   readonly condition?: { readonly select?: number } | null;
+  /** Replaces `condition` while the client reconnects. */
+  readonly prevCondition?: { readonly select?: number } | null;
   readonly options?: { readonly db?: number };
+}
+
+/** The database that a duplicate of this ioredis client must select. */
+export function databaseOf(client: object): number | undefined {
+  const { prevCondition, condition, options } = client as Databases;
+  return prevCondition?.select ?? condition?.select ?? options?.db;
 }
 
 /**

@@ -62,7 +62,7 @@ function renewBatch(
       return markIfResent(outcome, response);
     });
   };
-  return runner.run({ script, command, decode });
+  return runner.run({ script, command, decode, isOverdue: batch.some((one) => one.isOverdue) });
 }
 
 /** After a reconnect, the driver may have resent the renewal while the original is still in flight. */

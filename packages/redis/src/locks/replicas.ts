@@ -13,6 +13,8 @@ const WAIT_SHARE = 0.5;
  * writes of its own connection, so it is sent on the connection that ran the script.
  */
 export class Replicas {
+  /** How long WAIT may block the connection. */
+  readonly waitMs: number;
   readonly #wait: string[];
   readonly #count: number;
 
@@ -21,7 +23,8 @@ export class Replicas {
     commandTimeoutMs,
   }: Pick<RedisSettings, "replicas" | "commandTimeoutMs">) {
     this.#count = replicas;
-    this.#wait = ["wait", String(replicas), String(Math.ceil(commandTimeoutMs * WAIT_SHARE))];
+    this.waitMs = replicas === 0 ? 0 : Math.ceil(commandTimeoutMs * WAIT_SHARE);
+    this.#wait = ["wait", String(replicas), String(this.waitMs)];
   }
 
   /**

@@ -15,6 +15,8 @@ export interface Call<Result> {
   readonly signal?: AbortSignal | undefined;
   /** Sends ASKING first, for a cluster node that is importing the key's slot. */
   readonly isAsking?: boolean;
+  /** Marks the retry of a renewal that is still unanswered. */
+  readonly isOverdue?: boolean;
   /** Receives the raw server or driver error before it is converted to a LockError. */
   refused?(error: unknown): void;
   /** Runs instead of a retry if a cluster rejects this multi-key command during a slot migration. */

@@ -7,11 +7,12 @@ import { isFromReplica, isNoScript, isNoScripting } from "../protocol/classify-e
 import type { RedisSettings } from "../redis-options.ts";
 import { Replicas } from "./replicas.ts";
 import { type Call, type Purpose, SendContext, type Sent } from "./sent-command.ts";
+import { SilenceWatch } from "./silence-watch.ts";
 
 type TransmitterSettings = Pick<RedisSettings, "clock" | "commandTimeoutMs" | "replicas">;
 
 /** The parts of a call that are sent to the server. */
-export type Message = Pick<Call<unknown>, "command" | "script" | "isAsking">;
+export type Message = Pick<Call<unknown>, "command" | "script" | "isAsking" | "isOverdue">;
 
 /** The maximum number of calls pending in the driver, including calls that have already timed out. */
 const IN_FLIGHT_MAX = 65_536;
@@ -33,6 +34,9 @@ export class Transmitter {
   readonly #clock: Clock;
   readonly #replicas: Replicas;
   readonly #replies: TimeLimit;
+  readonly #watch: SilenceWatch;
+  /** Set while the commands of a replaced connection are abandoned. */
+  #abandonedWhy: string | undefined;
   #inFlight = 0;
   #replyCount = 0;
   #replicaGivenUpMs = Number.NEGATIVE_INFINITY;
@@ -44,6 +48,13 @@ export class Transmitter {
     this.#clock = clock;
     this.#replicas = new Replicas(settings);
     this.#replies = new TimeLimit(clock, commandTimeoutMs, { ref: false, isConnected: true });
+    this.#watch = new SilenceWatch({
+      source,
+      clock,
+      commandTimeoutMs,
+      blockedMsMax: this.#replicas.waitMs,
+      onReplaced: () => this.#abandonAll(),
+    });
   }
 
   /** Whether another command fits within the in-flight limit. */
@@ -54,6 +65,7 @@ export class Transmitter {
   /** Stops the timer once no command is in flight. */
   close(): void {
     this.#isClosed = true;
+    this.#watch.stop();
     if (this.#inFlight === 0) this.#replies.stop();
   }
 
@@ -67,21 +79,22 @@ export class Transmitter {
     message: Message,
     sent: Sent,
   ): void {
-    const { script, command, isAsking = false } = message;
+    const { script, command, isAsking = false, isOverdue = false } = message;
     this.#inFlight += sent.callerCount;
     const replyCount = this.#replyCount;
+    const number = this.#watch.sent(connection, isOverdue);
     const expire = (): void => {
       // Discard a silent connection first, so that a retry does not use it.
       const isSilent = replyCount === this.#replyCount;
       if (isSilent && connection === this.#source.connection) this.#source.giveUp();
-      sent.expire(`no reply within ${timeLimit.limitMs} ms`);
+      sent.expire(this.#abandonedWhy ?? `no reply within ${timeLimit.limitMs} ms`);
     };
     const limit = timeLimit.start(expire, sentAtMs);
     let isInFull = false;
     let isExplained = false;
     const succeed = (reply: unknown): void => {
       limit.cancel();
-      this.#replied(sent);
+      this.#replied(sent, number);
       if (isFromReplica(reply)) this.#demoted(connection);
       sent.succeed(reply);
     };
@@ -93,7 +106,7 @@ export class Transmitter {
       }
       if (isInFull || script === undefined || sent.isSettled || !isNoScript(error)) {
         limit.cancel();
-        this.#replied(sent);
+        this.#replied(sent, number);
         if (isFromReplica(error)) this.#demoted(connection);
         sent.fail(error);
         return;
@@ -108,7 +121,14 @@ export class Transmitter {
     this.#replicas.send(connection, command, handlers);
   }
 
-  #replied({ callerCount }: Sent): void {
+  #abandonAll(): void {
+    this.#abandonedWhy = "no reply while a new connection was served, so the connection was replaced";
+    this.#replies.endAll();
+    this.#abandonedWhy = undefined;
+  }
+
+  #replied({ callerCount }: Sent, number: number): void {
+    this.#watch.replied(number);
     this.#inFlight -= callerCount;
     this.#replyCount += 1;
     if (this.#isClosed && this.#inFlight === 0) this.#replies.stop();

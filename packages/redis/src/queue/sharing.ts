@@ -138,6 +138,7 @@ export class Sharing {
     return this.#runner.run({
       script,
       command: evalsha(script, String(keys.length), ...keys, ...args),
+      isOverdue: claims.some((claim: RenewRequest) => claim.isOverdue),
       duringMigration: () =>
         Promise.all(
           claims.map((each) =>

@@ -1,6 +1,8 @@
 import { onClientEnd } from "../driver/client-end.ts";
 import { ownIoredis } from "../driver/own-client.ts";
 import type { IoredisClient } from "../driver/redis-client.ts";
+import { databaseOf } from "../driver/selected-database.ts";
+import { ONE_CONNECTION } from "../driver/supplied-client.ts";
 import {
   type Address,
   type AddressMap,
@@ -22,12 +24,8 @@ interface IoredisSentinel extends Omit<IoredisClient, "duplicate"> {
     readonly enableTLSForSentinelMode?: boolean;
     readonly tls?: object;
     readonly natMap?: AddressMap;
-    readonly db?: number;
     readonly Connector?: unknown;
   };
-  /** The selected database. While the client reconnects, it is in `prevCondition`. */
-  readonly condition?: { readonly select?: number } | null;
-  readonly prevCondition?: { readonly select?: number } | null;
   readonly manuallyClosing?: boolean;
   readonly connector?: {
     readonly sentinelIterator?: { readonly sentinels?: readonly Partial<Address>[] };
@@ -35,17 +33,8 @@ interface IoredisSentinel extends Omit<IoredisClient, "duplicate"> {
   duplicate(options?: object): IoredisClient;
 }
 
-/** Makes a duplicate connect directly to one server, without reconnecting, queueing or resending. */
-const DIRECT = {
-  sentinels: null,
-  path: undefined,
-  lazyConnect: false,
-  retryStrategy: null,
-  reconnectOnError: null,
-  enableOfflineQueue: false,
-  autoResendUnfulfilledCommands: false,
-  maxRetriesPerRequest: 0,
-};
+/** Makes a duplicate connect directly to one server. */
+const DIRECT = { ...ONE_CONNECTION, sentinels: null, path: undefined };
 
 export function isIoredisSentinel(client: unknown): client is IoredisSentinel {
   const { options, duplicate } = (client ?? {}) as Partial<IoredisSentinel>;
@@ -91,14 +80,13 @@ function connectorOf(client: IoredisSentinel): Connector {
       return ownIoredis(client.duplicate({ ...DIRECT, ...address, ...settings }));
     },
     openMaster(address) {
-      const { options, prevCondition, condition } = client;
+      const { options } = client;
       const tls = options.enableTLSForSentinelMode ? options.tls : undefined;
-      const db = prevCondition?.select ?? condition?.select ?? options.db;
       const master = client.duplicate({
         ...DIRECT,
         ...mapAddress(address, options.natMap),
         tls,
-        db,
+        db: databaseOf(client),
       });
       // The Pub/Sub connection copies these options later, possibly after a rotation.
       for (const key of ["username", "password"] as const) {

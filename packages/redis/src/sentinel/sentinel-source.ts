@@ -3,6 +3,7 @@ import { type Finding, faultError, startPatientTimer } from "@holdfast/core/prov
 import { isDenied } from "../diagnostics/permission-findings.ts";
 import { serverInfo } from "../diagnostics/server-info.ts";
 import { type ConnectionSource, OpenedClient } from "../driver/connection-source.ts";
+import type { OwnClient } from "../driver/own-client.ts";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import { CommandRunner } from "../locks/command-runner.ts";
 import { listOf, textOf } from "../protocol/reply.ts";
@@ -21,6 +22,7 @@ const CHECK_WAIT_SHARE = 0.25;
 
 interface Master {
   readonly report: MasterReport;
+  readonly source: OpenedClient;
   /** Opens and closes the connection to this master. */
   readonly runner: CommandRunner;
   /** Set once the server has confirmed its role. */
@@ -82,6 +84,16 @@ export class SentinelSource implements ConnectionSource {
     return this.#opening;
   }
 
+  async openSpare(): Promise<OwnClient | undefined> {
+    return await this.#master?.source.openSpare();
+  }
+
+  /** The next connection starts with a query to the sentinels, like every other. */
+  replaceWith(spare: OwnClient): void {
+    this.#master?.source.replaceWith(spare);
+    this.giveUp();
+  }
+
   giveUp(): void {
     const master = this.#master;
     this.#master = undefined;
@@ -127,7 +139,7 @@ export class SentinelSource implements ConnectionSource {
       if (this.#discovery !== discovery) throw interrupted();
     });
     const source = new OpenedClient(async () => connector.openMaster(report.address));
-    const master: Master = { report, runner: new CommandRunner(source, settings) };
+    const master: Master = { report, source, runner: new CommandRunner(source, settings) };
     this.#master = master;
     // An event that arrived during the discovery may be newer than its result.
     if (eventCount !== this.#failoverEventCount) this.#startCheck();

@@ -102,8 +102,8 @@ export interface QuorumHolding {
   isWon: boolean;
   /** True once the holder has released the lock. No acquire request may be sent after that. */
   isReleased: boolean;
-  /** True once a renewal has been sent. Renewals repair the members from then on. */
-  isRenewed?: boolean;
+  /** The state of the latest renewal. Once there is one, renewals repair the members. */
+  renewal?: "sent" | RenewOutcome["status"];
   /** True if a member that lost the lock has voted for another holder since. */
   hasRival?: boolean;
   /** The release in progress, shared by concurrent callers. */

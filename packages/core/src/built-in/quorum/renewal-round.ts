@@ -92,7 +92,12 @@ export class RenewalRound {
     this.#isOver = true;
     this.#timer?.cancel();
     const { name } = this.#host.settings;
-    this.#resolve(this.#tallies.map((tally) => tally.outcome(name, this.#startedAtMs)));
+    const outcomes = this.#tallies.map((tally) => {
+      const outcome = tally.outcome(name, this.#startedAtMs);
+      tally.lease.holding.renewal = outcome.status;
+      return outcome;
+    });
+    this.#resolve(outcomes);
     for (const tally of this.#tallies) this.#repair(tally);
   }
 
@@ -120,6 +125,7 @@ class Tally {
   readonly lease: Renewable;
   readonly #host: RoundHost;
   readonly #memberCount: number;
+  readonly #isRetry: boolean;
   readonly #renewed = new Map<number, Renewed>();
   /** The servers that renewed the lease. Two responses from one server count as one vote. */
   readonly #identities = new Set<string>();
@@ -136,17 +142,20 @@ class Tally {
     this.#host = host;
     this.lease = lease;
     this.#memberCount = memberCount;
-    lease.holding.isRenewed = true;
+    this.#isRetry = lease.request.isOverdue === true || lease.holding.renewal === "unknown";
+    lease.holding.renewal = "sent";
     for (const seat of lease.holding.seats) seat.repairTimer?.cancel();
   }
 
   /** Builds the request for one member, with that member's state and the lease's token. */
   request(index: number): RenewRequest {
     const { request, holding } = this.lease;
-    const state = holding.seats[index]?.state;
+    const { state, renewals } = holding.seats[index] ?? {};
     return {
       ...claimOf(request),
       ...(request.isFinal ? { isFinal: true } : {}),
+      // A round ends at the member timeout, so core does not see that a member's renewal is still unanswered.
+      ...(this.#isRetry && renewals?.isPending ? { isOverdue: true } : {}),
       ...(holding.token === undefined ? {} : { raiseFenceTo: holding.token }),
       ...(state === undefined ? {} : { state }),
     };

@@ -46,7 +46,7 @@ export function repairSoon(
   const { holding } = lease;
   const schedule = (count: number): void => {
     const delayMs = EARLY_DELAYS_MS[count];
-    if (delayMs === undefined || holding.isReleased || holding.isRenewed) return;
+    if (delayMs === undefined || holding.isReleased || holding.renewal !== undefined) return;
     const attempt = async (): Promise<void> => {
       await repair(lease, seat, majority);
       if (!seat.isGranted) schedule(count + 1);

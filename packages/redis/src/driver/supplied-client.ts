@@ -1,0 +1,76 @@
+import { onClientEnd } from "./client-end.ts";
+import type { ConnectionSource } from "./connection-source.ts";
+import { type OwnClient, ownIoredis } from "./own-client.ts";
+import { adaptClient, type IoredisClient, type RedisConnection } from "./redis-client.ts";
+import { databaseOf } from "./selected-database.ts";
+
+/** Makes a duplicate of an ioredis client connect once, without reconnecting, queueing or resending. */
+export const ONE_CONNECTION: object = {
+  lazyConnect: false,
+  retryStrategy: null,
+  reconnectOnError: null,
+  enableOfflineQueue: false,
+  autoResendUnfulfilledCommands: false,
+  maxRetriesPerRequest: 0,
+};
+
+/**
+ * A user-supplied client, which Holdfast never closes or reconnects. If an ioredis client has gone silent, a duplicate
+ * takes its place for as long as the duplicate's connection lasts. node-redis does not expose the database that its
+ * user has selected, so its duplicate could grant a held lock.
+ */
+export class SuppliedClient implements ConnectionSource {
+  readonly #client: unknown;
+  readonly #supplied: RedisConnection;
+  #duplicate: OwnClient | undefined;
+  #stopListening: (() => void) | undefined;
+
+  constructor(client: unknown) {
+    this.#client = client;
+    this.#supplied = adaptClient(client);
+  }
+
+  get keyPrefix(): string {
+    return this.#supplied.keyPrefix;
+  }
+
+  get isEnded(): boolean {
+    return this.#supplied.isEnded;
+  }
+
+  get connection(): RedisConnection {
+    if (this.#duplicate?.connection.isEnded) this.giveUp();
+    return this.#duplicate?.connection ?? this.#supplied;
+  }
+
+  open(): Promise<RedisConnection> {
+    return Promise.resolve(this.connection);
+  }
+
+  async openSpare(): Promise<OwnClient | undefined> {
+    if (this.#supplied.driver !== "ioredis" || this.isEnded) return undefined;
+    const client = this.#client as IoredisClient;
+    const duplicate = client.duplicate({ ...ONE_CONNECTION, db: databaseOf(client) });
+    return ownIoredis(duplicate as unknown as IoredisClient);
+  }
+
+  replaceWith(spare: OwnClient): void {
+    this.giveUp();
+    this.#duplicate = spare;
+    const client = this.#client as IoredisClient;
+    this.#stopListening = onClientEnd(client, ["end", "select"], () => this.giveUp());
+    if (this.isEnded) this.giveUp();
+  }
+
+  giveUp(): void {
+    this.#stopListening?.();
+    this.#duplicate?.connection.detach();
+    this.#duplicate?.close();
+    this.#duplicate = undefined;
+  }
+
+  close(): void {
+    this.giveUp();
+    this.#supplied.detach();
+  }
+}
