@@ -1,7 +1,7 @@
 import { addressInUrl } from "@holdfast/core/provider";
 import { clusterByUrl } from "./cluster/cluster-by-url.ts";
 import { OpenedClient } from "./driver/connection-source.ts";
-import { type ClientSettings, DRIVERS, openDriver } from "./driver/open-driver.ts";
+import { type ClientSettings, DRIVERS, openDriver, reconnectDelays } from "./driver/open-driver.ts";
 import { parseGroupUrl } from "./driver/parse-group-url.ts";
 import { parseUrl } from "./driver/parse-url.ts";
 import type { RedisSettings, RedisUrlOptions } from "./redis-options.ts";
@@ -19,7 +19,10 @@ export function topologyByUrl(options: RedisUrlOptions, settings: RedisSettings)
     return single(new SentinelSource(sentinelByUrl(group, client), settings), settings);
   }
   const ownHandshake = { clock: settings.clock };
-  const source = new OpenedClient(() => openDriver({ ...client, target, ownHandshake }));
+  const reconnectMs = reconnectDelays(settings.clock, settings.random);
+  const source = new OpenedClient(() =>
+    openDriver({ ...client, target, ownHandshake, reconnectMs }),
+  );
   const topology = single(source, settings);
   // There is no connection until the driver has loaded.
   return { ...topology, address: () => topology.address() ?? addressInUrl(options.url) };
@@ -27,12 +30,12 @@ export function topologyByUrl(options: RedisUrlOptions, settings: RedisSettings)
 
 function clientSettings(
   { driver, tls }: RedisUrlOptions,
-  { connectTimeoutMs, random }: RedisSettings,
+  { connectTimeoutMs }: RedisSettings,
   isTls: boolean,
 ): ClientSettings {
   if (driver !== undefined && !DRIVERS.includes(driver)) {
     throw new TypeError('driver must be "ioredis", "redis" or "iovalkey"');
   }
   if (tls !== undefined && !isTls) throw new TypeError("tls needs a url with rediss://");
-  return { tls, driver, connectTimeoutMs, random };
+  return { tls, driver, connectTimeoutMs };
 }

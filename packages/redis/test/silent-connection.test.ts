@@ -23,7 +23,9 @@ test.for(["ioredis", "redis"] as const)(
   "G-18 a single attempt through %s replaces a silent connection before its command times out",
   async (driver) => {
     await using relay = await startRelay(server);
-    await using locks = createLocks({ provider: redis({ url: relay.url, driver, commandTimeoutMs }) });
+    await using locks = createLocks({
+      provider: redis({ url: relay.url, driver, commandTimeoutMs }),
+    });
     await locks.using("earlier", () => {});
     relay.silenceOpenConnections();
     const attempt = locks.tryUsing(driver, () => {});

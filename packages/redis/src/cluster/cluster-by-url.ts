@@ -17,7 +17,7 @@ export function clusterByUrl({ seeds, node }: RedisGroup, client: ClientSettings
     mapAddress: (address) => address,
     open: (address) => {
       const target = { ...node, ...endpointOf(address) };
-      return openDriver({ ...client, tls, target, reconnects: false });
+      return openDriver({ ...client, tls, target });
     },
     onEnd: () => () => {},
   };

@@ -33,9 +33,8 @@ interface OpenOptions {
   readonly tls: RedisUrlOptions["tls"];
   readonly driver: RedisDriver | undefined;
   readonly connectTimeoutMs: number;
-  readonly random: Random;
-  /** Set to false if the caller resolves the server's address again for each connection. Default: true. */
-  readonly reconnects?: boolean;
+  /** Returns the delay before the driver reconnects. Default: it does not, so that the caller resolves the address again. */
+  readonly reconnectMs?: () => number;
   /** Skips the INFO ready check of ioredis, which logs a warning if a restricted user may not run it. */
   readonly isSentinel?: boolean;
   /**
@@ -48,7 +47,7 @@ interface OpenOptions {
 /** The connection settings that are the same for every server of a deployment. */
 export type ClientSettings = Omit<
   OpenOptions,
-  "target" | "reconnects" | "isSentinel" | "ownHandshake"
+  "target" | "reconnectMs" | "isSentinel" | "ownHandshake"
 >;
 
 /** The driver packages, in order of preference. iovalkey is a fork of ioredis with the same interface. */
@@ -58,6 +57,9 @@ const RECONNECT_MS_MIN = 20;
 const RECONNECT_MS_MAX = 1_000;
 /** Caps the exponent of the reconnect backoff. */
 const RECONNECT_DOUBLINGS_MAX = 6;
+/** A connection that ends sooner counts as a failed attempt. */
+const STABLE_MS = 2_000;
+const IGNORED_DELAY_MS_MAX = 100;
 /** ioredis 5 leaves TCP keepalive to the system, which waits for hours. A NAT gateway drops idle connections sooner. */
 const KEEP_ALIVE_DELAY_MS = 30_000;
 
@@ -129,7 +131,7 @@ function nodeRedisModuleOf(namespace: object): NodeRedisModule {
 }
 
 function openIoredis({ Redis }: IoredisModule, options: OpenOptions): OwnClient {
-  const { target, connectTimeoutMs, random, reconnects = true } = options;
+  const { target, connectTimeoutMs, reconnectMs } = options;
   const client = new Redis({
     ...(target.path === undefined
       ? { host: target.host, port: target.port }
@@ -147,7 +149,7 @@ function openIoredis({ Redis }: IoredisModule, options: OpenOptions): OwnClient 
     enableOfflineQueue: false,
     autoResendUnfulfilledCommands: false,
     maxRetriesPerRequest: 0,
-    retryStrategy: reconnects ? (attempt: number) => reconnectMs(attempt, random) : null,
+    retryStrategy: reconnectMs ?? null,
     ...(options.ownHandshake && ioredisWithoutHandshake(target, Redis.defaultOptions)),
   });
   return withHandshake(ownIoredis(client), client, options);
@@ -170,9 +172,17 @@ function openNodeRedis(
   { template, defaultsToResp3 }: NodeRedisModule,
   options: OpenOptions,
 ): OwnClient {
-  const { target, connectTimeoutMs, random, reconnects = true } = options;
+  const { target, connectTimeoutMs, reconnectMs } = options;
   // With a login, the whole handshake shares the login's round trip.
   const skipsHandshake = options.ownHandshake !== undefined && !hasLogin(target);
+  let wasReady = false;
+  // After a ready connection, node-redis ignores the delay. If that matters, the client ends, and the next command opens another.
+  const reconnectStrategy = (): number | false => {
+    const delayMs = reconnectMs?.() ?? 0;
+    const isIgnored = wasReady && delayMs > IGNORED_DELAY_MS_MAX;
+    wasReady = false;
+    return !isIgnored && delayMs;
+  };
   const client = template.duplicate({
     socket: {
       ...(target.path === undefined
@@ -181,7 +191,7 @@ function openNodeRedis(
       ...(target.family === undefined ? {} : { family: target.family }),
       ...(target.isTls ? { ...tlsOptions(options), tls: true } : {}),
       connectTimeout: connectTimeoutMs,
-      reconnectStrategy: reconnects && ((attempt: number) => reconnectMs(attempt, random)),
+      reconnectStrategy: reconnectMs === undefined ? false : reconnectStrategy,
     },
     ...(target.username === undefined ? {} : { username: target.username }),
     ...(target.password === undefined ? {} : { password: target.password }),
@@ -189,6 +199,9 @@ function openNodeRedis(
     disableOfflineQueue: true,
     ...(skipsHandshake && NODE_REDIS_WITHOUT_HANDSHAKE),
     ...(skipsHandshake && defaultsToResp3 && { RESP: 2 }),
+  });
+  client.on("ready", () => {
+    wasReady = true;
   });
   return withHandshake(ownNodeRedis(client), client, options);
 }
@@ -206,9 +219,19 @@ function tlsOptions({ target: { host = "" }, tls }: OpenOptions): ConnectionOpti
   return isIP(host) === 0 ? { servername: host, ...tls } : { ...tls };
 }
 
-/** Exponential backoff with jitter, so that processes do not all reconnect at once. */
-function reconnectMs(attempt: number, random: Random): number {
-  const doublings = Math.min(attempt, RECONNECT_DOUBLINGS_MAX);
-  const delayMs = Math.min(RECONNECT_MS_MIN * 2 ** doublings, RECONNECT_MS_MAX);
-  return Math.round(delayMs * (0.5 + random.fraction() / 2));
+/**
+ * Exponential backoff with jitter, so that processes do not all reconnect at once. The drivers' own count of attempts
+ * restarts whenever a socket connects, even if a proxy closes it at once.
+ */
+export function reconnectDelays(clock: Clock, random: Random): () => number {
+  let count = 0;
+  let attemptAtMs = Number.NEGATIVE_INFINITY;
+  return () => {
+    const nowMs = clock.monotonicMs();
+    count = nowMs - attemptAtMs < STABLE_MS ? Math.min(count + 1, RECONNECT_DOUBLINGS_MAX) : 1;
+    const limitMs = Math.min(RECONNECT_MS_MIN * 2 ** count, RECONNECT_MS_MAX);
+    const delayMs = Math.round(limitMs * (0.5 + random.fraction() / 2));
+    attemptAtMs = nowMs + delayMs;
+    return delayMs;
+  };
 }

@@ -13,7 +13,7 @@ const PROBE_TICKS_MAX = 10_000 / TICK_MS;
 /** The share of a slow reply's delay that is still expected after the next fast reply. */
 const MEMORY_SHARE = 0.75;
 /** Unlike PING, a script is also held back by `CLIENT PAUSE WRITE`. */
-const PROBE = ["EVAL", "return 1", "0"];
+const PROBE = ["eval", "return 1", "0"];
 
 interface WatchParts {
   readonly source: ConnectionSource;
@@ -121,7 +121,10 @@ export class SilenceWatch {
     const run = async (): Promise<void> => {
       spare = await this.#parts.source.openSpare();
       if (spare === undefined || this.#endProbe !== close) return;
-      await probe(spare.connection);
+      const { connection } = spare;
+      await probe(connection);
+      // A server that resumes answers both connections at once, in either order.
+      await probe(connection);
       if (this.#endProbe !== close || this.#parts.source.connection !== this.#connection) return;
       this.#replaceWith(spare);
       spare = undefined;

@@ -82,7 +82,7 @@ export class Transmitter {
     const { script, command, isAsking = false, isOverdue = false } = message;
     this.#inFlight += sent.callerCount;
     const replyCount = this.#replyCount;
-    const number = this.#watch.sent(connection, isOverdue);
+    let number = this.#watch.sent(connection, isOverdue);
     const expire = (): void => {
       // Discard a silent connection first, so that a retry does not use it.
       const isSilent = replyCount === this.#replyCount;
@@ -113,6 +113,8 @@ export class Transmitter {
       }
       // EVAL runs and caches the script. SCRIPT LOAD is avoided, because some proxies close the connection on it.
       isInFull = true;
+      this.#watch.replied(number);
+      number = this.#watch.sent(connection, isOverdue);
       if (isAsking) connection.send(ASKING).catch(() => {});
       this.#replicas.send(connection, ["eval", script.text, ...command.slice(2)], handlers);
     };
@@ -122,7 +124,8 @@ export class Transmitter {
   }
 
   #abandonAll(): void {
-    this.#abandonedWhy = "no reply while a new connection was served, so the connection was replaced";
+    this.#abandonedWhy =
+      "no reply while a new connection was served, so the connection was replaced";
     this.#replies.endAll();
     this.#abandonedWhy = undefined;
   }

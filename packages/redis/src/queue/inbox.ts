@@ -1,5 +1,5 @@
 import type { Clock, Timer } from "@holdfast/core";
-import { startPatientTimer } from "@holdfast/core/provider";
+import { reconnectDelayMs, startPatientTimer } from "@holdfast/core/provider";
 import type { RedisConnection } from "../driver/redis-client.ts";
 import type { Subscription } from "../driver/subscription.ts";
 
@@ -23,7 +23,7 @@ const LATE_MS = 250;
  * permission.
  */
 const SILENT_MS = 10_000;
-/** Delay before a subscription that could not connect is retried. */
+/** The shortest delay before a subscription that could not connect is retried. */
 const RETRY_MS = 250;
 
 /**
@@ -43,6 +43,8 @@ export class Inbox {
   #isClosed = false;
   #openedAtMs = 0;
   #hasReceived = false;
+  /** When the first of the consecutive attempts to subscribe failed. */
+  #failingSinceMs: number | undefined;
   /** The pending replacement of the connection. Any message cancels it. */
   #overdue: Timer | undefined;
   /** The error from the last attempt to subscribe, if it failed. */
@@ -109,6 +111,12 @@ export class Inbox {
     this.#overdue ??= startPatientTimer(clock, delayMs, replace, { ref: false });
   }
 
+  #retryMs(): number {
+    const nowMs = this.#parts.clock.monotonicMs();
+    this.#failingSinceMs ??= nowMs;
+    return Math.max(RETRY_MS, reconnectDelayMs(nowMs - this.#failingSinceMs));
+  }
+
   #onMessage(text: string): void {
     this.#hasReceived = true;
     this.#settleOverdue();
@@ -135,7 +143,7 @@ export class Inbox {
       connection = await connect();
     } catch {
       // The command that joins the queue reports the error.
-      this.#replaceAfter(RETRY_MS);
+      this.#replaceAfter(this.#retryMs());
       return;
     }
     if (this.#isClosed) return;
@@ -159,6 +167,7 @@ export class Inbox {
         const subscription = connection.subscribe(this.channels, {
           message: (text) => this.#onMessage(text),
           subscribed: () => {
+            this.#failingSinceMs = undefined;
             settle(undefined);
             if (!isFirst) onResubscribe();
             isFirst = false;
@@ -166,7 +175,8 @@ export class Inbox {
           refused: (error) => settle(error),
           disconnected: () => {
             stopWaiting();
-            if (this.#subscription === subscription) this.#replaceAfter(isFirst ? RETRY_MS : 0);
+            if (this.#subscription !== subscription) return;
+            this.#replaceAfter(isFirst ? this.#retryMs() : 0);
           },
         });
         this.#subscription = subscription;

@@ -5,7 +5,6 @@ import type { SentinelAccess } from "./sentinel-access.ts";
 /** Opens connections with the settings of a `redis+sentinel://` URL. */
 export function sentinelByUrl(group: RedisGroup, client: ClientSettings): SentinelAccess {
   const { masterName, seeds, node } = group;
-  const settings = { ...client, reconnects: false };
   return {
     masterName,
     sentinels: seeds.map(({ host = "localhost", port }) => ({ host, port })),
@@ -15,8 +14,8 @@ export function sentinelByUrl(group: RedisGroup, client: ClientSettings): Sentin
       const open = await loadDriver(client.driver);
       return {
         openSentinel: (address) =>
-          open({ ...settings, isSentinel: true, target: { ...seeds[0], ...address } }),
-        openMaster: (address) => open({ ...settings, target: { ...node, ...address } }),
+          open({ ...client, isSentinel: true, target: { ...seeds[0], ...address } }),
+        openMaster: (address) => open({ ...client, target: { ...node, ...address } }),
       };
     },
     isEnded: () => false,
