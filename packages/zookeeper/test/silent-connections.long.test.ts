@@ -34,11 +34,14 @@ describe.concurrent("partial failures", { timeout: 60_000 }, () => {
     context.expect(await lease.release()).toBe("released");
   });
 
-  test("G-03 an overdue renewal on a slow server keeps its connection", async (context) => {
-    const { locks, route } = await connect(context, 30_000);
-    const lease = await locks.acquire("slow");
+  test("G-03 overdue renewals on a slow server keep their connection, and share one probe", async (context) => {
+    const { locks, route, endpoint } = await connect(context, 30_000);
+    const leases = await Promise.all([1, 2, 3].map((at) => locks.acquire(`slow ${at}`)));
     route.delay("to-client", 2_000);
-    await context.expect(lease.renew()).resolves.toBeDefined();
+    let peakCount = 0;
+    const counting = setInterval(() => (peakCount = Math.max(peakCount, endpoint.connections)), 20);
+    await Promise.all(leases.map((lease) => lease.renew())).finally(() => clearInterval(counting));
+    context.expect(peakCount).toBeLessThanOrEqual(2);
   });
 
   test("G-15 a waiter reports a silent server long before its TTL", async (context) => {

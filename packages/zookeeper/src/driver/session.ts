@@ -133,18 +133,17 @@ export class Session {
   async #leaveIf(isSilent: () => boolean, connection: Connection): Promise<void> {
     const settings = this.#settings;
     const { clock, connectTimeoutMs } = settings;
-    if (clock.monotonicMs() < this.#probeAtMs) return;
-    const [driver, server] = await Promise.all([loadDriver(), this.#rotation.peek()]);
     // After a blocked event loop, timers run before the response is read.
     await new Promise<void>((resolve) => atEndOfIteration(clock, resolve));
-    if (!isSilent()) return;
+    if (!isSilent() || clock.monotonicMs() < this.#probeAtMs) return;
     this.#probeAtMs = clock.monotonicMs() + connectTimeoutMs;
+    const [driver, server] = await Promise.all([loadDriver(), this.#rotation.peek()]);
+    if (!isSilent()) return;
     const session = { sessionTimeout: this.timeoutMs };
     const probe = new Connection(driver, settings, { server, session, onEnd: () => undefined });
     await probe.handshake(connectTimeoutMs);
     void probe.closeSession();
     if (!isSilent()) return;
-    this.#probeAtMs = Number.NEGATIVE_INFINITY;
     connection.end(SILENT);
     await this.#reconnect();
   }
