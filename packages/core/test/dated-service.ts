@@ -62,6 +62,8 @@ export class DatedService {
   /** The number of attempts to store a row, including conflicts. */
   putCount = 0;
   hasDate = true;
+  /** The connections up to this number get no response to a write. */
+  silentConnectionCount = 0;
   /** Whether every statement that writes is rejected. */
   isReadOnly = false;
   /** Whether a proxy sends every write twice, and returns the second response. */
@@ -100,8 +102,12 @@ export class DatedService {
       };
       const read = async (names: readonly string[], isAfterWrite = false) =>
         (isAfterWrite ? undefined : this.replicaRows) ?? (await rows.read(names));
-      const write: ItemConnection["write"] = (writes) =>
-        this.isReadOnly ? Promise.reject(new Error("read-only")) : rows.write(writes);
+      const number = this.connectCount;
+      const write: ItemConnection["write"] = async (writes) => {
+        if (this.isReadOnly) throw new Error("read-only");
+        if (number <= this.silentConnectionCount) await new Promise(() => undefined);
+        return await rows.write(writes);
+      };
       return {
         ...rows,
         read,

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
 import { createLocks } from "../src/index.ts";
 import { DatedService } from "./dated-service.ts";
@@ -74,3 +75,54 @@ test("G-19 a renewal behind a slow statement does not wait for a second connecti
   expect(lease.signal.aborted).toBe(false);
   await service.run(locks.close());
 });
+
+/** Runs for `durationMs` in synchronous batches, or idles if `batchMs` is 0. */
+async function work({ clock }: DatedService, durationMs: number, batchMs: number): Promise<void> {
+  for (const endMs = clock.monotonicMs() + durationMs; clock.monotonicMs() < endMs; ) {
+    clock.stall(batchMs);
+    await clock.advance(batchMs === 0 ? 50 : 0);
+    await nextTurn();
+  }
+}
+
+test.each(
+  [0, 16].flatMap((concurrency) => [
+    { concurrency, ttlMs: 3_000, batchMs: 0, commandTimeoutMs: 2_000 },
+    { concurrency, ttlMs: 3_000, batchMs: 250, commandTimeoutMs: 2_000 },
+    { concurrency, ttlMs: 10_000, batchMs: 250, commandTimeoutMs: 2_000 },
+    { concurrency, ttlMs: 60_000, batchMs: 250, commandTimeoutMs: 60_000 },
+  ]),
+)(
+  "G-19 leases of $ttlMs ms survive a silent connection, with batches of $batchMs ms, a timeout of $commandTimeoutMs ms and concurrency $concurrency",
+  async ({ ttlMs, batchMs, ...options }) => {
+    const service = new DatedService();
+    const locks = createLocks({ provider: service.open({ ...options, skewMs: 0 }) });
+    // The renewals are more than the store runs at a time.
+    const names = Array.from({ length: 20 }, (_, index) => `name-${index}`);
+    const leases = await service.run(
+      Promise.all(names.map((name) => locks.acquire(name, { ttlMs }))),
+    );
+    service.silentConnectionCount = service.connectCount;
+    await work(service, 2 * ttlMs, batchMs);
+    expect(leases.filter(({ signal }) => signal.aborted).length).toBe(0);
+    expect(service.connectCount).toBe(2);
+  },
+);
+
+test.each([0, 16])(
+  "G-19 an overdue renewal fails no request of a slow server, with concurrency %i",
+  async (concurrency) => {
+    const service = new DatedService();
+    const options = { concurrency, skewMs: 0, commandTimeoutMs: 2_000 };
+    const locks = createLocks({ provider: service.open(options) });
+    const lease = await service.run(locks.acquire("a", { ttlMs: 3_000 }));
+    service.delayMs = () => 400;
+    await work(service, 900, 0);
+    const other = locks.owned("b", "owner").release();
+    await work(service, 1_500, 0);
+    service.delayMs = () => 0;
+    await work(service, 3_000, 0);
+    expect([lease.signal.aborted, await other]).toEqual([false, "absent"]);
+    expect([service.connectCount, service.connectionCount]).toEqual([2, 1]);
+  },
+);

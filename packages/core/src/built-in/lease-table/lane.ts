@@ -94,7 +94,11 @@ export class Lane {
     const job = take();
     if (job === undefined) return slot.release(false);
     await new Promise<void>((resolve) => {
-      this.#awaited = { session, bypass: resolve };
+      const bypass = (): void => {
+        slot.bypass();
+        resolve();
+      };
+      this.#awaited = { session, bypass };
       session.reserve((error) => {
         this.queue.timeOut(error, job);
         slot.markOverdue(error);

@@ -2,6 +2,8 @@ import type { RequestQueue } from "./request-queue.ts";
 
 /** The permission to run one statement. */
 export interface Slot {
+  /** Lets another statement start beside this one before its timeout, without failing any request. */
+  bypass(): void;
   /** Reports that the statement has timed out, so that another can start beside it. */
   markOverdue(error: unknown): void;
   /** Reports that the statement has ended or, if `wasUsed` is false, that none was sent. */
@@ -59,12 +61,23 @@ export class Slots {
   #newSlot(): Slot {
     const endedCountBefore = this.#endedCount;
     let isOverdue = false;
+    let isReleased = false;
     this.#timelyCount += 1;
+    const countAsOverdue = (): void => {
+      if (isOverdue) return;
+      isOverdue = true;
+      this.#timelyCount -= 1;
+      this.#overdueCount += 1;
+    };
     return {
+      bypass: () => {
+        if (isReleased) return;
+        // Only statements that have timed out may stall the queues.
+        if (this.#overdueCount < this.#countMax) countAsOverdue();
+        this.#admitNext();
+      },
       markOverdue: (error) => {
-        isOverdue = true;
-        this.#timelyCount -= 1;
-        this.#overdueCount += 1;
+        countAsOverdue();
         this.#lastTimeout = error;
         // If other statements have ended meanwhile, only this row is slow.
         if (this.#endedCount === endedCountBefore || this.#isStalled) {
@@ -73,6 +86,7 @@ export class Slots {
         this.#admitNext();
       },
       release: (wasUsed) => {
+        isReleased = true;
         if (isOverdue) this.#overdueCount -= 1;
         else this.#timelyCount -= 1;
         if (wasUsed && !isOverdue) this.#endedCount += 1;
