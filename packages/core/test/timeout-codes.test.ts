@@ -6,7 +6,7 @@ import { after, twoClients } from "./two-clients.ts";
 const NEVER = new Promise<never>(() => undefined);
 
 /** A client that has just waited for lock `a` in the backend's queue. Its server then stops responding. */
-async function onceContended() {
+async function onceContended(fallsSilent = true) {
   const clock = manualClock();
   const backend = memory({ clock });
   const unanswered: string[] = [];
@@ -14,7 +14,7 @@ async function onceContended() {
   const provider = new Proxy<LockProvider>(backend, {
     get(target, key) {
       const value: unknown = Reflect.get(target, key, target);
-      if (!isSilent || (key !== "tryAcquire" && key !== "enqueue")) {
+      if (!isSilent || (key !== "tryAcquire" && key !== "enqueue" && key !== "ping")) {
         return typeof value === "function" ? value.bind(target) : value;
       }
       return () => {
@@ -29,8 +29,8 @@ async function onceContended() {
   await clock.advance(100);
   await held.release();
   await waited;
-  isSilent = true;
-  return { clock, locks, unanswered };
+  isSilent = fallsSilent;
+  return { clock, backend, locks, unanswered };
 }
 
 test.each([0, 3_000])(
@@ -52,6 +52,24 @@ test.each([
   await clock.advance(idleMs);
   void locks.acquire("a");
   expect(unanswered).toEqual([method]);
+});
+
+test("G-20 a wait behind a request that joined the queue of a silent server reports the outage", async () => {
+  const { clock, locks, unanswered } = await onceContended();
+  void locks.acquire("a");
+  const results = [1, 2].map(() => settled(locks.acquire("a", { waitMs: 500 })));
+  await clock.advance(500);
+  for (const result of results) expect((await result).error?.code).toBe("BACKEND_UNAVAILABLE");
+  expect(unanswered).toEqual(["enqueue", "ping"]);
+});
+
+test("G-20 a wait behind a request that joined the queue of a held lock reports the holder", async () => {
+  const { clock, backend, locks } = await onceContended(false);
+  await createLocks({ provider: backend }).acquire("a");
+  void locks.acquire("a");
+  const result = settled(locks.acquire("a", { waitMs: 500 }));
+  await clock.advance(500);
+  expect((await result).error?.code).toBe("WAIT_TIMEOUT");
 });
 
 test("a response that a blocked event loop delays beyond waitMs is still read", async () => {

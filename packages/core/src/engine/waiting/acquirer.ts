@@ -20,7 +20,7 @@ import type { CallTrace } from "../tracking/call-trace.ts";
 import { ForeignTurns } from "./foreign-turns.ts";
 import { confirm, holdingOf } from "./grants.ts";
 import { refusalError } from "./refusal-error.ts";
-import { isOutage } from "./repeats.ts";
+import { isOutage, isTransient } from "./repeats.ts";
 
 /** The result of an attempt: a valid lock, a refusal, or a grant that ended before a caller could use it. */
 type AttemptResult = Holding | Refusal | "expired";
@@ -66,6 +66,7 @@ export class Acquirer {
   readonly foreignTurns: ForeignTurns | undefined;
   readonly #settings: Settings;
   readonly #inDoubt: InDoubt;
+  #ping: Promise<boolean> | undefined;
 
   constructor(settings: Settings, inDoubt: InDoubt) {
     this.#settings = settings;
@@ -123,6 +124,20 @@ export class Acquirer {
       },
       (error: unknown) => this.#onFault(sent, error),
     );
+  }
+
+  /** Concurrent calls share one request. A provider without `ping` is assumed to respond. */
+  isResponding(): Promise<boolean> {
+    const ping = async (): Promise<void> => await this.#settings.provider.ping?.();
+    this.#ping ??= ping()
+      .then(
+        () => true,
+        (error: unknown) => !LockError.is(error) || !isTransient(error),
+      )
+      .finally(() => {
+        this.#ping = undefined;
+      });
+    return this.#ping;
   }
 
   /** Releases whatever a request with an unknown outcome has left on the backend. */

@@ -189,8 +189,16 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
 
   /** Only the oldest request determines whether the name counts as queued. */
   onTurnChange(): void {
-    if (this.#loops[0]?.awaitsTurn) this.status.onQueued();
+    const [oldest] = this.#loops;
+    if (oldest?.awaitsTurn) this.status.onQueued();
     else this.status.onDequeued();
+    // A pause for other processes follows a response, and has no request that could be unanswered.
+    if (oldest?.isInFlight === false) this.status.onQueueConfirmed();
+  }
+
+  confirmQueue(): void {
+    if (!this.status.isQueuedBlindly) return;
+    void this.acquirer.isResponding().then((isUp) => isUp && this.status.onQueueConfirmed());
   }
 
   leaseLimitError(): LockError | undefined {

@@ -53,11 +53,10 @@ describe("the delay of a waiter", () => {
     [[], ["refused", "failed"], "holder"],
     [[], ["granted"], "holder"],
     [[], ["failed"], "fault"],
-    [[], ["queued"], "holder"],
     [[], ["queued", "dequeued"], undefined],
     [[], ["queued", "failed"], "fault"],
     [["refused"], ["failed"], "holder"],
-    [["queued"], ["failed"], "holder"],
+    [["queued"], ["failed"], "fault"],
     [["failed"], [], undefined],
     [["refused", "granted", "reset"], [], undefined],
     [["refused", "granted", "reset"], ["failed"], "fault"],
@@ -67,6 +66,17 @@ describe("the delay of a waiter", () => {
     send(...during);
     expect(status.delayOf(waiter)).toBe(expected);
     expect(status.wasHeldDuring(waiter)).toBe(expected === "holder");
+  });
+
+  test("in the backend's queue is evidence of a holder only once it is confirmed", () => {
+    const { status, send, arrive } = setUp("queued");
+    const early = arrive();
+    expect([status.delayOf(early), status.wasHeldDuring(early)]).toEqual(["holder", false]);
+    status.onQueueConfirmed();
+    const late = arrive();
+    send("failed");
+    const held = [early, late, arrive()].map((waiter) => status.wasHeldDuring(waiter));
+    expect(held).toEqual([true, true, false]);
   });
 
   test("includes a local holder that excludes it, at its arrival or now", () => {

@@ -8,7 +8,7 @@ import type { Waiter } from "./waiter.ts";
 /**
  * - `unknown`: no current request has shown anything about the lock.
  * - `queued`: the oldest request is in the backend's queue, or pauses so that other processes get a turn. A queue sends no
- *   response until the grant, so the lock is assumed to be held, but only for as long as this state lasts.
+ *   response until the grant, and neither does a silent server, so this is evidence of a holder only once it is confirmed.
  * - `held`: the last response was a refusal.
  * - `failing`: the last request ended in a transient fault, and the backend has not responded since.
  */
@@ -52,8 +52,9 @@ const NO_CONTEXT: LockErrorOptions = {};
 type Waiting = Pick<Waiter, "mark" | "settings">;
 
 /**
- * What this process knows about one name: whether the lock is held, or the backend is down. No other class stores or
- * infers this. `wait-errors.ts` turns it into the errors that callers receive.
+ * What the queue of one name has observed: whether the lock is held, or the backend is down. `wait-errors.ts` turns it
+ * into the errors that callers receive. An owner's wait bypasses the queue, and applies the same rule to its own
+ * observations. A set and the CLI draw further conclusions from those errors.
  *
  * Observations are numbered. A waiter keeps the number at its arrival as its mark, so that it is judged only by what
  * was observed during its own wait.
@@ -70,6 +71,8 @@ export class NameStatus {
   #heldObservation = 0;
   /** When a request last had to wait in the backend's queue. This hint chooses the route of a request, never an error. */
   #contendedAtMs: number | undefined;
+  /** While `queued`: true once the backend has responded to another request. */
+  #isQueueConfirmed = false;
   /** While `failing`: when each waiter first saw a fault of this outage, in `Elapsed` milliseconds. */
   #failingSinceMs: WeakMap<Waiting, number> | undefined;
 
@@ -93,8 +96,20 @@ export class NameStatus {
     return this.#context.cause !== undefined;
   }
 
+  /** True if a request joined the backend's queue without evidence of a holder, and nothing has been heard since. */
+  get isQueuedBlindly(): boolean {
+    return this.#state === "queued" && !this.#isQueueConfirmed;
+  }
+
   onQueued(): void {
     this.#apply("queued");
+  }
+
+  /** The backend responds, so only a holder or its other waiters can be delaying the oldest request. */
+  onQueueConfirmed(): void {
+    if (!this.isQueuedBlindly) return;
+    this.#isQueueConfirmed = true;
+    this.#observeHolder();
   }
 
   onDequeued(): void {
@@ -152,7 +167,7 @@ export class NameStatus {
 
   /** The mark of a waiter that arrives now. */
   markFor(share: Share | undefined): number {
-    const isHeld = this.#state === "held" || this.#state === "queued" || this.isHeldLocally(share);
+    const isHeld = this.#state === "held" || this.#isQueueConfirmed || this.isHeldLocally(share);
     return isHeld ? HELD_ON_ARRIVAL : this.#observation;
   }
 
@@ -162,13 +177,12 @@ export class NameStatus {
 
   /** True if the lock was held at some time during this wait, in this process or another. */
   wasHeldDuring({ mark, settings }: Waiting): boolean {
-    if (this.#heldObservation > mark || this.#state === "queued") return true;
-    return this.isHeldLocally(settings.share);
+    return this.#heldObservation > mark || this.isHeldLocally(settings.share);
   }
 
   /** What has delayed this waiter, if anything has. */
   delayOf(waiter: Waiting): Delay | undefined {
-    if (this.wasHeldDuring(waiter)) return "holder";
+    if (this.wasHeldDuring(waiter) || this.#state === "queued") return "holder";
     return this.#observation > waiter.mark ? "fault" : undefined;
   }
 
@@ -197,6 +211,7 @@ export class NameStatus {
 
   #apply(event: NameEvent): void {
     this.#state = TRANSITIONS[event][this.#state];
+    if (this.#state !== "queued") this.#isQueueConfirmed = false;
     if (this.#state !== "failing") this.#failingSinceMs = undefined;
   }
 }

@@ -1,5 +1,6 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { Share } from "../../provider/provider.ts";
+import type { Timer } from "../../time/clock.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import { startPatientTimer } from "../../time/patient-timer.ts";
 import type { CallSite } from "../lease/forgotten-leases.ts";
@@ -19,6 +20,8 @@ export interface WaitLineOwner {
   countWaiter(share: Share | undefined, change: 1 | -1): void;
   /** Called after a waiter has timed out or was aborted. */
   onWaiterLeft(): void;
+  /** Finds out whether the backend responds, if a request is in its queue without evidence of a holder. */
+  confirmQueue(): void;
   readonly status: NameStatus;
   /** True if a request is in flight, whose outcome is unknown to a caller that stops waiting. */
   readonly hasRequestInFlight: boolean;
@@ -161,11 +164,24 @@ export class WaitLine {
   }
 
   #watch(waiter: Waiter, waitMs: number | undefined): void {
-    const { clock } = this.#owner.settings;
-    if (waitMs !== undefined) waiter.timeoutAtMs = clock.monotonicMs() + waitMs;
-    const timer =
-      waitMs === undefined ? undefined : clock.setTimer(waitMs, () => this.#onTimer(waiter));
+    const timer = waitMs === undefined ? undefined : this.#startTimer(waiter, waitMs);
     waiter.watch(timer, () => this.#abort(waiter));
+  }
+
+  /** The error at `waitMs` depends on whether the lock is held. Halfway, a waiter without that evidence asks for it. */
+  #startTimer(waiter: Waiter, waitMs: number): Timer {
+    const { status, settings } = this.#owner;
+    const { clock } = settings;
+    const timeoutAtMs = clock.monotonicMs() + waitMs;
+    waiter.timeoutAtMs = timeoutAtMs;
+    const onTimer = (): void => this.#onTimer(waiter);
+    if (status.wasHeldDuring(waiter)) return clock.setTimer(waitMs, onTimer);
+    const halfMs = Math.floor(waitMs / 2);
+    return clock.setTimer(halfMs, () => {
+      const leftMs = Math.min(waitMs - halfMs, timeoutAtMs - clock.monotonicMs());
+      waiter.replaceTimer(clock.setTimer(Math.max(0, leftMs), onTimer));
+      if (!status.wasHeldDuring(waiter)) this.#owner.confirmQueue();
+    });
   }
 
   #remove(waiter: Waiter): void {
