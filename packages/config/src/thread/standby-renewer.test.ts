@@ -74,6 +74,15 @@ test("sends nothing while core renews on time", async () => {
   expect(renew).toHaveBeenCalledTimes(20);
 });
 
+test("G-19 marks only the repeat of an unanswered renewal as overdue", async () => {
+  const { clock, renew, renewForCore, delayNext } = await setUp();
+  await renewForCore({ isOverdue: true });
+  delayNext();
+  await clock.advance(TTL_MS + 100);
+  const marks = renew.mock.calls.map(([requests]) => requests[0]?.isOverdue);
+  expect(marks).toEqual([true, undefined, true, undefined]);
+});
+
 test("stops renewing at the end of the coverage", async () => {
   const { clock, isHeld } = await setUp({ untilMs: 4_000 });
   await clock.advance(4_000);

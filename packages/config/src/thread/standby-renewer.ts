@@ -1,6 +1,7 @@
 import type { Clock } from "@holdfast/core";
 import {
   type LockProvider,
+  overdueMs,
   RENEWAL_TIMING,
   type RenewRequest,
   WakeTimer,
@@ -24,6 +25,8 @@ interface TrackedLock {
   expiresAtMs: number;
   untilMs: number;
   heardAtMs: number;
+  /** True from a renewal until the next response. */
+  isUnanswered?: boolean;
 }
 
 /**
@@ -84,10 +87,11 @@ export class StandbyRenewer {
     postedAtMs: number,
   ): Promise<readonly RenewalRecord[]> {
     const nowMs = this.#context.mainClock.nowMs();
-    for (const request of requests) {
+    for (const { isOverdue: _, ...request } of requests) {
       const lock = this.#locks.get(request.holderId);
       if (lock === undefined) continue;
       lock.request = request;
+      lock.isUnanswered = true;
       lock.heardAtMs = postedAtMs;
       // Core retries a failed renewal before this time.
       lock.dueAtMs = Math.max(lock.dueAtMs, (nowMs + lock.expiresAtMs) / 2);
@@ -139,6 +143,7 @@ export class StandbyRenewer {
   #settle({ holderId, ttlMs, outcome }: RenewalRecord, isStandby: boolean, nowMs: number): void {
     const lock = this.#locks.get(holderId);
     if (lock === undefined) return;
+    lock.isUnanswered = false;
     const { retryMsMin, retryMsMax } = RENEWAL_TIMING;
     const retryAtMs = nowMs + Math.max(retryMsMin, Math.min(ttlMs / 10, retryMsMax));
     if (outcome.status === "lost") {
@@ -179,9 +184,10 @@ export class StandbyRenewer {
       }
       const isDue = lock.dueAtMs <= nowMs + lock.request.ttlMs * RENEWAL_TIMING.earlyFraction;
       if (isDue && this.#mayRenewAt(nowMs, lock)) {
-        due.push(lock.request);
-        // As in core, a renewal without a response is repeated after a third of the remaining validity.
-        lock.dueAtMs = nowMs + Math.max((lock.expiresAtMs - nowMs) / 3, lock.request.ttlMs / 10);
+        due.push(lock.isUnanswered ? { ...lock.request, isOverdue: true } : lock.request);
+        lock.isUnanswered = true;
+        lock.dueAtMs =
+          nowMs + Math.max(overdueMs(lock.expiresAtMs - nowMs), lock.request.ttlMs / 10);
       }
       nextAtMs = Math.min(nextAtMs, this.#wakeAtMs(lock, nowMs));
     }
