@@ -1,6 +1,6 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { createLocks, type LockProvider, manualClock, memory } from "../src/index.ts";
-import { faultyProvider, settled } from "./faulty-provider.ts";
+import { faultyProvider, refusedConnection, settled } from "./faulty-provider.ts";
 import { after, twoClients } from "./two-clients.ts";
 
 const NEVER = new Promise<never>(() => undefined);
@@ -70,6 +70,67 @@ test("G-20 a wait behind a request that joined the queue of a held lock reports 
   const result = settled(locks.acquire("a", { waitMs: 500 }));
   await clock.advance(500);
   expect((await result).error?.code).toBe("WAIT_TIMEOUT");
+});
+
+describe("a single attempt behind an unanswered request of its process", () => {
+  function setUp() {
+    const provider = faultyProvider();
+    const { clock, faults } = provider;
+    faults.acquire = () => after(clock, 100).then(() => Promise.reject(refusedConnection()));
+    return { provider, clock, faults, locks: createLocks({ provider }) };
+  }
+
+  test.each(["acquire", "tryAcquire"] as const)(
+    "G-20 reports the outage that %s meets",
+    async (first) => {
+      const { clock, locks } = setUp();
+      void settled(locks[first]("a"));
+      const results = [
+        locks.tryAcquire("a"),
+        locks.once("a", () => 1, { everyMs: 1_000 }),
+        locks.acquire("a", { waitMs: 0 }),
+      ].map(settled);
+      await clock.advance(500);
+      for (const result of results) {
+        expect((await result).error).toMatchObject({
+          code: "BACKEND_UNAVAILABLE",
+          outcome: "not-applied",
+        });
+      }
+    },
+  );
+
+  test("is refused without a request once the backend responds, also after one fault", async () => {
+    const { provider, clock, faults, locks } = setUp();
+    const first = locks.using("a", () => 1);
+    const attempt = locks.tryAcquire("a");
+    delete faults.acquire;
+    await clock.advance(200);
+    expect([await first, await attempt, provider.acquires.length]).toEqual([1, undefined, 2]);
+  });
+
+  test("sends its own request if the other caller leaves", async () => {
+    const { clock, faults, locks } = setUp();
+    void settled(locks.acquire("a", { waitMs: 50 }));
+    const attempt = locks.tryAcquire("a");
+    delete faults.acquire;
+    await clock.advance(200);
+    expect((await attempt)?.name).toBe("a");
+  });
+
+  test("ends at once when its signal aborts or the instance closes", async () => {
+    const { clock, locks } = setUp();
+    const controller = new AbortController();
+    void settled(locks.acquire("a"));
+    const aborted = settled(locks.tryAcquire("a", { signal: controller.signal }));
+    const closed = settled(locks.tryAcquire("a"));
+    controller.abort();
+    expect((await aborted).error?.code).toBe("ABORTED");
+    const closing = locks.close();
+    expect((await closed).error?.code).toBe("PROVIDER_CLOSED");
+    await clock.advance(100);
+    await closing;
+  });
 });
 
 test("a response that a blocked event loop delays beyond waitMs is still read", async () => {

@@ -12,6 +12,7 @@ import { Overtaking } from "./overtaking.ts";
 import { refusalError } from "./refusal-error.ts";
 import { isTransient } from "./repeats.ts";
 import { Streak } from "./streak.ts";
+import { PendingVerdict, type Verdict } from "./verdict.ts";
 import { outageError, type Rejection, rejectionError } from "./wait-errors.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
 import type { Waiter } from "./waiter.ts";
@@ -60,6 +61,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   #overtaking: Overtaking | undefined;
   /** Defined if the backend has a queue that a single attempt can overtake. */
   readonly #streak: Streak | undefined;
+  #verdict: PendingVerdict | undefined;
   #isDispatching = false;
   #isPaused = false;
   #onStopped: (() => void) | undefined;
@@ -135,8 +137,29 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     }
     this.#isDispatching = false;
     if (this.#overtaking !== undefined) this.#updateOvertaking(this.#overtaking);
+    if (this.#verdict !== undefined && !this.#isUndecided) {
+      this.#decide(this.line.size > 0 ? "held" : "void");
+    }
     if (!this.isBusy) this.#owner.onDispatcherIdle(this);
     else if (this.isStalled) this.#owner.onDispatcherStalled(this);
+  }
+
+  /** Undefined unless the waiters depend on a backend that has not responded to their last request. */
+  verdict(): Promise<Verdict> | undefined {
+    if (!this.#isUndecided) return undefined;
+    this.#verdict ??= new PendingVerdict();
+    return this.#verdict.promise;
+  }
+
+  get #isUndecided(): boolean {
+    const { state } = this.status;
+    const isRequesting = this.line.size > 0 && this.#loops[0]?.awaitsTurn === false;
+    return isRequesting && (state === "unknown" || state === "failing");
+  }
+
+  #decide(verdict: Verdict): void {
+    this.#verdict?.settle(verdict);
+    this.#verdict = undefined;
   }
 
   /** Whether the attempt in flight grants the lock to the only waiter. Undefined if that waiter is in any other state. */
@@ -192,6 +215,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     const [oldest] = this.#loops;
     if (oldest?.awaitsTurn) this.status.onQueued();
     else this.status.onDequeued();
+    if (oldest?.awaitsTurn) this.#decide("held");
     // A pause for other processes follows a response, and has no request that could be unanswered.
     if (oldest?.isInFlight === false) this.status.onQueueConfirmed();
   }
@@ -218,6 +242,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     status.onGranted();
     const head = this.line.first();
     if (head === undefined || error !== undefined) return false;
+    this.#decide("held");
     // The backend may have dropped a lock whose holder in this process has not been notified yet.
     if (this.status.isHeldLocally(holding.share)) return false;
     const waiter = head.accepts(holding) ? head : this.#overtaking?.recipientOf(holding, head);
@@ -241,6 +266,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       return;
     }
     this.status.onRefused(refusal);
+    this.#decide("held");
     if (head !== undefined) this.line.deny(head);
   }
 
@@ -252,9 +278,12 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     if (!isTransient(error)) {
       if (!isOldestQueued) status.onDropped();
       this.#reject({ error, share });
+      this.#decide("void");
       return;
     }
     const head = line.first();
+    // The first fault of a wait may come from a dead connection. A single attempt has been repeated already.
+    if (status.state === "failing" || head?.kind !== "wait") this.#decide(error);
     if (head !== undefined && head.kind !== "wait") line.reject(head, error);
     if (isOldestQueued) return;
     status.onFailed();

@@ -11,13 +11,17 @@ import type { NestedLease } from "../lease/nested-lease.ts";
 import { receiveContext } from "../options/call-context.ts";
 import { type AcquireSettings, resolveAcquireOptions, type Settings } from "../options/settings.ts";
 import { checkSharing } from "../options/share-options.ts";
+import { rejectedForCaller } from "../tracking/at-caller.ts";
 import { traceCall } from "../tracking/call-trace.ts";
 import { abortedError } from "./aborted-error.ts";
 import { closedError } from "./closed-error.ts";
 import type { NameQueue } from "./name-queue.ts";
 import type { NameQueues } from "./name-queues.ts";
+import { onAbort } from "./on-abort.ts";
 import { outerLease, reenter } from "./reentrancy.ts";
 import { warnOfSelfWait } from "./self-wait.ts";
+import type { Verdict } from "./verdict.ts";
+import { copyOf } from "./wait-errors.ts";
 import type { WaiterKind } from "./waiter.ts";
 
 /** The result of every `tryAcquire` that is refused without a request. */
@@ -80,7 +84,7 @@ export class LockRequests {
     const { share } = settings;
     if (share !== undefined) checkSharing(this.settings.provider, name, share);
     if (kind !== "wait") {
-      if (queue?.wouldWait(share)) return this.#refuseLocally(name, kind);
+      if (queue?.wouldWait(share)) return this.#refuse(queue, settings, call);
     } else if (queue !== undefined && (isReentrant || isContextTracked())) {
       warnOfSelfWait(queue, share, isReentrant);
     }
@@ -119,6 +123,28 @@ export class LockRequests {
       : this.#queues.limitError(name, queue);
     if (error !== undefined) throw error;
     return queue;
+  }
+
+  /** A set does not report the refusal of a `timed-try`, but goes on to wait for that name. */
+  #refuse(
+    queue: NameQueue,
+    settings: AcquireSettings,
+    call: Call,
+  ): Promise<ManagedLease | undefined> {
+    const { name } = queue;
+    const { signal, share } = settings;
+    const pending = call.kind === "timed-try" ? undefined : queue.verdict(share);
+    if (pending === undefined) return this.#refuseLocally(name, call.kind);
+    // An abort voids the verdict, and the attempt then fails as it would have at its start.
+    const decided = new Promise<Verdict>((resolve) => {
+      const unsubscribe = signal && onAbort(signal, () => resolve("void"));
+      void pending.then(resolve).finally(unsubscribe);
+    });
+    return decided.then((verdict) => {
+      if (verdict === "held") return this.#refuseLocally(name, call.kind);
+      if (verdict === "void") return this.#enter(name, settings, call);
+      return rejectedForCaller(copyOf(verdict, { outcome: "not-applied" }));
+    });
   }
 
   #refuseLocally(lockName: string, kind: WaiterKind): Promise<undefined> {

@@ -8,6 +8,7 @@ import type { AcquireSettings } from "../options/settings.ts";
 import { fitsBeside, isReadLock, unitsOf } from "../options/share-options.ts";
 import { Dispatcher, type DispatcherOwner, type WaitServices } from "./dispatcher.ts";
 import { recordHolders, warnOfLongWait } from "./self-wait.ts";
+import type { Verdict } from "./verdict.ts";
 import type { Waiter, WaiterKind } from "./waiter.ts";
 
 /** The services that the queues of one `Locks` share. */
@@ -60,6 +61,13 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
   wouldWait(share: Share | undefined): boolean {
     if (!fitsBeside(share, this.held.unitsInUse + this.#waitingUnits)) return true;
     return this.#waiting.isBlocked;
+  }
+
+  /** Call it if {@link wouldWait}. Defined if only requests without a response are in the way, and no known holder. */
+  verdict(share: Share | undefined): Promise<Verdict> | undefined {
+    if (!fitsBeside(share, this.held.unitsInUse)) return undefined;
+    const [attempt] = this.#attempts ?? [];
+    return (this.#waiting.line.size > 0 ? this.#waiting : attempt)?.verdict();
   }
 
   /** Adds a pending acquire, and sends a request for it if it could be granted. */

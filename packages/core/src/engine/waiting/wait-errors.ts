@@ -95,6 +95,7 @@ export function rejectionError(
 }
 
 /** Each caller gets its own error object, with its own stack trace. */
-function copyOf(error: LockError): LockError {
-  return Object.assign(new LockError(error.code, error.message, { cause: error.cause }), error);
+export function copyOf(error: LockError, changes?: Pick<LockError, "outcome">): LockError {
+  const copy = new LockError(error.code, error.message, { cause: error.cause });
+  return Object.assign(copy, error, changes);
 }
