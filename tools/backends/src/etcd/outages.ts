@@ -64,11 +64,7 @@ async function leaderOf({ servers }: EtcdDeployment, failed?: unknown): Promise<
 async function shareClient(url: string): Promise<SharedClient> {
   const { etcd } = await import("@holdfast/etcd");
   const { Etcd3 } = await import("etcd3");
-  const hasLogin = url.includes("@");
-  const client = new Etcd3({
-    hosts: [...urlPerHost(url.replace(/\/\/.*@/, "//"), "http")],
-    ...(hasLogin && { auth: { username: ACCOUNT.user, password: ACCOUNT.password } }),
-  });
+  const client = new Etcd3({ hosts: [...urlPerHost(url, "http")] });
   return { provider: etcd({ client }), [Symbol.asyncDispose]: async () => client.close() };
 }
 
