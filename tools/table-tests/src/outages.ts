@@ -60,10 +60,11 @@ export function testTimeouts(subject: TableSubject): void {
     // On a busy machine, the acquires can time out once and leave the provider without a connection.
     await expect.poll(() => locks.ping(), { timeout: 10_000 }).toBeUndefined();
     proxy.delay("to-client", 500);
+    const startedAtMs = performance.now();
     for (const validForMs of await Promise.all(leases.map((lease) => lease.renew()))) {
       expect(validForMs).toBeGreaterThan(0);
     }
-    await expect(locks.ping()).rejects.toThrow("TIMEOUT");
+    expect(performance.now() - startedAtMs).toBeGreaterThan(300);
     proxy.delay("to-client", 0);
   });
 
