@@ -18,10 +18,10 @@ export class SummaryReporter implements Reporter {
     this.#vitest = vitest;
   }
 
-  /** Vitest prints errors only at the end, which is over an hour later in `npm run test:all`. */
+  /** Vitest prints errors only at the end, which can be many minutes later. */
   onTestCaseResult(test: TestCase): void {
     const result = test.result();
-    if (result.state !== "failed" || process.env["HOLDFAST_LONG_TESTS"] !== "1") return;
+    if (result.state !== "failed") return;
     const errors = result.errors.map(({ stack, message, diff }) => [stack ?? message, diff ?? ""]);
     const title = `FAILED ${fileOf(test.module)} > ${test.fullName}`;
     this.#vitest?.logger.log([title, ...errors.flat()].join("\n"));

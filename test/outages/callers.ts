@@ -45,7 +45,7 @@ export interface Scene {
 }
 
 /** One caller with its own provider, so that no other caller's request replaces its connection. */
-export interface Cell extends Scene {
+interface Cell extends Scene {
   readonly plan: ClientPlan;
   readonly route: Route;
   readonly ttlMs: number;
