@@ -142,6 +142,19 @@ test("the methods of a lease can be spied on and replaced", async () => {
   expect([renew.mock.callCount(), release.mock.calls.length, lease.validForMs]).toEqual([1, 1, 0]);
 });
 
+test("the signal of a set can be read through a proxy that replaces methods and objects", async () => {
+  const traced = <Target extends object>(original: Target): Target =>
+    new Proxy(original, {
+      get(target, key, receiver) {
+        const value: unknown = Reflect.get(target, key, receiver);
+        if (typeof value === "function") return value.bind(target);
+        return typeof value === "object" && value !== null ? traced(value) : value;
+      },
+    });
+  const set = traced(await twoClients().locks.acquireAll(["a", "b"]));
+  expect(set.signal.aborted).toBe(false);
+});
+
 test("a proxy can call the methods of a lease on its target", async () => {
   const proxy = new Proxy(await twoClients().locks.acquire("a"), {
     get: (target, key, receiver) => Reflect.get(target, key, receiver)?.bind(target),

@@ -105,7 +105,8 @@ async function acquireSet<Token extends bigint | undefined>(
     release,
     [Symbol.asyncDispose]: release,
   };
-  Object.defineProperty(set, READ_SIGNAL, { value: readSignal });
+  // A proxy may replace only the value of a configurable property.
+  Object.defineProperty(set, READ_SIGNAL, { configurable: true, value: readSignal });
   return Object.defineProperties(set, SET_MEMBERS) as LeaseSet<Token>;
 }
 

@@ -16,8 +16,8 @@ const REASON = checkedAccessor("reason");
  * The signal keeps its prototype and its enumerable properties, so that assertions treat it like any other signal.
  */
 export function checkOnRead(signal: AbortSignal, check: () => unknown): AbortSignal {
-  // Separate calls are faster than `Object.defineProperties`.
-  Object.defineProperty(signal, CHECKED, { value: { signal, check } });
+  // Separate calls are faster than `Object.defineProperties`. A proxy may replace only configurable properties.
+  Object.defineProperty(signal, CHECKED, { configurable: true, value: { signal, check } });
   Object.defineProperty(signal, "aborted", ABORTED);
   Object.defineProperty(signal, "reason", REASON);
   // A data property can be mocked, and a bound function works after destructuring.
