@@ -4,6 +4,7 @@ import { test } from "vitest";
 import {
   cases,
   caseTitle,
+  factsOf,
   part,
   type Runner,
   runConformance,
@@ -54,6 +55,17 @@ test("a skipped case is registered as skipped and printed, with the declared rea
   assert.ok(skipped.some((title) => title.includes("declares scope: process")));
   assert.ok(printed[0]?.startsWith(`conformance: memory: ${cases.length} cases`));
 });
+
+test.each(["sharedKeys", "foreignHolders"])(
+  "names-long is skipped for a provider that declares %s, because core rejects such names",
+  async (key) => {
+    const facts = await factsOf({ name: "memory", open: async () => memory() });
+    const skip = cases.find(({ id }) => id === "names-long")?.skip;
+    const capabilities = { ...facts.capabilities, [key]: true };
+    assert.equal(skip?.({ ...facts, capabilities }), `declares ${key}: true`);
+    assert.equal(skip?.(facts), undefined);
+  },
+);
 
 test("the parts cover each case exactly once", () => {
   const parts = [1, 2, 3].map((number) => cases.filter(part(number, 3)));

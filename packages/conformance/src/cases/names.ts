@@ -116,6 +116,10 @@ export const nameCases: readonly ConformanceCase[] = [
     id: "names-long",
     invariants: ["G-01", "G-12"],
     title: "names of 4 KiB that differ only at the end are different locks",
+    skip: ({ capabilities }) => {
+      const key = (["sharedKeys", "foreignHolders"] as const).find((each) => capabilities[each]);
+      return key && `declares ${key}: true`;
+    },
     async run(context) {
       const [locks, other] = [await context.locks(), await context.locks()];
       const start = context.name("é").padEnd(LONGEST_ACCEPTED - 2, "x");
