@@ -6,7 +6,7 @@ import { capability, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
 import { eventually, pause, settlesWithin, untilQueued } from "../waits.ts";
 
-/** For cases that count the requests that hand-offs save, which must not depend on the speed of the machine. */
+/** For cases that need hand-offs to happen, however slow the machine is. */
 const UNTIMED_HAND_OFFS = { localHandoffMaxMs: 10_000 };
 
 /** Queues `count` waiters for `name`, and returns the order in which they acquired the lock. */
@@ -193,7 +193,8 @@ export const localQueueCases: readonly ConformanceCase[] = [
     invariants: ["G-01", "G-02"],
     title: "a lease from a local hand-off has at least half its TTL left, and its own signal",
     async run(context) {
-      const locks = await context.locks();
+      // With a TTL of a second or more, a turn outlasts the default limit, and no lease would be handed off.
+      const locks = await context.locks(UNTIMED_HAND_OFFS);
       const ttlMs = context.ttl(300);
       const name = context.name();
       const leases: Lease[] = [];
