@@ -62,7 +62,7 @@ async function granted(locks: Locks, request: AcquireRequest): Promise<Holding |
     ? locks.tryAcquire(name, optionsOf(request))
     : locks.acquire(name, { ...optionsOf(request), waitMs: request.waitMs }));
   if (lease === undefined) return { refused: "fail", detail: "held" };
-  return leaseHolding(lease, () => releaseOutcome(lease, request.kind));
+  return leaseHolding(lease, () => releaseOutcome(lease, request.kind.minHoldMs !== undefined));
 }
 
 async function grantedSet(
@@ -71,7 +71,8 @@ async function grantedSet(
   request: AcquireRequest,
 ): Promise<readonly Holding[]> {
   const set = await locks.acquireAll(names, { ...optionsOf(request), waitMs: request.waitMs });
-  return set.leases.map((lease) => leaseHolding(lease, () => releaseOutcome(lease, request.kind)));
+  const hasMinHold = request.kind.minHoldMs !== undefined;
+  return set.leases.map((lease) => leaseHolding(lease, () => releaseOutcome(lease, hasMinHold)));
 }
 
 async function used(locks: Locks, request: AcquireRequest): Promise<Holding> {
@@ -93,7 +94,7 @@ async function used(locks: Locks, request: AcquireRequest): Promise<Holding> {
 
 async function adopted(locks: Locks, ticket: Ticket): Promise<Holding> {
   const lease = await locks.adopt(ticket);
-  return leaseHolding(lease, () => releaseOutcome(lease));
+  return leaseHolding(lease, () => releaseOutcome(lease, ticket.minHold !== undefined));
 }
 
 function optionsOf({ ttlMs, renew, signal, kind }: AcquireRequest): Omit<AcquireOptions, "waitMs"> {

@@ -1,6 +1,6 @@
 import { channel } from "node:diagnostics_channel";
 import { type Lease, LockError, type RenewedEvent } from "@holdfast/core";
-import type { Holding, Kind } from "../subject.ts";
+import type { Holding } from "../subject.ts";
 
 const renewals = channel("holdfast:renewed");
 const listeners = new Map<string, Set<() => void>>();
@@ -61,11 +61,11 @@ export function leaseHolding(
 /** Releases the lease and converts the result to a history outcome. */
 export async function releaseOutcome(
   lease: Lease,
-  kind: Kind = {},
+  hasMinHold: boolean,
 ): Promise<"ok" | "fail" | "unknown"> {
   const outcome = await lease.release();
   // A lock is also absent if its minimum hold ended before the response. Holdfast reports no loss then.
-  const mayHaveEnded = kind.minHoldMs !== undefined && !lease.signal.aborted;
+  const mayHaveEnded = hasMinHold && !lease.signal.aborted;
   if (outcome === "absent" && mayHaveEnded) return "unknown";
   return ({ released: "ok", absent: "fail", unknown: "unknown" } as const)[outcome];
 }
