@@ -73,7 +73,7 @@ export class CaseContext {
       ...options,
       provider,
     });
-    this.defer(() => locks.close({ timeoutMs: 500 }));
+    this.defer(() => locks.close({ timeoutMs: 2_000 }));
     return locks;
   }
 

@@ -25,7 +25,9 @@ export const clusterDrivers: Readonly<
   Record<"ioredis" | "redis", (translation: Translation) => Promise<ClusterClient>>
 > = {
   ioredis: async (natMap) => {
-    const client = new Cluster(Object.values(natMap), { natMap: { ...natMap } });
+    // The default of one second includes connecting, which a loaded machine can exceed.
+    const options = { natMap: { ...natMap }, slotsRefreshTimeout: 10_000 };
+    const client = new Cluster(Object.values(natMap), options);
     client.on("error", () => {});
     return { client, close: () => client.disconnect() };
   },

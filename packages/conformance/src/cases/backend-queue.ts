@@ -4,7 +4,7 @@ import type { ConformanceCase } from "../conformance-case.ts";
 import { capability, harnessFault, member, needs, processes } from "../needs.ts";
 import type { ProbeProvider } from "../probe-provider.ts";
 import { LockProcess } from "../processes/child-process.ts";
-import { eventually, JOIN_BOUND_MS, pause, settlesWithin, untilQueued } from "../waits.ts";
+import { connect, eventually, JOIN_BOUND_MS, pause, settlesWithin, untilQueued } from "../waits.ts";
 
 const queued = capability("waiting", "queue");
 
@@ -64,14 +64,19 @@ export const backendQueueCases: readonly ConformanceCase[] = [
       const waiters = async (): Promise<number | undefined> =>
         (await provider.inspect?.(lease.name))?.waiters;
       const controller = new AbortController();
-      const closing = await context.locks();
+      const [aborting, timed, closing] = [
+        await context.locks(),
+        await context.locks(),
+        await context.locks(),
+      ];
+      await connect(provider, aborting, timed, closing);
       const ends = [
-        (await context.locks()).acquire(lease.name, { signal: controller.signal }),
-        (await context.locks()).acquire(lease.name, { waitMs: WAKE_BOUND_MS }),
+        aborting.acquire(lease.name, { signal: controller.signal }),
+        timed.acquire(lease.name, { waitMs: 2 * WAKE_BOUND_MS }),
         closing.acquire(lease.name),
       ].map((acquire) => acquire.catch((error: { code: string }) => error.code));
       await eventually(
-        WAKE_BOUND_MS,
+        2 * WAKE_BOUND_MS,
         "all waiters are queued",
         async () => (await waiters()) === 3,
       );

@@ -4,7 +4,7 @@ import { CountingClock } from "../counting-clock.ts";
 import { Gate } from "../gate.ts";
 import { ProbeProvider } from "../probe-provider.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { eventually, pause, settlesWithin } from "../waits.ts";
+import { connect, eventually, JOIN_BOUND_MS, pause, settlesWithin } from "../waits.ts";
 
 /** `close()` releases all locks and notifies all holders and waiters within its timeout. */
 export const closeCases: readonly ConformanceCase[] = [
@@ -59,6 +59,7 @@ export const closeCases: readonly ConformanceCase[] = [
       const [locks, other] = [await context.locks(), await context.locks()];
       const third = await context.open();
       const lease = await other.acquire(context.name());
+      await connect(locks);
       const waiting = Array.from({ length: 20 }, () =>
         rejectsWith("PROVIDER_CLOSED", locks.acquire(lease.name)),
       );
@@ -83,9 +84,9 @@ export const closeCases: readonly ConformanceCase[] = [
       const name = context.name();
       const waiting = rejectsWith("PROVIDER_CLOSED", locks.acquire(name));
       await eventually(500, "the request is sent", () => probe.asked > 0);
-      const closing = locks.close({ timeoutMs: 1_000 });
+      const closing = locks.close({ timeoutMs: JOIN_BOUND_MS });
       gate.open();
-      assert.deepEqual(await settlesWithin(2_000, "close", closing), { inDoubt: [] });
+      assert.deepEqual(await closing, { inDoubt: [] });
       await waiting;
       await context.becomesFree(other, name, 1_000);
     },

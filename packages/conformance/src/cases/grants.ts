@@ -4,7 +4,7 @@ import type { ConformanceCase } from "../conformance-case.ts";
 import { readFacts } from "../facts.ts";
 import { capability, member, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { nowMs, settlesWithin } from "../waits.ts";
+import { JOIN_BOUND_MS, nowMs, settlesWithin } from "../waits.ts";
 import { assertSentBeforeResponse } from "./sent-at.ts";
 
 /** Declared capabilities, and the format of the provider's responses. */
@@ -99,7 +99,7 @@ export const grantCases: readonly ConformanceCase[] = [
     skip: needs(member("ping")),
     async run(context) {
       const provider = await context.open();
-      await settlesWithin(2_000, "ping", provider.ping?.() ?? Promise.reject());
+      await settlesWithin(JOIN_BOUND_MS, "ping", provider.ping?.() ?? Promise.reject());
     },
   },
   {

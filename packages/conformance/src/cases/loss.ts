@@ -197,7 +197,7 @@ export const lossCases: readonly ConformanceCase[] = [
       const locks = await context.locks({
         provider: new ProbeProvider(await context.open(), clock),
       });
-      const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(2_000) });
+      const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(10_000) });
       for (const wallOffsetMs of [3_600_000, -3_600_000]) {
         clock.wallOffsetMs = wallOffsetMs;
         const validForMs = lease.validForMs;

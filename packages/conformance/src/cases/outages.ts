@@ -4,7 +4,7 @@ import { Gate } from "../gate.ts";
 import { harnessFault, needs } from "../needs.ts";
 import { fault, type ProbeCall } from "../probe-provider.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { pause, settlesWithin } from "../waits.ts";
+import { connect, pause, settlesWithin } from "../waits.ts";
 
 /** Longer than a provider's request timeout, but shorter than its connection timeout. */
 const COLD_START_MS = 2_500;
@@ -34,6 +34,7 @@ export const outageCases: readonly ConformanceCase[] = [
       const patient = locks.acquire(name, { unavailableMs: 100 });
       await rejectsWith("BACKEND_UNAVAILABLE", settlesWithin(2_000, "the call times out", patient));
       probe.plan = {};
+      await connect(probe);
       const lease = await settlesWithin(2_000, "the grant", locks.acquire(name));
       assert.equal(await lease.release(), "released");
     },
@@ -45,6 +46,7 @@ export const outageCases: readonly ConformanceCase[] = [
     async run(context) {
       const [probe, other] = [await context.probe(), await context.locks()];
       const locks = await context.locks({ provider: probe });
+      await connect(probe);
       const lease = await other.acquire(context.name());
       const refused = new Gate();
       probe.plan = { replied: () => refused.open() };

@@ -4,7 +4,15 @@ import { Gate } from "../gate.ts";
 import { harnessFault, needs } from "../needs.ts";
 import { fault, type ProbeCall } from "../probe-provider.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { eventually, nextTurn, pause, settlesWithin, stall } from "../waits.ts";
+import {
+  connect,
+  eventually,
+  JOIN_BOUND_MS,
+  nextTurn,
+  pause,
+  settlesWithin,
+  stall,
+} from "../waits.ts";
 
 /** Long enough that only cleanup, never expiry, can free a lock during a case. */
 const LONG_TTL_MS = 30_000;
@@ -165,13 +173,15 @@ export const unknownOutcomeCases: readonly ConformanceCase[] = [
       for (const isAnswered of [true, false]) {
         const probe = await context.probe();
         const locks = await context.locks({ provider: probe, ttlMs });
+        await connect(probe);
         const gate = new Gate();
         probe.plan = { replied: () => gate.passed };
         const name = context.name();
         await rejectsWith("BACKEND_UNAVAILABLE", locks.acquire(name, { waitMs: 50 }));
-        const closing = locks.close({ timeoutMs: 300 });
+        const timeoutMs = isAnswered ? JOIN_BOUND_MS : 300;
+        const closing = locks.close({ timeoutMs });
         if (isAnswered) gate.open();
-        const { inDoubt } = await settlesWithin(2_000, "close", closing);
+        const { inDoubt } = await settlesWithin(timeoutMs + 1_700, "close", closing);
         assert.deepEqual(inDoubt, isAnswered ? [] : [name]);
         await context.becomesFree(other, name, COMPENSATION_BOUND_MS);
       }

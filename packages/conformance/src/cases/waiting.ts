@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import type { LockError } from "@holdfast/core";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { eventually, nowMs, pause, settlesWithin } from "../waits.ts";
+import { connect, eventually, nowMs, pause, settlesWithin } from "../waits.ts";
 
 /** The time allowed for a waiter to acquire a free lock, by notification or polling. */
 const WAKE_BOUND_MS = 1_000;
@@ -15,6 +15,7 @@ export const waitingCases: readonly ConformanceCase[] = [
     title: "a waiter is granted soon after another process released",
     async run(context) {
       const [locks, other] = [await context.locks(), await context.locks()];
+      await connect(locks);
       const lease = await other.acquire(context.name());
       const waiting = locks.acquire(lease.name, { waitMs: 10_000 });
       await pause(50);
@@ -149,6 +150,7 @@ export const waitingCases: readonly ConformanceCase[] = [
     title: "waiters of one name do not delay another name",
     async run(context) {
       const [locks, other] = [await context.locks(), await context.locks()];
+      await connect(locks);
       const lease = await other.acquire(context.name());
       const waiting = Array.from({ length: 50 }, () =>
         locks.acquire(lease.name, { waitMs: 5_000 }).then((next) => next.release()),

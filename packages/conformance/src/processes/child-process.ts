@@ -24,6 +24,7 @@ interface Pending {
 
 /** A child process with its own client of the backend. It is killed when the case ends. */
 export class LockProcess {
+  static #lastStart: Promise<unknown> = Promise.resolve();
   readonly #process: ChildProcess;
   readonly #history: CaseHistory;
   readonly #pending = new Map<number, Pending>();
@@ -37,10 +38,17 @@ export class LockProcess {
   }
 
   /** Starts a child process, and resolves once the child has opened its client. */
-  static async start(
+  static start(
     context: CaseContext,
     { wallOffsetMs = 0 }: { readonly wallOffsetMs?: number } = {},
   ): Promise<LockProcess> {
+    // Children start in turn, because loading a driver can take seconds of CPU time.
+    const started = LockProcess.#lastStart.then(() => LockProcess.#start(context, wallOffsetMs));
+    LockProcess.#lastStart = started.catch(() => undefined);
+    return started;
+  }
+
+  static async #start(context: CaseContext, wallOffsetMs: number): Promise<LockProcess> {
     const { harness, history } = context;
     const { child } = harness;
     assert.ok(child !== undefined);
