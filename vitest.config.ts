@@ -51,17 +51,14 @@ const onePackage = [
   { name: "package", include: ["{src,test}/**/*.test.ts"], exclude: LONG, env: OFFLINE_ENV },
 ];
 
-/** More than a machine with two cores has: most tests wait, for a ttl or for a server. */
-const WORKER_COUNT = 6;
-/** Further workers run only while the machine has spare CPU time, such as beside files that mostly wait. */
-const limiters = hasLongFiles ? [new LoadLimiter(isLong ? 3 : WORKER_COUNT)] : [];
+const limiter = new LoadLimiter();
 
 export default defineConfig({
   test: {
     projects: (isInPackage ? onePackage : repository).map((project) => ({
       extends: true as const,
       root: isInPackage ? process.cwd() : rootFolder,
-      plugins: limiters.map(({ plugin }) => plugin),
+      plugins: [limiter.plugin],
       test: project,
     })),
     sequence: { sequencer: FileOrder },
@@ -70,7 +67,8 @@ export default defineConfig({
     pool: "forks",
     /** The next file finds the sources and drivers loaded, which takes longer than most tests. */
     isolate: false,
-    maxWorkers: hasLongFiles ? 2 * WORKER_COUNT : WORKER_COUNT,
+    /** More than the cores, because most tests wait for a TTL or a server. The limiter decides how many run. */
+    maxWorkers: hasLongFiles ? 12 : 7,
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
     setupFiles: ["open-handles.ts", "adapter-registry.ts", "symbolic-links.ts"].map((file) =>
@@ -83,6 +81,6 @@ export default defineConfig({
     teardownTimeout: 10_000,
     passWithNoTests: true,
     runner: path.join(rootFolder, "test", "no-server-runner.ts"),
-    reporters: ["default", new SummaryReporter(), ...limiters],
+    reporters: ["default", new SummaryReporter(), limiter],
   },
 });

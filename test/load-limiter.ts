@@ -1,14 +1,18 @@
 import { cpus } from "node:os";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Plugin } from "vitest/config";
 import type { Reporter, TestModule } from "vitest/node";
 
-const IDLE_CORE_COUNT_MIN = 0.5;
-const SAMPLE_MS = 1_000;
+/** This many files run at any load, so that the tests also finish on a busy machine. */
+const RUNNING_COUNT_MIN = 3;
+/** With more idle time than this, in cores, another file may run. */
+const IDLE_HIGH = 0.3;
+/** With less, the next file that ends is not replaced. */
+const IDLE_LOW = 0.05;
+const SAMPLE_MS = 500;
 
 /**
- * Delays each test file until the machine has spare CPU time. Some long tests only wait, and others start a dozen
- * processes, so any fixed number of workers either wastes time or overloads the machine until requests time out.
+ * Runs just enough test files to keep the machine busy. Some tests only wait, and others start a dozen processes, so
+ * any fixed number of workers either wastes time or overloads the machine until requests time out.
  */
 export class LoadLimiter implements Reporter {
   /** Delays a file while its worker loads it. Workers do not await a reporter at that point. */
@@ -16,42 +20,47 @@ export class LoadLimiter implements Reporter {
     name: "load-limiter",
     transform: async (_, file) => {
       if (!file.endsWith(".test.ts")) return;
-      this.#lastAdmission = this.#lastAdmission.then(() => this.#admit(file));
-      await this.#lastAdmission;
+      await new Promise<void>((start) => {
+        this.#waiting.push({ file, start });
+        this.#admit();
+      });
     },
   };
   readonly #running = new Set<string>();
-  readonly #runningCountMin: number;
-  #lastAdmission = Promise.resolve();
-  #onFileEnd = (): void => {};
+  readonly #waiting: { readonly file: string; start(): void }[] = [];
+  #allowedCount = RUNNING_COUNT_MIN;
+  #last = sample();
 
-  /** @param runningCountMin This many files run at any load, so that the tests also finish on a busy machine. */
-  constructor(runningCountMin: number) {
-    this.#runningCountMin = runningCountMin;
+  onInit(): void {
+    setInterval(() => this.#adjust(), SAMPLE_MS).unref();
   }
 
   onTestModuleEnd({ moduleId }: TestModule): void {
     this.#running.delete(moduleId);
-    this.#onFileEnd();
+    this.#admit();
   }
 
-  async #admit(file: string): Promise<void> {
-    while (this.#running.size >= this.#runningCountMin) {
-      const fileEnded = new Promise<void>((resolve) => {
-        this.#onFileEnd = resolve;
-      });
-      // A file that ends is replaced at once, so that short files do not each wait for a sample.
-      const idleCount = await Promise.race([idleCoreCount(), fileEnded]);
-      if (idleCount !== undefined && idleCount >= IDLE_CORE_COUNT_MIN) break;
+  #adjust(): void {
+    const last = this.#last;
+    this.#last = sample();
+    const idleCount = (this.#last.idleMs - last.idleMs) / (this.#last.atMs - last.atMs);
+    const { size } = this.#running;
+    if (idleCount > IDLE_HIGH) this.#allowedCount = Math.max(RUNNING_COUNT_MIN, size + 1);
+    if (idleCount < IDLE_LOW) this.#allowedCount = Math.max(RUNNING_COUNT_MIN, size - 1);
+    this.#admit();
+  }
+
+  #admit(): void {
+    const freeCount = Math.max(0, this.#allowedCount - this.#running.size);
+    for (const { file, start } of this.#waiting.splice(0, freeCount)) {
+      this.#running.add(file);
+      start();
     }
-    this.#running.add(file);
   }
 }
 
 /** Time that low-priority processes use counts as idle, because they yield it to the tests. */
-async function idleCoreCount(): Promise<number> {
-  const idleMs = (): number => cpus().reduce((sum, { times }) => sum + times.idle + times.nice, 0);
-  const [startIdleMs, startedAtMs] = [idleMs(), performance.now()];
-  await sleep(SAMPLE_MS);
-  return (idleMs() - startIdleMs) / (performance.now() - startedAtMs);
+function sample(): { readonly idleMs: number; readonly atMs: number } {
+  const idleMs = cpus().reduce((sum, { times }) => sum + times.idle + times.nice, 0);
+  return { idleMs, atMs: performance.now() };
 }
