@@ -3,8 +3,9 @@ import { createLocks, quorum } from "../src/index.ts";
 import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
 
 /** Acquires a lease with the votes of the first two members, while a rival with a larger token has the third. */
-async function splitWin(isRivalGone: boolean) {
-  const { clock, members, provider } = testQuorum(3);
+async function splitWin(isRivalGone: boolean, fencing = true) {
+  const { clock, members } = testQuorum(3);
+  const provider = quorum(members, { fencing });
   await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
   const [first, third] = [at(members, 0), at(members, 2)];
   const rival = attempt("rival", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
@@ -16,7 +17,7 @@ async function splitWin(isRivalGone: boolean) {
   const succeed = async (): Promise<void> => {
     await first.breakLock("a", { incarnation: "any" });
     await leave();
-    const other = quorum(members);
+    const other = quorum(members, { fencing });
     await granted(other.tryAcquire(attempt("successor")));
     await other.release(giveBack(attempt("successor")));
   };
@@ -73,18 +74,32 @@ describe("after a split vote", () => {
     expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST", why: "expired" });
   });
 
-  test("G-02 the release reports a second holder that had the votes of the other members", async () => {
-    const { lease, succeed } = await splitWin(false);
-    await succeed();
-    expect(await lease.release()).not.toBe("released");
-    expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+  test("G-02 a restart before the repair is no loss at the release", async () => {
+    const { clock, members, lease, first } = await splitWin(true);
+    first.restartEmpty();
+    await clock.advance(100);
+    expect(await holders(members)).toEqual([2, 3]);
+    expect(await lease.release()).toBe("released");
   });
 
-  test("G-03 a repair does not revive a lease that a second holder has succeeded", async () => {
-    const { clock, lease, succeed } = await splitWin(false);
-    await succeed();
-    await clock.advance(5_000);
-    expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+  describe.each([true, false])("with fencing: %s", (fencing) => {
+    test.each([0, 100])(
+      "G-02 a release after %d ms reports a second holder that had the votes of the other members",
+      async (delayMs) => {
+        const { clock, lease, succeed } = await splitWin(false, fencing);
+        await succeed();
+        await clock.advance(delayMs);
+        expect(await lease.release()).not.toBe("released");
+        expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+      },
+    );
+
+    test("G-03 a repair does not revive a lease that a second holder has succeeded", async () => {
+      const { clock, lease, succeed } = await splitWin(false, fencing);
+      await succeed();
+      await clock.advance(5_000);
+      expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+    });
   });
 
   test("G-02 the release reports a loss on both members that held the lock", async () => {

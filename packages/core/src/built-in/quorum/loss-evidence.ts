@@ -7,13 +7,15 @@ import { newSeats, type QuorumHolding, requestVote, type Seat } from "./quorum-h
  * is known, whose majority it could complete. The votes for an adopted lease are unknown, so every member counts.
  */
 export function isWitness({ isWon, hasRival }: QuorumHolding, seat: Seat): boolean {
-  return !isWon || hasRival === true || seat.isGranted || seat.wasGranted === true;
+  const hasHeld = seat.wasGranted === true || (seat.isGranted && !seat.isUnproven);
+  return !isWon || hasRival === true || hasHeld;
 }
 
 /**
  * Sets `hasRival` if one of these members has voted for another holder since it lost the lock. A member refuses to
- * restore a token in exactly that case, whereas a restarted member abstains. The request has its own holder ID and is
- * released at once, so it cannot revive the lease. Never rejects.
+ * restore a token in exactly that case, whereas a restarted member abstains. Without a token to check, only an abstention
+ * rules out a rival. The request has its own holder ID and is released at once, so it cannot revive the lease. Never
+ * rejects.
  */
 export async function lookForRival(
   holding: QuorumHolding,
@@ -25,14 +27,15 @@ export async function lookForRival(
     const { member, acceptedToken: restore = holding.token } = lost;
     const [seat] = newSeats([member], 0) as readonly [Seat];
     const claim = { name, holderId: random.holderId(), ttlMs, ...(share && { share }) };
-    // Other readers raise the token of a read lock, so only a refusal by a writer counts there.
-    const token = restore === undefined || share ? {} : { restore };
+    // Other readers raise the token of a read lock, so that token shows nothing.
+    const hasToken = restore !== undefined && !share;
+    const token = hasToken ? { restore } : {};
     const vote = { ...claim, ...token, mode: "exclusive", renewable: false } as const;
     lost.isRepairing = true;
     const answer = await requestVote(seat, (member.joined ?? member).provider, vote).catch(
       () => {},
     );
-    if (answer?.granted === false && answer.why === "held") holding.hasRival = true;
+    if (answer?.granted ? !hasToken : answer?.why === "held") holding.hasRival = true;
     // The next check must not mistake this request for a rival.
     void Promise.resolve(member.leave(seat, claim, false)).then(() => {
       lost.isRepairing = false;

@@ -41,6 +41,8 @@ export interface Seat {
   wasGranted?: boolean;
   /** The member's token, if it exceeds the lease's although the lock has had no other holder. */
   acceptedToken?: bigint | undefined;
+  /** True if a repair asked for a new vote, which may follow another holder's, and that has not been ruled out yet. */
+  isUnproven?: boolean;
   /** The next repair after a split vote. */
   repairTimer?: Timer;
 }
@@ -104,7 +106,7 @@ export interface QuorumHolding {
   isReleased: boolean;
   /** The state of the latest renewal. Once there is one, renewals repair the members. */
   renewal?: "sent" | RenewOutcome["status"];
-  /** True if a member that lost the lock has voted for another holder since. */
+  /** True if a member that lost the lock may have voted for another holder since. */
   hasRival?: boolean;
   /** The release in progress, shared by concurrent callers. */
   release: Promise<ReleaseOutcome> | undefined;

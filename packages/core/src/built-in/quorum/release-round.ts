@@ -35,7 +35,10 @@ export function releaseEverywhere(
       if (holding.hasRival) return "absent";
       return released + lacking.length === seats.length ? "released" : "unknown";
     };
-    const count = (seat: Seat, outcome: ReleaseOutcome): void => {
+    const count = (seat: Seat, response: ReleaseOutcome): void => {
+      // An unproven vote does not show that the lock was held throughout.
+      const isVoid = response === "released" && seat.isUnproven && !request.inDoubt;
+      const outcome = isVoid ? "absent" : response;
       pending -= 1;
       if (outcome === "released") released += 1;
       if (outcome === "absent") lacking.push(seat);

@@ -187,7 +187,10 @@ class Tally {
       seat.isLost = false;
       if (isSuperseded(this.lease.holding, seat, outcome.fencingToken)) {
         this.#lacks(seat, "another held it since");
-      } else this.#count(index, identity, outcome);
+      } else {
+        seat.isUnproven &&= false;
+        this.#count(index, identity, outcome);
+      }
     } else if (outcome?.status === "unknown") this.#objections.set(index, reasonOf(outcome.cause));
   }
 

@@ -21,12 +21,14 @@ export async function repair(lease: Renewable, seat: Seat, majority: number): Pr
     // The member is free, but has issued a larger token. That is usual after a split vote.
     const isOvertaken = !answer.granted && answer.why === "held" && !answer.retryAfterMs;
     if (isOvertaken && token !== undefined && mayAsk(lease, seat)) {
+      seat.isUnproven = true;
       answer = await ask(lease, seat, { proposal: token });
     }
     const larger = answer.granted ? answer.fencingToken : undefined;
     if (isSuperseded(holding, seat, larger) && (await isStillHeld(lease, majority))) {
       seat.acceptedToken = larger;
     }
+    if (answer.granted && !isSuperseded(holding, seat, larger)) seat.isUnproven &&= false;
   } catch {
     // The next renewal retries the repair.
   }
@@ -37,6 +39,7 @@ export async function repair(lease: Renewable, seat: Seat, majority: number): Pr
 /**
  * Repairs a member whose vote did not count for a new lease. Otherwise one failure would end the lease until its first
  * renewal. Renewals and the release cancel the remaining attempts, so that a short lease costs no further request.
+ * Without a token, nothing would show that another holder has had the lock, so only a renewal may start a repair.
  */
 export function repairSoon(
   lease: Renewable,
@@ -53,7 +56,7 @@ export function repairSoon(
     };
     seat.repairTimer = clock.setTimer(delayMs, () => void attempt(), { ref: false });
   };
-  if (seat.repairTimer === undefined) schedule(0);
+  if (seat.repairTimer === undefined && holding.token !== undefined) schedule(0);
 }
 
 function mayAsk({ request, holding }: Renewable, seat: Seat): boolean {
