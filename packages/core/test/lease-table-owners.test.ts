@@ -118,3 +118,31 @@ test("an attempt that is aborted while its client connects does not take the loc
   await service.run(service.sleep(2_000));
   expect(await service.run(other.inspect("page"))).toMatchObject({ held: false });
 });
+
+test("a write that is repeated after a conflict omits an attempt that was aborted meanwhile", async () => {
+  const service = new DatedService();
+  const locks = createLocks({ provider: service.open() });
+  const other = createLocks({ provider: service.open() });
+  // The first client's cached version of the row is outdated after this.
+  for (const each of [locks, other]) await service.run(each.using("page", () => undefined));
+  const hangUp = new AbortController();
+  const { putCount } = service;
+  service.delayMs = () => {
+    if (service.putCount > putCount) hangUp.abort();
+    return 0;
+  };
+  const results = await service.run(
+    Promise.all([
+      locks
+        .owned("page", "a")
+        .tryAcquire({ signal: hangUp.signal })
+        .catch(({ code }) => code),
+      locks.owned("page", "b").tryAcquire(),
+    ]),
+  );
+  expect(results).toEqual([
+    "ABORTED",
+    expect.objectContaining({ fencingToken: expect.any(BigInt) }),
+  ]);
+  expect(service.putCount - putCount).toBe(2);
+});

@@ -106,7 +106,8 @@ export function compareAndSwap<Version>(
       timeBound.nowUs() < endsAtUs &&
       isFirstWaiter(change, seen);
     for (let count = 0; count < countMax || mayExceed(count); count += 1) {
-      const row = applyWrite(seen?.row, change, timeBound.nowUs());
+      const sent = currentOf(change);
+      const row = applyWrite(seen?.row, sent, timeBound.nowUs());
       if (row.format !== ROW_FORMAT) return rowOf(name, row);
       const stored = await service.put(name, row, seen?.version);
       if (stored !== undefined) {
@@ -114,7 +115,7 @@ export function compareAndSwap<Version>(
         return { ...rowOf(name, row), dateMs: stored.dateMs };
       }
       seen = await get(name);
-      const skipped = seen && afterConflict(store.name, change, rowOf(name, seen.row));
+      const skipped = seen && afterConflict(store.name, sent, rowOf(name, seen.row));
       if (skipped !== undefined) return skipped;
     }
     return { name, error: faultError(store.name, CONTENDED), isBusy: true };
@@ -157,6 +158,10 @@ export function compareAndSwap<Version>(
       await Promise.all(names.map(removeOne));
     },
   };
+}
+
+function currentOf(change: ItemWrite): ItemWrite {
+  return change.replacement?.() ?? change;
 }
 
 /** Returns the current row if the write need not be repeated. */

@@ -61,11 +61,7 @@ export class RowJobs {
       const returned = await session.write((connection) => {
         sentAtMs = clock.monotonicMs();
         // A call can be withdrawn while the session connects or retries.
-        const current = batch.map((entry) =>
-          entry.calls.some(isWithdrawn)
-            ? this.#writeOf(entry.write.name, noteId, entry)
-            : entry.write,
-        );
+        const current = writes.map((write) => write.replacement?.() ?? write);
         return this.#recoverable(connection.write(current));
       });
       const rows = await readBack(session, writes, returned);
@@ -117,7 +113,12 @@ export class RowJobs {
 
   #writeOf(name: string, id: string, { seen, calls }: Omit<BatchEntry, "write">): ItemWrite {
     const operations = calls.map((call) => (isWithdrawn(call) ? NO_OPERATION : call.operation));
-    return { ...rowWrite(name, seen, { id, operations }), ...hintsOf(this.#backend, calls) };
+    return {
+      ...rowWrite(name, seen, { id, operations }),
+      ...hintsOf(this.#backend, calls),
+      replacement: () =>
+        calls.some(isWithdrawn) ? this.#writeOf(name, id, { seen, calls }) : undefined,
+    };
   }
 
   #settle(

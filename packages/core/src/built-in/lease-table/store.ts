@@ -77,6 +77,8 @@ export interface ItemWrite extends RowWrite {
    * row with `isSkipped`. Default: the write is needed.
    */
   isNeeded?(row: Row): boolean;
+  /** Returns a write to send instead if a caller has withdrawn its operation. Call it before each attempt. */
+  replacement?(): ItemWrite | undefined;
 }
 
 /**
