@@ -6,6 +6,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import {
+  createCertificate,
   type EtcdServer,
   ensureServers,
   type PostgresServer,
@@ -128,6 +129,10 @@ describe("postgres", () => {
   test.each<[string, () => ConfigInput]>([
     ["sslrootcert", () => url(`&sslmode=verify-full&sslrootcert=${fileOf(postgres.ca)}`)],
     ["sslmode=no-verify", () => url("&sslmode=no-verify")],
+    [
+      "sslmode=require as in libpq, with Prisma's sslaccept",
+      () => url("&sslmode=require&uselibpqcompat=true&sslaccept=accept_invalid_certs"),
+    ],
     ["tls", () => ({ url: url(), tls: { ca: postgres.ca } })],
     ["sslmode with tls", () => ({ url: url("&sslmode=verify-full"), tls: { ca: postgres.ca } })],
   ])("is encrypted by %s", async (_how, config) => {
@@ -144,6 +149,14 @@ describe("postgres", () => {
       outcome: "not-applied",
     });
     expect(await isEncrypted()).toEqual([]);
+  });
+
+  test("sslaccept=accept_invalid_certs does not disable the check against sslrootcert", async () => {
+    const other = fileOf((await createCertificate(["other.test"])).certificatePem);
+    const query = `&sslmode=require&sslaccept=accept_invalid_certs&sslrootcert=${other}`;
+    expect(await refusal(url(query))).toMatchObject({
+      message: expect.stringContaining("untrusted authority"),
+    });
   });
 
   test("ssl=false connects without TLS", async () => {

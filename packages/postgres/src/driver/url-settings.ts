@@ -82,7 +82,9 @@ function withVerification(parts: readonly string[]): readonly string[] {
     const others = parts.filter((part) => !/^(sslrootcert|sslmode)=/.test(part));
     return [...others, "sslmode=verify-full"];
   }
-  if (!parts.includes("sslaccept=accept_invalid_certs")) return parts;
+  // An authority is always checked. With `uselibpqcompat`, the driver would treat `no-verify` as `verify-full`.
+  const keepsMode = parts.some((part) => /^(sslrootcert=.|uselibpqcompat=true$)/.test(part));
+  if (keepsMode || !parts.includes("sslaccept=accept_invalid_certs")) return parts;
   return parts.map((part) => part.replace(/^sslmode=(prefer|require)$/, "sslmode=no-verify"));
 }
 
