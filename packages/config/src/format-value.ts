@@ -1,6 +1,8 @@
 const TEXT_LENGTH_MAX = 40;
 const NAMES_SHOWN_MAX = 30;
 const PLAIN_KEY = /^[A-Za-z_$][\w$-]{0,39}$/;
+/** A Java property, such as `zookeeper.client.secure`. */
+const DOTTED_KEY = /^[a-z]{1,20}(?:\.[a-z][A-Za-z]{0,29}){2,4}$/;
 const SCHEME = /^[a-z][a-z0-9+.-]{0,19}:/i;
 const HOST = /(?:[\w.-]+|\[[\da-f:.]+\])(?::\d{1,5})?/.source;
 /**
@@ -50,7 +52,7 @@ function formatUrl(text: string): string {
 
 /** Formats a key for an error message. An unusual key is redacted: it could be part of a password. */
 export function formatKey(key: string): string {
-  return PLAIN_KEY.test(key) ? key : "<redacted key>";
+  return PLAIN_KEY.test(key) || DOTTED_KEY.test(key) ? key : "<redacted key>";
 }
 
 /** Formats a list of valid names, truncating long lists. */

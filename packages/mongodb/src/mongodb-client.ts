@@ -49,6 +49,7 @@ export async function createClient(url: string, options: object): Promise<Client
   } catch (error) {
     const reason = String(Object(error).message)
       .replace(/mongodb(\+srv)?:\/\/.*/s, "<url>")
+      .replace("other proxy options are", "proxyPort, proxyUsername or proxyPassword is")
       .replace(/(?<=options, at position: )\d+/, (position) => withName(url, position));
     throw new LockError(
       "CONFIG_INVALID",

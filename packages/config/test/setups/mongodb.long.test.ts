@@ -87,7 +87,7 @@ describe("parameters", () => {
       "refused",
       `tls=maybe ssl=1 tls=true&ssl=false srvMaxHosts=1 srvServiceName=other authMechanism=NONE compressors=none,other
       tlsInsecure=true&tlsAllowInvalidCertificates=true tlsDisableOCSPEndpointCheck=true sslValidate=false
-      serverSelectionTryOnce=true directConnection=maybe`,
+      serverSelectionTryOnce=true directConnection=maybe proxyPort=1080`,
     ),
     ["tls=false", "refused", { tls: TRUST }],
     ["tlsCAFile=missing.pem&tls=true", /^BACKEND_REJECTED: .*missing\.pem/],

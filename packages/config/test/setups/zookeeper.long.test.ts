@@ -19,7 +19,10 @@ describe("parameters", () => {
       "plain",
       "prefix=jobs acl=open zk://localhost:<PORT> zookeeper://app:pw@localhost:<PORT>",
     ),
-    ...rowsOf("refused", "ssl=true tls=true secure=true sessionTimeout=30000"),
+    ...rowsOf(
+      "refused",
+      "ssl=true tls=true secure=true zookeeper.client.secure=true sessionTimeout=30000",
+    ),
     ["zookeeper://localhost:<PORT>", /^CONFIG_INVALID: .*tls/, { tls: TRUST }],
   ]);
 });
