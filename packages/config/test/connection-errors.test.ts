@@ -12,6 +12,8 @@ import { mongodb } from "@holdfast/mongodb";
 import { mysql } from "@holdfast/mysql";
 import { postgres, postgresTable } from "@holdfast/postgres";
 import { redis } from "@holdfast/redis";
+// Loading this driver takes seconds, and the provider has no address until then.
+import "@kubernetes/client-node";
 import { Etcd3 } from "etcd3";
 import { Cluster, Redis } from "ioredis";
 import { MongoClient } from "mongodb";

@@ -132,12 +132,16 @@ test("the JSON schema and runtime validation agree on every backend option", asy
       );
   });
   let valid = 0;
+  // Many generated cases are equal, and connecting takes most of the time.
+  const results = new Map<string, boolean>();
   await fc.assert(
     fc.asyncProperty(one, async ([url, key, value]) => {
       const config = { backends: { main: { url, [key]: value } } };
       const says = isValid(config);
       if (says) valid += 1;
-      expect(await connects(config)).toBe(says);
+      const text = JSON.stringify(config);
+      results.set(text, results.get(text) ?? (await connects(config)));
+      expect(results.get(text)).toBe(says);
     }),
     { numRuns: RUNS },
   );
