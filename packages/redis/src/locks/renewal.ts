@@ -47,7 +47,8 @@ function renewBatch(
     keys.push(fence.key(lock));
     operands.push(String(raiseFenceTo > TOKEN_MAX ? 0 : raiseFenceTo), String(fence.ttlMs));
   }
-  const plain = batch[0]?.isOwned ? EXTEND : RENEW;
+  // An ordinary renewal on a replaced connection can run after the final one, and must not shorten its minimum hold.
+  const plain = batch.some(({ isFinal }) => isFinal) ? RENEW : EXTEND;
   const script = isRaising ? RENEW_AND_RAISE : plain;
   const command = evalsha(script, String(keys.length), ...keys, ...operands);
   const decode = (response: CommandResponse): readonly RenewOutcome[] => {
