@@ -2,8 +2,7 @@ import { writeFileSync } from "node:fs";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { Interruption } from "@holdfast/command-line";
 import { compareReports } from "../compare/compare-reports.ts";
-import { countGates, gates } from "../gates/gates.ts";
-import { gatePlanItems, judge } from "../gates/judge.ts";
+import { gatePlanItems, judge, judgeCounts } from "../gates/judge.ts";
 import { hasGateFailed } from "../gates/judgement.ts";
 import { type PlanItem, planItems, withLatency } from "../method/plan.ts";
 import { withTimeLimit } from "../method/time-budget.ts";
@@ -135,7 +134,7 @@ function withVerdicts(measured: Measured, request: RunRequest): Report {
   const report = { ...measured, notForGating: quick, flags };
   return {
     ...report,
-    ...(gate && { gates: judge(measured, isCountsOnly ? countGates : gates) }),
+    ...(gate && { gates: isCountsOnly ? judgeCounts(measured, request) : judge(measured) }),
     ...(compareWith && {
       comparison: compareReports({ before: compareWith, after: report }),
     }),

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Gap, Outcome, Result } from "../method/outcome.ts";
 import { scenarios } from "../scenarios.ts";
 import { countGates, gates } from "./gates.ts";
-import { gatePlanItems, judge } from "./judge.ts";
+import { gatePlanItems, judge, judgeCounts } from "./judge.ts";
 import { type Comparison, type GateRow, hasGateFailed, type Judgement } from "./judgement.ts";
 
 const key = { strategy: "own", scenario: "s", variant: "v" };
@@ -87,4 +87,12 @@ test("a run of the counts measures exactly the strategies that have such a targe
   expect(countGates.map(({ metric }) => metric)).toEqual(
     expect.arrayContaining(["commandsPerCycle", "codeKib", "heapKibPerLease"]),
   );
+});
+
+test("a selected count target that was not measured is missed", () => {
+  const judgements = judgeCounts(nothing, { scenarios, strategies: [{ id: "memory" }] });
+  expect(judgements.map(({ row: { metric }, verdict }) => [metric, verdict])).toEqual([
+    ["runtimeDependencies", "misses"],
+    ["codeKib", "misses"],
+  ]);
 });

@@ -44,6 +44,21 @@ export function judge(found: Outcome, rows: readonly GateRow[] = gates): readonl
   });
 }
 
+/** Checks the count targets of these strategies and scenarios. CI relies on it, so a target that was not measured is missed. */
+export function judgeCounts(
+  found: Outcome,
+  selected: Readonly<Record<"strategies" | "scenarios", readonly { readonly id: string }[]>>,
+): readonly Judgement[] {
+  const rows = countGates.filter(
+    ({ strategy, scenario }) =>
+      selected.strategies.some(({ id }) => id === strategy) &&
+      selected.scenarios.some(({ id }) => id === scenario),
+  );
+  return judge(found, rows).map((each) =>
+    each.verdict === "not measured" ? { ...each, verdict: "misses" } : each,
+  );
+}
+
 /** An exact target must hold in every round. Other targets apply to the median. */
 function isReached(
   { comparison, must }: GateRow,
