@@ -1,11 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { createLocks, quorum } from "../src/index.ts";
+import { createLocks, type LockProvider, quorum } from "../src/index.ts";
 import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
 
 /** Acquires a lease with the votes of the first two members, while a rival with a larger token has the third. */
 async function splitWin(isRivalGone: boolean, fencing = true) {
   const { clock, members } = testQuorum(3);
-  const provider = quorum(members, { fencing });
+  const open = (): LockProvider => (fencing ? quorum(members) : quorum(members, { fencing }));
+  const provider = open();
   await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
   const [first, third] = [at(members, 0), at(members, 2)];
   const rival = attempt("rival", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
@@ -17,7 +18,7 @@ async function splitWin(isRivalGone: boolean, fencing = true) {
   const succeed = async (): Promise<void> => {
     await first.breakLock("a", { incarnation: "any" });
     await leave();
-    const other = quorum(members, { fencing });
+    const other = open();
     await granted(other.tryAcquire(attempt("successor")));
     await other.release(giveBack(attempt("successor")));
   };
