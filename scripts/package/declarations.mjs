@@ -8,7 +8,8 @@ import { bundledSources } from "./layout.mjs";
 /**
  * Writes a declaration file for each source that the entries' types refer to. The files stay
  * separate because declaration bundlers drop `@deprecated` from re-exports. They are CommonJS,
- * which both module formats can import, so that each class has a single type.
+ * which both module formats can import, so that each class has a single type. An export
+ * marked `@internal` is omitted, and so are the files that only it refers to.
  *
  * @param {import("./layout.mjs").Layout} layout
  * @param {string} dist
@@ -44,7 +45,7 @@ function moduleOf(source) {
 /** @param {string} source */
 function declarationsOf(source) {
   const text = readFileSync(source, "utf8");
-  const { code, errors } = isolatedDeclarationSync(source, text, {});
+  const { code, errors } = isolatedDeclarationSync(source, text, { stripInternal: true });
   if (errors.length > 0) throw new Error(`${source}: ${errors[0]?.message}`);
   const references = text.split("\n").filter((line) => line.startsWith("/// <reference"));
   return [...references, code].join("\n");

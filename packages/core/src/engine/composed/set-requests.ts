@@ -29,7 +29,10 @@ interface DirectRoute {
 /** Keyed by identity, so that a proxy or a copy of the object does not inherit the route. */
 const routes = new WeakMap<Acquiring, DirectRoute>();
 
-/** Lets sets bypass `locks.acquire` for as long as it is the given function, that is, unless it is instrumented. */
+/**
+ * Lets sets bypass `locks.acquire` for as long as it is the given function, that is, unless it is instrumented.
+ * @internal
+ */
 export function requestSetsDirectly(
   locks: Acquiring,
   acquire: Locks["acquire"],

@@ -2,7 +2,10 @@ import type { Lease } from "../../api/lease.ts";
 import type { HeldLease } from "./held-lease.ts";
 import type { NestedLease } from "./nested-lease.ts";
 
-/** A lease that core created. */
+/**
+ * A lease that core created.
+ * @internal
+ */
 export type CoreLease = HeldLease | NestedLease;
 
 let found: CoreLease[] | undefined;
@@ -12,6 +15,7 @@ let found: CoreLease[] | undefined;
  *
  * A wrapper can be a proxy, a class or an object literal, and forwards only the public members. Every correct wrapper
  * forwards `assertValid()` synchronously, so core's leases identify themselves during that call.
+ * @internal
  */
 export function unwrap(lease: Lease): CoreLease | undefined {
   const outer = found;
@@ -26,7 +30,10 @@ export function unwrap(lease: Lease): CoreLease | undefined {
   return leases[0];
 }
 
-/** Returns true during {@link unwrap}. `assertValid` then skips its check, which would read the system uptime. */
+/**
+ * Returns true during {@link unwrap}. `assertValid` then skips its check, which would read the system uptime.
+ * @internal
+ */
 export function reportToUnwrap(lease: CoreLease): boolean {
   found?.push(lease);
   return found !== undefined;

@@ -8,7 +8,10 @@ import { checkSharing } from "./share-options.ts";
 /** Keyed by the capabilities, because wrappers of `Locks` pass that object on. */
 const settingsOf = new WeakMap<Capabilities, Settings>();
 
-/** The value of `locks.capabilities`. Local hand-offs make a fair backend unfair. */
+/**
+ * The value of `locks.capabilities`. Local hand-offs make a fair backend unfair.
+ * @internal
+ */
 export function capabilitiesOf(settings: Settings): Capabilities {
   const { capabilities } = settings.provider;
   const result = { ...capabilities, fair: capabilities.fair && settings.localHandoffMax === 0 };
