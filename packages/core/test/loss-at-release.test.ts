@@ -125,13 +125,35 @@ test.each([
   expect(ends).toEqual(["holdfast:released"]);
 });
 
-test("a release that is never applied resolves with unknown, and continues in the background", async () => {
+test("G-22 using reports a loss although connections are refused for three seconds at its release", async () => {
+  const { provider, locks, clock, vanish } = setUp();
+  const endsAtMs = clock.monotonicMs() + 3_000;
+  provider.faults.release = (_, real) =>
+    clock.monotonicMs() < endsAtMs ? Promise.reject(NOT_SENT) : real();
+  const result = settled(locks.using("a", vanish));
+  await clock.advance(0);
+  await clock.advance(4_000);
+  expect((await result).error).toMatchObject({ code: "LEASE_LOST", result: 42 });
+});
+
+test("a release that is never applied does not wait beyond the lease's deadline", async () => {
+  const { provider, locks, clock } = setUp();
+  const lease = await locks.acquire("a", { ttlMs: 1_000 });
+  await clock.advance(300);
+  provider.faults.release = () => Promise.reject(NOT_SENT);
+  const outcome = lease.release();
+  await clock.advance(0);
+  await clock.advance(700);
+  expect(await outcome).toBe("unknown");
+});
+
+test("a release that is never applied resolves with unknown after releaseTimeoutMs, and continues in the background", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a");
   provider.faults.release = () => Promise.reject(NOT_SENT);
   const outcome = lease.release();
   await clock.advance(0);
-  await clock.advance(250);
+  await clock.advance(5_000);
   expect(await outcome).toBe("unknown");
   delete provider.faults.release;
   await clock.advance(1_000);

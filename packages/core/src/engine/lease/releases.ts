@@ -18,8 +18,6 @@ import { NewRelease } from "./requests.ts";
  * when the handler returns, which would leave the lock held for its TTL.
  */
 const REPEAT_WITHIN_MS = 1_000;
-/** How long a release waits for further repeats if its first repeat did not run either. */
-const LATER_REPEATS_MS = 250;
 /** The `why` of a loss that the release revealed. */
 const GONE_AT_RELEASE = "absent at release";
 
@@ -143,7 +141,9 @@ export class Releases {
       outcome = result;
     });
     await waitAtMost(clock, leftMs(), tried);
-    await waitAtMost(clock, Math.min(leftMs(), LATER_REPEATS_MS), settled);
+    // After the deadline, a missing lock is no evidence of a loss.
+    const validForMs = Math.max(0, holding.deadlineMs - settings.elapsed.nowMs());
+    await waitAtMost(clock, Math.min(leftMs(), validForMs), settled);
     return this.#finish(holding, outcome);
   }
 
