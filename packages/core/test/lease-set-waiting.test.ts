@@ -197,3 +197,18 @@ describe("a waiting set with renew: false", () => {
     expect(releases.map(({ name }) => name)).toEqual(["a", "b"]);
   });
 });
+
+test.each([
+  ["the names that it holds", ["a", "held"]],
+  ["a name that it took ahead", ["held", "z"]],
+])("G-20 a set ends soon after waitMs if the release of %s gets no response", async (_, names) => {
+  const { clock, faults, locks, other } = setUp();
+  await other.acquire("held");
+  faults.acquire = (_, real) => after(clock, 10).then(real);
+  faults.release = () => new Promise(() => undefined);
+  const onError = vi.fn();
+  locks.acquireAll(names, { waitMs: 500 }).catch(onError);
+  await clock.advance(0);
+  await clock.advance(1_600);
+  expect(onError).toHaveBeenCalledWith(expect.objectContaining({ code: "WAIT_TIMEOUT" }));
+});

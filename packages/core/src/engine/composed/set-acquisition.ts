@@ -4,6 +4,7 @@ import type { Locks } from "../../api/locks.ts";
 import type { AcquireOptions } from "../../api/locks-options.ts";
 import { admittedName } from "../../support/stored-name.ts";
 import { systemClock } from "../../time/clock.ts";
+import { startPatientTimer } from "../../time/patient-timer.ts";
 import { HeldLease } from "../lease/held-lease.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import { type CallContext, withContext } from "../options/call-context.ts";
@@ -13,6 +14,8 @@ import { UnrenewedLeases } from "./unrenewed-leases.ts";
 
 /** Maximum number of concurrent requests, so that a large set does not cause timeouts on a backend without batching. */
 const BATCH_SIZE_MAX = 64;
+/** How long after `waitMs` a set still waits for a release, so that its locks are free on a backend that responds. */
+const RELEASE_GRACE_MS = 1_000;
 
 /** A {@link NameRequest} whose promises never reject. */
 interface Request extends Omit<NameRequest, "lease"> {
@@ -78,7 +81,7 @@ export class SetAcquisition {
       return held;
     } catch (error) {
       this.#unrenewed.stop();
-      await Promise.all([...held.values()].map((lease) => lease.release()));
+      await this.#release([...held.values()]);
       throw this.#explained(error);
     }
   }
@@ -105,11 +108,32 @@ export class SetAcquisition {
     const requests = this.#sendBatch(names);
     // The first request is an ordinary acquire, which keeps its position in the queue after a refusal.
     const keptCount = requests.length === 1 ? 1 : Math.max(1, await countInOrder(requests));
-    const [conflict] = await Promise.all(requests.slice(keptCount).map(undo));
+    const [conflict] = await Promise.all(requests.slice(keptCount).map((one) => this.#undo(one)));
     await this.#keep(requests.slice(0, keptCount));
     if (conflict === undefined) return;
     this.#hadConflict = true;
     if ("error" in conflict && this.#isFinal(conflict.error)) throw conflict.error;
+  }
+
+  async #undo(request: Request): Request["result"] {
+    const result = await request.result;
+    if ("lease" in result) await this.#release([result.lease]);
+    return result;
+  }
+
+  /** A positive `waitMs` also ends the wait for these releases, which then continue in the background (G-20). */
+  async #release(leases: readonly Lease[]): Promise<void> {
+    if (leases.length === 0) return;
+    const released = Promise.all(leases.map((lease) => lease.release()));
+    const { settings } = this.#context.receiver ?? {};
+    const isLimited = (this.#options.waitMs ?? settings?.defaults.waitMs) !== 0;
+    const { waitMs = Number.POSITIVE_INFINITY } = this.#remainingOptions();
+    if (!isLimited || !Number.isFinite(waitMs)) return void (await released);
+    await new Promise<unknown>((resolve, reject) => {
+      const clock = settings?.clock ?? systemClock;
+      const timer = startPatientTimer(clock, waitMs + RELEASE_GRACE_MS, () => resolve(undefined));
+      released.finally(() => timer.cancel()).then(resolve, reject);
+    });
   }
 
   /** Whether the error of an attempt ends the call. An abort after the attempt is reported by the next acquire. */
@@ -192,10 +216,4 @@ async function countInOrder(requests: readonly Request[]): Promise<number> {
     if ((await isGranted) === false) return index;
   }
   return requests.length;
-}
-
-async function undo(request: Request): Request["result"] {
-  const result = await request.result;
-  if ("lease" in result) await result.lease.release();
-  return result;
 }
