@@ -73,6 +73,11 @@ export class DatedService {
   delayMs = (): number => 0;
   /** The additional time that opening a connection takes. */
   connectMs = 0;
+  /** Whether a connection attempt that begins now never ends. */
+  isHandshakeSilent = false;
+  silentHandshakeCount = 0;
+  /** Whether reads that must be current return no rows, as on a PostgreSQL standby. */
+  isStandby = false;
   #version = 0;
 
   open({
@@ -92,6 +97,10 @@ export class DatedService {
     const route = { bound: store.timeBound, behindMs };
     const ping = async () => void (await this.#request(route, () => undefined));
     const connect = async () => {
+      if (this.isHandshakeSilent) {
+        this.silentHandshakeCount += 1;
+        await new Promise(() => undefined);
+      }
       if (this.connectMs > 0) await this.sleep(this.connectMs);
       await ping();
       const rows = compareAndSwap(this.#service(route), store);
@@ -100,8 +109,10 @@ export class DatedService {
       const close = (): void => {
         this.connectionCount -= 1;
       };
-      const read = async (names: readonly string[], isAfterWrite = false) =>
-        (isAfterWrite ? undefined : this.replicaRows) ?? (await rows.read(names));
+      const read = async (names: readonly string[], isAfterWrite = false) => {
+        if (isAfterWrite) return this.isStandby ? [] : await rows.read(names);
+        return this.replicaRows ?? (await rows.read(names));
+      };
       const number = this.connectCount;
       const write: ItemConnection["write"] = async (writes) => {
         if (this.isReadOnly) throw new Error("read-only");

@@ -107,6 +107,22 @@ describe("a store that accepts concurrent calls", () => {
     expect(await service.run(provider.tryAcquire(request("job")))).toMatchObject({ granted: true });
   });
 
+  test("a standby reports a held lock to a read that shares its batch with such an attempt", async () => {
+    const { service, provider } = await connected();
+    const other = createLocks({ provider: service.open(), clock: service.clock });
+    await service.run(other.acquire("job", { ttlMs: 600_000 }));
+    service.hung.add("job");
+    await expect(service.run(provider.tryAcquire(request("job")))).rejects.toThrow(/respond/);
+    service.hung.clear();
+    service.isStandby = true;
+    service.isReadOnly = true;
+    const [attempt, state] = await service.run(
+      Promise.allSettled([provider.tryAcquire(request("job")), provider.inspect("job")]),
+    );
+    expect(attempt.status).toBe("rejected");
+    expect(state).toMatchObject({ value: { held: true } });
+  });
+
   test("a burst that outlasts the timeout of a hung row succeeds", async () => {
     const { service, acquire } = await connected();
     service.hung.add("hung");

@@ -6,6 +6,7 @@ import type { TableSettings } from "./options.ts";
 import {
   type Call,
   type Job,
+  type ReadCall,
   type Receipt,
   type RequestQueue,
   rejectAll,
@@ -25,6 +26,8 @@ const READ_ROWS_MAX = 1_000;
 const NOTE_ID_LENGTH = 10;
 
 type RowResult = Row | RowFailure;
+type RowsByName = ReadonlyMap<string, RowResult>;
+type Reads = ReadonlyMap<string, readonly ReadCall[]>;
 
 /** `newRowCount` is the number of rows that the write may have inserted. */
 export type OnWritten = (name: string, newRowCount: number) => void;
@@ -81,19 +84,23 @@ export class RowJobs {
   takeRead(queue: RequestQueue): Job | undefined {
     if (!queue.hasReads) return undefined;
     const batch = queue.takeReads(this.#store.limits?.batchRowsMax ?? READ_ROWS_MAX);
-    const names = [...batch.keys()];
     const requests = [...batch.values()].flat();
     const needsLatest = requests.some((call) => call.needsLatest);
     const send = async (session: Session): Promise<void> => {
-      const rows = byName(
-        await session.run(
-          (connection) => this.#recoverable(connection.read(names, needsLatest)),
-          [],
-        ),
-      );
-      for (const [name, calls] of batch) this.#settleRead(name, rows.get(name), calls);
+      const rows = await this.#read(session, batch, needsLatest);
+      // A standby returns no rows to a read that must be current, so the batch's other reads would report free locks.
+      const others = needsLatest && rows.size === 0 ? callsOf(batch, false) : undefined;
+      this.#settleReads(others ? callsOf(batch, true) : batch, rows);
+      if (others?.size) this.#settleReads(others, await this.#read(session, others, false));
     };
     return { requests, send };
+  }
+
+  async #read(session: Session, batch: Reads, needsLatest: boolean): Promise<RowsByName> {
+    const names = [...batch.keys()];
+    return byName(
+      await session.run((connection) => this.#recoverable(connection.read(names, needsLatest)), []),
+    );
   }
 
   /** Sorted by name, so that concurrent batches lock rows in the same order and cannot deadlock. */
@@ -142,6 +149,10 @@ export class RowJobs {
     }
   }
 
+  #settleReads(batch: Reads, rows: RowsByName): void {
+    for (const [name, calls] of batch) this.#settleRead(name, rows.get(name), calls);
+  }
+
   #settleRead(name: string, result: RowResult | undefined, calls: readonly Call<Reading>[]): void {
     try {
       const reading = readingOf(this.#backend, this.#rowOf(result));
@@ -171,6 +182,15 @@ export class RowJobs {
       : faultError(this.#backend, withAddress(this.#store.classify(cause), this.#store.address));
     throw isBusy ? new BusyRow(error) : error;
   }
+}
+
+function callsOf(batch: Reads, needsLatest: boolean): Reads {
+  const selected = new Map<string, readonly ReadCall[]>();
+  for (const [name, calls] of batch) {
+    const matching = calls.filter((call) => call.needsLatest === needsLatest);
+    if (matching.length > 0) selected.set(name, matching);
+  }
+  return selected;
 }
 
 function isWithdrawn({ signal }: WriteRequest): boolean {
