@@ -126,3 +126,38 @@ test.each([0, 16])(
     expect([service.connectCount, service.connectionCount]).toEqual([2, 1]);
   },
 );
+
+describe.each([2_000, 30_000])("with a commandTimeoutMs of %i", (commandTimeoutMs) => {
+  /** Holds a lease of 10 s, and silences the network just before its first renewal. */
+  async function startOutage() {
+    const service = new DatedService();
+    const options = { concurrency: 0, skewMs: 0, commandTimeoutMs, connectTimeoutMs: 10_000 };
+    const locks = createLocks({ provider: service.open(options) });
+    const lease = await service.run(locks.acquire("a"));
+    await work(service, 3_000, 0);
+    service.silentConnectionCount = service.connectCount;
+    service.isHandshakeSilent = true;
+    return { service, lease };
+  }
+
+  test.each([3_000, 4_800])(
+    "G-19 a lease survives an outage of %i ms in which a handshake goes unanswered",
+    async (outageMs) => {
+      const { service, lease } = await startOutage();
+      await work(service, outageMs, 0);
+      service.isHandshakeSilent = false;
+      await work(service, 10_000, 0);
+      expect(service.silentHandshakeCount).toBeGreaterThan(0);
+      expect(lease.signal.aborted).toBe(false);
+    },
+  );
+
+  test("G-14 renewals repeat an unanswered handshake at most twice", async () => {
+    const { service, lease } = await startOutage();
+    for (let count = 0; count < 26; count += 1) {
+      lease.renew().catch(() => undefined);
+      await work(service, 250, 0);
+    }
+    expect(service.silentHandshakeCount).toBe(3);
+  });
+});

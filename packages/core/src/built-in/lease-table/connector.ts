@@ -1,6 +1,7 @@
 import { withAddress } from "../../provider/address.ts";
 import { faultError } from "../../provider/fault.ts";
 import type { TimeLimit } from "../../time/time-limit.ts";
+import { ConnectRace } from "./connect-race.ts";
 import type { TableSettings } from "./options.ts";
 import type { AnyConnection, AnyStore } from "./store.ts";
 
@@ -12,7 +13,7 @@ export interface Limits {
 
 /** A call of `store.connect` that has not settled. */
 interface Attempt {
-  readonly controller: AbortController;
+  readonly race: ConnectRace;
   readonly connected: Promise<AnyConnection | undefined>;
 }
 
@@ -48,6 +49,11 @@ export class Connector {
   /** The connection, unless it has failed. */
   get current(): AnyConnection | undefined {
     return this.#connection?.isOpen ? this.#connection : undefined;
+  }
+
+  /** The attempt in progress, unless it has timed out. */
+  get race(): ConnectRace | undefined {
+    return this.#opening && this.#attempt?.race;
   }
 
   /** Replaces a failed connection. If `limit` ends first, the attempt continues, and a later call uses it. */
@@ -111,7 +117,7 @@ export class Connector {
     this.#isClosed = true;
     this.disconnect();
     for (const connection of this.#uses.keys()) connection.destroy();
-    this.#attempt?.controller.abort();
+    this.#attempt?.race.abort();
   }
 
   async #open(): Promise<AnyConnection | undefined> {
@@ -120,17 +126,17 @@ export class Connector {
     const attempt = (isQueued && this.#attempt) || this.#start();
     this.#attempt = attempt;
     return await this.#limits.connect.within(attempt.connected, () => {
-      attempt.controller.abort();
+      attempt.race.abort();
       this.#isWanted = false;
       return undefined;
     });
   }
 
   #start(): Attempt {
-    const controller = new AbortController();
-    const isCurrent = (): boolean => this.#attempt?.controller === controller;
-    const connected = this.#store
-      .connect(controller.signal, this.#settings)
+    const connect = (signal: AbortSignal) => this.#store.connect(signal, this.#settings);
+    const race = new ConnectRace(connect, this.#settings.clock);
+    const isCurrent = (): boolean => this.#attempt?.race === race;
+    const connected = race.winner
       .then((connection) => {
         if (isCurrent() && this.#isWanted) this.#connection = connection;
         else connection.close();
@@ -139,7 +145,7 @@ export class Connector {
       .finally(() => {
         if (isCurrent()) this.#attempt = undefined;
       });
-    return { controller, connected };
+    return { race, connected };
   }
 
   #throwTimeout({ limitMs }: TimeLimit): never {

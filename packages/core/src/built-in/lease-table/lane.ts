@@ -52,10 +52,12 @@ export class Lane {
     const awaited = isOverdue && this.#isSilent ? this.#awaited : undefined;
     const spare = awaited && this.#sessions.free();
     this.#isSilent = true;
-    if (awaited === undefined || spare === undefined) return;
-    awaited.session.retireIfSilent();
-    // The queue stays on the first connection until the second is open, which takes long on an overloaded server.
-    spare.open().then(awaited.bypass, () => undefined);
+    if (awaited !== undefined && spare !== undefined) {
+      awaited.session.retireIfSilent();
+      // The queue stays on the first connection until the second is open, which takes long on an overloaded server.
+      spare.open().then(awaited.bypass, () => undefined);
+    }
+    this.#sessions.repeatSilentHandshake();
   }
 
   disconnectIfIdle(): void {

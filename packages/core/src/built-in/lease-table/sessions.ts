@@ -3,6 +3,11 @@ import type { Connector } from "./connector.ts";
 import { timeoutError } from "./errors.ts";
 import { Session, type SessionHost } from "./session.ts";
 
+/** How long a connection attempt may stay unanswered before a renewal starts another beside it. */
+const HANDSHAKE_MS = 1_000;
+/** Bounds the additional connection attempts of one outage (G-14). */
+const EXTRA_ATTEMPT_COUNT_MAX = 2;
+
 /**
  * A lane's two sessions. The second connects only while a statement is overdue on the first, because a client cannot
  * distinguish a slow server from a dead connection. If both are overdue, nothing more is sent.
@@ -10,11 +15,14 @@ import { Session, type SessionHost } from "./session.ts";
 export class Sessions {
   readonly #host: SessionHost;
   readonly #sessions: readonly Session[];
+  readonly #connectors: readonly Connector[];
+  #extraAttemptCount = 0;
   #onReleased: (() => void) | undefined;
 
   constructor(host: SessionHost, connector: () => Connector) {
     this.#host = host;
-    this.#sessions = [new Session(host, connector()), new Session(host, connector())];
+    this.#connectors = [connector(), connector()];
+    this.#sessions = this.#connectors.map((own) => new Session(host, own));
   }
 
   /** Returns a session that can take a statement now, preferably one that is connected. */
@@ -25,6 +33,19 @@ export class Sessions {
     const isSecond = free.length < this.#sessions.length;
     const isPoolShort = isSecond && (this.#host.store.unusedConnectionCount?.() ?? 2) < 2;
     return isPoolShort ? undefined : free[0];
+  }
+
+  /**
+   * A handshake that began during an outage may never end, and `connectTimeoutMs` can outlast a lease. Pools and
+   * stores with concurrent calls open their own sockets, so another attempt would not help them.
+   */
+  repeatSilentHandshake(): void {
+    const { isPooled, concurrency } = this.#host.store;
+    if (isPooled || concurrency || this.#extraAttemptCount >= EXTRA_ATTEMPT_COUNT_MAX) return;
+    const races = this.#connectors.flatMap(({ race }) => race ?? []);
+    if (races.length === 0 || races.some(({ waitedMs }) => waitedMs < HANDSHAKE_MS)) return;
+    this.#extraAttemptCount += 1;
+    races[0]?.addAttempt();
   }
 
   /** Waits for an overdue statement to end, for at most `commandTimeoutMs`. Calls must not overlap. */
@@ -43,6 +64,7 @@ export class Sessions {
   release(session: Session): void {
     if (session.isConnected && !session.isOverdue && !this.#host.store.concurrency) {
       for (const other of this.#sessions) if (other !== session) other.disconnect();
+      this.#extraAttemptCount = 0;
     }
     session.unreserve();
     this.#onReleased?.();
