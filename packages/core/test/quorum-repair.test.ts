@@ -103,6 +103,19 @@ describe("after a split vote", () => {
     });
   });
 
+  test.each(["down", "silent"] as const)(
+    "G-22 the release reports a second holder while the member that still has the lock is %s",
+    async (behaviour) => {
+      const { clock, members, lease, succeed } = await splitWin(false);
+      await succeed();
+      at(members, 1).behave(behaviour);
+      const outcome = lease.release();
+      await clock.advance(0);
+      await clock.advance(6_000);
+      expect(await outcome).toBe("absent");
+    },
+  );
+
   test("G-02 the release reports a loss on both members that held the lock", async () => {
     const { members, lease } = await splitWin(false);
     for (const member of members.slice(0, 2)) member.restartEmpty();

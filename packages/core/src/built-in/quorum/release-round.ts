@@ -20,6 +20,8 @@ export function releaseEverywhere(
   const toleratedCount = seats.length - majority;
   return new Promise((resolve) => {
     const lacking: Seat[] = [];
+    const checks: Promise<void>[] = [];
+    let checkedCount = 0;
     let released = 0;
     let lost = 0;
     let pending = seats.length;
@@ -27,11 +29,22 @@ export function releaseEverywhere(
       if (request.inDoubt && pending > 0) return;
       if (released >= majority) resolve("released");
       else if (lost > toleratedCount) resolve("absent");
-      else if (pending === 0) resolve(withoutMajority());
+      else withoutMajority();
     };
-    const withoutMajority = async (): Promise<ReleaseOutcome> => {
+    const withoutMajority = (): void => {
+      // The check does not wait for the remaining members, because a failed member would outlast the release's timeout.
+      if (lacking.length > Math.max(toleratedCount, checkedCount)) checks.push(checkLacking());
+      if (pending === 0) resolve(afterChecks());
+    };
+    const checkLacking = async (): Promise<void> => {
+      const unchecked = lacking.slice(checkedCount);
+      checkedCount = lacking.length;
+      await lookForRival(holding, unchecked, { request, random });
+      if (holding.hasRival) resolve("absent");
+    };
+    const afterChecks = async (): Promise<ReleaseOutcome> => {
       if (lacking.length <= toleratedCount) return "unknown";
-      await lookForRival(holding, lacking, { request, random });
+      await Promise.all(checks);
       if (holding.hasRival) return "absent";
       return released + lacking.length === seats.length ? "released" : "unknown";
     };
