@@ -21,6 +21,8 @@ import type { Snippet } from "./snippet.ts";
 
 const COMPILE_MS_MAX = 60_000;
 const RUN_MS_MAX = 20_000;
+/** JavaScript has no annotations, so this error applies only to TypeScript. */
+const UNTYPED_PARAMETER = "error TS7006:";
 const TSC = path.join(rootFolder, "node_modules", "typescript", "bin", "tsc");
 
 /** Declares the placeholder modules that the pages import. */
@@ -80,7 +82,13 @@ export class SnippetProject {
 
   /** The compiler errors in this snippet, plus those that belong to no snippet. */
   errorsOf(snippet: Snippet): readonly string[] {
-    return [...(this.#errors.get(moduleOf(snippet)) ?? []), ...(this.#errors.get("") ?? [])];
+    const errors = [
+      ...(this.#errors.get(moduleOf(snippet)) ?? []),
+      ...(this.#errors.get("") ?? []),
+    ];
+    return errors.filter(
+      (error) => snippet.language === "ts" || !error.includes(UNTYPED_PARAMETER),
+    );
   }
 
   /** The file to run: the JavaScript from the page, or the compiled TypeScript. */
