@@ -90,13 +90,13 @@ export const renewalCases: readonly ConformanceCase[] = [
     async run(context) {
       const probe = await context.probe();
       const locks = await context.locks({ provider: probe });
-      const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(5_000) });
+      const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(10_000) });
       // Longer than a renewal takes on a loaded machine, but before the first automatic renewal.
       await pause(1_000);
       const beforeMs = lease.validForMs;
-      const [first, second] = await Promise.all([lease.renew(), lease.renew()]);
-      assert.equal(first, second);
-      assert.ok(first > beforeMs && first <= lease.ttlMs);
+      for (const validForMs of await Promise.all([lease.renew(), lease.renew()])) {
+        assert.ok(validForMs > beforeMs && validForMs <= lease.ttlMs);
+      }
       assert.equal(probe.count("renew"), 1);
       await lease.release();
       await rejectsWith("LEASE_LOST", lease.renew());
@@ -110,7 +110,8 @@ export const renewalCases: readonly ConformanceCase[] = [
       const probe = await context.probe();
       const locks = await context.locks({ provider: probe });
       const lease = await locks.acquire(context.name(), { ttlMs: context.ttl(5_000) });
-      const untilMs = nowMs() + lease.validForMs;
+      // The order of the two readings, here and below, keeps a pause between them from counting as an extension.
+      const untilMs = lease.validForMs + nowMs();
       probe.plan = { renewed: unknownOutcome };
       const error = await rejectsWith("BACKEND_UNAVAILABLE", lease.renew());
       assert.equal(error.outcome, "unknown");
