@@ -32,9 +32,8 @@ const SECONDS_MAX = 600;
 const ROUNDS_MAX = 1_000;
 /** Fewer rounds could all miss an intermittent problem. */
 const GATING_ROUNDS_MIN = 5;
-/** Counts need no warm code, so `--counts` takes the median of a few short slices. */
+/** Counts need no warm code, so the slices of `--counts` are short. */
 const COUNTS_SECONDS = 0.1;
-const COUNTS_ROUNDS = 3;
 /** The placeholder for each flag's value, or undefined for a boolean flag. */
 const FLAGS = {
   strategies: "<ids>",
@@ -123,9 +122,7 @@ function readEffort(
     }
     return { seconds: seconds ?? QUICK_SECONDS, rounds: rounds ?? QUICK_ROUNDS };
   }
-  if (flags.counts === true) {
-    return { seconds: seconds ?? COUNTS_SECONDS, rounds: rounds ?? COUNTS_ROUNDS };
-  }
+  if (flags.counts === true) return { seconds: seconds ?? COUNTS_SECONDS, rounds };
   if (flags.gate === true) checkGateEffort(selected, { seconds, rounds });
   return { seconds, rounds };
 }

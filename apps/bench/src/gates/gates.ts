@@ -48,15 +48,18 @@ export const gates: readonly GateRow[] = headings
     return rows.flat().map((row, place) => ({ id: `T${index + 1}.${place + 1}`, ...row }));
   });
 
-/** Metrics that count requests per call, code or heap, and so do not depend on the speed of the machine. */
-const COUNTS: readonly string[] = [
-  "commandsPerCycle",
-  "commandsPerHandoff",
-  "commandsPerAcquisition",
-  "runtimeDependencies",
-  "codeKib",
-  "heapKibPerLease",
-];
+/**
+ * The metrics that do not depend on the speed of the machine, by scenario. Requests between contending processes do,
+ * because they include polls and heartbeats.
+ */
+const COUNTS: Readonly<Record<string, readonly string[]>> = {
+  uncontended: ["commandsPerCycle"],
+  local: ["commandsPerAcquisition"],
+  holding: ["heapKibPerLease"],
+  package: ["runtimeDependencies", "codeKib"],
+};
 
 /** The targets of `--gate --counts`. */
-export const countGates: readonly GateRow[] = gates.filter(({ metric }) => COUNTS.includes(metric));
+export const countGates: readonly GateRow[] = gates.filter(({ scenario, metric }) =>
+  COUNTS[scenario]?.includes(metric),
+);

@@ -8,6 +8,8 @@ import type { GateRow, Judgement } from "./judgement.ts";
 
 /** These scenarios are published, so a gate run measures all selected strategies in them for comparison. */
 const SHOWN: readonly string[] = ["uncontended", "contended", "handoff", "pause"];
+/** The median of three rounds ignores one stray request. */
+const COUNTS_ROUNDS_MAX = 3;
 
 /** Returns the plan items that are needed to check the targets of these scenarios and strategies. */
 export function gatePlanItems(
@@ -22,8 +24,11 @@ export function gatePlanItems(
         rows.some((row) => isAt(row, { strategy, scenario: scenario.id, variant: variant.title })),
       );
       if (judged.length === 0) return [];
-      const isShown = !isCountsOnly && SHOWN.includes(scenario.id);
-      return [{ scenario, variant, strategies: isShown ? strategies : judged }];
+      if (isCountsOnly) {
+        const roundsDefault = Math.min(COUNTS_ROUNDS_MAX, scenario.roundsDefault);
+        return [{ scenario, variant: { ...variant, roundsDefault }, strategies: judged }];
+      }
+      return [{ scenario, variant, strategies: SHOWN.includes(scenario.id) ? strategies : judged }];
     }),
   );
 }
