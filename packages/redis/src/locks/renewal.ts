@@ -47,8 +47,9 @@ function renewBatch(
     keys.push(fence.key(lock));
     operands.push(String(raiseFenceTo > TOKEN_MAX ? 0 : raiseFenceTo), String(fence.ttlMs));
   }
-  // An ordinary renewal on a replaced connection can run after the final one, and must not shorten its minimum hold.
-  const plain = batch.some(({ isFinal }) => isFinal) ? RENEW : EXTEND;
+  // A renewal on a replaced connection can run after the final one, and must not shorten its minimum hold. Other renewals
+  // reset the TTL, which a backward jump of the server's clock lengthens.
+  const plain = batch.some(({ isOwned, hasMinHold }) => isOwned || hasMinHold) ? EXTEND : RENEW;
   const script = isRaising ? RENEW_AND_RAISE : plain;
   const command = evalsha(script, String(keys.length), ...keys, ...operands);
   const decode = (response: CommandResponse): readonly RenewOutcome[] => {

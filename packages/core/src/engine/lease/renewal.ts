@@ -34,8 +34,11 @@ export class Renewal {
   }
 
   request(): RenewRequest {
-    const request = renewRequest(this.holding, this.ttlMs);
-    return this.#isOverdue ? { ...request, isOverdue: true } : request;
+    return {
+      ...renewRequest(this.holding, this.ttlMs),
+      ...(this.holding.minHoldUntilMs !== undefined && { hasMinHold: true }),
+      ...(this.#isOverdue && { isOverdue: true }),
+    };
   }
 }
 
