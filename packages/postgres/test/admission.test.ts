@@ -131,6 +131,9 @@ test("G-07 readers do not overtake writers that take turns on one session", asyn
   for (const name of names) await locks.using(`round trip/${name}`, () => {});
   await busy.release();
   await untilWaiting(reading, "first");
+  // On a slow machine, a poll's statement that closes the gate can still be in flight. It must end within the writer's slice.
+  await untilGateCloses("first");
+  expect(await reading.inspect("first")).toMatchObject({ waiters: 1 });
   const reader = reading.using("first", () => order.push("read first"), { shared: true });
   await untilWaiting(reading, "second");
   await Promise.all([...held.map((lease) => lease.release()), ...writers, reader]);
