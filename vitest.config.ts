@@ -16,6 +16,8 @@ const ONLINE = [
   "test/{frameworks/*,next-build,released/objects}.long.test.ts",
   "packages/postgres/test/query-builders.long.test.ts",
 ];
+/** Leases of 3 seconds must survive a failure here, which leaves no time for other files. */
+const ALONE = ["test/outages/failures.long.test.ts"];
 const OUTAGES = ["test/outages/*.test.ts"];
 /** Node 20 parses these certificates at startup, which adds about 50 ms to every process that a test starts. */
 const OFFLINE_ENV = { NODE_EXTRA_CA_CERTS: "" };
@@ -31,7 +33,7 @@ const repository = [
   {
     name: "outages",
     include: OUTAGES,
-    exclude: LONG,
+    exclude: [...LONG, ...ALONE],
     env: OFFLINE_ENV,
     maxConcurrency: 20,
   },
@@ -43,6 +45,14 @@ const repository = [
     env: OFFLINE_ENV,
   },
   { name: "unit", include: unit, exclude: LONG, env: OFFLINE_ENV },
+  {
+    name: "alone",
+    include: ALONE,
+    exclude: LONG,
+    env: OFFLINE_ENV,
+    maxConcurrency: 20,
+    sequence: { groupOrder: 1 },
+  },
 ];
 
 /** `vitest run` inside a package runs that package; at the root, everything. */

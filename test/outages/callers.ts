@@ -23,8 +23,6 @@ const HOLD_MS_MIN = 10_000;
 /** The backoff has reached its limit after this time. */
 const BACKOFF_MS = 4_000;
 const COUNTING_MS = 6_000;
-/** The servers and the busy thread lag about as much as this thread. */
-const LAG_FACTOR = 2;
 
 /** What the callers of one test share. */
 export interface Scene {
@@ -40,8 +38,6 @@ export interface Scene {
   readonly served: Promise<number>;
   /** Registers a resource that is disposed of after the test. */
   own(resource: AsyncDisposable): void;
-  /** Records why a result that normally fails the test is accepted. */
-  excuse(reason: string): void;
 }
 
 /** One caller with its own provider, so that no other caller's request replaces its connection. */
@@ -115,13 +111,9 @@ function outlastsConnection({ limits }: Cell): boolean {
   return Number.isFinite(limits.ownClient.idleMs);
 }
 
-/** Accepts a call that failed at `endMs` if the outage and lag took about half of its TTL. */
-async function isExcused(cell: Cell, ttlMs: number, endMs: number): Promise<boolean> {
-  const lagMs = cell.lag.reconnectDelayMs(endMs, ttlMs);
-  const outageMs = await cell.served;
-  if (outageMs + LAG_FACTOR * lagMs < ttlMs / 2) return false;
-  if (outageMs < ttlMs / 2) cell.excuse(`${Math.round(lagMs)} ms of lag`);
-  return true;
+/** True if the backend served no process for half the TTL, which is more than a call has to outlast. */
+async function exceedsTtl({ served }: Cell, ttlMs: number): Promise<boolean> {
+  return (await served) >= ttlMs / 2;
 }
 
 async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
@@ -144,7 +136,7 @@ async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
 
   async function finish(): Promise<void> {
     const error = await one.finish();
-    if (error === undefined || (await isExcused(cell, ttlMs, one.end?.atMs ?? 0))) return;
+    if (error === undefined || (await exceedsTtl(cell, ttlMs))) return;
     assert.fail(`G-19 the holder must keep its lease: ${error}`);
   }
 
@@ -184,16 +176,11 @@ async function waiters(
   const held = start === "during" && service !== "served" ? [] : names;
   const leases = await Promise.all(held.map((name) => rival.acquire(name, RIVAL_OPTIONS)));
   const unavailableMs = { served: undefined, refused: PATIENT_MS, silent: UNAVAILABLE_MS }[service];
-  const endsMs: number[] = [];
   let calls: Promise<LockError | undefined>[] = [];
 
   async function wait(): Promise<void> {
     calls = names.map((name, at) =>
-      errorOf(
-        locks
-          .using(name, () => {}, { ttlMs: ttlsMs[at], unavailableMs })
-          .finally(() => (endsMs[at] = Date.now())),
-      ),
+      errorOf(locks.using(name, () => {}, { ttlMs: ttlsMs[at], unavailableMs })),
     );
   }
 
@@ -205,11 +192,7 @@ async function waiters(
     for (const [at, error] of errors.entries()) {
       if (error === undefined || (service === "refused" && error.code === "BACKEND_REJECTED"))
         continue;
-      if (
-        isOutage(error) &&
-        (await isExcused(cell, unavailableMs ?? ttlsMs[at] ?? 0, endsMs[at] ?? 0))
-      )
-        continue;
+      if (isOutage(error) && (await exceedsTtl(cell, unavailableMs ?? ttlsMs[at] ?? 0))) continue;
       assert.fail(`${goal} with a TTL of ${ttlsMs[at]} ms: ${error}`);
     }
   }
@@ -318,7 +301,7 @@ async function release(cell: Cell): Promise<Steps> {
       const goal = "G-20 the release must return";
       const outcome = await lag.within(limits.attemptEndsMs, goal, lease.release());
       if (outcome === "absent" && wasHeld && outlastsConnection(cell)) {
-        const isExpected = cell.service === "served" && (await isExcused(cell, ttlMs, Date.now()));
+        const isExpected = cell.service === "served" && (await exceedsTtl(cell, ttlMs));
         assert(isExpected, `G-22 the release must not invent a loss: ${lease.signal.reason}`);
       }
       if (cell.service === "served") await checkFreed();

@@ -63,7 +63,6 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
   const rival = await openClient({ fixtureId: fixture.id, url, isSupplied: false, index: 0 });
   const [lag, thread] = [new Lag(), new BusyThread()];
   const clients: AsyncDisposable[] = [];
-  const excuses: string[] = [];
   let serve: (outageMs: number) => void = () => {};
   const scene: Scene = {
     service: failure.service,
@@ -75,7 +74,6 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
     thread,
     served: new Promise((resolve) => (serve = resolve)),
     own: (client) => clients.push(client),
-    excuse: (reason) => excuses.push(reason),
   };
   try {
     const cases = await connectCallers(fixture, scene);
@@ -95,10 +93,10 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
     }
     await runStep(cases, "after");
     const outageMs = Math.round(await scene.served);
-    await context.annotate(`${cases.length} callers, no service for ${outageMs} ms`);
+    const summary = `${cases.length} callers, no service for ${outageMs} ms, ${Math.round(lag.totalMs)} ms of lag`;
+    await context.annotate(summary);
     const broken = cases.flatMap(({ title, error }) => (error ? [`${title}: ${error}`] : []));
-    if (broken.length > 0) context.expect.fail(`\n${broken.sort().join("\n")}`);
-    if (excuses.length > 0) context.skip(`inconclusive on this machine: ${excuses.join("; ")}`);
+    if (broken.length > 0) context.expect.fail(`${summary}\n${broken.sort().join("\n")}`);
   } finally {
     await Promise.all([rival, lag, thread, ...clients].map((one) => one[Symbol.asyncDispose]()));
   }
@@ -116,8 +114,7 @@ async function connectCallers(fixture: BackendFixture, scene: Scene) {
       const plan = { fixtureId: fixture.id, url: route.url, isSupplied, index: callerIndex + at };
       const ttl = ttlMs === 0 ? "" : `, TTL ${ttlMs / 1_000} s`;
       const title = `${caller.title}${ttl}, ${isSupplied ? "supplied" : "own"} client`;
-      const excuse = (reason: string) => scene.excuse(`${title}: ${reason}`);
-      const steps = await caller.connect({ ...scene, plan, route, ttlMs, excuse });
+      const steps = await caller.connect({ ...scene, plan, route, ttlMs });
       if (steps !== undefined) cases.push({ title, steps });
     });
     // Wait for all, so that every client is registered for disposal.

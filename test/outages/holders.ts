@@ -30,7 +30,7 @@ export class Holder implements AsyncDisposable {
   /** The deadline of the lease, in milliseconds since the epoch. */
   untilMs = 0;
   /** Set when `using` has settled. */
-  end: { readonly atMs: number; readonly error: string | undefined } | undefined;
+  end: { readonly error: string | undefined } | undefined;
   #isConnected = false;
   readonly #port: MessagePort;
   readonly #running: Promise<void> | undefined;
@@ -40,7 +40,7 @@ export class Holder implements AsyncDisposable {
     this.#port = port1.on("message", (report: Report) => {
       this.#isConnected = true;
       if (report.kind === "held") this.untilMs = report.untilMs;
-      if (report.kind === "ended") this.end = { atMs: Date.now(), error: report.error };
+      if (report.kind === "ended") this.end = { error: report.error };
     });
     if (thread === undefined) this.#running = hold(port2, plan);
     else thread.hold(port2, plan);
