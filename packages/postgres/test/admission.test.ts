@@ -119,26 +119,37 @@ test("G-07 a request for many permits that gets a session is not blocked by its 
   expect(await large).toBe("ran");
 });
 
-test("G-07 readers do not overtake writers that take turns on one session", async () => {
-  await using locks = locksOf({ connectionCountMax: 2 });
-  await using reading = locksOf();
-  const busy = await occupyWaiterSession(locks, reading);
-  const names = ["first", "second"];
-  const held = await Promise.all(names.map((name) => reading.acquire(name, { shared: true })));
-  const order: string[] = [];
-  const writers = names.map((name) => locks.using(name, () => order.push(`write ${name}`)));
-  // Free the session when both writers are in the backlog, before a poll closes their gates.
-  for (const name of names) await locks.using(`round trip/${name}`, () => {});
-  await busy.release();
-  await untilWaiting(reading, "first");
-  // On a slow machine, a poll's statement that closes the gate can still be in flight. It must end within the writer's slice.
-  await untilGateCloses("first");
-  expect(await reading.inspect("first")).toMatchObject({ waiters: 1 });
-  const reader = reading.using("first", () => order.push("read first"), { shared: true });
-  await untilWaiting(reading, "second");
-  await Promise.all([...held.map((lease) => lease.release()), ...writers, reader]);
-  expect(order.filter((step) => step.endsWith("first"))).toEqual(["write first", "read first"]);
-});
+test.each(["before", "while"])(
+  "G-07 readers do not overtake writers that take turns on a session freed %s a poll closes their gates",
+  async (when) => {
+    await using locks = locksOf({ connectionCountMax: 2 });
+    await using reading = locksOf();
+    const busy = await occupyWaiterSession(locks, reading);
+    const names = ["first", "second"];
+    const held = await Promise.all(names.map((name) => reading.acquire(name, { shared: true })));
+    const { run } = Session.prototype;
+    vi.spyOn(Session.prototype, "run").mockImplementation(async function (this: Session, sent) {
+      if (when === "while" && sent.text === closeGates([]).text) {
+        await busy.release();
+        // A writer that did not await this statement would be queued after these round trips.
+        for (const name of names) await reading.inspect(name);
+      }
+      return await run.call(this, sent);
+    });
+    const order: string[] = [];
+    const writers = names.map((name) => locks.using(name, () => order.push(`write ${name}`)));
+    if (when === "before") {
+      // Both writers are in the backlog after these round trips.
+      for (const name of names) await locks.using(`round trip/${name}`, () => {});
+      await busy.release();
+    }
+    await untilWaiting(reading, "first");
+    const reader = reading.using("first", () => order.push("read first"), { shared: true });
+    await untilWaiting(reading, "second");
+    await Promise.all([...held.map((lease) => lease.release()), ...writers, reader]);
+    expect(order.filter((step) => step.endsWith("first"))).toEqual(["write first", "read first"]);
+  },
+);
 
 test("G-07 the last of 100 waiters is polled too when no waiter session is free", async () => {
   await using locks = locksOf({ connectionCountMax: 2 });

@@ -18,12 +18,16 @@ export class Gates {
   /** The request that holds or is closing each gate, by lock key. */
   readonly #owners = new Map<string, Wait>();
   readonly #heldOn = new Map<Wait, LockSession>();
+  readonly #closing = new Map<Wait, Promise<void>>();
 
   constructor(sessions: LockSessions) {
     this.#sessions = sessions;
   }
 
-  /** Tries to close the gates that these requests need. Never rejects: the next poll or slice retries. */
+  /**
+   * Tries to close the gates that these requests need. Never rejects: the next poll or slice retries. It also awaits an
+   * earlier call's statement, which would fail if the request joined the server's queue first.
+   */
   async close(waits: readonly Wait[]): Promise<void> {
     const byClass = new Map<number, Wait[]>();
     for (const wait of waits) {
@@ -32,7 +36,11 @@ export class Gates {
       this.#owners.set(wait.lock.key, wait);
       byClass.set(wait.classMs, [...(byClass.get(wait.classMs) ?? []), wait]);
     }
-    await Promise.all([...byClass].map(([classMs, batch]) => this.#closeBatch(classMs, batch)));
+    for (const [classMs, batch] of byClass) {
+      const closing = this.#closeBatch(classMs, batch);
+      for (const wait of batch) this.#closing.set(wait, closing);
+    }
+    await Promise.all(waits.map((wait) => this.#closing.get(wait)));
   }
 
   /** Whether this request has closed its gate, or may have because the statement is in flight. */
@@ -63,6 +71,7 @@ export class Gates {
     // A statement that fails halfway keeps the gates that it has already closed.
     const answer = await host?.query(closeGates(keys)).catch(() => unlockGates(host, keys));
     for (const [index, wait] of waits.entries()) {
+      this.#closing.delete(wait);
       if (host === undefined || answer?.result.rows[index]?.[0] !== TRUE) {
         this.#owners.delete(wait.lock.key);
         continue;
