@@ -1,7 +1,12 @@
 import { onClientEnd } from "./client-end.ts";
 import type { ConnectionSource } from "./connection-source.ts";
 import { type OwnClient, ownIoredis } from "./own-client.ts";
-import { adaptClient, type IoredisClient, type RedisConnection } from "./redis-client.ts";
+import {
+  adaptClient,
+  type IoredisClient,
+  type IoredisSubscriber,
+  type RedisConnection,
+} from "./redis-client.ts";
 import { databaseOf } from "./selected-database.ts";
 
 /** Makes a duplicate of an ioredis client connect once, without reconnecting, queueing or resending. */
@@ -13,6 +18,11 @@ export const ONE_CONNECTION: object = {
   autoResendUnfulfilledCommands: false,
   maxRetriesPerRequest: 0,
 };
+
+/** The public type requires only the Pub/Sub members of a duplicate, but ioredis returns a full client. */
+interface Duplicable extends IoredisClient {
+  duplicate(options?: object): IoredisClient & IoredisSubscriber;
+}
 
 /**
  * A user-supplied client, which Holdfast never closes or reconnects. If an ioredis client has gone silent, a duplicate
@@ -49,9 +59,8 @@ export class SuppliedClient implements ConnectionSource {
 
   async openSpare(): Promise<OwnClient | undefined> {
     if (this.#supplied.driver !== "ioredis" || this.isEnded) return undefined;
-    const client = this.#client as IoredisClient;
-    const duplicate = client.duplicate({ ...ONE_CONNECTION, db: databaseOf(client) });
-    return ownIoredis(duplicate as unknown as IoredisClient);
+    const client = this.#client as Duplicable;
+    return ownIoredis(client.duplicate({ ...ONE_CONNECTION, db: databaseOf(client) }));
   }
 
   replaceWith(spare: OwnClient): void {
