@@ -47,21 +47,27 @@ test("G-15 a duplicate renews in the selected database when a supplied ioredis c
   expect(own.client).toMatchObject({ status: "ready" });
 });
 
-test("a renewal that a replaced ioredis client resends does not shorten a minimum hold", async () => {
-  await using relay = await startRelay(server);
-  await using own = await ioredis6.open(relay);
-  await using locks = createLocks({ provider: redis({ client: own.client, commandTimeoutMs }) });
-  const lease = await locks.acquire("resent", { ttlMs: 60_000, minHoldMs: 3_600_000 });
-  await lease.renew();
-  relay.silenceOpenConnections();
-  await expect(lease.renew()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
-  expect(await lease.release()).toBe("released");
-  // The client resends its unanswered commands in order, so the renewal runs before this PING.
-  const ping = (own.client as { call(...command: string[]): Promise<unknown> }).call("ping");
-  relay.closeOpenConnections();
-  await ping;
-  expect(await server.command("PTTL", "holdfast:{resent}")).toBeGreaterThan(3_000_000);
-});
+test.each([
+  ["mutex", {}],
+  ["semaphore", { atMost: 3, units: 2 }],
+])(
+  "a renewal that a replaced ioredis client resends does not shorten the minimum hold of a %s",
+  async (name, options) => {
+    await using relay = await startRelay(server);
+    await using own = await ioredis6.open(relay);
+    await using locks = createLocks({ provider: redis({ client: own.client, commandTimeoutMs }) });
+    const lease = await locks.acquire(name, { ...options, ttlMs: 60_000, minHoldMs: 3_600_000 });
+    await lease.renew();
+    relay.silenceOpenConnections();
+    await expect(lease.renew()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+    expect(await lease.release()).toBe("released");
+    // The client resends its unanswered commands in order, so the renewal runs before this PING.
+    const ping = (own.client as { call(...command: string[]): Promise<unknown> }).call("ping");
+    relay.closeOpenConnections();
+    await ping;
+    expect(await server.command("PTTL", `holdfast:{${name}}`)).toBeGreaterThan(3_000_000);
+  },
+);
 
 test("a server that pauses its writes keeps the connection and the command", async () => {
   await using paused = await startRedis();

@@ -3,7 +3,7 @@ import { type RenewOutcome, type RenewRequest, renewTogether } from "@holdfast/c
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { isLockOfOtherType } from "../protocol/other-type.ts";
 import { listOf, renewReply } from "../protocol/reply.ts";
-import { EXTEND, evalsha, RENEW, RENEW_AND_RAISE } from "../protocol/scripts.ts";
+import { EXTEND, EXTEND_AND_RAISE, evalsha, RENEW, RENEW_AND_RAISE } from "../protocol/scripts.ts";
 import type { Runner } from "./runner.ts";
 import type { CommandResponse } from "./sent-command.ts";
 
@@ -49,8 +49,9 @@ function renewBatch(
   }
   // A renewal on a replaced connection can run after the final one, and must not shorten its minimum hold. Other renewals
   // reset the TTL, which a backward jump of the server's clock lengthens.
-  const plain = batch.some(({ isOwned, hasMinHold }) => isOwned || hasMinHold) ? EXTEND : RENEW;
-  const script = isRaising ? RENEW_AND_RAISE : plain;
+  const mustExtend = batch.some(({ isOwned, hasMinHold }) => isOwned || hasMinHold);
+  const [plain, raising] = mustExtend ? [EXTEND, EXTEND_AND_RAISE] : [RENEW, RENEW_AND_RAISE];
+  const script = isRaising ? raising : plain;
   const command = evalsha(script, String(keys.length), ...keys, ...operands);
   const decode = (response: CommandResponse): readonly RenewOutcome[] => {
     check?.(response);

@@ -114,6 +114,7 @@ export class RedisMember implements LockProvider {
       const { command } = new VoteCall(this.#voting, voteRequest, verification);
       // The extra argument turns the acquire into a renewal.
       command.push(String(raiseFenceTo ?? 0));
+      if (request.hasMinHold) command.push("extend");
       return await runner.run({
         command,
         lockName: name,

@@ -268,6 +268,14 @@ local function renew(i)
 end
 ${each("renew")}`);
 
+/** Like RENEW_AND_RAISE, but never shortens a lock. */
+export const EXTEND_AND_RAISE: Script = script(
+  RENEW_AND_RAISE.text.replace(
+    "redis.call('PEXPIRE', key, ttlMs)",
+    "ttlMs = math.max(tonumber(ttlMs), redis.call('PTTL', key))\n  $&",
+  ),
+);
+
 /** Matches a value written by Holdfast: holder ID, token, 13-digit timestamp and description. */
 const OURS = `'^([%w_-]+):(%d*):(${"%d".repeat(SINCE_DIGITS)}):(.*)$'`;
 

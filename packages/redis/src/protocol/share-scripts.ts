@@ -110,6 +110,9 @@ local function left(value)
   return call('PTTL', lock)
 end`;
 
+/** Raises `ttlMs` to the time that the holder's permits have left, so that a renewal does not shorten them. */
+const KEEP_LONGER = "ttlMs = math.max(ttlMs, tonumber(call('ZSCORE', crowd, id) or 0) - nowMs)";
+
 /**
  * Acquires permits. Replies like ACQUIRE, or like JOIN_QUEUE if it is given the queue arguments.
  *
@@ -191,6 +194,7 @@ return wasIn and '1' or '0'`);
  * with each heartbeat, so that it is within one heartbeat of the grant.
  *
  * KEYS: (lock fence queue waiters permits details) × n. ARGV: liveMs keepMs, then (holderId ttlMs units) × n.
+ * With any further argument, no permit is shortened.
  */
 export const SHARE_BEAT: Script = script(`
 local call = redis.call
@@ -201,6 +205,7 @@ local function beat(i)
   local details = KEYS[k + 5]
   local id, ttlMs, units = ARGV[a], tonumber(ARGV[a + 1]), tonumber(ARGV[a + 2])
   ${PERMIT_HELPERS.trim()}
+  if ARGV[3 * count + 3] then ${KEEP_LONGER} end
   local answer = inside(id, units, ttlMs)
   local entry = not answer and call('HGET', waiters, id)
   if not answer and (not entry or not call('ZSCORE', queue, id)) then return '-' end
@@ -231,7 +236,8 @@ ${each("beat")}`);
  * refused while a writer holds the turn lock.
  *
  * KEYS: lock fence tombstone marker permits turn details. ARGV: holderId, the remaining arguments of
- * ACQUIRE_AS_MEMBER, units, and for a renewal the token to raise the counter to.
+ * ACQUIRE_AS_MEMBER, units, and for a renewal the token to raise the counter to. With any further argument, no permit is
+ * shortened.
  */
 export const SHARE_AS_MEMBER: Script = script(`
 local call, lock, fence, crowd = redis.call, KEYS[1], KEYS[2], KEYS[5]
@@ -240,6 +246,7 @@ if have[4] ~= ARGV[7] then return '~' end
 if have[3] and not ARGV[9] then return '!' end
 ${PERMIT_HELPERS}
 local id, ttlMs, units, raiseTo = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[8]), ARGV[9]
+if ARGV[10] then ${KEEP_LONGER} end
 local answer = inside(id, units, ttlMs)
 if answer then redis.pcall('PEXPIRE', KEYS[7], digits(ttlMs)) end
 if answer and raiseTo and tonumber(have[2] or 0) < tonumber(raiseTo) then

@@ -154,6 +154,7 @@ class Tally {
     return {
       ...claimOf(request),
       ...(request.isFinal ? { isFinal: true } : {}),
+      ...(request.hasMinHold ? { hasMinHold: true } : {}),
       // A round ends at the member timeout, so core does not see that a member's renewal is still unanswered.
       ...(this.#isRetry && renewals?.isPending ? { isOverdue: true } : {}),
       ...(holding.token === undefined ? {} : { raiseFenceTo: holding.token }),
