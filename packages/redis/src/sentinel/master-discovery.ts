@@ -1,6 +1,7 @@
 import { LockError, type Timer } from "@holdfast/core";
 import { faultError, startPatientTimer } from "@holdfast/core/provider";
 import type { RedisSettings } from "../redis-options.ts";
+import { startBriefTimer } from "./brief-timer.ts";
 import {
   type Address,
   type Connector,
@@ -97,8 +98,9 @@ export class MasterDiscovery {
         onReport?.(report);
         timer?.cancel();
         if (this.#choose(survey.reports) === undefined) return;
-        const isAgreed = this.#isMajority(winningVotes(survey.reports));
-        timer = startPatientTimer(clock, isAgreed ? stragglerMs : commandTimeoutMs, finish);
+        timer = this.#isMajority(winningVotes(survey.reports))
+          ? startBriefTimer(clock, stragglerMs, finish)
+          : startPatientTimer(clock, commandTimeoutMs, finish);
       };
       const queries = links.map((link) =>
         link.report().then(record, (error: LockError) => survey.errors.set(link.name, error)),

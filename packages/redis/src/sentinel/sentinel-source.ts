@@ -1,4 +1,4 @@
-import type { Clock } from "@holdfast/core";
+import type { Timer } from "@holdfast/core";
 import { type Finding, faultError, startPatientTimer } from "@holdfast/core/provider";
 import { isDenied } from "../diagnostics/permission-findings.ts";
 import { serverInfo } from "../diagnostics/server-info.ts";
@@ -8,6 +8,7 @@ import type { RedisConnection } from "../driver/redis-client.ts";
 import { CommandRunner } from "../locks/command-runner.ts";
 import { listOf, textOf } from "../protocol/reply.ts";
 import type { RedisSettings } from "../redis-options.ts";
+import { startBriefTimer } from "./brief-timer.ts";
 import { isSameMaster, MasterDiscovery } from "./master-discovery.ts";
 import { formatAddress, type SentinelAccess } from "./sentinel-access.ts";
 import { sentinelFindings } from "./sentinel-findings.ts";
@@ -19,6 +20,8 @@ const CHECK_INTERVAL_MS = 500;
 const CHECK_AGE_MS_MAX = 1_000;
 /** The part of `commandTimeoutMs` that a command may wait for a check. Unresponsive sentinels must not stop renewals. */
 const CHECK_WAIT_SHARE = 0.25;
+
+type StartTimer = (onTimeout: () => void) => Timer;
 
 interface Master {
   readonly report: MasterReport;
@@ -108,8 +111,9 @@ export class SentinelSource implements ConnectionSource {
   async findings(): Promise<readonly Finding[]> {
     const { clock, commandTimeoutMs } = this.#settings;
     const master = this.#master?.report;
+    const startTimer: StartTimer = (end) => startPatientTimer(clock, commandTimeoutMs, end);
     const findings = (this.#discovery?.links ?? []).map((link) =>
-      sentinelFindings(link, master, (promise) => waitAtMost(promise, commandTimeoutMs, clock)),
+      sentinelFindings(link, master, (promise) => waitAtMost(promise, startTimer)),
     );
     return (await Promise.all(findings)).flat();
   }
@@ -180,7 +184,8 @@ export class SentinelSource implements ConnectionSource {
     };
     const compared = discovery.findMaster(compareIfNewer).then(compare, () => {});
     const waitMs = Math.min(commandTimeoutMs * CHECK_WAIT_SHARE, CHECK_INTERVAL_MS);
-    this.#latestCheck = waitAtMost(compared, waitMs, clock).then(() => {
+    const startTimer: StartTimer = (end) => startBriefTimer(clock, waitMs, end);
+    this.#latestCheck = waitAtMost(compared, startTimer).then(() => {
       if (eventCount !== this.#failoverEventCount) return;
       // Counted from the start: the process may have been paused since the sentinels replied.
       this.#checkedAtMs = Math.max(this.#checkedAtMs, startedAtMs);
@@ -231,11 +236,10 @@ function interrupted(): Error {
 /** Resolves with undefined if the promise has not settled in time. */
 function waitAtMost<Value>(
   promise: Promise<Value>,
-  waitMs: number,
-  clock: Clock,
+  startTimer: StartTimer,
 ): Promise<Value | undefined> {
   return new Promise((resolve, reject) => {
-    const timer = startPatientTimer(clock, waitMs, () => resolve(undefined));
+    const timer = startTimer(() => resolve(undefined));
     promise.finally(() => timer.cancel()).then(resolve, reject);
   });
 }
