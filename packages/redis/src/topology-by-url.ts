@@ -1,9 +1,9 @@
-import { addressInUrl } from "@holdfast/core/provider";
+import { addressInUrl, sleep } from "@holdfast/core/provider";
 import { clusterByUrl } from "./cluster/cluster-by-url.ts";
 import { OpenedClient } from "./driver/connection-source.ts";
 import { type ClientSettings, DRIVERS, openDriver, reconnectDelays } from "./driver/open-driver.ts";
 import { parseGroupUrl } from "./driver/parse-group-url.ts";
-import { parseUrl } from "./driver/parse-url.ts";
+import { parseUrl, type RedisTarget } from "./driver/parse-url.ts";
 import type { RedisSettings, RedisUrlOptions } from "./redis-options.ts";
 import { sentinelByUrl } from "./sentinel/sentinel-by-url.ts";
 import { SentinelSource } from "./sentinel/sentinel-source.ts";
@@ -18,14 +18,29 @@ export function topologyByUrl(options: RedisUrlOptions, settings: RedisSettings)
   if (group !== undefined) {
     return single(new SentinelSource(sentinelByUrl(group, client), settings), settings);
   }
-  const ownHandshake = { clock: settings.clock };
-  const reconnectMs = reconnectDelays(settings.clock, settings.random);
-  const source = new OpenedClient(() =>
-    openDriver({ ...client, target, ownHandshake, reconnectMs }),
-  );
-  const topology = single(source, settings);
+  const topology = single(reconnectingClient(client, target, settings), settings);
   // There is no connection until the driver has loaded.
   return { ...topology, address: () => topology.address() ?? addressInUrl(options.url) };
+}
+
+/** A client that replaces an ended one waits for the rest of its reconnect delay (G-21). */
+function reconnectingClient(
+  client: ClientSettings,
+  target: RedisTarget,
+  { clock, random }: RedisSettings,
+): OpenedClient {
+  const nextDelayMs = reconnectDelays(clock, random);
+  let dueAtMs = Number.NEGATIVE_INFINITY;
+  const reconnectMs = (): number => {
+    const delayMs = nextDelayMs();
+    dueAtMs = clock.monotonicMs() + delayMs;
+    return delayMs;
+  };
+  return new OpenedClient(async () => {
+    const remainingMs = dueAtMs - clock.monotonicMs();
+    if (remainingMs > 0) await sleep(clock, remainingMs, { ref: false });
+    return await openDriver({ ...client, target, ownHandshake: { clock }, reconnectMs });
+  });
 }
 
 function clientSettings(

@@ -48,6 +48,16 @@ test("G-21 node-redis stops reconnecting to such a proxy, because it would not w
   expect(proxy.acceptedAtMs.length).toBeLessThanOrEqual(4);
 });
 
+test("G-21 commands do not replace an ended node-redis client before its delay has passed", async () => {
+  await using proxy = await startClosingProxy();
+  await using provider = redis({ url: proxy.url, driver: "redis" });
+  const { acceptedAtMs } = proxy;
+  while (acceptedAtMs.length < 8) {
+    await expect(provider.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+  }
+  expect((acceptedAtMs[7] ?? 0) - (acceptedAtMs[0] ?? 0)).toBeGreaterThan(1_000);
+});
+
 async function startClosingProxy() {
   const acceptedAtMs: number[] = [];
   const proxy = createServer((socket) => {
