@@ -20,6 +20,7 @@ import { Connection } from "./connection.ts";
 import { LateCreates } from "./late-creates.ts";
 import { ServerRotation } from "./server-rotation.ts";
 import type { ResolvedServer } from "./servers.ts";
+import type { SharedRetries } from "./shared-retries.ts";
 
 /** Two intervals just exceed the ping gap of `SessionValidity`, so about half the timeout is always proven. */
 const HEARTBEAT_FRACTION = 0.17;
@@ -59,10 +60,10 @@ export class Session {
   #probeAtMs = Number.NEGATIVE_INFINITY;
   #endedBy: Fault | undefined;
 
-  constructor(settings: Settings, sessionTimeout: number) {
+  constructor(settings: Settings, sessionTimeout: number, retries: SharedRetries) {
     this.#settings = settings;
     this.#options = { sessionTimeout };
-    this.#rotation = new ServerRotation(settings);
+    this.#rotation = new ServerRotation(settings, retries);
   }
 
   get isEnded(): boolean {

@@ -4,6 +4,7 @@ import { SESSION_BYTES_MAX } from "../protocol/session-size.ts";
 import type { Settings } from "../zookeeper-options.ts";
 import type { Connection } from "./connection.ts";
 import { Session } from "./session.ts";
+import { SharedRetries } from "./shared-retries.ts";
 
 const TIMEOUT_SECONDS_MAX = 1_200;
 /** Locks with similar TTLs share a session, which bounds the number of connections. */
@@ -32,10 +33,12 @@ export class Sessions {
   readonly #settings: Settings;
   /** Each session and its requested timeout in seconds, oldest first. */
   readonly #sessions = new Map<Session, number>();
+  readonly #retries: SharedRetries;
   #isClosed = false;
 
   constructor(settings: Settings) {
     this.#settings = settings;
+    this.#retries = new SharedRetries(settings);
   }
 
   /** The connection of any connected session. */
@@ -85,7 +88,7 @@ export class Sessions {
     if (overflowCount > OVERFLOW_COUNT_MAX || bytes > SESSION_BYTES_MAX) {
       throw new Failure(SESSIONS_FULL);
     }
-    const session = new Session(this.#settings, seconds * 1_000);
+    const session = new Session(this.#settings, seconds * 1_000, this.#retries);
     this.#sessions.set(session, seconds);
     return session;
   }
