@@ -125,7 +125,9 @@ async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
   const shortest = plan.isSupplied ? limits.suppliedClient : limits.ownClient;
   const isCovered = incident.silencesConnections
     ? ttlMs >= (shortest?.[kind] ?? Number.POSITIVE_INFINITY)
-    : outlastsConnection(cell);
+    : ttlMs >= limits.ownClient[incident.movesConnections ? kind : "idleMs"];
+  // A busy holder needs a part of its TTL to reconnect.
+  const outlastedMs = kind === "busyMs" && cell.service !== "served" ? ttlMs / 2 : ttlMs;
 
   async function holdUntilRenewed(): Promise<void> {
     await sleep(ONSET_MS);
@@ -136,7 +138,7 @@ async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
 
   async function finish(): Promise<void> {
     const error = await one.finish();
-    if (error === undefined || (await exceedsTtl(cell, ttlMs))) return;
+    if (error === undefined || (await exceedsTtl(cell, outlastedMs))) return;
     assert.fail(`G-19 the holder must keep its lease: ${error}`);
   }
 

@@ -20,6 +20,8 @@ export interface Incident {
   readonly rivalUrl: string;
   /** Set if the failure only affects established connections. */
   readonly silencesConnections?: boolean;
+  /** Set if callers can lose their connections, and have to connect to another member. */
+  readonly movesConnections?: boolean;
   newRoute(): Promise<Route>;
   /** Returns an unused name whose lock the failure affects. */
   newName(): Promise<string>;
@@ -149,6 +151,8 @@ function onMember(role: "leader" | "follower", fate: "frozen" | "restarted"): Fa
     const { successor, stores } = members;
     return {
       rivalUrl: deployment.url,
+      movesConnections:
+        role === "leader" ? successor !== undefined : members.isFollowerRelay === true,
       newRoute: async () => ({ url: deployment.url, connectionCounts: () => [] }),
       async newName() {
         let name = await anyName();

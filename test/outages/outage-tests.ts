@@ -17,6 +17,7 @@ import { type Outage, type Sample, SCENARIOS, type Scenario, type Setting } from
 /** Two providers, so that each also waits for the other's locks. The server reports their sum. */
 const APPLICATION_COUNT = 2;
 const SAMPLE_EVERY_MS = 2_000;
+const RETRY_MS = 100;
 /** Requests that were under way when an outage began may still succeed. */
 const ONSET_MS = 1_500;
 /** Well below the time for which a provider's blocked statement keeps its connection. */
@@ -197,14 +198,10 @@ async function useClients({ clients, lag }: Run, limitMs: number): Promise<void>
 
 async function untilAllServed(applications: readonly Application[], lag: Lag): Promise<void> {
   const sinceMs = performance.now();
-  const endsAtMs = sinceMs - lag.totalMs + SETUP_MS_MAX;
-  while (!applications.every((one) => one.areAllServedSince(sinceMs))) {
-    if (performance.now() - lag.totalMs > endsAtMs) {
-      const errors = applications.map(({ lastError }) => lastError).join("; ");
-      throw new Error(`not within ${SETUP_MS_MAX} ms: every caller acquires its lock; ${errors}`);
-    }
-    await sleep(100);
-  }
+  await retry(lag, { goal: "every caller acquires its lock", limitMs: SETUP_MS_MAX }, async () => {
+    if (applications.every((one) => one.areAllServedSince(sinceMs))) return;
+    throw new Error(applications.map(({ lastError }) => lastError).join("; "));
+  });
 }
 
 /** Repeats `attempt` until it succeeds. Rejects with the last errors once the limit and the lag have passed. */
@@ -222,7 +219,7 @@ async function retry(
         return;
       } catch (error) {
         errors.add(String(error));
-        await sleep(100);
+        await sleep(RETRY_MS);
       }
     }
   }

@@ -53,6 +53,8 @@ export interface Members<Started extends Deployment> {
   successor?(deployment: Started, leader: LaunchedServer): Promise<unknown>;
   /** A member to which clients connect, and whose failure causes no election. */
   follower?(deployment: Started): Promise<LaunchedServer>;
+  /** Set if a client can send its requests through a follower, and so has to reconnect when that fails. */
+  readonly isFollowerRelay?: boolean;
   /** Whether the member stores the lock with this name. Default: every member does. */
   stores?(deployment: Started, member: LaunchedServer, name: string): Promise<boolean>;
 }

@@ -42,6 +42,7 @@ export const etcdOutages: OutageProfile<EtcdDeployment> = {
   members: {
     leader: (deployment) => leaderOf(deployment),
     successor: leaderOf,
+    isFollowerRelay: true,
     async follower(deployment) {
       const leader = await leaderOf(deployment);
       return deployment.servers.find((member) => member !== leader) as EtcdServer;

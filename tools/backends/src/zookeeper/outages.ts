@@ -25,6 +25,7 @@ export const zookeeperOutages: OutageProfile<ZookeeperDeployment> = {
         const states = await Promise.all(others.map((one) => one.command("srvr").catch(String)));
         return ["leader", "follower"].every((mode) => states.join().includes(`Mode: ${mode}`));
       }),
+    isFollowerRelay: true,
     async follower(deployment) {
       const leader = await deployment.leader();
       return deployment.servers.find((member) => member !== leader) as ZookeeperServer;
