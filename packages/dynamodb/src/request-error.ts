@@ -45,8 +45,12 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
   }
   if (status === undefined) {
     const certificate = certificateFault(error);
-    if (certificate === undefined)
-      return fault("passing", `the request failed: ${redactedMessage(error)}`);
+    if (certificate === undefined) {
+      return {
+        ...fault("passing", `the request failed: ${redactedMessage(error)}`),
+        isOfSocket: true,
+      };
+    }
     // This backend has no `tls` option.
     return {
       ...certificate,

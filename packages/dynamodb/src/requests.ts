@@ -39,6 +39,7 @@ export class Requests {
   readonly #controller = new AbortController();
   readonly #clock: Clock;
   #respondedAtMs = Number.NEGATIVE_INFINITY;
+  #hasResponse = false;
 
   constructor(driver: Driver, options: CheckedOptions, shared: Shared) {
     const { client, region, endpoint, credentials } = options;
@@ -123,6 +124,7 @@ export class Requests {
         const result = await next(request);
         const { statusCode, headers } = result.response;
         this.#respondedAtMs = this.#clock.monotonicMs();
+        this.#hasResponse = true;
         // A proxy's error page has the proxy's time.
         const isFromService = statusCode < 300 || headers["x-amzn-requestid"] !== undefined;
         exchange.dateMs = isFromService ? onResponse(headers["date"]) : undefined;
@@ -133,15 +135,21 @@ export class Requests {
         }
         return result;
       } catch (error) {
-        // The other idle sockets are probably broken too.
-        this.#respondedAtMs = Number.NEGATIVE_INFINITY;
-        const fault = faultOf(error, operation);
-        if (isUpdate && fault.kind !== "permanent" && !NOT_SENT.test(fault.reason)) {
-          exchange.doubt = { ...fault, kind: "unknown" };
-        }
-        throw error;
+        throw this.#onSocketError(error, operation, exchange);
       }
     };
+  }
+
+  /** Returns the error to throw. The SDK retries its own, but not a {@link RequestError}. */
+  #onSocketError(error: unknown, operation: Operation, exchange: Exchange): unknown {
+    // The other idle sockets are probably broken too.
+    this.#respondedAtMs = Number.NEGATIVE_INFINITY;
+    const fault = faultOf(error, operation);
+    if (operation === "UpdateItem" && fault.kind !== "permanent" && !NOT_SENT.test(fault.reason)) {
+      exchange.doubt = { ...fault, kind: "unknown" };
+    }
+    // A retry replaces a stale socket. A client that was never answered has none, and leaves the backoff to core (G-21).
+    return this.#hasResponse ? error : new RequestError(fault);
   }
 }
 

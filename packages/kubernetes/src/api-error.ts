@@ -61,7 +61,8 @@ export function classifyError(error: unknown): StoreFault {
     const { code = "CONNECTION" } = Object(error);
     const text = `the connection failed: ${redactedMessage(error)}`;
     const certificate = certificateFault(error);
-    if (certificate === undefined) return { kind: "unknown", reason: String(code), text };
+    if (certificate === undefined)
+      return { kind: "unknown", reason: String(code), text, isOfSocket: true };
     return { ...certificate, text: inKubeconfigTerms(certificate.text) };
   }
   // A write that timed out on the server may still be committed.

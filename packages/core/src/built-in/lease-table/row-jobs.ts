@@ -1,6 +1,7 @@
 import { LockError } from "../../api/lock-error.ts";
 import { withAddress } from "../../provider/address.ts";
 import { faultError } from "../../provider/fault.ts";
+import { Outage } from "../../time/outage.ts";
 import { missingDateError, restated, staleReadError } from "./errors.ts";
 import type { TableSettings } from "./options.ts";
 import {
@@ -17,7 +18,7 @@ import { BusyRow } from "./row-backoff.ts";
 import { EMPTY_VIEW, rowWrite, type View } from "./row-format.ts";
 import { NO_OPERATION } from "./rules.ts";
 import type { Session } from "./session.ts";
-import type { AnyStore, ItemWrite, Row, RowFailure, RowWrite } from "./store.ts";
+import type { AnyStore, ItemWrite, Row, RowFailure, RowWrite, StoreFault } from "./store.ts";
 import { type Reading, readingOf, Views } from "./views.ts";
 
 const WRITE_ROWS_MAX = 250;
@@ -45,12 +46,14 @@ export class RowJobs {
   readonly #store: AnyStore;
   readonly #settings: TableSettings;
   readonly #onWritten: OnWritten;
+  readonly #socketFaults: Outage;
 
   constructor(store: AnyStore, settings: TableSettings, onWritten: OnWritten) {
     this.#backend = store.name;
     this.#store = store;
     this.#settings = settings;
     this.#onWritten = onWritten;
+    this.#socketFaults = new Outage(settings.clock);
   }
 
   takeWrite(queue: RequestQueue): Job | undefined {
@@ -163,15 +166,25 @@ export class RowJobs {
     }
   }
 
-  /** If every row failed without effect, rejects like a statement, so that the session retries or creates the table. */
+  /**
+   * Rejects like a statement if every row failed in a way that the session handles. It then retries, creates the table,
+   * or replaces a connection whose sockets keep failing (G-21).
+   */
   async #recoverable(response: Promise<readonly RowResult[]>): Promise<readonly RowResult[]> {
     const results = await response;
-    const isRecoverable = (result: RowResult): result is RowFailure =>
-      "error" in result &&
-      !LockError.is(result.error) &&
-      this.#store.classify(result.error).recovery !== undefined;
-    if (results.length > 0 && results.every(isRecoverable)) throw results[0]?.error;
+    const [first] = results;
+    const faults = first && "error" in first ? results.map((one) => this.#faultOf(one)) : [];
+    const isEvery = (key: keyof StoreFault) =>
+      faults.length > 0 && faults.every((one) => one?.[key]);
+    if (isEvery("isOfSocket")) this.#socketFaults.recordFault();
+    else this.#socketFaults.end();
+    if (isEvery("recovery") || this.#socketFaults.isLasting) throw (first as RowFailure).error;
     return results;
+  }
+
+  #faultOf(result: RowResult): StoreFault | undefined {
+    const isOfStore = "error" in result && !LockError.is(result.error);
+    return isOfStore ? this.#store.classify(result.error) : undefined;
   }
 
   #rowOf(result: RowResult | undefined): Row | undefined {

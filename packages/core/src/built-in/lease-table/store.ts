@@ -166,6 +166,11 @@ export interface StoreFault extends Fault {
   readonly recovery?: "retry" | "create-table";
   /** As {@link RowFailure.isBusy}, for a call such as `list` that rejects as a whole. Default: false. */
   readonly isBusy?: boolean;
+  /**
+   * True if a socket failed before the response. If such faults continue, the rows stop opening sockets of their own,
+   * and share one attempt to connect. Default: false.
+   */
+  readonly isOfSocket?: boolean;
 }
 
 /** The database-specific part of a lease table. It stores rows and contains no locking rules. */
