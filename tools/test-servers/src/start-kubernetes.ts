@@ -20,7 +20,8 @@ export const kubernetesKind: ServerKind = {
 
 /** Each user's token is its name. Only `admin` has permissions at first. */
 const TOKENS = 'admin,admin,1,"system:masters"\nlocker,locker,2\nstranger,stranger,3\n';
-const REQUEST_TIMEOUT_MS = 10_000;
+/** Bounds a request of the test itself, which can share two cores with twenty servers. */
+const REQUEST_TIMEOUT_MS = 60_000;
 const LEASE_REQUESTS = /^apiserver_request_total\{.*resource="leases".*verb="(\w+)".*\} (\S+)$/gm;
 
 interface AdminRequest {

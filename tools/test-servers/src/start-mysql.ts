@@ -141,6 +141,8 @@ async function query({ host, port }: ServerAddress, sql: string, values: unknown
     user: "app",
     database: "app",
     multipleStatements: true,
+    // The default of 10 seconds is too short beside twenty other servers on two cores.
+    connectTimeout: 60_000,
   });
   try {
     const [rows] = await connection.query(sql, values);
