@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { listLocks } from "@holdfast/core";
+import { createLocks, listLocks } from "@holdfast/core";
+import { redis } from "@holdfast/redis";
 import {
   type LaunchedServer,
   launchServer,
@@ -11,17 +12,21 @@ import {
   startRedis,
   startRedisCluster,
 } from "@holdfast/test-servers";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { Cluster } from "ioredis";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type Call, doctorOf, errorOf, expectAdvice, expectSuccess } from "./advice.ts";
 import { CERTIFICATE, IDENTITY, NAME_CERTIFICATE, TRUST, writeFile } from "./certificates.ts";
 import { type Row, rowsOf, testRows, testTlsRows } from "./table.ts";
 
 const ROOT = path.join(import.meta.dirname, "..", "..", "..", "..");
 
+function pageOf(page: string): string {
+  return readFileSync(path.join(ROOT, "docs", "backends", `${page}.md`), "utf8");
+}
+
 /** The ACL rules that a page of the manual lists. */
 function rulesOf(page: string): readonly string[] {
-  const text = readFileSync(path.join(ROOT, "docs", "backends", `${page}.md`), "utf8");
-  return (/needs:\s+```([^`]+)/.exec(text)?.[1] ?? "").trim().split(/\s+/);
+  return (/needs:\s+```([^`]+)/.exec(pageOf(page))?.[1] ?? "").trim().split(/\s+/);
 }
 
 const RULES = [...rulesOf("redis-setup"), "+scan"];
@@ -298,4 +303,40 @@ describe.each(["ioredis", "redis"] as const)("advice about permissions with %s",
     await cluster.nodes[0]?.command("ACL", "SETUSER", "app", ...rules.split(" "));
     await expectSuccess(config);
   });
+});
+
+test("a supplied ioredis Cluster locks with doctor's rules, and is ready with the manual's", async () => {
+  // A single node announces no IP address, which ioredis needs.
+  await using cluster = await startRedisCluster({
+    users: USERS,
+    masterCount: 2,
+    isReplicated: false,
+  });
+  const grant = (rules = "") =>
+    Promise.all(
+      cluster.nodes.map((node) => node.command("ACL", "SETUSER", "app", ...rules.split(" "))),
+    );
+  function open() {
+    const client = new Cluster([...cluster.addresses], {
+      redisOptions: { username: "app", password: "pw" },
+      // Otherwise a retry of the lock call can coincide with one of the client's own attempts.
+      clusterRetryStrategy: () => 120_000,
+    });
+    client.on("error", () => undefined);
+    const locks = createLocks({ provider: redis({ client, commandTimeoutMs: 20_000 }) });
+    onTestFinished(() => client.disconnect());
+    onTestFinished(async () => void (await locks.close()));
+    return { client, locks, lock: () => locks.using("supplied", () => true) };
+  }
+
+  await expect(open().lock()).rejects.toThrow("run holdfast doctor");
+  const [finding] = await open().locks.doctor();
+  await grant(/ACL SETUSER \S+ (.*)/.exec(finding?.remedy ?? "")?.[1]);
+  const { client, lock } = open();
+  expect(await lock()).toBe(true);
+
+  // Only the client's own ready check sends CLUSTER INFO.
+  expect(client.status).not.toBe("ready");
+  await grant(/`([^`]+)` for a cluster/.exec(pageOf("redis-setup"))?.[1]);
+  expect(await open().client.ping()).toBe("PONG");
 });

@@ -41,6 +41,8 @@ interface ClusterOptions {
 
 /** The events that ioredis emits when a cluster client closes. */
 const CLOSING: readonly string[] = ["disconnecting", "end"];
+/** `ready` would never follow `connect` if the user may not run CLUSTER INFO, which Holdfast does not need. */
+const DISCOVERY_ENDS: readonly string[] = ["connect", "close", "end"];
 
 const CONNECTION_OPTIONS = {
   // Holdfast's keys already contain the prefix.
@@ -78,7 +80,9 @@ export function ioredisAccess(cluster: IoredisCluster): ClusterAccess {
     },
     async seeds() {
       if (template === undefined) await firstNodes(cluster);
-      const known = cluster.nodes("all").map((node) => addressOf(node.options));
+      const nodes = cluster.nodes("all");
+      template ??= nodes[0];
+      const known = nodes.map((node) => addressOf(node.options));
       return [...known, ...startupAddresses(cluster)];
     },
     mapAddress: (address) => applyAddressMap(address, options.natMap),
@@ -137,12 +141,12 @@ async function firstNodes(cluster: IoredisCluster): Promise<void> {
       refusal = faultError("redis", { ...fault, text }, { outcome: "not-applied" });
     };
     const done = (): void => {
-      for (const event of ["ready", "close", "end"]) cluster.off(event, done);
+      for (const event of DISCOVERY_ENDS) cluster.off(event, done);
       cluster.off("node error", refused);
       if (refusal === undefined || cluster.nodes("all").length > 0) resolve();
       else reject(refusal);
     };
-    for (const event of ["ready", "close", "end"]) cluster.on(event, done);
+    for (const event of DISCOVERY_ENDS) cluster.on(event, done);
     cluster.on("node error", refused);
   });
 }
