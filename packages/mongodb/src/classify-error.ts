@@ -6,13 +6,17 @@ const NOT_PRIMARY =
 const PERMANENT: Readonly<Record<string, string>> = {
   Unauthorized:
     "access to the lock collection was denied; log in as a user, and grant that user find, insert, update and remove on it",
-  AuthenticationFailed: "authentication failed; check the user name, the password and authSource",
+  AuthenticationFailed:
+    "authentication failed; check the user name, the password and authSource, or the client certificate of an X.509 login",
+  UserNotFound:
+    "the user does not exist; for an X.509 login, create a user with the certificate's subject in $external",
   AtlasError:
     "Atlas rejected the request; check the credentials, the user's roles and the cluster's limits",
   InvalidNamespace: "the database or collection name is invalid",
 };
 /** The driver drops `codeName` from some errors. */
 const CODE_NAMES: Readonly<Record<number, string>> = {
+  11: "UserNotFound",
   13: "Unauthorized",
   18: "AuthenticationFailed",
   73: "InvalidNamespace",

@@ -1,6 +1,8 @@
+import dns from "node:dns";
 import { type LaunchedServer, launchServer, mongodbKind } from "@holdfast/test-servers";
 import { type Document, MongoClient } from "mongodb";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { connectLocks } from "../../src/index.ts";
 import { doctorOf, expectAdvice, expectSuccess } from "./advice.ts";
 import { FILES, IDENTITY, TRUST } from "./certificates.ts";
 import { rowsOf, testRows, testTlsRows } from "./table.ts";
@@ -70,7 +72,7 @@ afterAll(() => Promise.all([secure, strict].map((server) => server?.stop())));
 const at = (login: string, host = "127.0.0.1"): string => `mongodb://${login}${host}:<PORT>/app`;
 const target = { base: at("worker:pw@"), server: () => secure.address, factory: "mongodb" };
 
-// SRV records, cloud logins and proxies need other hosts, so they have no rows.
+// Cloud logins and proxies need other hosts, so they have no rows.
 describe("parameters", () => {
   testRows(target, [
     ...rowsOf(
@@ -153,5 +155,52 @@ describe("advice", () => {
     expect(await doctorOf(`${url}merged`)).toContain("use a separate collection");
     await expectSuccess(`${url}separate`);
     expect(await doctorOf(`${url}separate`)).toBe("");
+  });
+
+  test("an X.509 login works with a client certificate, once its subject is a user", async () => {
+    const url = `${urlOf("")}?authMechanism=MONGODB-X509&authSource=$external`;
+    await expectAdvice(url, "the client certificate of an X.509 login");
+    await expectAdvice({ url, tls: TRUST }, "the client certificate of an X.509 login");
+    await using locks = await connectLocks({ url, tls: IDENTITY }, { env: {} });
+    await expect(locks.tryAcquire("x509")).rejects.toMatchObject({
+      code: "BACKEND_REJECTED",
+      message: expect.stringContaining("create a user with the certificate's subject in $external"),
+    });
+    await run(`root:pw@127.0.0.1:${secure.address.port}/$external`, {
+      createUser: "CN=localhost",
+      roles: [{ db: "app", role: "locks" }],
+    });
+    await expectSuccess({ url, tls: IDENTITY });
+    await expectSuccess(`${url}&tlsCAFile=${FILES["CA"]}&tlsCertificateKeyFile=${FILES["BOTH"]}`);
+  });
+});
+
+describe("SRV records", () => {
+  /** The driver requires each host to be in this name's parent domain. With this name, 127.0.0.1 is. */
+  const HOST = "cluster.0.0.1";
+  const url = `mongodb+srv://root:pw@${HOST}/app`;
+
+  function publishRecords(service: string): void {
+    const records: Readonly<Record<string, unknown>> = {
+      [`_${service}._tcp.${HOST}`]: [{ name: "127.0.0.1", port: secure.address.port }],
+      [HOST]: [["authSource=admin"]],
+    };
+    const spy = vi
+      .spyOn(dns.promises, "resolve")
+      .mockImplementation(async (name) => Object(records[name] ?? []));
+    onTestFinished(() => spy.mockRestore());
+  }
+
+  test("enable TLS, and supply the host and authSource", async () => {
+    publishRecords("mongodb");
+    await expectAdvice({ url, connectTimeoutMs: 3_000 }, "untrusted authority; set tls.ca");
+    await expectSuccess({ url, tls: TRUST });
+    await expectSuccess(`${url}?tlsCAFile=${FILES["CA"]}&retryWrites=true&w=majority`);
+    await expectSuccess(`${url}?tls=false`);
+  });
+
+  test("are selected by srvServiceName and srvMaxHosts", async () => {
+    publishRecords("other");
+    await expectSuccess({ url: `${url}?srvServiceName=other&srvMaxHosts=1`, tls: TRUST });
   });
 });
