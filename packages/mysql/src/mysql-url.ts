@@ -60,7 +60,8 @@ export function connectionConfig(text: string, tls: object | undefined): Connect
     user: query.get("user") ?? decode(url.username),
     password: query.get("password") ?? decode(url.password),
     database: decode(url.pathname.slice(1)),
-    socketPath: query.get("socket") ?? query.get("socketPath") ?? undefined,
+    // The MySQL client and Prisma accept a path in parentheses.
+    socketPath: (query.get("socket") ?? query.get("socketPath"))?.replace(/^\((.*)\)$/, "$1"),
     ssl: sslOf(query, tls),
     ...(query.get("allowPublicKeyRetrieval") === "true" && { allowPublicKeyRetrieval: true }),
     // The provider applies `connectTimeoutMs` itself.

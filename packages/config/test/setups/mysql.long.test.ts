@@ -25,6 +25,7 @@ afterAll(() => Promise.all([secure, plain].map((server) => server?.stop())));
 
 const at = (login: string, host = "127.0.0.1"): string => `mysql://${login}@${host}:<PORT>/app`;
 const urlOf = (login: string, server = secure): string => server.url.replace("app@", `${login}@`);
+const socketOf = (server: MysqlServer): string => `${server.dataDir}/db/socket`;
 const target = { base: at("worker:pw"), server: () => secure.address, factory: "mysql" };
 
 describe("parameters", () => {
@@ -89,6 +90,24 @@ describe("a required client certificate", () => {
   ]);
 });
 
+describe("a Unix socket", () => {
+  // The server does not resolve names, so these users cannot log in over TCP.
+  beforeAll(() =>
+    secure.query(`CREATE USER piped@localhost IDENTIFIED BY 'pw'; CREATE USER sealed@localhost REQUIRE SSL;
+      ${GRANT} TO piped@localhost, sealed@localhost`),
+  );
+
+  test.each([
+    ["piped:pw", "socket=PATH"],
+    ["piped:pw", "socket=(PATH)"],
+    ["piped:pw", "socketPath=PATH"],
+    ["sealed", "socket=PATH&ssl-mode=REQUIRED"],
+  ])("%s connects with %s", async (login, query) => {
+    await expectAdvice(urlOf(login), "authentication failed");
+    await expectSuccess(`${urlOf(login)}?${query.replace("PATH", socketOf(secure))}`);
+  });
+});
+
 describe("a server without TLS", () => {
   testRows({ ...target, base: at("app"), server: () => plain.address }, [
     ...rowsOf(
@@ -149,7 +168,7 @@ describe("advice", () => {
     const server = await startMysql(mysqlKind);
     onTestFinished(() => server.stop());
     await server.query(
-      "CREATE USER a IDENTIFIED BY 'pw'; CREATE USER b IDENTIFIED BY 'pw'; GRANT ALL ON app.* TO a, b",
+      "CREATE USER a IDENTIFIED BY 'pw', b IDENTIFIED BY 'pw', c IDENTIFIED BY 'pw'; GRANT ALL ON app.* TO a, b, c",
     );
     const [a, b] = [urlOf("a:pw", server), urlOf("b:pw", server)];
     await expectAdvice(
@@ -158,6 +177,7 @@ describe("advice", () => {
     );
     await expectSuccess(`${a}?ssl-mode=REQUIRED`);
     await expectSuccess(`${b}?useSSL=false&allowPublicKeyRetrieval=true`);
+    await expectSuccess(`${urlOf("c:pw", server)}?socket=${socketOf(server)}`);
 
     const [{ ca } = {}] = await server.query("SELECT @@ssl_ca AS ca");
     await server.query("SET GLOBAL require_secure_transport = ON");
