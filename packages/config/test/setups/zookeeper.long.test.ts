@@ -34,3 +34,29 @@ test("a denied user locks with the credentials of the prefix node's creator", as
   await expectAdvice(urlOf(""), "check the user name, the password and the ACLs");
   await expectSuccess(urlOf("app:pw@"));
 });
+
+describe("a server that requires authentication", () => {
+  const ACCEPTS_BOTH = {
+    "authProvider.1": "org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
+    "enforce.auth.enabled": true,
+    "enforce.auth.schemes": "sasl,digest",
+  };
+
+  test.each([
+    ["list digest in enforce.auth.schemes", { "enforce.auth.schemes": "sasl" }],
+    ["unset sessionRequireClientSASLAuth", { sessionRequireClientSASLAuth: true }],
+    [
+      "enable digest authentication",
+      { "DigestAuthenticationProvider.enabled": false, "enforce.auth.enabled": false },
+    ],
+  ])("the error advises to %s", async (advice, setting) => {
+    await using strict = await startZookeeper({ config: { ...ACCEPTS_BOTH, ...setting } });
+    await expectAdvice(`zookeeper://app:pw@127.0.0.1:${strict.port}`, advice);
+  });
+
+  test("a user name and password work once the server follows that advice", async () => {
+    await using both = await startZookeeper({ config: ACCEPTS_BOTH });
+    await expectAdvice(`zookeeper://127.0.0.1:${both.port}`, "set a user name and password");
+    await expectSuccess(`zookeeper://app:pw@127.0.0.1:${both.port}`);
+  });
+});

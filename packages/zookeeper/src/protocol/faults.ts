@@ -30,7 +30,7 @@ export const SILENT: Fault = {
 export const SESSION_EXPIRED: Fault = transient("SESSION_EXPIRED", "the session has expired");
 export const AUTH_FAILED: Fault = permanent(
   "AUTH_FAILED",
-  "the server rejected the authentication; use digest credentials, because SASL is not supported",
+  "authentication failed, and SASL is not supported; set a user name and password, and on the servers enable digest authentication, list digest in enforce.auth.schemes and unset sessionRequireClientSASLAuth",
 );
 
 /** By `KeeperException.Code`. */
