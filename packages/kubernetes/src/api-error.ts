@@ -79,6 +79,7 @@ export function classifyError(error: unknown): StoreFault {
 function inKubeconfigTerms(advice: string): string {
   return advice
     .replace(/tls\.ca.*/, "certificate-authority in the kubeconfig")
+    .replace("as PEM text", "in PEM files")
     .replace(
       /tls\.cert and tls\.key(, or .*)?/,
       "the kubeconfig's client-certificate and client-key",

@@ -109,8 +109,15 @@ export class KubernetesServer extends ServerHandle {
   }
 }
 
-/** Starts an API server and its etcd as local processes. The caller stops both. */
-export async function startKubernetes(): Promise<KubernetesServer> {
+/**
+ * Starts an API server and its etcd as local processes. The caller stops both. With `clientCa`, the server also accepts
+ * client certificates from that authority.
+ */
+export async function startKubernetes({
+  clientCa,
+}: {
+  readonly clientCa?: string;
+} = {}): Promise<KubernetesServer> {
   const certificate = await createCertificate();
   const launchedEtcd = await launchServer({ ...etcdPlan({}, soleMember()), isLocalOnly: true });
   const etcd = new EtcdServer(launchedEtcd, undefined);
@@ -120,13 +127,14 @@ export async function startKubernetes(): Promise<KubernetesServer> {
     "server.key": certificate.keyPem,
     "accounts.key": privateKey.export({ type: "sec1", format: "pem" }).toString(),
     "tokens.csv": TOKENS,
+    ...(clientCa && { "clients.crt": clientCa }),
   };
   try {
     const launched = await launchServer({
       kind: kubernetesKind,
       isLocalOnly: true,
       files,
-      command: commandOn(etcd),
+      command: commandOn(etcd, clientCa !== undefined),
       isReady: async (address) =>
         (await send(address, certificate.certificatePem, { path: "/readyz" })) === "ok",
     });
@@ -137,13 +145,14 @@ export async function startKubernetes(): Promise<KubernetesServer> {
   }
 }
 
-function commandOn(etcd: EtcdServer): LaunchPlan["command"] {
+function commandOn(etcd: EtcdServer, hasClientCa: boolean): LaunchPlan["command"] {
   return ({ host, port, filesDir }, program) => [
     ...[program, "--etcd-servers", etcd.url, "--secure-port", String(port)],
     // The reconciler of the `kubernetes` Service rejects a loopback address.
     ...["--bind-address", host, "--advertise-address", host, "--endpoint-reconciler-type", "none"],
     ...["--tls-cert-file", `${filesDir}/server.crt`],
     ...["--tls-private-key-file", `${filesDir}/server.key`],
+    ...(hasClientCa ? ["--client-ca-file", `${filesDir}/clients.crt`] : []),
     ...["--token-auth-file", `${filesDir}/tokens.csv`, "--authorization-mode", "RBAC"],
     ...["--service-account-key-file", `${filesDir}/accounts.key`],
     ...["--service-account-signing-key-file", `${filesDir}/accounts.key`],

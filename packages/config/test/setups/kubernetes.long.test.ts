@@ -1,11 +1,12 @@
 import { type KubernetesServer, startKubernetes } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { doctorOf, expectAdvice, expectSuccess, schemaOf } from "./advice.ts";
-import { TRUST, writeFile } from "./certificates.ts";
+import { FILES, NAME_CERTIFICATE, TRUST, writeFile } from "./certificates.ts";
 import { rowsOf, testRows, testTlsRows } from "./table.ts";
 
 let api: KubernetesServer;
 const KUBECONFIG = writeFile("kubeconfig", "");
+const CERTIFIED = { "client-certificate": FILES["CA"], "client-key": FILES["KEY"] };
 
 async function applyRole(namespace: string): Promise<void> {
   const path = `/apis/rbac.authorization.k8s.io/v1/namespaces/${namespace}/roles`;
@@ -19,10 +20,13 @@ async function createNamespace(name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  api = await startKubernetes();
+  api = await startKubernetes({ clientCa: TRUST.ca });
   writeFile("kubeconfig", api.kubeconfig({ token: "locker" }));
   await createNamespace("locks");
   await applyRole("locks");
+  // The user of a client certificate is its common name.
+  await api.bindRole("locks", "holdfast-locks", "localhost");
+  writeFile("certified", api.kubeconfig(CERTIFIED));
 });
 
 afterAll(async () => {
@@ -53,6 +57,13 @@ describe("a private authority", () => {
   );
 });
 
+describe("a client certificate", () => {
+  testTlsRows(
+    { ...target, base: `kubernetes://locks?kubeconfig=${writeFile("certified", "")}` },
+    rowsOf("encrypted", "server=https://127.0.0.1:<PORT> server=https://localhost:<PORT>"),
+  );
+});
+
 describe("advice", () => {
   function urlWith(cluster: object, user: object = { token: "locker" }): string {
     const config = JSON.parse(api.kubeconfig(user));
@@ -69,6 +80,26 @@ describe("advice", () => {
     await expectAdvice(urlWith(trust, {}), "set a token");
     await expectSuccess(urlWith(trust));
     expect(await doctorOf(urlWith(trust))).toBe("");
+  });
+
+  test("a client certificate or an exec plugin replaces missing or wrong credentials", async () => {
+    const urlAs = (user: object): string =>
+      urlWith({ "certificate-authority-data": btoa(api.ca) }, user);
+    const otherKey = { "client-key": writeFile("other.key", NAME_CERTIFICATE.keyPem) };
+    const otherCertificate = {
+      "client-certificate": writeFile("other.pem", NAME_CERTIFICATE.certificatePem),
+    };
+    await expectAdvice(urlAs({}), "a client certificate or an exec plugin in the kubeconfig");
+    await expectAdvice(
+      urlAs({ ...CERTIFIED, ...otherKey }),
+      /client-certificate and client-key must be .* in PEM files/,
+    );
+    await expectAdvice(urlAs({ ...otherCertificate, ...otherKey }), "check the kubeconfig");
+    await expectSuccess(urlAs(CERTIFIED));
+
+    const exec = { command: "echo", args: ['{"status":{"token":"locker"}}'] };
+    await expectAdvice(urlAs({ exec: { ...exec, command: "/missing" } }), "check the exec plugin");
+    await expectSuccess(urlAs({ exec }));
   });
 
   test("the Role that holdfast schema prints is enough", async () => {
