@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, Socket } from "node:net";
-import { createLocks, systemClock } from "@holdfast/core";
+import { createLocks, systemClock, systemRandom } from "@holdfast/core";
 import { type ServerAddress, startEtcd, until } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -79,6 +79,38 @@ describe.each([
     // The gateway can accept a connection before it reads the end of the one that was replaced.
     expect(gateway.state.peakCount).toBeLessThanOrEqual(2 + 1);
     await locks.close({ timeoutMs: 100 });
+    await expect.poll(() => gateway.open.size, POLL).toBe(0);
+  });
+
+  test("G-15 an overdue renewal gets past an unanswered handshake", async () => {
+    const gateway = await startGateway(server);
+    const provider = etcd({
+      hosts: `${server.trust ? "https" : "http"}://127.0.0.1:${gateway.port}`,
+      prefix: `${title} handshake`,
+      // No timeout replaces a connection during this test.
+      commandTimeoutMs: 60_000,
+      ...credentials,
+    });
+    const claim = { name: "held", holderId: systemRandom.holderId(), ttlMs: 60_000 };
+    await provider.tryAcquire({ ...claim, mode: "exclusive", renewable: true });
+    let isRenewed = false;
+    const renew = async (): Promise<void> => {
+      const [outcome] = await provider.renew([{ ...claim, isOverdue: true }]);
+      isRenewed ||= outcome?.status === "renewed";
+    };
+    await renew();
+    isRenewed = false;
+    gateway.stall();
+    await until("a handshake has stalled", () => {
+      if (gateway.state.acceptedCount === 1) void renew();
+      return gateway.state.acceptedCount > 1;
+    });
+    gateway.state.isStalled = false;
+    await until("the lock is renewed", () => {
+      void renew();
+      return isRenewed;
+    });
+    await provider[Symbol.asyncDispose]();
     await expect.poll(() => gateway.open.size, POLL).toBe(0);
   });
 });

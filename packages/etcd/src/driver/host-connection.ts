@@ -9,8 +9,13 @@ import { CONNECTING, type HostChannels, hasChannelIn, READY } from "./channel-st
 
 /** TCP keepalive stops a NAT gateway from silently dropping an idle connection. */
 const KEEP_ALIVE_DELAY_MS = 30_000;
+/** The maximum number of spares that compete with one unanswered handshake, and the least time between handshakes. */
+const SPARE_COUNT_MAX = 2;
+const SPARE_INTERVAL_MS = 500;
 
 interface AuthService {
+  waitForReady(deadline: number, done: (error?: Error) => void): void;
+  close(): void;
   authenticate(
     request: { name: string; password: string },
     options: CallOptions,
@@ -109,7 +114,7 @@ class Connection {
 
 /**
  * Decides when a provider-owned client replaces the connection to its host. At most two connections exist: the current
- * one, and its predecessor while calls on it finish.
+ * one, and its predecessor while calls on it finish. A spare can compete with the handshake that follows an overdue renewal.
  *
  * After a failed call, the driver closes its channels and leaves the connection to grpc-js, which is not enough:
  *
@@ -132,6 +137,9 @@ class HostConnection {
   #replacedAtMs: number = Number.NEGATIVE_INFINITY;
   #current: Connection;
   #previous: Connection | undefined;
+  #spareCountLeft = 0;
+  #nextSpareAtMs = 0;
+  #closeSpare: (() => void) | undefined;
 
   constructor(host: Host, timing: Timing) {
     this.#host = host;
@@ -156,7 +164,44 @@ class HostConnection {
 
   onSilence(sinceMs: number): void {
     const wasOpen = this.#openAtMs !== undefined && this.#openAtMs <= sinceMs;
-    if (wasOpen && !this.#wasJustReplaced) this.#replace();
+    const nowMs = this.#clock.monotonicMs();
+    if (wasOpen && !this.#wasJustReplaced) {
+      this.#replace();
+      // Connecting before the timeout can be too early for an outage that the lease would otherwise outlast.
+      if (nowMs - sinceMs < this.#commandTimeoutMs) this.#spareCountLeft = SPARE_COUNT_MAX;
+    } else if (this.#spareCountLeft > 0 && nowMs >= this.#nextSpareAtMs && this.#isIn(CONNECTING)) {
+      this.#spareCountLeft -= 1;
+      this.#openSpare();
+    } else return;
+    this.#nextSpareAtMs = nowMs + SPARE_INTERVAL_MS;
+  }
+
+  /** Opens a connection that takes over only if it is ready first, because the current handshake may only be slow. */
+  #openSpare(): void {
+    this.#dropSpare();
+    const host = this.#host;
+    const inUse = channelsOf(host);
+    const connection = this.#prepare();
+    const service = Object.assign(host, { cachedServices: {} }).getServiceClient("Auth");
+    const spare = channelsOf(host);
+    Object.assign(host, inUse);
+    this.#closeSpare = () => {
+      connection.destroy();
+      cancelLater(() => service.close());
+    };
+    service.waitForReady(Number.POSITIVE_INFINITY, (error) => {
+      if (connection.isDestroyed) return;
+      if (error !== undefined || this.#isIn(READY)) return this.#dropSpare();
+      this.#closeSpare = undefined;
+      this.#replace();
+      Object.assign(host, spare);
+      this.#current = connection;
+    });
+  }
+
+  #dropSpare(): void {
+    this.#closeSpare?.();
+    this.#closeSpare = undefined;
   }
 
   get #wasJustReplaced(): boolean {
@@ -181,6 +226,8 @@ class HostConnection {
   #startTimer(): void {
     const onEnd = (): void => {
       this.#isRecent = false;
+      this.#spareCountLeft = 0;
+      this.#dropSpare();
       if (this.#isIn(CONNECTING)) this.#replace();
     };
     this.#timer?.cancel();
@@ -192,6 +239,8 @@ class HostConnection {
   #replace(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
+    this.#spareCountLeft = 0;
+    this.#dropSpare();
     this.#replacedAtMs = this.#clock.monotonicMs();
     if (this.#isIn(READY)) {
       this.#previous?.destroy();
@@ -235,6 +284,11 @@ class HostConnection {
     };
     return connection;
   }
+}
+
+/** The members of a host that tie its channels to one connection. */
+function channelsOf({ cachedServices, channelCredentials, channelOptions }: Host): Partial<Host> {
+  return { cachedServices, channelCredentials, channelOptions };
 }
 
 /** grpc-js sends an IP address as the TLS server name, which Node.js 25 and later reject. The certificate is checked against `host`. */
