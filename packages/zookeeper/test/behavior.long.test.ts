@@ -1,6 +1,7 @@
 import { startFaultProxy, startZookeeper, until } from "@holdfast/test-servers";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { Session } from "../src/driver/session.ts";
+import { SharedRetries } from "../src/driver/shared-retries.ts";
 import { settingsOf } from "../src/zookeeper-options.ts";
 import { childrenOf, hostOf, withConnection } from "./clients.ts";
 
@@ -8,7 +9,8 @@ const server = await startZookeeper({ config: { tickTime: 2_000, maxSessionTimeo
 afterAll(() => server.stop());
 
 function sessionAt(hosts: string, timeoutMs: number): Session {
-  const session = new Session(settingsOf({ hosts }), timeoutMs);
+  const settings = settingsOf({ hosts });
+  const session = new Session(settings, timeoutMs, new SharedRetries(settings));
   onTestFinished(() => session.close());
   return session;
 }
