@@ -141,9 +141,7 @@ class Stage {
     one.released = "pending";
     const { name, holderId } = one;
     const claim = { name, holderId, ttlMs: TTL_MS, inDoubt: false };
-    void this.#provider.release(claim).then((outcome) => {
-      one.released = outcome;
-    });
+    void settleRelease(one, this.#provider.release(claim));
   }
 }
 
@@ -153,6 +151,16 @@ async function settle(one: Call, pending: PromiseLike<Grant | Refusal> | Grant |
   } catch (error) {
     if (!LockError.is(error)) throw error;
     one.result = error;
+  }
+}
+
+/** A provider rejects a release only if the release certainly did not run. */
+async function settleRelease(one: Call, pending: Promise<string>): Promise<void> {
+  try {
+    one.released = await pending;
+  } catch (error) {
+    expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
+    one.released = "not-applied";
   }
 }
 
@@ -170,11 +178,7 @@ function problemOf(one: Call, stage: Stage): string | undefined {
   const { result, released, holderId } = one;
   if (result === undefined || released === "pending") return `${holderId} got no result`;
   const isHeld = stage.isHeldBy(one);
-  if (isGrant(result)) {
-    return released === "released" && isHeld
-      ? `${holderId} still holds the lock that it released`
-      : undefined;
-  }
+  if (isGrant(result)) return releaseProblemOf(one, isHeld);
   if ("granted" in result) return isHeld ? `${holderId} holds the lock but was refused` : undefined;
   if (result.outcome !== "not-applied") return undefined;
   if (isHeld) return `${holderId} holds the lock but got not-applied`;
@@ -182,6 +186,12 @@ function problemOf(one: Call, stage: Stage): string | undefined {
   return result.code === "ABORTED" && wasSent
     ? `${holderId} was sent although it was aborted as not-applied`
     : undefined;
+}
+
+function releaseProblemOf({ released, holderId }: Call, isHeld: boolean): string | undefined {
+  if (released === "released" && isHeld) return `${holderId} still holds the lock that it released`;
+  if (released === "not-applied" && !isHeld) return `${holderId} was released but got not-applied`;
+  return undefined;
 }
 
 test("G-06 each batched call gets its own outcome despite aborts, disconnects and lost replies", async () => {

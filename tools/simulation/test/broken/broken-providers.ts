@@ -125,7 +125,9 @@ export const brokenProviders: readonly BrokenVariant[] = [
     () => (provider) =>
       delegate(provider, {
         release: async (request): Promise<"released"> => {
-          void provider.clock?.setTimer(20, () => void provider.release(request), { ref: false });
+          // A release that could not be sent rejects, and no caller is left to handle the error.
+          const send = () => void Promise.resolve(provider.release(request)).catch(() => {});
+          void provider.clock?.setTimer(20, send, { ref: false });
           return "released";
         },
       }),
