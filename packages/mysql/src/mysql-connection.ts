@@ -51,6 +51,8 @@ export class MysqlConnection implements StoreConnection {
   }
 
   async read(names: readonly string[], isAfterWrite: boolean): Promise<readonly Row[]> {
+    // A replica may lag, and it lets an administrator run `FOR UPDATE`.
+    if (isAfterWrite && !writableClients.has(this.#client)) await this.#checkWritable();
     const rows = await this.#query(this.#statements.read(names, isAfterWrite));
     return rows.map(({ name = "", format, body = "", now }) => ({
       name,
