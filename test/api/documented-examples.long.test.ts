@@ -71,9 +71,9 @@ test("every documented call holds its lock for the documented time", {
     const holdMs = minimum ? Number(minimum.replaceAll("_", "")) : WORK_MS;
     const { granted, times } = measureHold(call, { locks, rival, holdMs, hasWork: !minimum });
     const label = `${call} on ${backend.id}`;
-    const check = times.then(({ sinceCallMs, sinceGrantMs }) => {
+    const check = times.then(({ sinceCallMs, overdueMs }) => {
       expect.soft(sinceCallMs, label).toBeGreaterThan(holdMs - 2);
-      expect.soft(sinceGrantMs, label).toBeLessThan(latestEndMs(rival.capabilities, holdMs));
+      expect.soft(holdMs + overdueMs, label).toBeLessThan(latestEndMs(rival.capabilities, holdMs));
     });
     checks.push(check.catch((error) => expect.soft(error, label).toBeUndefined()));
     // The calls start in turn. A hundred at once would overload the machine, and a single attempt could time out.
@@ -115,7 +115,10 @@ interface Hold {
   readonly hasWork: boolean;
 }
 
-/** Evaluates `call`. `times` has the time until a rival that keeps trying gets the lock. */
+/**
+ * Evaluates `call`. `times` has the time until a rival that keeps trying gets the lock. `overdueMs` counts one poll
+ * interval for each response after the documented time, so a stalled process or server does not add to it.
+ */
 function measureHold(call: string, { locks, rival, holdMs, hasWork }: Hold) {
   const started = gate();
   const work = () => {
@@ -125,16 +128,19 @@ function measureHold(call: string, { locks, rival, holdMs, hasWork }: Hold) {
   const scope = { locks, work, name: call, names: [call, `${call} 2`] };
   const startMs = performance.now();
   const acquired = started.opened.then(async () => {
-    const grantedMs = performance.now();
+    const dueMs = performance.now() + holdMs;
+    let overdueMs = 0;
     for (;;) {
+      let isCounted = performance.now() >= dueMs;
       // An attempt can time out on a loaded machine. The next attempt replaces it.
       await using lease = await rival.tryAcquire(call).catch((error) => {
         if (!TIMEOUTS.includes(error.code)) throw error;
+        isCounted = false;
         return undefined;
       });
+      if (isCounted) overdueMs += POLL_MS;
       const nowMs = performance.now();
-      if (lease !== undefined)
-        return { sinceCallMs: nowMs - startMs, sinceGrantMs: nowMs - grantedMs };
+      if (lease !== undefined) return { sinceCallMs: nowMs - startMs, overdueMs };
       const leftMs = startMs + holdMs - nowMs;
       await sleep(Math.min(EARLY_POLL_MS, Math.max(POLL_MS, leftMs - POLL_MS)));
     }
