@@ -1,5 +1,12 @@
 import { type RunnerTask, type RunnerTestCase, type RunnerTestSuite, TestRunner } from "vitest";
 
+declare module "vitest" {
+  interface TaskMeta {
+    /** Why a test, or the tests of a suite, did not run. */
+    notRun?: string;
+  }
+}
+
 /** The prefix of the error that `@holdfast/test-servers` throws for a missing server or browser. */
 const NO_SERVER = /^NO (?<kind>[A-Z]+(?: SERVER)?):/;
 
@@ -38,6 +45,9 @@ function missingServer(task: RunnerTask): string | undefined {
 }
 
 function markNotRun(task: RunnerTask, kind: string): void {
+  const note = `not run: no ${kind}`;
   // Vitest sets `note` on skipped results, but its types omit the field.
-  task.result = Object.assign({ state: "skip" } as const, { note: `not run: no ${kind}` });
+  task.result = Object.assign({ state: "skip" } as const, { note });
+  // The tests of a suite whose hook failed were already reported without a note, so the reporter reads it here.
+  task.meta.notRun = note;
 }

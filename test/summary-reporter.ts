@@ -62,15 +62,17 @@ function testOutcomes(module: TestModule): TestOutcome[] {
 
 function toTestEnd(test: TestCase): TestOutcome {
   const titles = [test.name];
+  let suiteNote = test.module.meta().notRun;
   for (let parent = test.parent; parent.type === "suite"; parent = parent.parent) {
     titles.unshift(parent.name);
+    suiteNote ??= parent.meta().notRun;
   }
   const result = test.result();
   return {
     file: fileOf(test.module),
     titles,
     state: result.state === "pending" ? "failed" : result.state,
-    note: result.state === "skipped" ? (result.note ?? reasonOf(titles)) : undefined,
+    note: result.state === "skipped" ? (result.note ?? suiteNote ?? reasonOf(titles)) : undefined,
   };
 }
 
