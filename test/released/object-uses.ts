@@ -39,5 +39,6 @@ export const ENTRIES = {
   assertions: "Assertions on leases, sets, grants and signals work",
   signalMock: "`signal.throwIfAborted` can be mocked again",
   logging: "A logged lease respects redaction and includes the fields that a program added",
+  depth: "Logs obey the depth limit, so a nested set shows `[Object]`",
   adopt: "`tickets.map` accepts a bound `locks.adopt` again",
 };

@@ -61,6 +61,11 @@ const DIFFERENCES: readonly Difference[] = [
       ...ofLeases({ "mock assertValid, and log": 0 }),
     },
   },
+  {
+    from: ["4ad05b12"],
+    entry: ENTRIES.depth,
+    now: ofHolders({ "log below the depth limit": false }),
+  },
   { from: ["4ad05b12"], entry: ENTRIES.adopt, now: { "pass adopt to map": ["a"] } },
 ];
 

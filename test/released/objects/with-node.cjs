@@ -67,6 +67,7 @@ const ofHolders = {
   "pass the signal on": ({ signal }) => sleep(0, AbortSignal.any([signal]).aborted, { signal }),
   "log the name": (held) => isLogged(held, "secret"),
   "log an added field": (held) => isLogged(Object.assign(held, { requestId: "r-1" }), "r-1"),
+  "log below the depth limit": (held) => inspect({ held }, { depth: 0 }).includes("secret"),
   "log a proxy": (held) => isLogged(new Proxy(held, {}), "secret"),
   "log a binding proxy": (held) => isLogged(bindingProxy(held), "secret"),
   "log a spread": (held) => isLogged({ ...held }, "secret"),
