@@ -22,6 +22,11 @@ export interface Difference {
   readonly now: Observations;
 }
 
+/** A call that some releases lack. Its observations are compared only with the other releases. */
+export interface Addition extends Omit<Difference, "now"> {
+  readonly titles: RegExp;
+}
+
 /**
  * Defines a test for each compared release: `observe` must return the same on that release and on the current build,
  * except for `differences`. `HOLDFAST_CANDIDATE=4ad05b12` puts that release in the place of the current build.
@@ -29,20 +34,27 @@ export interface Difference {
  */
 export function compareWithReleases(
   observe: (version: Version) => Promise<Observations>,
-  differences: readonly Difference[],
+  differences: readonly (Difference | Addition)[],
   releases = Object.keys(COMPARED) as readonly ComparedRelease[],
 ): void {
   let candidate: Promise<Observations> | undefined;
   test.each(releases)("the current build differs from %s only as documented", async (release) => {
     candidate ??= observe(candidateVersion());
     const current = await candidate;
-    const listed = differences.filter(({ from }) => from.includes(release));
+    const listed = differences
+      .filter(({ from }) => from.includes(release))
+      .map((each) => ("titles" in each ? differenceOf(each, current) : each));
     const released = await observe(release);
     expect(Object.keys(released), "the observations").not.toEqual([]);
     expect(current).toStrictEqual(Object.assign({}, released, ...listed.map(({ now }) => now)));
     expect(staleTitles(listed, released), "listed, but not different").toEqual([]);
     expect(missingEntries(listed, release), "listed, but not documented").toEqual([]);
   });
+}
+
+function differenceOf({ from, entry, titles }: Addition, current: Observations): Difference {
+  const added = Object.entries(current).filter(([title]) => titles.test(title));
+  return { from, entry, now: Object.fromEntries(added) };
 }
 
 function candidateVersion(): Version {

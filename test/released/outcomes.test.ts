@@ -10,17 +10,30 @@ import {
 } from "../../tools/backends/dist/index.js";
 import { type PostgresServer, startPostgres, until } from "../../tools/test-servers/dist/index.js";
 import { BACKENDS } from "./backends.ts";
-import { compareWithReleases, type Difference, type Observations } from "./comparison.ts";
-import { Installations, type Version } from "./installations.ts";
 import {
+  type Addition,
+  compareWithReleases,
+  type Difference,
+  type Observations,
+} from "./comparison.ts";
+import { Installations, type Version } from "./installations.ts";
+import { ENTRIES } from "./object-uses.ts";
+import {
+  type Calls,
+  type Client,
   connect,
   granted,
   HEALTHY_CALLS,
   load,
   observeCalls,
   outcomeOf,
+  prepareLeaseCalls,
+  prepareTakeoverCalls,
   SINGLE_CALLS,
+  SINGLE_TRANSACTION_CALLS,
+  UNRENEWED,
   WAITING_CALLS,
+  WAITING_TRANSACTION_CALLS,
 } from "./outcome-calls.ts";
 import { longestWait, PROCESS_COUNT, realTurns } from "./turns.ts";
 
@@ -30,7 +43,6 @@ const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
 const IDS = isLong ? BACKENDS.filter((id) => id !== "quorum") : SHORT;
 const NEVER_READ_ONLY = ["file", "zookeeper"];
 const VERSIONS: readonly Version[] = ["current", "72e5be69", "4ad05b12"];
-const CALLS = { ...SINGLE_CALLS, ...WAITING_CALLS };
 
 /** Timeouts that suit a loaded machine, for the backends that have no `commandTimeoutMs`. */
 const URL_OPTIONS: Readonly<Record<string, Record<string, number>>> = {
@@ -53,9 +65,19 @@ const TURN_MS: Readonly<Record<string, number>> = {
 const installations = new Installations();
 afterAll(() => installations.remove());
 
+const ping = ({ locks }: Client) => locks.ping();
+
 const LONG_NAME = "n".repeat(256);
 const UNAVAILABLE = "rejects with BACKEND_UNAVAILABLE";
 
+const ADDITIONS: readonly Addition[] = [
+  { from: ["72e5be69"], entry: ENTRIES.owned, titles: /^owned / },
+  {
+    from: ["72e5be69"],
+    entry: "`tryWithTransactionLock` runs its callback only if the lock is free",
+    titles: /^tryWithTransactionLock/,
+  },
+];
 const LONG_NAMES: Difference = {
   from: ["72e5be69"],
   entry: "A lock name can have up to 4,096 bytes",
@@ -71,7 +93,7 @@ const STALE_REFUSALS: Difference = {
   entry: "a single attempt on a lagging standby or a read-only server rejects again",
   now: Object.fromEntries(
     Object.keys(SINGLE_CALLS)
-      .filter((title) => title !== "inspect" && title !== "list")
+      .filter((title) => !["inspect", "list", "owned extend", "owned release"].includes(title))
       .map((title) => [`${title} on a held lock`, UNAVAILABLE]),
   ),
 };
@@ -86,25 +108,48 @@ async function observeNames(locks: LockManager): Promise<Observations> {
 describe.each(IDS)("%s", (id) => {
   const fixture = fixtureOf(id);
   let deployment: Deployment;
-  const opened: LockManager[] = [];
+  const opened: Client[] = [];
   const staleRefusals = ["postgres-table", "dynamodb"].includes(id) ? [STALE_REFUSALS] : [];
+  const singleCalls = { ...SINGLE_CALLS, ...(id === "postgres" && SINGLE_TRANSACTION_CALLS) };
+  const waitingCalls = { ...WAITING_CALLS, ...(id === "postgres" && WAITING_TRANSACTION_CALLS) };
+  const calls = { ...singleCalls, ...waitingCalls };
 
-  async function open(version: Version, url = deployment.url): Promise<LockManager> {
+  async function open(version: Version, url = deployment.url): Promise<Client> {
     const options = URL_OPTIONS[id] ?? { commandTimeoutMs: 10_000 };
-    const locks = await connect(installations, version, withOptions(url, options));
-    opened.push(locks);
-    return locks;
+    const client = await connect(installations, version, withOptions(url, options));
+    opened.push(client);
+    return client;
   }
 
   /** Returns a client that has used the backend. */
-  async function openWarm(version: Version, url?: string): Promise<LockManager> {
-    const locks = await open(version, url);
-    await locks.using(randomUUID(), () => {}, { unavailableMs: 50_000 });
-    return locks;
+  async function openWarm(version: Version, url?: string): Promise<Client> {
+    const client = await open(version, url);
+    await client.locks.using(randomUUID(), () => {}, { unavailableMs: 50_000 });
+    return client;
   }
 
   async function closeAll(): Promise<void> {
-    await Promise.all(opened.splice(0).map((locks) => locks.close({ timeoutMs: 0 })));
+    await Promise.all(opened.splice(0).map(({ locks }) => locks.close({ timeoutMs: 0 })));
+  }
+
+  /** Takes locks with each version while the backend is healthy, and returns the calls on those locks. */
+  async function prepareEach(
+    prepare: (holder: Client) => Promise<Calls>,
+    url = deployment.url,
+  ): Promise<(version: Version) => Calls> {
+    // Only etcd confirms a release while it is read-only. Elsewhere, a holder would repeat it for five seconds.
+    const holderUrl = id === "etcd" ? url : withOptions(url, { releaseTimeoutMs: 300 });
+    const prepared = new Map<Version, Calls>();
+    for (const version of VERSIONS) {
+      prepared.set(version, await prepare(await openWarm(version, holderUrl)));
+    }
+    return (version) => prepared.get(version) as Calls;
+  }
+
+  /** On `postgres()`, a fault ends the holder's session. A call that preceded the loss would have another outcome. */
+  async function prepareHolderCalls(holder: Client): Promise<Calls> {
+    const ofLeases = await prepareLeaseCalls(holder, id === "postgres");
+    return { ...ofLeases, ...(await prepareTakeoverCalls(holder)) };
   }
 
   beforeAll(async () => {
@@ -116,20 +161,15 @@ describe.each(IDS)("%s", (id) => {
     afterAll(closeAll);
     compareWithReleases(
       async (version) => {
-        const locks = await openWarm(version);
-        const calls = await observeCalls(locks, { ...CALLS, ...HEALTHY_CALLS });
-        const lease = await locks.acquire(randomUUID());
-        const renew = await outcomeOf(lease.renew().then((validMs) => validMs > 0));
-        const ping = await outcomeOf(locks.ping());
+        const client = await openWarm(version);
         return {
-          ...calls,
-          ...(await observeNames(locks)),
-          renew,
-          release: await lease.release(),
-          ping,
+          ...(await observeCalls(client, { ...calls, ...HEALTHY_CALLS, ping })),
+          ...(await observeNames(client.locks)),
+          whenIdle: await client.locks.whenIdle(),
+          close: await client.locks.close(),
         };
       },
-      [LONG_NAMES],
+      [...ADDITIONS, LONG_NAMES],
     );
   });
 
@@ -139,7 +179,7 @@ describe.each(IDS)("%s", (id) => {
       compareWithReleases(
         async (version) => {
           const url = withOptions(deployment.url, SHARED_KEYS[id] ?? {});
-          return await observeNames(await openWarm(version, url));
+          return await observeNames((await openWarm(version, url)).locks);
         },
         [LONG_SHARED_NAMES],
       );
@@ -167,7 +207,7 @@ describe.each(IDS)("%s", (id) => {
       afterEach(closeAll);
       const observe = async (version: Version) => {
         const clients = await Promise.all(
-          Array.from({ length: PROCESS_COUNT }, () => openWarm(version)),
+          Array.from({ length: PROCESS_COUNT }, async () => (await openWarm(version)).locks),
         );
         return { "the longest wait": await longestWait(clients, realTurns(holdMs)) };
       };
@@ -179,47 +219,55 @@ describe.each(IDS)("%s", (id) => {
   describe("a held lock", () => {
     afterAll(closeAll);
     compareWithReleases(async (version) => {
-      const [locks, holder] = [await openWarm(version), await openWarm(version)];
-      const hold = () => holder.acquire(randomUUID());
-      const single = await observeCalls(locks, SINGLE_CALLS, {
+      const [client, holder] = [await openWarm(version), await openWarm(version)];
+      const { locks } = client;
+      const hold = () => holder.locks.acquire(randomUUID());
+      const single = await observeCalls(client, singleCalls, {
         nameFor: async () => (await hold()).name,
       });
       const waiting: Record<string, unknown> = {};
-      for (const [title, call] of Object.entries(WAITING_CALLS)) {
+      for (const [title, call] of Object.entries(waitingCalls)) {
         const lease = await hold();
-        const outcome = outcomeOf(call(locks, lease.name));
+        const outcome = outcomeOf(call(client, lease.name));
         await locks.inspect(lease.name);
         await lease.release();
         waiting[`${title} until the release`] = await outcome;
       }
-      const broken = holder.using(randomUUID(), ({ name }) =>
-        locks.breakLock(name, { any: true, force: true }),
-      );
-      return { ...single, ...waiting, breakLock: await broken.catch(({ result }) => result) };
-    }, []);
+      // A forced break on `postgres()` ends the session, and with it the holder's other leases.
+      const ofLeases = await observeCalls(client, await prepareLeaseCalls(holder));
+      const ofTakeovers = await observeCalls(client, await prepareTakeoverCalls(holder));
+      return { ...single, ...waiting, ...ofLeases, ...ofTakeovers };
+    }, ADDITIONS);
   });
 
-  /** Observes each call on a free lock, and each single attempt on a lock that {@link holdAll} has taken. */
-  async function observeBoth(version: Version, url?: string): Promise<Observations> {
+  /** Observes each call on a free lock, each single attempt on a lock that {@link holdAll} has taken, and `prepared`. */
+  async function observeAll(
+    version: Version,
+    prepared: Calls,
+    url?: string,
+  ): Promise<Observations> {
     const onHeld = { nameFor: (title: string) => title, suffix: " on a held lock" };
-    const [free, held] = await Promise.all([
-      observeCalls(await open(version, url), CALLS),
-      observeCalls(() => open(version, url), SINGLE_CALLS, onHeld),
+    const parts = await Promise.all([
+      observeCalls(await open(version, url), { ...calls, ping }),
+      observeCalls(() => open(version, url), singleCalls, onHeld),
+      observeCalls(() => open(version, url), prepared),
     ]);
-    return { ...free, ...held };
+    return Object.assign({}, ...parts);
   }
 
   async function holdAll(url?: string): Promise<AsyncDisposable> {
     const holder = await openWarm("current", url);
-    return await holder.acquireAll(Object.keys(SINGLE_CALLS), { renew: false, ttlMs: 600_000 });
+    return await holder.locks.acquireAll(Object.keys(singleCalls), UNRENEWED);
   }
 
   if (id.startsWith("postgres")) {
     describe("a standby that has not replayed the releases", () => {
       let standby: PostgresServer;
+      let prepared: (version: Version) => Calls;
       beforeAll(async () => {
         const primary = deployment.servers[0] as PostgresServer;
         const held = await holdAll();
+        prepared = await prepareEach(prepareTakeoverCalls);
         const [row] = await primary.query("SHOW max_connections");
         const settings = { max_connections: String(row?.["max_connections"]) };
         standby = await startPostgres({ standbyOf: primary, settings });
@@ -230,8 +278,9 @@ describe.each(IDS)("%s", (id) => {
       });
       afterAll(() => closeAll().finally(() => standby?.stop()));
       compareWithReleases(
-        (version) => observeBoth(version, standby.url.replace(/^\w+/, id.replace("-", "+"))),
-        staleRefusals,
+        (version) =>
+          observeAll(version, prepared(version), standby.url.replace(/^\w+/, id.replace("-", "+"))),
+        [...ADDITIONS, ...staleRefusals],
       );
     });
   }
@@ -239,39 +288,48 @@ describe.each(IDS)("%s", (id) => {
   if (!NEVER_READ_ONLY.includes(id)) {
     describe("a read-only server", () => {
       let outage: Exclude<Awaited<ReturnType<OutageProfile["prepare"]>>, string>;
+      let holderCalls: (version: Version) => Calls;
       beforeAll(async () => {
         const prepared = await fixture.outages?.prepare("read-only", deployment);
         if (typeof prepared !== "object") throw new Error(`${id} cannot be read-only: ${prepared}`);
         outage = prepared;
         await holdAll(outage.url);
+        holderCalls = await prepareEach(prepareHolderCalls, outage.url);
         await outage.begin();
       });
       afterAll(async () => {
         await outage?.end();
         await closeAll();
       });
-      compareWithReleases((version) => observeBoth(version, outage.url), staleRefusals);
+      compareWithReleases(
+        (version) => observeAll(version, holderCalls(version), outage.url),
+        [...ADDITIONS, ...staleRefusals],
+      );
     });
   }
 
   if (id !== "file") {
     describe("an outage", () => {
-      const running = new Map<Version, LockManager>();
+      // MongoDB's driver waits this long for a server, for a few calls at a time.
+      const url = () =>
+        withOptions(deployment.url, id === "mongodb" ? { connectTimeoutMs: 1_000 } : {});
+      const running = new Map<Version, Client>();
+      let holderCalls: (version: Version) => Calls;
       beforeAll(async () => {
-        for (const version of VERSIONS) running.set(version, await openWarm(version));
+        holderCalls = await prepareEach(prepareHolderCalls);
+        for (const version of VERSIONS) running.set(version, await openWarm(version, url()));
         await Promise.all(deployment.servers.map((server) => server.kill()));
       });
       afterAll(closeAll);
       compareWithReleases(async (version) => {
-        const ping = (locks: LockManager) => locks.ping();
         const [fresh, warm] = await Promise.all([
-          observeCalls(await open(version), { ...CALLS, ping }),
-          observeCalls(running.get(version) as LockManager, CALLS, {
+          observeCalls(await open(version, url()), { ...calls, ...holderCalls(version), ping }),
+          observeCalls(running.get(version) as Client, calls, {
             suffix: " in a running process",
           }),
         ]);
         return { ...fresh, ...warm };
-      }, []);
+      }, ADDITIONS);
     });
   }
 });
