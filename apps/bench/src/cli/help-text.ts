@@ -16,7 +16,7 @@ Selection
   --full             run every scenario at its default length
   --quick            run three short rounds of the main scenarios and strategies
   --publish          run the plan behind the manual's figures: every backend and other libraries,
-                     on loopback and with 2 ms of latency. It takes at most 17 minutes
+                     on loopback and with 2 ms of latency. It takes at most 30 minutes
   --seconds n        length of a slice: one strategy's time in one round (default: per scenario)
   --rounds n         number of rounds; each measures every strategy once (default: per scenario)
 
@@ -29,7 +29,7 @@ Servers
 
 Output
   --gate             check the performance targets, and exit with 1 if one is missed
-  --counts           with --gate, check only requests per call, code size and heap, in short rounds
+  --counts           with --gate, check only requests per call, code size and memory, in short rounds
   --json FILE        also write the results as JSON; "-" writes to standard output
   --html FILE        also write a self-contained HTML report with charts
   --from OLD         with --html, convert a saved result instead of running the benchmark
@@ -42,8 +42,8 @@ Output
 Without --url, servers are started with Docker or from local programs. Backends without a server
 are skipped; HOLDFAST_SERVERS=none skips them all. Ctrl-C stops a run and prints partial results.
 
-Exit codes: 0 success; 1 --gate failed; 64 invalid flags; 69 a --url server is unreachable, or the
-benchmark's keys could not be removed from it.
+Exit codes: 0 success; 1 --gate failed, or --publish refused the run; 64 invalid flags; 69 a --url
+server is unreachable, or the benchmark's keys could not be removed from it.
 `;
 
 const ABILITIES = Object.keys(NO_ABILITIES) as readonly (keyof Abilities)[];

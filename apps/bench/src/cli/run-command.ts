@@ -12,6 +12,7 @@ import {
   PUBLISHING_MS_MAX,
   publishingItemsOf,
 } from "../publish/publishing-plan.ts";
+import { flawsOf, flawText, nodeFlaws } from "../publish/refusal.ts";
 import { createProgress } from "../report/progress.ts";
 import type { Report } from "../report/report.ts";
 import { reportJson } from "../report/report-json.ts";
@@ -52,8 +53,8 @@ export interface RunRequest {
   readonly compareWith: Report | undefined;
 }
 
-/** A target was missed, or no target was measured. */
-const GATE_EXIT_CODE = 1;
+/** A target was missed, no target was measured, or `--publish` refused the run. */
+const FAILURE_EXIT_CODE = 1;
 /** A user's server is unreachable, or the run's keys could not be removed. EX_UNAVAILABLE in sysexits.h. */
 const UNAVAILABLE_EXIT_CODE = 69;
 
@@ -69,6 +70,9 @@ export async function runBenchmark(
 ): Promise<Report> {
   const { seconds, rounds, urls, isPublishing } = request;
   const commit = isPublishing ? currentCommit() : undefined;
+  for (const flaw of isPublishing ? nodeFlaws(process.versions.node) : []) {
+    control.progress.log(`the result will be refused: ${flaw.detail}`);
+  }
   const reportOf = (measured: Measured): Report => {
     const report = withVerdicts({ ...measured, ...(commit && { commit }) }, request);
     return isPublishing ? publishable(report) : report;
@@ -121,19 +125,34 @@ export function itemsOf(request: RunRequest): readonly PlanItem[] {
   return items.map((item) => withLatency(item, latencyMs));
 }
 
-function exitCodeOf({ gates: judged, givenServers }: Report): number {
-  if (judged !== undefined && hasGateFailed(judged)) return GATE_EXIT_CODE;
+export function exitCodeOf({ gates: judged, givenServers, refused, flags = [] }: Report): number {
+  if (judged !== undefined && hasGateFailed(judged)) return FAILURE_EXIT_CODE;
+  if (refused !== undefined && !isRehearsal(flags)) return FAILURE_EXIT_CODE;
   return givenServers === undefined || givenServers.failures.length === 0
     ? 0
     : UNAVAILABLE_EXIT_CODE;
 }
 
-/** Adds the target verdicts and the comparison to the measurements. */
-function withVerdicts(measured: Measured, request: RunRequest): Report {
+/** Whether the flags of a publishing run narrow or shorten its plan. */
+function isRehearsal(flags: readonly string[]): boolean {
+  return ["--rounds", "--seconds", "--scenarios", "--strategies"].some((one) =>
+    flags.includes(one),
+  );
+}
+
+function refusalOf(report: Report): readonly string[] {
+  const rehearsal = isRehearsal(report.flags ?? []) ? ["This run is a rehearsal."] : [];
+  return [...rehearsal, ...flawsOf(report).map(flawText)];
+}
+
+/** Adds the target verdicts, the comparison and the refusal of `--publish` to the measurements. */
+export function withVerdicts(measured: Measured, request: RunRequest): Report {
   const { quick, compareWith, flags, gate, isCountsOnly } = request;
   const report = { ...measured, notForGating: quick, flags };
+  const refused = request.isPublishing ? refusalOf(report) : [];
   return {
     ...report,
+    ...(refused.length > 0 && { refused }),
     ...(gate && { gates: isCountsOnly ? judgeCounts(measured, request) : judge(measured) }),
     ...(compareWith && {
       comparison: compareReports({ before: compareWith, after: report }),

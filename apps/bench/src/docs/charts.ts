@@ -2,6 +2,7 @@ import { html, Markup } from "@holdfast/command-line/markup";
 import { backendChart, CHART_WIDTH, chartHeight } from "../page/backend-chart.ts";
 import { findingChart, valueText } from "../page/finding-chart.ts";
 import { contention } from "../publish/workloads.ts";
+import { figureText } from "../report/figure-text.ts";
 import { bestOfEach, findingsOf } from "../report/findings.ts";
 import type { Report } from "../report/report.ts";
 import type { SideBySide } from "../report/side-by-side.ts";
@@ -18,9 +19,15 @@ const CAPTION_HEIGHT = 46;
 
 /** Draws the hand-offs per second under contention, with the best configuration of each other library. */
 export function contentionChart(report: Report): string {
-  const findings = findingsOf(contentionTopic, report).filter(
-    ({ variant }) => variant === contention.variant.title,
-  );
+  const findings = findingsOf(contentionTopic, report)
+    .filter(({ variant }) => variant === contention.variant.title)
+    .map((finding) => ({
+      ...finding,
+      candidates: finding.candidates.map((one) => ({
+        ...one,
+        figure: figureText(one.result, "switchesPerSecond"),
+      })),
+    }));
   const values = findings
     .flatMap(({ candidates }) => bestOfEach(candidates))
     .map((one) => `${one.strategy} ${valueText(one)}`);

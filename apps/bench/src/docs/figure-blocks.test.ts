@@ -6,6 +6,7 @@ import {
   distant,
   noLocalHandoff,
   oneCaller,
+  onePerProcess,
   type Workload,
 } from "../publish/workloads.ts";
 import { figureBlocks } from "./figure-blocks.ts";
@@ -59,28 +60,35 @@ test("a library wins with a lower time or a higher rate, on the same servers and
       "etcd3-lock": [200, 200],
     }),
   ];
-  const { peerWins, tally } = figureBlocks({ results });
+  const { peerWins } = figureBlocks({ results });
   expect(rowsOf(peerWins)).toEqual([
-    ["redis-ioredis: free lock", "120 µs", "verrou", "100 µs", "1.20 (1.10–1.50)"],
+    ["redis-ioredis: free lock", "120 µs", "verrou", "100 µs", "1.2 (1.1–1.5)"],
     ["etcd: contended lock", "100/s", "etcd3-lock", "200/s", "0.50"],
   ]);
-  expect(tally).toContain("faster in 2 of 5 comparisons, Holdfast in 2, and 1 showed no clear");
 });
 
-test("the README's table starts with latency, and names packages instead of strategies", () => {
+test("the README's table has a column for each library, and all acquisitions beside hand-offs", () => {
+  const contended = (strategy: string, handoffs: number, all: number): Result[] =>
+    resultsOf(onePerProcess, "switchesPerSecond", { [strategy]: [handoffs] }).map((result) => ({
+      ...result,
+      metrics: { ...result.metrics, acquisitionsPerSecond: spreadOf([all]) },
+    }));
   const results = [
-    ...resultsOf(oneCaller, "p50Us", { "redis-ioredis": [300], "node-redlock-5": [200] }),
-    ...resultsOf(distant(oneCaller), "p50Us", { "redis-ioredis": [900], "verrou-tuned": [800] }),
+    ...resultsOf(oneCaller, "p50Us", { "redis-ioredis": [250, 344, 500], "node-redlock-5": [310] }),
+    ...resultsOf(distant(oneCaller), "p50Us", { "redis-ioredis": [900], verrou: [800] }),
+    ...contended("redis-ioredis", 210, 220),
+    ...contended("verrou-tuned", 100, 430),
   ];
   expect(rowsOf(figureBlocks({ results })["headline"])).toEqual([
-    ["A free lock, 2 ms latency", "900 µs", "800 µs (verrou, tuned)"],
-    ["A free lock, loopback", "300 µs", "200 µs (redlock 5)"],
+    ["A free lock, 2 ms latency", "900 µs", "–", "–", "800 µs"],
+    ["A free lock, loopback", "300 µs", "300 µs", "–", "–"],
+    ["One lock, 4 processes × 1 caller, loopback", "210/s of 220/s", "–", "–", "100/s of 430/s"],
   ]);
 });
 
 test("a table that had time for only one round has no winner", () => {
-  const results = resultsOf(oneCaller, "p50Us", { "redis-ioredis": [100], verrou: [101] });
-  expect(figureBlocks({ results })["tally"]).toContain("Holdfast in 0, and 1 showed no clear");
+  const results = resultsOf(oneCaller, "p50Us", { "redis-ioredis": [101], verrou: [100] });
+  expect(figureBlocks({ results })["peerWins"]).toContain("No other library was clearly faster");
 });
 
 test.each([

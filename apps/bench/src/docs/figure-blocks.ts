@@ -1,4 +1,4 @@
-import { counted } from "@holdfast/command-line";
+import { HEADLINE } from "../publish/headline.ts";
 import {
   command,
   contention,
@@ -15,8 +15,7 @@ import {
   severalNames,
   type Workload,
 } from "../publish/workloads.ts";
-import { figureText } from "../report/figure-text.ts";
-import { spreadText } from "../report/format-number.ts";
+import { figureText, ratioFigureText } from "../report/figure-text.ts";
 import type { Report } from "../report/report.ts";
 import {
   contentionTable,
@@ -27,8 +26,8 @@ import {
   workloadTable,
 } from "./figure-tables.ts";
 import type { Blocks } from "./generated-blocks.ts";
-import { HEADLINE, headlineTable } from "./headline-table.ts";
-import { type Matchup, matchupsOf, winnerOf } from "./matchups.ts";
+import { headlineTable } from "./headline-table.ts";
+import { type Matchup, matchupsOf } from "./matchups.ts";
 
 const HANDOFFS = "switchesPerSecond";
 const ACQUISITIONS = "acquisitionsPerSecond";
@@ -62,7 +61,6 @@ export function figureBlocks(report: Pick<Report, "results">): Blocks {
   ]);
   return {
     headline: headlineTable(report),
-    tally: tallyText(all),
     oneCaller: freeLockTable(of("p50Us", oneCaller)),
     oneCallerDistant: freeLockTable(of("p50Us", distant(oneCaller))),
     manyCallers: freeLockTable(of("cyclesPerSecond", manyCallers)),
@@ -95,12 +93,6 @@ function sameStrategy(
   return matchups.find(({ own }) => own.strategy === strategy);
 }
 
-function tallyText(matchups: readonly Matchup[]): string {
-  const winners = matchups.flatMap((one) => winnerOf(one) ?? []);
-  const countOf = (winner: string): number => winners.filter((one) => one === winner).length;
-  return `Across all backends, another library was faster in ${countOf("peer")} of ${counted(winners.length, "comparison")}, Holdfast in ${countOf("own")}, and ${countOf("unclear")} showed no clear difference.`;
-}
-
 /** Sentinel, Cluster and the worker thread divided by one Redis server, with a column for each list of matchups. */
 function redisFormsTable(columns: readonly (readonly Matchup[])[]): string {
   const ids = columns.flat().flatMap(({ own }) => (own.ratios[HEADLINE] ? [own.strategy] : []));
@@ -109,7 +101,7 @@ function redisFormsTable(columns: readonly (readonly Matchup[])[]): string {
     ...columns.map((matchups) => {
       const matchup = matchups.find(({ own }) => own.strategy === id);
       const ratio = matchup?.own.ratios[HEADLINE]?.[matchup.metric];
-      return ratio === undefined ? "–" : spreadText(ratio, "ratio");
+      return ratio === undefined ? "–" : ratioFigureText(ratio);
     }),
   ]);
   const head = ["Free lock, time", "64 free locks, rate", "One caller per process, rate"];

@@ -1,8 +1,7 @@
 import { markdownTable } from "@holdfast/command-line";
 import type { Result } from "../method/outcome.ts";
-import { figureText } from "../report/figure-text.ts";
+import { figureText, ratioFigureText } from "../report/figure-text.ts";
 import { isTooShort } from "../report/findings.ts";
-import { spreadText } from "../report/format-number.ts";
 import { type Matchup, ratioOf, winnerOf } from "./matchups.ts";
 
 const NONE = "–";
@@ -82,5 +81,5 @@ function ratioText(matchup: Matchup, other: Result | undefined): string {
   // The ratio would come only from the few rounds in which the other side made progress.
   if (other?.metrics[matchup.metric]?.median === 0) return NONE;
   const ratio = ratioOf(matchup, other);
-  return ratio === undefined ? NONE : spreadText(ratio, "ratio");
+  return ratio === undefined ? NONE : ratioFigureText(ratio);
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { readReport } from "../compare/read-report.ts";
+import type { Report } from "../report/report.ts";
 import { sideBySide } from "../report/side-by-side.ts";
 import { backendBlocks } from "./backend-blocks.ts";
 import { backendsChart, contentionChart } from "./charts.ts";
@@ -10,6 +11,7 @@ import { withBlocks } from "./generated-blocks.ts";
 import { measuredText, sourceText } from "./source-text.ts";
 
 const ROOT: URL = new URL("../../../../", import.meta.url);
+const RESULT = `docs/benchmarks/${FIGURES_FILE}`;
 
 /** A path from the repository root, and its expected contents. */
 export interface GeneratedFile {
@@ -17,13 +19,18 @@ export interface GeneratedFile {
   readonly text: string;
 }
 
-/** The charts and the pages that are generated from the committed result. */
-export function generatedFiles(): readonly GeneratedFile[] {
-  const result = `docs/benchmarks/${FIGURES_FILE}`;
-  const report = readReport(fileURLToPath(new URL(result, ROOT)));
+/** The charts and the pages that are generated from the committed result. Throws if `--publish` refused it. */
+export function generatedFiles(
+  report: Report = readReport(fileURLToPath(new URL(RESULT, ROOT))),
+): readonly GeneratedFile[] {
+  if (report.refused !== undefined) {
+    throw new Error(
+      `--publish refused ${RESULT}. ${report.refused.join(" ")} Restore the file with git, or repeat the run on an idle machine.`,
+    );
+  }
   const figures = figureBlocks(report);
   const backends = sideBySide(report);
-  if (backends === undefined) throw new Error(`${result} must have results for several backends`);
+  if (backends === undefined) throw new Error(`${RESULT} must have results for several backends`);
   const page = (path: string, blocks: Readonly<Record<string, string>>): GeneratedFile => ({
     path,
     text: withBlocks(readFileSync(new URL(path, ROOT), "utf8"), blocks),
@@ -35,7 +42,7 @@ export function generatedFiles(): readonly GeneratedFile[] {
       ...backendBlocks(backends),
       measured: measuredText(report),
     }),
-    page("README.md", { ...figures, measured: `${measuredText(report)} ${figures["tally"]}` }),
+    page("README.md", { ...figures, measured: measuredText(report) }),
     page("docs/internals/benchmarks.md", {
       source: sourceText(report, `../benchmarks/${FIGURES_FILE}`),
       ...figures,

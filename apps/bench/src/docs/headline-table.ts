@@ -1,51 +1,23 @@
-import type { Result } from "../method/outcome.ts";
-import {
-  contention,
-  distant,
-  manyCallers,
-  oneCaller,
-  onePerProcess,
-} from "../publish/workloads.ts";
+import { HEADLINE_PEERS, HEADLINE_ROWS } from "../publish/headline.ts";
+import { isOf } from "../publish/workloads.ts";
 import { figureText } from "../report/figure-text.ts";
 import type { Report } from "../report/report.ts";
 import { tableText } from "./figure-tables.ts";
-import { matchupsOf } from "./matchups.ts";
 
-/** The strategy that the README shows. */
-export const HEADLINE = "redis-ioredis";
-
-/** The rows with latency come first, because a production server is reached over a network. */
-const ROWS = [
-  { title: "A free lock, 2 ms latency", workload: distant(oneCaller), metric: "p50Us" },
-  {
-    title: "Hand-offs among 64 callers in 4 processes, 2 ms latency",
-    workload: distant(contention),
-    metric: "switchesPerSecond",
-  },
-  { title: "A free lock, loopback", workload: oneCaller, metric: "p50Us" },
-  { title: "Free locks of 64 callers, loopback", workload: manyCallers, metric: "cyclesPerSecond" },
-  {
-    title: "Hand-offs among 4 processes with one caller each, loopback",
-    workload: onePerProcess,
-    metric: "switchesPerSecond",
-  },
-];
-
-/** The README's table: Holdfast beside the fastest other library on one Redis server. */
-export function headlineTable(report: Pick<Report, "results">): string {
-  const rows = ROWS.flatMap(({ title, ...measure }) =>
-    matchupsOf(report, measure)
-      .filter(({ own }) => own.strategy === HEADLINE)
-      .map(({ metric, own, peers: [peer] }) => [
-        title,
-        figureText(own, metric),
-        `${figureText(peer, metric)}${peer ? ` (${libraryText(peer)})` : ""}`,
-      ]),
-  );
-  return tableText(["On one Redis server", "Holdfast", "Fastest other library"], rows);
-}
-
-/** The README names packages, because its readers do not know the ids of strategies. */
-function libraryText({ strategy }: Result): string {
-  return strategy.replace(/^node-redlock-/, "redlock ").replace(/-tuned$/, ", tuned");
+/** The README's table: Holdfast beside the same libraries in every row, on one Redis server. */
+export function headlineTable({ results }: Pick<Report, "results">): string {
+  const rows = HEADLINE_ROWS.flatMap(({ title, workload, metrics, strategyIds }) => {
+    const measured = results.filter(
+      (one) => isOf(one, workload) && strategyIds.includes(one.strategy),
+    );
+    if (measured.length === 0) return [];
+    const cells = strategyIds.map((id) => {
+      const result = measured.find(({ strategy }) => strategy === id);
+      const [first, second] = metrics.map((metric) => figureText(result, metric, measured));
+      return result === undefined || second === undefined ? `${first}` : `${first} of ${second}`;
+    });
+    return [[title, ...cells]];
+  });
+  const libraries = HEADLINE_PEERS.map(({ title }) => title);
+  return tableText(["On one Redis server", "Holdfast", ...libraries], rows);
 }

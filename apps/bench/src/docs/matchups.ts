@@ -1,7 +1,7 @@
 import { differsClearly, roundRatio } from "../method/difference.ts";
 import type { Result } from "../method/outcome.ts";
 import type { Spread } from "../method/spread.ts";
-import type { Workload } from "../publish/workloads.ts";
+import { isOf, type Workload } from "../publish/workloads.ts";
 import { groupOf, groupsOf } from "../report/backend-group.ts";
 import { familyOf, strategyOf } from "../report/family.ts";
 import { metricOf } from "../report/metric-of.ts";
@@ -25,8 +25,7 @@ export interface Matchup extends Measure {
 export function matchupsOf(report: Pick<Report, "results">, measure: Measure): readonly Matchup[] {
   const { workload, metric } = measure;
   const results = report.results.filter(
-    ({ scenario, variant, metrics }) =>
-      scenario === workload.scenario.id && variant === workload.variant.title && metric in metrics,
+    (result) => isOf(result, workload) && metric in result.metrics,
   );
   const cost = ({ metrics }: Result): number =>
     (isRate(measure) ? -1 : 1) * (metrics[metric]?.median ?? 0);

@@ -1,4 +1,5 @@
 import { fixtures } from "@holdfast/backends";
+import { flawsOf, flawText } from "../publish/refusal.ts";
 import { repeatCommand } from "../report/repeat-command.ts";
 import type { Report } from "../report/report.ts";
 import { latencyLines, warningsOf } from "../report/report-parts.ts";
@@ -10,8 +11,15 @@ const NAMED = [
   ...fixtures.map(({ programs, title }) => [programs.map(versionKeyOf)[0] ?? "", title] as const),
 ].filter(([key], index, all) => all.findIndex(([other]) => other === key) === index);
 
-/** When the result was measured, and with which code. */
-export function measuredText({ startedAt, commit, versions }: Report): string {
+/** When the result was measured, with which code, and how far it can be trusted. */
+export function measuredText(report: Report): string {
+  const flaws = flawsOf(report).map(({ summary }) => summary);
+  if (flaws.length === 0) return dateText(report);
+  const warning = `**This run ${new Intl.ListFormat("en-GB").format(flaws)}.** Treat its figures as rough.`;
+  return `${dateText(report)}\n${warning}`;
+}
+
+function dateText({ startedAt, commit, versions }: Report): string {
   if (startedAt === undefined) throw new Error("a published result must have a startedAt date");
   const build = `Holdfast ${versions["@holdfast/core"]}${commit ? ` (commit \`${commit}\`)` : ""}`;
   return `Measured on ${startedAt.slice(0, 10)} with ${build}.`;
@@ -27,12 +35,21 @@ export function sourceText(report: Report, link: string): string {
     report.notMeasured.map(({ strategy, scenario }) => `${strategy} (${scenario})`),
   );
   const pinned = machine.pinnedCore === null ? "" : ", clients and servers pinned to one core";
+  const flaws = flawsOf(report).map((flaw) => `- ${flawText(flaw)}`);
   return [
-    measuredText(report),
+    dateText(report),
     `${machine.cores} cores of ${machine.cpu}${pinned}, ${machine.os.replace(/ \(linux .*/, "")}, ${software.join(", ")}.`,
     ...latencyLines(report),
     ...warningsOf(report),
     ...(missing.size === 0 ? [] : [`Failed or unavailable: ${[...missing].join(", ")}.`]),
     `[Full results](${link}). To repeat: \`${repeatCommand(report)}\``,
+    ...(flaws.length === 0
+      ? []
+      : [
+          "",
+          "**Treat these figures as rough.** `--publish` refuses a run with these flaws:",
+          "",
+          ...flaws,
+        ]),
   ].join("\n");
 }

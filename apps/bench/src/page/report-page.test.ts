@@ -157,10 +157,10 @@ test("the page and the terminal summary show the backends side by side before th
   const page = reportPage(measured);
   expect(page.match(/<h2 id="[^"]+">([^<]+)/)?.[1]).toBe("Backends side by side");
   const chart = page.match(/<svg.*?<\/svg>/s)?.[0] ?? "";
-  expect(chart).toContain("(loopback, 2 ms latency). Redis 140 µs, 4.50 ms; etcd 3.00 ms, –.");
+  expect(chart).toContain("(loopback, 2 ms latency). Redis 140 µs, 4.5 ms; etcd 3.0 ms, –.");
   expect(chart.match(/<circle /g)).toHaveLength(3);
   const text = stripVTControlCharacters(reportText(measured, false)).replaceAll(/[│ ]+/g, " ");
-  expect(text).toMatch(/side by side.* Redis 140 µs 4\.50 ms \n etcd 3\.00 ms – .*\nSummary\n/s);
+  expect(text).toMatch(/side by side.* Redis 140 µs 4\.5 ms \n etcd 3\.0 ms – .*\nSummary\n/s);
   expect(text).toContain("can be faster: etcd.");
   expect(text).toContain(" Redis – yes yes redis://HOST \n etcd 1,500 ms yes no etcd://A,B,C ");
 });

@@ -1,11 +1,46 @@
 import { hostname } from "node:os";
 import { strategies } from "@holdfast/backends/bench/strategies";
 import { expect, test } from "vitest";
+import { published } from "../../test/published.ts";
 import { parseRun } from "../cli/command-line.ts";
+import { figureBlocks } from "../docs/figure-blocks.ts";
 import { sliceSeconds } from "../method/plan.ts";
 import { groupOf } from "../report/backend-group.ts";
+import { HEADLINE_ROWS } from "./headline.ts";
 import { redact } from "./publishable.ts";
 import { publishingItems as items, PUBLISHING_BUDGET_SECONDS } from "./publishing-plan.ts";
+import { isOf } from "./workloads.ts";
+
+/** The published results that the plan measures again. */
+const kept = published.results.filter((result) =>
+  items.some(
+    (item) => isOf(result, item) && item.strategies.some(({ id }) => id === result.strategy),
+  ),
+);
+
+test("every table has at least seven rounds", () => {
+  expect(Math.min(...items.map(({ effort }) => effort?.rounds ?? 0))).toBeGreaterThanOrEqual(7);
+});
+
+test.each(HEADLINE_ROWS)("the README's row $title is measured with a noise control", (row) => {
+  const table = items.find(({ variant, scenario }) =>
+    isOf({ strategy: "", scenario: scenario.id, variant: variant.title }, row.workload),
+  );
+  expect(table?.strategies.map(({ id }) => id)).toEqual(
+    expect.arrayContaining([...row.strategyIds]),
+  );
+  expect(table?.effort?.isTimeOnly).toBeUndefined();
+});
+
+test("the plan keeps every published comparison in which another library was clearly faster", () => {
+  const { peerWins } = figureBlocks(published);
+  expect(peerWins).toContain("|");
+  expect(figureBlocks({ results: kept })["peerWins"]).toBe(peerWins);
+});
+
+test("the plan fills every table of the benchmarks page", () => {
+  expect(Object.values(figureBlocks({ results: kept }))).not.toContain("Not measured in this run.");
+});
 
 test("the plan covers every backend", () => {
   const planned = items.flatMap((item) => item.strategies.map(({ backend }) => backend));

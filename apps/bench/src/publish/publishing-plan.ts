@@ -1,12 +1,10 @@
-import {
-  backendStrategyIds,
-  mainStrategyIds,
-  strategies,
-} from "@holdfast/backends/bench/strategies";
+import { backendStrategyIds, strategies } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { type Effort, type PlanItem, paramsOf } from "../method/plan.ts";
 import { groupOf } from "../report/backend-group.ts";
 import type { Scenario } from "../scenario.ts";
+import { HEADLINE, HEADLINE_PEERS } from "./headline.ts";
+import { ROUNDS_MIN } from "./refusal.ts";
 import {
   command,
   contention,
@@ -27,121 +25,116 @@ import {
 
 type Strategies = readonly Strategy[];
 
-/** The time that a publishing run plans for, including the start of its servers. */
-export const PUBLISHING_BUDGET_SECONDS: number = 15.5 * 60;
-/** The run stops after this time even within a round. The rest of 17 minutes is for the build and the shutdown. */
-export const PUBLISHING_MS_MAX: number = 16.5 * 60_000;
+/** The time that a publishing run plans for. It has slack, because a run whose rounds are cut short is refused. */
+export const PUBLISHING_BUDGET_SECONDS: number = 28 * 60;
+/** The run stops after this time even within a round. The rest of 30 minutes is for the build and the shutdown. */
+export const PUBLISHING_MS_MAX: number = 29 * 60_000;
 
 /** Redlock is measured on five servers, as the other libraries are. */
 const own = named(...backendStrategyIds.map((id) => (id === "redlock" ? "redlock-5" : id)));
-const configurations = [...own, ...named("redis-node-redis", "redis-thread", "postgres-unflushed")];
-const raw = named(...configurations.flatMap(({ comparedWith }) => comparedWith)).filter(
-  ({ waits }) => !waits,
-);
-
-/** The current version of each library. Over five servers, only the fastest library fits into the time. */
-const peers = strategies.filter(
-  ({ id, isPeer, servers = 1, hasProcessPerLock }) =>
-    isPeer &&
-    !hasProcessPerLock &&
-    !id.startsWith("node-redlock-4") &&
-    (servers === 1 || id.startsWith("redis-semaphore")),
-);
-const tunedPeers = peers.filter(({ id }) => named(`${id}-tuned`).length === 0);
-/** Tuning shortens the retry delay, which free locks never reach. Only redlock-universal has a faster mode. */
-const freePeers = peers.filter(
-  ({ id }) => id.endsWith("-tuned") === id.startsWith("redlock-universal"),
-);
-
-const mainBackends = named(...mainStrategyIds).map(({ backend }) => backend);
-const isMain = ({ backend }: Strategy): boolean => mainBackends.includes(backend);
-const isOneRedis = ({ backend, servers = 1 }: Strategy): boolean =>
-  backend === "redis" && servers === 1;
-
-const free = [...configurations, ...raw, ...freePeers];
 const ownShared = own.filter(({ backend }) => backend !== "process");
-/** verrou's database stores starve most callers, whose processes must then be replaced after every slice. */
-const waitingPeers = tunedPeers.filter((one) => isMain(one) && one.backend !== "process");
-const waiting = [...ownShared, ...waitingPeers];
-const redisPeers = waitingPeers.filter(isOneRedis);
-const thread = named("redis-thread");
-const sharing = named("redis-ioredis", "redis-semaphore", "redis-semaphore-tuned");
-const sets = named("redis-ioredis", "node-redlock-5");
-const TIME_ONLY = { isTimeOnly: true };
-const CONCURRENT = { seconds: 0, isConcurrent: true };
+const redis = named(HEADLINE);
+const redisForms = named(HEADLINE, "redis-thread", "redis-sentinel", "redis-cluster");
+const otherBackends = own.filter((one) => !redisForms.includes(one));
+
+/** Tuning shortens the retry delay, which free locks never reach. */
+const redisPeers = named(...HEADLINE_PEERS.map(({ id }) => id));
+const tunedRedisPeers = named(...HEADLINE_PEERS.map(({ id }) => `${id}-tuned`));
+const freeOnRedis = [...named("redis-node-redis", "raw-ioredis"), ...redisPeers];
+const freeElsewhere = named("raw-quorum-5", "redis-semaphore-x5", "async-lock");
+const databasePeers = named(
+  "pg-mutex-lock",
+  "verrou-postgres-table",
+  "verrou-mariadb",
+  "verrou-mysql",
+);
+const waitingElsewhere = named(
+  "file",
+  "proper-lockfile-tuned",
+  "redlock-5",
+  "redis-semaphore-x5-tuned",
+  "postgres",
+  "advisory-lock",
+  "pg-mutex-lock",
+);
+const sharing = named(HEADLINE, "redis-semaphore", "redis-semaphore-tuned");
+const sets = named(HEADLINE, "node-redlock-5");
+
+/** With eight rounds, the noise check ignores the lowest and the highest. */
+const CONTROLLED = { rounds: 8 };
+const TIME_ONLY = { rounds: ROUNDS_MIN, isTimeOnly: true };
+const CONCURRENT = { rounds: ROUNDS_MIN, seconds: 0, isConcurrent: true };
 
 /**
  * The tables of `--publish`, each with its expected duration in seconds. The first tables of a strategy warm up its
  * processes, which later tables reuse. Within a workload, all strategies that are divided by each other are in the same
- * table. Workloads that kill processes come last.
+ * table. Free locks on Redis have their own tables, because slow backends would use all of their long warm-up. Workloads
+ * that kill processes come last.
  */
 export const publishingItems: readonly PlanItem[] = [
-  table(oneCaller, free, { expectedSeconds: 150, seconds: 0.1, rounds: 7, warmUpSeconds: 8 }),
-  table(manyCallers, free, { expectedSeconds: 110, seconds: 0.2, rounds: 4, warmUpSeconds: 2 }),
-  table(distant(oneCaller), free, {
-    expectedSeconds: 48,
-    seconds: 0.1,
-    rounds: 5,
-    warmUpSeconds: 0.5,
-  }),
-  table(distant(manyCallers), own, {
-    expectedSeconds: 28,
+  table(oneCaller, [...redisForms, ...freeOnRedis], {
+    ...CONTROLLED,
+    expectedSeconds: 55,
     seconds: 0.2,
-    rounds: 3,
-    warmUpSeconds: 1,
-    ...TIME_ONLY,
+    warmUpSeconds: 20,
   }),
-  table(onePerProcess, [...waiting, ...thread], {
-    expectedSeconds: 127,
-    seconds: 0.3,
-    rounds: 4,
+  table(manyCallers, [...redisForms, ...freeOnRedis], {
+    ...CONTROLLED,
+    expectedSeconds: 90,
+    seconds: 0.4,
+    warmUpSeconds: 40,
+  }),
+  table(oneCaller, [...otherBackends, ...freeElsewhere, ...databasePeers], {
+    ...CONTROLLED,
+    expectedSeconds: 90,
+    seconds: 0.1,
+    warmUpSeconds: 8,
+  }),
+  table(manyCallers, [...otherBackends, ...freeElsewhere], {
+    ...TIME_ONLY,
+    expectedSeconds: 75,
+    seconds: 0.2,
     warmUpSeconds: 5,
   }),
-  table(contention, waiting, { expectedSeconds: 150, seconds: 0.6, rounds: 3, warmUpSeconds: 0.5 }),
-  table(noLocalHandoff, ownShared.filter(isMain), {
-    expectedSeconds: 22,
-    seconds: 0.6,
-    rounds: 3,
-    ...TIME_ONLY,
+  table(distant(oneCaller), [...own, ...freeOnRedis], {
+    ...CONTROLLED,
+    expectedSeconds: 45,
+    seconds: 0.1,
+    warmUpSeconds: 0.5,
   }),
-  table(oneWaiter, waiting, { expectedSeconds: 53, seconds: 0.25, rounds: 4, ...TIME_ONLY }),
-  table(distant(oneWaiter), ownShared, {
-    expectedSeconds: 25,
-    seconds: 0.25,
-    rounds: 3,
-    ...TIME_ONLY,
-  }),
-  table(distant(contention), [...ownShared, ...redisPeers], {
-    expectedSeconds: 65,
-    seconds: 0.6,
-    rounds: 3,
-    ...TIME_ONLY,
-  }),
-  table(permits, sharing, {
-    expectedSeconds: 15,
+  table(onePerProcess, [...redisForms, ...tunedRedisPeers, ...waitingElsewhere], {
+    ...CONTROLLED,
+    expectedSeconds: 135,
     seconds: 0.5,
-    rounds: 5,
+    warmUpSeconds: 5,
+  }),
+  table(distant(contention), [...redis, ...tunedRedisPeers], {
+    ...CONTROLLED,
+    expectedSeconds: 70,
+    seconds: 0.6,
     warmUpSeconds: 3,
-    ...TIME_ONLY,
   }),
-  table(readersAndWriters, sharing, {
-    expectedSeconds: 12,
-    seconds: 0.75,
-    rounds: 3,
+  table(contention, [...ownShared, ...tunedRedisPeers], {
     ...TIME_ONLY,
+    expectedSeconds: 200,
+    seconds: 0.6,
+    warmUpSeconds: 0.5,
   }),
-  table(distant(permits), sharing, { expectedSeconds: 11, seconds: 0.5, rounds: 5, ...TIME_ONLY }),
-  table(distant(onlyReaders), sharing, {
-    expectedSeconds: 11,
-    seconds: 0.5,
-    rounds: 5,
+  table(noLocalHandoff, redis, { ...TIME_ONLY, expectedSeconds: 10, seconds: 0.6 }),
+  table(oneWaiter, [...ownShared, ...tunedRedisPeers], {
     ...TIME_ONLY,
+    expectedSeconds: 70,
+    seconds: 0.25,
+    warmUpSeconds: 2,
   }),
-  table(severalNames, sets, { expectedSeconds: 6, seconds: 0.3, rounds: 7, ...TIME_ONLY }),
-  table(distant(severalNames), sets, { expectedSeconds: 5, seconds: 0.3, rounds: 5, ...TIME_ONLY }),
-  table(command, own.filter(isMain), { expectedSeconds: 15, seconds: 0, rounds: 1, ...TIME_ONLY }),
-  table(pollingCosts, ownShared, { expectedSeconds: 22, rounds: 1, ...CONCURRENT }),
-  table(crashedHolder, ownShared, { expectedSeconds: 28, rounds: 2, ...CONCURRENT }),
+  table(permits, sharing, { ...TIME_ONLY, expectedSeconds: 20, seconds: 0.5, warmUpSeconds: 3 }),
+  table(readersAndWriters, sharing, { ...TIME_ONLY, expectedSeconds: 25, seconds: 0.75 }),
+  table(distant(onlyReaders), sharing, { ...TIME_ONLY, expectedSeconds: 15, seconds: 0.5 }),
+  table(severalNames, sets, { ...TIME_ONLY, expectedSeconds: 6, seconds: 0.3 }),
+  table(distant(severalNames), sets, { ...TIME_ONLY, expectedSeconds: 6, seconds: 0.3 }),
+  table(command, redis, { ...TIME_ONLY, expectedSeconds: 20, seconds: 0 }),
+  table(pollingCosts, ownShared, { ...CONCURRENT, expectedSeconds: 150 }),
+  table(crashedHolder, ownShared, { ...CONCURRENT, expectedSeconds: 130 }),
 ];
 
 /** The part of the plan that covers these scenarios and strategies. */

@@ -1,3 +1,4 @@
+import type { ResultKey } from "../method/outcome.ts";
 import { type PlanItem, withLatency } from "../method/plan.ts";
 import type { Scenario } from "../scenario.ts";
 import { contended } from "../scenarios/contended.ts";
@@ -45,6 +46,14 @@ export const command: Workload = workload("command line", shell, "npm");
 export function distant(base: Workload): Workload {
   const delayed = withLatency({ ...base, strategies: [] }, LATENCY_MS);
   return { ...delayed, label: `${base.label}, ${LATENCY_MS} ms latency` };
+}
+
+/** Whether a result or a noise control was measured in this workload. */
+export function isOf(
+  key: ResultKey,
+  { scenario, variant }: Pick<Workload, "scenario" | "variant">,
+): boolean {
+  return key.scenario === scenario.id && key.variant === variant.title;
 }
 
 function workload(label: string, scenario: Scenario, titlePart: string): Workload {

@@ -11,7 +11,12 @@ const SUFFIX: Readonly<Partial<Record<MetricKind, string>>> = {
 
 /** Formats a value with about three significant digits, thousands separators and its unit. */
 export function formatNumber(value: number, kind: MetricKind): string {
-  return `${digits(value, kind)}${SUFFIX[kind] ?? ""}`;
+  return `${digits(value, kind)}${unitOf(kind)}`;
+}
+
+/** The unit that follows a value, with its space. */
+export function unitOf(kind: MetricKind): string {
+  return SUFFIX[kind] ?? "";
 }
 
 /** Formats the range across rounds. Empty if all rounds have the same value. */

@@ -66,6 +66,7 @@ export function warningsOf(report: Report): readonly string[] {
       : []),
     ...(watched ? ["Live lock monitoring was enabled, and all figures include its overhead."] : []),
     ...(complete ? [] : ["Interrupted: only finished rounds are shown."]),
+    ...(report.refused ?? []).map((reason) => `Not publishable. ${reason}`),
   ];
 }
 

@@ -56,6 +56,8 @@ export interface Report extends Outcome {
   readonly flags?: readonly string[];
   /** The measured commit. Present with `--publish`. */
   readonly commit?: string;
+  /** Why `--publish` refused the run. Absent if it accepted the run, and in older results. */
+  readonly refused?: readonly string[];
   /** Present with `--latency`. It applies to the results that have `latencyMs` in their `params`. */
   readonly latency?: AddedLatency;
   /** Present with `--url`. */

@@ -4,10 +4,8 @@ import type { Scenario } from "../scenario.ts";
 import { otherThreadsCpuUs } from "../server/process-cpu.ts";
 import { Latencies } from "./parts/latencies.ts";
 import { cycleOf, newName } from "./parts/lock-steps.ts";
-import { LEAD_IN_SECONDS, WARM_CYCLE_COUNT, warmUpCycles, warmUpFleet } from "./parts/warm-up.ts";
+import { LEAD_IN_SECONDS, warmCycleCountOf, warmUpCycles, warmUpFleet } from "./parts/warm-up.ts";
 
-/** Concurrent calls share requests, so the code that sends requests needs more cycles to become warm. */
-const WARM_BATCHED_CYCLE_COUNT = 10 * WARM_CYCLE_COUNT;
 /** The percentiles that are stored in the result's details. */
 const LATENCY_PERCENTS: readonly number[] = [1, 5, 10, 25, 50, 75, 90, 95, 99, 99.9, 100];
 /** At least one in this many cycles is timed. */
@@ -46,7 +44,7 @@ export const uncontended: Scenario = {
     const warmCount = await warmUpFleet(fleet, {
       seconds: warmUpSeconds,
       callers,
-      cycleCount: callers === 1 ? WARM_CYCLE_COUNT : WARM_BATCHED_CYCLE_COUNT,
+      cycleCount: warmCycleCountOf(callers),
     });
     /** One in `stride` cycles is timed. The value is derived from the previous slice, starting with the warm-up. */
     let stride = 1;

@@ -10,6 +10,11 @@ export const WARM_CYCLE_COUNT = 6_000;
  */
 export const LEAD_IN_SECONDS = 0.03;
 
+/** Concurrent calls share requests, so the code that sends requests needs more cycles to become warm. */
+export function warmCycleCountOf(callers: number): number {
+  return callers === 1 ? WARM_CYCLE_COUNT : 10 * WARM_CYCLE_COUNT;
+}
+
 interface WarmUpRequest {
   /** The time limit. Each caller completes at least one cycle, which opens the connections. */
   readonly seconds: number;

@@ -1,0 +1,110 @@
+import { expect, test } from "vitest";
+import { published } from "../../test/published.ts";
+import { parseRun } from "../cli/command-line.ts";
+import { exitCodeOf, withVerdicts } from "../cli/run-command.ts";
+import { generatedFiles } from "../docs/generated-files.ts";
+import { measuredText } from "../docs/source-text.ts";
+import type { Control, Result } from "../method/outcome.ts";
+import { spreadOf } from "../method/spread.ts";
+import type { Report } from "../report/report.ts";
+import { HEADLINE_ROWS } from "./headline.ts";
+import { flawsOf, flawText } from "./refusal.ts";
+
+const keyed = HEADLINE_ROWS.map(({ workload: { scenario, variant }, strategyIds }) => ({
+  key: { scenario: scenario.id, variant: variant.title },
+  strategyIds,
+}));
+
+const sound: Report = {
+  ...published,
+  versions: { node: "24.0.0" },
+  results: keyed.flatMap(({ key, strategyIds }) =>
+    strategyIds.map((strategy) => ({
+      ...key,
+      strategy,
+      params: {},
+      metrics: {},
+      ratios: {},
+      values: { any: [1, 1, 1, 1, 1, 1, 1] },
+      details: { warmUpCycles: { "1 caller": 6_000, "64 callers": 60_000 }[key.variant] ?? 0 },
+    })),
+  ),
+  noise: keyed.map(({ key }) => ({ ...key, strategy: "raw-ioredis", ratios: {}, tooNoisy: [] })),
+};
+
+function withResult(strategy: string, variant: string, change: Partial<Result>): Report {
+  const results = sound.results.map((one) =>
+    one.strategy === strategy && one.variant === variant ? { ...one, ...change } : one,
+  );
+  return { ...sound, results };
+}
+
+function withNoisy(metric: string): Report {
+  const change: Partial<Control> = {
+    ratios: { [metric]: spreadOf([0.98, 1.2, 2.21]) },
+    tooNoisy: [metric],
+  };
+  const noise = sound.noise.map((one) =>
+    one.variant === "1 caller" ? { ...one, ...change } : one,
+  );
+  return { ...sound, noise };
+}
+
+test.each<[string, Report]>([
+  ["quiet, warm and complete", sound],
+  ["noisy only in a metric that the README omits", withNoisy("serverCpuUsPerCycle")],
+])("a run that is %s is accepted", (_title, report) => {
+  const judged = withVerdicts(report, parseRun(["--publish"]));
+  expect(judged.refused).toBeUndefined();
+  expect(exitCodeOf(judged)).toBe(0);
+  expect(measuredText(judged)).not.toContain("This run");
+});
+
+test.each<[string, Report]>([
+  [
+    "failed its noise check: raw-ioredis ÷ itself was 1.20 (0.98–2.21) in “free lock”",
+    withNoisy("p50Us"),
+  ],
+  [
+    "redis-ioredis ran 59,999 of 60,000 warm-up cycles in “64 free locks”",
+    withResult("redis-ioredis", "64 callers", { details: { warmUpCycles: 59_999 } }),
+  ],
+  [
+    "verrou ran 5,999 of 6,000 warm-up cycles in “free lock”",
+    withResult("verrou", "1 caller", { details: { warmUpCycles: 5_999 } }),
+  ],
+  [
+    "1 of 20 results have fewer than 7",
+    withResult("verrou", "1 caller", { values: { any: [1, 1, 1, 1, 1, 1] } }),
+  ],
+  ["no result for verrou in “free lock”", withResult("verrou", "1 caller", { strategy: "memory" })],
+  ["no control was measured", { ...sound, noise: sound.noise.slice(1) }],
+  ["it did not finish", { ...sound, complete: false }],
+  ["used Node.js 22.1.0", { ...sound, versions: { node: "22.1.0" } }],
+])("--publish refuses a run with the reason '%s'", (reason, report) => {
+  const judged = withVerdicts(report, parseRun(["--publish"]));
+  expect(judged.refused).toEqual([expect.stringContaining(reason)]);
+  expect(exitCodeOf(judged)).toBe(1);
+  expect(() => generatedFiles(judged)).toThrow(reason);
+});
+
+test("a rehearsal succeeds, but cannot be published", () => {
+  const judged = withVerdicts(sound, parseRun(["--publish", "--scenarios", "uncontended"]));
+  expect(exitCodeOf(judged)).toBe(0);
+  expect(() => generatedFiles(judged)).toThrow("rehearsal");
+});
+
+test("a run without --publish is never refused", () => {
+  expect(withVerdicts(withNoisy("p50Us"), parseRun(["--full"])).refused).toBeUndefined();
+});
+
+test("every page states the flaws of a result that was published without these checks", () => {
+  const flawed = { ...published, noise: withNoisy("p50Us").noise };
+  const pages = generatedFiles(flawed).filter(({ path }) => path.endsWith(".md"));
+  expect(pages.map(({ text }) => text.includes("This run failed its noise check"))).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  for (const flaw of flawsOf(flawed)) expect(pages.at(-1)?.text).toContain(flawText(flaw));
+});
