@@ -3,6 +3,7 @@ import { contended } from "./scenarios/contended.ts";
 import { crash } from "./scenarios/crash.ts";
 import { crossProcess } from "./scenarios/cross-process.ts";
 import { fairness } from "./scenarios/fairness.ts";
+import { garbage } from "./scenarios/garbage.ts";
 import { handoff } from "./scenarios/handoff.ts";
 import { holding } from "./scenarios/holding.ts";
 import { local } from "./scenarios/local.ts";
@@ -30,6 +31,7 @@ export const scenarios: readonly Scenario[] = [
   readers,
   multiple,
   holding,
+  garbage,
   crash,
   polling,
   pause,

@@ -56,6 +56,7 @@ const COUNTS: Readonly<Record<string, readonly string[]>> = {
   uncontended: ["commandsPerCycle"],
   local: ["commandsPerAcquisition"],
   holding: ["heapKibPerLease"],
+  garbage: ["promotedKibPerCycle"],
   package: ["runtimeDependencies", "codeKib"],
 };
 

@@ -28,6 +28,8 @@ holding · 10,000 leases, ttl 10 s
   commandsPerSecond       at most 30     redis-ioredis redis-node-redis
   lostPercent             exactly 0      redis-ioredis redis-node-redis
   heapKibPerLease         at most 1.85   redis-ioredis redis-node-redis
+garbage · 64 callers
+  promotedKibPerCycle     at most 0.8    redis-ioredis
 pause · ttl 2 s
   lostWritesFenced        exactly 0      redis-ioredis`,
   calls: async (server) => redisCallsFrom(String(await server.command("INFO", "commandstats"))),
