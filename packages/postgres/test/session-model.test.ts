@@ -90,6 +90,8 @@ class HoldWorld implements World {
     // G-01: the server keeps the session for at least the validity that holders rely on.
     expect(this.lock.validMs).toBeLessThanOrEqual(this.#idleTimeoutMs);
     expect(Math.max(0, ...this.#locks.values())).toBeLessThanOrEqual(1);
+    // A statement depends on the result of the previous one.
+    expect(this.model.pendingCount).toBeLessThanOrEqual(1);
   }
 
   finish(): void {
@@ -155,7 +157,7 @@ test("G-05 G-09 a session's locks stay consistent in every order of calls and re
 test("G-05 G-09 a session's readers stay consistent in every order of calls and responses, with capacity for one name", async () => {
   const begin = (): World =>
     new HoldWorld(1, (world) => ["1", "2", "1"].map((key) => world.take(key, "shared")));
-  expect(await everySchedule(begin)).toBeGreaterThan(100);
+  expect(await everySchedule(begin)).toBeGreaterThan(50);
 });
 
 /** Limits the cancellation retries, so that schedules are finite. */

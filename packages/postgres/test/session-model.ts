@@ -74,6 +74,10 @@ export class SessionModel {
     return this.#sent.length > 0;
   }
 
+  get pendingCount(): number {
+    return this.#sent.length;
+  }
+
   /** True if a statement is pending and would not block. */
   get canRun(): boolean {
     const [first] = this.#sent;

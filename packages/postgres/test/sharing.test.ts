@@ -1,8 +1,8 @@
-import { createLocks, type Lease, type Locks } from "@holdfast/core";
+import { createLocks, type Grant, type Lease, type Locks } from "@holdfast/core";
 import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
-import { providerOf, sessionsOn } from "./requests.ts";
+import { giveBack, providerOf, READER, request, sessionsOn, take } from "./requests.ts";
 
 let server: PostgresServer;
 
@@ -55,6 +55,23 @@ test("G-07 G-12 100 readers of a process wait on one session and are granted tog
   const released = await Promise.all(leases.map((lease) => lease.release()));
   expect(new Set(released)).toEqual(new Set(["released"]));
   expect(await advisoryLocks(server)).toEqual([]);
+});
+
+test("G-01 readers of two names keep a writer out until the last one releases", async () => {
+  await using reading = providerOf(server);
+  await using writing = providerOf(server);
+  const read = (name: string): Promise<Grant> => take(reading, request(name, READER));
+  await giveBack(reading, await read("open the session"));
+  // One batch joins the readers of a held name and requests a new name. Another reader of that name follows it.
+  const first = read("held");
+  const batch = ["held", "new", "new", "new"].map(read);
+  const late = first.then(() => read("new"));
+  const [, ...readers] = await Promise.all([...batch, late]);
+  for (const reader of readers) {
+    expect(await writing.tryAcquire(request("new"))).toMatchObject({ granted: false });
+    expect(await giveBack(reading, reader)).toBe("released");
+  }
+  await take(writing, request("new"));
 });
 
 test("G-13 inspect counts shared holders, and breakLock ends holders but not waiters", async () => {

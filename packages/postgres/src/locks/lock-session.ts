@@ -62,7 +62,11 @@ export class LockSession implements LockHost {
   #validMs: number;
   #raised: Promise<void> = Promise.resolve();
   #heldCount = 0;
-  #isBusy = false;
+  /**
+   * Above zero while a statement is being composed, is in flight, or has a response that is being recorded. Each
+   * statement depends on the recorded result of the previous one, so calls made meanwhile must only be queued.
+   */
+  #busyCount = 0;
   #isOverdue = false;
   #isQueryNext = true;
   readonly #tries: TryCall[] = [];
@@ -170,7 +174,7 @@ export class LockSession implements LockHost {
    * as cancellations, get every second turn so that lock traffic cannot starve them.
    */
   #pump(): void {
-    if (this.#isBusy) return;
+    if (this.#busyCount > 0) return;
     const { fault } = this.session;
     const isQueryNext = this.#isQueryNext;
     this.#isQueryNext = true;
@@ -190,7 +194,7 @@ export class LockSession implements LockHost {
   ): void {
     const proofs = this.#proofs;
     this.#proofs = [];
-    this.#isBusy = true;
+    this.#busyCount += 1;
     // Unlike the clock, the limit does not count time in which the event loop was blocked.
     const limit = this.#host.answers.start(() => {
       this.#isOverdue = true;
@@ -199,7 +203,6 @@ export class LockSession implements LockHost {
     const finish = (): void => {
       limit.cancel();
       if (!this.session.isEnded) this.#host.onResponse?.();
-      this.#isBusy = false;
       this.#isOverdue = false;
     };
     this.session.run(statement).then(
@@ -207,7 +210,7 @@ export class LockSession implements LockHost {
         finish();
         for (const proof of proofs) proof.resolve(answer.sentAtMs);
         onAnswer(answer);
-        this.#pump();
+        this.#sendNext();
       },
       (error: StatementFault) => {
         finish();
@@ -217,9 +220,14 @@ export class LockSession implements LockHost {
           else proof.reject(error);
         }
         onFault(error);
-        this.#pump();
+        this.#sendNext();
       },
     );
+  }
+
+  #sendNext(): void {
+    this.#busyCount -= 1;
+    this.#pump();
   }
 
   #sendTries(): void {
@@ -231,7 +239,10 @@ export class LockSession implements LockHost {
       return;
     }
     const way = first?.way ?? "alone";
+    // Readers that join a held lock request a heartbeat, which this statement serves.
+    this.#busyCount += 1;
     const unjoined = batch.filter((call) => !this.#shared.joinHeld(call));
+    this.#busyCount -= 1;
     const groups = way === "alone" ? batch.map((call) => [call]) : groupByKey(unjoined);
     if (groups.length === 0) {
       this.#pump();
