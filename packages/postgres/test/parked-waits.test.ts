@@ -25,6 +25,8 @@ let server: PostgresServer;
 
 const TIMEOUT_MS = 90_000;
 const HOLD = { ttlMs: 600_000 };
+/** No wait is parked sooner. */
+const QUIET_MS = 2_400;
 
 beforeAll(async () => {
   server = await startPostgres({
@@ -39,10 +41,17 @@ async function sessionCount(applicationName: string): Promise<number> {
   return (await server.query(text, [applicationName])).length;
 }
 
-function ticketsOf(applicationName: string): Promise<readonly unknown[]> {
-  const text = `SELECT classid, objid FROM pg_locks JOIN pg_stat_activity USING (pid)
-    WHERE application_name = $1 AND objsubid = 2 AND mode = 'ExclusiveLock' ORDER BY pid`;
-  return server.query(text, [applicationName]);
+/** The tickets in the order in which their sessions opened. Times are in milliseconds, by the server's clock. */
+async function ticketsOf(applicationName: string) {
+  const text = `SELECT (classid::bigint << 32 | objid::bigint) / 1000.0 AS ticket,
+      extract(epoch FROM backend_start) * 1000 AS opened
+    FROM pg_locks JOIN pg_stat_activity USING (pid)
+    WHERE application_name = $1 AND objsubid = 2 AND mode = 'ExclusiveLock' ORDER BY backend_start`;
+  return (await server.query(text, [applicationName])).map(({ ticket, opened }, index) => ({
+    index,
+    ticketMs: Number(ticket),
+    openedMs: Number(opened),
+  }));
 }
 
 /** Resolves when this many sessions of the application hold a ticket. */
@@ -114,11 +123,14 @@ test.concurrent.for([
     expect(await ticketsOf(name)).toEqual(tickets);
     await until("all count as waiters", async () => (await holder.inspect(name)).waiters === 3);
 
+    // A ticket is the start of its wait, not the time of parking. It is late by the delay of the request that takes it.
+    for (const { ticketMs, openedMs } of tickets)
+      expect(ticketMs - openedMs).toBeLessThan(QUIET_MS);
     let previous = holder;
-    for (const [index, provider] of fleet.entries()) {
+    for (const { index } of tickets.toSorted((a, b) => a.ticketMs - b.ticketMs)) {
       await giveBack(previous, held);
       using stopwatch = new Stopwatch();
-      [previous, held] = [provider, (await grants[index]) as Grant];
+      [previous, held] = [fleet[index] as AnyPostgres, (await grants[index]) as Grant];
       expect(stopwatch.runningMs).toBeLessThan(1_000);
     }
     expect(await giveBack(previous, held)).toBe("released");
@@ -200,6 +212,29 @@ test.concurrent.for([
     await granted;
     expect(stopwatch.runningMs).toBeLessThan(5_000);
   },
+);
+
+test.concurrent(
+  "G-07 a wait that is parked after a newer one keeps its position",
+  async () => {
+    await using proxy = await startFaultProxy({ target: server });
+    await using holder = providerOf(server);
+    await using older = providerOf(proxy, { applicationName: "late", commandTimeoutMs: 30_000 });
+    await using newer = providerOf(server, { applicationName: "late" });
+    const held = await take(holder, request("late", HOLD));
+    const [granted] = await queueUp([older], "late", HOLD);
+    proxy.hold("to-client");
+    newer.enqueue(waiting("late")[0]).catch(() => undefined);
+    await untilParked("late", 1);
+    await proxy.heal();
+    const text = `SELECT FROM pg_locks JOIN pg_stat_activity USING (pid)
+      WHERE application_name = 'late' AND objsubid = 2 AND NOT granted`;
+    const isBehind = async (): Promise<boolean> => (await server.query(text)).length === 1;
+    await until("the newer wait awaits the older ticket", isBehind, 20_000);
+    await giveBack(holder, held);
+    await granted;
+  },
+  TIMEOUT_MS,
 );
 
 test.concurrent(

@@ -42,12 +42,16 @@ export function returnTicket(key: string, ticket: string): PreparedStatement {
   return { name: "holdfast_return_ticket", text, values: [key, ticket] };
 }
 
+function ticketBeforeText(key: string, ticket: string): string {
+  return `SELECT max(ticket)::text FROM (
+      SELECT max(${BITS}) FILTER (WHERE l.mode = 'ExclusiveLock') AS ticket FROM pg_locks AS l WHERE ${IS_PAIR}
+      GROUP BY l.pid HAVING bool_or(l.mode = 'ShareLock' AND ${MARKED_KEY} = ${key}::bigint)
+    ) AS parked WHERE ticket < ${ticket}::bigint`;
+}
+
 /** Returns the latest earlier ticket for the same lock, or null if this ticket is the first. */
 export function ticketBefore(key: string, ticket: string): PreparedStatement {
-  const text = `SELECT max(ticket)::text FROM (
-      SELECT max(${BITS}) FILTER (WHERE l.mode = 'ExclusiveLock') AS ticket FROM pg_locks AS l WHERE ${IS_PAIR}
-      GROUP BY l.pid HAVING bool_or(l.mode = 'ShareLock' AND ${MARKED_KEY} = $1::bigint)
-    ) AS parked WHERE ticket < $2::bigint`;
+  const text = ticketBeforeText("$1", "$2");
   return { name: "holdfast_ticket_before", text, values: [key, ticket] };
 }
 
@@ -109,11 +113,20 @@ export function wasUnclaimed({ rows }: PostgresResult): boolean {
   return rows[0]?.[0] === TRUE;
 }
 
-/** Waits for one slice until the lock is free. Read the result with {@link wasFree} and {@link holdersOf}. */
-export function awaitLock({ key, way }: Lock, sliceMs: number): PlainStatement {
+/**
+ * Waits for one slice until the lock is free. Read the result with {@link wasFree}, {@link holdersOf} and
+ * {@link previousOf}.
+ */
+export function awaitLock({ key, way }: Lock, ticket: string, sliceMs: number): PlainStatement {
   const wait = awaitFree(`pg_advisory_xact_lock${SUFFIX[way]}(${AWAITED})`, key, sliceMs);
-  const text = `${wait}; SELECT * FROM (${holdersText(`'${key}'`)}) AS holders, (${WAS_FREE}) AS free`;
+  const text = `${wait}; SELECT * FROM (${holdersText(`'${key}'`)}) AS holders,
+    (${ticketBeforeText(`'${key}'`, `'${ticket}'`)}) AS previous, (${WAS_FREE}) AS free`;
   return { text, rowMode: "array" };
+}
+
+/** The latest earlier ticket at the end of the slice. */
+export function previousOf({ rows }: PostgresResult): unknown {
+  return rows[0]?.at(-2) ?? undefined;
 }
 
 export function wasFree({ rows }: PostgresResult): boolean {

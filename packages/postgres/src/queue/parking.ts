@@ -8,6 +8,7 @@ import {
   awaitTicket,
   type Holders,
   holdersOf,
+  previousOf,
   readHolders,
   returnTicket,
   takeTicket,
@@ -100,8 +101,6 @@ export class Parking {
   async #untilGranted(wait: ParkedWait): Promise<Turn | undefined> {
     const { waiter } = wait;
     const { key, permits } = this.#wanted;
-    const holders = async (): Promise<Holders> =>
-      holdersOf(await waiter.runShort(readHolders(key)));
     while (!wait.shouldLeave()) {
       this.state = "parked";
       // The previous slice may have kept a semaphore's turn.
@@ -109,13 +108,10 @@ export class Parking {
       const waitedMs = this.#clock.monotonicMs() - this.#startedAtMs;
       const ticket = firstValue(await waiter.runShort(takeTicket(key, waitedMs)));
       if (ticket === undefined) break;
-      await this.#untilFirst(wait, ticket);
-      const before = await holders();
-      // The first waiter of a semaphore waits here only for writers. It then keeps its position between slices.
-      await this.#untilHoldersChange(wait, before);
+      const before = await this.#untilNext(wait, ticket);
       const granted = await this.#enter(wait, ticket);
       if (granted !== undefined) return granted;
-      if (permits === undefined || !this.#isQuiet(before, await holders())) break;
+      if (permits === undefined || !this.#isQuiet(before, await this.#holders(wait))) break;
     }
     return undefined;
   }
@@ -134,8 +130,14 @@ export class Parking {
     return undefined;
   }
 
-  /** Also ends if the earlier tickets leave the lock or the semaphore's turn unused, as a paused process does. */
-  async #untilFirst({ waiter, shouldLeave }: ParkedWait, ticket: string): Promise<void> {
+  /**
+   * Also ends if the earlier tickets leave the lock or the semaphore's turn unused, as a paused process does. It then
+   * resolves with the ticket that it has passed.
+   */
+  async #untilFirst(
+    { waiter, shouldLeave }: ParkedWait,
+    ticket: string,
+  ): Promise<string | undefined> {
     const { key, permits } = this.#wanted;
     const probed = permits === undefined ? [key] : [key, turnKey(key)];
     let previous = firstValue(await waiter.runShort(ticketBefore(key, ticket)));
@@ -146,15 +148,29 @@ export class Parking {
       unclaimedCount = !isReturned && wasUnclaimed(result) ? unclaimedCount + 1 : 0;
       if (isReturned) previous = firstValue(await waiter.runShort(ticketBefore(key, ticket)));
     }
+    return previous;
   }
 
-  async #untilHoldersChange({ waiter, shouldLeave }: ParkedWait, first: Holders): Promise<void> {
-    const slice = awaitLock(this.#wanted, SLICE_MS);
-    for (let holders = first; this.#isQuiet(first, holders) && !shouldLeave(); ) {
-      const result = await waiter.runShort(slice);
-      if (wasFree(result)) return;
+  /**
+   * Waits until this ticket is the first and the holders change, and resolves with the earlier holders. The first waiter
+   * of a semaphore waits here only for writers. It then keeps its position between slices.
+   */
+  async #untilNext(wait: ParkedWait, ticket: string): Promise<Holders> {
+    const passed = await this.#untilFirst(wait, ticket);
+    const before = await this.#holders(wait);
+    const slice = awaitLock(this.#wanted, ticket, SLICE_MS);
+    for (let holders = before; this.#isQuiet(before, holders) && !wait.shouldLeave(); ) {
+      const result = await wait.waiter.runShort(slice);
+      // An older wait can be parked after this one.
+      if ((previousOf(result) ?? passed) !== passed) return await this.#untilNext(wait, ticket);
+      if (wasFree(result)) break;
       holders = holdersOf(result);
     }
+    return before;
+  }
+
+  async #holders({ waiter }: ParkedWait): Promise<Holders> {
+    return holdersOf(await waiter.runShort(readHolders(this.#wanted.key)));
   }
 
   /** A writer never parks behind shared holders, because only its position in the queue keeps new ones out. */
