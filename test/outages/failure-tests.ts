@@ -14,8 +14,10 @@ const TTLS_MS = [3_000, 10_000, 60_000];
 /** Includes the wait for a turn. */
 const TIMEOUT_MS = 3_600_000;
 const CLEANUP_MS_MAX = 120_000;
-/** The callers and proxies of all tests share one thread, which more tests would overload. */
-const inTurn = takingTurns(5);
+/** The callers and proxies of all tests share one thread, and their servers the machine. */
+const inTurn = takingTurns(15);
+/** Five tests run at once, or three that start their own replicated servers. */
+const WEIGHTS = { single: 3, replicated: 5 };
 const GUARANTEES = { served: "G-19 G-22", refused: "G-20 G-21 G-22", silent: "G-20 G-22" };
 
 /** A backend under test. */
@@ -44,7 +46,10 @@ export function defineFailureTests(targets: readonly Target[]): void {
         if (target.failureIds?.includes(failure.id) === false) continue;
         const title = `${GUARANTEES[failure.service]} ${id}: ${failure.title}`;
         test(title, { timeout: TIMEOUT_MS }, (context) =>
-          inTurn(() => run(target, failure, context)),
+          inTurn(
+            () => run(target, failure, context),
+            WEIGHTS[failure.isReplicated ? "replicated" : "single"],
+          ),
         );
       }
     }

@@ -44,6 +44,8 @@ export interface Failure {
   readonly id: string;
   readonly title: string;
   readonly service: Service;
+  /** Whether the test starts replicated servers. */
+  readonly isReplicated?: boolean;
   /** Default: it applies to every backend. */
   appliesTo?(profile: OutageProfile): boolean;
   /** Returns the incident, or the reason why it does not apply. */
@@ -170,6 +172,7 @@ function onMember(role: "leader" | "follower", fate: "frozen" | "restarted"): Fa
     id: `${fate}-${role}`,
     title: `one ${role} is ${fate}`,
     service: "served",
+    isReplicated: true,
     appliesTo: ({ members }) => members?.[role] !== undefined,
     prepare,
   };

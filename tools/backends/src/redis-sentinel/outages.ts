@@ -1,4 +1,4 @@
-import type { RedisSentinels, RedisServer } from "@holdfast/test-servers";
+import { type RedisSentinels, type RedisServer, until } from "@holdfast/test-servers";
 import { urlPerHost } from "../fixture.ts";
 import type { OutageProfile, SharedClient } from "../outage-profile.ts";
 import type { ReplicatedDeployment } from "../redis/failover-faults.ts";
@@ -17,7 +17,7 @@ export const sentinelOutages: OutageProfile<
   },
   members: {
     leader: ({ group }) => group.master(),
-    successor: ({ group }, leader) => group.successorOf(leader as RedisServer),
+    successor: ({ group }, leader) => agreedSuccessor(group, leader as RedisServer),
     follower: async ({ group }) => group.sentinels[0] as RedisServer,
   },
   shareClient,
@@ -28,6 +28,15 @@ export const sentinelOutages: OutageProfile<
     await disableFailover(group);
   },
 };
+
+/** The old master restarts empty, and loses the locks of every client that a sentinel still sends to it. */
+async function agreedSuccessor(group: RedisSentinels, leader: RedisServer): Promise<void> {
+  const { port } = await group.successorOf(leader);
+  await until("every sentinel reports the new master", async () => {
+    const addresses = await onSentinels(group, "GET-MASTER-ADDR-BY-NAME");
+    return addresses.every((address) => String(address).endsWith(`,${port}`));
+  });
+}
 
 async function shareClient(url: string): Promise<SharedClient> {
   const { redis } = await import("@holdfast/redis");
@@ -48,6 +57,6 @@ function onSentinels(
   { sentinels, name }: RedisSentinels,
   subcommand: string,
   ...values: readonly (string | number)[]
-): Promise<unknown> {
+): Promise<readonly unknown[]> {
   return Promise.all(sentinels.map((one) => one.command("SENTINEL", subcommand, name, ...values)));
 }
