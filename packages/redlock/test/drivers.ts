@@ -21,10 +21,13 @@ export const ioredis: Driver = {
   },
 };
 
+/** `createClient` blocks the event loop for 30 ms whenever the address changes, which starves concurrent cases. */
+const template = createClient();
+
 export const nodeRedis: Driver = {
   name: "redis",
   open({ host, port }) {
-    const client = createClient({ socket: { host, port, reconnectStrategy: 20 } });
+    const client = template.duplicate({ socket: { host, port, reconnectStrategy: 20 } });
     client.on("error", () => {});
     client.connect().catch(() => {});
     return {

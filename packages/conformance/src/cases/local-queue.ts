@@ -4,7 +4,7 @@ import type { ConformanceCase } from "../conformance-case.ts";
 import { Gate } from "../gate.ts";
 import { capability, needs } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { eventually, pause, settlesWithin, untilQueued } from "../waits.ts";
+import { connect, eventually, pause, settlesWithin, untilQueued } from "../waits.ts";
 
 /** For cases that need hand-offs to happen, however slow the machine is. */
 const UNTIMED_HAND_OFFS = { localHandoffMaxMs: 10_000 };
@@ -98,11 +98,13 @@ export const localQueueCases: readonly ConformanceCase[] = [
     skip: needs(capability("fair", true)),
     async run(context) {
       const holder = await context.locks();
+      // Opening a client must not use up the `waitMs` of the earlier ones.
+      const probes = await Promise.all(Array.from({ length: 6 }, () => context.probe()));
+      await connect(...probes);
       const lease = await holder.acquire(context.name());
       const served: number[] = [];
       const waiting: Promise<unknown>[] = [];
-      for (let index = 0; index < 6; index += 1) {
-        const probe = await context.probe();
+      for (const [index, probe] of probes.entries()) {
         const locks = await context.locks({ provider: probe, localHandoffMax: 0 });
         const serve = (): void => void served.push(index);
         waiting.push(locks.using(lease.name, serve, { waitMs: 10_000 }));
