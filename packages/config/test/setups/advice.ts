@@ -1,14 +1,18 @@
 import type { Finding } from "@holdfast/core/provider";
 import { expect } from "vitest";
-import { type BackendOptions, connectLocks, connectProvider } from "../../src/index.ts";
+import {
+  type BackendOptions,
+  type ConnectedLockManager,
+  connectLocks,
+  connectProvider,
+} from "../../src/index.ts";
 
 type Config = string | BackendOptions;
-type Locks = Awaited<ReturnType<typeof connectLocks>>;
-export type Call = (locks: Locks) => Promise<unknown>;
+export type Call = (locks: ConnectedLockManager) => Promise<unknown>;
 
 let nameCount = 0;
 
-function takeLock(locks: Locks): Promise<unknown> {
+function takeLock(locks: ConnectedLockManager): Promise<unknown> {
   nameCount += 1;
   return locks.using(`advice/${nameCount}`, () => undefined);
 }
