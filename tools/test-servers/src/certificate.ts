@@ -8,15 +8,17 @@ export interface Certificate {
 /** Validity begins in the past, so that a container whose clock is behind accepts the certificate. */
 const BACKDATED_MS = 60 * 60 * 1_000;
 
-/** Creates a self-signed CA certificate for the given host names and IP addresses. */
+/** Creates a CA certificate for the given host names and IP addresses. Without `issuer`, it is self-signed. */
 export async function createCertificate(
   hosts: readonly string[] = ["localhost", "127.0.0.1"],
+  issuer?: Certificate,
 ): Promise<Certificate> {
   const { generate } = await import("selfsigned");
   const pems = await generate([{ name: "commonName", value: hosts[0] ?? "" }], {
     keyType: "ec",
     algorithm: "sha256",
     notBeforeDate: new Date(Date.now() - BACKDATED_MS),
+    ...(issuer && { ca: { cert: issuer.certificatePem, key: issuer.keyPem } }),
     extensions: [
       { name: "basicConstraints", cA: true },
       {

@@ -57,6 +57,11 @@ interface ZookeeperOptions {
   readonly javaFlags?: readonly string[];
 }
 
+interface EnsembleOptions extends ZookeeperOptions {
+  /** Further entries for the first member. It has the lowest ID, so it loses the first election. */
+  readonly followerConfig?: ZookeeperOptions["config"];
+}
+
 export class ZookeeperServer extends ServerHandle {
   /** Runs a four-letter command. */
   command(word: string): Promise<string> {
@@ -97,7 +102,7 @@ export function startZookeeper(options: ZookeeperOptions = {}): Promise<Zookeepe
 
 /** Starts three servers, always as local processes. */
 export async function startZookeeperEnsemble(
-  options: ZookeeperOptions = {},
+  options: EnsembleOptions = {},
 ): Promise<ZookeeperEnsemble> {
   for (let tryCount = 1; ; tryCount += 1) {
     try {
@@ -109,13 +114,13 @@ export async function startZookeeperEnsemble(
   }
 }
 
-async function startEnsemble(options: ZookeeperOptions): Promise<ZookeeperEnsemble> {
+async function startEnsemble(options: EnsembleOptions): Promise<ZookeeperEnsemble> {
   const peers = await Promise.all(
     [1, 2, 3].map(async (id) => ({ id, port: await freePort(), electionPort: await freePort() })),
   );
   const links: { readonly ids: readonly number[]; readonly proxy: FaultProxy }[] = [];
   const starts = peers.map(async (own) => {
-    const config = { ...options.config };
+    const config = { ...options.config, ...(own.id === 1 && options.followerConfig) };
     for (const { id, port, electionPort } of peers) {
       const proxy =
         id === own.id ? undefined : await startFaultProxy({ target: { host: HOST, port } });

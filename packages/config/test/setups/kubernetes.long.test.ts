@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { doctorOf, expectAdvice, expectSuccess, schemaOf } from "./advice.ts";
 import { FILES, NAME_CERTIFICATE, TRUST, writeFile } from "./certificates.ts";
 import { rowsOf, testRows, testTlsRows } from "./table.ts";
+import { startTlsProxy } from "./tls-proxy.ts";
 
 let api: KubernetesServer;
 const KUBECONFIG = writeFile("kubeconfig", "");
@@ -100,6 +101,24 @@ describe("advice", () => {
     const exec = { command: "echo", args: ['{"status":{"token":"locker"}}'] };
     await expectAdvice(urlAs({ exec: { ...exec, command: "/missing" } }), "check the exec plugin");
     await expectSuccess(urlAs({ exec }));
+  });
+
+  test("a proxy that requires a client certificate accepts one beside the token", async () => {
+    await using proxy = await startTlsProxy(api.address, { requestCert: true, targetCa: api.ca });
+    const server = `https://127.0.0.1:${proxy.address.port}`;
+    const cluster = { server, "certificate-authority": FILES["CA"] };
+    await expectAdvice(urlWith(cluster), "set the kubeconfig's client-certificate and client-key");
+    await expectSuccess(urlWith(cluster, { token: "locker", ...CERTIFIED }));
+  });
+
+  test("a missing namespace is created", async () => {
+    const kubeconfig = writeFile("admin", api.kubeconfig({ token: "admin" }));
+    const url = `kubernetes://missing?kubeconfig=${kubeconfig}`;
+    await expectAdvice(url, "check the namespace");
+    expect(await doctorOf(url)).toContain("create the namespace");
+    await createNamespace("missing");
+    await expectSuccess(url);
+    expect(await doctorOf(url)).toBe("");
   });
 
   test("the Role that holdfast schema prints is enough", async () => {

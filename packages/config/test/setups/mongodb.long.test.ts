@@ -53,7 +53,9 @@ const urlOf = (login: string): string => `mongodb://${login}127.0.0.1:${secure.a
 
 beforeAll(async () => {
   [secure, strict] = await Promise.all([
-    start("--auth --tlsMode preferTLS --tlsAllowConnectionsWithoutCertificates"),
+    start(
+      "--auth --tlsMode preferTLS --tlsAllowConnectionsWithoutCertificates --setParameter enableTestCommands=1",
+    ),
     start("--tlsMode requireTLS"),
   ]);
   await run(`127.0.0.1:${secure.address.port}/admin`, {
@@ -148,6 +150,29 @@ describe("advice", () => {
     await asRoot({ grantRolesToUser: "guest", roles: ["readWrite"] });
     expect(await doctorOf(urlOf("guest:pw@"))).toBe("");
   });
+
+  // Only Atlas sends this code, so a fail point stands in for it.
+  test.each(["saslContinue", "aggregate"])(
+    "Atlas's rejection of %s is permanent, and the same locks work after it is lifted",
+    async (command) => {
+      const setFailPoint = (mode: string) =>
+        run(`root:pw@127.0.0.1:${secure.address.port}/admin`, {
+          configureFailPoint: "failCommand",
+          mode,
+          data: { failCommands: [command], errorCode: 8000, appName: "atlas" },
+        });
+      onTestFinished(async () => void (await setFailPoint("off")));
+      await setFailPoint("alwaysOn");
+      const config = { url: `${urlOf("worker:pw@")}?appName=atlas`, commandTimeoutMs: 20_000 };
+      await using locks = await connectLocks(config, { env: {} });
+      await expect(locks.ping()).rejects.toMatchObject({
+        code: "BACKEND_REJECTED",
+        message: expect.stringContaining("check the credentials, the user's roles"),
+      });
+      await setFailPoint("off");
+      expect(await locks.using("atlas", () => true)).toBe(true);
+    },
+  );
 
   test("a separate collection replaces one with a collation", async () => {
     await asRoot({ create: "merged", collation: { locale: "en", strength: 2 } });

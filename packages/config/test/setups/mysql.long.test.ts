@@ -1,8 +1,14 @@
 import { readFileSync } from "node:fs";
-import { type MysqlServer, mariadbKind, mysqlKind, startMysql } from "@holdfast/test-servers";
+import {
+  createCertificate,
+  type MysqlServer,
+  mariadbKind,
+  mysqlKind,
+  startMysql,
+} from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { doctorOf, expectAdvice, expectSuccess, schemaOf } from "./advice.ts";
-import { CERTIFICATE, IDENTITY, TRUST } from "./certificates.ts";
+import { CERTIFICATE, IDENTITY, NAME_CERTIFICATE, TRUST } from "./certificates.ts";
 import { rowsOf, testRows, testTlsRows } from "./table.ts";
 
 const UNTRUSTED = /^BACKEND_REJECTED: .*untrusted authority; set tls\.ca/;
@@ -162,6 +168,23 @@ describe("advice", () => {
     await plain.query(`ALTER TABLE altered ${repair}`);
     expect(await doctorOf(url)).not.toContain("ALTER TABLE");
     await expectSuccess(url);
+  });
+
+  test("a table that rejects the statement works once it matches holdfast schema", async () => {
+    const url = `${plain.url}?table=constrained`;
+    const schema = await schemaOf(url);
+    await plain.query(`${schema} ALTER TABLE constrained ADD CHECK (format < 0)`);
+    await expectAdvice(url, "compare the table with the output of holdfast schema");
+    await plain.query(`DROP TABLE constrained; ${schema}`);
+    await expectSuccess(url);
+  });
+
+  test("another authority of the same name is replaced in tls.ca", async () => {
+    const certificate = await createCertificate(["db", "localhost", "127.0.0.1"], CERTIFICATE);
+    await using server = await startMysql(mariadbKind, { certificate });
+    const tls = { ca: NAME_CERTIFICATE.certificatePem };
+    await expectAdvice({ url: server.url, tls }, "check tls.ca and the host name");
+    await expectSuccess({ url: server.url, tls: TRUST });
   });
 
   test("MySQL with its default authentication and its generated certificate", async () => {

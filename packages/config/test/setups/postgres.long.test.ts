@@ -1,4 +1,9 @@
-import { type PostgresServer, startPostgres, until } from "@holdfast/test-servers";
+import {
+  createCertificate,
+  type PostgresServer,
+  startPostgres,
+  until,
+} from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { doctorOf, errorOf, expectAdvice, expectSuccess, schemaOf } from "./advice.ts";
 import { CERTIFICATE, IDENTITY, NAME_CERTIFICATE, TRUST } from "./certificates.ts";
@@ -158,12 +163,26 @@ describe.each([
       await expectSuccess({ ...config, url: config.url.replace("127.0.0.1", "localhost") });
     });
 
-    test("gssencmode=require works with the sslmode that its error names", async () => {
+    test("gssencmode=require works with the sslmode that its error names, and doctor accepts its removal", async () => {
       const url = `${urlOf(scheme, "app:pw")}?gssencmode=require`;
       await expectAdvice(url, "set sslmode=verify-full");
       const config = { url: `${url}&sslmode=verify-full`, tls: TRUST };
       await expectSuccess(config);
-      expect(await doctorOf(config)).toContain("does not enforce the url parameter gssencmode");
+      expect(await doctorOf(config)).toContain(
+        "does not enforce the url parameter gssencmode: remove the parameter, and use sslmode=verify-full",
+      );
+      const corrected = { ...config, url: config.url.replace("gssencmode=require&", "") };
+      await expectSuccess(corrected);
+      expect(await doctorOf(corrected)).not.toContain("url parameter");
+    });
+
+    test("a client certificate from another authority of the same name is replaced", async () => {
+      const configWith = async (issuer: typeof CERTIFICATE) => {
+        const { certificatePem: cert, keyPem: key } = await createCertificate(["client"], issuer);
+        return { url: urlOf(scheme, "certified"), tls: { ...TRUST, cert, key } };
+      };
+      await expectAdvice(await configWith(NAME_CERTIFICATE), "check the client certificate");
+      await expectSuccess(await configWith(CERTIFICATE));
     });
 
     test("a role without CONNECT works once it is granted", async () => {
@@ -268,4 +287,26 @@ describe("advice about privileges", () => {
     expect(await doctorOf(url)).not.toContain("ALTER TABLE");
     await expectSuccess(url);
   });
+});
+
+test.each([
+  ["the database", "ALTER DATABASE NAME", ""],
+  ["the role", "ALTER ROLE NAME", ""],
+  ["the role in the database", "ALTER ROLE NAME IN DATABASE NAME", ""],
+  ["the URL", "ALTER ROLE NAME", "?options=-cdefault_transaction_isolation%3Dserializable"],
+])("doctor's remedy lowers an isolation level that is set for %s", async (source, alter, query) => {
+  const name = source.replaceAll(" ", "_").toLowerCase();
+  await plain.query(`CREATE ROLE ${name} LOGIN`);
+  await plain.query(`CREATE DATABASE ${name} OWNER ${name}`);
+  await plain.query(
+    `${alter.replaceAll("NAME", name)} SET default_transaction_isolation = 'serializable'`,
+  );
+  const base = urlOf("postgres+table", name, plain).replace(/postgres$/, name);
+  const advice = await doctorOf(`${base}${query}`);
+  const [statement = ""] = /ALTER ROLE .*'read committed'/.exec(advice) ?? [];
+  expect(statement, advice).not.toBe("");
+  await plain.query(statement.replaceAll("...", name));
+  const url = /remove .* options/.test(advice) ? base : `${base}${query}`;
+  await expectSuccess(url);
+  expect(await doctorOf(url)).not.toContain("isolation level");
 });

@@ -282,6 +282,28 @@ describe.each(["ioredis", "redis"] as const)("advice about permissions with %s",
     },
   );
 
+  test("doctor checks the server once INFO is permitted", async () => {
+    const rules = RULES.filter((rule) => rule !== "+info");
+    await plain.command("ACL", "SETUSER", "uninformed", "reset", "on", ">pw", ...rules);
+    const config = { url: `redis://uninformed:pw@127.0.0.1:${plain.port}`, driver };
+    expect(await doctorOf(config)).toContain("permit INFO");
+    await plain.command("ACL", "SETUSER", "uninformed", "+info");
+    const findings = await doctorOf(config);
+    expect(findings).not.toContain("INFO");
+    expect(findings).toContain("appendonly");
+  });
+
+  test("locks work without the rename-command setting that doctor names", async () => {
+    await using renamed = await startRedis({ args: ["--rename-command", "EVALSHA", ""] });
+    const config = { url: renamed.url, driver };
+    await expectAdvice(config, "NOCOMMAND");
+    expect(await doctorOf(config)).toContain("EVALSHA: remove their rename-command settings");
+    // The setting cannot be changed while a server runs.
+    await using restored = await startRedis();
+    await expectSuccess({ url: restored.url, driver });
+    expect(await doctorOf({ url: restored.url, driver })).not.toContain("lacks commands");
+  });
+
   test("replicas works once WAIT is granted", async () => {
     await using master = await startRedis({ users: USERS });
     await using _replica = await startRedis({ replicaOf: master });

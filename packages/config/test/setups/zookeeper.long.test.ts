@@ -1,4 +1,8 @@
-import { startZookeeper, type ZookeeperServer } from "@holdfast/test-servers";
+import {
+  startZookeeper,
+  startZookeeperEnsemble,
+  type ZookeeperServer,
+} from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, test } from "vitest";
 import { expectAdvice, expectSuccess } from "./advice.ts";
 import { TRUST } from "./certificates.ts";
@@ -59,4 +63,21 @@ describe("a server that requires authentication", () => {
     await expectAdvice(`zookeeper://127.0.0.1:${both.port}`, "set a user name and password");
     await expectSuccess(`zookeeper://app:pw@127.0.0.1:${both.port}`);
   });
+});
+
+test("an ensemble whose leader lacks digest authentication works once every server has it", async () => {
+  const DIGEST = "DigestAuthenticationProvider.enabled";
+  const start = (isEnabled: boolean) =>
+    startZookeeperEnsemble({ config: { [DIGEST]: isEnabled }, followerConfig: { [DIGEST]: true } });
+  const urlOf = ([follower]: readonly ZookeeperServer[]): string =>
+    `zookeeper://app:pw@127.0.0.1:${follower?.port}`;
+  {
+    await using mixed = await start(false);
+    await expectAdvice(
+      urlOf(mixed.members),
+      /INVALID_ACL: .*enable digest authentication on every server/,
+    );
+  }
+  await using uniform = await start(true);
+  await expectSuccess(urlOf(uniform.members));
 });

@@ -43,7 +43,8 @@ const CHECKS: readonly (Finding & { readonly when: string })[] = [
     when: "current_setting('transaction_isolation') IN ('repeatable read', 'serializable')",
     severity: "warning",
     what: "the isolation level is above read committed, so contended writes must be retried and renewals can fail",
-    remedy: "run ALTER ROLE ... SET default_transaction_isolation = 'read committed'",
+    remedy:
+      "run ALTER ROLE ... IN DATABASE ... SET default_transaction_isolation = 'read committed', and remove that setting from the connection's options",
   },
   {
     when: `EXISTS (SELECT FROM pg_attribute a JOIN pg_collation o ON o.oid = a.attcollation

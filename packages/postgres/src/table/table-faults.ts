@@ -9,7 +9,7 @@ const IN_TRANSACTION = {
 } as const;
 const CONFLICT = {
   kind: "passing",
-  text: "concurrent writes kept conflicting; set default_transaction_isolation to read committed for this role",
+  text: "concurrent writes kept conflicting; set default_transaction_isolation to read committed for these connections",
   recovery: "retry",
 } as const;
 const PREPARED = {

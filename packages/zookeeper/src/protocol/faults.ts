@@ -44,7 +44,10 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   ),
   "-108": permanent("EPHEMERAL_PARENT", "the path contains an ephemeral node; use another prefix"),
   "-112": SESSION_EXPIRED,
-  "-114": permanent("INVALID_ACL", "the server rejected the ACL; enable digest authentication"),
+  "-114": permanent(
+    "INVALID_ACL",
+    "the server rejected the ACL; enable digest authentication on every server",
+  ),
   "-115": AUTH_FAILED,
   "-120": permanent(
     "LOCAL_SESSION",
