@@ -82,7 +82,7 @@ export const ALL_LOCKS: PlainStatement = {
   rowMode: "array",
 };
 
-/** The key on which the waiters of a semaphore queue. */
+/** Returns the key of the advisory lock that orders a semaphore's waiters. */
 export function turnKey(key: string): string {
   return String(~BigInt(key));
 }

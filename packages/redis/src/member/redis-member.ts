@@ -78,7 +78,7 @@ export class RedisMember implements LockProvider {
     return await this.#requestVote(request, verification, () => abstaining(undefined));
   }
 
-  /** `otherwise` supplies the result if the request was not applied because the marker or the server has changed. */
+  /** Requests this server's vote. Calls `otherwise` if the script did not vote because `verification` is outdated. */
   #requestVote(
     request: AcquireRequest,
     verification: Verification,

@@ -92,7 +92,7 @@ function keepRenewed(
     if (outcome.status === "renewed") {
       grant = { ...grant, sentAtMs: outcome.sentAtMs, validMs: outcome.validMs };
     }
-    // Core does not see this renewal, which could arrive late and undo an extension.
+    // An unconfirmed renewal could arrive late and undo an extension. Core did not send it, so the grant must report it.
     if (outcome.status !== "renewed" || outcome.mayRepeat) grant = { ...grant, mayRepeat: true };
     if (outcome.status === "lost") loss = `${from.name}: ${outcome.why}`;
     else if (!isStopped) timer = schedule();

@@ -26,7 +26,7 @@ export interface Cleanup {
 
 interface PendingRelease {
   request: ReleaseRequest;
-  /** The call that left the request, if it is traced. */
+  /** The trace of the call that caused this cleanup, for the `holdfast:in-doubt` event. */
   readonly trace: CallTrace | undefined;
   /** When the TTL has passed, so that a lock left by the request has expired. */
   readonly untilMs: number;
