@@ -33,3 +33,28 @@ export class ChurnMap<Key, Value> {
     return this.#map.values();
   }
 }
+
+/** A set for short-lived items; see {@link ChurnMap}. */
+export class ChurnSet<Item extends object> implements Iterable<Item> {
+  readonly #items = new ChurnMap<Item, Item>();
+
+  get size(): number {
+    return this.#items.size;
+  }
+
+  has(item: Item): boolean {
+    return this.#items.get(item) !== undefined;
+  }
+
+  add(item: Item): void {
+    this.#items.set(item, item);
+  }
+
+  delete(item: Item): void {
+    this.#items.delete(item);
+  }
+
+  [Symbol.iterator](): IterableIterator<Item> {
+    return this.#items.values();
+  }
+}

@@ -3,6 +3,7 @@ import { InDoubt } from "../../engine/lease/in-doubt.ts";
 import { Releaser } from "../../engine/lease/releaser.ts";
 import type { Member } from "../../provider/membership.ts";
 import type { Claim, LockProvider, ReleaseOutcome, Reply } from "../../provider/provider.ts";
+import { ChurnSet } from "../../support/churn-map.ts";
 import { MemberLimits } from "./member-limits.ts";
 import { MemberTurnQueue } from "./member-turn-queue.ts";
 import type { Seat } from "./quorum-holding.ts";
@@ -43,7 +44,7 @@ export class QuorumMember {
   readonly #settings: QuorumSettings;
   readonly #inDoubt: InDoubt;
   readonly #releaser: Releaser;
-  readonly #leaving = new Set<DeferredRelease>();
+  readonly #leaving = new ChurnSet<DeferredRelease>();
   /** Timeouts for the responses that deferred releases wait for. */
   readonly #limits: MemberLimits;
   #joined: Joined | undefined;
@@ -130,7 +131,8 @@ export class QuorumMember {
     }
     return new Promise((resolve) => {
       const leave = (): void => {
-        if (!this.#leaving.delete(leaving)) return;
+        if (!this.#leaving.has(leaving)) return;
+        this.#leaving.delete(leaving);
         timer.cancel();
         resolve(this.#leaveNow(seat, claim, false));
         for (const proceed of leaving.followers) proceed();

@@ -1,6 +1,7 @@
 import { events } from "../../api/events.ts";
 import { LockError, type LockErrorCode } from "../../api/lock-error.ts";
 import type { LockProvider, ReleaseOutcome, ReleaseRequest } from "../../provider/provider.ts";
+import { ChurnSet } from "../../support/churn-map.ts";
 import { Backoff } from "../../time/backoff.ts";
 import type { Timer } from "../../time/clock.ts";
 import { FaultBackoff, Outage } from "../../time/outage.ts";
@@ -51,7 +52,7 @@ interface PendingRelease {
 export class InDoubt {
   readonly #settings: InDoubtSettings;
   readonly #releaser: Releaser;
-  readonly #pending = new Set<PendingRelease>();
+  readonly #pending = new ChurnSet<PendingRelease>();
   /** The failed attempts of all entries since the backend last responded to one. */
   readonly #outage: Outage;
   /** The number of entries whose outcome is already unknown. */
