@@ -11,6 +11,8 @@ export class LockTable {
   readonly #byHolder = new ChurnMap<string, HeldLock>();
   readonly #alone = new ChurnMap<string, HeldLock>();
   readonly #shared = new ChurnMap<string, Set<HeldLock>>();
+  /** The exclusive claims of attempts that were in flight when a wait was granted. They return when that grant ends. */
+  readonly #displaced = new Map<string, HeldLock>();
   #permitCount = 0;
 
   /** The number of advisory locks requested or held, including permits. */
@@ -48,7 +50,12 @@ export class LockTable {
   /** Removes the claim but keeps the request registered. */
   unclaim(lock: HeldLock): void {
     const { key } = lock;
-    if (this.#alone.get(key) === lock) this.#alone.delete(key);
+    if (this.#displaced.get(key) === lock) this.#displaced.delete(key);
+    if (this.#alone.get(key) === lock) {
+      const displaced = this.#displaced.get(key);
+      if (displaced === undefined) this.#alone.delete(key);
+      else this.#alone.set(key, displaced);
+    }
     const sharing = this.#shared.get(key);
     if (!sharing?.delete(lock)) return;
     this.#permitCount -= lock.permits?.units ?? 0;
@@ -87,6 +94,8 @@ export class LockTable {
   #enter(lock: HeldLock): void {
     const { key, way } = lock;
     if (way === "alone") {
+      const claimant = this.#alone.get(key);
+      if (claimant?.state === "asking") this.#displaced.set(key, claimant);
       this.#alone.set(key, lock);
       return;
     }
