@@ -3,8 +3,10 @@ import { type PostgresServer, startPostgres, until } from "@holdfast/test-server
 import { afterAll, beforeAll, expect, test } from "vitest";
 import {
   type AnyPostgres,
+  faultOf,
   giveBack,
   providerOf,
+  READER,
   request,
   sessionsOn,
   signal,
@@ -54,4 +56,23 @@ test("G-01 an attempt in flight excludes a later one, although a wait was grante
     return [first, one.tryAcquire("a")];
   });
   expect((await Promise.all(attempts)).filter(Boolean)).toHaveLength(1);
+});
+
+test("G-04 a reader's token exceeds that of a writer that followed an aborted reader", async () => {
+  await using provider = providerOf(server, PATIENT);
+  const first = await take(provider, request("b", READER));
+  // A reader that joins a held lock checks for waiters on this session.
+  const pid = await openSession(provider, 100_000);
+  const [writer, reader] = await whilePaused(pid, async () => {
+    const controller = new AbortController();
+    const aborted = provider.tryAcquire(request("b", { ...READER, signal: controller.signal }));
+    controller.abort();
+    await faultOf(aborted);
+    await giveBack(provider, first);
+    const writer = await provider.tryAcquire(request("b"));
+    if (writer.granted) await giveBack(provider, writer);
+    return [writer, take(provider, request("b", READER))] as const;
+  });
+  const writerToken = writer.granted ? writer.fencingToken : undefined;
+  expect((await reader).fencingToken).toBeGreaterThan(writerToken ?? 0n);
 });

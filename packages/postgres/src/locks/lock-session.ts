@@ -241,9 +241,11 @@ export class LockSession implements LockHost {
     const way = first?.way ?? "alone";
     // Readers that join a held lock request a heartbeat, which this statement serves.
     this.#busyCount += 1;
-    const unjoined = batch.filter((call) => !this.#shared.joinHeld(call));
+    const rest = batch.filter(
+      (call) => !this.#shared.joinHeld(call) && !this.#shared.refuseWriter(call),
+    );
     this.#busyCount -= 1;
-    const groups = way === "alone" ? batch.map((call) => [call]) : groupByKey(unjoined);
+    const groups = way === "alone" ? rest.map((call) => [call]) : groupByKey(rest);
     if (groups.length === 0) {
       this.#pump();
       return;

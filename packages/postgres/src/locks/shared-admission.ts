@@ -36,6 +36,16 @@ export class SharedAdmission {
   }
 
   /**
+   * Refuses an exclusive request while an abandoned request keeps the shared lock on this session. The server would
+   * grant it, and later readers would then join with a token older than the writer's. Returns whether it was refused.
+   */
+  refuseWriter(call: TryCall): boolean {
+    if (call.way !== "alone" || !this.holders.has(call.key)) return false;
+    call.answered(null, 0, this.#host);
+    return true;
+  }
+
+  /**
    * Settles a shared request. The server lets a session that already holds the lock overtake waiters, so
    * this checks for them.
    */
