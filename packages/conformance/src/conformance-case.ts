@@ -30,8 +30,8 @@ export interface ConformanceCase {
   /** Also run the case on providers that declare `exclusion: "none"`. Default: skip it there. */
   readonly appliesWithoutExclusion?: true;
   /**
-   * Never run the case beside other cases, because it blocks the event loop, loads the backend or uses process-wide
-   * state. Default: the case runs alone only if it needs a fault of the harness.
+   * Never run the case beside other cases, because it blocks the event loop, loads the backend, uses process-wide
+   * state or has one time limit for many consecutive requests. Default: the case runs alone only if it needs a fault of the harness.
    */
   readonly runsAlone?: true;
   run(context: CaseContext): Promise<void>;

@@ -21,6 +21,7 @@ export const composedCases: readonly ConformanceCase[] = [
     id: "set-no-deadlock",
     invariants: ["G-07", "G-01"],
     title: "overlapping sets of names are acquired in turn, without deadlock",
+    runsAlone: true,
     async run(context) {
       const clients = [await context.locks(), await context.locks()];
       const [a, b, c] = threeNames(context);

@@ -91,6 +91,7 @@ export const exclusionCases: readonly ConformanceCase[] = [
     id: "exclusion-names-apart",
     invariants: ["G-01", "G-07"],
     title: "holding one name does not block another name",
+    runsAlone: true,
     async run(context) {
       const provider = await context.open();
       const requests = Array.from({ length: 20 }, () => context.request(context.name()));

@@ -27,6 +27,7 @@ export const localQueueCases: readonly ConformanceCase[] = [
     id: "queue-first-in-first-out",
     invariants: ["G-07", "G-11"],
     title: "waiters of one process are served in FIFO order, with or without local hand-off",
+    runsAlone: true,
     async run(context) {
       for (const localHandoffMax of [0, 3, 16]) {
         const locks = await context.locks({ localHandoffMax });
@@ -96,6 +97,7 @@ export const localQueueCases: readonly ConformanceCase[] = [
     invariants: ["G-07"],
     title: "a provider that declares fairness serves waiting clients in FIFO order",
     skip: needs(capability("fair", true)),
+    runsAlone: true,
     async run(context) {
       const holder = await context.locks();
       // Opening a client must not use up the `waitMs` of the earlier ones.

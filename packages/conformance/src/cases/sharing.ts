@@ -41,6 +41,7 @@ export const sharingCases: readonly ConformanceCase[] = [
     invariants: ["G-07"],
     title: "continuously overlapping readers do not starve a writer",
     skip: sharing("any"),
+    runsAlone: true,
     async run(context) {
       const readers = await clients(context, 3);
       const writer = await context.locks();
