@@ -38,14 +38,15 @@ interface Case {
 
 /** Defines one test per backend and failure, which runs every caller with every TTL and kind of client. */
 export function defineFailureTests(targets: readonly Target[]): void {
-  describe.concurrent("partial failures", () => {
+  // The suite is not concurrent, because other suites of the file would starve the holders of their event loop.
+  describe("partial failures", () => {
     for (const failure of FAILURES) {
       for (const target of targets) {
         const { id, outages } = target.fixture;
         if (outages === undefined || failure.appliesTo?.(outages) === false) continue;
         if (target.failureIds?.includes(failure.id) === false) continue;
         const title = `${GUARANTEES[failure.service]} ${id}: ${failure.title}`;
-        test(title, { timeout: TIMEOUT_MS }, (context) =>
+        test.concurrent(title, { timeout: TIMEOUT_MS }, (context) =>
           inTurn(
             () => run(target, failure, context),
             WEIGHTS[failure.isReplicated ? "replicated" : "single"],

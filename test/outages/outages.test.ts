@@ -15,6 +15,16 @@ const quickFixtures = fixtures.filter(({ suite }) => suite === "test");
 
 afterAll(stopSharedDeployments);
 
+defineIdleTests(quickFixtures);
+
+defineOutageTests(
+  quickFixtures.map((fixture) => ({
+    fixture,
+    scenarioIds: MULTI_SERVER_IDS.includes(fixture.id) ? MULTI_SERVER_SCENARIO_IDS : SCENARIO_IDS,
+  })),
+  10_000,
+);
+
 // One failure of each kind, on the servers of the idle tests. A TTL of 3 seconds leaves no room for a loaded machine.
 defineFailureTests(
   Object.entries({
@@ -26,14 +36,4 @@ defineFailureTests(
     failureIds: [failureId],
     ttlsMs: [10_000],
   })),
-);
-
-defineIdleTests(quickFixtures);
-
-defineOutageTests(
-  quickFixtures.map((fixture) => ({
-    fixture,
-    scenarioIds: MULTI_SERVER_IDS.includes(fixture.id) ? MULTI_SERVER_SCENARIO_IDS : SCENARIO_IDS,
-  })),
-  10_000,
 );

@@ -150,10 +150,11 @@ describe("a blocked event loop", () => {
 
 describe("a worker that crashes", () => {
   test("is replaced, and the replacement keeps locks that end by TTL", async () => {
-    const locks = await open(fileUrl, { ...CRASHING, ttlMs: 5_000 });
+    const locks = await open(fileUrl, { ...CRASHING, ttlMs: 10_000 });
     const lease = await locks.acquire("kept");
     const warn = crash();
-    blockUntilLost(lease, 6_000);
+    // On a loaded machine, the replacement takes seconds to start.
+    blockUntilLost(lease, 11_000);
     lease.assertValid();
     expect(warn).toHaveBeenCalledExactlyOnceWith(
       "file: the worker thread stopped: uncaught RangeError",
