@@ -50,10 +50,11 @@ export const minimumHoldCases: readonly ConformanceCase[] = [
       const locks = await context.locks({ provider: probe });
       const ttlMs = context.ttl(300);
       const minHoldMs = context.ttl(ttlMs + 400);
-      const inFlight = new Gate();
-      probe.plan = { sending: () => (probe.count("renew") === 1 ? inFlight.passed : undefined) };
       const sinceMs = nowMs();
       const lease = await locks.acquire(context.name(), { ttlMs, minHoldMs });
+      // The acquire itself renews a grant that arrives late.
+      const [next, inFlight] = [probe.count("renew") + 1, new Gate()];
+      probe.plan = { sending: () => (probe.count("renew") === next ? inFlight.passed : undefined) };
       const renewed = lease.renew().catch(() => undefined);
       const released = lease.release();
       // If the release wrongly skipped waiting for the renewal, this lets the release arrive first.
