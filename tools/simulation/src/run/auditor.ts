@@ -170,9 +170,12 @@ export class Auditor {
     const sentNs = this.#world.nowNs;
     try {
       const answer = await reply;
-      this.#attempt(holderId).openCount -= 1;
-      if (answer.granted) this.#attempt(holderId).grantedNs = this.#world.nowNs;
-      else this.#over(name, holderId, sentNs);
+      const attempt = this.#attempt(holderId);
+      attempt.openCount -= 1;
+      if (answer.granted) attempt.grantedNs = this.#world.nowNs;
+      // An abstention says nothing about an earlier grant.
+      else if (answer.why !== "abstaining" || attempt.grantedNs < 0)
+        this.#over(name, holderId, sentNs);
       return answer;
     } catch (error) {
       const hasNoEffect = LockError.is(error) && error.outcome === "not-applied";

@@ -176,3 +176,16 @@ describe("a holder's state on one member", () => {
     }
   });
 });
+
+test("G-09 a member that abstains after a grant still receives the release", async () => {
+  const seat = newSeat();
+  const { provider } = seat.member;
+  await requestVote(seat, provider, REQUEST);
+  const abstention: Refusal = { granted: false, why: "abstaining" };
+  await requestVote(
+    seat,
+    answering(() => abstention),
+    REQUEST,
+  );
+  expect(await seat.member.leave(seat, REQUEST, false)).toBe("released");
+});

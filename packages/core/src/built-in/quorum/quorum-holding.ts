@@ -168,6 +168,8 @@ export function requestVote(
     // A late refusal of an earlier request must not overwrite the grant of a later request.
     if (!answer.granted && number !== seat.requestCount) return answer;
     if (seat.isGranted && !answer.granted) seat.wasGranted = true;
+    // A restarted member abstains without looking at the lock, which it may have kept.
+    if (!answer.granted && answer.why === "abstaining") return answer;
     seat.isGranted = answer.granted;
     if (answer.granted) seat.isLost = false;
     seat.state = answer.granted ? answer.state : undefined;
