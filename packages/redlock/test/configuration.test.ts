@@ -108,7 +108,8 @@ describe("a password in a url", () => {
     servers = await Servers.start(3, { password: PASSWORD });
     const provider = servers.provider();
     const locks = servers.locks({ provider });
-    expect(await locks.using("a", async () => "done")).toBe("done");
+    // A release resolves before the slowest member has applied it, so that member could still report this name as held.
+    expect(await locks.using("warm-up", async () => "done")).toBe("done");
     for (const index of [0, 1]) await servers.at(index).kill();
     const errors: LockError[] = [];
     for (const failing of [
