@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { RenewRequest } from "@holdfast/core";
+import { LockError, type RenewRequest } from "@holdfast/core";
 import type { RawRequest } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { expiryMs } from "../expiry.ts";
@@ -173,7 +173,16 @@ export const renewalCallCases: readonly ConformanceCase[] = [
       const provider = await context.open();
       const request = context.request(context.name(), { ttlMs: 60_000 });
       await context.grant(provider, request);
-      context.defer(() => context.release(provider, request));
+      // A provider may reject the release while the server is still executing the abandoned renewal.
+      const isSent = (): Promise<boolean> =>
+        context.release(provider, request).then(
+          () => true,
+          (error: unknown) => {
+            if (LockError.is(error) && error.outcome === "not-applied") return false;
+            throw error;
+          },
+        );
+      context.defer(() => eventually(10_000, "the release is accepted", isSent));
       context.defer(async () => context.harness.faults?.resume?.());
       await context.harness.faults?.hang?.();
       assert.equal((await context.renew(provider, request)).status, "unknown");
