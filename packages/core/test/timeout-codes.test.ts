@@ -109,6 +109,22 @@ describe("a single attempt behind an unanswered request of its process", () => {
     expect([await first, await attempt, provider.acquires.length]).toEqual([1, undefined, 2]);
   });
 
+  test.each([
+    ["is refused if the backend has recovered", true, undefined],
+    ["fails with the next request if the outage continues", false, "BACKEND_UNAVAILABLE"],
+  ])("G-18 outlasts a retry that was sent before it, and %s", async (_, recovers, code) => {
+    const { provider, clock, faults, locks } = setUp();
+    void settled(locks.acquire("a"));
+    while (provider.acquires.length < 2) await clock.advance(10);
+    if (recovers) delete faults.acquire;
+    const outcome = settled(locks.tryAcquire("a")).then(({ error }) => [
+      error?.code,
+      provider.acquires.length,
+    ]);
+    await clock.advance(2_000);
+    expect(await outcome).toEqual([code, 3]);
+  });
+
   test("sends its own request if the other caller leaves", async () => {
     const { clock, faults, locks } = setUp();
     void settled(locks.acquire("a", { waitMs: 50 }));

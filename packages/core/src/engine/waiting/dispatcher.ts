@@ -146,6 +146,16 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
 
   /** Undefined unless the waiters depend on a backend that has not responded to their last request. */
   verdict(): Promise<Verdict> | undefined {
+    const next = this.#nextVerdict();
+    const isRetrying = this.line.head?.kind === "wait" && this.status.state === "failing";
+    if (!isRetrying || !this.hasRequestInFlight) return next;
+    // The retry in flight may fail because of an outage that has ended since it was sent (G-18).
+    return next?.then((first) =>
+      typeof first === "string" ? first : (this.#nextVerdict() ?? first),
+    );
+  }
+
+  #nextVerdict(): Promise<Verdict> | undefined {
     if (!this.#isUndecided) return undefined;
     this.#verdict ??= new PendingVerdict();
     return this.#verdict.promise;
