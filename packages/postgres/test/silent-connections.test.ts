@@ -74,6 +74,20 @@ describe.concurrent("while new connections work", { timeout: TIMEOUT_MS }, () =>
     context.expect(await holder.using("released", () => "granted")).toBe("granted");
   });
 
+  test("G-19 a silent connection is ended although its first replacement failed", async (context) => {
+    const { locks, endpoint, silence } = await connect(context);
+    await using refusing = await startFaultProxy({ target: server });
+    refusing.refuse();
+    const lease = await locks.acquire("replaced late");
+    silence();
+    endpoint.redirect(refusing);
+    context.expect(await lease.release()).toBe("unknown");
+    await context.expect(locks.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+    endpoint.redirect(server);
+    await locks.using("another", () => undefined);
+    context.expect(await holder.using("replaced late", () => "granted")).toBe("granted");
+  });
+
   test("G-15 a parked wait leaves its silent connection", async (context) => {
     const { locks, endpoint, silence } = await connect(context);
     const lease = await holder.acquire("parked");

@@ -215,20 +215,27 @@ export class LockSessions {
     return await this.get(classMs);
   }
 
-  /**
-   * Ends an overdue session without holders, so that its requests fail and the server can free what they have acquired.
-   * It waits until another session has responded to a later statement. On a server that is only slow, the overdue
-   * response arrives first.
-   */
-  async #endIfSilent(lock: LockSession, classMs: number): Promise<void> {
-    const { session } = lock;
+  /** Makes another session respond, which shows whether this overdue one is silent. */
+  async #probeBeside({ session }: LockSession, classMs: number): Promise<void> {
     const { sentAtMs } = session;
-    const isSpare = (): boolean =>
-      session.isBusy && session.sentAtMs === sentAtMs && !this.#host.hasHolders(session);
-    if (!isSpare()) return;
+    if (!session.isBusy || this.#host.hasHolders(session)) return;
     const other = await this.get(classMs);
     if (other.session.provenAtMs <= sentAtMs) await other.prove();
-    if (isSpare()) session.destroy("the server did not respond on this connection");
+    this.#endSilent(other.session);
+  }
+
+  /**
+   * Ends the overdue sessions without holders, so that their requests fail and the server can free what they have
+   * acquired. `witness` must have responded to a later statement. On a server that is only slow, the overdue response
+   * arrives first.
+   */
+  #endSilent(witness: Session): void {
+    for (const { session, isUnresponsive } of this.#retired.keys()) {
+      const isSilent = isUnresponsive && session.isBusy && session.sentAtMs < witness.provenAtMs;
+      if (isSilent && !this.#host.hasHolders(session)) {
+        session.destroy("the server did not respond on this connection");
+      }
+    }
   }
 
   async #raise(lock: LockSession, classMs: number): Promise<LockSession> {
@@ -259,11 +266,12 @@ export class LockSessions {
       isOpen,
       onResponse: () => {
         budget.isSilent = false;
+        if (this.#retired.size > 0) this.#endSilent(session);
       },
       onOverdue: (silent) => {
         budget.isSilent = true;
-        // If no other session responds, the idle timer ends this one.
-        this.#endIfSilent(silent, classMs).catch(() => undefined);
+        // If the probe fails, the next response on another session or the idle timer ends this one.
+        this.#probeBeside(silent, classMs).catch(() => undefined);
       },
     });
     opened(session, () => lock.validMs);
