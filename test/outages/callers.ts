@@ -126,8 +126,8 @@ async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
   const isCovered = incident.silencesConnections
     ? ttlMs >= (shortest?.[kind] ?? Number.POSITIVE_INFINITY)
     : ttlMs >= limits.ownClient[incident.movesConnections ? kind : "idleMs"];
-  // A busy holder needs a part of its TTL to reconnect.
-  const outlastedMs = kind === "busyMs" && cell.service !== "served" ? ttlMs / 2 : ttlMs;
+  // As the manual says, a busy holder outlasts only half as long an outage or election, because it reconnects slowly.
+  const outlastedMs = kind === "busyMs" ? ttlMs / 2 : ttlMs;
 
   async function holdUntilRenewed(): Promise<void> {
     await sleep(ONSET_MS);
