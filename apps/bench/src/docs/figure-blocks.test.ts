@@ -86,6 +86,27 @@ test("the README's table has a column for each library, and all acquisitions bes
   ]);
 });
 
+test("the README's table has CPU ratios and request counts instead of noisy times", () => {
+  const free = (strategy: string, client: number[], server: number[]): Result[] =>
+    resultsOf(oneCaller, "commandsPerCycle", { [strategy]: [2, 2] }).map((result) => ({
+      ...result,
+      values: { clientCpuUsPerCycle: client, serverCpuUsPerCycle: server },
+    }));
+  const results = [
+    ...free("redis-ioredis", [60, 150], [40, 50]),
+    ...free("verrou", [40, 100], [10, 40]),
+  ];
+  const { strategy, scenario, variant } = results[0] as Result;
+  const ratios = { p50Us: spreadOf([0.5, 2]) };
+  const noise = [{ strategy, scenario, variant, ratios, tooNoisy: ["p50Us"] }];
+  const [table, note] = figureBlocks({ results, noise })["headline"]?.split("\n\n") ?? [];
+  expect(rowsOf(table)).toEqual([
+    ["A free lock, loopback: CPU ÷ Holdfast", "1.0", "–", "–", "0.60 (0.50–0.70)"],
+    ["A free lock, loopback: requests per lock", "2", "–", "–", "2"],
+  ]);
+  expect(note).toContain("too noisy");
+});
+
 test("a table that had time for only one round has no winner", () => {
   const results = resultsOf(oneCaller, "p50Us", { "redis-ioredis": [101], verrou: [100] });
   expect(figureBlocks({ results })["peerWins"]).toContain("No other library was clearly faster");

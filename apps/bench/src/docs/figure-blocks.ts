@@ -16,7 +16,6 @@ import {
   type Workload,
 } from "../publish/workloads.ts";
 import { figureText, ratioFigureText } from "../report/figure-text.ts";
-import type { Report } from "../report/report.ts";
 import {
   contentionTable,
   freeLockTable,
@@ -26,14 +25,14 @@ import {
   workloadTable,
 } from "./figure-tables.ts";
 import type { Blocks } from "./generated-blocks.ts";
-import { headlineTable } from "./headline-table.ts";
+import { type Figures, headlineTable } from "./headline-table.ts";
 import { type Matchup, matchupsOf } from "./matchups.ts";
 
 const HANDOFFS = "switchesPerSecond";
 const ACQUISITIONS = "acquisitionsPerSecond";
 
 /** Every generated table and statement of the README and the benchmarks page, by block name. */
-export function figureBlocks(report: Pick<Report, "results">): Blocks {
+export function figureBlocks(report: Figures): Blocks {
   const of = (metric: string, ...workloads: readonly Workload[]): readonly Matchup[] =>
     workloads.flatMap((workload) => matchupsOf(report, { workload, metric }));
   const lockTypes = [

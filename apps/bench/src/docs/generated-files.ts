@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { readReport } from "../compare/read-report.ts";
+import { isOnlyNoisy } from "../publish/refusal.ts";
 import type { Report } from "../report/report.ts";
 import { sideBySide } from "../report/side-by-side.ts";
 import { backendBlocks } from "./backend-blocks.ts";
@@ -19,11 +20,11 @@ export interface GeneratedFile {
   readonly text: string;
 }
 
-/** The charts and the pages that are generated from the committed result. Throws if `--publish` refused it. */
+/** The charts and the pages that are generated from the committed result. Throws if it has a flaw other than noise. */
 export function generatedFiles(
   report: Report = readReport(fileURLToPath(new URL(RESULT, ROOT))),
 ): readonly GeneratedFile[] {
-  if (report.refused !== undefined) {
+  if (report.refused !== undefined && !isOnlyNoisy(report)) {
     throw new Error(
       `--publish refused ${RESULT}. ${report.refused.join(" ")} Restore the file with git, or repeat the run on an idle machine.`,
     );

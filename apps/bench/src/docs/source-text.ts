@@ -35,21 +35,14 @@ export function sourceText(report: Report, link: string): string {
     report.notMeasured.map(({ strategy, scenario }) => `${strategy} (${scenario})`),
   );
   const pinned = machine.pinnedCore === null ? "" : ", clients and servers pinned to one core";
-  const flaws = flawsOf(report).map((flaw) => `- ${flawText(flaw)}`);
+  const { refused: _, ...measured } = report;
   return [
     dateText(report),
     `${machine.cores} cores of ${machine.cpu}${pinned}, ${machine.os.replace(/ \(linux .*/, "")}, ${software.join(", ")}.`,
     ...latencyLines(report),
-    ...warningsOf(report),
+    ...warningsOf(measured),
     ...(missing.size === 0 ? [] : [`Failed or unavailable: ${[...missing].join(", ")}.`]),
     `[Full results](${link}). To repeat: \`${repeatCommand(report)}\``,
-    ...(flaws.length === 0
-      ? []
-      : [
-          "",
-          "**Treat these figures as rough.** `--publish` refuses a run with these flaws:",
-          "",
-          ...flaws,
-        ]),
+    ...flawsOf(report).map((flaw) => `\n**Treat these figures as rough.** ${flawText(flaw)}`),
   ].join("\n");
 }

@@ -8,7 +8,7 @@ import type { Control, Result } from "../method/outcome.ts";
 import { spreadOf } from "../method/spread.ts";
 import type { Report } from "../report/report.ts";
 import { HEADLINE_ROWS } from "./headline.ts";
-import { flawsOf, flawText } from "./refusal.ts";
+import { flawsOf, flawText, isOnlyNoisy } from "./refusal.ts";
 
 const keyed = HEADLINE_ROWS.map(({ workload: { scenario, variant }, strategyIds }) => ({
   key: { scenario: scenario.id, variant: variant.title },
@@ -62,10 +62,6 @@ test.each<[string, Report]>([
 
 test.each<[string, Report]>([
   [
-    "failed its noise check: raw-ioredis ÷ itself was 1.20 (0.98–2.21) in “free lock”",
-    withNoisy("p50Us"),
-  ],
-  [
     "redis-ioredis ran 59,999 of 60,000 warm-up cycles in “64 free locks”",
     withResult("redis-ioredis", "64 callers", { details: { warmUpCycles: 59_999 } }),
   ],
@@ -88,6 +84,16 @@ test.each<[string, Report]>([
   expect(() => generatedFiles(judged)).toThrow(reason);
 });
 
+test("--publish refuses a noisy run, whose costs can be published only if it has no other flaw", () => {
+  const judged = withVerdicts(withNoisy("p50Us"), parseRun(["--publish"]));
+  expect(judged.refused).toEqual([
+    "This run failed its noise check: raw-ioredis ÷ itself was 1.20 (0.98–2.21) in “free lock”.",
+  ]);
+  expect([exitCodeOf(judged), isOnlyNoisy(judged)]).toEqual([1, true]);
+  const unfinished = withVerdicts({ ...judged, complete: false }, parseRun(["--publish"]));
+  expect(() => generatedFiles(unfinished)).toThrow("it did not finish");
+});
+
 test("a rehearsal succeeds, but cannot be published", () => {
   const judged = withVerdicts(sound, parseRun(["--publish", "--scenarios", "uncontended"]));
   expect(exitCodeOf(judged)).toBe(0);
@@ -98,7 +104,7 @@ test("a run without --publish is never refused", () => {
   expect(withVerdicts(withNoisy("p50Us"), parseRun(["--full"])).refused).toBeUndefined();
 });
 
-test("every page states the flaws of a result that was published without these checks", () => {
+test("every page states that its result is noisy", () => {
   const flawed = { ...published, noise: withNoisy("p50Us").noise };
   const pages = generatedFiles(flawed).filter(({ path }) => path.endsWith(".md"));
   expect(pages.map(({ text }) => text.includes("This run failed its noise check"))).toEqual([

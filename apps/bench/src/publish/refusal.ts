@@ -7,6 +7,7 @@ import { isOf } from "./workloads.ts";
 /** Two equal libraries have the same winner in all of seven rounds once in 64 comparisons. */
 export const ROUNDS_MIN = 7;
 const NODE_MAJOR_MIN = 24;
+const NOISY = "failed its noise check";
 
 /** A reason not to publish a run. */
 export interface Flaw {
@@ -22,7 +23,7 @@ export function flawsOf(report: Report): readonly Flaw[] {
     Object.values(values).some(({ length }) => length < ROUNDS_MIN),
   );
   const details: Readonly<Record<string, readonly string[]>> = {
-    "failed its noise check": HEADLINE_ROWS.flatMap((row) => noiseIn(report, row)),
+    [NOISY]: HEADLINE_ROWS.flatMap((row) => noiseIn(report, row)),
     "was not fully warmed up": HEADLINE_ROWS.flatMap((row) => coldIn(report, row)),
     "had too few rounds":
       short.length === 0
@@ -41,6 +42,11 @@ export function flawsOf(report: Report): readonly Flaw[] {
   ];
 }
 
+/** True if noise is the only reason why the run was refused. Its CPU ratios and request counts can still be published. */
+export function isOnlyNoisy(report: Report): boolean {
+  return report.refused?.length === 1 && flawsOf(report)[0]?.summary === NOISY;
+}
+
 /** The flaw of a run on this version of Node.js, if any. */
 export function nodeFlaws(version: string): readonly Flaw[] {
   if (Number.parseInt(version, 10) >= NODE_MAJOR_MIN) return [];
@@ -57,9 +63,11 @@ export function flawText({ summary, detail }: Flaw): string {
 }
 
 /** Only the metrics of the row count, because a tail latency varies even on an idle machine. */
-function noiseIn({ noise }: Report, { workload, metrics }: HeadlineRow): readonly string[] {
+export function noiseIn(
+  { noise }: Pick<Report, "noise">,
+  { workload, metrics }: HeadlineRow,
+): readonly string[] {
   const controls = noise.filter((control) => isOf(control, workload));
-  if (controls.length === 0) return [`no control was measured in “${workload.label}”`];
   return controls.flatMap(({ strategy, ratios, tooNoisy }) =>
     Object.entries(ratios)
       .filter(([id]) => metrics.includes(id) && tooNoisy.includes(id))
@@ -84,7 +92,13 @@ function coldIn({ results }: Report, { workload, strategyIds }: HeadlineRow): re
   return [`${coldest.strategy} ran ${had} of ${all} warm-up cycles in “${workload.label}”`];
 }
 
-function missingIn({ results }: Report, { workload, strategyIds }: HeadlineRow): readonly string[] {
+function missingIn(
+  { results, noise }: Report,
+  { workload, strategyIds }: HeadlineRow,
+): readonly string[] {
+  if (!noise.some((control) => isOf(control, workload))) {
+    return [`no control was measured in “${workload.label}”`];
+  }
   const measured = results.filter((one) => isOf(one, workload)).map(({ strategy }) => strategy);
   const missing = strategyIds.filter((id) => !measured.includes(id));
   return missing.length === 0 ? [] : [`no result for ${missing.join(", ")} in “${workload.label}”`];
