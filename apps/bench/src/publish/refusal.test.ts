@@ -15,8 +15,9 @@ const keyed = HEADLINE_ROWS.map(({ workload: { scenario, variant }, strategyIds 
   strategyIds,
 }));
 
+const { refused: _, ...measured } = published;
 const sound: Report = {
-  ...published,
+  ...measured,
   versions: { node: "24.0.0" },
   results: keyed.flatMap(({ key, strategyIds }) =>
     strategyIds.map((strategy) => ({
@@ -105,7 +106,7 @@ test("a run without --publish is never refused", () => {
 });
 
 test("every page states that its result is noisy", () => {
-  const flawed = { ...published, noise: withNoisy("p50Us").noise };
+  const flawed = { ...measured, noise: withNoisy("p50Us").noise };
   const pages = generatedFiles(flawed).filter(({ path }) => path.endsWith(".md"));
   expect(pages.map(({ text }) => text.includes("This run failed its noise check"))).toEqual([
     true,
