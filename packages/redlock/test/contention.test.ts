@@ -28,12 +28,17 @@ async function evalshaCount(server: RedisServer): Promise<number> {
   return Number(/^cmdstat_evalsha:calls=(\d+)/m.exec(info)?.[1] ?? 0);
 }
 
-/** Waits until a server has the turn queue, and returns that server. */
-async function leadOf(): Promise<RedisServer> {
+/**
+ * Waits until `count` waiters are queued behind the one with the turn, and returns their server. Each check covers all
+ * servers, because a waiter skips a slow lead for a while.
+ */
+async function leadWith(count: number): Promise<RedisServer> {
   let lead: RedisServer | undefined;
-  await until("a turn is taken", async () => {
-    for (const server of servers.all)
-      if ((await server.command("EXISTS", TURN)) === 1) lead = server;
+  await until(`a turn is taken, and ${count} wait for it`, async () => {
+    for (const server of servers.all) {
+      const hasTurn = (await server.command("EXISTS", TURN)) === 1;
+      if (hasTurn && (await server.command("ZCARD", `${TURN}:q`)) === count) lead = server;
+    }
     return lead !== undefined;
   });
   return lead as RedisServer;
@@ -61,10 +66,7 @@ test("contenders take turns: twelve commands per hand-off on five servers, and n
   await Promise.all(all.map((locks) => cycle(locks, 3)));
   const held = await servers.locks().acquire(NAME);
   const running = all.map((locks) => cycle(locks, CYCLES));
-  const lead = await leadOf();
-  await until("all but one wait for their turn", async () => {
-    return (await lead.command("ZCARD", `${TURN}:q`)) === CONTENDERS - 1;
-  });
+  await leadWith(CONTENDERS - 1);
   for (const server of servers.all) await server.command("CONFIG", "RESETSTAT");
   await held.release();
   const tokens = await Promise.all(running);
@@ -89,9 +91,7 @@ test("G-07 waiters get the lock in the order of the turn queue", async () => {
   const waiting: Promise<unknown>[] = [];
   for (let index = 0; index < CONTENDERS; index += 1) {
     waiting.push(open().using(NAME, () => served.push(index)));
-    // The first waiter has the turn.
-    const lead = await leadOf();
-    await until("it waits", async () => (await lead.command("ZCARD", `${TURN}:q`)) === index);
+    await leadWith(index);
   }
   await held.release();
   await Promise.all(waiting);
@@ -107,10 +107,7 @@ test.each(["killed", "stopped"])(
     const waiting = [contender(), contender()].map((locks) =>
       locks.acquire(NAME, { ttlMs: 10_000 }),
     );
-    const lead = await leadOf();
-    await until("the other waits for its turn", async () => {
-      return (await lead.command("ZCARD", `${TURN}:q`)) === 1;
-    });
+    const lead = await leadWith(1);
     if (how === "killed") await lead.kill();
     else await lead.pause();
     using stopwatch = new Stopwatch();
@@ -131,10 +128,7 @@ test.each(["killed", "stopped"])(
     const waiting = [1, 2].map(() =>
       servers.locks({ localHandoffMax: 0, unavailableMs }).acquire(NAME),
     );
-    const lead = await leadOf();
-    await until("the other waits for its turn", async () => {
-      return (await lead.command("ZCARD", `${TURN}:q`)) === 1;
-    });
+    await leadWith(1);
     await Promise.all(servers.all.map((each) => (how === "killed" ? each.kill() : each.pause())));
     using stopwatch = new Stopwatch();
     const ends = await Promise.allSettled(waiting);
@@ -158,7 +152,7 @@ test("waiters are served even if the member with the queue hangs from the start"
   const scout = servers.locks();
   const held = await scout.acquire(NAME);
   const probe = contender().acquire(NAME);
-  const lead = await leadOf();
+  const lead = await leadWith(0);
   await held.release();
   await (await probe).release();
   await lead.pause();
