@@ -90,11 +90,19 @@ describe("a descendant in a separate process group is terminated", () => {
 
 test("cleanup processes that a command starts can finish", async () => {
   const tidy = "new-session sh -c 'sleep 0.5; echo tidy'";
-  const script = `trap "${tidy}; exit 3" TERM; echo shell $$; new-group sleep 60 ${QUIET}`;
+  const script = `trap "${tidy}; exit 3" TERM; new-group ${WORKER}`;
   const run = runScript("tidy", script);
-  await pidOf(run, "shell");
+  await pidOf(run, "worker");
   run.kill("SIGTERM");
   expect(await run.finished()).toMatchObject({ code: 3, stdout: expect.stringMatching(/tidy\n$/) });
+});
+
+test("descendants are terminated if the signal reaches holdfast after it has ended the command", async () => {
+  const late = "while kill -0 $$; do :; done; kill $PPID; exec sleep 60";
+  const run = runScript("late", `(${late}) ${QUIET} & echo worker $!; kill $$`);
+  const worker = await pidOf(run, "worker");
+  expect((await run.finished()).code).toBe(143);
+  expect(isAlive(worker)).toBe(false);
 });
 
 test("a daemon keeps running after the command exits normally", async () => {
@@ -170,7 +178,8 @@ describe("at a terminal, where the command shares holdfast's process group", () 
 
 describe("Ctrl-C", () => {
   test("ends a shell loop around holdfast", async () => {
-    const run = `'${process.execPath}' '${MAIN}' run loop -- sh -c 'echo begun; sleep 60'`;
+    // `read` is a builtin. A child that the shell forks just after Ctrl-C would miss the signal.
+    const run = `'${process.execPath}' '${MAIN}' run loop -- sh -c 'echo begun; read -r line'`;
     const loop = `for i in 1 2; do ${run}; echo next; done`;
     const terminal = inTerminal(`bash -c "${loop}"`, options());
     await terminal.prints("begun");

@@ -71,16 +71,13 @@ export async function guard(lease: Lease, options: GuardOptions): Promise<number
   else command.begin();
   const status = await command.ended.finally(() => limit?.cancel());
   const exitCode = isTimedOut ? EXIT.timedOut : exitCodeOf(status);
+  if (!isLost) await signals.awaitCauseOf(exitCode);
   const isInterrupted = isTimedOut || wasEnded(exitCode, signals.received);
   // Daemons that the command started survive a normal exit, but not an interruption or a lost lock.
   if (isLost || isInterrupted) await watchdog.end();
   else watchdog[Symbol.dispose]();
   lease.signal.removeEventListener("abort", onLoss);
-  // An interrupted job did not finish, so its minimum hold must not block a retry. On a session
-  // backend the hold would also delay the requested exit.
-  const skipsHold =
-    isInterrupted && (exitCode !== 0 || options.locks.capabilities.endsBy === "session");
-  if (skipsHold) cancelMinHold(lease);
+  if (isInterrupted && skipsHold(exitCode, options.locks)) cancelMinHold(lease);
   const outcome = await releaseAfterHold(lease, options);
   if (outcome === "unknown") {
     printNotice(
@@ -113,6 +110,14 @@ function limitRuntime(runtimeMsMax: number | undefined, onTimeout: () => void): 
     timer = systemClock.setTimer(EXIT_REPORT_MS, expire);
   });
   return { cancel: () => timer.cancel() };
+}
+
+/**
+ * An interrupted job that failed did not finish, so its minimum hold must not block a retry. On a session backend, the
+ * hold would also delay the requested exit.
+ */
+function skipsHold(exitCode: number, locks: Locks): boolean {
+  return exitCode !== 0 || locks.capabilities.endsBy === "session";
 }
 
 /** On a session backend, `release` waits for the minimum hold to end. A signal cuts that short. */

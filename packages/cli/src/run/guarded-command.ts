@@ -103,6 +103,7 @@ export class GuardedCommand {
 
   /** Sends SIGKILL after the grace period. Later calls do not restart the timer. */
   killAfter(graceMs: number): void {
+    if (!this.isRunning) return;
     this.#killTimer ??= systemClock.setTimer(graceMs, () => this.send("SIGKILL"));
   }
 }

@@ -1,3 +1,5 @@
+import { systemClock } from "@holdfast/core";
+import { exitCodeOfSignal } from "../exit-code.ts";
 import { NpmShell } from "./npm-shell.ts";
 import { reraiseInterruptOnExit } from "./reraise-interrupt.ts";
 
@@ -5,6 +7,8 @@ import { reraiseInterruptOnExit } from "./reraise-interrupt.ts";
 const RELAYED: readonly NodeJS.Signals[] = [
   ...(["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2"] as const),
 ];
+/** How long to wait for a signal that has already ended the command. */
+const LATE_SIGNAL_MS_MAX = 500;
 
 /**
  * Handles this process's signals. Before the command starts, a signal aborts the wait for the lock.
@@ -19,6 +23,7 @@ export class SignalRelay implements Disposable {
     if (this.#received.size === 0) this.#take("SIGTERM");
   });
   #receiver: ((signal: NodeJS.Signals) => void) | undefined;
+  #onReceived: (() => void) | undefined;
 
   readonly ignoresHangup: boolean;
 
@@ -47,6 +52,22 @@ export class SignalRelay implements Disposable {
     this.#receiver = receiver;
   }
 
+  /**
+   * If the command's exit code stands for a signal that this process has not received, waits briefly for it. A terminal
+   * or a service manager signals both processes, but the command's exit can be reported first.
+   */
+  async awaitCauseOf(exitCode: number): Promise<void> {
+    const cause = RELAYED.find((signal) => exitCodeOfSignal(signal) === exitCode);
+    if (cause === undefined || this.#received.has(cause)) return;
+    await new Promise<void>((resolve) => {
+      const timer = systemClock.setTimer(LATE_SIGNAL_MS_MAX, resolve);
+      this.#onReceived = () => {
+        timer.cancel();
+        resolve();
+      };
+    });
+  }
+
   #take(signal: NodeJS.Signals): void {
     if (signal === "SIGHUP" && this.ignoresHangup) {
       // The same hangup ends npm's shell, which must not be mistaken for a request to stop.
@@ -55,6 +76,7 @@ export class SignalRelay implements Disposable {
     }
     if (signal === "SIGINT" && !this.#received.has(signal)) reraiseInterruptOnExit();
     this.#received.add(signal);
+    this.#onReceived?.();
     if (this.#receiver !== undefined) {
       this.#receiver(signal);
       return;
