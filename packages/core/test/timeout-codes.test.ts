@@ -125,6 +125,19 @@ describe("a single attempt behind an unanswered request of its process", () => {
     expect(await outcome).toEqual([code, 3]);
   });
 
+  test("G-18 sends its own request if a retry that was sent before it ends the wait", async () => {
+    const { provider, clock, faults, locks } = setUp();
+    faults.acquire = () => after(clock, 2_000).then(() => Promise.reject(refusedConnection()));
+    const waiting = settled(locks.acquire("a", { unavailableMs: 1_000 }));
+    while (provider.acquires.length < 2) await clock.advance(10);
+    await clock.advance(1_900);
+    delete faults.acquire;
+    const attempt = settled(locks.tryAcquire("a"));
+    await clock.advance(2_000);
+    expect((await waiting).error).toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+    expect((await attempt).value).toMatchObject({ name: "a" });
+  });
+
   test("sends its own request if the other caller leaves", async () => {
     const { clock, faults, locks } = setUp();
     void settled(locks.acquire("a", { waitMs: 50 }));

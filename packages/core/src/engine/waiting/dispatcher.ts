@@ -151,7 +151,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     if (!isRetrying || !this.hasRequestInFlight) return next;
     // The retry in flight may fail because of an outage that has ended since it was sent (G-18).
     return next?.then((first) =>
-      typeof first === "string" ? first : (this.#nextVerdict() ?? first),
+      typeof first === "string" ? first : (this.#nextVerdict() ?? "void"),
     );
   }
 
