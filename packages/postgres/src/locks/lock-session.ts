@@ -202,8 +202,8 @@ export class LockSession implements LockHost {
     });
     const finish = (): void => {
       limit.cancel();
-      if (!this.session.isEnded) this.#host.onResponse?.();
       this.#isOverdue = false;
+      if (!this.session.isEnded) this.#host.onResponse?.();
     };
     this.session.run(statement).then(
       (answer) => {

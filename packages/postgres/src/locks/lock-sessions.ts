@@ -226,8 +226,8 @@ export class LockSessions {
 
   /**
    * Ends the overdue sessions without holders, so that their requests fail and the server can free what they have
-   * acquired. `witness` must have responded to a later statement. On a server that is only slow, the overdue response
-   * arrives first.
+   * acquired. A session is ended only if `witness` has responded to a later statement. On a server that is only slow,
+   * the overdue response usually arrives first.
    */
   #endSilent(witness: Session): void {
     for (const { session, isUnresponsive } of this.#retired.keys()) {
@@ -270,7 +270,7 @@ export class LockSessions {
       },
       onOverdue: (silent) => {
         budget.isSilent = true;
-        // If the probe fails, the next response on another session or the idle timer ends this one.
+        // If the probe fails, the next response on another lock session or the idle timer ends this one.
         this.#probeBeside(silent, classMs).catch(() => undefined);
       },
     });
