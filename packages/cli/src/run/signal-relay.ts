@@ -23,7 +23,7 @@ export class SignalRelay implements Disposable {
     if (this.#received.size === 0) this.#take("SIGTERM");
   });
   #receiver: ((signal: NodeJS.Signals) => void) | undefined;
-  #onReceived: (() => void) | undefined;
+  #onReceived: ((signal: NodeJS.Signals) => void) | undefined;
 
   readonly ignoresHangup: boolean;
 
@@ -61,7 +61,8 @@ export class SignalRelay implements Disposable {
     if (cause === undefined || this.#received.has(cause)) return;
     await new Promise<void>((resolve) => {
       const timer = systemClock.setTimer(LATE_SIGNAL_MS_MAX, resolve);
-      this.#onReceived = () => {
+      this.#onReceived = (signal) => {
+        if (signal !== cause) return;
         timer.cancel();
         resolve();
       };
@@ -76,7 +77,7 @@ export class SignalRelay implements Disposable {
     }
     if (signal === "SIGINT" && !this.#received.has(signal)) reraiseInterruptOnExit();
     this.#received.add(signal);
-    this.#onReceived?.();
+    this.#onReceived?.(signal);
     if (this.#receiver !== undefined) {
       this.#receiver(signal);
       return;
