@@ -81,9 +81,12 @@ export default defineConfig({
     maxWorkers: hasLongFiles ? 12 : 7,
     /** Leak tests collect the garbage themselves. */
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
-    setupFiles: ["open-handles.ts", "adapter-registry.ts", "symbolic-links.ts"].map((file) =>
-      path.join(rootFolder, "test", file),
-    ),
+    setupFiles: [
+      "open-handles.ts",
+      "adapter-registry.ts",
+      "symbolic-links.ts",
+      "seeded-jitter.ts",
+    ].map((file) => path.join(rootFolder, "test", file)),
     testTimeout: hasLongFiles ? 180_000 : 60_000,
     hookTimeout: hasLongFiles ? 300_000 : 120_000,
     /** A poll waits for a condition, so only a failing test waits this long. */

@@ -34,15 +34,6 @@ interface Route {
   readonly behindMs: number;
 }
 
-/** A repeatable sequence of fractions. */
-export function fractions(seed: number): () => number {
-  let state = seed * 7_919;
-  return () => {
-    state = (state * 48_271) % 2_147_483_647;
-    return state / 2_147_483_647;
-  };
-}
-
 /** A compare-and-swap service in virtual time, whose only visible clock is the `Date` header. */
 export class DatedService {
   readonly clock = manualClock();

@@ -1,7 +1,8 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { createLocks, type LockManager, systemRandom } from "../src/index.ts";
-import { type ClientOptions, DatedService, fractions } from "./dated-service.ts";
+import { type ClientOptions, DatedService } from "./dated-service.ts";
+import { fractions } from "./fractions.ts";
 
 const FOREVER = { waitMs: 3_600_000 };
 

@@ -1,6 +1,7 @@
 import { assert, describe, expect, test } from "vitest";
 import { type AcquireRequest, type Clock, createLocks, systemRandom } from "../src/index.ts";
-import { DatedService, fractions } from "./dated-service.ts";
+import { DatedService } from "./dated-service.ts";
+import { fractions } from "./fractions.ts";
 
 const TTL_MS = 2_000;
 const PAD_MS = 2_000;

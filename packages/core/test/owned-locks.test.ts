@@ -8,19 +8,15 @@ import {
   memory,
   noop,
   quorum,
-  systemRandom,
   withPrefix,
 } from "../src/index.ts";
 import { faultError } from "../src/provider.ts";
-import { fractions } from "./dated-service.ts";
 import { after } from "./two-clients.ts";
 
 function setUp(options: { readonly waitersMax?: number } = {}) {
   const clock = manualClock();
   const provider = memory({ clock });
-  // The number of polls depends on the jitter, so it is seeded.
-  const random = { holderId: () => systemRandom.holderId(), fraction: fractions(1) };
-  return { clock, provider, locks: createLocks({ provider, random, limits: options }) };
+  return { clock, provider, locks: createLocks({ provider, limits: options }) };
 }
 
 function failWith(provider: LockProvider, kind: "passing" | "permanent" | "unknown") {
