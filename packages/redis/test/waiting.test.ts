@@ -447,9 +447,10 @@ describe("with any kind of holder", () => {
   test("a waiter is granted when a foreign lock expires", async () => {
     const waiter = await provide();
     await server.command("SET", KEY, "foreign", "PX", 400);
-    const { response } = await wait(waiter);
+    // The lock can expire before `wait` would see the queue entry.
+    const { signal } = new AbortController();
     using stopwatch = new Stopwatch();
-    await granted(response);
+    await granted(waiter.enqueue({ signal, ...request("a") } as EnqueueRequest));
     expect(stopwatch.runningMs).toBeLessThan(400 + LATE_MS);
   });
 

@@ -104,6 +104,8 @@ test.each(["killed", "stopped"])(
     servers = await Servers.start(3);
     const holder = servers.locks();
     const lease = await holder.acquire(NAME, { ttlMs: 60_000 });
+    // The release needs both remaining members, so no contender may take a late vote.
+    await until("all have it", async () => (await servers.stored(NAME)).every(Boolean));
     const waiting = [contender(), contender()].map((locks) =>
       locks.acquire(NAME, { ttlMs: 10_000 }),
     );

@@ -32,11 +32,13 @@ describe("G-03 renewal repairs", () => {
   test("a lock deleted on one member is restored with the same token", async () => {
     const lease = await servers.locks({ ttlMs: TTL_MS }).acquire("a");
     await until("all have it", () => isWhole(lease));
-    expect(await servers.at(0).command("DEL", "holdfast:{a}")).toBe(1);
+    // A lease's token is the server's token times 64. A server that voted late cannot restore it.
+    const hasToken = (value: string | null | undefined): boolean =>
+      BigInt(value?.split(":")[1] ?? 0) * 64n === lease.fencingToken;
+    const index = (await servers.stored("a")).findIndex(hasToken);
+    expect(await servers.at(index).command("DEL", "holdfast:{a}")).toBe(1);
     await until("it was put back", () => isWhole(lease));
-    const [restored] = await servers.stored("a");
-    // A lease's token is the server's token times 64.
-    expect(BigInt(restored?.split(":")[1] ?? 0) * 64n).toBe(lease.fencingToken);
+    expect((await servers.stored("a"))[index]).toSatisfy(hasToken);
     lease.assertValid();
     expect(await lease.release()).toBe("released");
     await servers.nothingStored("a");

@@ -17,8 +17,11 @@ export async function until(
   timeoutMs: number = TIMEOUT_MS_DEFAULT,
 ): Promise<void> {
   const startedAtMs = performance.now();
-  while (performance.now() - startedAtMs <= timeoutMs) {
+  for (;;) {
+    // The last check starts after the timeout, so a stall of this process cannot hide a condition that holds.
+    const isLast = performance.now() - startedAtMs > timeoutMs;
     if (await condition()) return;
+    if (isLast) break;
     const backoffMs = (performance.now() - startedAtMs) * POLL_SHARE_OF_WAIT;
     await sleep(Math.min(POLL_INTERVAL_MS + backoffMs, POLL_INTERVAL_MS_MAX));
   }
