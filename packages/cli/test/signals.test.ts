@@ -209,12 +209,12 @@ describe("--max-runtime", () => {
     const { run } = await running("hung", {
       trap: "trap 'echo told; exit 0' TERM",
       script: SLEEP,
-      flags: ["--max-runtime", "1s", "--min-hold", "1m"],
+      flags: ["--max-runtime", "2s", "--min-hold", "1m"],
     });
     expect(await run.finished()).toMatchObject({
       code: 124,
       stdout: expect.stringContaining("told"),
-      stderr: "holdfast: the command exceeded --max-runtime 1s; stopping it\n",
+      stderr: "holdfast: the command exceeded --max-runtime 2s; stopping it\n",
     });
     expect(await isHeld("hung")).toBe(false);
   });
@@ -223,7 +223,7 @@ describe("--max-runtime", () => {
     const { run, pid } = await running("deaf", {
       trap: "trap '' TERM",
       script: "sleep 20",
-      flags: ["--max-runtime", "1s", "--grace", "1s"],
+      flags: ["--max-runtime", "2s", "--grace", "1s"],
     });
     await locks.using("deaf", () => expect(isAlive(pid)).toBe(false));
     expect((await run.finished()).code).toBe(124);

@@ -44,7 +44,7 @@ test.each(["redis", "postgres", "etcd", "redlock"])(
       await setImmediate();
       expect(connectionCount).toBe(0);
       await expect(locks.ping()).rejects.toSatisfy(LockError.is);
-      expect(connectionCount).toBeGreaterThan(0);
+      await expect.poll(() => connectionCount).toBeGreaterThan(0);
     } finally {
       await promisify(server.close.bind(server))();
     }
@@ -57,8 +57,9 @@ test("the object forms of quorum and redlock are equivalent to their URLs", asyn
     const { origin, host } = new URL(url);
     return { url: origin === "null" ? `redis://${host}` : origin, prefix: "quorum:" };
   });
+  const votes = { restartGuardMs: 0, memberTimeoutMs: 5_000 };
   await using byUrl = await connectLocks(backends.urlOf("quorum"));
-  await using byObject = await connectLocks({ url: "quorum:", member, restartGuardMs: 0 });
+  await using byObject = await connectLocks({ url: "quorum:", member, ...votes });
   await using lease = await byUrl.acquire("same");
   expect(await byObject.tryAcquire(lease.name)).toBeUndefined();
 
@@ -67,7 +68,7 @@ test("the object forms of quorum and redlock are equivalent to their URLs", asyn
     ?.split(",")
     .map((host) => `redis://${host}`);
   await using hosts = await connectLocks(backends.urlOf("redlock"));
-  await using listed = await connectLocks({ url: "redlock:", urls, restartGuardMs: 0 });
+  await using listed = await connectLocks({ url: "redlock:", urls, ...votes });
   await using held = await hosts.acquire("same");
   expect(await listed.tryAcquire(held.name)).toBeUndefined();
 });

@@ -17,7 +17,8 @@ import {
 import { type Backends, startBackends } from "./backends.ts";
 import { block, blockUntilLost } from "./blocking.ts";
 
-const TTL_MS = 1_500;
+/** The worker renews at half of the TTL, which leaves more than a second for a stall. */
+const TTL_MS = 2_400;
 const THREAD = { ttlMs: TTL_MS, blockedMsMax: 60_000 };
 const CRASHING = { ...THREAD, workerFile: new URL("crashing-thread.mjs", import.meta.url) };
 const cwd = new URL("..", import.meta.url);
@@ -80,13 +81,13 @@ describe("a blocked event loop", () => {
   });
 
   test("restarts blockedMsMax when the loop runs between two blocks without firing a timer", async () => {
-    const locks = await open(fileUrl, { ttlMs: TTL_MS, blockedMsMax: 2_700 });
+    const locks = await open(fileUrl, { ttlMs: TTL_MS, blockedMsMax: 4_600 });
     const lease = await locks.acquire("two-steps");
     // Continues in a later I/O callback, as a job does after a query.
     await locks.ping();
-    block(2_500);
+    block(3_600);
     await setImmediate();
-    block(2_500);
+    block(3_600);
     expect(lease.signal.reason).toBeUndefined();
   });
 

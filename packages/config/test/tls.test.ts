@@ -148,7 +148,8 @@ describe("postgres", () => {
     expect(await refusal(url("&sslmode=verify-full&unavailableMs=300"))).toMatchObject({
       outcome: "not-applied",
     });
-    expect(await isEncrypted()).toEqual([]);
+    // The server processes of earlier tests exit after their clients have closed.
+    await expect.poll(isEncrypted).toEqual([]);
   });
 
   test("sslaccept=accept_invalid_certs does not disable the check against sslrootcert", async () => {
