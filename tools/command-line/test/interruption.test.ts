@@ -51,14 +51,13 @@ onPosix(
   "a second Ctrl-C exits immediately, unless it arrives within 500 ms of the first",
   async () => {
     const child = await start({});
+    const signalledAtMs = performance.now();
     child.kill("SIGINT");
     await expectOutput(child, "aborted");
-    const abortedAtMs = performance.now();
     const again = setInterval(() => child.kill("SIGINT"), REPEAT_MS);
     const exit = await once(child, "exit").finally(() => clearInterval(again));
     expect(exit).toEqual([130, null]);
-    // The child's interval started slightly earlier, when it received the signal.
-    expect(performance.now() - abortedAtMs).toBeGreaterThan(DEBOUNCE_MS - 2 * REPEAT_MS);
+    expect(performance.now() - signalledAtMs).toBeGreaterThan(DEBOUNCE_MS - 2 * REPEAT_MS);
   },
 );
 

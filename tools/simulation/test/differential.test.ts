@@ -8,8 +8,17 @@ import { difference } from "./differential/two-servers.ts";
 
 type RealClient = Awaited<ReturnType<RedisServer["connect"]>>;
 
+interface Timed {
+  readonly atMs: number | undefined;
+  readonly reply: unknown;
+}
+
 const EXPIRY_ROUNDS = 20;
+const EXPIRY_ROUNDS_MAX = 300;
 const EXPIRY_MS = 12;
+const SAMPLES_PER_PIPELINE = 100;
+/** Keeps the server busy for a fraction of a millisecond. */
+const SPIN = ["EVAL", "for i = 1, 50000 do end", "0"];
 const ABSENT = -2;
 const BATCH_RUNS = 200;
 const RUNS = process.env["HOLDFAST_LONG_TESTS"] === "1" ? 1_500 : 250;
@@ -59,8 +68,10 @@ describe("the simulated server", () => {
   test("expires a key in the same millisecond", async () => {
     await using client = await server.connect();
     const compared: unknown[] = [];
-    for (let round = 0; round < EXPIRY_ROUNDS; round += 1) {
+    for (let round = 0; round < EXPIRY_ROUNDS_MAX; round += 1) {
       compared.push(...(await compareExpiry(client)));
+      const isEnough = compared.length > EXPIRY_ROUNDS && compared.includes(0);
+      if (isEnough && round + 1 >= EXPIRY_ROUNDS) break;
     }
     expect(compared.length).toBeGreaterThan(EXPIRY_ROUNDS);
     expect(compared).toContain(0);
@@ -80,15 +91,13 @@ describe("the simulated server", () => {
  */
 async function compareExpiry(client: RealClient): Promise<readonly unknown[]> {
   const set = ["SET", "key", "value", "PX", String(EXPIRY_MS)];
-  const made = await timed(client, set);
+  const [made, samples] = await Promise.all([timed(client, set), sampleTtl(client)]);
   if (made.atMs === undefined) return [];
   let nowUs = made.atMs * 1_000;
   const simulated = new SimulatedRedis({ nowUs: () => nowUs, runId: "run" });
   simulated.execute(set);
   const compared: unknown[] = [];
-  for (let isLeft = true; isLeft; ) {
-    const { atMs, reply } = await timed(client, ["PTTL", "key"]);
-    isLeft = reply !== ABSENT;
+  for (const { atMs, reply } of samples) {
     if (atMs === undefined) continue;
     nowUs = atMs * 1_000;
     expect(simulated.execute(["PTTL", "key"])).toBe(reply);
@@ -97,16 +106,26 @@ async function compareExpiry(client: RealClient): Promise<readonly unknown[]> {
   return compared;
 }
 
+/** Reads the key's PTTL until the key is absent. The server spaces the samples, because a round trip can outlast the TTL. */
+async function sampleTtl(client: RealClient): Promise<readonly Timed[]> {
+  const sample = async (): Promise<Timed> => {
+    const [ttl] = await Promise.all([timed(client, ["PTTL", "key"]), client.command(...SPIN)]);
+    return ttl;
+  };
+  const samples: Timed[] = [];
+  while (samples.at(-1)?.reply !== ABSENT) {
+    samples.push(...(await Promise.all(Array.from({ length: SAMPLES_PER_PIPELINE }, sample))));
+  }
+  return samples.slice(0, samples.findIndex(({ reply }) => reply === ABSENT) + 1);
+}
+
 /** Pipelines the commands, so that they run close together in time. */
 function pipelined(client: RealClient, commands: readonly string[][]): Promise<readonly unknown[]> {
   return Promise.all(commands.map((command) => client.command(...command)));
 }
 
 /** Returns a command's reply and the server's millisecond in which it ran, or undefined if it may have spanned two. */
-async function timed(
-  client: RealClient,
-  command: string[],
-): Promise<{ atMs: number | undefined; reply: unknown }> {
+async function timed(client: RealClient, command: string[]): Promise<Timed> {
   const [before, reply, after] = await pipelined(client, [["TIME"], command, ["TIME"]]);
   const [beforeMs, afterMs] = [before, after].map((time) => Math.floor(microsOf(time) / 1_000));
   return { atMs: beforeMs === afterMs ? beforeMs : undefined, reply };

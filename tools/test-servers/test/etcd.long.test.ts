@@ -101,7 +101,7 @@ describe.runIf(etcdSource)("faults of an etcd server", () => {
 
   test("keys expire with their lease, by the server's clock", async () => {
     await using server = await startEtcd();
-    const { ID: lease } = await server.ask("/v3/lease/grant", { TTL: 1 });
+    const { ID: lease } = await server.ask("/v3/lease/grant", { TTL: 3 });
     await server.ask("/v3/kv/put", { key: base64("key"), value: base64("value"), lease });
     expect(await read(server, "key")).toBe("value");
     await until("the key is gone", async () => (await read(server, "key")) === undefined);

@@ -99,7 +99,11 @@ describe.runIf(redisSource)("a fault proxy", () => {
   test("commands keep their order when the delay shrinks between them", async () => {
     proxy.delay("to-server", 100);
     const first = client.command("RPUSH", "list", "first");
-    await isWaiting("to-server");
+    // The delay can pass between two polls.
+    await until("the proxy has received the command", () => {
+      const { waitingBytes, deliveredBytes } = proxy.traffic("to-server");
+      return waitingBytes + deliveredBytes > 0;
+    });
     proxy.delay("to-server", 0);
     const second = client.command("RPUSH", "list", "second");
     expect(await Promise.all([first, second])).toEqual([1, 2]);
@@ -181,8 +185,8 @@ describe.runIf(redisSource)("a fault proxy", () => {
     proxy.blackHole();
     await using second = await connect(200);
     await expect(second.command("PING")).rejects.toThrow(/No reply to PING within 200 ms/);
-    expect(proxy.traffic("to-server").lostBytes).toBeGreaterThan(0);
-    expect(await serverClientCount()).toBe(2);
+    await isLost("to-server");
+    await until("the server has both clients", async () => (await serverClientCount()) === 2);
   });
 
   test("a black hole hides a client's disconnect from the server", async () => {

@@ -91,7 +91,10 @@ describe.runIf(postgresSource)("faults of a Postgres server", () => {
   test("a paused server responds to neither existing nor new sessions until it resumes", async () => {
     await using server = await startPostgres();
     const client = await server.connect();
-    const impatient = await server.connect(300);
+    // Only queries have a short timeout, because connecting to a healthy server can take longer.
+    const impatient = new pg.Client({ connectionString: server.url, query_timeout: 300 });
+    impatient.on("error", () => {});
+    await impatient.connect();
     await server.pause();
     await expect(impatient.query("SELECT 1")).rejects.toThrow(/timeout/i);
     await expect(server.connect(300)).rejects.toThrow(/timeout/i);

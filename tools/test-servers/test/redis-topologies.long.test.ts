@@ -34,7 +34,7 @@ describe.runIf(isLocal)("startRedisSentinels", () => {
     await using watched = await startRedisSentinels();
     const first = await watched.master();
     await first.command("SET", "key", "value");
-    await first.command("WAIT", 2, 1_000);
+    await first.command("WAIT", 2, 5_000);
     await first.kill();
     const second = await watched.successorOf(first);
     expect(await second.command("GET", "key")).toBe("value");

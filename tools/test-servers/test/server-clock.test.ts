@@ -68,8 +68,8 @@ describe.runIf(canMove(redisSource))(
       using clock = new ServerClock();
       await using server = await startRedis({ clock });
       const wallMs = async (): Promise<number> => {
-        const [seconds] = (await server.command("TIME")) as readonly string[];
-        return Number(seconds) * 1_000;
+        const [seconds, micros] = (await server.command("TIME")) as readonly string[];
+        return Number(seconds) * 1_000 + Number(micros) / 1_000;
       };
       expect(Math.abs(offsetOf(await wallMs()))).toBeLessThan(TOLERANCE_MS);
 
@@ -85,8 +85,8 @@ describe.runIf(canMove(redisSource))(
     test("a faster clock expires a key sooner", async () => {
       using clock = new ServerClock();
       await using server = await startRedis({ clock });
-      await server.command("SET", "kept", "value", "PX", HOUR_MS);
       const beganAtMs = performance.now();
+      await server.command("SET", "kept", "value", "PX", HOUR_MS);
       clock.run(900_000);
       await until("the clock gained 50 ms", () => clock.offsetMs > 50);
       const lostMs = HOUR_MS - Number(await server.command("PTTL", "kept"));

@@ -1,5 +1,5 @@
 import { setTimeout as sleepMs } from "node:timers/promises";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { acquireMany } from "./member-fault.ts";
 
 test("a rejected acquire counts as a failed attempt, and its name is not reused", async () => {
@@ -40,7 +40,12 @@ test("a library that hangs is abandoned after the timeout", async () => {
     release: () => undefined,
     close: async () => {},
   };
-  const reply = await acquireMany(client, { acquires: 1_000, allMsMax: 900, eachMsMax: 600 });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [reply] = await Promise.all([
+    acquireMany(client, { acquires: 1_000, allMsMax: 900, eachMsMax: 600 }),
+    vi.runAllTimersAsync(),
+  ]);
   expect(reply).toMatchObject({ attempted: 2, succeeded: 0, p50Us: Number.NaN });
   // The duration of a failed acquire counts too.
   expect(reply.maxUs).toBeGreaterThan(50_000);

@@ -1,13 +1,24 @@
-import { setTimeout as sleepMs } from "node:timers/promises";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { asyncMutex } from "@holdfast/backends/memory/async-mutex";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { hostUs } from "../../host-clock.ts";
 import { contend } from "./contend.ts";
 
 const SLICE_US = 2_000;
 /** A slice can end between any two steps. Many short slices cover most of these cases. */
 const SLICE_COUNT = 50;
+
+/** Stops the host clock, so that a paused process cannot miss its slice. Returns a function that advances the clock. */
+function stopHostClock(): (ms: number) => void {
+  let nowMs = 0;
+  const spy = vi
+    .spyOn(process, "hrtime")
+    .mockImplementation(() => [Math.floor(nowMs / 1_000), (nowMs % 1_000) * 1e6]);
+  onTestFinished(() => spy.mockRestore());
+  return (ms) => {
+    nowMs += ms;
+  };
+}
 
 test("no request starts after the end of a slice, and no wait is negative", async () => {
   const client = await asyncMutex.open({ urls: [] });
@@ -27,11 +38,13 @@ test("no request starts after the end of a slice, and no wait is negative", asyn
 });
 
 test("a rejected acquire counts as a failure, and the contender continues", async () => {
+  const advance = stopHostClock();
   const fromUs = hostUs();
   let calls = 0;
   const client = {
     acquire: async () => {
       calls += 1;
+      advance(100);
       if (calls === 1) throw new Error("refused");
     },
     release: () => undefined,
@@ -44,14 +57,15 @@ test("a rejected acquire counts as a failure, and the contender continues", asyn
   expect(reply.leases.length).toBeGreaterThan(0);
 });
 
-/** Rejects the first `refusals` calls, each after `refusalMs`. */
-function refusing(refusals: number, refusalMs: number): LockClient {
+/** Rejects the first `refusals` calls, and grants the others. Each call takes `callMs` of host time. */
+function refusing(refusals: number, callMs: number): LockClient {
+  const advance = stopHostClock();
   let calls = 0;
   return {
     acquire: async () => {
       calls += 1;
+      advance(callMs);
       if (calls > refusals) return;
-      await sleepMs(refusalMs);
       throw new Error("refused");
     },
     release: () => undefined,
@@ -60,9 +74,10 @@ function refusing(refusals: number, refusalMs: number): LockClient {
 }
 
 test("a wait spans rejected acquires, from the first request to the grant", async () => {
+  const client = refusing(2, 30);
   const fromUs = hostUs();
   const request = { name: "bench", contenders: 1, holdMs: 1, fromUs, untilUs: fromUs + 500_000 };
-  const { leases, failureCount } = await contend(refusing(2, 30), request);
+  const { leases, failureCount } = await contend(client, request);
   expect(failureCount).toBe(2);
   const waitsUs = leases.map(({ requestedUs, grantedUs }) => grantedUs - requestedUs);
   expect(waitsUs[0]).toBeGreaterThan(60_000);
@@ -71,9 +86,9 @@ test("a wait spans rejected acquires, from the first request to the grant", asyn
 });
 
 test("if every acquire rejects, the wait lasts until the end of the slice", async () => {
+  const never = refusing(Number.POSITIVE_INFINITY, 30);
   const fromUs = hostUs();
   const request = { name: "bench", contenders: 2, holdMs: 1, fromUs, untilUs: fromUs + 600_000 };
-  const never = refusing(Number.POSITIVE_INFINITY, 5);
   const { leases, unfinishedWaits, abandonedCount } = await contend(never, request);
   expect(leases).toEqual([]);
   expect(abandonedCount).toBe(0);
@@ -82,6 +97,7 @@ test("if every acquire rejects, the wait lasts until the end of the slice", asyn
 });
 
 test("a contender that is never granted the lock is abandoned, and its wait is recorded", async () => {
+  stopHostClock();
   let calls = 0;
   const client = {
     acquire: () => {
