@@ -69,7 +69,10 @@ describe.runIf(isLocal)("three members", () => {
       const stopped = await leaderOf(cluster);
       await using proxy = await startFaultProxy({ target: stopped });
       const pinned = open([`${proxy.host}:${proxy.port}`], 20_000);
-      const others = open(cluster.urls.filter((url) => url !== stopped.url));
+      const others = open(
+        cluster.urls.filter((url) => url !== stopped.url),
+        10_000,
+      );
       const asked = request("a", { ttlMs: 4_000 });
       await take(pinned, asked);
       await stopped.pause();

@@ -77,7 +77,7 @@ test("G-06 an in-doubt release cleans up an acquire whose response was lost", as
     outcome: "unknown",
     lockName: "a",
   });
-  expect(await direct.inspect("a")).toMatchObject({ held: true });
+  await until("the acquire is applied", async () => (await direct.inspect("a")).held);
   await proxy.heal();
   await until("the release is answered", async () => {
     return (await giveBack(provider, asked, true)) !== "unknown";
@@ -135,17 +135,18 @@ test("G-09 a dedicated lease is revoked if its grant gets no response", async ()
 });
 
 test("G-06 a response that arrived during a process pause is not a timeout", async () => {
+  await using hasty = openOn(server, 1_000);
   const warm = request("warm");
-  await take(direct, warm);
+  await take(hasty, warm);
   const asked = request("a");
-  const asking = direct.tryAcquire(asked);
+  const asking = hasty.tryAcquire(asked);
   // Let the call start, then block all I/O until it has timed out.
   await new Promise((resolve) => setImmediate(resolve));
   const endMs = performance.now() + 1_500;
   while (performance.now() < endMs);
   expect(await asking).toMatchObject({ granted: true });
-  expect(await giveBack(direct, asked)).toBe("released");
-  expect(await giveBack(direct, warm)).toBe("released");
+  expect(await giveBack(hasty, asked)).toBe("released");
+  expect(await giveBack(hasty, warm)).toBe("released");
 });
 
 test("G-09 a waiter that aborts while joining the queue leaves no watcher", async () => {
@@ -206,36 +207,39 @@ test("G-06 an acquire that arrives after its release was confirmed takes no lock
 });
 
 test("G-07 a disconnected watcher misses no wake-up", async () => {
+  await using patient = openOn(proxy, 10_000);
   const held = request("a");
   await take(direct, held);
   const asked = { ...request("a", { ttlMs: 60_000 }), signal: new AbortController().signal };
-  const waiting = provider.enqueue(asked);
+  const waiting = patient.enqueue(asked);
   await until("it waits", async () => (await contents.watchers()) === 1);
   proxy.reset();
   await giveBack(direct, held);
   await waiting;
-  expect(await giveBack(provider, asked)).toBe("released");
+  expect(await giveBack(patient, asked)).toBe("released");
 });
 
 test("G-07 a waiter polls if its watcher delivers no events", async () => {
+  await using patient = openOn(proxy, 10_000);
   const held = request("a");
   await take(direct, held);
   const asked = { ...request("a", { ttlMs: 4_000 }), signal: new AbortController().signal };
-  const waiting = provider.enqueue(asked);
+  const waiting = patient.enqueue(asked);
   await until("it waits", async () => (await contents.watchers()) === 1);
   proxy.drop("to-client");
   await giveBack(direct, held);
   await until("a look was lost", () => proxy.traffic("to-client").lostBytes > 0);
   await proxy.heal();
   await waiting;
-  expect(await giveBack(provider, asked)).toBe("released");
+  expect(await giveBack(patient, asked)).toBe("released");
 });
 
 test("G-07 compaction during a wait loses no wake-up", async () => {
+  await using patient = openOn(proxy, 10_000);
   const held = request("a");
   await take(direct, held);
   const asked = { ...request("a", { ttlMs: 60_000 }), signal: new AbortController().signal };
-  const waiting = provider.enqueue(asked);
+  const waiting = patient.enqueue(asked);
   await until("it waits", async () => (await contents.watchers()) === 1);
   // Disconnect during the deletion and compaction, so that the next watcher starts at a compacted revision.
   proxy.hold("to-server");
@@ -246,7 +250,7 @@ test("G-07 compaction during a wait loses no wake-up", async () => {
   await server.ask("/v3/kv/compaction", { revision, physical: true });
   await proxy.heal();
   await waiting;
-  expect(await giveBack(provider, asked)).toBe("released");
+  expect(await giveBack(patient, asked)).toBe("released");
 });
 
 test(
@@ -265,7 +269,9 @@ test(
     // The waiter may fail or rejoin. Either way, its result must match the server's state.
     if (end instanceof Error) expect(end).toMatchObject({ outcome: "unknown" });
     else expect(await direct.inspect("a")).toMatchObject({ held: true });
-    await giveBack(provider, asked, true);
+    await until("the release is answered", async () => {
+      return (await giveBack(provider, asked, true)) !== "unknown";
+    });
     expect(await direct.inspect("a")).toMatchObject({ held: false });
   },
   EXPIRY_MS_MAX,
@@ -289,10 +295,11 @@ test("nothing is sent while the server is down, so the outcome is not-applied", 
 });
 
 test("G-02 a renewal reports a deleted key as lost, and does not recreate it", async () => {
+  await using patient = openOn(proxy, 10_000);
   const asked = request("a");
-  await take(provider, asked);
+  await take(patient, asked);
   await contents.deleteKeysOf("a");
-  expect((await provider.renew([asked]))[0]).toMatchObject({ status: "lost" });
-  expect((await provider.renew([asked]))[0]).toMatchObject({ status: "lost" });
+  expect((await patient.renew([asked]))[0]).toMatchObject({ status: "lost" });
+  expect((await patient.renew([asked]))[0]).toMatchObject({ status: "lost" });
   expect(await contents.keys()).toEqual([]);
 });

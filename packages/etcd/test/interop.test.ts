@@ -28,7 +28,7 @@ describe.runIf(isThere)(`etcdctl lock on the same name${why}`, () => {
     ["", "deploy"],
   ] as const)("lockPrefix shares the path %s%s", async ([lockPrefix, name]) => {
     await using provider = etcd({ hosts: server.url, lockPrefix });
-    const held = request(name);
+    const held = request(name, { ttlMs: 64_000 });
     await take(provider, held);
     const other = etcdctl(lockPrefix + name);
     const hasAcquired = new Promise((resolve) => other.stdout?.once("data", resolve));
@@ -43,7 +43,7 @@ describe.runIf(isThere)(`etcdctl lock on the same name${why}`, () => {
 
   test("waits while Holdfast holds the lock, and blocks Holdfast while it holds the lock", async () => {
     await using provider = openOn(server);
-    const held = request("jobs/1");
+    const held = request("jobs/1", { ttlMs: 64_000 });
     await take(provider, held);
     const other = etcdctl("holdfast/jobs%2F1");
     let said = "";

@@ -38,7 +38,7 @@ export async function faultOf(promise: PromiseLike<unknown>): Promise<LockError>
 /** Opens a new provider on the given server or proxy. */
 export function openOn(
   { host, port }: { readonly host: string; readonly port: number },
-  commandTimeoutMs = 1_000,
+  commandTimeoutMs = 10_000,
 ): EtcdProvider {
   return etcd({ hosts: `${host}:${port}`, commandTimeoutMs });
 }

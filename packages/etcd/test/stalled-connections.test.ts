@@ -119,6 +119,7 @@ test("G-15 a connection that opens slowly outlasts the calls that time out on it
   const gateway = await startGateway(plain);
   const { locks, isGranted } = open({ hosts: `127.0.0.1:${gateway.port}`, commandTimeoutMs: 700 });
   await expect.poll(isGranted, POLL).toBe(true);
+  const { acceptedCount } = gateway.state;
   gateway.state.openDelayMs = 2_500;
   for (const socket of gateway.open) socket.destroy();
   await until("a call has timed out", () =>
@@ -131,7 +132,7 @@ test("G-15 a connection that opens slowly outlasts the calls that time out on it
     [...gateway.open].some((socket) => socket.bytesWritten > 0),
   );
   await expect.poll(isGranted, POLL).toBe(true);
-  expect(gateway.state.acceptedCount).toBe(2);
+  expect(gateway.state.acceptedCount).toBe(acceptedCount + 1);
 });
 
 test("G-15 the request after a timeout on a dead idle connection uses a new connection", async () => {

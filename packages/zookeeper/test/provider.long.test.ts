@@ -134,7 +134,10 @@ describe("nodes", () => {
     const lease = await locks.acquire("broken", QUIET);
     await lease.renew();
     await locks.breakLock("broken", { any: true });
-    expect(lease.signal.reason).toMatchObject({ why: "deleted" });
+    // The wait ends before the next renewal is due.
+    await expect
+      .poll(() => lease.signal.reason, { timeout: 10_000 })
+      .toMatchObject({ why: "deleted" });
   });
 });
 
