@@ -37,10 +37,12 @@ describe.each(["ioredis", "redis"] as const)("G-01 with replicas, by %s", (drive
   });
 
   test("grants and renewals require a replica's acknowledgement", async () => {
-    await using provider = redis({ url: master.url, driver, replicas: 1, commandTimeoutMs: 400 });
-    const held = await take(provider, request("b", { description: "+1" }));
+    await using provider = redis({ url: master.url, driver, replicas: 1, commandTimeoutMs: 800 });
+    // WAIT gets half of the command timeout, so the calls that must succeed need a longer timeout.
+    await using patient = redis({ url: master.url, driver, replicas: 1, commandTimeoutMs: 20_000 });
+    const held = await take(patient, request("b", { description: "+1", ttlMs: 60_000 }));
     await replica.pause();
-    expect((await provider.inspect("b")).description).toBe("+1");
+    expect((await patient.inspect("b")).description).toBe("+1");
     const { name, holderId, ttlMs } = held;
     expect(await provider.renew([{ name, holderId, ttlMs }])).toMatchObject([
       { status: "unknown" },
@@ -49,10 +51,11 @@ describe.each(["ioredis", "redis"] as const)("G-01 with replicas, by %s", (drive
     expect(fault).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
     expect(fault.message).toMatch(/too few replicas/);
     await replica.resume();
-    expect(await provider.renew([{ name, holderId, ttlMs }])).toMatchObject([
-      { status: "renewed" },
-    ]);
-    expect(await giveBack(provider, held)).toBe("released");
+    await until("the replica acknowledges a renewal", async () => {
+      const [outcome] = await provider.renew([{ name, holderId, ttlMs }]);
+      return outcome?.status === "renewed";
+    });
+    expect(await giveBack(patient, held)).toBe("released");
   });
 
   test("batched read locks are granted only if a replica has them", async () => {

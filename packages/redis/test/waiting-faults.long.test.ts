@@ -2,6 +2,7 @@ import { createLocks, type Lease, LockError, type Locks } from "@holdfast/core";
 import {
   type FaultProxy,
   type RedisServer,
+  Stopwatch,
   startFaultProxy,
   startRedis,
   until,
@@ -25,6 +26,8 @@ const SUBSCRIBE = "subscribe";
 /** An idle queue expires within this time. */
 const KEEP_MS = 12_000;
 const TTL_MS = 10_000;
+/** Long enough to subscribe, join the queue and be seen there on a loaded machine. */
+const SHORT_WAIT_MS = 1_500;
 
 let server: RedisServer;
 let proxy: FaultProxy;
@@ -106,10 +109,10 @@ async function waitIn(
 
 /** Releases the lease and returns the time until the waiter is granted the lock. */
 async function handOff(lease: Lease, granted: Promise<Lease>): Promise<number> {
-  const releasedMs = performance.now();
+  using stopwatch = new Stopwatch();
   void lease.release();
   (await granted).assertValid();
-  return performance.now() - releasedMs;
+  return stopwatch.runningMs;
 }
 
 /** Returns the keys that must expire and their remaining TTLs. The fencing counter is excluded. */
@@ -241,7 +244,7 @@ describe.each(ways)("waiting through $name", (way) => {
     const waits = [
       await waitIn(aborting, { signal: controller.signal }),
       await waitIn(closing),
-      await waitIn(timing, { waitMs: 300 }),
+      await waitIn(timing, { waitMs: SHORT_WAIT_MS }),
     ];
     controller.abort();
     await closing.close();
@@ -261,7 +264,7 @@ describe.each(ways)("waiting through $name", (way) => {
     const controller = new AbortController();
     await waitIn(locks, { signal: controller.signal });
     const leaving = await way.open();
-    const { granted } = await waitIn(leaving, { waitMs: 300 });
+    const { granted } = await waitIn(leaving, { waitMs: SHORT_WAIT_MS });
     expect(await granted.then(() => "granted", codeOf)).toBe("WAIT_TIMEOUT");
     await isQueued(1);
     const left = await expiring();

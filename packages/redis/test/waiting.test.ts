@@ -241,10 +241,12 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const [holder, waiter] = [await provide(driver), await provide(driver)];
     const held = await take(holder, request("a"));
     const { response } = await wait(waiter, { renewable: false });
+    const releasedMs = performance.now();
     await giveBack(holder, held);
     const grant = await granted(response);
     expect(grant.validMs).toBe(10_000);
-    expect(Number(await server.command("PTTL", KEY))).toBeGreaterThan(9_000);
+    const remainingMs = Number(await server.command("PTTL", KEY));
+    expect(remainingMs + performance.now() - releasedMs).toBeGreaterThan(9_900);
   });
 
   test("no waiter hangs when the subscriber connection drops and reconnects", async () => {

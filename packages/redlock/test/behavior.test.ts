@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import { type RedisServer, startRedis, startRedisMany, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
@@ -45,8 +46,11 @@ test("FLUSHALL keeps the run_id, so only a marker key can detect it", async () =
 test("a paused server accepts connections and executes their commands when it resumes", async () => {
   const [, server] = servers as [RedisServer, RedisServer];
   await server.pause();
-  const client = await server.connect({ timeoutMs: 60 });
-  await expect(client.command("SET", "late", "1")).rejects.toThrow(/60 ms/);
+  const client = await server.connect();
+  const reply = client.command("SET", "late", "1");
+  expect(await Promise.race([reply, setTimeout(60, "no reply")])).toBe("no reply");
+  client.close();
+  await expect(reply).rejects.toThrow("closed");
   await server.resume();
   await until("it was executed", async () => (await server.command("GET", "late")) === "1");
 });

@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import type { LockError, LockProvider } from "@holdfast/core";
-import { freePort } from "@holdfast/test-servers";
+import { freePort, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
 import { faultOf, request, take } from "./requests.ts";
 import { driverTimersGone, Servers } from "./servers.ts";
@@ -30,10 +30,16 @@ describe("G-01 an invalid quorum", () => {
 
   test("clients with a different member count are rejected without affecting the others", async () => {
     servers = await Servers.start(5);
-    const three = servers.provider({}, servers.urls.slice(0, 3));
+    const three = servers.provider(PATIENT, servers.urls.slice(0, 3));
     const first = request("a");
     await take(three, first);
-    const five = servers.provider();
+    // Otherwise the last server could join the other two, and form a majority of five.
+    for (const server of servers.all.slice(0, 3)) {
+      await until("it has joined", async () => {
+        return (await server.command("EXISTS", "holdfast:member")) === 1;
+      });
+    }
+    const five = servers.provider(PATIENT);
     const error = await faultOf(Promise.resolve(five.tryAcquire(request("b"))));
     expect(error).toMatchObject({ code: "CONFIG_INVALID" });
     expect(error.message).toMatch(/different settings/);
@@ -44,8 +50,8 @@ describe("G-01 an invalid quorum", () => {
 
   test("clients with a different ttlMsMax are rejected, because their restart guards differ", async () => {
     servers = await Servers.start(3);
-    await take(servers.provider(), request("a"));
-    const other = servers.provider({ ttlMsMax: 30_000 });
+    await take(servers.provider(PATIENT), request("a"));
+    const other = servers.provider({ ...PATIENT, ttlMsMax: 30_000 });
     const error = await faultOf(Promise.resolve(other.tryAcquire(request("b"))));
     expect(error).toMatchObject({ code: "CONFIG_INVALID" });
   });
@@ -137,7 +143,7 @@ describe("a password in a url", () => {
   test("appears in no error when it is wrong", async () => {
     servers = await Servers.start(3, { password: "another" });
     const urls = servers.names.map((name) => `redis://:${WRITTEN}@${name}`);
-    const provider = servers.provider({}, urls);
+    const provider = servers.provider(PATIENT, urls);
     const error = await faultOf(Promise.resolve(provider.tryAcquire(request("a"))));
     expect(error.code).toBe("BACKEND_REJECTED");
     expectNoPassword(error);

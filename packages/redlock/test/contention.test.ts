@@ -130,10 +130,11 @@ test.each(["killed", "stopped"])(
     const waiting = [1, 2].map(() =>
       servers.locks({ localHandoffMax: 0, unavailableMs }).acquire(NAME),
     );
+    const settled = Promise.allSettled(waiting);
     await leadWith(1);
     await Promise.all(servers.all.map((each) => (how === "killed" ? each.kill() : each.pause())));
     using stopwatch = new Stopwatch();
-    const ends = await Promise.allSettled(waiting);
+    const ends = await settled;
     // Three requests outside of unavailableMs wait for a reconnect: the last heartbeat, and the first and last attempts.
     const reconnectsMs = how === "killed" ? 3 * RECONNECT_MS : 0;
     const limitMs = DIES_MS + reconnectsMs + unavailableMs + LATE_MS;

@@ -2,7 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import type { RedisServer } from "@holdfast/test-servers";
 import { until } from "@holdfast/test-servers";
 import { afterEach, expect, test } from "vitest";
-import { Servers } from "./servers.ts";
+import { PATIENT, Servers } from "./servers.ts";
 
 const CYCLES = 20;
 const WAITER_COUNT = 20;
@@ -25,7 +25,7 @@ async function allHaveCalled(command: string, count: number): Promise<boolean> {
 
 test.each([3, 5])("an uncontended cycle runs two scripts on each of %i members", async (count) => {
   servers = await Servers.start(count);
-  const locks = servers.locks();
+  const locks = servers.locks({ provider: servers.provider(PATIENT) });
   let warmCount = 0;
   await until("every member has released a lock", async () => {
     await locks.using(`warm/${++warmCount}`, () => undefined);

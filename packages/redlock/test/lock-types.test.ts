@@ -3,7 +3,7 @@ import { until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { redlock } from "../src/index.ts";
 import { request, take } from "./requests.ts";
-import { Servers } from "./servers.ts";
+import { PATIENT, Servers } from "./servers.ts";
 
 let servers: Servers;
 
@@ -12,8 +12,9 @@ beforeAll(async () => {
 });
 afterAll(() => servers.close());
 
-function newClient(): Locks {
-  const locks = createLocks({ provider: redlock({ urls: servers.urls, restartGuardMs: 0 }) });
+function newClient(timeouts: Partial<typeof PATIENT> = PATIENT): Locks {
+  const provider = redlock({ urls: servers.urls, restartGuardMs: 0, ...timeouts });
+  const locks = createLocks({ provider });
   servers.defer(() => locks.close());
   return locks;
 }
@@ -58,7 +59,8 @@ test.each([
   ["unrenewed", { renew: false }],
 ])("a minimum hold ends on time, not after the TTL: %s", async (name, options) => {
   const startedAtMs = performance.now();
-  await newClient().using(name, () => {}, { ...options, minHoldMs: 500 });
+  // The default member timeout must suffice for the final renewal, whose TTL is short.
+  await newClient({}).using(name, () => {}, { ...options, minHoldMs: 500 });
   await newClient().using(name, () => {}, { waitMs: 5_000 });
   expect(performance.now() - startedAtMs).toBeGreaterThan(490);
 });

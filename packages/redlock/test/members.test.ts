@@ -2,7 +2,7 @@ import type { Vote } from "@holdfast/core";
 import { startFaultProxy, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest";
 import { faultOf, request, take } from "./requests.ts";
-import { driverTimersGone, Servers } from "./servers.ts";
+import { driverTimersGone, PATIENT, Servers } from "./servers.ts";
 
 let servers: Servers;
 
@@ -33,13 +33,13 @@ describe("G-07 an unavailable minority", () => {
     ["killed", () => servers.at(0).kill()],
     ["hung", () => servers.at(0).pause()],
   ])("that is %s while a lock is held ends no lease", async (_how, harm) => {
-    const locks = servers.locks({ ttlMs: 1_500 });
+    const locks = servers.locks({ provider: servers.provider(PATIENT), ttlMs: 2_100 });
     const lease = await locks.acquire("a");
     await harm();
     const heldMs = performance.now();
     await until("the lease outlived its first ttl", () => {
       lease.assertValid();
-      return performance.now() - heldMs > 2_000;
+      return performance.now() - heldMs > 2_600;
     });
     expect(await lease.release()).toBe("released");
   });
@@ -86,10 +86,11 @@ describe("an unavailable majority", () => {
   });
 
   test("is used as soon as it recovers", async () => {
-    const locks = servers.locks();
+    // Restarting a container can take longer than the default, which is one TTL.
+    const locks = servers.locks({ unavailableMs: 50_000 });
     await locks.using("warm-up", async () => {});
     for (const index of [1, 2]) await servers.at(index).kill();
-    const waiting = locks.acquire("a", { waitMs: 20_000 });
+    const waiting = locks.acquire("a", { waitMs: 50_000 });
     await faultOf(locks.tryAcquire("b"));
     for (const index of [1, 2]) await servers.at(index).restart({ keepData: false });
     await (await waiting).release();
@@ -105,7 +106,7 @@ describe("G-06 a partitioned member", () => {
     await using proxy = await startFaultProxy({ target: servers.at(2) });
     const cutUrl = `redis://127.0.0.1:${proxy.port}`;
     const urls = [...servers.urls.slice(0, 2), cutUrl];
-    const locks = servers.locks({ provider: servers.provider({ commandTimeoutMs: 300 }, urls) });
+    const locks = servers.locks({ provider: servers.provider({ memberTimeoutMs: 2_000 }, urls) });
     await locks.using("warm-up", async () => {});
     cut(proxy);
     const lease = await locks.acquire("a");
@@ -125,12 +126,18 @@ describe("G-06 a partitioned member", () => {
     servers.defer(() => Promise.all(proxies.map((proxy) => proxy.close())));
     const urls = proxies.map(({ port }) => `redis://127.0.0.1:${port}`);
     const locks = servers.locks({ provider: servers.provider({ commandTimeoutMs: 300 }, urls) });
-    await locks.using("warm-up", async () => {});
+    // A vote is released after the timeout, but its fence counter remains.
+    const haveAllGranted = async (name: string): Promise<boolean> => {
+      const replies = servers.all.map((each) => each.command("EXISTS", `holdfast:{${name}}:f`));
+      return (await Promise.all(replies)).every((count) => count === 1);
+    };
+    await until("all three are connected", async () => {
+      await locks.using("warm-up", async () => {});
+      return await haveAllGranted("warm-up");
+    });
     for (const proxy of proxies.slice(1)) proxy.drop("to-client");
     const asking = faultOf(locks.tryAcquire("a"));
-    await until("all three granted", async () => {
-      return (await servers.stored("a")).every((value) => value !== null);
-    });
+    await until("all three granted", () => haveAllGranted("a"));
     expect(await asking).toMatchObject({ code: "NO_QUORUM" });
     await Promise.all(proxies.map((proxy) => proxy.heal()));
     await servers.nothingStored("a");
@@ -183,7 +190,7 @@ describe("G-06 votes of a minority", () => {
     for (const server of [servers.at(1), servers.at(2)]) {
       await server.command("SET", "holdfast:{a}", "foreign", "PX", 60_000);
     }
-    const answer = await servers.provider().tryAcquire(request("a"));
+    const answer = await servers.provider(PATIENT).tryAcquire(request("a"));
     expect(answer).toMatchObject({
       granted: false,
       why: "held",
@@ -198,7 +205,7 @@ describe("G-06 votes of a minority", () => {
   });
 
   test("on a hung server are released when it resumes", async () => {
-    const provider = servers.provider();
+    const provider = servers.provider(PATIENT);
     const first = request("warm-up");
     await take(provider, first);
     await provider.release({ ...first, inDoubt: false });

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest"
 import { driverTimersGone, Servers } from "./servers.ts";
 
 /** Long enough to renew in time on a loaded machine, and short enough to wait for expiry. */
-const TTL_MS = 1_500;
+const TTL_MS = 2_100;
 
 let servers: Servers;
 

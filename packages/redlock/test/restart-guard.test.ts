@@ -11,7 +11,7 @@ const TTL_MS = found.available && found.source === "docker" ? 10_000 : 4_000;
 const GUARD_MS = TTL_MS + TTL_MS / 100 + 2;
 /** `unavailableMs` defaults to one TTL, but here it must outlast the restart guard. */
 const patient = { ttlMs: TTL_MS, unavailableMs: 20_000 };
-const guarded = { ttlMsMax: TTL_MS, restartGuardMs: GUARD_MS };
+const guarded = { ttlMsMax: TTL_MS, restartGuardMs: GUARD_MS, memberTimeoutMs: 2_000 };
 
 let servers: Servers;
 
@@ -91,7 +91,11 @@ describe("servers that were just started", () => {
   test("vote once the guard has passed", async () => {
     const locks = servers.locks({ provider: servers.provider(guarded), ...patient });
     const lease = await locks.acquire("a", { waitMs: 20_000 });
-    for (const server of servers.all) {
+    // A server that started later than the majority may still abstain.
+    const stored = await servers.stored("a");
+    const voters = servers.all.filter((_server, index) => stored[index] !== null);
+    expect(voters.length).toBeGreaterThanOrEqual(2);
+    for (const server of voters) {
       const info = String(await server.command("INFO", "server"));
       expect(Number(/uptime_in_seconds:(\d+)/.exec(info)?.[1])).toBeGreaterThanOrEqual(
         TTL_MS / 1_000,

@@ -7,6 +7,9 @@ type Options = Omit<RedlockUrlsOptions, "urls" | "clients">;
 /** The member timeout. It can be long, because tests wait only for the responses that they need. */
 const MEMBER_TIMEOUT_MS = 400;
 
+/** Timeouts for tests in which a single attempt must succeed, even if a server stalls. */
+export const PATIENT = { memberTimeoutMs: 5_000, commandTimeoutMs: 5_000 } as const;
+
 /** The servers and clients of a test. `close` shuts them all down. */
 export class Servers {
   readonly all: readonly RedisServer[];
