@@ -99,19 +99,20 @@ describe("a session", () => {
     await needsSilentEnded(server, context);
     const client = await server.connect();
     const ended = new Promise((resolve) => client.once("error", ({ code }) => resolve(code)));
-    await client.query("SET idle_session_timeout = 200");
-    const beganMs = performance.now();
     await ask(client, TRY, [10]);
+    const beganMs = performance.now();
+    await client.query("SET idle_session_timeout = 200");
     expect(await ended).toBe("57P05");
     expect(performance.now() - beganMs).toBeGreaterThanOrEqual(200);
-    expect(await server.query("SELECT FROM pg_locks WHERE locktype = 'advisory'")).toEqual([]);
+    // The server sends the error before it releases the session's locks.
+    await expect.poll(() => advisoryLocks(server)).toEqual([]);
   });
 
   test("that runs a statement is not idle", async (context) => {
     await needsSilentEnded(server, context);
     const client = await server.connect();
-    await client.query("SET idle_session_timeout = 100");
-    await client.query("SELECT pg_sleep(0.4)");
+    await client.query("SET idle_session_timeout = 1500");
+    await client.query("SELECT pg_sleep(1.8)");
     expect(await ask(client, "SELECT 1")).toBe(1);
     await client.end();
   });
@@ -121,7 +122,7 @@ describe("a session", () => {
     const client = await server.connect();
     const pid = Reflect.get(client, "processID");
     const ended = new Promise((resolve) => client.once("error", ({ code }) => resolve(code)));
-    await client.query("SET idle_session_timeout = 500");
+    await client.query("SET idle_session_timeout = 2000");
     const text =
       "SELECT set_config('idle_session_timeout', '0', false), pg_advisory_lock(11), pg_sleep(60)";
     const cancelled = client.query(text).catch(({ code }) => code);

@@ -111,7 +111,11 @@ test("the role's default timeouts end neither waits nor leases", async () => {
   await server.query("CREATE ROLE hasty LOGIN");
   const wanted = "'statement_timeout', 'lock_timeout', 'idle_session_timeout'";
   const names = await server.query(`SELECT name FROM pg_settings WHERE name IN (${wanted})`);
-  for (const { name } of names) await server.query(`ALTER ROLE hasty SET ${name} = 150`);
+  for (const { name } of names) {
+    // The idle timeout also applies between the login and the provider's first statement.
+    const timeoutMs = name === "idle_session_timeout" ? 1_500 : 150;
+    await server.query(`ALTER ROLE hasty SET ${name} = ${timeoutMs}`);
+  }
   const { host, port } = server;
   const connection = { host, port, user: "hasty", database: "postgres" };
   await using holder = postgres({ connection });
@@ -119,12 +123,19 @@ test("the role's default timeouts end neither waits nor leases", async () => {
   const held = await take(holder, request("patient"));
   const { signal } = new AbortController();
   const waiting = waiter.enqueue({ ...request("patient"), signal });
-  await until("it has waited longer than each of them", async () => {
+  await until("it has waited longer than the statement and lock timeouts", async () => {
     const [row] = await server.query(
       "SELECT max(now() - query_start) > interval '450 ms' AS over FROM pg_stat_activity " +
         "WHERE usename = 'hasty' AND wait_event_type = 'Lock'",
     );
     return row?.["over"] === true;
+  });
+  await until("the holder has been idle for longer than the idle timeout", async () => {
+    const rows = await server.query(
+      "SELECT FROM pg_stat_activity JOIN pg_locks USING (pid) WHERE usename = 'hasty' " +
+        "AND locktype = 'advisory' AND state = 'idle' AND now() - state_change > interval '1800 ms'",
+    );
+    return rows.length > 0;
   });
   const { name, holderId, ttlMs } = held;
   expect(await holder.release({ name, holderId, ttlMs, inDoubt: false })).toBe("released");

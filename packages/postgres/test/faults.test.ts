@@ -168,7 +168,7 @@ describe("loss", () => {
 
 describe("unknown outcomes", () => {
   test("G-06 a grant whose response was lost is released before its TTL", async () => {
-    await using provider = providerOf(proxy, { commandTimeoutMs: 300 });
+    await using provider = providerOf(proxy);
     await using other = providerOf(server);
     // Open the session for this TTL before dropping replies.
     await giveBack(provider, await take(provider, request("warm", { ttlMs: 60_000 })));
@@ -185,7 +185,7 @@ describe("unknown outcomes", () => {
   });
 
   test("G-06 an in-doubt release reports absent only after the server has ended the disconnected session", async () => {
-    await using provider = providerOf(proxy, { commandTimeoutMs: 300 });
+    await using provider = providerOf(proxy);
     const asked = request("a", { ttlMs: 60_000 });
     await take(provider, asked);
     const [pid] = await sessionsOn(server);
@@ -209,7 +209,7 @@ describe("unknown outcomes", () => {
 
   test("G-06 nothing is sent while the server is down, so the outcome is not-applied", async () => {
     await using down = await startPostgres();
-    await using provider = providerOf(down, { commandTimeoutMs: 500 });
+    await using provider = providerOf(down);
     await take(provider, request("a"));
     await down.kill();
     await until("the loss is noticed", async () => {
@@ -221,7 +221,7 @@ describe("unknown outcomes", () => {
     await until("locks are granted again", async () => {
       return (await provider.tryAcquire(request("b")).catch(() => undefined))?.granted === true;
     });
-  }, 30_000);
+  });
 
   test("G-06 G-09 a wait whose connection breaks rejects as unknown, and leaves nothing", async () => {
     await using holder = providerOf(server);

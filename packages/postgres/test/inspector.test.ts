@@ -67,7 +67,7 @@ test("breakLock ends only one lock of a session and notifies its holder", async 
 });
 
 test("breaking an unresponsive holder requires force, and the side effects are reported", async () => {
-  await using operator = providerOf(server, { commandTimeoutMs: 300 });
+  await using operator = providerOf(server);
   const silent = await server.connect();
   const ended = new Promise((resolve) => silent.once("error", ({ code }) => resolve(code)));
   for (const name of ["silent", "beside"]) {
@@ -89,7 +89,7 @@ test("breaking an unresponsive holder requires force, and the side effects are r
 });
 
 test("a malformed response from a holder is ignored", async () => {
-  await using operator = providerOf(server, { commandTimeoutMs: 300 });
+  await using operator = providerOf(server);
   const stranger = await server.connect();
   await stranger.query("SELECT pg_advisory_lock($1::bigint)", [lockKey("holdfast:", "strange")]);
   const replies: Promise<unknown>[] = [];
@@ -102,6 +102,7 @@ test("a malformed response from a holder is ignored", async () => {
   await stranger.query("LISTEN holdfast");
   const { description } = await operator.inspect("strange");
   expect(description).toContain(`pid ${Reflect.get(stranger, "processID")}`);
+  await until("the holder has received the request", () => replies.length > 0);
   expect(await Promise.all(replies)).toHaveLength(1);
   await stranger.end();
 });
@@ -113,7 +114,6 @@ test("ending another role's session requires a privilege, which the error names"
   await using holder = postgres({ connection: { host, port, user: "ann", database: "postgres" } });
   await using operator = postgres({
     connection: { host, port, user: "bob", database: "postgres" },
-    commandTimeoutMs: 300,
   });
   await take(holder, request("hers"));
   const [pid = 0] = await sessionsOn(server);

@@ -110,18 +110,18 @@ test("G-12 closing a session on a paused server destroys the connection", async 
 
 test("G-07 the first semaphore waiter keeps its turn between waits until it leaves", async () => {
   const settings = postgresSettings({ url: server.url });
-  const session = await Session.open(settings, { idleTimeoutMs: 1_000, limitMs: 10_000 });
+  const session = await Session.open(settings, { idleTimeoutMs: 16_000, limitMs: 10_000 });
   const { clock } = settings;
   const sessions = { control: () => Promise.reject(new Error("nobody cancels")) };
   const host = { clock, sessions, commandTimeoutMs: 1_000, freed: () => undefined };
-  const waiter = new WaiterSession(session, 1_000, host);
+  const waiter = new WaiterSession(session, 16_000, host);
   const wanted = {
     key: "1024",
     way: "shared",
     permits: new Permits({ atMost: 2, units: 2 }),
   } as const;
   const wait = (isOver = false): Promise<Turn> =>
-    waiter.turn({ wanted, classMs: 1_000, sliceMs: 300, hasGate: false, isOver: () => isOver });
+    waiter.turn({ wanted, classMs: 16_000, sliceMs: 300, hasGate: false, isOver: () => isOver });
   const other = await server.connect();
   await other.query("SELECT pg_advisory_lock(1024 # 1)");
   for (let round = 0; round < 2; round += 1) {

@@ -33,7 +33,8 @@ describe("sessions", () => {
 
   test("G-12 are one per TTL class, up to a limit", async () => {
     await using provider = providerOf(server, { connectionCountMax: 6 });
-    const ttls = [500, 1_000, 1_500, 3_000, 10_000, 60_000, 100_000, 3_600_000];
+    // Nothing renews these locks, so each TTL must outlast the test.
+    const ttls = [10_000, 16_000, 24_000, 48_000, 160_000, 960_000, 1_600_000, 3_600_000];
     const grants: Grant[] = [];
     for (const [index, ttlMs] of ttls.entries()) {
       const grant = await take(provider, request(`class-${index}`, { ttlMs }));
@@ -42,13 +43,16 @@ describe("sessions", () => {
       grants.push(grant);
     }
     expect(await sessionsOn(server)).toHaveLength(3);
-    expect(grants[0]?.ttlMs).toBe(1_000);
+    expect(grants[0]?.ttlMs).toBe(16_000);
     for (const grant of grants) expect(await giveBack(provider, grant)).toBe("released");
+    await using other = providerOf(server);
+    const shortest = await take(other, request("class-shortest", { ttlMs: 500 }));
+    expect(shortest).toMatchObject({ ttlMs: 1_000, validMs: 1_000 });
   });
 
   test("G-12 stay within the same bound when all TTL classes are requested concurrently", async () => {
     await using provider = providerOf(server, { connectionCountMax: 4 });
-    const ttls = Array.from({ length: 12 }, (_, index) => 1_000 * 2 ** index);
+    const ttls = Array.from({ length: 12 }, (_, index) => 16_000 * 2 ** index);
     const sessionCounts: number[] = [];
     const grants = await Promise.all(
       ttls.map(async (ttlMs) => {

@@ -220,7 +220,7 @@ test("G-13 twenty callers that abort at arbitrary times never exceed the limit o
   const many = [locksOf(), locksOf({ connectionCountMax: 2 })];
   let [insideCount, turnCount] = [0, 0];
   const come = async (locks: Locks, index: number): Promise<void> => {
-    for (let round = 0; round < 10; round += 1) {
+    for (let round = 0; round < 10 || turnCount === 0; round += 1) {
       const options = { atMost: 3, units: 1 + (index % 2), waitMs: 5 + 20 * round };
       const lease = await locks.acquire("j", options).catch(() => undefined);
       if (lease === undefined) continue;
