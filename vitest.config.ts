@@ -94,6 +94,6 @@ export default defineConfig({
     teardownTimeout: 10_000,
     passWithNoTests: true,
     runner: path.join(rootFolder, "test", "no-server-runner.ts"),
-    reporters: ["default", new SummaryReporter(), limiter],
+    reporters: ["default", new SummaryReporter()],
   },
 });

@@ -18,6 +18,10 @@ export class LoadLimiter implements Reporter {
   /** Delays a file while its worker loads it. Workers do not await a reporter at that point. */
   readonly plugin: Plugin = {
     name: "load-limiter",
+    // `--reporter` replaces the configured reporters, and without this one no further file would start.
+    configureVitest: ({ vitest }) => {
+      if (!vitest.config.reporters.includes(this)) vitest.config.reporters.push(this);
+    },
     transform: async (_, file) => {
       if (!file.endsWith(".test.ts")) return;
       await new Promise<void>((start) => {
