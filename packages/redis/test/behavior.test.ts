@@ -22,8 +22,10 @@ beforeEach(async () => {
 
 describe("Redis", () => {
   test("SET NX PX takes a key once, and its expiry frees it", async () => {
-    expect(await server.command("SET", "k", "a", "NX", "PX", 50)).toBe("OK");
+    expect(await server.command("SET", "k", "a", "NX", "PX", 60_000)).toBe("OK");
     expect(await server.command("SET", "k", "b", "NX", "PX", 50)).toBeNull();
+    await server.command("DEL", "k");
+    expect(await server.command("SET", "k", "b", "NX", "PX", 50)).toBe("OK");
     await until("the key expired", async () => {
       return (await server.command("SET", "k", "c", "NX", "PX", 50)) === "OK";
     });
@@ -52,9 +54,13 @@ describe("Redis", () => {
   });
 
   test("a SET whose client timed out and disconnected is applied when the server resumes", async () => {
-    const client = await server.connect({ timeoutMs: 50 });
+    const client = await server.connect();
+    await client.command("PING");
     await server.pause();
-    await expect(client.command("SET", "k", "x", "NX", "PX", 60_000)).rejects.toThrow(/50 ms/);
+    const reply = client.command("SET", "k", "x", "NX", "PX", 60_000);
+    // The client closes its socket in the same way when a command times out.
+    client.close();
+    await expect(reply).rejects.toThrow(/closed/);
     await server.resume();
     await until("the ghost is there", async () => {
       return Number(await server.command("PTTL", "k")) > 50_000;
@@ -115,7 +121,7 @@ describe("Redis", () => {
 
 describe("drivers", () => {
   /** Returns whether a client reconnects after a reset that arrives while it writes a command. */
-  async function comesBack(driver: Driver): Promise<boolean> {
+  async function comesBack(driver: Driver, waitMs: number): Promise<boolean> {
     await using proxy = await startFaultProxy({ target: server });
     await using opened = await driver.open(proxy);
     const client = opened.client as NodeRedisClient;
@@ -128,10 +134,10 @@ describe("drivers", () => {
     client.sendCommand(["PING"]).catch(() => {});
     await healed;
     try {
-      await until("it is ready again", () => client.isReady && proxy.connections === 1, 1_000);
+      await until("it is ready again", () => client.isReady && proxy.connections === 1, waitMs);
       return await Promise.race([
         client.sendCommand(["PING"]).then(() => true),
-        new Promise<boolean>((resolve) => setTimeout(resolve, 1_000, false)),
+        new Promise<boolean>((resolve) => setTimeout(resolve, waitMs, false).unref()),
       ]);
     } catch {
       return false;
@@ -140,7 +146,7 @@ describe("drivers", () => {
 
   test("redis 5 writes to a dead socket and never recovers; redis 6 reconnects", async () => {
     // If this fails because node-redis 5 was fixed, remove its exception from the harness.
-    expect(await comesBack(nodeRedis6)).toBe(true);
-    expect(await comesBack(nodeRedis5)).toBe(false);
+    expect(await comesBack(nodeRedis6, 20_000)).toBe(true);
+    expect(await comesBack(nodeRedis5, 1_000)).toBe(false);
   });
 });

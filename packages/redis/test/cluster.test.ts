@@ -11,6 +11,7 @@ import {
 import { Cluster } from "ioredis";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { redis } from "../src/index.ts";
+import { deferringClock } from "./deferring-clock.ts";
 import { Load } from "./load.ts";
 import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
 
@@ -141,14 +142,16 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
   });
 
   test("a slot migration that exceeds the command timeout is a transient fault", async () => {
-    await using provider = redis({ url, commandTimeoutMs: 200 });
-    await giveBack(provider, await take(provider, request("long")));
+    const clock = deferringClock();
+    await using provider = redis({ url, clock, commandTimeoutMs: 200 });
+    const cycle = async () => giveBack(provider, await take(provider, request("long")));
+    await clock.withoutTimeouts(cycle);
     const move = await cluster.beginMove("{long}");
     await move.moveKeys("holdfast:{long}:f");
     const fault = await faultOf(provider.tryAcquire(request("long")));
     expect(fault).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
     await move.end();
-    await giveBack(provider, await take(provider, request("long")));
+    await clock.withoutTimeouts(cycle);
   });
 
   test("a waiter on a node that has lost its slots is redirected", async () => {

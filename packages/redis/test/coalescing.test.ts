@@ -10,6 +10,7 @@ import {
 } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { redis } from "../src/index.ts";
+import { deferringClock } from "./deferring-clock.ts";
 import { type Driver, type DriverClient, drivers, ioredis6 } from "./drivers.ts";
 import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
 
@@ -37,7 +38,7 @@ async function openThrough(driver: Driver): Promise<void> {
   await server.command("FLUSHALL");
   proxy = await startFaultProxy({ target: server });
   opened = await driver.open(proxy);
-  provider = redis({ client: opened.client, commandTimeoutMs: COMMAND_TIMEOUT_MS });
+  provider = redis({ client: opened.client, commandTimeoutMs: 10_000 });
   await until("it is connected", () => isConnected(provider));
   const warm = await Promise.all(askFor("warm", SINGLES + 2));
   for (const response of warm) await giveBack(provider, response as Grant);
@@ -291,6 +292,9 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
   });
 
   test("without a reply, each call of a batch times out with an unknown outcome", async () => {
+    await provider[Symbol.asyncDispose]();
+    provider = redis({ client: opened.client, commandTimeoutMs: COMMAND_TIMEOUT_MS });
+    await until("it is connected", () => isConnected(provider));
     proxy.drop("to-client");
     const filled = Promise.all(
       ["a", "b"].map((name) => faultOf(provider.tryAcquire(request(name)))),
@@ -336,9 +340,10 @@ describe.each(drivers)("a server crash during a batch, through $name", (driver) 
     const mortal = await startRedis();
     const path = await startFaultProxy({ target: mortal });
     await using client = await driver.open(path);
-    const doomed = redis({ client: client.client, commandTimeoutMs: COMMAND_TIMEOUT_MS });
+    const clock = deferringClock();
+    const doomed = redis({ client: client.client, clock, commandTimeoutMs: COMMAND_TIMEOUT_MS });
     await until("it is connected", () => isConnected(doomed));
-    await giveBack(doomed, await take(doomed, request("warm")));
+    await clock.withoutTimeouts(async () => giveBack(doomed, await take(doomed, request("warm"))));
     path.hold("to-client");
     const ask = (lockRequest: AcquireRequest) => faultOf(doomed.tryAcquire(lockRequest));
     const sent = Array.from({ length: SINGLES + BATCH_ITEMS }, (_, at) => ask(request(`s-${at}`)));

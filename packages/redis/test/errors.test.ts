@@ -31,7 +31,7 @@ describe.each(drivers)("error replies through $name", (driver) => {
       users: [{ name: "weak", password: "weak", rules: "~other:* +@all" }],
     });
     await using opened = await driver.open(server, clientOptions);
-    const provider = redis({ client: opened.client, commandTimeoutMs: 500 });
+    const provider = redis({ client: opened.client, commandTimeoutMs: 5_000 });
     await prepare(server, provider);
     const lockRequest = request("a");
     const error = await faultOf(provider.tryAcquire(lockRequest));

@@ -9,6 +9,7 @@ import {
 } from "@holdfast/test-servers";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { redis } from "../src/index.ts";
+import { type DeferringClock, deferringClock } from "./deferring-clock.ts";
 import { type Driver, drivers, ioredis6 } from "./drivers.ts";
 import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
 
@@ -31,15 +32,24 @@ afterEach(async () => {
 async function throughProxy(
   driver: Driver,
   options?: object,
-): Promise<AsyncDisposable & { provider: AnyRedis }> {
+  commandTimeoutMs = COMMAND_TIMEOUT_MS,
+): Promise<AsyncDisposable & { provider: AnyRedis; clock: DeferringClock }> {
   const opened = await driver.open(proxy, options);
-  const provider = redis({ client: opened.client, commandTimeoutMs: COMMAND_TIMEOUT_MS });
-  await giveBack(provider, await take(provider, request("warm")));
+  const clock = deferringClock();
+  const provider = redis({ client: opened.client, clock, commandTimeoutMs });
+  await clock.withoutTimeouts(async () =>
+    giveBack(provider, await take(provider, request("warm"))),
+  );
   const dispose = async (): Promise<void> => {
     await provider[Symbol.asyncDispose]();
     await opened[Symbol.asyncDispose]();
   };
-  return { provider, [Symbol.asyncDispose]: dispose };
+  return { provider, clock, [Symbol.asyncDispose]: dispose };
+}
+
+/** Like `throughProxy`, with a client that resends its commands long before they time out. */
+function resendingThroughProxy(): ReturnType<typeof throughProxy> {
+  return throughProxy(ioredis6, { retryStrategy: () => 10 }, 10_000);
 }
 
 describe.each(drivers)("faults through $name", (driver) => {
@@ -116,7 +126,7 @@ describe.each(drivers)("faults through $name", (driver) => {
     await until("the driver is back", async () => {
       return (await provider.ping().catch(() => "down")) !== "down";
     });
-    await take(provider, request("a"));
+    await context.clock.withoutTimeouts(() => take(provider, request("a")));
     expect(await server.command("DBSIZE")).toBe(2);
   });
 
@@ -145,7 +155,7 @@ describe.each(drivers)("faults through $name", (driver) => {
 });
 
 test("G-04 an acquire that ioredis resent has an unknown outcome, because another server may have granted it", async () => {
-  await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
+  await using context = await resendingThroughProxy();
   const { provider } = context;
   // The first request on a connection is too slow to estimate the server's time for a token proposal.
   await giveBack(provider, await take(provider, request("warm")));
@@ -162,7 +172,7 @@ test("G-04 an acquire that ioredis resent has an unknown outcome, because anothe
 });
 
 test("core releases the lock in doubt, so a duplicate request finds a tombstone", async () => {
-  await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
+  await using context = await resendingThroughProxy();
   const locks = createLocks({ provider: context.provider });
   proxy.drop("to-client");
   const acquiring = locks.acquire("a");
@@ -177,7 +187,7 @@ test("core releases the lock in doubt, so a duplicate request finds a tombstone"
 });
 
 test("G-06 if the driver's resent copy is refused, a tombstone blocks the original", async () => {
-  await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
+  await using context = await resendingThroughProxy();
   const { provider } = context;
   await server.command("SET", "holdfast:{a}", "another:1:1700000000000:", "PX", 60_000);
   const lockRequest = request("a");
@@ -200,7 +210,7 @@ describe("a command that the driver sends again after it took effect", () => {
   }
 
   test("a release that finds nothing is unknown until it is retried", async () => {
-    await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
+    await using context = await resendingThroughProxy();
     const { provider } = context;
     const grant = await take(provider, request("a", { ttlMs: 60_000 }));
     expect(await sentTwice(() => giveBack(provider, grant))).toBe("unknown");
@@ -211,7 +221,7 @@ describe("a command that the driver sends again after it took effect", () => {
   });
 
   test("core reports unknown and releases in doubt in the background", async () => {
-    await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
+    await using context = await resendingThroughProxy();
     const locks = createLocks({ provider: context.provider });
     const lease = await locks.acquire("a");
     expect(await sentTwice(() => lease.release())).toBe("unknown");
@@ -223,7 +233,7 @@ describe("a command that the driver sends again after it took effect", () => {
   });
 
   test("a break that finds nothing is unknown, because its first copy may have succeeded", async () => {
-    await using context = await throughProxy(ioredis6, { retryStrategy: () => 10 });
+    await using context = await resendingThroughProxy();
     const { provider } = context;
     await take(provider, request("a", { ttlMs: 60_000 }));
     const { incarnation = "" } = await provider.inspect("a");

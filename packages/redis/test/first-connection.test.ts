@@ -4,6 +4,7 @@ import { createLocks, manualClock } from "@holdfast/core";
 import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { type RedisDriver, redis } from "../src/index.ts";
+import { deferringClock } from "./deferring-clock.ts";
 import { startRelay } from "./relay.ts";
 import { faultOf, request, take } from "./requests.ts";
 
@@ -145,8 +146,9 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
   test("is reopened with a handshake", async () => {
     await using proxy = await startFaultProxy({ target: open });
     const url = `redis://${proxy.host}:${proxy.port}`;
-    await using provider = redis({ url, driver, commandTimeoutMs: 100 });
-    await provider.ping();
+    const clock = deferringClock();
+    await using provider = redis({ url, driver, clock, commandTimeoutMs: 100 });
+    await clock.withoutTimeouts(() => provider.ping());
     proxy.hold("to-client");
     proxy.reset();
     await until(

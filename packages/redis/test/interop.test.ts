@@ -33,10 +33,10 @@ beforeEach(async () => {
 
 describe("the canonical pattern, by a raw client", () => {
   test("SET NX PX excludes Holdfast, and the refusal has the remaining TTL", async () => {
-    expect(await server.command("SET", KEY, "somebody", "NX", "PX", 5_000)).toBe("OK");
+    expect(await server.command("SET", KEY, "somebody", "NX", "PX", 50_000)).toBe("OK");
     const refusal = await provider.tryAcquire(request("a"));
     expect(refusal).toMatchObject({ granted: false, why: "held" });
-    expect((refusal as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(4_000);
+    expect((refusal as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(40_000);
   });
 
   test("a foreign lock without expiry causes a refusal without a retry hint", async () => {

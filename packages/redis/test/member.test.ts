@@ -55,8 +55,9 @@ describe("a member's tokens", () => {
     expect(await tokenFor(provider, "near", near)).toBe(near);
     const high = await tokenFor(provider, "high", near * 2n);
     expect(high - (await nowUs())).toBeLessThanOrEqual(1_000_000n);
+    const beforeUs = await nowUs();
     const low = await tokenFor(provider, "low", 1n);
-    expect((await nowUs()) - low).toBeLessThan(1_500_000n);
+    expect(beforeUs - low).toBeLessThanOrEqual(1_000_000n);
     expect((await nowUs()) - low).toBeGreaterThan(900_000n);
   });
 

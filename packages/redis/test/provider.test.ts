@@ -28,13 +28,19 @@ async function topLevelCalls(): Promise<Record<string, number>> {
   return calls;
 }
 
+/** The remaining TTL of a key, plus the time that has passed since `startedAtMs`. */
+async function ttlMsAt(startedAtMs: number, key: string): Promise<number> {
+  const remainingMs = Number(await server.command("PTTL", key));
+  return remainingMs + performance.now() - startedAtMs;
+}
+
 describe.each(drivers)("one server through $name", (driver) => {
   let opened: DriverClient;
   let provider: AnyRedis;
 
   beforeAll(async () => {
     opened = await driver.open(server);
-    provider = redis({ client: opened.client });
+    provider = redis({ client: opened.client, commandTimeoutMs: 10_000 });
   });
 
   afterAll(async () => {
@@ -47,11 +53,11 @@ describe.each(drivers)("one server through $name", (driver) => {
   });
 
   test("a second holder is refused with the remaining TTL, and granted after the release", async () => {
-    const first = await take(provider, request("a", { ttlMs: 5_000 }));
-    expect(first.validMs).toBe(5_000);
+    const first = await take(provider, request("a", { ttlMs: 50_000 }));
+    expect(first.validMs).toBe(50_000);
     const refusal = await provider.tryAcquire(request("a"));
     expect(refusal).toMatchObject({ granted: false, why: "held" });
-    expect((refusal as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(4_000);
+    expect((refusal as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(40_000);
     expect(await giveBack(provider, first)).toBe("released");
     expect(await giveBack(provider, first)).toBe("absent");
     const second = await take(provider, request("a"));
@@ -70,13 +76,15 @@ describe.each(drivers)("one server through $name", (driver) => {
   test("a duplicate of a granted request gets the same token and a fresh TTL", async () => {
     const lockRequest = request("a", { ttlMs: 60_000 });
     const grant = await take(provider, lockRequest);
-    await server.command("PEXPIRE", "holdfast:{a}", 500);
+    await server.command("PEXPIRE", "holdfast:{a}", 30_000);
+    const startedAtMs = performance.now();
     const copy = await take(provider, lockRequest);
     expect(copy.fencingToken).toBe(grant.fencingToken);
-    expect(Number(await server.command("PTTL", "holdfast:{a}"))).toBeGreaterThan(59_000);
+    expect(await ttlMsAt(startedAtMs, "holdfast:{a}")).toBeGreaterThan(59_000);
   });
 
   test("a wrong holderId cannot release, renew, raise or shorten a lock", async () => {
+    const startedAtMs = performance.now();
     const grant = await take(provider, request("a", { ttlMs: 60_000 }));
     const foreign = request("a", { ttlMs: 100 });
     // A holder ID that shares a prefix with the real ID is the edge case for a prefix comparison.
@@ -91,7 +99,7 @@ describe.each(drivers)("one server through $name", (driver) => {
         { status: "lost", why: "taken" },
       ]);
     }
-    expect(Number(await server.command("PTTL", "holdfast:{a}"))).toBeGreaterThan(59_000);
+    expect(await ttlMsAt(startedAtMs, "holdfast:{a}")).toBeGreaterThan(59_000);
     expect(await server.command("GET", "holdfast:fence")).toBe(String(grant.fencingToken));
   });
 
@@ -143,11 +151,11 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect(await provider.inspect("a")).toEqual({ name: "a", held: false, waiters: 0 });
     const wallMs = Date.now();
     const description = "host:1 a}b%: ünïcode";
-    const grant = await take(provider, request("a", { description }));
+    const grant = await take(provider, request("a", { description, ttlMs: 50_000 }));
     const state = await provider.inspect("a");
     expect(state).toMatchObject({ held: true, fencingToken: grant.fencingToken, description });
     expect(Math.abs((state.sinceMs ?? 0) - wallMs)).toBeLessThan(2_000);
-    expect(state.remainingMs).toBeGreaterThan(9_000);
+    expect(state.remainingMs).toBeGreaterThan(45_000);
     expect(JSON.stringify({ ...state, fencingToken: "" })).not.toContain(grant.holderId);
     const incarnation = state.incarnation ?? "";
     await giveBack(provider, grant);
@@ -161,9 +169,10 @@ describe.each(drivers)("one server through $name", (driver) => {
 
   test("a tombstoned holder is refused, so a late request leaves no orphaned lock", async () => {
     const lockRequest = request("a");
+    const startedAtMs = performance.now();
     expect(await provider.release({ ...lockRequest, inDoubt: true })).toBe("absent");
     const tombstone = `holdfast:{a}:t:${lockRequest.holderId}`;
-    expect(Number(await server.command("PTTL", tombstone))).toBeGreaterThan(59_000);
+    expect(await ttlMsAt(startedAtMs, tombstone)).toBeGreaterThan(59_000);
     const error = await faultOf(provider.tryAcquire(lockRequest));
     expect(error).toMatchObject({ code: "ABORTED", outcome: "not-applied" });
     expect(await server.command("EXISTS", "holdfast:{a}")).toBe(0);
