@@ -41,6 +41,8 @@ export class QuorumMember {
   readonly provider: LockProvider;
   /** The member's turn queue, if its provider has one. */
   readonly turnQueue: MemberTurnQueue | undefined;
+  /** True once the quorum has closed this member. */
+  isDisposed = false;
   readonly #settings: QuorumSettings;
   readonly #inDoubt: InDoubt;
   readonly #releaser: Releaser;
@@ -181,6 +183,7 @@ export class QuorumMember {
 
   /** Stops all retries and disposes of the provider. */
   async close(): Promise<void> {
+    this.isDisposed = true;
     this.turnQueue?.stop();
     this.#inDoubt.stop();
     this.#releaser.stop();

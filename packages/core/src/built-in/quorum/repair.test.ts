@@ -16,6 +16,7 @@ async function missing(token: bigint | undefined) {
     const inner = memory();
     return {
       ...inner,
+      [Symbol.asyncDispose]: () => inner[Symbol.asyncDispose](),
       tryAcquire(request) {
         requests.push(request);
         return inner.tryAcquire(request);
@@ -55,4 +56,11 @@ test("a lease that was released or is being repaired is not repaired", async () 
   repairing.seat.isRepairing = true;
   await repair(repairing.lease, repairing.seat, 1);
   expect([released.asked, repairing.asked]).toEqual([[], []]);
+});
+
+test("a repair that is due after the quorum has closed sends nothing", async () => {
+  const { asked, seat, lease } = await missing(7n);
+  await seat.member.close();
+  await repair(lease, seat, 1);
+  expect(asked).toEqual([]);
 });

@@ -60,7 +60,7 @@ export function repairSoon(
 }
 
 function mayAsk({ request, holding }: Renewable, seat: Seat): boolean {
-  return !holding.isReleased && !wouldShorten(seat, request);
+  return !holding.isReleased && !seat.member.isDisposed && !wouldShorten(seat, request);
 }
 
 function ask(
