@@ -2,6 +2,7 @@ import { createLocks } from "@holdfast/core";
 import {
   ensureServers,
   type RedisSentinels,
+  type RedisServer,
   skipNote,
   startRedisSentinels,
   until,
@@ -108,6 +109,23 @@ describe.runIf(isLocal)(`locks on the master that the sentinels report${note}`, 
       const isThere = async (): Promise<boolean> => (await provider.inspect("a")).held;
       await until("it is at the new master", isThere, FOLLOWED_MS_MAX);
     }
+  });
+
+  test("G-19 connect to a new master without waiting for the next command", async () => {
+    // The first sentinel leads the failover, so it is never stale. No other client selects database 7.
+    const sentinel = watched.sentinels[0] as RedisServer;
+    const url = `redis+sentinel://${sentinel.host}:${sentinel.port}/${watched.name}/7`;
+    await watched.whole();
+    await using provider = redis({ url });
+    await provider.ping();
+    await until("it has subscribed to failover events", async () => {
+      return String(await sentinel.command("CLIENT", "LIST")).includes(" sub=2 ");
+    });
+    await watched.failOver();
+    const master = await watched.master();
+    await until("it has connected", async () => {
+      return String(await master.command("CLIENT", "LIST", "TYPE", "normal")).includes(" db=7 ");
+    });
   });
 
   test("G-07 survive failovers when connected by URL", async () => {

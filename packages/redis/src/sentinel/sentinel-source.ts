@@ -166,7 +166,7 @@ export class SentinelSource implements ConnectionSource {
     this.#startCheck();
   }
 
-  /** Drops the connection if the sentinels report another master. Keeps it if they cannot be reached. */
+  /** Replaces the connection if the sentinels report another master. Keeps it if they cannot be reached. */
   #startCheck(): void {
     const [master, discovery] = [this.#master, this.#discovery];
     if (master === undefined || discovery === undefined) return;
@@ -175,7 +175,11 @@ export class SentinelSource implements ConnectionSource {
     const eventCount = this.#failoverEventCount;
     this.#checkStartedAtMs = startedAtMs;
     const compare = (report: MasterReport): void => {
-      if (this.#master === master && !isSameMaster(report, master.report)) this.giveUp();
+      if (this.#master !== master || isSameMaster(report, master.report)) return;
+      this.giveUp();
+      // A command that the old master left unanswered is retried only after its timeout. Connecting in the meantime saves a
+      // busy holder more than a second. If it fails, the next command connects again.
+      this.open().catch(() => {});
     };
     // Act on the first report of a newer epoch, which proves a failover. Waiting for an unresponsive sentinel could let
     // commands go to the old master.
