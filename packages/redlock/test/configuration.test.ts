@@ -120,8 +120,8 @@ describe("a password in a url", () => {
     const errors: LockError[] = [];
     for (const failing of [
       () => locks.tryAcquire("a"),
-      // A request waits for the next reconnection, so the wait must outlast the member timeout.
-      () => locks.acquire("a", { waitMs: 1_000 }),
+      // Each dead lead can cost one member timeout, and the vote another. The wait must outlast all three.
+      () => locks.acquire("a", { waitMs: 4_000 }),
       () => locks.ping(),
       () => locks.inspect("a"),
     ]) {
