@@ -9,15 +9,20 @@ const TICK_MS = 2;
 export class LoopLateness implements Disposable {
   #lateMsMax = 0;
   #dueMs = 0;
+  #reachedMs = systemClock.monotonicMs();
   #timer: Timer;
 
   constructor() {
     this.#timer = this.#arm();
   }
 
-  /** The largest lag so far, including that of the timer that is currently due. */
-  get lateMsMax(): number {
-    return Math.max(this.#lateMsMax, systemClock.monotonicMs() - this.#dueMs);
+  /**
+   * The monotonic time up to which every timer has fired. Timers fire in order, so it is the due time of the last tick,
+   * however many pauses have followed. The largest lag is subtracted, because a pause just before a timer is set
+   * postpones that timer.
+   */
+  get reachedMs(): number {
+    return this.#reachedMs - this.#lateMsMax;
   }
 
   [Symbol.dispose](): void {
@@ -27,7 +32,8 @@ export class LoopLateness implements Disposable {
   #arm(): Timer {
     this.#dueMs = systemClock.monotonicMs() + TICK_MS;
     return systemClock.setTimer(TICK_MS, () => {
-      this.#lateMsMax = this.lateMsMax;
+      this.#reachedMs = this.#dueMs;
+      this.#lateMsMax = Math.max(this.#lateMsMax, systemClock.monotonicMs() - this.#dueMs);
       this.#timer = this.#arm();
     });
   }

@@ -5,7 +5,7 @@ import { Gate } from "../gate.ts";
 import { LoopLateness } from "../loop-lateness.ts";
 import { harnessFault, needs } from "../needs.ts";
 import { fault, ProbeProvider } from "../probe-provider.ts";
-import { aborts, connect, nextTurn, nowMs, pause, stall } from "../waits.ts";
+import { aborts, connect, nextTurn, pause, stall } from "../waits.ts";
 
 /** The time allowed for reporting a detected loss. It covers timer lag on a loaded machine. */
 const AT_ONCE_MS = 100;
@@ -19,7 +19,7 @@ async function assertAbortsInTime(
   using lateness = new LoopLateness();
   let spareMs = Number.NEGATIVE_INFINITY;
   const onAbort = (): void => {
-    spareMs = probe.keptUntilMs(lease.name) - nowMs() + lateness.lateMsMax;
+    spareMs = probe.keptUntilMs(lease.name) - lateness.reachedMs;
   };
   lease.signal.addEventListener("abort", onAbort, { once: true });
   // The lease can be lost before a slow fault injection resolves.
