@@ -12,7 +12,7 @@ import { Overtaking } from "./overtaking.ts";
 import { refusalError } from "./refusal-error.ts";
 import { isTransient } from "./repeats.ts";
 import { Streak } from "./streak.ts";
-import { PendingVerdict, type Verdict } from "./verdict.ts";
+import { type Verdict, Verdicts, type VerdictsOwner } from "./verdict.ts";
 import { outageError, type Rejection, rejectionError } from "./wait-errors.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
 import type { Waiter } from "./waiter.ts";
@@ -51,7 +51,7 @@ export interface DispatcherOwner {
  * the other waiters keep their position in the backend's queue if a waiter times out. {@link Overtaking} handles the
  * grants that the first waiter cannot use.
  */
-export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
+export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, VerdictsOwner {
   readonly line: WaitLine = new WaitLine(this);
   readonly status: NameStatus;
   readonly #owner: DispatcherOwner;
@@ -61,7 +61,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
   #overtaking: Overtaking | undefined;
   /** Defined if the backend has a queue that a single attempt can overtake. */
   readonly #streak: Streak | undefined;
-  #verdict: PendingVerdict | undefined;
+  #verdicts: Verdicts | undefined;
   #isDispatching = false;
   #isPaused = false;
   #onStopped: (() => void) | undefined;
@@ -105,6 +105,10 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     return this.#loops.some((loop) => loop.isInFlight);
   }
 
+  get isRequesting(): boolean {
+    return this.line.size > 0 && this.#loops[0]?.awaitsTurn === false;
+  }
+
   get isWaitingOnBackend(): boolean {
     return this.#loops[0]?.isWaiting === true;
   }
@@ -137,39 +141,15 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     }
     this.#isDispatching = false;
     if (this.#overtaking !== undefined) this.#updateOvertaking(this.#overtaking);
-    if (this.#verdict !== undefined && !this.#isUndecided) {
-      this.#decide(this.line.size > 0 ? "held" : "void");
-    }
+    this.#verdicts?.update();
     if (!this.isBusy) this.#owner.onDispatcherIdle(this);
     else if (this.isStalled) this.#owner.onDispatcherStalled(this);
   }
 
-  /** Undefined unless the waiters depend on a backend that has not responded to their last request. */
+  /** See {@link Verdicts.forAttempt}. */
   verdict(): Promise<Verdict> | undefined {
-    const next = this.#nextVerdict();
-    const isRetrying = this.line.head?.kind === "wait" && this.status.state === "failing";
-    if (!isRetrying || !this.hasRequestInFlight) return next;
-    // The retry in flight may fail because of an outage that has ended since it was sent (G-18).
-    return next?.then((first) =>
-      typeof first === "string" ? first : (this.#nextVerdict() ?? "void"),
-    );
-  }
-
-  #nextVerdict(): Promise<Verdict> | undefined {
-    if (!this.#isUndecided) return undefined;
-    this.#verdict ??= new PendingVerdict();
-    return this.#verdict.promise;
-  }
-
-  get #isUndecided(): boolean {
-    const { state } = this.status;
-    const isRequesting = this.line.size > 0 && this.#loops[0]?.awaitsTurn === false;
-    return isRequesting && (state === "unknown" || state === "failing");
-  }
-
-  #decide(verdict: Verdict): void {
-    this.#verdict?.settle(verdict);
-    this.#verdict = undefined;
+    this.#verdicts ??= new Verdicts(this);
+    return this.#verdicts.forAttempt();
   }
 
   /** Whether the attempt in flight grants the lock to the only waiter. Undefined if that waiter is in any other state. */
@@ -225,7 +205,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     const [oldest] = this.#loops;
     if (oldest?.awaitsTurn) this.status.onQueued();
     else this.status.onDequeued();
-    if (oldest?.awaitsTurn) this.#decide("held");
+    if (oldest?.awaitsTurn) this.#verdicts?.decide("held");
     // A pause for other processes follows a response, and has no request that could be unanswered.
     if (oldest?.isInFlight === false) this.status.onQueueConfirmed();
   }
@@ -252,7 +232,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     status.onGranted();
     const head = this.line.first();
     if (head === undefined || error !== undefined) return false;
-    this.#decide("held");
+    this.#verdicts?.decide("held");
     // The backend may have dropped a lock whose holder in this process has not been notified yet.
     if (this.status.isHeldLocally(holding.share)) return false;
     const waiter = head.accepts(holding) ? head : this.#overtaking?.recipientOf(holding, head);
@@ -276,7 +256,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
       return;
     }
     this.status.onRefused(refusal);
-    this.#decide("held");
+    this.#verdicts?.decide("held");
     if (head !== undefined) this.line.deny(head);
   }
 
@@ -288,12 +268,12 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner {
     if (!isTransient(error)) {
       if (!isOldestQueued) status.onDropped();
       this.#reject({ error, share });
-      this.#decide("void");
+      this.#verdicts?.decide("void");
       return;
     }
     const head = line.first();
     // The first fault of a wait may come from a dead connection. A single attempt has been repeated already.
-    if (status.state === "failing" || head?.kind !== "wait") this.#decide(error);
+    if (status.state === "failing" || head?.kind !== "wait") this.#verdicts?.decide(error);
     if (head !== undefined && head.kind !== "wait") line.reject(head, error);
     if (isOldestQueued) return;
     status.onFailed();

@@ -1,4 +1,6 @@
 import type { LockError } from "../../api/lock-error.ts";
+import type { NameStatus } from "./name-status.ts";
+import type { WaitLine } from "./wait-line.ts";
 
 /**
  * - `held`: the backend has responded, so the lock has another holder or goes to a caller that came first.
@@ -7,17 +9,59 @@ import type { LockError } from "../../api/lock-error.ts";
  */
 export type Verdict = "held" | "void" | LockError;
 
+export interface VerdictsOwner {
+  readonly line: WaitLine;
+  readonly status: NameStatus;
+  readonly hasRequestInFlight: boolean;
+  /** True if there are waiters, and their oldest request is not waiting for its turn. */
+  readonly isRequesting: boolean;
+}
+
 /**
  * What the requests of one dispatcher show to the single attempts that arrive behind them. Such an attempt sends no request
  * of its own, but must not report a held lock while the backend has not responded (G-20).
  */
-export class PendingVerdict {
-  readonly promise: Promise<Verdict>;
-  settle!: (verdict: Verdict) => void;
+export class Verdicts {
+  readonly #owner: VerdictsOwner;
+  #pending: Promise<Verdict> | undefined;
+  #settle: ((verdict: Verdict) => void) | undefined;
 
-  constructor() {
-    this.promise = new Promise((resolve) => {
-      this.settle = resolve;
+  constructor(owner: VerdictsOwner) {
+    this.#owner = owner;
+  }
+
+  /** Undefined unless the waiters depend on a backend that has not responded to their last request. */
+  forAttempt(): Promise<Verdict> | undefined {
+    const { line, status, hasRequestInFlight } = this.#owner;
+    const next = this.#next();
+    const isRetrying = line.head?.kind === "wait" && status.state === "failing";
+    if (!isRetrying || !hasRequestInFlight) return next;
+    // The retry in flight may fail because of an outage that has ended since it was sent (G-18).
+    return next?.then((first) => (typeof first === "string" ? first : (this.#next() ?? "void")));
+  }
+
+  decide(verdict: Verdict): void {
+    this.#settle?.(verdict);
+    this.#settle = undefined;
+    this.#pending = undefined;
+  }
+
+  /** Settles a pending verdict that no longer depends on a response. */
+  update(): void {
+    if (this.#pending === undefined || this.#isUndecided) return;
+    this.decide(this.#owner.line.size > 0 ? "held" : "void");
+  }
+
+  #next(): Promise<Verdict> | undefined {
+    if (!this.#isUndecided) return undefined;
+    this.#pending ??= new Promise((resolve) => {
+      this.#settle = resolve;
     });
+    return this.#pending;
+  }
+
+  get #isUndecided(): boolean {
+    const { isRequesting, status } = this.#owner;
+    return isRequesting && (status.state === "unknown" || status.state === "failing");
   }
 }
