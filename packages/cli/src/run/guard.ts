@@ -113,8 +113,8 @@ function limitRuntime(runtimeMsMax: number | undefined, onTimeout: () => void): 
 }
 
 /**
- * An interrupted job that failed did not finish, so its minimum hold must not block a retry. On a session backend, the
- * hold would also delay the requested exit.
+ * A job that fails after an interrupt is incomplete, so its minimum hold must not block a retry. On a session backend,
+ * the hold would also delay the requested exit.
  */
 function skipsHold(exitCode: number, locks: Locks): boolean {
   return exitCode !== 0 || locks.capabilities.endsBy === "session";

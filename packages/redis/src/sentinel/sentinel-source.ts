@@ -177,8 +177,8 @@ export class SentinelSource implements ConnectionSource {
     const compare = (report: MasterReport): void => {
       if (this.#master !== master || isSameMaster(report, master.report)) return;
       this.giveUp();
-      // A command that the old master left unanswered is retried only after its timeout. Connecting in the meantime saves a
-      // busy holder more than a second. If it fails, the next command connects again.
+      // A renewal that the old master left unanswered is retried only after its timeout, when little validity remains.
+      // Connect now, so that the retry is sent at once. If connecting fails, the next command connects again.
       this.open().catch(() => {});
     };
     // Act on the first report of a newer epoch, which proves a failover. Waiting for an unresponsive sentinel could let
