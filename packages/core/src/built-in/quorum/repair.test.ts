@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { AcquireRequest, LockProvider } from "../../provider/provider.ts";
 import { memory } from "../memory/memory-provider.ts";
 import { newSeats, type QuorumHolding, type Seat } from "./quorum-holding.ts";
@@ -63,4 +63,13 @@ test("a repair that is due after the quorum has closed sends nothing", async () 
   await seat.member.close();
   await repair(lease, seat, 1);
   expect(asked).toEqual([]);
+});
+
+test("a repair that ends after the quorum has closed sends no release", async () => {
+  const { seat, lease } = await missing(7n);
+  const leave = vi.spyOn(seat.member, "leave");
+  const repairing = repair(lease, seat, 1);
+  lease.holding.isReleased = true;
+  await Promise.all([seat.member.close(), repairing]);
+  expect(leave).not.toHaveBeenCalled();
 });

@@ -33,7 +33,7 @@ export async function repair(lease: Renewable, seat: Seat, majority: number): Pr
     // The next renewal retries the repair.
   }
   seat.isRepairing = false;
-  if (holding.isReleased) void seat.member.leave(seat, request, false);
+  if (holding.isReleased && !seat.member.isDisposed) void seat.member.leave(seat, request, false);
 }
 
 /**
@@ -78,7 +78,7 @@ function ask(
  * every token that was issued before this call belongs to a failed attempt or an earlier holder.
  */
 function isStillHeld({ holding }: Renewable, majority: number): Promise<boolean> {
-  const seats = holding.seats.filter(({ isGranted }) => isGranted);
+  const seats = holding.seats.filter(({ isGranted, member }) => isGranted && !member.isDisposed);
   const servers = new Set<string>();
   return new Promise((resolve) => {
     const inspections = seats.map(async ({ member, acceptedToken = holding.token }) => {
