@@ -9,7 +9,7 @@ const TICK_MS = 2;
 export class LoopLateness implements Disposable {
   #lateMsMax = 0;
   #dueMs = 0;
-  #reachedMs = systemClock.monotonicMs();
+  #reachedMs = Number.NEGATIVE_INFINITY;
   #timer: Timer;
 
   constructor() {
