@@ -1,5 +1,6 @@
 import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
+import { reservePort } from "./reserve-port.ts";
 
 /**
  * Ports are chosen below the ephemeral range (from 32768 on Linux, 49152 elsewhere), so that a restarted server finds
@@ -28,14 +29,14 @@ export async function startOnFreePort<Server>(
 }
 
 /**
- * Finds a free loopback port.
+ * Finds a free loopback port that no other running test has been given.
  *
- * The port is not reserved. Callers must retry if another process takes it first.
+ * Other programs ignore that reservation. Callers must retry if one of them takes the port first.
  */
 export async function freePort(): Promise<number> {
   for (let tryCount = 0; tryCount < PORT_TRY_COUNT_MAX; tryCount += 1) {
     const port = randomInt(PORT_MIN, PORT_MAX);
-    if (await isFree(port)) return port;
+    if (reservePort(port) && (await isFree(port))) return port;
   }
   throw new Error(
     `No free port in ${PORT_TRY_COUNT_MAX} tries between ${PORT_MIN} and ${PORT_MAX}`,

@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isRunning } from "./is-running.ts";
 
 /** No test runs this long, so an older folder whose process has exited is abandoned. */
 const ABANDONED_AGE_MS = 24 * 60 * 60 * 1_000;
@@ -22,15 +23,6 @@ function removeAbandonedFolders(): void {
   for (const name of readdirSync(tmpdir())) {
     const pid = /^holdfast-[a-z]+-(\d+)-/.exec(name)?.[1];
     if (pid !== undefined && !isRunning(Number(pid))) removeIfOld(join(tmpdir(), name));
-  }
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch {
-    return false;
   }
 }
 
