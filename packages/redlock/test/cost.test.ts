@@ -7,12 +7,14 @@ import { PATIENT, Servers } from "./servers.ts";
 const CYCLES = 20;
 const WAITER_COUNT = 20;
 
+type Commands = Pick<RedisServer, "command">;
+
 let servers: Servers;
 
 afterEach(() => servers.close());
 
 /** How often each command was called by a client or a script since CONFIG RESETSTAT. */
-async function callsOf(server: RedisServer): Promise<ReadonlyMap<string, number>> {
+async function callsOf(server: Commands): Promise<ReadonlyMap<string, number>> {
   const info = String(await server.command("INFO", "commandstats"));
   const lines = info.matchAll(/^cmdstat_(\S+):calls=(\d+)/gm);
   return new Map([...lines].map(([, command = "", calls]) => [command, Number(calls)]));
@@ -58,15 +60,22 @@ test("G-14 waiting processes send at most two commands a second each, on four co
     const provider = servers.provider({ memberTimeoutMs: 2_000 });
     return servers.locks({ provider, backoffMsMin: 10, backoffMsMax: 100 });
   };
-  const sumOf = async (count: (server: RedisServer) => Promise<number>): Promise<number> =>
-    (await Promise.all(servers.all.map(count))).reduce((sum, each) => sum + each);
-  const clientsOf = async (server: RedisServer): Promise<number> =>
+  // `server.command` opens a connection for each call, which a server may still count after it was closed.
+  const observers = await Promise.all(servers.all.map((server) => server.connect()));
+  for (const observer of observers) servers.defer(() => observer[Symbol.asyncDispose]());
+  const sumOf = async (count: (server: Commands) => Promise<number>): Promise<number> =>
+    (await Promise.all(observers.map(count))).reduce((sum, each) => sum + each);
+  const clientsOf = async (server: Commands): Promise<number> =>
     Number(/connected_clients:(\d+)/.exec(String(await server.command("INFO", "clients")))?.[1]);
-  const scriptsOf = async (server: RedisServer) => (await callsOf(server)).get("evalsha") ?? 0;
-  const queuedOn = async (server: RedisServer) =>
+  const scriptsOf = async (server: Commands) => (await callsOf(server)).get("evalsha") ?? 0;
+  const queuedOn = async (server: Commands) =>
     Number(await server.command("ZCARD", "holdfast:turn:{leader}:q"));
 
   await open().acquire("leader");
+  // The call returns with a majority, possibly before the holder has connected to the last server.
+  await until("each server has the observer and the holder as its clients", async () =>
+    (await Promise.all(observers.map(clientsOf))).every((count) => count >= 2),
+  );
   const clientCount = await sumOf(clientsOf);
   const waits = Array.from({ length: WAITER_COUNT }, () =>
     open().acquire("leader", { waitMs: 60_000 }),
