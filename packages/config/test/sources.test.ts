@@ -4,7 +4,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { afterAll, describe, expect, test, vi } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { type ConnectOptions, connectLocks, connectProvider, defineConfig } from "../src/index.ts";
 
 const root = mkdtempSync(path.join(tmpdir(), "holdfast-sources-"));
@@ -88,7 +89,7 @@ describe("the source", () => {
   });
 
   test("is the parent folder's file, with a warning, if the nearer file is .cjs", async () => {
-    using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+    const warn = spyOnWarnings();
     const cwd = folderWith({
       "holdfast.config.json": one,
       "near/holdfast.config.cjs": `module.exports = ${one.replace("5000", "8000")};`,

@@ -5,6 +5,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { connectProvider } from "../src/index.ts";
 
 const STALLING = {
@@ -37,12 +38,11 @@ test("a stalled worker fails its calls and is replaced, unless three threads are
   // `locks.ping` would repeat a failed request on the next worker, whose start the fake timers would time out.
   await using provider = (await connectProvider("memory:", STALLING)).provider;
   const ping = async () => await provider.ping?.();
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  spyOnWarnings();
   const folder = mkdtempSync(path.join(tmpdir(), "holdfast-stalls-"));
   const writers: FileHandle[] = [];
   const unblock = () => Promise.all(writers.splice(0).map((writer) => writer.close()));
   onTestFinished(async () => {
-    warn.mockRestore();
     await unblock();
     rmSync(folder, { recursive: true, force: true });
   });

@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 import { type BridgeProvider, manualClock, type RenewedEvent, systemClock } from "@holdfast/core";
 import type { LeaseTableProvider } from "@holdfast/core/lease-table";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import {
   type ConfigInput,
   type ConnectOptions,
@@ -44,13 +45,10 @@ async function open(input: ConfigInput, options?: ConnectOptions) {
 
 /** Crashes the workers of `CRASHING`, and returns the spy that receives the warning. */
 function crash() {
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const warn = spyOnWarnings();
   const requests = new BroadcastChannel("holdfast-test-crash");
   requests.postMessage("crash");
-  onTestFinished(() => {
-    warn.mockRestore();
-    requests.close();
-  });
+  onTestFinished(() => requests.close());
   return warn;
 }
 

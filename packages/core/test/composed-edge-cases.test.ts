@@ -1,4 +1,5 @@
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { acquireAll, createLocks, lead, once, usingAll, within } from "../src/index.ts";
 import { faultyProvider, settled } from "./faulty-provider.ts";
 
@@ -82,14 +83,13 @@ test("a leader resigns by releasing its lease", async () => {
 
 test("a callback that waits for its own lock causes a warning", async () => {
   const locks = createLocks({ provider: faultyProvider() });
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const warn = spyOnWarnings();
   const nest = (name: string, outer: object, inner: object): Promise<unknown> =>
     settled(locks.using(name, () => locks.using(name, () => 1, inner), outer));
   const nested = [nest("inner forgot", reentrant, {}), nest("outer forgot", {}, reentrant)];
   await expect.poll(() => warn).toHaveBeenCalledTimes(2);
   await locks.using("other", () => locks.using("free", () => 1), reentrant);
   expect(warn).toHaveBeenCalledTimes(2);
-  warn.mockRestore();
   await locks.close();
   await Promise.all(nested);
 });

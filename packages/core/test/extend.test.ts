@@ -1,4 +1,5 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import {
   acquireAll,
   bridge,
@@ -141,7 +142,7 @@ test("accepts a wrapped lease, and rejects invalid TTLs, session-based locks and
 });
 
 test("renew() warns once about a numeric argument", async () => {
-  using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const warn = spyOnWarnings();
   const lease: { renew(ttlMs: number): Promise<number> } = await twoClients().locks.acquire("a");
   await lease.renew(60_000);
   expect(await lease.renew(60_000)).toBe(9_798);

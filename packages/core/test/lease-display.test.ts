@@ -1,6 +1,7 @@
 import { mock } from "node:test";
 import { format, inspect, isDeepStrictEqual } from "node:util";
 import { describe, expect, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { createLocks, type LockManager, type ManagedLease, noop } from "../src/index.ts";
 import { twoClients } from "./two-clients.ts";
 
@@ -90,7 +91,7 @@ describe.each(SOURCES)("a lease from %s", (_title, run) => {
 });
 
 test("a released lease without a token shows a validity of 0", async () => {
-  using _warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  spyOnWarnings();
   const lease = await createLocks({ provider: noop() }).acquire("a");
   await lease.release();
   expect(JSON.stringify(lease)).toBe('{"name":"a","validForMs":0}');

@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { createLocks, manualClock, memory, once, quorum } from "../src/index.ts";
 import { faultyProvider, unknownFault } from "./faulty-provider.ts";
 import { twoClients } from "./two-clients.ts";
@@ -131,7 +132,7 @@ describe("a lock with minHoldMs", () => {
   });
 
   test("causes a warning if it keeps the process alive for over a minute", async () => {
-    const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+    const warn = spyOnWarnings();
     const provider = memory({ clock: manualClock() });
     const capabilities = { ...provider.capabilities, endsBy: "session" } as const;
     const locks = createLocks({ provider: Object.assign(provider, { capabilities }) });
@@ -145,7 +146,6 @@ describe("a lock with minHoldMs", () => {
           expect.objectContaining({ code: "HOLDFAST_STAYS_FOR_LOCK" }),
         ],
       ]);
-    warn.mockRestore();
     await locks.close();
     expect([await short, await daily]).toEqual([1, { ran: true, value: 1 }]);
   });

@@ -1,5 +1,6 @@
 import { inspect } from "node:util";
 import { expect, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import {
   bridge,
   createLocks,
@@ -181,7 +182,7 @@ test("owned locks respect prefixes, long names and fenceBase", async () => {
 });
 
 test("noop grants every owner", async () => {
-  using _ = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  spyOnWarnings();
   await using locks = createLocks({ provider: noop() });
   for (const owner of ["a", "b"])
     expect(await locks.owned("cart", owner).tryAcquire()).toBeDefined();

@@ -1,4 +1,5 @@
-import { afterEach, describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import {
   type Finding,
   LockError,
@@ -439,16 +440,12 @@ describe("options", () => {
 });
 
 describe("warnings", () => {
-  afterEach(() => {
-    vi.restoreAllMocks();
-  });
-
   test.each([
     [1, "a quorum of one member tolerates no failure; use its provider directly, or three members"],
     [2, "2 members tolerate no more failures than 1; use an odd number"],
     [4, "4 members tolerate no more failures than 3; use an odd number"],
   ])("a quorum of %i members emits a size warning", (count, words) => {
-    const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+    const warn = spyOnWarnings();
     quorum(
       Array.from({ length: count }, () => memory()),
       { name: "redlock" },

@@ -1,4 +1,5 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { manualClock, memory, noop, type QuorumOptions, quorum } from "../src/index.ts";
 import { faultyProvider } from "./faulty-provider.ts";
 
@@ -111,19 +112,15 @@ test("a quorum declares the combined capabilities of its members", () => {
   });
 });
 
-afterEach(() => {
-  vi.restoreAllMocks();
-});
-
 test.each([1, 2, 4])("%i members cause a warning", (count) => {
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const warn = spyOnWarnings();
   quorum(Array.from({ length: count }, () => memory({ clock })));
   expect(warn).toHaveBeenCalledTimes(1);
   expect(warn.mock.calls[0]?.[1]).toMatchObject({ code: "HOLDFAST_QUORUM_SIZE" });
 });
 
 test.each([3, 5])("%i members cause no warning", (count) => {
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const warn = spyOnWarnings();
   quorum(Array.from({ length: count }, () => memory({ clock })));
   expect(warn).not.toHaveBeenCalled();
 });

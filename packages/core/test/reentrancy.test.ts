@@ -1,4 +1,5 @@
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import {
   acquireAll,
   createLocks,
@@ -83,8 +84,7 @@ test("a release inside within takes effect at once", async () => {
 });
 
 test("a reader that waits for itself behind a writer causes one warning", async () => {
-  const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
+  const warn = spyOnWarnings();
   const { clock, locks } = twoClients({ waitMs: 10, shared: true });
   const read = async (): Promise<void> => {
     await locks.using("self-wait", () => 1);
@@ -99,7 +99,7 @@ test("a reader that waits for itself behind a writer causes one warning", async 
 });
 
 test("a nested call that waits for another holder's permit causes no warning", async () => {
-  using warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  const warn = spyOnWarnings();
   const { clock, locks } = twoClients({ atMost: 2 });
   void locks.using("other-permit", () => after(clock, 10));
   const nested = () => locks.using("other-permit", () => "in");
@@ -110,7 +110,7 @@ test("a nested call that waits for another holder's permit causes no warning", a
 });
 
 test("a reentrant call that waits for a non-reentrant callback causes a warning", async () => {
-  using warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  const warn = spyOnWarnings();
   const { clock, locks } = twoClients();
   void locks.using("plain-holder", () => after(clock, 10));
   await clock.advance(0);

@@ -1,6 +1,7 @@
 import { createLocks } from "@holdfast/core";
 import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { openOn, request, take } from "./requests.ts";
 
 let server: EtcdServer;
@@ -44,7 +45,7 @@ test("a final renewal by another process sets the TTL of an adopted lock", async
 });
 
 test("a minimum hold is renewed during a NOSPACE alarm, warns, and is stored afterwards", async () => {
-  using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  const warn = spyOnWarnings();
   const provider = openOn(server, 10_000);
   const renew = vi.spyOn(provider, "renew");
   await using locks = createLocks({ provider, ttlMs: 16_000, releaseTimeoutMs: 100 });

@@ -7,7 +7,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { createLocks, type LockManager, systemClock } from "@holdfast/core";
 import { type Certificate, createCertificate, until } from "@holdfast/test-servers";
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { type KubernetesOptions, kubernetes } from "../src/index.ts";
 import { loadDriver } from "../src/kube-config.ts";
 
@@ -285,8 +286,7 @@ test("a plugin that fails counts as an outage", async () => {
 });
 
 test("API servers whose clocks differ by more than skewMs cause one warning", async () => {
-  const emitWarning = vi.spyOn(process, "emitWarning").mockReturnValue();
-  onTestFinished(() => emitWarning.mockRestore());
+  const emitWarning = spyOnWarnings();
   const api = await startApi(first);
   writeKubeconfig({ shop: api.cluster });
   let behindMs = 0;

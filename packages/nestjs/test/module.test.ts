@@ -1,6 +1,7 @@
 import { createLocks, memory } from "@holdfast/core";
 import { Scope } from "@nestjs/common";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import {
   HOLDFAST_LOCKS,
   HoldfastModule,
@@ -32,7 +33,7 @@ test("the injected locks can release an owned lock that another application acqu
 describe("two imports", () => {
   /** Returns the locks that two feature modules receive, and the codes of the warnings. */
   async function importTwice(...options: [HoldfastModuleOptions, HoldfastModuleOptions]) {
-    using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+    const warn = spyOnWarnings();
     const imports = options.map((each, index) => ({
       module: class Feature {},
       imports: [HoldfastModule.forRootAsync({ useFactory: async () => each })],

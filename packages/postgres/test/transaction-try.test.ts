@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { createLocks } from "@holdfast/core";
 import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { postgres, tryWithTransactionLock, withTransactionLock } from "../src/index.ts";
 import { advisoryLocks } from "./harness.ts";
 import { faultOf, request } from "./requests.ts";
@@ -242,8 +243,7 @@ test("SERIALIZABLE warns once, unless allSerializable is set", async () => {
   // The warning is once per process, and other test files use this level too.
   vi.resetModules();
   const fresh = await import("../src/transaction/transaction-lock.ts");
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
-  onTestFinished(() => warn.mockRestore());
+  const warn = spyOnWarnings();
   const client = await connect("BEGIN ISOLATION LEVEL SERIALIZABLE");
   await fresh.withTransactionLock(await connect(), "other", work);
   await fresh.withTransactionLock(client, "a", work, { allSerializable: true });

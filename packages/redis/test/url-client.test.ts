@@ -10,6 +10,7 @@ import {
   until,
 } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { type RedisDriver, redis } from "../src/index.ts";
 import { startRelay } from "./relay.ts";
 import { faultOf, giveBack, request, take } from "./requests.ts";
@@ -130,14 +131,11 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
   });
 
   test("a thousand callers that wait for the connection share its listeners", async () => {
-    const warnings: string[] = [];
-    const onWarning = ({ name }: Error): number => warnings.push(name);
-    process.on("warning", onWarning);
+    const warn = spyOnWarnings();
     const provider = redis({ url: plain.url, driver, commandTimeoutMs: 5_000 });
     await Promise.all(Array.from({ length: 1_000 }, () => provider.ping()));
     await provider[Symbol.asyncDispose]();
-    process.off("warning", onWarning);
-    expect(warnings).toEqual([]);
+    expect(warn).not.toHaveBeenCalled();
   });
 
   test("disposing closes the socket, also when it was never used", async () => {
