@@ -9,10 +9,19 @@ test("a URL's password is removed in both encoded and decoded form", () => {
       const encoded = encodeURIComponent(secret);
       const url = `redis://user:${encoded}@host:6379`;
       const text = redacted(`${around} ${url} ${secret} ${encoded}`, [url]);
-      const rest = text.replaceAll("***", "");
-      expect(rest).not.toContain(secret);
-      expect(rest).not.toContain(encoded);
+      // A mask's asterisks, or the text on both sides of a mask, can spell a short password by chance.
+      for (const rest of text.split(/\*{3,}/)) {
+        expect(rest).not.toContain(secret);
+        expect(rest).not.toContain(encoded);
+      }
     }),
+    {
+      examples: [
+        [" *", "a"],
+        ["* ", ""],
+        ["#  ", "#"],
+      ],
+    },
   );
 });
 
