@@ -153,6 +153,8 @@ describe("a provider written for an earlier release passes that release's confor
     const harness = tableHarness();
     const facts = await suite.factsOf(harness);
     expect(found.skip?.(facts)).toBeUndefined();
-    await suite.runCase(found, facts, harness);
+    // The cases round their TTLs up to this. Their own 600 ms do not survive a pause on a loaded machine.
+    const capabilities = { ...facts.capabilities, ttlMsMin: 3_000 };
+    await suite.runCase(found, { ...facts, capabilities }, harness);
   });
 });

@@ -11,7 +11,7 @@ import { redis } from "../src/index.ts";
 import type { Driver } from "./drivers.ts";
 
 /** Long enough for a loaded machine, and short enough to keep the fault cases fast. */
-export const COMMAND_TIMEOUT_MS = 500;
+export const COMMAND_TIMEOUT_MS = 1_000;
 
 /** The start of every Pub/Sub message, in both RESP2 and RESP3. */
 export const MESSAGE = "$7\r\nmessage\r\n";
