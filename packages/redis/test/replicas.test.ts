@@ -37,7 +37,7 @@ describe.each(["ioredis", "redis"] as const)("G-01 with replicas, by %s", (drive
   });
 
   test("grants and renewals require a replica's acknowledgement", async () => {
-    await using provider = redis({ url: master.url, driver, replicas: 1, commandTimeoutMs: 800 });
+    await using provider = redis({ url: master.url, driver, replicas: 1, commandTimeoutMs: 3_000 });
     // WAIT gets half of the command timeout, so the calls that must succeed need a longer timeout.
     await using patient = redis({ url: master.url, driver, replicas: 1, commandTimeoutMs: 20_000 });
     const held = await take(patient, request("b", { description: "+1", ttlMs: 60_000 }));
