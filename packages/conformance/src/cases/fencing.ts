@@ -132,9 +132,12 @@ export const fencingCases: readonly ConformanceCase[] = [
     async run(context) {
       const provider = await context.open();
       const name = context.name();
-      const { fencingToken } = await context.grant(provider, context.request(name));
+      const broken = context.request(name);
+      const { fencingToken } = await context.grant(provider, broken);
       assert.equal(await provider.breakLock?.(name, { incarnation: "any" }), true);
       assertRising([fencingToken as bigint, await cycle(context, provider, name)]);
+      // A slow member of a quorum can vote after the break. The holder's release removes that vote.
+      await context.release(provider, broken);
     },
   },
   {

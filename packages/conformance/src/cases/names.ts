@@ -198,6 +198,8 @@ export const nameCases: readonly ConformanceCase[] = [
       assert.deepEqual([state?.name, state?.held], ["lock", true]);
       assert.equal(await provider.breakLock?.("lock", { incarnation: "any" }), true);
       assert.equal((await context.renew(provider, request)).status, "lost");
+      // A slow member of a quorum can vote after the break. The holder's release removes that vote.
+      await context.release(provider, request);
     },
   },
 ];
