@@ -1,7 +1,7 @@
 import { type Mock, onTestFinished, vi } from "vitest";
 
 /**
- * Records and silences the calls of `process.emitWarning` until the test ends. `HOLDFAST_FORGOTTEN_LEASE` is omitted,
+ * Records and silences the calls to `process.emitWarning` until the test ends. `HOLDFAST_FORGOTTEN_LEASE` is omitted,
  * because the garbage collector can report a lease of any earlier test in this process at any time.
  */
 export function spyOnWarnings(): Mock<typeof process.emitWarning> {

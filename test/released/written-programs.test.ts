@@ -153,7 +153,7 @@ describe("a provider written for an earlier release passes that release's confor
     const harness = tableHarness();
     const facts = await suite.factsOf(harness);
     expect(found.skip?.(facts)).toBeUndefined();
-    // The cases round their TTLs up to this. Their own 600 ms do not survive a pause on a loaded machine.
+    // Raise the minimum TTL, because a lease with a shorter TTL can expire during a pause on a loaded machine.
     const capabilities = { ...facts.capabilities, ttlMsMin: 3_000 };
     await suite.runCase(found, { ...facts, capabilities }, harness);
   });

@@ -180,9 +180,9 @@ export const unknownOutcomeCases: readonly ConformanceCase[] = [
         await rejectsWith("BACKEND_UNAVAILABLE", locks.acquire(name, { waitMs: 50 }));
         if (!isAnswered) {
           // Only the response is withheld. `close` would abandon a release that a slow backend has not yet applied.
-          const isApplied = () =>
+          const hasResponded = () =>
             probe.count("release") > 0 && probe.answeredCount === probe.calls.length;
-          await eventually(COMPENSATION_BOUND_MS, "the backend applies the release", isApplied);
+          await eventually(COMPENSATION_BOUND_MS, "the backend responds", hasResponded);
         }
         const timeoutMs = isAnswered ? JOIN_BOUND_MS : 300;
         const closing = locks.close({ timeoutMs });
