@@ -56,8 +56,11 @@ test.each([3, 5])("an uncontended cycle runs two scripts on each of %i members",
 
 test("G-14 waiting processes send at most two commands a second each, on four connections", async () => {
   servers = await Servers.start(3);
-  const open = () => {
-    const provider = servers.provider({ memberTimeoutMs: 2_000 });
+  const open = async () => {
+    const provider = servers.provider(PATIENT);
+    // `doctor` waits until every member has joined. Otherwise a waiter can first queue on another server than the
+    // lead, which takes a fifth connection.
+    await provider.doctor();
     return servers.locks({ provider, backoffMsMin: 10, backoffMsMax: 100 });
   };
   // `server.command` opens a connection for each call, which a server may still count after it was closed.
@@ -71,20 +74,15 @@ test("G-14 waiting processes send at most two commands a second each, on four co
   const queuedOn = async (server: Commands) =>
     Number(await server.command("ZCARD", "holdfast:turn:{leader}:q"));
 
-  await open().acquire("leader");
-  // The call returns with a majority, possibly before the holder has connected to the last server.
-  await until("each server has the observer and the holder as its clients", async () =>
-    (await Promise.all(observers.map(clientsOf))).every((count) => count >= 2),
-  );
+  await (await open()).acquire("leader");
   const clientCount = await sumOf(clientsOf);
-  const waits = Array.from({ length: WAITER_COUNT }, () =>
-    open().acquire("leader", { waitMs: 60_000 }),
-  );
+  const waiters = await Promise.all(Array.from({ length: WAITER_COUNT }, open));
+  const waits = waiters.map((locks) => locks.acquire("leader", { waitMs: 60_000 }));
   for (const wait of waits) wait.catch(() => undefined);
   await until("all are queued", async () => (await sumOf(queuedOn)) === WAITER_COUNT - 1);
   // The first waiter polls faster for four seconds.
   await setTimeout(4_000);
-  const [before, startedAtMs] = [await sumOf(scriptsOf), performance.now()];
+  const [startedAtMs, before] = [performance.now(), await sumOf(scriptsOf)];
   await setTimeout(3_000);
   const count = (await sumOf(scriptsOf)) - before;
   expect(count / ((performance.now() - startedAtMs) / 1_000)).toBeLessThan(2 * WAITER_COUNT);
