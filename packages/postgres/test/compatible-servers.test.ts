@@ -1,7 +1,17 @@
 import { type PostgresServer, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { postgres } from "../src/index.ts";
-import { type AnyPostgres, faultOf, findingsOfAge, providerOf, request, take } from "./requests.ts";
+import {
+  type AnyPostgres,
+  faultOf,
+  findingsOfAge,
+  ONE_OF_TWO,
+  providerOf,
+  READER,
+  request,
+  take,
+  waiting,
+} from "./requests.ts";
 
 /**
  * Simulates PostgreSQL-compatible products. Their identifying functions are defined in a real PostgreSQL database
@@ -89,4 +99,45 @@ test("G-04 on a server that keeps only replicated WAL, no token is issued before
     const answer = await provider.tryAcquire(request("b")).catch(() => undefined);
     return answer?.granted === true;
   });
+});
+
+test.each([
+  ["a lock", {}],
+  ["a read lock", READER],
+  ["a permit", ONE_OF_TWO],
+])("G-04 %s is not granted with a token whose confirmation was cancelled", async (_, kind) => {
+  // The server reports the cancellation only in a warning, which this default suppresses.
+  const settings = { synchronous_standby_names: "walproposer", client_min_messages: "error" };
+  await using neon = await startPostgres({ settings });
+  await using provider = providerOf(neon, { commandTimeoutMs: 60_000 });
+  // A session stays in the wait until it has handled the signal, so only a later transaction counts as a new one.
+  const cancelled = new Set<unknown>();
+  const cancelCommit = () =>
+    until("a commit waits for its confirmation", async () => {
+      const [commit] = await neon.query(
+        "SELECT pid, backend_xid FROM pg_stat_activity WHERE wait_event = 'SyncRep'",
+      );
+      if (commit === undefined || cancelled.has(commit["backend_xid"])) return false;
+      cancelled.add(commit["backend_xid"]);
+      await neon.query(`SELECT pg_cancel_backend(${commit["pid"]})`);
+      return true;
+    });
+
+  const [error] = await Promise.all([
+    faultOf(provider.tryAcquire(request("tried", kind))),
+    cancelCommit(),
+  ]);
+  expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
+  expect(await neon.query("SELECT FROM pg_locks WHERE locktype = 'advisory'")).toEqual([]);
+
+  // The provider also cancels its own waits, for example to park them. Such a wait requests a new token.
+  const [asked, controller] = waiting("awaited", kind);
+  const aborted = faultOf(provider.enqueue(asked));
+  const abortSecondCommit = async () => {
+    await cancelCommit();
+    await cancelCommit();
+    controller.abort();
+  };
+  await Promise.all([aborted, abortSecondCommit()]);
+  expect((await aborted).code).toBe("ABORTED");
 });

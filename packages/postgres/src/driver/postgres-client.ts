@@ -39,6 +39,7 @@ export interface PostgresClient {
   end(): Promise<unknown>;
   on(event: "error", listener: (error: unknown) => void): unknown;
   on(event: "end", listener: () => void): unknown;
+  on(event: "notice", listener: (notice: { readonly routine?: string }) => void): unknown;
   on(event: "notification", listener: (notification: PostgresNotification) => void): unknown;
   readonly connection: {
     /** Destroying the socket is the only way to close an unresponsive connection. */

@@ -10,8 +10,10 @@ import type { PostgresSettings } from "../postgres-options.ts";
 import {
   classifyError,
   invalidConnection,
+  isConfirmationCancelled,
   noAnswer,
   type PostgresFault,
+  UNCONFIRMED,
 } from "../protocol/classify-error.ts";
 import type { PostgresResult, PostgresStatement } from "../protocol/statement.ts";
 import { probePooler } from "./pooler-probe.ts";
@@ -83,6 +85,8 @@ export class Session {
   #current: Pending | undefined;
   /** The server has acknowledged the parameters of the current statement. */
   #isExecuting = false;
+  /** The server committed the current statement without a confirmation that its WAL is durable. */
+  #isUnconfirmed = false;
   /** WAL padding that has not been written yet. */
   #padding: PostgresStatement | undefined;
   #fault: PostgresFault | undefined;
@@ -101,6 +105,9 @@ export class Session {
     this.#provenAtMs = this.#sentAtMs;
     client.connection.on("bindComplete", () => {
       this.#isExecuting = true;
+    });
+    client.on("notice", (notice) => {
+      this.#isUnconfirmed ||= isConfirmationCancelled(notice);
     });
   }
 
@@ -215,6 +222,7 @@ export class Session {
   #send(pending: Pending): void {
     this.#current = pending;
     this.#isExecuting = false;
+    this.#isUnconfirmed = false;
     this.#sentAtMs = this.#clock.monotonicMs();
     const { statement } = pending;
     const run = (): void =>
@@ -238,8 +246,9 @@ export class Session {
     const ended = (error: unknown, result?: PostgresResult | PostgresResult[]): void => {
       // A multi-statement query returns the result of its last statement.
       const last = Array.isArray(result) ? result.at(-1) : result;
-      if (error === null || error === undefined) onResult(last as PostgresResult);
-      else this.#failed(pending, error);
+      if (error !== null && error !== undefined) this.#failed(pending, classifyError(error));
+      else if (this.#isUnconfirmed) this.#failed(pending, UNCONFIRMED);
+      else onResult(last as PostgresResult);
     };
     const { mark } = this.facts;
     if (statement.name === undefined) this.#client.query(markedText(statement, mark), ended);
@@ -253,8 +262,8 @@ export class Session {
     pending.resolve({ result, sentAtMs });
   }
 
-  #failed(pending: Pending, error: unknown): void {
-    const fault = { ...classifyError(error), wasExecuting: this.#isExecuting };
+  #failed(pending: Pending, cause: PostgresFault): void {
+    const fault = { ...cause, wasExecuting: this.#isExecuting };
     if (fault.isAnswer && fault.code !== "CONFIG_INVALID") {
       this.#provenAtMs = this.#sentAtMs;
       this.#next(pending);

@@ -26,6 +26,19 @@ export const TOO_MANY_CONNECTIONS: Fault = {
   text: "the server has too many connections; raise max_connections or lower connectionCountMax",
 };
 
+/** A cancellation that arrived during the commit. The statement's token may not be durable, so its locks are released. */
+export const UNCONFIRMED: PostgresFault = {
+  kind: "passing",
+  reason: "57014",
+  text: "the wait for synchronous replication was cancelled",
+  isAnswer: true,
+};
+
+/** If the wait for a standby is cancelled, the server sends this warning and then reports success. */
+export function isConfirmationCancelled({ routine }: { readonly routine?: string }): boolean {
+  return routine === "SyncRepWaitForLSN";
+}
+
 type Meaning = readonly [kind: Fault["kind"], text: string, code?: Fault["code"]];
 
 const MEANINGS: Readonly<Record<string, Meaning>> = {

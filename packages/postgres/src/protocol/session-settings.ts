@@ -4,13 +4,14 @@ export const IS_NEON = "current_setting('synchronous_standby_names') LIKE '%walp
 /**
  * Settings that Holdfast's statements need. Timeouts of the server or role would interrupt lock waits.
  * Commits do not wait for a synchronous standby, which could block forever; tokens still increase after a
- * promotion because the timeline changes.
+ * promotion because the timeline changes. On Neon they do wait, and only a warning reports that the wait was cancelled.
  */
 const STATEMENT_SETTINGS = `('statement_timeout', '0'),
   ('lock_timeout', '0'),
   ('idle_in_transaction_session_timeout', '0'),
   ('transaction_timeout', '0'),
   ('synchronous_commit', CASE WHEN ${IS_NEON} THEN 'on' ELSE 'local' END),
+  ('client_min_messages', 'warning'),
   ('default_transaction_read_only', 'off')`;
 
 /** Settings that let the server detect a dead client. */

@@ -1,5 +1,6 @@
 import type { EventEmitter } from "node:events";
 import type { Finding } from "@holdfast/core/provider";
+import { isConfirmationCancelled } from "../protocol/classify-error.ts";
 import { codedError, type TableSession, type TextRow } from "./table-session.ts";
 
 /** The members of `pg.Client` that the lease table uses. Only a pooled client has `release`. */
@@ -76,8 +77,7 @@ export class PgSession implements TableSession {
     this.#isInTransaction = status !== "I";
   };
 
-  /** If the wait for a standby is cancelled, the server sends a warning and then reports success. */
-  readonly #onNotice = ({ routine }: { readonly routine?: string }): void => {
-    if (routine === "SyncRepWaitForLSN") this.#isUnreplicated = true;
+  readonly #onNotice = (notice: { readonly routine?: string }): void => {
+    if (isConfirmationCancelled(notice)) this.#isUnreplicated = true;
   };
 }
