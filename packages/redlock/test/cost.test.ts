@@ -60,7 +60,7 @@ test("G-14 waiting processes send at most two commands a second each, on four co
     const provider = servers.provider(PATIENT);
     // `doctor` waits until every member has joined. Otherwise a waiter can first queue on another server than the
     // lead, which takes a fifth connection.
-    await provider.doctor();
+    await provider.doctor?.();
     return servers.locks({ provider, backoffMsMin: 10, backoffMsMax: 100 });
   };
   // `server.command` opens a connection for each call, which a server may still count after it was closed.
@@ -77,14 +77,16 @@ test("G-14 waiting processes send at most two commands a second each, on four co
   await (await open()).acquire("leader");
   const clientCount = await sumOf(clientsOf);
   const waiters = await Promise.all(Array.from({ length: WAITER_COUNT }, open));
-  const waits = waiters.map((locks) => locks.acquire("leader", { waitMs: 60_000 }));
+  const waits = waiters.map((locks) => locks.acquire("leader", { waitMs: 90_000 }));
   for (const wait of waits) wait.catch(() => undefined);
   await until("all are queued", async () => (await sumOf(queuedOn)) === WAITER_COUNT - 1);
   // The first waiter polls faster for four seconds.
   await setTimeout(4_000);
   const [startedAtMs, before] = [performance.now(), await sumOf(scriptsOf)];
-  await setTimeout(3_000);
+  // The queued waiters poll together once a second, so an interval can include one round more than its length. That
+  // round must be a small part of the count.
+  await setTimeout(15_000);
   const count = (await sumOf(scriptsOf)) - before;
   expect(count / ((performance.now() - startedAtMs) / 1_000)).toBeLessThan(2 * WAITER_COUNT);
   expect((await sumOf(clientsOf)) - clientCount).toBeLessThanOrEqual(4 * WAITER_COUNT);
-}, 60_000);
+}, 90_000);
