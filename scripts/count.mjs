@@ -10,6 +10,11 @@ const file = path.join(cacheFolder, "test-summary.json");
 const { passedCount, failedCount, skippedCount, failed } = existsSync(file)
   ? readJson(file)
   : { passedCount: 0, failedCount: 1, skippedCount: 0, failed: [] };
-for (const test of failed) console.log(`FAILED: ${[test.file, ...test.titles].join(" > ")}`);
+for (const test of failed) {
+  console.log(`FAILED: ${[test.file, ...test.titles].join(" > ")}`);
+  // A CI service may keep only the end of the output.
+  if (test.error !== undefined)
+    console.log(`  ${test.error.replaceAll(/\s+/g, " ").slice(0, 500)}`);
+}
 console.log(`${passedCount} passed, ${failedCount} failed, ${skippedCount} skipped`);
 if (failedCount > 0) process.exitCode = 1;

@@ -5,6 +5,8 @@ export interface TestOutcome {
   readonly state: "passed" | "failed" | "skipped";
   /** The reason for a skip, if the test gave one. */
   readonly note: string | undefined;
+  /** The message of a failed test's first error. */
+  readonly error?: string | undefined;
 }
 
 /** The conformance results of one provider. */

@@ -73,6 +73,7 @@ function toTestEnd(test: TestCase): TestOutcome {
     titles,
     state: result.state === "pending" ? "failed" : result.state,
     note: result.state === "skipped" ? (result.note ?? suiteNote ?? reasonOf(titles)) : undefined,
+    error: result.errors?.[0]?.message,
   };
 }
 
@@ -95,6 +96,7 @@ function brokenSuites(module: TestModule): TestOutcome[] {
       titles: suite.type === "suite" ? [suite.fullName, "set-up"] : ["set-up"],
       state: "failed",
       note: undefined,
+      error: suite.errors()[0]?.message,
     }));
 }
 
