@@ -110,6 +110,7 @@ test.each([
   const settings = { synchronous_standby_names: "walproposer", client_min_messages: "error" };
   await using neon = await startPostgres({ settings });
   await using provider = providerOf(neon, { commandTimeoutMs: 60_000 });
+  const advisoryLocks = () => neon.query("SELECT FROM pg_locks WHERE locktype = 'advisory'");
   // A session stays in the wait until it has handled the signal, so only a later transaction counts as a new one.
   const cancelled = new Set<unknown>();
   const cancelCommit = () =>
@@ -128,7 +129,7 @@ test.each([
     cancelCommit(),
   ]);
   expect(error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
-  expect(await neon.query("SELECT FROM pg_locks WHERE locktype = 'advisory'")).toEqual([]);
+  expect(await advisoryLocks()).toEqual([]);
 
   // The provider also cancels its own waits, for example to park them. Such a wait requests a new token.
   const [asked, controller] = waiting("awaited", kind);
@@ -140,4 +141,5 @@ test.each([
   };
   await Promise.all([aborted, abortSecondCommit()]);
   expect((await aborted).code).toBe("ABORTED");
+  await until("the wait has released its locks", async () => (await advisoryLocks()).length === 0);
 });

@@ -4,7 +4,7 @@ export const IS_NEON = "current_setting('synchronous_standby_names') LIKE '%walp
 /**
  * Settings that Holdfast's statements need. Timeouts of the server or role would interrupt lock waits.
  * Commits do not wait for a synchronous standby, which could block forever; tokens still increase after a
- * promotion because the timeline changes. On Neon they do wait, and only a warning reports that the wait was cancelled.
+ * promotion because the timeline changes. On Neon, commits do wait, and only a warning reports a cancelled wait.
  */
 const STATEMENT_SETTINGS = `('statement_timeout', '0'),
   ('lock_timeout', '0'),

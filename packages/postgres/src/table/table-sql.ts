@@ -32,8 +32,12 @@ export const RUNNING_SQL: string = `SELECT 1 AS found
   AND a.query_start < statement_timestamp() - $2::text::float8 * interval '1 millisecond'`;
 
 const NOW = "(date_part('epoch', statement_timestamp()) * 1000000)::bigint";
-/** Makes this commit wait for the disk and for synchronous standbys, whatever the session's setting is. */
-const DURABLE = "set_config('synchronous_commit', 'on', true)";
+/**
+ * Makes this commit wait for the disk and for synchronous standbys, and warn if that wait is cancelled, whatever the
+ * session's settings are.
+ */
+const DURABLE = `set_config('synchronous_commit', 'on', true) ||
+    set_config('client_min_messages', 'warning', true) AS durable`;
 
 /** Returns the expression for the parameter with this number and type. */
 type Parameter = (number: number, type: string) => string;

@@ -28,7 +28,11 @@ testFailover("postgres-table", async (isSynchronous) => {
 
 test("a commit whose wait for a standby is cancelled grants nothing", async () => {
   const server = await startPostgres({
-    settings: { synchronous_commit: "local", synchronous_standby_names: "absent" },
+    settings: {
+      synchronous_commit: "local",
+      synchronous_standby_names: "absent",
+      client_min_messages: "error",
+    },
   });
   onTestFinished(() => server.stop());
   const locks = locksOn(postgresTable({ url: server.url, commandTimeoutMs: 30_000 }));
