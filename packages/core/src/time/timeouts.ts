@@ -16,7 +16,7 @@ export const RENEWAL_TIMING: {
   readonly earlyFraction: number;
   /** The shortest delay before a retry, which keeps a short TTL from causing a busy loop. */
   readonly retryMsMin: number;
-  /** The longest delay before a failed renewal is retried. */
+  /** The longest delay before a failed renewal is retried. Core counts it from the start of that renewal. */
   readonly retryMsMax: number;
 } = Object.freeze({ earlyFraction: 1 / 30, retryMsMin: 5, retryMsMax: 1_000 });
 

@@ -1,5 +1,6 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { RenewRequest } from "../../provider/provider.ts";
+import { overdueMs } from "../../time/timeouts.ts";
 import type { Settings } from "../options/settings.ts";
 import { explainExpiry } from "./blocked-loop.ts";
 import type { Holding } from "./holding.ts";
@@ -10,7 +11,8 @@ export class Renewal {
   readonly ttlMs: number;
   /** The holding's deadline when the renewal was sent. */
   readonly previousDeadlineMs: number;
-  /** When the renewal times out, in `Elapsed` milliseconds. */
+  /** When the renewal was passed to the provider, and when it times out, in `Elapsed` milliseconds. */
+  readonly startedAtMs: number;
   readonly endsAtMs: number;
   /** True if this renewal repeats one that is still unanswered. */
   readonly #isOverdue: boolean;
@@ -19,11 +21,12 @@ export class Renewal {
   resolve!: (validForMs: number) => void;
   reject!: (error: LockError) => void;
 
-  constructor(holding: Holding, endsAtMs: number) {
+  constructor(holding: Holding, nowMs: number) {
     this.holding = holding;
     this.ttlMs = holding.renewalTtlMs;
     this.previousDeadlineMs = holding.deadlineMs;
-    this.endsAtMs = endsAtMs;
+    this.startedAtMs = nowMs;
+    this.endsAtMs = nowMs + overdueMs(holding.deadlineMs - nowMs);
     this.#isOverdue = holding.failure !== undefined && holding.openRenewals.isPending;
     this.promise = new Promise((resolve, reject) => {
       this.resolve = resolve;

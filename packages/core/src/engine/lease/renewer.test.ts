@@ -173,20 +173,39 @@ describe("renewals are sent", () => {
 });
 
 describe("a renewal without a response", () => {
-  test("is overdue after a third of the validity, and retried at once and then within a tenth of the TTL", async () => {
-    for (const [fraction, delayMs] of [
-      [0, 150],
-      [0.5, 225],
-      [0.999, 300],
-    ] as const) {
-      const made = scene(fraction);
-      made.hold("a", { renewMs: 1_000, deadlineMs: 2_805 });
-      await made.clock.advance(2_400);
-      const [first, second, third] = made.sent.map(([atMs]) => atMs);
-      expect([first, second]).toEqual([1_000, 1_607]);
-      expect(Math.abs((third ?? 0) - 2_007 - delayMs)).toBeLessThanOrEqual(1);
-    }
+  test("G-19 is overdue after a third of the validity, and retried at once", async () => {
+    const made = scene(0.999);
+    made.hold("a", { renewMs: 1_000, deadlineMs: 2_805 });
+    await made.clock.advance(2_100);
+    expect(made.sent.map(([atMs]) => atMs)).toEqual([1_000, 1_607, 2_012]);
   });
+
+  test("is retried at once the first time, even if it was sent shortly before the deadline", async () => {
+    const made = scene(0.999);
+    made.hold("a", { renewMs: 1_000, deadlineMs: 1_300 });
+    await made.clock.advance(1_299);
+    expect(made.sent.map(([atMs]) => atMs)).toEqual([1_000, 1_105]);
+  });
+
+  test.each([
+    { fraction: 0, failsAfterMs: 0, retryAtMs: 1_150 },
+    { fraction: 0.5, failsAfterMs: 0, retryAtMs: 1_225 },
+    { fraction: 0.999, failsAfterMs: 0, retryAtMs: 1_300 },
+    { fraction: 0.5, failsAfterMs: 100, retryAtMs: 1_225 },
+    { fraction: 0.5, failsAfterMs: 500, retryAtMs: 1_505 },
+  ])(
+    "G-19 is retried within a tenth of the TTL from its start: %o",
+    async ({ fraction, failsAfterMs, retryAtMs }) => {
+      const made = scene(fraction);
+      made.provider.answer = () =>
+        new Promise((resolve) => {
+          made.clock.setTimer(failsAfterMs, () => resolve([{ status: "unknown" }]));
+        });
+      made.hold("a");
+      await made.clock.advance(1_600);
+      expect(made.sent[1]).toEqual([retryAtMs, "a"]);
+    },
+  );
 
   test("marks its retries as overdue, until one of them succeeds", async () => {
     const made = scene();

@@ -3,7 +3,7 @@ import type { RenewOutcome } from "../../provider/provider.ts";
 import { renewAt } from "../../provider/renew-together.ts";
 import type { Standby, StandbyReport } from "../../provider/standby.ts";
 import { deadlineMs } from "../../time/deadline.ts";
-import { overdueMs, RENEWAL_TIMING, renewalMs } from "../../time/timeouts.ts";
+import { RENEWAL_TIMING, renewalMs } from "../../time/timeouts.ts";
 import { WakeTimer } from "../../time/wake-timer.ts";
 import type { Settings } from "../options/settings.ts";
 import type { Holding } from "./holding.ts";
@@ -165,7 +165,7 @@ export class Renewer {
     const { due, overdue } = this.#takeDue(nowMs);
     this.#gatherEarly(due, nowMs);
     // A retry must not join this batch, because a response that arrived during a block has not been read yet.
-    for (const holding of overdue) if (!holding.ended) this.#timeOut(holding);
+    for (const renewal of overdue) if (!renewal.holding.ended) this.#timeOut(renewal);
     // Abort listeners of an expired lease may have released other leases.
     const held = due.filter((holding) => !holding.ended);
     for (const holding of held) holding.owner?.onRenewalDue(holding);
@@ -178,16 +178,16 @@ export class Renewer {
     if (next !== undefined) this.#timer.wakeBy(next.wakeAtMs);
   }
 
-  /** Handles the deadlines that have passed, and returns the holdings whose renewal is due or overdue. */
-  #takeDue(nowMs: number): { due: Holding[]; overdue: Holding[] } {
+  /** Handles the deadlines that have passed, and returns the holdings that are due and the renewals that are overdue. */
+  #takeDue(nowMs: number): { due: Holding[]; overdue: Renewal[] } {
     const due: Holding[] = [];
-    const overdue: Holding[] = [];
+    const overdue: Renewal[] = [];
     for (let first = this.#heap.first; first !== undefined; first = this.#heap.first) {
       if (first.wakeAtMs > nowMs) break;
       if (this.catchUp(first)) continue;
       this.#heap.remove(first);
       if (nowMs >= first.deadlineMs) this.expire(first);
-      else if (first.renewal !== undefined) overdue.push(first);
+      else if (first.renewal !== undefined) overdue.push(first.renewal);
       else if (nowMs >= first.maxHoldAtMs) this.#stopRenewing(first);
       else due.push(first);
     }
@@ -223,7 +223,7 @@ export class Renewer {
   }
 
   #begin(holding: Holding, nowMs: number): Renewal {
-    const renewal = new Renewal(holding, nowMs + overdueMs(holding.deadlineMs - nowMs));
+    const renewal = new Renewal(holding, nowMs);
     holding.renewal = renewal;
     holding.openRenewals.begin(renewal.ttlMs);
     this.#schedule(holding);
@@ -256,7 +256,7 @@ export class Renewer {
     if (holding.deadlineMs <= nowMs) this.expire(holding);
     else if (outcome.status === "lost") this.lose(holding, outcome.why);
     else if (outcome.status === "renewed") this.#schedule(holding);
-    else if (isCurrent) this.#retryLater(holding);
+    else if (isCurrent) this.#retryLater(renewal);
     const validForMs = Math.max(0, holding.deadlineMs - elapsed.nowMs());
     // The timeout of a renewal has already been published as its failure.
     if (isCurrent || failure === undefined)
@@ -304,19 +304,22 @@ export class Renewer {
    * An overdue renewal has an unknown outcome. Its first retry needs the remaining time to connect, so it waits only until
    * the responses that have already arrived are read.
    */
-  #timeOut(holding: Holding): void {
+  #timeOut(renewal: Renewal): void {
+    const { holding } = renewal;
     const isFirst = holding.failure === undefined;
     holding.failure = renewalUnknown(holding, undefined);
-    holding.renewal?.reject(holding.failure);
+    renewal.reject(holding.failure);
     holding.renewal = undefined;
-    this.#retryLater(holding, isFirst ? RENEWAL_TIMING.retryMsMin : undefined);
+    this.#retryLater(renewal, isFirst ? 0 : undefined);
     const validForMs = Math.max(0, holding.deadlineMs - this.#settings.elapsed.nowMs());
     this.#publish(holding, { status: "unknown", validForMs });
   }
 
-  #retryLater(holding: Holding, delayMs?: number): void {
+  /** The delay counts from the start of the failed renewal, because one that timed out has used much of the validity. */
+  #retryLater({ holding, startedAtMs }: Renewal, delayMs?: number): void {
+    const earliestMs = this.#settings.elapsed.nowMs() + RENEWAL_TIMING.retryMsMin;
     holding.renewAtMs = holding.isRenewed
-      ? this.#settings.elapsed.nowMs() + (delayMs ?? this.#retryDelayMs(holding))
+      ? Math.max(earliestMs, startedAtMs + (delayMs ?? this.#retryDelayMs(holding)))
       : Number.POSITIVE_INFINITY;
     this.#schedule(holding);
   }
