@@ -60,6 +60,13 @@ describe.runIf(isLocal)(`discovery of the master${note}`, () => {
     return (await client.command("EXISTS", `holdfast:{${name}}`)) === 1;
   }
 
+  /** No other client selects this database. */
+  async function connectsTo(server: RedisServer, database: number): Promise<void> {
+    await until("it has connected", async () => {
+      return String(await server.command("CLIENT", "LIST")).includes(` db=${database} `);
+    });
+  }
+
   async function stayIdle(): Promise<void> {
     const startMs = performance.now();
     await until("the last check is a second old", () => performance.now() - startMs > 1_000);
@@ -158,6 +165,55 @@ describe.runIf(isLocal)(`discovery of the master${note}`, () => {
     hung.drop("to-client");
     await locks.acquire("after", { waitMs: 20_000 });
     expect(await isHeldOn(await current.master(), "after")).toBe(true);
+  });
+
+  test("G-19 a call that is connecting to a silent master continues on the next master", async () => {
+    await using silent = await startRedis();
+    const { locks, provider } = await open(await monitor("connecting", [silent]));
+    await silent.pause();
+    const first = provider.tryAcquire(request("first"));
+    await stayIdle();
+    await monitor("connecting", [other]);
+    // No failover event is published, so another call has to start the check.
+    const [result] = await Promise.all([first, locks.acquire("second")]);
+    expect(result).toMatchObject({ granted: true });
+    expect(await isHeldOn(other, "first")).toBe(true);
+    await silent.resume();
+  });
+
+  test("G-19 a client that has dropped its connection connects when a pending check reports a new master", async () => {
+    await using demoted = await startRedis();
+    const { name, sentinels } = await monitor("pending", [demoted]);
+    await using slow = await startFaultProxy({ target: sentinels[0] as RedisServer });
+    const url = `redis+sentinel://${slow.host}:${slow.port}/${name}/8`;
+    await using provider = redis({ url, commandTimeoutMs: 20_000 });
+    await provider.ping();
+    await monitor("pending", [other]);
+    await demoted.command("REPLICAOF", other.host, other.port);
+    await stayIdle();
+    slow.delay("to-client", 3_000);
+    const fault = await faultOf(provider.tryAcquire(request("a")));
+    expect(fault).toMatchObject({ cause: { code: "READONLY" } });
+    await connectsTo(other, 8);
+  });
+
+  test("G-19 a client without a connection connects when a failover is announced", async () => {
+    await using group = await startRedisSentinels();
+    const leader = group.sentinels[0] as RedisServer;
+    for (const sentinel of group.sentinels) {
+      await sentinel.command("SENTINEL", "SET", group.name, "down-after-milliseconds", 60_000);
+    }
+    await group.whole();
+    const url = `redis+sentinel://${leader.host}:${leader.port}/${group.name}/9`;
+    await using provider = redis({ url });
+    await provider.ping();
+    await until("it has subscribed to failover events", async () => {
+      return String(await leader.command("CLIENT", "LIST")).includes(" sub=2 ");
+    });
+    await (await group.master()).kill();
+    // The second call finds the connection closed, and fails to open another.
+    for (const _ of [1, 2]) await faultOf(provider.ping());
+    await connectsTo(await group.failOver(), 9);
   });
 
   test("one healthy sentinel is enough while another hangs", async () => {

@@ -30,6 +30,8 @@ interface Master {
   readonly runner: CommandRunner;
   /** Set once the server has confirmed its role. */
   connection?: RedisConnection;
+  /** Set once the sentinels have reported another master. */
+  isReplaced?: boolean;
 }
 
 /**
@@ -123,7 +125,8 @@ export class SentinelSource implements ConnectionSource {
     return this.connection ?? (await this.#connect());
   }
 
-  async #connect(): Promise<RedisConnection> {
+  /** Starts over once if the master is replaced meanwhile, so that a waiting renewal does not have to fail and be retried. */
+  async #connect(isRetry = false): Promise<RedisConnection> {
     const [access, settings] = [this.#access, this.#settings];
     this.#assertOpen();
     const connector = await access.connector();
@@ -148,12 +151,16 @@ export class SentinelSource implements ConnectionSource {
     // An event that arrived during the discovery may be newer than its result.
     if (eventCount !== this.#failoverEventCount) this.#startCheck();
     try {
-      const connection = await verifyRole(master);
+      const connection = await master.runner.ready();
+      // After a slow handshake, the check shares a round trip with ROLE.
+      this.revalidate();
+      await verifyRole(master);
       if (!this.revalidate()) await this.#latestCheck;
       if (this.#master !== master) throw interrupted();
       master.connection = connection;
       return connection;
     } catch (error) {
+      if (master.isReplaced && !isRetry) return await this.#connect(true);
       if (this.#master !== master) throw interrupted();
       this.giveUp();
       throw error;
@@ -164,6 +171,15 @@ export class SentinelSource implements ConnectionSource {
     this.#failoverEventCount += 1;
     this.#checkedAtMs = Number.NEGATIVE_INFINITY;
     this.#startCheck();
+    this.#connectEarly();
+  }
+
+  /**
+   * Connects after a failover without waiting for a command. A busy process needs over a second to connect, and little
+   * validity may remain when its renewal is retried. If connecting fails, the next command connects again.
+   */
+  #connectEarly(): void {
+    if (this.#master === undefined) this.open().catch(() => {});
   }
 
   /** Replaces the connection if the sentinels report another master. Keeps it if they cannot be reached. */
@@ -175,11 +191,11 @@ export class SentinelSource implements ConnectionSource {
     const eventCount = this.#failoverEventCount;
     this.#checkStartedAtMs = startedAtMs;
     const compare = (report: MasterReport): void => {
-      if (this.#master !== master || isSameMaster(report, master.report)) return;
-      this.giveUp();
-      // A renewal that the old master left unanswered is retried only after its timeout, when little validity remains.
-      // Connect now, so that the retry is sent at once. If connecting fails, the next command connects again.
-      this.open().catch(() => {});
+      if (isSameMaster(report, master.report)) return;
+      master.isReplaced = true;
+      // The connection may have been dropped or replaced while the sentinels were queried.
+      if (this.#master === master) this.giveUp();
+      this.#connectEarly();
     };
     // Act on the first report of a newer epoch, which proves a failover. Waiting for an unresponsive sentinel could let
     // commands go to the old master.
@@ -215,14 +231,13 @@ export class SentinelSource implements ConnectionSource {
  * ROLE is in the `@dangerous` ACL category, so INFO is the fallback. If the user may run neither, a replica is still detected
  * when it rejects the first write.
  */
-async function verifyRole({ runner, report }: Master): Promise<RedisConnection> {
-  const connection = await runner.ready();
+async function verifyRole({ runner, report }: Master): Promise<void> {
   const role =
     (await runner
       .run({ command: ["ROLE"], decode: ({ reply }) => textOf(listOf(reply)[0]) })
       .catch(ignoreDenied)) ??
     (await serverInfo(runner, ["replication"]).catch(ignoreDenied))?.get("role");
-  if (role === undefined || role === "master") return connection;
+  if (role === undefined || role === "master") return;
   const text = `the sentinels report ${formatAddress(report.address)} as the master, but its role is ${role}; retry after the failover`;
   throw faultError("redis", { kind: "passing", reason: "NOTMASTER", text });
 }
