@@ -45,7 +45,10 @@ describe.runIf(isLocal)(`discovery of the master${note}`, () => {
   afterAll(() => Promise.all([current, stale, one, other].map((each) => each.stop())));
 
   /** Points one sentinel at each of the servers. Unlike a failover, this publishes no failover event. */
-  async function monitor(name: string, masters: readonly RedisServer[]): Promise<SentinelTarget> {
+  async function monitor(
+    name: string,
+    masters: SentinelTarget["sentinels"],
+  ): Promise<SentinelTarget> {
     const sentinels = current.sentinels.slice(0, masters.length);
     for (const [at, { host, port }] of masters.entries()) {
       await sentinels[at]?.command("SENTINEL", "REMOVE", name).catch(() => {});
@@ -168,17 +171,19 @@ describe.runIf(isLocal)(`discovery of the master${note}`, () => {
   });
 
   test("G-19 a call that is connecting to a silent master continues on the next master", async () => {
-    await using silent = await startRedis();
-    const { locks, provider } = await open(await monitor("connecting", [silent]));
-    await silent.pause();
+    await using silent = await startFaultProxy({ target: one });
+    // Only the client selects a database. The sentinel does not.
+    silent.hold("to-server", "select");
+    const target = await monitor("connecting", [silent]);
+    const { locks, provider } = await open({ ...target, database: 6 });
     const first = provider.tryAcquire(request("first"));
+    await until("it is connecting", () => silent.traffic("to-server").waitingBytes > 0);
     await stayIdle();
     await monitor("connecting", [other]);
     // No failover event is published, so another call has to start the check.
     const [result] = await Promise.all([first, locks.acquire("second")]);
     expect(result).toMatchObject({ granted: true });
-    expect(await isHeldOn(other, "first")).toBe(true);
-    await silent.resume();
+    expect(await isHeldOn(other, "first", 6)).toBe(true);
   });
 
   test("G-19 a client that has dropped its connection connects when a pending check reports a new master", async () => {
@@ -191,9 +196,10 @@ describe.runIf(isLocal)(`discovery of the master${note}`, () => {
     await monitor("pending", [other]);
     await demoted.command("REPLICAOF", other.host, other.port);
     await stayIdle();
-    slow.delay("to-client", 3_000);
+    slow.hold("to-client");
     const fault = await faultOf(provider.tryAcquire(request("a")));
     expect(fault).toMatchObject({ cause: { code: "READONLY" } });
+    await slow.heal();
     await connectsTo(other, 8);
   });
 

@@ -14,7 +14,7 @@
 export const RENEWAL_TIMING: {
   /** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
   readonly earlyFraction: number;
-  /** The shortest delay before a retry, which keeps a short TTL from causing a busy loop. */
+  /** The shortest delay between a failure and its retry. It prevents a busy loop, and lets pending responses be read. */
   readonly retryMsMin: number;
   /** The longest delay before a failed renewal is retried. Core counts it from the start of that renewal. */
   readonly retryMsMax: number;

@@ -152,7 +152,7 @@ export class SentinelSource implements ConnectionSource {
     if (eventCount !== this.#failoverEventCount) this.#startCheck();
     try {
       const connection = await master.runner.ready();
-      // After a slow handshake, the check shares a round trip with ROLE.
+      // If a slow handshake has made a check due, run it concurrently with ROLE.
       this.revalidate();
       await verifyRole(master);
       if (!this.revalidate()) await this.#latestCheck;

@@ -194,7 +194,7 @@ describe("a renewal without a response", () => {
     { fraction: 0.5, failsAfterMs: 100, retryAtMs: 1_225 },
     { fraction: 0.5, failsAfterMs: 500, retryAtMs: 1_505 },
   ])(
-    "G-19 is retried within a tenth of the TTL from its start: %o",
+    "G-19 is retried once it has failed and up to a tenth of the TTL has passed since its start: %o",
     async ({ fraction, failsAfterMs, retryAtMs }) => {
       const made = scene(fraction);
       made.provider.answer = () =>
