@@ -6,6 +6,8 @@ import { backends, PATIENCE_MS, supports, usePackage } from "./subject.ts";
 const until = (condition: () => Promise<boolean>) => vi.waitUntil(condition, PATIENCE_MS);
 /** More than one page on PostgreSQL and etcd. */
 const MANY = 300;
+/** DynamoDB renews each lease separately. With the default TTL, its emulator would have to serve 100 renewals a second. */
+const MANY_TTL_MS = 60_000;
 
 const useBackend = usePackage("current");
 
@@ -72,7 +74,7 @@ describe.each(backends)("on $id", (backend) => {
     const numbers = Array.from({ length: MANY }, (_, index) => `n${index}`);
     const names = [...special, ...numbers].map((suffix) => `${name}/${suffix}`).sort();
     const leases: Lease[] = [];
-    for (const each of names) leases.push(await b.acquire(each));
+    for (const each of names) leases.push(await b.acquire(each, { ttlMs: MANY_TTL_MS }));
     for (const prefix of ["", "none", ...special].map((suffix) => `${name}/${suffix}`)) {
       expect(namesOf(await list(a, prefix))).toEqual(
         names.filter((each) => each.startsWith(prefix)),
