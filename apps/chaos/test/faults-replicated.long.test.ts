@@ -1,13 +1,18 @@
 import type { ChaosDeployment } from "@holdfast/backends/chaos/fault";
 import type { ReplicatedDeployment } from "@holdfast/backends/redis/failover-faults";
 import { fixture as redisClusterFixture } from "@holdfast/backends/redis-cluster/fixture";
-import { fixture as redisSentinelFixture } from "@holdfast/backends/redis-sentinel/fixture";
+import {
+  fixture as redisSentinelFixture,
+  type SentinelDeployment,
+} from "@holdfast/backends/redis-sentinel/fixture";
 import { ensureServers, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deploy } from "../src/deploy.ts";
 import { backendFaults, inflict, LOCK_NAMES } from "./inflict.ts";
 
 const TIMEOUT_MS = 120_000;
+/** With the fixture's 500 ms, a slow machine causes a second failover, which can end at the original master. */
+const DOWN_AFTER_MS = 5_000;
 const [name = ""] = LOCK_NAMES;
 const [found] = await ensureServers(["redis"]);
 const isLocal = found?.available === true && found.source === "local";
@@ -17,6 +22,17 @@ describe.runIf(isLocal).each([redisSentinelFixture, redisClusterFixture])("$id",
 
   beforeAll(async () => {
     deployment = await deploy<ReplicatedDeployment>(kind);
+    const { group }: Partial<SentinelDeployment> = deployment;
+    if (group === undefined) return;
+    for (const sentinel of group.sentinels) {
+      await sentinel.command(
+        "SENTINEL",
+        "SET",
+        group.name,
+        "down-after-milliseconds",
+        DOWN_AFTER_MS,
+      );
+    }
   }, TIMEOUT_MS);
 
   afterAll(async () => {
