@@ -300,9 +300,12 @@ async function release(cell: Cell): Promise<Steps> {
     },
     async during() {
       const wasHeld = !lease.signal.aborted;
+      const deadlineMs = performance.now() + lease.validForMs;
       const goal = "G-20 the release must return";
       const outcome = await lag.within(limits.attemptEndsMs, goal, lease.release());
-      if (outcome === "absent" && wasHeld && outlastsConnection(cell)) {
+      // A release that is repeated after the deadline finds the lock expired. It must not report that as a loss.
+      const isLoss = lease.signal.aborted || performance.now() < deadlineMs;
+      if (outcome === "absent" && isLoss && wasHeld && outlastsConnection(cell)) {
         const isExpected = cell.service === "served" && (await exceedsTtl(cell, ttlMs));
         assert(isExpected, `G-22 the release must not invent a loss: ${lease.signal.reason}`);
       }
