@@ -180,8 +180,11 @@ export class Auditor {
     } catch (error) {
       const hasNoEffect = LockError.is(error) && error.outcome === "not-applied";
       // A request with an unknown outcome stays open.
-      if (hasNoEffect) this.#attempt(holderId).openCount -= 1;
-      if (hasNoEffect) this.#over(name, holderId, sentNs);
+      if (!hasNoEffect) throw error;
+      const attempt = this.#attempt(holderId);
+      attempt.openCount -= 1;
+      // Like an abstention, a repair that did not run says nothing about an earlier grant.
+      if (attempt.grantedNs < 0) this.#over(name, holderId, sentNs);
       throw error;
     }
   }
