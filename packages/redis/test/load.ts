@@ -13,6 +13,7 @@ export class Load {
   readonly #holders = new Map<string, bigint>();
   readonly #tokens = new Map<string, bigint>();
   readonly #callers: readonly Promise<void>[];
+  #lastError = "none";
   #isOver = false;
 
   /** Each entry of `everybody` simulates a process. They share only the servers. */
@@ -23,7 +24,9 @@ export class Load {
   /** Resolves after `grantCount` more grants. */
   async goesOn(grantCount = 50): Promise<void> {
     const wanted = this.grantCount + grantCount;
-    await until("locks are granted", () => this.grantCount >= wanted);
+    await until("locks are granted", () => this.grantCount >= wanted).catch((error: Error) => {
+      throw new Error(`${error.message}; the last error of a call: ${this.#lastError}`);
+    });
   }
 
   async end(): Promise<void> {
@@ -37,6 +40,7 @@ export class Load {
         await locks.using(name, (lease) => this.#hold(name, lease), { waitMs: WAIT_MS });
       } catch (error) {
         if (!LockError.is(error)) throw error;
+        this.#lastError = error.message;
         // A failover takes a while.
         await sleep(HOLD_MS);
       }

@@ -17,6 +17,8 @@ export async function outliveFailovers(
   watched: RedisSentinels,
   optionsOf: () => RedisOptions,
 ): Promise<void> {
+  // After an earlier test's failover, the old master may not be a replica yet, and the sentinels may disagree.
+  await watched.whole();
   const lockRequest = [optionsOf(), optionsOf()];
   const everybody: readonly Locks[] = lockRequest.map((options) =>
     createLocks({ provider: redis(options), ttlMs: 2_000 }),
