@@ -3,6 +3,7 @@ import { defineConfig } from "vitest/config";
 import { relativePath, rootFolder, workspacePackages } from "./scripts/workspace.mjs";
 import { FileOrder } from "./test/file-order.ts";
 import { LoadLimiter } from "./test/load-limiter.ts";
+import { memoryFolder } from "./test/memory-folder.ts";
 import { SummaryReporter } from "./test/summary-reporter.ts";
 
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
@@ -60,6 +61,8 @@ const isInPackage = folders.includes(relativePath(rootFolder, process.cwd()));
 const onePackage = [
   { name: "package", include: ["{src,test}/**/*.test.ts"], exclude: LONG, env: OFFLINE_ENV },
 ];
+
+process.env["HOLDFAST_SERVER_DATA"] ??= memoryFolder() ?? "";
 
 const limiter = new LoadLimiter();
 

@@ -8,6 +8,11 @@ const ABANDONED_AGE_MS = 24 * 60 * 60 * 1_000;
 
 let hasSwept = false;
 
+/** The folder that holds the data of local servers. */
+export function serverDataRoot(): string {
+  return process.env["HOLDFAST_SERVER_DATA"] || tmpdir();
+}
+
 /**
  * Creates an empty folder for one server. Its name contains this process's pid.
  *
@@ -16,13 +21,14 @@ let hasSwept = false;
 export function createServerFolder(kindName: string): string {
   if (!hasSwept) removeAbandonedFolders();
   hasSwept = true;
-  return mkdtempSync(join(tmpdir(), `holdfast-${kindName}-${process.pid}-`));
+  return mkdtempSync(join(serverDataRoot(), `holdfast-${kindName}-${process.pid}-`));
 }
 
 function removeAbandonedFolders(): void {
-  for (const name of readdirSync(tmpdir())) {
+  const root = serverDataRoot();
+  for (const name of readdirSync(root)) {
     const pid = /^holdfast-[a-z]+-(\d+)-/.exec(name)?.[1];
-    if (pid !== undefined && !isRunning(Number(pid))) removeIfOld(join(tmpdir(), name));
+    if (pid !== undefined && !isRunning(Number(pid))) removeIfOld(join(root, name));
   }
 }
 

@@ -3,11 +3,11 @@ import { once } from "node:events";
 import { existsSync, readdirSync } from "node:fs";
 import { rm, utimes } from "node:fs/promises";
 import { createConnection } from "node:net";
-import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { describe, expect, test } from "vitest";
 import { until } from "../src/index.ts";
+import { serverDataRoot } from "../src/server-folder.ts";
 import { etcdSource, postgresSource, redisSource } from "./sources.ts";
 
 const PACKAGE_URL = new URL("../dist/index.js", import.meta.url).href;
@@ -51,9 +51,9 @@ async function expectNoServer({ port }: Program): Promise<void> {
 
 /** The data folders of the program's servers. */
 function foldersOf({ process: { pid } }: Program): readonly string[] {
-  return readdirSync(tmpdir())
+  return readdirSync(serverDataRoot())
     .filter((name) => name.startsWith(`holdfast-redis-${pid}-`))
-    .map((name) => join(tmpdir(), name));
+    .map((name) => join(serverDataRoot(), name));
 }
 
 describe.runIf(redisSource)("when the program that started servers exits", () => {
