@@ -10,7 +10,6 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deploy } from "../src/deploy.ts";
 import { backendFaults, inflict, LOCK_NAMES } from "./inflict.ts";
 
-const TIMEOUT_MS = 120_000;
 /** With the fixture's 500 ms, a slow machine causes a second failover, which can end at the original master. */
 const DOWN_AFTER_MS = 5_000;
 const [name = ""] = LOCK_NAMES;
@@ -33,37 +32,33 @@ describe.runIf(isLocal).each([redisSentinelFixture, redisClusterFixture])("$id",
         DOWN_AFTER_MS,
       );
     }
-  }, TIMEOUT_MS);
+  });
 
   afterAll(async () => {
     await deployment[Symbol.asyncDispose]();
-  }, TIMEOUT_MS);
+  });
 
-  test(
-    "each fault moves the lock to another master and then heals",
-    async () => {
-      const here = backendFaults(deployment);
-      const all = [
-        "master-lost",
-        "master-silent",
-        "master-replaced",
-        "failovers-while-idle",
-        "slot-moved",
-      ];
-      const wanted = kind === redisClusterFixture ? all : all.slice(0, -1);
-      expect(here.map(({ id }) => id)).toEqual(wanted);
+  test("each fault moves the lock to another master and then heals", async () => {
+    const here = backendFaults(deployment);
+    const all = [
+      "master-lost",
+      "master-silent",
+      "master-replaced",
+      "failovers-while-idle",
+      "slot-moved",
+    ];
+    const wanted = kind === redisClusterFixture ? all : all.slice(0, -1);
+    expect(here.map(({ id }) => id)).toEqual(wanted);
 
-      for (const fault of here) {
-        const before = await deployment.replication.masterOf(name);
-        // This deployment has no proxied members, so there are no observations to check.
-        await inflict(fault, deployment, { ttlMsMax: 500 });
-        // Two failovers can end at the original master.
-        if (fault.id === "failovers-while-idle") continue;
-        expect(await deployment.replication.masterOf(name), fault.id).not.toBe(before);
-      }
-    },
-    TIMEOUT_MS,
-  );
+    for (const fault of here) {
+      const before = await deployment.replication.masterOf(name);
+      // This deployment has no proxied members, so there are no observations to check.
+      await inflict(fault, deployment, { ttlMsMax: 500 });
+      // Two failovers can end at the original master.
+      if (fault.id === "failovers-while-idle") continue;
+      expect(await deployment.replication.masterOf(name), fault.id).not.toBe(before);
+    }
+  });
 
   test("locks and clients count as leftovers, but an expiring fence counter does not", async () => {
     expect(await deployment.leftovers()).toEqual([]);
