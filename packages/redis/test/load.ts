@@ -25,7 +25,7 @@ export class Load {
   async goesOn(grantCount = 50): Promise<void> {
     const wanted = this.grantCount + grantCount;
     await until("locks are granted", () => this.grantCount >= wanted).catch((error: Error) => {
-      throw new Error(`${error.message}; the last error of a call: ${this.#lastError}`);
+      throw new Error(`${error.message}; last error: ${this.#lastError}`);
     });
   }
 

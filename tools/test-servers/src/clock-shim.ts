@@ -1,9 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { chmodSync, mkdtempSync, rmSync } from "node:fs";
+import { chmodSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { guardExit } from "./exit-guard.ts";
+import { createServerFolder } from "./server-folder.ts";
 
 const SOURCE = fileURLToPath(new URL("../clock-shim/clock-shim.c", import.meta.url));
 const BUILD_TIMEOUT_MS = 60_000;
@@ -28,7 +29,7 @@ export function clockShim(): ClockShim {
 function build(): ClockShim {
   if (process.platform !== "linux") return missing(`this is ${process.platform}, not Linux`);
   // The folder for server data may be mounted with `noexec`.
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-clock-"));
+  const folder = createServerFolder("clock", tmpdir());
   guardExit(() => rmSync(folder, { recursive: true, force: true }));
   // PostgreSQL runs as another user and must be able to load the library.
   chmodSync(folder, READABLE_BY_ALL);

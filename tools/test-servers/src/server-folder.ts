@@ -6,7 +6,7 @@ import { isRunning } from "./is-running.ts";
 /** No test runs this long, so an older folder whose process has exited is abandoned. */
 const ABANDONED_AGE_MS = 24 * 60 * 60 * 1_000;
 
-let hasSwept = false;
+const sweptRoots = new Set<string>();
 
 /** The folder that holds the data of local servers. */
 export function serverDataRoot(): string {
@@ -16,16 +16,15 @@ export function serverDataRoot(): string {
 /**
  * Creates an empty folder for one server. Its name contains this process's pid.
  *
- * The first call also removes old folders of processes that were killed before they could clean up.
+ * The first call for a `root` also removes old folders of processes that were killed before they could clean up.
  */
-export function createServerFolder(kindName: string): string {
-  if (!hasSwept) removeAbandonedFolders();
-  hasSwept = true;
-  return mkdtempSync(join(serverDataRoot(), `holdfast-${kindName}-${process.pid}-`));
+export function createServerFolder(kindName: string, root: string = serverDataRoot()): string {
+  if (!sweptRoots.has(root)) removeAbandonedFolders(root);
+  sweptRoots.add(root);
+  return mkdtempSync(join(root, `holdfast-${kindName}-${process.pid}-`));
 }
 
-function removeAbandonedFolders(): void {
-  const root = serverDataRoot();
+function removeAbandonedFolders(root: string): void {
   for (const name of readdirSync(root)) {
     const pid = /^holdfast-[a-z]+-(\d+)-/.exec(name)?.[1];
     if (pid !== undefined && !isRunning(Number(pid))) removeIfOld(join(root, name));

@@ -7,7 +7,7 @@ import { fault, type ProbeCall } from "../probe-provider.ts";
 import { rejectsWith } from "../rejects-with.ts";
 import { aborts, eventually, nowMs, pause, settlesWithin } from "../waits.ts";
 
-/** On a loaded machine, some of a thousand concurrent requests time out and must be retried. */
+/** On a loaded machine, some of a thousand concurrent acquires time out and must be retried. */
 const PATIENCE_MS = 30_000;
 
 const unknownOutcome = (): RenewOutcome => ({ status: "unknown", cause: fault("unknown") });
@@ -206,8 +206,8 @@ export const renewalCases: readonly ConformanceCase[] = [
       for (const lease of leases) lease.assertValid();
       assert.ok(count <= 10 * periods, `${count} calls in ${periods} periods`);
       await Promise.all(leases.map((lease) => lease.release()));
-      // A release that has timed out continues in the background, but only until `close` ends.
-      await locks.close({ timeoutMs: PATIENCE_MS });
+      // A release that has timed out continues until `close` ends. A longer wait would let its lease expire instead.
+      await locks.close({ timeoutMs: periodMs });
     },
   },
 ];
