@@ -31,6 +31,12 @@ export class RedisSentinels implements AsyncDisposable {
   async failOver(): Promise<RedisServer> {
     const before = await this.master();
     const [sentinel] = this.sentinels;
+    // A sentinel reads the roles every 10 s. If its last reading of a replica is `master`, it undoes that replica's promotion.
+    await until("the sentinels know the role of every replica", async () => {
+      const info = String(await before.command("INFO", "replication").catch(() => ""));
+      const ports = await Promise.all(this.sentinels.map((each) => this.#strayMasterPorts(each)));
+      return !ports.flat().some((port) => info.includes(`,port=${port},`));
+    });
     await until("a failover begins", async () => {
       const reply = sentinel?.command("SENTINEL", "FAILOVER", this.name);
       return await Promise.resolve(reply).then(
@@ -77,5 +83,14 @@ export class RedisSentinels implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
+  }
+
+  /** Returns the ports of the servers that should be replicas, but last reported the role `master` to this sentinel. */
+  async #strayMasterPorts(sentinel: RedisServer): Promise<readonly string[]> {
+    const replicas = await sentinel.command("SENTINEL", "REPLICAS", this.name);
+    return (replicas as readonly (readonly string[])[]).flatMap((fields) => {
+      const field = (key: string): string => fields[fields.indexOf(key) + 1] ?? "";
+      return field("role-reported") === "master" ? [field("port")] : [];
+    });
   }
 }
