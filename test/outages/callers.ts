@@ -219,8 +219,9 @@ async function waiters(
 
 const RIVAL_OPTIONS = { ttlMs: RIVAL_TTL_MS, unavailableMs: PATIENT_MS };
 
-async function checkConnectionRate({ route, limits }: Cell): Promise<void> {
-  await sleep(BACKOFF_MS);
+async function checkConnectionRate({ route, limits, lag }: Cell): Promise<void> {
+  // Lag delays the prompt retries that precede the backoff, which take three seconds on etcd.
+  await lag.sleep(BACKOFF_MS);
   const startedAtMs = performance.now();
   const before = route.connectionCounts();
   await sleep(COUNTING_MS);

@@ -17,6 +17,12 @@ export class Lag implements AsyncDisposable {
     return this.#totalMs + Math.max(0, performance.now() - this.#dueAtMs - NORMAL_MS);
   }
 
+  /** Resolves once `durationMs` plus the lag since this call has passed. */
+  async sleep(durationMs: number): Promise<void> {
+    const endsAtMs = performance.now() - this.totalMs + durationMs;
+    while (performance.now() - this.totalMs < endsAtMs) await sleep(TICK_MS);
+  }
+
   /** Settles like `promise`, or rejects once `limitMs` plus the lag since this call has passed. */
   async within<Value>(limitMs: number, goal: string, promise: Promise<Value>): Promise<Value> {
     const endsAtMs = performance.now() - this.totalMs + limitMs;
