@@ -57,7 +57,12 @@ async function isHealthy(server: EtcdServer): Promise<boolean> {
   return String(health?.["health"]) === "true";
 }
 
-async function leftoversOn(server: EtcdServer): Promise<readonly string[]> {
+/** An election fails a read. The callers poll until nothing is left, so only a lasting failure is reported. */
+function leftoversOn(server: EtcdServer): Promise<readonly string[]> {
+  return readLeftovers(server).catch((error: unknown) => [`an unreadable member: ${error}`]);
+}
+
+async function readLeftovers(server: EtcdServer): Promise<readonly string[]> {
   const { kvs = [] } = (await server.ask("/v3/kv/range", ALL_KEYS)) as {
     readonly kvs?: readonly { readonly key: string }[];
   };
