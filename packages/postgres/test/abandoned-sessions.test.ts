@@ -7,6 +7,7 @@ import {
   until,
 } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
+import { lockKey } from "../src/protocol/lock-key.ts";
 import { advisoryLocks } from "./harness.ts";
 import {
   type AnyPostgres,
@@ -14,7 +15,6 @@ import {
   giveBack,
   providerOf,
   request,
-  signal,
   take,
   waiting,
 } from "./requests.ts";
@@ -92,21 +92,20 @@ test("G-06 an in-doubt release does not report absent while the server may still
   const held = await take(holder, request("a"));
   const [first, firstController] = waiting("a");
   const firstAnswer = faultOf(provider.enqueue(first));
-  const { locks } = await sessions();
-  await signal(server, locks, "STOP");
-  try {
-    const before = proxy.traffic("to-server").deliveredBytes;
-    const [asked, controller] = waiting("free");
-    const answer = faultOf(provider.enqueue(asked));
-    await until("it is tried", () => proxy.traffic("to-server").deliveredBytes > before);
-    controller.abort();
-    expect(await answer).toMatchObject({ code: "ABORTED", outcome: "unknown" });
-    const released = provider.release({ ...asked, inDoubt: true });
-    proxy.reset();
-    expect(await released).toBe("unknown");
-  } finally {
-    await signal(server, locks, "CONT");
-  }
+  await sessions();
+  // Without a new connection, the provider cannot confirm that the server has ended a session.
+  proxy.refuse();
+  // The lock session also sends periodic checks. The key identifies the attempt among them.
+  proxy.hold("to-server", lockKey("holdfast:", "free"));
+  const [asked, controller] = waiting("free");
+  const answer = faultOf(provider.enqueue(asked));
+  await until("the attempt is sent", () => proxy.traffic("to-server").waitingBytes > 0);
+  controller.abort();
+  expect(await answer).toMatchObject({ code: "ABORTED", outcome: "unknown" });
+  const released = provider.release({ ...asked, inDoubt: true });
+  proxy.reset();
+  expect(await released).toBe("unknown");
+  await proxy.heal();
   firstController.abort();
   await firstAnswer;
   await until("nothing else is left", async () => (await advisoryLocks(server)).length === 1);
