@@ -31,7 +31,7 @@ export class RedisSentinels implements AsyncDisposable {
   async failOver(): Promise<RedisServer> {
     const before = await this.master();
     const [sentinel] = this.sentinels;
-    // A sentinel reads the roles every 10 s. If its last reading of a replica is `master`, it undoes that replica's promotion.
+    // A sentinel polls the roles every 10 s. If it still records a replica as `master`, it undoes its promotion.
     await until("the sentinels know the role of every replica", async () => {
       const info = String(await before.command("INFO", "replication").catch(() => ""));
       const ports = await Promise.all(this.sentinels.map((each) => this.#strayMasterPorts(each)));

@@ -57,7 +57,7 @@ async function isHealthy(server: EtcdServer): Promise<boolean> {
   return String(health?.["health"]) === "true";
 }
 
-/** An election fails a read. The callers poll until nothing is left, so only a lasting failure is reported. */
+/** A read can fail during an election. The callers poll until nothing is left, so only a lasting failure is reported. */
 function leftoversOn(server: EtcdServer): Promise<readonly string[]> {
   return readLeftovers(server).catch((error: unknown) => [`an unreadable member: ${error}`]);
 }
