@@ -112,6 +112,24 @@ test("G-06 an in-doubt release does not report absent while the server may still
   await giveBack(holder, held);
 });
 
+test("G-06 a wait that fails after it has lost the response to an attempt reports an unknown outcome", async () => {
+  await using holder = providerOf(server);
+  await using provider = narrowProvider();
+  const held = await take(holder, request("a"));
+  const firstAnswer = faultOf(provider.enqueue(waiting("a")[0]));
+  await sessions();
+  proxy.refuse();
+  proxy.hold("to-server", lockKey("holdfast:", "free"));
+  const answer = faultOf(provider.enqueue(waiting("free")[0]));
+  await until("the attempt is sent", () => proxy.traffic("to-server").waitingBytes > 0);
+  proxy.reset();
+  expect(await answer).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
+  await proxy.heal();
+  await firstAnswer;
+  await until("nothing else is left", async () => (await advisoryLocks(server)).length === 1);
+  await giveBack(holder, held);
+});
+
 test("G-07 a wait can be cancelled from a session with a different time format", async () => {
   await using holder = providerOf(server);
   await using provider = narrowProvider();

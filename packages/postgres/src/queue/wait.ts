@@ -1,4 +1,4 @@
-import type { LockError, Outcome } from "@holdfast/core";
+import { LockError, type Outcome } from "@holdfast/core";
 import type { Grant } from "@holdfast/core/provider";
 import { aborted, grantOf } from "../locks/grant.ts";
 import type { HeldLock, LockHost } from "../locks/held-lock.ts";
@@ -9,6 +9,8 @@ export class Wait {
   readonly classMs: number;
   /** A non-blocking attempt for this request is in flight on a lock session. */
   isTried = false;
+  /** An earlier attempt lost its response, so an orphaned session may hold the lock. */
+  isInDoubt = false;
   /** A connection error to report if the attempt in flight does not get the lock. */
   connectError: LockError | undefined;
   /** Cancels the blocking statement of this request, if there is one. */
@@ -49,7 +51,7 @@ export class Wait {
   failed(error: LockError): void {
     const reject = this.#reject;
     this.#settle();
-    reject?.(error);
+    reject?.(this.isInDoubt ? withUnknownOutcome(error) : error);
   }
 
   readonly #onAbort = (): void => {
@@ -67,4 +69,8 @@ export class Wait {
     this.lock.withdraw = undefined;
     this.#signal.removeEventListener("abort", this.#onAbort);
   }
+}
+
+function withUnknownOutcome({ code, message, lockName, cause }: LockError): LockError {
+  return new LockError(code, message, { lockName, cause, outcome: "unknown" });
 }

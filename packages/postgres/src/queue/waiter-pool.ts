@@ -158,8 +158,7 @@ export class WaiterPool {
   /** Removes a request from its group. The statement is cancelled only when the last request leaves. */
   #leave(group: WaiterGroup, wait: Wait): void {
     // A parked statement cannot acquire the lock, and ends by itself.
-    if (group.drop(wait) || group.parking.state === "parked")
-      this.#host.table.end(wait.lock, "absent");
+    if (group.drop(wait) || group.parking.state === "parked") this.#end(wait, "absent");
     else group.cancel?.();
   }
 
@@ -239,17 +238,21 @@ export class WaiterPool {
     const hasFailed = turn instanceof Error && turn.fault.reason !== IDLE_TIMEOUT;
     for (const wait of group.waits) {
       if (hasFailed) this.#failed(wait, turn);
-      else if (wait.isOver) this.#host.table.end(wait.lock, leftOn(waiter.session));
+      else if (wait.isOver) this.#end(wait, leftOn(waiter.session));
       else this.#backlog.add(wait);
     }
     this.#freed(waiter);
   }
 
   #failed(wait: Wait, { fault: why }: StatementFault): void {
-    const { lock } = wait;
-    const fault = waitFault(lock, why);
-    this.#host.table.end(lock, fault.outcome === "unknown" ? "unknown" : "absent");
+    const fault = waitFault(wait.lock, why);
+    this.#end(wait, fault.outcome === "unknown" ? "unknown" : "absent");
     wait.failed(fault);
+  }
+
+  /** Ends the record of a request that was not granted. */
+  #end({ lock, isInDoubt }: Wait, outcome: ReleaseOutcome): void {
+    this.#host.table.end(lock, isInDoubt ? "unknown" : outcome);
   }
 
   #granted(
@@ -279,7 +282,7 @@ export class WaiterPool {
     if (!this.#backlog.has(wait)) return;
     this.#backlog.delete(wait);
     if (wait.isTried) this.#host.table.unclaim(wait.lock);
-    else this.#host.table.end(wait.lock, "absent");
+    else this.#end(wait, "absent");
   }
 
   #scheduleCheck(): Timer {
@@ -376,7 +379,7 @@ export class WaiterPool {
     } catch (error) {
       table.unclaim(lock);
       if (!LockError.is(error)) throw error;
-      if (wait.isOver && error.outcome === "unknown") table.end(lock, "unknown");
+      if (error.outcome === "unknown") wait.isInDoubt = true;
     } finally {
       this.#tried(wait);
     }
@@ -387,7 +390,7 @@ export class WaiterPool {
     wait.isTried = false;
     if (wait.isOver) {
       this.#backlog.delete(wait);
-      if (wait.lock.state === "asking") this.#host.table.end(wait.lock, "absent");
+      if (wait.lock.state === "asking") this.#end(wait, "absent");
     } else if (wait.connectError !== undefined) {
       this.#failInBacklog(wait, wait.connectError);
     } else {
