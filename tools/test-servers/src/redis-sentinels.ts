@@ -29,14 +29,15 @@ export class RedisSentinels implements AsyncDisposable {
 
   /** Forces a failover and returns the new master. The old master becomes a replica. */
   async failOver(): Promise<RedisServer> {
-    const before = await this.master();
     const [sentinel] = this.sentinels;
-    // A sentinel polls the roles every 10 s. If it still records a replica as `master`, it undoes its promotion.
-    await until("the sentinels know the role of every replica", async () => {
-      const info = String(await before.command("INFO", "replication").catch(() => ""));
+    // A sentinel that still lists a replica as `master` undoes that replica's promotion. The list is updated every 10 s.
+    await until("no sentinel lists an attached replica as a master", async () => {
+      const master = await this.master();
+      const info = String(await master.command("INFO", "replication").catch(() => ""));
       const ports = await Promise.all(this.sentinels.map((each) => this.#strayMasterPorts(each)));
       return !ports.flat().some((port) => info.includes(`,port=${port},`));
     });
+    const before = await this.master();
     await until("a failover begins", async () => {
       const reply = sentinel?.command("SENTINEL", "FAILOVER", this.name);
       return await Promise.resolve(reply).then(

@@ -59,7 +59,9 @@ async function isHealthy(server: EtcdServer): Promise<boolean> {
 
 /** A read can fail during an election. The callers poll until nothing is left, so only a lasting failure is reported. */
 function leftoversOn(server: EtcdServer): Promise<readonly string[]> {
-  return readLeftovers(server).catch((error: unknown) => [`an unreadable member: ${error}`]);
+  return readLeftovers(server).catch((error: unknown) => [
+    `unreadable member ${server.url}: ${error}`,
+  ]);
 }
 
 async function readLeftovers(server: EtcdServer): Promise<readonly string[]> {
