@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type {
   Deployment,
   Footprint,
@@ -79,15 +80,21 @@ async function pausedServers({ deployment: { url, servers } }: Setting): Promise
   // Replicas and sentinels are connected before any client.
   const peerCounts = servers.map(({ address }) => socketsOf(address)?.open);
   if (peerCounts.includes(undefined)) return "it reads the socket table of Linux";
+  function openCount(): number {
+    const open = servers.map(({ address }) => socketsOf(address)?.open ?? 0);
+    return Math.max(...open.map((count, at) => count - (peerCounts[at] ?? 0)));
+  }
   return {
     url,
     begin: () => Promise.all(servers.map((server) => server.pause())),
     end: () => Promise.all(servers.map((server) => server.resume())),
     async footprint() {
-      const sockets = servers.map(({ address }) => socketsOf(address));
-      const open = sockets.map((one, at) => (one?.open ?? 0) - (peerCounts[at] ?? 0));
-      const abandoned = Math.max(...sockets.map((one) => one?.abandoned ?? 0));
-      return { connections: Math.max(...open), requests: 0, abandoned };
+      // `socket.end()` takes effect in the next turn of the event loop, when a replacement can already be connected.
+      const earlierCount = openCount();
+      await nextTurn();
+      const connections = Math.min(earlierCount, openCount());
+      const abandoned = servers.map(({ address }) => socketsOf(address)?.abandoned ?? 0);
+      return { connections, requests: 0, abandoned: Math.max(...abandoned) };
     },
   };
 }
