@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LockError, LockManager } from "../../packages/core/dist/index.js";
-import type { TimeLimits } from "../../tools/backends/dist/index.js";
+import { fixtureOf, type TimeLimits } from "../../tools/backends/dist/index.js";
 import { until } from "../../tools/test-servers/dist/index.js";
 import { type ClientPlan, openClient } from "./clients.mjs";
 import type { Incident, Route, Service } from "./failures.ts";
@@ -219,9 +219,10 @@ async function waiters(
 
 const RIVAL_OPTIONS = { ttlMs: RIVAL_TTL_MS, unavailableMs: PATIENT_MS };
 
-async function checkConnectionRate({ route, limits, lag }: Cell): Promise<void> {
-  // Lag delays the prompt retries that precede the backoff, which take three seconds on etcd.
-  await lag.sleep(BACKOFF_MS);
+async function checkConnectionRate({ route, plan, limits, lag }: Cell): Promise<void> {
+  const providerRetriesMs = fixtureOf(plan.fixtureId).outages?.limits.providerRetriesMs ?? 0;
+  // Lag delays the prompt retries that precede the backoff.
+  await lag.sleep(providerRetriesMs + BACKOFF_MS);
   const startedAtMs = performance.now();
   const before = route.connectionCounts();
   await sleep(COUNTING_MS);

@@ -19,6 +19,8 @@ export interface OutageLimits {
    * process cannot close its side, so its kernel keeps them until it continues.
    */
   readonly replacementsPerMinute: number;
+  /** How long a waiter retries within the provider, before the backoff of core begins. Default: 0. */
+  readonly providerRetriesMs?: number;
 }
 
 /** The outages that need the backend's own commands. */

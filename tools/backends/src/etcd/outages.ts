@@ -19,6 +19,7 @@ export const etcdOutages: OutageProfile<EtcdDeployment> = {
     // A provider has two connections. The count also includes the probe's own.
     footprint: { connections: 3, requests: 256 },
     replacementsPerMinute: 6,
+    providerRetriesMs: 3_000,
   },
   footprint: ({ servers }) => largestFootprint(servers, footprintOn),
   async prepare(id, { servers, url }) {
