@@ -16,8 +16,8 @@ const TIMEOUT_MS = 3_600_000;
 const CLEANUP_MS_MAX = 120_000;
 /** The callers and proxies of all tests share one thread, and their servers the machine. */
 const inTurn = takingTurns(15);
-/** Five tests run at once, or three that start their own replicated servers. */
-const WEIGHTS = { single: 3, replicated: 5 };
+/** Five tests run at once, or two with replicated servers: after an election, a short TTL leaves little room for lag. */
+const WEIGHTS = { single: 3, replicated: 7 };
 const GUARANTEES = { served: "G-19 G-22", refused: "G-20 G-21 G-22", silent: "G-20 G-22" };
 
 /** A backend under test. */
