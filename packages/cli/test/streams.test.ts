@@ -63,8 +63,9 @@ for (let count = 0; count < 100; count += 1) require("fs").writeSync(1, part);`;
 describe("at a terminal", () => {
   /** Runs holdfast in a pseudo-terminal that reads keystrokes from the process's stdin. */
   function atTerminal(args: string, env: Record<string, string> = {}): Holdfast {
+    // Without noflsh, Ctrl-C discards the output that the terminal has not delivered yet.
     // Without exec, Ctrl-C also kills the intermediate shell, and the test sees that shell's exit code.
-    const line = `exec '${process.execPath}' '${MAIN}' ${args}`;
+    const line = `stty noflsh; exec '${process.execPath}' '${MAIN}' ${args}`;
     return inTerminal(line, { url, env });
   }
 
@@ -100,8 +101,9 @@ console.log("begun"); globalThis.setTimeout(() => {}, 20000);`;
     await run.prints("begun");
     // The kernel merges simultaneous signals, so keep pressing until the process reacts.
     const press = () => {
-      run.child.stdin?.write(CTRL_C);
-      return run.stdout.includes("will be killed unless it exits within 0.3 s");
+      const isTold = run.stdout.includes("will be killed unless it exits within 0.3 s");
+      if (!isTold) run.child.stdin?.write(CTRL_C);
+      return isTold;
     };
     await until("it is told that the grace begins", press, WAIT_MS_MAX);
     expect((await run.finished()).code).toBe(137);
