@@ -48,6 +48,6 @@ export function adapterProblems({ path, manifest, files }: PackageFacts): string
     "test/conformance.test.ts",
     "test/behavior.test.ts",
   ];
-  const present = files.map((file) => file.replace(".long.test.", ".test."));
+  const present = files.map((file) => file.replace(/\.(?:quick|long)\.test\./, ".test."));
   return wanted.filter((file) => !present.includes(file)).map((file) => `${path}: lacks ${file}`);
 }
