@@ -6,7 +6,7 @@ import { rootFolder } from "../../scripts/workspace.mjs";
 import { BUNDLED_RELEASES, isBundledRelease, type Version } from "./installations.ts";
 
 /** The releases that the current build is compared with, and their versions in the changelog. */
-const COMPARED = { "72e5be69": "0.2.0", "4ad05b12": "0.3.0" } as const;
+const COMPARED = { "72e5be69": "0.2.0", "4ad05b12": "0.3.0", "8823e0ba": "0.4.0" } as const;
 type ComparedRelease = keyof typeof COMPARED;
 
 /** What programs observed, by title. The values must not depend on timing or chance. */

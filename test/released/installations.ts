@@ -20,7 +20,13 @@ import { adapters, cacheFolder, rootFolder } from "../../scripts/workspace.mjs";
 const TARBALLS = fileURLToPath(new URL("packages", import.meta.url));
 
 /** The releases of the `holdfast` package, oldest first. */
-export const BUNDLED_RELEASES = ["93df301", "17b08522", "72e5be69", "4ad05b12"] as const;
+export const BUNDLED_RELEASES = [
+  "93df301",
+  "17b08522",
+  "72e5be69",
+  "4ad05b12",
+  "8823e0ba",
+] as const;
 
 /** Released commits, oldest first. 5415524 is a set of `@holdfast/*` packages. */
 export const RELEASES = ["5415524", ...BUNDLED_RELEASES] as const;

@@ -42,7 +42,7 @@ const SHORT = ["redis", "postgres-table"];
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
 const IDS = isLong ? BACKENDS.filter((id) => id !== "quorum") : SHORT;
 const NEVER_READ_ONLY = ["file", "zookeeper"];
-const VERSIONS: readonly Version[] = ["current", "72e5be69", "4ad05b12"];
+const VERSIONS: readonly Version[] = ["current", "72e5be69", "4ad05b12", "8823e0ba"];
 
 /** Timeouts that suit a loaded machine, for the backends that have no `commandTimeoutMs`. */
 const URL_OPTIONS: Readonly<Record<string, Record<string, number>>> = {
@@ -212,7 +212,11 @@ describe.each(IDS)("%s", (id) => {
         return { "the longest wait": await longestWait(clients, realTurns(holdMs)) };
       };
       // How unfair 0.3.0 is on a real lease table depends on timing, so fairness.test.ts compares it in virtual time.
-      compareWithReleases(observe, [], holdMs === TABLE_TURN_MS ? ["72e5be69"] : undefined);
+      compareWithReleases(
+        observe,
+        [],
+        holdMs === TABLE_TURN_MS ? ["72e5be69", "8823e0ba"] : undefined,
+      );
     });
   }
 

@@ -22,9 +22,12 @@ const bothWays = (release: Version): Pair[] => [
   [release, "current"],
   ["current", release],
 ];
-/** 5415524 has only exclusive locks. Only `npm run test:all` includes 17b08522, which lies between tested releases. */
+/** Only `npm run test:all` includes these releases, each of which lies between two that are always tested. */
+const INTERMEDIATE_RELEASES: readonly Version[] = ["17b08522", "4ad05b12"];
+/** 5415524 has only exclusive locks. */
 const SHARING_RELEASES = BUNDLED_RELEASES.filter(
-  (release) => release !== "17b08522" || process.env["HOLDFAST_LONG_TESTS"] === "1",
+  (release) =>
+    !INTERMEDIATE_RELEASES.includes(release) || process.env["HOLDFAST_LONG_TESTS"] === "1",
 );
 const SHARING_PAIRS = SHARING_RELEASES.flatMap(bothWays);
 /** 4ad05b12 introduced owned locks and long names. */

@@ -47,6 +47,7 @@ const ENTRIES: Record<Release, readonly Entry[]> = {
   "17b08522": entriesOf(PACKAGES_IN_17B08522),
   "72e5be69": entriesOf(PACKAGES_IN_72E5BE69),
   "4ad05b12": entriesOf(PACKAGES_IN_72E5BE69),
+  "8823e0ba": entriesOf(PACKAGES_IN_72E5BE69),
 };
 
 /** The entries of these packages and of core's subpaths, in the layout of 17b08522 and later releases. */
@@ -100,6 +101,8 @@ function relaxDeclarations(dist: string, side: string, currentFolder: string): v
     if (!name.endsWith(".d.ts")) continue;
     const file = path.join(dist, name);
     let text = readFileSync(file, "utf8").replaceAll(/^\s*#private;$/gm, "");
+    // Protected members are compared by declaration, so two copies of one class would never match.
+    text = text.replaceAll(/^\s*protected /gm, "");
     for (const [type, home] of side === "released" ? Object.entries(OPEN_UNIONS) : []) {
       const module = JSON.stringify(path.join(currentFolder, `${home}.js`));
       const current = `export type ${type} = import(${module}).${type};`;
