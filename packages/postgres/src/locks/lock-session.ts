@@ -37,8 +37,8 @@ interface SessionHost {
   /** Whether waiters need the session even if it holds no locks. */
   isNeeded(): boolean;
   onResponse?(): void;
-  /** Called when a response becomes overdue, and for each release while it is. */
-  onOverdue?(lock: LockSession): void;
+  /** Called when a statement times out, and for each release until its response arrives. */
+  onTimeout?(lock: LockSession): void;
   /**
    * Resolves true if no request is waiting for a lock that this session holds in shared mode. Rejects with a
    * `StatementFault`.
@@ -67,7 +67,7 @@ export class LockSession implements LockHost {
    * statement depends on the recorded result of the previous one, so calls made meanwhile must only be queued.
    */
   #busyCount = 0;
-  #isOverdue = false;
+  #hasTimedOut = false;
   #isQueryNext = true;
   readonly #tries: TryCall[] = [];
   readonly #unlocks: UnlockCall[] = [];
@@ -93,7 +93,7 @@ export class LockSession implements LockHost {
 
   /** True if the current statement has had no response for longer than the command timeout. */
   get isUnresponsive(): boolean {
-    return this.#isOverdue;
+    return this.#hasTimedOut;
   }
 
   /** A retired session is closed as soon as its locks are released. */
@@ -125,7 +125,7 @@ export class LockSession implements LockHost {
     const had = isLast ? this.#unlock(key, way) : Promise.resolve(true);
     const taken = permits?.taken.map((permit) => this.#unlock(permitKey(key, permit), "alone"));
     if (permits !== undefined) permits.taken = [];
-    if (this.#isOverdue) this.#host.onOverdue?.(this);
+    if (this.#hasTimedOut) this.#host.onTimeout?.(this);
     this.#pump();
     if (taken === undefined) return had;
     return Promise.all([had, ...taken]).then((answers) => answers.every(Boolean));
@@ -197,12 +197,12 @@ export class LockSession implements LockHost {
     this.#busyCount += 1;
     // Unlike the clock, the limit does not count time in which the event loop was blocked.
     const limit = this.#host.answers.start(() => {
-      this.#isOverdue = true;
-      this.#host.onOverdue?.(this);
+      this.#hasTimedOut = true;
+      this.#host.onTimeout?.(this);
     });
     const finish = (): void => {
       limit.cancel();
-      this.#isOverdue = false;
+      this.#hasTimedOut = false;
       if (!this.session.isEnded) this.#host.onResponse?.();
     };
     this.session.run(statement).then(

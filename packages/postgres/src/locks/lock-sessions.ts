@@ -86,7 +86,7 @@ export class LockSessions {
     return await (this.#shared(this.#live(), classMs) ?? this.#next(classMs));
   }
 
-  /** True if this is a lock session whose statement is overdue. */
+  /** True if this is a lock session whose statement has timed out. */
   isUnresponsive(session: Session): boolean {
     const sessions = [...this.#byClass.values(), ...this.#retired.keys()];
     return sessions.some((lock) => lock.session === session && lock.isUnresponsive);
@@ -215,7 +215,7 @@ export class LockSessions {
     return await this.get(classMs);
   }
 
-  /** Makes another session respond, which shows whether this overdue one is silent. */
+  /** Makes another session respond, which shows whether this timed-out session is silent. */
   async #probeBeside({ session }: LockSession, classMs: number): Promise<void> {
     const { sentAtMs } = session;
     if (!session.isBusy || this.#host.hasHolders(session)) return;
@@ -225,9 +225,9 @@ export class LockSessions {
   }
 
   /**
-   * Ends the overdue sessions without holders, so that their requests fail and the server can free what they have
+   * Ends the timed-out sessions without holders, so that their requests fail and the server can free what they have
    * acquired. A session is ended only if `witness` has responded to a later statement. On a server that is only slow,
-   * the overdue response usually arrives first.
+   * the late response usually arrives first.
    */
   #endSilent(witness: Session): void {
     for (const { session, isUnresponsive } of this.#retired.keys()) {
@@ -268,7 +268,7 @@ export class LockSessions {
         budget.isSilent = false;
         if (this.#retired.size > 0) this.#endSilent(session);
       },
-      onOverdue: (silent) => {
+      onTimeout: (silent) => {
         budget.isSilent = true;
         // If the probe fails, the next response on another lock session or the idle timer ends this one.
         this.#probeBeside(silent, classMs).catch(() => undefined);

@@ -296,7 +296,7 @@ export class WaiterPool {
     return startPatientTimer(this.#host.settings.clock, CHECK_INTERVAL_MS, check, { ref: false });
   }
 
-  /** Ends the sessions whose response is overdue. If the whole server is silent, all waits fail together. */
+  /** Ends the sessions whose statement has timed out. If the whole server is silent, all waits fail together. */
   #endSilent(): void {
     const { budget, settings } = this.#host;
     const isOutage = budget.isSilent && this.#silentMs >= silenceMsMax(settings.commandTimeoutMs);

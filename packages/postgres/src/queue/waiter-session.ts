@@ -104,7 +104,7 @@ export class WaiterSession implements LockHost {
     return this.#validMs;
   }
 
-  /** True if a response is overdue: beyond the slice or the statement's end while waiting, or beyond the TTL while holding. */
+  /** True if a response is late: beyond the slice or the statement's end while waiting, or beyond the TTL while holding. */
   get isUnresponsive(): boolean {
     const { isBusy, sentAtMs } = this.session;
     if (!isBusy) return false;

@@ -9,7 +9,7 @@ interface LaneParts {
   readonly jobs: RowJobs;
   readonly sessions: Sessions;
   readonly slots: Slots;
-  /** Called when the queue is empty, and again when an overdue statement ends afterwards. */
+  /** Called when the queue is empty, and again when a late statement ends afterwards. */
   readonly onIdle: () => void;
 }
 
@@ -86,7 +86,7 @@ export class Lane {
     this.#onIdle();
   }
 
-  /** Resolves when the job has ended or is overdue. The job is taken only once it can be sent. */
+  /** Resolves when the job has ended, timed out or been bypassed. The job is taken only once it can be sent. */
   async #serve(take: () => Job | undefined): Promise<void> {
     const session =
       this.#sessions.free() ??
@@ -103,7 +103,7 @@ export class Lane {
       this.#awaited = { session, bypass };
       session.reserve((error) => {
         this.queue.timeOut(error, job);
-        slot.markOverdue(error);
+        slot.markTimedOut(error);
         resolve();
       });
       void this.#send(job, session).then(() => {

@@ -119,11 +119,11 @@ export class RequestQueue {
     return this.#tasks.shift();
   }
 
-  /** Rejects the requests of an overdue job and of the queue, except for renewals. */
-  timeOut(error: unknown, overdue?: Job): void {
-    if (overdue !== undefined) {
+  /** Rejects the requests of a timed-out job and of the queue, except for renewals. */
+  timeOut(error: unknown, job?: Job): void {
+    if (job !== undefined) {
       this.#hasTimedOut = true;
-      rejectAll(overdue.requests.filter(timesOut), error);
+      rejectAll(job.requests.filter(timesOut), error);
     }
     this.reject(error, timesOut);
   }

@@ -44,14 +44,14 @@ export interface SessionHost {
 /**
  * Runs statements on one connection, with reconnection and retries after conflicts.
  *
- * A statement that times out is overdue, and keeps its connection for another `connectTimeoutMs`. Closing the
+ * A statement that times out keeps its connection for another `connectTimeoutMs`. Closing the
  * connection would not end the statement on the server, and would lose its position in a pooler's queue.
  */
 export class Session {
   readonly #host: SessionHost;
   readonly #connector: Connector;
-  #onOverdue: ((error: LockError) => void) | undefined;
-  #isOverdue = false;
+  #onTimeout: ((error: LockError) => void) | undefined;
+  #hasTimedOut = false;
   /** The connection of the running statement. */
   #connection: AnyConnection | undefined;
   #isSilent: (() => boolean) | undefined;
@@ -63,25 +63,25 @@ export class Session {
   }
 
   get isReserved(): boolean {
-    return this.#onOverdue !== undefined;
+    return this.#onTimeout !== undefined;
   }
 
-  get isOverdue(): boolean {
-    return this.#isOverdue;
+  get hasTimedOut(): boolean {
+    return this.#hasTimedOut;
   }
 
   get isConnected(): boolean {
     return this.#connector.current !== undefined;
   }
 
-  /** Reserves the session for consecutive statements. `onOverdue` is called when the first of them times out. */
-  reserve(onOverdue: (error: LockError) => void): void {
-    this.#onOverdue = onOverdue;
-    this.#isOverdue = false;
+  /** Reserves the session for consecutive statements. `onTimeout` is called when the first of them times out. */
+  reserve(onTimeout: (error: LockError) => void): void {
+    this.#onTimeout = onTimeout;
+    this.#hasTimedOut = false;
   }
 
   unreserve(): void {
-    this.#onOverdue = undefined;
+    this.#onTimeout = undefined;
   }
 
   /** Connects ahead of a statement. Unlike a statement's connection, a failure rejects no queued request. */
@@ -138,7 +138,7 @@ export class Session {
       } catch (error) {
         retryUntilMs ??= clock.monotonicMs() + commandTimeoutMs;
         used.add(connection);
-        const isInTime = !this.#isOverdue && clock.monotonicMs() < retryUntilMs;
+        const isInTime = !this.#hasTimedOut && clock.monotonicMs() < retryUntilMs;
         const mayRetry = isInTime && used.size < CONNECTION_COUNT_MAX;
         needsTable = this.#recoveryFrom(error, mayRetry) === "create-table";
         if (needsTable && reading) return reading.withoutTable;
@@ -185,7 +185,7 @@ export class Session {
     }
     if (isWrite && !this.#host.isTableChecked) await this.#checkTable(connection, limit);
     // The callers have already received the timeout, so their statement must not be sent.
-    if (this.#isOverdue) throw timeoutError(store, limit.limitMs);
+    if (this.#hasTimedOut) throw timeoutError(store, limit.limitMs);
   }
 
   /** Some waits have no timeout on the server, so each further statement would occupy another connection there. */
@@ -210,17 +210,20 @@ export class Session {
 
   async #within<Result>(limit: TimeLimit, response: Promise<Result>): Promise<Result> {
     return await limit.within<Result | Promise<Result>>(response, () =>
-      this.#awaitOverdue(response, limit),
+      this.#awaitLateResponse(response, limit),
     );
   }
 
-  async #awaitOverdue<Result>(response: Promise<Result>, { limitMs }: TimeLimit): Promise<Result> {
+  async #awaitLateResponse<Result>(
+    response: Promise<Result>,
+    { limitMs }: TimeLimit,
+  ): Promise<Result> {
     const { store, limits, reconnectRule } = this.#host;
     const error = timeoutError(store, limitMs);
     reconnectRule.recordUse();
     this.retireIfSilent();
-    if (!this.#isOverdue) this.#onOverdue?.(error);
-    this.#isOverdue = true;
+    if (!this.#hasTimedOut) this.#onTimeout?.(error);
+    this.#hasTimedOut = true;
     return await limits.connect.within(response, () => {
       this.#abandon();
       throw error;

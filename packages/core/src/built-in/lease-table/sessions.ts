@@ -9,8 +9,8 @@ const HANDSHAKE_MS = 1_000;
 const EXTRA_ATTEMPT_COUNT_MAX = 2;
 
 /**
- * A lane's two sessions. The second connects only while a statement is overdue on the first, because a client cannot
- * distinguish a slow server from a dead connection. If both are overdue, nothing more is sent.
+ * A lane's two sessions. The second connects only after a timeout or an overdue renewal on the first, because a client
+ * cannot distinguish a slow server from a dead connection. If both have timed out, nothing more is sent.
  */
 export class Sessions {
   readonly #host: SessionHost;
@@ -48,7 +48,7 @@ export class Sessions {
     races[0]?.addAttempt();
   }
 
-  /** Waits for an overdue statement to end, for at most `commandTimeoutMs`. Calls must not overlap. */
+  /** Waits for a timed-out statement to end, for at most `commandTimeoutMs`. Calls must not overlap. */
   async nextFree(onTimeout: (error: LockError) => void): Promise<Session | undefined> {
     const { store, limits } = this.#host;
     const released = new Promise<void>((resolve) => {
@@ -62,7 +62,7 @@ export class Sessions {
 
   /** Ends a reservation. Once statements complete in time again, one connection is enough. */
   release(session: Session): void {
-    if (session.isConnected && !session.isOverdue && !this.#host.store.concurrency) {
+    if (session.isConnected && !session.hasTimedOut && !this.#host.store.concurrency) {
       for (const other of this.#sessions) if (other !== session) other.disconnect();
       this.#extraAttemptCount = 0;
     }

@@ -5,7 +5,7 @@ export interface Slot {
   /** Lets another statement start beside this one before its timeout, without failing any request. */
   bypass(): void;
   /** Reports that the statement has timed out, so that another can start beside it. */
-  markOverdue(error: unknown): void;
+  markTimedOut(error: unknown): void;
   /** Reports that the statement has ended or, if `wasUsed` is false, that none was sent. */
   release(wasUsed: boolean): void;
 }
@@ -19,7 +19,8 @@ export class Slots {
   readonly #waiting = new Map<RequestQueue, (slot: Slot) => void>();
   readonly #urgent = new Set<RequestQueue>();
   #timelyCount = 0;
-  #overdueCount = 0;
+  /** The number of running statements that have timed out or been bypassed. */
+  #lateCount = 0;
   /** The number of statements that have ended in time. */
   #endedCount = 0;
   #lastTimeout: unknown;
@@ -49,35 +50,35 @@ export class Slots {
   }
 
   get #hasFreeSlot(): boolean {
-    const runningCount = this.#timelyCount + this.#overdueCount;
+    const runningCount = this.#timelyCount + this.#lateCount;
     return this.#timelyCount < this.#countMax && runningCount < 2 * this.#countMax;
   }
 
-  /** True if overdue statements occupy every slot. */
+  /** True if late statements occupy every slot. */
   get #isStalled(): boolean {
-    return this.#overdueCount >= 2 * this.#countMax;
+    return this.#lateCount >= 2 * this.#countMax;
   }
 
   #newSlot(): Slot {
     const endedCountBefore = this.#endedCount;
-    let isOverdue = false;
+    let isLate = false;
     let isReleased = false;
     this.#timelyCount += 1;
-    const countAsOverdue = (): void => {
-      if (isOverdue) return;
-      isOverdue = true;
+    const countAsLate = (): void => {
+      if (isLate) return;
+      isLate = true;
       this.#timelyCount -= 1;
-      this.#overdueCount += 1;
+      this.#lateCount += 1;
     };
     return {
       bypass: () => {
         if (isReleased) return;
         // Only statements that have timed out may stall the queues.
-        if (this.#overdueCount < this.#countMax) countAsOverdue();
+        if (this.#lateCount < this.#countMax) countAsLate();
         this.#admitNext();
       },
-      markOverdue: (error) => {
-        countAsOverdue();
+      markTimedOut: (error) => {
+        countAsLate();
         this.#lastTimeout = error;
         // If other statements have ended meanwhile, only this row is slow.
         if (this.#endedCount === endedCountBefore || this.#isStalled) {
@@ -87,9 +88,9 @@ export class Slots {
       },
       release: (wasUsed) => {
         isReleased = true;
-        if (isOverdue) this.#overdueCount -= 1;
+        if (isLate) this.#lateCount -= 1;
         else this.#timelyCount -= 1;
-        if (wasUsed && !isOverdue) this.#endedCount += 1;
+        if (wasUsed && !isLate) this.#endedCount += 1;
         this.#admitNext();
       },
     };

@@ -191,7 +191,7 @@ export interface LeaseStore<Connection extends StoreConnection | ItemConnection 
   /**
    * The number of calls that a connection serves at once, if it accepts concurrent calls as an HTTP client does. Each
    * call of `write` and `read` then has one row and its own timeout, so that a slow row does not affect the others. With
-   * overdue calls, twice as many can be running. Default: one call at a time, with many rows.
+   * timed-out calls, twice as many can be running. Default: one call at a time, with many rows.
    */
   readonly concurrency?: number;
   /**
@@ -207,12 +207,12 @@ export interface LeaseStore<Connection extends StoreConnection | ItemConnection 
   readonly limits?: StoreLimits;
   /**
    * How many connections a shared pool could provide without waiting. The provider leaves the last one to the
-   * application instead of using it while a statement is overdue. Default: unlimited.
+   * application instead of using it beside an unanswered statement. Default: unlimited.
    */
   unusedConnectionCount?(): number;
   /**
    * Opens or borrows a connection. `signal` aborts if the attempt is abandoned. The caller enforces the timeouts: a call
-   * on the connection is overdue after `commandTimeoutMs`, and is abandoned after another `connectTimeoutMs`. The store
+   * on the connection times out after `commandTimeoutMs`, and is abandoned after another `connectTimeoutMs`. The store
    * should set `serverTimeoutMs(timeouts)` on the server, or implement `hasAbandonedStatement`.
    *
    * A store without connections must make a request here. It puts credentials and the handshake under

@@ -5,13 +5,13 @@ import type { Settings } from "../options/settings.ts";
 import { explainExpiry } from "./blocked-loop.ts";
 import type { Holding } from "./holding.ts";
 
-/** A renewal in flight. It is settled once, by its response or its timeout. */
+/** A renewal in flight. It is settled once, by its response or by becoming overdue. */
 export class Renewal {
   readonly holding: Holding;
   readonly ttlMs: number;
   /** The holding's deadline when the renewal was sent. */
   readonly previousDeadlineMs: number;
-  /** When the renewal was passed to the provider, and when it times out, in `Elapsed` milliseconds. */
+  /** When the renewal was passed to the provider, and when it becomes overdue, in `Elapsed` milliseconds. */
   readonly startedAtMs: number;
   readonly endsAtMs: number;
   /** True if this renewal repeats one that is still unanswered. */

@@ -165,7 +165,7 @@ export class Renewer {
     const { due, overdue } = this.#takeDue(nowMs);
     this.#gatherEarly(due, nowMs);
     // A retry must not join this batch, because a response that arrived during a block has not been read yet.
-    for (const renewal of overdue) if (!renewal.holding.ended) this.#timeOut(renewal);
+    for (const renewal of overdue) if (!renewal.holding.ended) this.#retryOverdue(renewal);
     // Abort listeners of an expired lease may have released other leases.
     const held = due.filter((holding) => !holding.ended);
     for (const holding of held) holding.owner?.onRenewalDue(holding);
@@ -231,7 +231,7 @@ export class Renewer {
   }
 
   /**
-   * A response can arrive after its renewal has timed out, or after a later renewal was sent. A late success still
+   * A response can arrive after its renewal is overdue, or after a later renewal was sent. A late success still
    * extends the deadline, but a late failure does not schedule a retry.
    */
   #settle(renewal: Renewal, outcome: RenewOutcome): void {
@@ -258,7 +258,7 @@ export class Renewer {
     else if (outcome.status === "renewed") this.#schedule(holding);
     else if (isCurrent) this.#retryLater(renewal);
     const validForMs = Math.max(0, holding.deadlineMs - elapsed.nowMs());
-    // The timeout of a renewal has already been published as its failure.
+    // An overdue renewal has already been published as a failure.
     if (isCurrent || failure === undefined)
       this.#publish(holding, { status: outcome.status, validForMs });
     if (holding.ended) renewal.reject(leaseEnded(holding));
@@ -304,7 +304,7 @@ export class Renewer {
    * An overdue renewal has an unknown outcome. Its first retry needs the remaining time to connect, so it waits only until
    * the responses that have already arrived are read.
    */
-  #timeOut(renewal: Renewal): void {
+  #retryOverdue(renewal: Renewal): void {
     const { holding } = renewal;
     const isFirst = holding.failure === undefined;
     holding.failure = renewalUnknown(holding, undefined);
@@ -315,7 +315,7 @@ export class Renewer {
     this.#publish(holding, { status: "unknown", validForMs });
   }
 
-  /** The delay counts from the start of the failed renewal, because one that timed out has used much of the validity. */
+  /** The delay counts from the start of the failed renewal, because an overdue one has used much of the validity. */
   #retryLater({ holding, startedAtMs }: Renewal, delayMs?: number): void {
     const earliestMs = this.#settings.elapsed.nowMs() + RENEWAL_TIMING.retryMsMin;
     holding.renewAtMs = holding.isRenewed
