@@ -112,26 +112,27 @@ afterAll(async () => {
 
 describe.each(Object.entries(SETUPS))("%s", (title, { open, sharesKeys, hasNoOwners }) => {
   let locks: LockManager;
-  let rival: LockManager;
+  let competitor: LockManager;
   const nameOf = (feature: string) => `${title}:${feature}:`;
   const long = (feature: string) => nameOf(feature).padEnd(256, "x");
 
   beforeAll(async () => {
-    [locks, rival] = await Promise.all([open(), open()]);
+    [locks, competitor] = await Promise.all([open(), open()]);
   });
-  afterAll(async () => void (await Promise.all([locks.close(), rival.close()])));
+  afterAll(async () => void (await Promise.all([locks.close(), competitor.close()])));
 
   /** Checks that another process is refused, and can inspect, list and break the lock. */
   async function breakHeld(name: string): Promise<void> {
-    expect(await rival.tryAcquire(name)).toBeUndefined();
-    const state = await rival.inspect(name);
+    expect(await competitor.tryAcquire(name)).toBeUndefined();
+    const state = await competitor.inspect(name);
     expect(state).toMatchObject({ name: storedName(name), held: true });
     const listed: string[] = [];
-    for await (const lock of rival.list({ prefix: name.slice(0, 200) })) listed.push(lock.name);
+    for await (const lock of competitor.list({ prefix: name.slice(0, 200) }))
+      listed.push(lock.name);
     expect(listed).toEqual([storedName(name)]);
-    expect(await rival.breakLock(name, { incarnation: state.incarnation ?? "", force: true })).toBe(
-      true,
-    );
+    expect(
+      await competitor.breakLock(name, { incarnation: state.incarnation ?? "", force: true }),
+    ).toBe(true);
   }
 
   if (sharesKeys) {
@@ -182,10 +183,10 @@ describe.each(Object.entries(SETUPS))("%s", (title, { open, sharesKeys, hasNoOwn
   } else {
     test("an owned lock passes between processes, and can be broken", async () => {
       const name = sharesKeys ? nameOf("owned") : long("owned");
-      const [here, there] = [locks.owned(name, "cart"), rival.owned(name, "cart")];
+      const [here, there] = [locks.owned(name, "cart"), competitor.owned(name, "cart")];
       const { fencingToken } = await here.acquire();
       expect(await there.extend(40_000)).toMatchObject({ fencingToken });
-      expect(await rival.owned(name, "other").tryAcquire()).toBeUndefined();
+      expect(await competitor.owned(name, "other").tryAcquire()).toBeUndefined();
       expect(await there.release()).toBe("released");
       await here.acquire();
       await breakHeld(name);
@@ -199,7 +200,7 @@ describe.each(Object.entries(SETUPS))("%s", (title, { open, sharesKeys, hasNoOwn
     await using holder = await open();
     await holder.acquire(name);
     const waits: Promise<string>[] = [];
-    for (const each of [locks, rival]) {
+    for (const each of [locks, competitor]) {
       waits.push(each.using(name, () => "served"));
       // A lease table has queued or refused the waiter after two further statements.
       for (const _ of [1, 2]) await each.inspect(name);

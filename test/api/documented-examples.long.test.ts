@@ -54,26 +54,28 @@ test("every documented call holds its lock for the documented time", {
   // Every client connects first, because a call that makes one attempt can time out during that burst.
   const runs = await Promise.all(
     subjects.map(async ({ backend, subject }) => {
-      const rival = owned(await subject.open("createLocks"));
-      const supported = calls.filter((call) => supports(rival.capabilities, modeOf(call)));
+      const competitor = owned(await subject.open("createLocks"));
+      const supported = calls.filter((call) => supports(competitor.capabilities, modeOf(call)));
       return await Promise.all(
         supported.map(async (call) => {
           // A separate client, so that other locks cannot keep this lock's session alive.
           const locks = owned(await subject.open("connectLocks"));
-          return { backend, call, rival, locks };
+          return { backend, call, competitor, locks };
         }),
       );
     }),
   );
   const checks: Promise<void>[] = [];
-  for (const { backend, call, rival, locks } of runs.flat()) {
+  for (const { backend, call, competitor, locks } of runs.flat()) {
     const minimum = /(?:everyMs|minHoldMs): ([\d_]+)/.exec(call)?.[1];
     const holdMs = minimum ? Number(minimum.replaceAll("_", "")) : WORK_MS;
-    const { granted, times } = measureHold(call, { locks, rival, holdMs, hasWork: !minimum });
+    const { granted, times } = measureHold(call, { locks, competitor, holdMs, hasWork: !minimum });
     const label = `${call} on ${backend.id}`;
     const check = times.then(({ sinceCallMs, overdueMs }) => {
       expect.soft(sinceCallMs, label).toBeGreaterThan(holdMs - 2);
-      expect.soft(holdMs + overdueMs, label).toBeLessThan(latestEndMs(rival.capabilities, holdMs));
+      expect
+        .soft(holdMs + overdueMs, label)
+        .toBeLessThan(latestEndMs(competitor.capabilities, holdMs));
     });
     checks.push(check.catch((error) => expect.soft(error, label).toBeUndefined()));
     // The calls start in turn. A hundred at once would overload the machine, and a single attempt could time out.
@@ -109,17 +111,17 @@ test("every worked example prints its documented output", {
 
 interface Hold {
   readonly locks: Locks;
-  readonly rival: Locks;
+  readonly competitor: Locks;
   readonly holdMs: number;
   /** False if a minimum hold keeps the lock instead of the work. */
   readonly hasWork: boolean;
 }
 
 /**
- * Evaluates `call`. `times` has the time until a rival that keeps trying gets the lock. `overdueMs` counts one poll
+ * Evaluates `call`. `times` has the time until a competitor that keeps trying gets the lock. `overdueMs` counts one poll
  * interval for each response after the documented time, so a stalled process or server does not add to it.
  */
-function measureHold(call: string, { locks, rival, holdMs, hasWork }: Hold) {
+function measureHold(call: string, { locks, competitor, holdMs, hasWork }: Hold) {
   const started = gate();
   const work = () => {
     started.open();
@@ -133,7 +135,7 @@ function measureHold(call: string, { locks, rival, holdMs, hasWork }: Hold) {
     for (;;) {
       let isCounted = performance.now() >= dueMs;
       // An attempt can time out on a loaded machine. The next attempt replaces it.
-      await using lease = await rival.tryAcquire(call).catch((error) => {
+      await using lease = await competitor.tryAcquire(call).catch((error) => {
         if (!TIMEOUTS.includes(error.code)) throw error;
         isCounted = false;
         return undefined;

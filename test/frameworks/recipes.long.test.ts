@@ -8,12 +8,12 @@ const { cwd, run, serve } = useApplication(
   ["ioredis@5", "fastify@5", "node-cron@4", "bullmq@5", "next@16.5.3", "react@19", "react-dom@19"],
 );
 
-/** Runs a module that must exit by itself, and returns its lines. `rival` competes with the recipe's locks. */
+/** Runs a module that must exit by itself, and returns its lines. `competitor` competes with the recipe's locks. */
 async function linesOf(code: string) {
   const module = `import { connectLocks } from "holdfast";
-    const rival = await connectLocks();
+    const competitor = await connectLocks();
     ${code}
-    await rival.close();`;
+    await competitor.close();`;
   return (await run(["--input-type=module", "--eval", module])).trim().split("\n");
 }
 
@@ -23,7 +23,7 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
       const ship = async () => (await app.inject().post("/orders/1/ship")).statusCode;
       await app.locks.ping();
       console.log(await ship());
-      console.log(await rival.using("orders/1", ship));
+      console.log(await competitor.using("orders/1", ship));
       await app.close();
       console.log(await app.locks.acquire("a").catch((error) => error.code));`);
     expect(lines).toEqual(["200", "409", "PROVIDER_CLOSED"]);
@@ -43,7 +43,7 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
       import { Queue, QueueEvents } from "bullmq";
       const connection = { url: process.env.REDIS_URL };
       const queue = new Queue("sync", { connection });
-      const lease = await rival.acquire("accounts/7");
+      const lease = await competitor.acquire("accounts/7");
       const job = await queue.add("sync", { account: 7 });
       const events = new QueueEvents("sync", { connection, lastEventId: "0" });
       await once(events, "delayed");
@@ -58,8 +58,8 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
   test("a serverless function leaves no lock held, and stops waiting at its deadline", async () => {
     const lines = await linesOf(`import { handler } from "./handler.mjs";
       const invoke = (ms) => handler({ id: 2 }, { getRemainingTimeInMillis: () => ms });
-      console.log(await invoke(60_000), (await rival.inspect("orders/2")).held);
-      console.log(await rival.using("orders/2", () => invoke(1_500).catch((error) => error.code)));
+      console.log(await invoke(60_000), (await competitor.inspect("orders/2")).held);
+      console.log(await competitor.using("orders/2", () => invoke(1_500).catch((error) => error.code)));
       process.exit(); // The handler keeps its connection open for the next invocation.`);
     expect(lines).toEqual(["{ shipped: 2 } false", "ABORTED"]);
   });

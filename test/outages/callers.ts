@@ -8,7 +8,7 @@ import type { Incident, Route, Service } from "./failures.ts";
 import { type BusyThread, Holder } from "./holders.ts";
 import type { Lag } from "./lag.ts";
 
-const RIVAL_TTL_MS = 60_000;
+const COMPETITOR_TTL_MS = 60_000;
 /** Longer than any failure. */
 const PATIENT_MS = 180_000;
 /** On a silent server, the same for every TTL, so that the limit is too. */
@@ -32,7 +32,7 @@ export interface Scene {
   readonly limits: TimeLimits;
   readonly lag: Lag;
   /** Another process, which holds the locks that the waiters want. */
-  readonly rival: LockManager;
+  readonly competitor: LockManager;
   readonly thread: BusyThread;
   /** Resolves when a new process could acquire locks, with how long it could not. */
   readonly served: Promise<number>;
@@ -165,18 +165,20 @@ function twentyWaiters(cell: Cell): Promise<Steps> {
   return waiters(cell, ttlsMs, "before");
 }
 
-/** Each call waits for its own name, which the rival holds until the backend serves requests. */
+/** Each call waits for its own name, which the competitor holds until the backend serves requests. */
 async function waiters(
   cell: Cell,
   ttlsMs: readonly number[],
   start: "before" | "during",
 ): Promise<Steps> {
-  const { service, limits, lag, rival } = cell;
+  const { service, limits, lag, competitor } = cell;
   const locks = await locksOf(cell);
   const names = await Promise.all(ttlsMs.map(() => cell.incident.newName()));
   // A refusing server may still serve reads, so only a free lock makes a new waiter meet the refusal.
   const held = start === "during" && service !== "served" ? [] : names;
-  const leases = await Promise.all(held.map((name) => rival.acquire(name, RIVAL_OPTIONS)));
+  const leases = await Promise.all(
+    held.map((name) => competitor.acquire(name, COMPETITOR_OPTIONS)),
+  );
   const unavailableMs = { served: undefined, refused: PATIENT_MS, silent: UNAVAILABLE_MS }[service];
   let calls: Promise<LockError | undefined>[] = [];
 
@@ -217,7 +219,7 @@ async function waiters(
   };
 }
 
-const RIVAL_OPTIONS = { ttlMs: RIVAL_TTL_MS, unavailableMs: PATIENT_MS };
+const COMPETITOR_OPTIONS = { ttlMs: COMPETITOR_TTL_MS, unavailableMs: PATIENT_MS };
 
 async function checkConnectionRate({ route, plan, limits, lag }: Cell): Promise<void> {
   const providerRetriesMs = fixtureOf(plan.fixtureId).outages?.limits.providerRetriesMs ?? 0;
@@ -263,7 +265,7 @@ async function singleAttempt(cell: Cell): Promise<Steps> {
 
 async function owner(cell: Cell): Promise<Steps | undefined> {
   const { ttlMs, lag } = cell;
-  if (!cell.rival.capabilities.ownable) return undefined;
+  if (!cell.competitor.capabilities.ownable) return undefined;
   const lock = (await locksOf(cell)).owned(await cell.incident.newName(), "owner");
   async function useLock(): Promise<void> {
     const grant = await lock.acquire({ ttlMs });
@@ -283,7 +285,7 @@ async function owner(cell: Cell): Promise<Steps | undefined> {
 }
 
 async function release(cell: Cell): Promise<Steps> {
-  const { ttlMs, lag, limits, rival } = cell;
+  const { ttlMs, lag, limits, competitor } = cell;
   const locks = await locksOf(cell);
   const name = await cell.incident.newName();
   let lease: Awaited<ReturnType<LockManager["acquire"]>>;
@@ -292,7 +294,7 @@ async function release(cell: Cell): Promise<Steps> {
   async function checkFreed(): Promise<void> {
     if (!reconnects(cell) || !outlastsConnection(cell)) return;
     await cell.served;
-    const call = rival.using(name, () => {}, RIVAL_OPTIONS);
+    const call = competitor.using(name, () => {}, COMPETITOR_OPTIONS);
     await lag.within(limits.recoveryMs, "G-19 the release must free the lock", call);
   }
 

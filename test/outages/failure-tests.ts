@@ -65,8 +65,8 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
     context.onTestFinished(async () => await resource[Symbol.asyncDispose](), CLEANUP_MS_MAX);
   const incident = await failure.prepare({ fixture, profile, own });
   if (typeof incident === "string") return context.skip(incident);
-  const { rivalUrl: url } = incident;
-  const rival = await openClient({ fixtureId: fixture.id, url, isSupplied: false, index: 0 });
+  const { competitorUrl: url } = incident;
+  const competitor = await openClient({ fixtureId: fixture.id, url, isSupplied: false, index: 0 });
   const [lag, thread] = [new Lag(), new BusyThread()];
   const clients: AsyncDisposable[] = [];
   let serve: (outageMs: number) => void = () => {};
@@ -76,7 +76,7 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
     incident,
     limits: timeLimitsOf(fixture),
     lag,
-    rival: rival.locks,
+    competitor: competitor.locks,
     thread,
     served: new Promise((resolve) => (serve = resolve)),
     own: (client) => clients.push(client),
@@ -104,7 +104,9 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
     const broken = cases.flatMap(({ title, error }) => (error ? [`${title}: ${error}`] : []));
     if (broken.length > 0) context.expect.fail(`${summary}\n${broken.sort().join("\n")}`);
   } finally {
-    await Promise.all([rival, lag, thread, ...clients].map((one) => one[Symbol.asyncDispose]()));
+    await Promise.all(
+      [competitor, lag, thread, ...clients].map((one) => one[Symbol.asyncDispose]()),
+    );
   }
 }
 

@@ -17,7 +17,7 @@ export interface Route {
 /** A failure that is ready to begin. */
 export interface Incident {
   /** The URL of the process that competes with the callers. It avoids the proxies if it can. */
-  readonly rivalUrl: string;
+  readonly competitorUrl: string;
   /** Set if the failure only affects established connections. */
   readonly silencesConnections?: boolean;
   /** Set if callers can lose their connections, and have to connect to another member. */
@@ -102,7 +102,7 @@ async function onProxies(
   if (deployment.servers.length === 0) return NO_SERVER;
   const { balancers, newRoute } = routesTo(site, deployment, deployment.url);
   return {
-    rivalUrl: deployment.url,
+    competitorUrl: deployment.url,
     silencesConnections,
     newRoute,
     newName: anyName,
@@ -116,9 +116,9 @@ async function readOnly(site: Site): Promise<Incident | string> {
   site.own(deployment);
   const outage = await site.profile.prepare("read-only", deployment);
   if (typeof outage === "string") return outage;
-  const rivalUrl = outage.url ?? deployment.url;
-  const { newRoute } = routesTo(site, deployment, rivalUrl);
-  return { rivalUrl, newRoute, newName: anyName, begin: outage.begin, end: outage.end };
+  const competitorUrl = outage.url ?? deployment.url;
+  const { newRoute } = routesTo(site, deployment, competitorUrl);
+  return { competitorUrl, newRoute, newName: anyName, begin: outage.begin, end: outage.end };
 }
 
 /** Gives each provider its own proxies, unless the servers announce one address to all clients. */
@@ -152,7 +152,7 @@ function onMember(role: "leader" | "follower", fate: "frozen" | "restarted"): Fa
     if (members === undefined || member === undefined) return `the backend has no ${role}`;
     const { successor, stores } = members;
     return {
-      rivalUrl: deployment.url,
+      competitorUrl: deployment.url,
       movesConnections:
         role === "leader" ? successor !== undefined : members.isFollowerRelay === true,
       newRoute: async () => ({ url: deployment.url, connectionCounts: () => [] }),

@@ -23,7 +23,7 @@ describe.each([...BACKEND_NAMES, "bridge"])("on %s", (name) => {
         : backends.urlOf(name);
     const options = { cwd: adaptersFolder, ttlMs: TTL_MS };
     await using locks = await connectLocks(input, { ...options, blockedMsMax: 60_000 });
-    await using rival = await connectLocks(input, options);
+    await using competitor = await connectLocks(input, options);
     const { sharing = "none" } = locks.capabilities;
     const leases = [
       await locks.acquire("mutex"),
@@ -38,8 +38,8 @@ describe.each([...BACKEND_NAMES, "bridge"])("on %s", (name) => {
 
     for (const lease of leases) lease.assertValid();
     expect(capped.signal.reason).toMatchObject({ why: "max-hold" });
-    for (const lease of leases) expect(await rival.tryAcquire(lease.name)).toBeUndefined();
-    await rival.using("capped", () => undefined, { waitMs: 20_000 });
+    for (const lease of leases) expect(await competitor.tryAcquire(lease.name)).toBeUndefined();
+    await competitor.using("capped", () => undefined, { waitMs: 20_000 });
     for (const lease of leases) expect(await lease.release()).toBe("released");
   });
 });

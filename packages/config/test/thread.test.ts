@@ -167,7 +167,7 @@ describe("a worker that crashes", () => {
   test("G-02 loses session locks at once, and waiters continue on the replacement", async () => {
     const url = backends.urlOf("postgres");
     const locks = await open(url, { ...CRASHING, ttlMs: 30_000 });
-    const rival = await (await open(url)).acquire("awaited");
+    const competitor = await (await open(url)).acquire("awaited");
     const lease = await locks.acquire("session");
     const waiting = locks.acquire("awaited");
     await expect
@@ -176,7 +176,7 @@ describe("a worker that crashes", () => {
     crash();
     blockUntilLost(lease, 20_000);
     expect(lease.signal.reason).toMatchObject({ why: "the worker thread stopped" });
-    await rival.release();
+    await competitor.release();
     expect(await (await waiting).release()).toBe("released");
   });
 });

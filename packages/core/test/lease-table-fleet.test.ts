@@ -283,12 +283,12 @@ describe("a fleet of waiting processes", () => {
 
   test("G-07 a caller whose waits keep timing out gets into a queue that is always full", async () => {
     const fleet = new Fleet();
-    const rival = {
+    const competitor = {
       holdMs: 50,
       turnCount: Number.POSITIVE_INFINITY,
       options: { maxQueued: 1_000 },
     };
-    for (const id of ids(14)) fleet.start(id, rival);
+    for (const id of ids(14)) fleet.start(id, competitor);
     await fleet.advance(3_000);
     const locks = fleet.open();
     let timeoutCount = 0;
@@ -299,9 +299,9 @@ describe("a fleet of waiting processes", () => {
   });
 
   test.each([
-    { rivals: "processes that return at once", options: {} },
-    { rivals: "processes that always join the queue", options: { maxQueued: 1_000 } },
-  ])("G-07 no waiter starves beside $rivals", async ({ options }) => {
+    { competitors: "processes that return at once", options: {} },
+    { competitors: "processes that always join the queue", options: { maxQueued: 1_000 } },
+  ])("G-07 no waiter starves beside $competitors", async ({ options }) => {
     const fleet = new Fleet();
     const turnCount = Number.POSITIVE_INFINITY;
     for (const id of ids(12)) fleet.start(id, { holdMs: 50, turnCount, options });

@@ -34,8 +34,8 @@ describe("G-07 an overloaded process keeps its share of grants", () => {
     const clock = manualClock();
     const provider = memory({ clock });
     const locks = createLocks({ provider, localHandoffMax: 0 });
-    const compete = async (rival: Locks) => {
-      while (clock.monotonicMs() < 6_000) await rival.using("a", () => after(clock, 100));
+    const compete = async (competitor: Locks) => {
+      while (clock.monotonicMs() < 6_000) await competitor.using("a", () => after(clock, 100));
     };
     void compete(createLocks({ provider }));
     void compete(createLocks({ provider }));

@@ -18,7 +18,7 @@ test.each([
   const { clock, members, provider } = testQuorum(count);
   await heldAt(members, ...held);
   const answer = provider.tryAcquire(attempt("mine"));
-  // With the arbiter's vote, the attempt waits for its rival to release the other half.
+  // With the arbiter's vote, the attempt waits for its competitor to release the other half.
   await clock.advance(why === "held" ? 0 : 1_000);
   expect(await answer).toMatchObject({ granted: false, why });
   await clock.advance(0);

@@ -2,18 +2,18 @@ import { describe, expect, test } from "vitest";
 import { createLocks, type LockProvider, quorum } from "../src/index.ts";
 import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
 
-/** Acquires a lease with the votes of the first two members, while a rival with a larger token has the third. */
-async function splitWin(isRivalGone: boolean, fencing = true) {
+/** Acquires a lease with the votes of the first two members, while a competitor with a larger token has the third. */
+async function splitWin(isCompetitorGone: boolean, fencing = true) {
   const { clock, members } = testQuorum(3);
   const open = (): LockProvider => (fencing ? quorum(members) : quorum(members, { fencing }));
   const provider = open();
   await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
   const [first, third] = [at(members, 0), at(members, 2)];
-  const rival = attempt("rival", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
-  await granted(third.inner.tryAcquire(rival));
+  const competitor = attempt("competitor", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
+  await granted(third.inner.tryAcquire(competitor));
   const lease = await createLocks({ provider }).acquire("a");
-  const leave = () => third.inner.release(giveBack(rival));
-  if (isRivalGone) await leave();
+  const leave = () => third.inner.release(giveBack(competitor));
+  if (isCompetitorGone) await leave();
   /** Deletes the lock on the first member, and lets another client hold it there and on the third. */
   const succeed = async (): Promise<void> => {
     await first.breakLock("a", { incarnation: "any" });
@@ -40,7 +40,7 @@ describe("after a split vote", () => {
     },
   );
 
-  test("the repair is repeated until the rival has released its vote", async () => {
+  test("the repair is repeated until the competitor has released its vote", async () => {
     const { clock, members, lease, leave } = await splitWin(false);
     await clock.advance(200);
     await leave();
@@ -128,9 +128,9 @@ test("G-03 a late vote with a larger token counts after its repair", async () =>
   const { clock, members, provider } = testQuorum(3);
   await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
   const third = at(members, 2);
-  const rival = attempt("rival", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
-  await granted(third.inner.tryAcquire(rival));
-  await third.inner.release(giveBack(rival));
+  const competitor = attempt("competitor", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
+  await granted(third.inner.tryAcquire(competitor));
+  await third.inner.release(giveBack(competitor));
   third.behave("stopped");
   const lease = await createLocks({ provider }).acquire("a");
   third.resume();

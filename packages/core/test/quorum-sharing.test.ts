@@ -54,7 +54,7 @@ function alone(clock: ManualClock): FaultyMember["capabilities"] {
 }
 
 /** Records concurrent holders and their tokens. */
-class Witness {
+class ExclusionChecker {
   readonly counts = { readers: 0, writers: 0 };
   readonly #inside = new Set<AcquireRequest>();
   #latest = 0n;
@@ -83,16 +83,16 @@ test("G-01 G-04 for any message order, writers are exclusive and tokens exceed t
     const { clock, members } = sharingMembers();
     const next = (): number => stream.next().value;
     for (const member of members) scatter(member, clock, next);
-    const witness = new Witness();
+    const checker = new ExclusionChecker();
     const live = async (provider: LockProvider, client: number): Promise<void> => {
       for (let turn = 0; turn < TURN_COUNT; turn += 1) {
         const share = next() % 3 === 0 ? {} : READER;
         const asked = attempt(`${client}-${turn}`, share);
         const answer = await provider.tryAcquire(asked);
         if (!answer.granted) continue;
-        witness.enter(asked, answer.fencingToken);
+        checker.enter(asked, answer.fencingToken);
         await new Promise<void>((resolve) => void clock.setTimer(next(), resolve));
-        witness.leave(asked);
+        checker.leave(asked);
         await provider.release({ ...giveBack(asked), ...share });
       }
     };
@@ -108,8 +108,8 @@ test("G-01 G-04 for any message order, writers are exclusive and tokens exceed t
     // Let the background releases finish.
     await clock.advance(200);
     expect(await holders(members)).toEqual([]);
-    counts.readers += witness.counts.readers;
-    counts.writers += witness.counts.writers;
+    counts.readers += checker.counts.readers;
+    counts.writers += checker.counts.writers;
   });
   await fc.assert(property, { seed: 20261224, numRuns: 50 });
   expect(counts.readers).toBeGreaterThan(500);

@@ -149,7 +149,7 @@ test.concurrent(
     // Two other programs always have a request in the server's queue, and hold the lock for longer than a slice.
     let isOver = false;
     const key = lockKey("holdfast:", "overtaken");
-    const rivals = [await server.connect(), await server.connect()].map(async (client) => {
+    const competitors = [await server.connect(), await server.connect()].map(async (client) => {
       while (!isOver) await client.query(`SELECT pg_advisory_xact_lock(${key}), pg_sleep(1)`);
       await client.end();
     });
@@ -159,7 +159,7 @@ test.concurrent(
     isOver = true;
     expect(await holder.inspect("overtaken")).toMatchObject({ description: "parked" });
     expect(await holder.breakLock("overtaken", { incarnation: "any" })).toBe(true);
-    await Promise.all(rivals);
+    await Promise.all(competitors);
   },
   TIMEOUT_MS,
 );

@@ -22,7 +22,7 @@ test(
       ] as ZookeeperServer;
       const open = (server: ZookeeperServer) =>
         createLocks({ provider: zookeeper({ hosts: hostOf(server) }) });
-      await using rival = open(leader);
+      await using competitor = open(leader);
       const holders = Array.from({ length: HOLDER_COUNT }, () => open(follower));
       // Sessions of different ages are at different points of the heartbeat and ping cycles.
       for (const holder of holders) {
@@ -48,7 +48,7 @@ test(
           .filter((lease) => lease.validForMs > 0)
           .map(async (lease) => {
             const deadlineMs = performance.now() + lease.validForMs;
-            await using next = await rival.acquire(lease.name, { waitMs: 30_000 });
+            await using next = await competitor.acquire(lease.name, { waitMs: 30_000 });
             marginsMs.push(performance.now() - deadlineMs);
             expect(lease.validForMs, `two holders in partition ${round + 1}`).toBe(0);
             expect(next.fencingToken).toBeGreaterThan(lease.fencingToken);

@@ -247,11 +247,11 @@ function* grantable(state: State): Generator<string> {
   // A waiting set may hold one name while it waits for the other.
   const isLinked = waiting.some(({ names }) => names.length > 1);
   for (const name of new Set(waiting.flatMap(({ names }) => names))) {
-    const rivals = isLinked ? waiting : waitersOf(state, name);
-    if (!rivals.every(fits)) continue;
+    const competitors = isLinked ? waiting : waitersOf(state, name);
+    if (!competitors.every(fits)) continue;
     const last = state.holds.findLast(({ owner }) => owner.names.includes(name))?.owner;
     const rule = last?.request.method === "once" ? "scheduled job" : "progress";
-    yield `${rule}: ${name} should be available, but ${ids(rivals)} did not get it`;
+    yield `${rule}: ${name} should be available, but ${ids(competitors)} did not get it`;
   }
 }
 

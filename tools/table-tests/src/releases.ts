@@ -27,7 +27,7 @@ export function testReleases(subject: TableSubject): void {
     await distant.ping();
     proxy.delay("to-client", 100);
     let isDone = false;
-    const rivals = claims.map(async ({ name }) => {
+    const competitors = claims.map(async ({ name }) => {
       while (!isDone) await near.tryAcquire(request(name));
     });
     const releaseAll = () =>
@@ -37,7 +37,7 @@ export function testReleases(subject: TableSubject): void {
       expect(await releaseAll()).toEqual(["absent", "absent"]);
     } finally {
       isDone = true;
-      await Promise.all(rivals);
+      await Promise.all(competitors);
     }
   });
 }

@@ -162,11 +162,11 @@ test.runIf(etcdSource === "local")("a learner starts although its peer port is t
   await using cluster = await startEtcdCluster(1);
   const first = cluster.members[0] as EtcdServer;
   const ask = first.ask.bind(first);
-  const rival = createServer((socket) => socket.destroy());
-  onTestFinished(() => void rival.close());
+  const competitor = createServer((socket) => socket.destroy());
+  onTestFinished(() => void competitor.close());
   vi.spyOn(first, "ask").mockImplementationOnce(async (path, body) => {
     const { port } = new URL(Object(body).peerURLs[0]);
-    await once(rival.listen(Number(port), "127.0.0.1"), "listening");
+    await once(competitor.listen(Number(port), "127.0.0.1"), "listening");
     return await ask(path, body);
   });
   await using _learner = await startEtcdLearner(cluster);

@@ -226,12 +226,12 @@ export class LockSessions {
 
   /**
    * Ends the timed-out sessions without holders, so that their requests fail and the server can free what they have
-   * acquired. A session is ended only if `witness` has responded to a later statement. On a server that is only slow,
+   * acquired. A session is ended only if `healthy` has responded to a later statement. On a server that is only slow,
    * the late response usually arrives first.
    */
-  #endSilent(witness: Session): void {
+  #endSilent(healthy: Session): void {
     for (const { session, isUnresponsive } of this.#retired.keys()) {
-      const isSilent = isUnresponsive && session.isBusy && session.sentAtMs < witness.provenAtMs;
+      const isSilent = isUnresponsive && session.isBusy && session.sentAtMs < healthy.provenAtMs;
       if (isSilent && !this.#host.hasHolders(session)) {
         session.destroy("the server did not respond on this connection");
       }

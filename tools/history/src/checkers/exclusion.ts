@@ -22,8 +22,8 @@ export function checkExclusion(history: readonly HistoryEvent[]): readonly Viola
     const { name } = belief.hold;
     const others = (present.get(name) ?? []).filter(({ endNs }) => belief.startNs < endNs);
     present.set(name, [...others, belief]);
-    const rivals = others.filter(({ hold }) => excludeEachOther(hold, belief.hold));
-    const [first, ...more] = rivals;
+    const competitors = others.filter(({ hold }) => excludeEachOther(hold, belief.hold));
+    const [first, ...more] = competitors;
     if (first === undefined) return overCapacity(belief, others);
     return [overlap(more.reduce(longer, first), belief)];
   });

@@ -193,31 +193,31 @@ test("G-01 requests in the same clock step write different files, and do not pus
   expect(second.endsAtMs).toBe(first.endsAtMs);
 });
 
-/** An owned lock, and the record of a rival that has not committed yet. */
-function besideUncommittedRival() {
+/** An owned lock, and the record of a competitor that has not committed yet. */
+function besideUncommittedCompetitor() {
   const [clock, folder] = [manualClock(), temporaryFolder()];
   const store = new RecordStore(folder, "cart", clock);
   acquireOwned(store, OTHER, isFree);
-  const rival = store.lastFile;
-  writeFileSync(rival, readFileSync(rival, "utf8").replace("confirmed\n", ""));
+  const competitor = store.lastFile;
+  writeFileSync(competitor, readFileSync(competitor, "utf8").replace("confirmed\n", ""));
   return {
     clock,
-    rival,
+    competitor,
     lock: createLocks({ provider: file({ folder, clock }) }).owned("cart", "a"),
   };
 }
 
-test("an owner is not refused because of a record that its rival rolls back", async () => {
-  const { clock, rival, lock } = besideUncommittedRival();
+test("an owner is not refused because of a record that its competitor rolls back", async () => {
+  const { clock, competitor, lock } = besideUncommittedCompetitor();
   const attempt = lock.tryAcquire();
   await clock.advance(100);
-  rmSync(rival);
+  rmSync(competitor);
   await clock.advance(100);
   expect(await attempt).toBeDefined();
 });
 
-test("G-01 an owner is refused within a second if its rival never confirms a record", async () => {
-  const { clock, lock } = besideUncommittedRival();
+test("G-01 an owner is refused within a second if its competitor never confirms a record", async () => {
+  const { clock, lock } = besideUncommittedCompetitor();
   const attempt = lock.tryAcquire();
   await clock.advance(1_100);
   expect(await attempt).toBeUndefined();

@@ -325,7 +325,7 @@ export class AcquireRound {
     this.#resolve(grant);
   }
 
-  /** Repairs a member whose response shows a rival's vote: a refusal, or a grant with a larger token. */
+  /** Repairs a member whose response shows a competitor's vote: a refusal, or a grant with a larger token. */
   #repairIfOutvoted({ seat }: Ballot, token: bigint | undefined): void {
     const holding = this.#holding;
     if (this.#request.share || (seat.isGranted && !isSuperseded(holding, seat, token))) return;

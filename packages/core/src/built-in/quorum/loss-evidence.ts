@@ -3,21 +3,21 @@ import type { Random } from "../../support/random.ts";
 import { newSeats, type QuorumHolding, requestVote, type Seat } from "./quorum-holding.ts";
 
 /**
- * Whether it counts toward a loss that this member lacks the lock. A member that never held it counts only once a rival
- * is known, whose majority it could complete. The votes for an adopted lease are unknown, so every member counts.
+ * Whether it counts toward a loss that this member lacks the lock. A member that never held it counts only once another
+ * holder is known, whose majority it could complete. The votes for an adopted lease are unknown, so every member counts.
  */
-export function isWitness({ isWon, hasRival }: QuorumHolding, seat: Seat): boolean {
+export function countsTowardLoss({ isWon, hasOtherHolder }: QuorumHolding, seat: Seat): boolean {
   const hasHeld = seat.wasGranted === true || (seat.isGranted && !seat.isUnproven);
-  return !isWon || hasRival === true || hasHeld;
+  return !isWon || hasOtherHolder === true || hasHeld;
 }
 
 /**
- * Sets `hasRival` if one of these members has voted for another holder since it lost the lock. A member refuses to
+ * Sets `hasOtherHolder` if one of these members has voted for another holder since it lost the lock. A member refuses to
  * restore a token in exactly that case, whereas a restarted member abstains. Without a token to check, only an abstention
- * rules out a rival. The request has its own holder ID and is released at once, so it cannot revive the lease. Never
+ * rules out another holder. The request has its own holder ID and is released at once, so it cannot revive the lease. Never
  * rejects.
  */
-export async function lookForRival(
+export async function checkForOtherHolder(
   holding: QuorumHolding,
   lacking: readonly Seat[],
   { request, random }: { readonly request: Claim; readonly random: Random },
@@ -35,13 +35,13 @@ export async function lookForRival(
     const answer = await requestVote(seat, (member.joined ?? member).provider, vote).catch(
       () => {},
     );
-    if (answer?.granted ? !hasToken : answer?.why === "held") holding.hasRival = true;
-    // The next check must not mistake this request for a rival.
+    if (answer?.granted ? !hasToken : answer?.why === "held") holding.hasOtherHolder = true;
+    // The next check must not mistake this request for another holder's.
     void Promise.resolve(member.leave(seat, claim, false)).then(() => {
       lost.isRepairing = false;
     });
   };
   await Promise.all(
-    lacking.filter((seat) => isWitness(holding, seat) && !seat.isRepairing).map(check),
+    lacking.filter((seat) => countsTowardLoss(holding, seat) && !seat.isRepairing).map(check),
   );
 }

@@ -107,7 +107,7 @@ export interface QuorumHolding {
   /** The state of the latest renewal. Once there is one, renewals repair the members. */
   renewal?: "sent" | RenewOutcome["status"];
   /** True if a member that lost the lock may have voted for another holder since. */
-  hasRival?: boolean;
+  hasOtherHolder?: boolean;
   /** The release in progress, shared by concurrent callers. */
   release: Promise<ReleaseOutcome> | undefined;
 }

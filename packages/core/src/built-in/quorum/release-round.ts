@@ -1,6 +1,6 @@
 import type { ReleaseOutcome, ReleaseRequest } from "../../provider/provider.ts";
 import type { Random } from "../../support/random.ts";
-import { isWitness, lookForRival } from "./loss-evidence.ts";
+import { checkForOtherHolder, countsTowardLoss } from "./loss-evidence.ts";
 import type { QuorumHolding, Seat } from "./quorum-holding.ts";
 
 /**
@@ -39,23 +39,23 @@ export function releaseEverywhere(
     const checkLacking = async (): Promise<void> => {
       const unchecked = lacking.slice(checkedCount);
       checkedCount = lacking.length;
-      await lookForRival(holding, unchecked, { request, random });
-      if (holding.hasRival) resolve("absent");
+      await checkForOtherHolder(holding, unchecked, { request, random });
+      if (holding.hasOtherHolder) resolve("absent");
     };
     const afterChecks = async (): Promise<ReleaseOutcome> => {
       if (lacking.length <= toleratedCount) return "unknown";
       await Promise.all(checks);
-      if (holding.hasRival) return "absent";
+      if (holding.hasOtherHolder) return "absent";
       return released + lacking.length === seats.length ? "released" : "unknown";
     };
     const count = (seat: Seat, response: ReleaseOutcome): void => {
       // An unproven vote does not show that the lock was held throughout.
-      const isVoid = response === "released" && seat.isUnproven && !request.inDoubt;
-      const outcome = isVoid ? "absent" : response;
+      const isUnproven = response === "released" && seat.isUnproven && !request.inDoubt;
+      const outcome = isUnproven ? "absent" : response;
       pending -= 1;
       if (outcome === "released") released += 1;
       if (outcome === "absent") lacking.push(seat);
-      if (outcome === "absent" && (request.inDoubt || isWitness(holding, seat))) lost += 1;
+      if (outcome === "absent" && (request.inDoubt || countsTowardLoss(holding, seat))) lost += 1;
       decide();
     };
     for (const seat of seats) {

@@ -4,7 +4,7 @@ import type { RenewOutcome, RenewRequest } from "../../provider/provider.ts";
 import { renewAt } from "../../provider/renew-together.ts";
 import type { Timer } from "../../time/clock.ts";
 import { startPatientTimer } from "../../time/patient-timer.ts";
-import { isWitness, lookForRival } from "./loss-evidence.ts";
+import { checkForOtherHolder, countsTowardLoss } from "./loss-evidence.ts";
 import {
   claimOf,
   isSuperseded,
@@ -106,9 +106,9 @@ export class RenewalRound {
     const { lease } = tally;
     if (tally.isRenewed) for (const seat of tally.takeMissing()) void repair(lease, seat, majority);
     else if (tally.mayBeLost) {
-      // Core retries the renewal, which then counts every member if there is a rival.
+      // Core retries the renewal, which then counts every member if there was another holder.
       const options = { request: lease.request, random: settings.random };
-      void lookForRival(lease.holding, tally.takeMissing(), options);
+      void checkForOtherHolder(lease.holding, tally.takeMissing(), options);
     }
   }
 
@@ -206,7 +206,7 @@ class Tally {
     this.#objections.set(seat.member.index, why);
     this.#missing.push(seat);
     this.#lackingCount += 1;
-    if (!isWitness(this.lease.holding, seat)) return;
+    if (!countsTowardLoss(this.lease.holding, seat)) return;
     this.#lostCount += 1;
     this.#lostWhy = why;
   }

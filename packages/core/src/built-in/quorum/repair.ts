@@ -3,7 +3,7 @@ import type { Clock } from "../../time/clock.ts";
 import { isSuperseded, requestVote, type Seat, wouldShorten } from "./quorum-holding.ts";
 import type { Renewable } from "./renewal-round.ts";
 
-/** The delays before the repairs that follow a split vote. The rival needs a round trip or two to release its votes. */
+/** The delays before the repairs that follow a split vote. The competitor needs a round trip or two to release its votes. */
 const EARLY_DELAYS_MS: readonly number[] = [50, 100, 200, 400];
 
 /**

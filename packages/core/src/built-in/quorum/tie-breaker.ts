@@ -9,9 +9,9 @@ import type { RoundHost } from "./round-context.ts";
 /** The polling interval doubles from the minimum to the maximum. */
 const POLL_MS_MIN = 2;
 const POLL_MS_MAX = 50;
-/** A rival may wait one member timeout for a hung member before it releases its votes. */
+/** A competitor may wait one member timeout for a hung member before it releases its votes. */
 const MEMBER_TIMEOUT_COUNT = 2;
-/** All readers count as this single rival, because members may disagree on which reader came first. */
+/** All readers count as this single competitor, because members may disagree on which reader came first. */
 const READERS = Symbol("readers");
 
 /** The acquire round in which a tie is broken. */
@@ -29,7 +29,7 @@ interface TiedRound {
  * All clients rank the members of a lock name in the same order. The highest-ranked member that
  * votes is the arbiter. An attempt that the arbiter refused ends at once and releases its votes.
  * The attempt that the arbiter granted keeps its votes and collects the released votes, unless it
- * finds that a rival already has a majority.
+ * finds that a competitor already has a majority.
  *
  * The round never releases and reacquires a vote, because a delayed release could remove the
  * second grant. Mutual exclusion does not depend on this class: a win still needs a majority.
@@ -39,7 +39,7 @@ export class TieBreaker {
   readonly #round: TiedRound;
   readonly #ranked: readonly Ballot[];
   /** The holder last seen on each member that refused. */
-  readonly #rivals = new Map<Ballot, string | typeof READERS>();
+  readonly #competitors = new Map<Ballot, string | typeof READERS>();
   readonly #inspecting = new Set<Ballot>();
   #deadline: Timer | undefined;
   #nextPoll: Timer | undefined;
@@ -89,20 +89,21 @@ export class TieBreaker {
     }
   }
 
-  /** Records the rival that holds this member's vote, or requests the vote again. */
+  /** Records the competitor that holds this member's vote, or requests the vote again. */
   async #check(ballot: Ballot): Promise<void> {
     this.#inspecting.add(ballot);
     const state = await this.#inspect(ballot);
     this.#inspecting.delete(ballot);
     if (this.#isStopped) return;
-    // A grant that arrived after the member timeout belongs to this attempt, not to a rival.
-    const rival = state?.held && !ballot.seat.isGranted ? this.#rivalIn(state) : undefined;
-    if (rival === undefined) {
-      this.#rivals.delete(ballot);
+    // A grant that arrived after the member timeout belongs to this attempt, not to a competitor.
+    const competitor =
+      state?.held && !ballot.seat.isGranted ? this.#competitorIn(state) : undefined;
+    if (competitor === undefined) {
+      this.#competitors.delete(ballot);
       if (this.#arbiter?.state === "granted") this.#round.retry(ballot);
     } else {
-      this.#rivals.set(ballot, rival);
-      if (this.#rivalVoteCountMax >= this.#host.majority) this.#round.refuse("held");
+      this.#competitors.set(ballot, competitor);
+      if (this.#competitorVoteCountMax >= this.#host.majority) this.#round.refuse("held");
     }
   }
 
@@ -120,19 +121,24 @@ export class TieBreaker {
     }
   }
 
-  #rivalIn({ units, incarnation }: LockState): string | typeof READERS | undefined {
+  #competitorIn({ units, incarnation }: LockState): string | typeof READERS | undefined {
     if (!units) return incarnation;
     return this.#round.claim.share ? undefined : READERS;
   }
 
-  get #rivalVoteCountMax(): number {
-    const rivals = [...this.#rivals.values()];
-    return Math.max(0, ...rivals.map((rival) => rivals.filter((other) => other === rival).length));
+  get #competitorVoteCountMax(): number {
+    const competitors = [...this.#competitors.values()];
+    return Math.max(
+      0,
+      ...competitors.map(
+        (competitor) => competitors.filter((other) => other === competitor).length,
+      ),
+    );
   }
 
-  /** True if no rival has a majority, even with every vote whose holder is unknown. */
+  /** True if no competitor has a majority, even with every vote whose holder is unknown. */
   get #isCertainlySplit(): boolean {
-    const knownCount = inStates(this.#ranked, "granted").length + this.#rivals.size;
-    return this.#rivalVoteCountMax + this.#ranked.length - knownCount < this.#host.majority;
+    const knownCount = inStates(this.#ranked, "granted").length + this.#competitors.size;
+    return this.#competitorVoteCountMax + this.#ranked.length - knownCount < this.#host.majority;
   }
 }

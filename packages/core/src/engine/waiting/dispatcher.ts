@@ -11,8 +11,12 @@ import { NameStatus } from "./name-status.ts";
 import { Overtaking } from "./overtaking.ts";
 import { refusalError } from "./refusal-error.ts";
 import { isTransient } from "./repeats.ts";
+import {
+  type InferredResult,
+  ResultInference,
+  type ResultInferenceOwner,
+} from "./result-inference.ts";
 import { Streak } from "./streak.ts";
-import { type Verdict, Verdicts, type VerdictsOwner } from "./verdict.ts";
 import { outageError, type Rejection, rejectionError } from "./wait-errors.ts";
 import { WaitLine, type WaitLineOwner } from "./wait-line.ts";
 import type { Waiter } from "./waiter.ts";
@@ -51,7 +55,7 @@ export interface DispatcherOwner {
  * the other waiters keep their position in the backend's queue if a waiter times out. {@link Overtaking} handles the
  * grants that the first waiter cannot use.
  */
-export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, VerdictsOwner {
+export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, ResultInferenceOwner {
   readonly line: WaitLine = new WaitLine(this);
   readonly status: NameStatus;
   readonly #owner: DispatcherOwner;
@@ -61,7 +65,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, VerdictsOwne
   #overtaking: Overtaking | undefined;
   /** Defined if the backend has a queue that a single attempt can overtake. */
   readonly #streak: Streak | undefined;
-  #verdicts: Verdicts | undefined;
+  #inference: ResultInference | undefined;
   #isDispatching = false;
   #isPaused = false;
   #onStopped: (() => void) | undefined;
@@ -141,15 +145,15 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, VerdictsOwne
     }
     this.#isDispatching = false;
     if (this.#overtaking !== undefined) this.#updateOvertaking(this.#overtaking);
-    this.#verdicts?.update();
+    this.#inference?.update();
     if (!this.isBusy) this.#owner.onDispatcherIdle(this);
     else if (this.isStalled) this.#owner.onDispatcherStalled(this);
   }
 
-  /** See {@link Verdicts.forAttempt}. */
-  verdict(): Promise<Verdict> | undefined {
-    this.#verdicts ??= new Verdicts(this);
-    return this.#verdicts.forAttempt();
+  /** See {@link ResultInference.forAttempt}. */
+  inferResult(): Promise<InferredResult> | undefined {
+    this.#inference ??= new ResultInference(this);
+    return this.#inference.forAttempt();
   }
 
   /** Whether the attempt in flight grants the lock to the only waiter. Undefined if that waiter is in any other state. */
@@ -205,13 +209,13 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, VerdictsOwne
     const [oldest] = this.#loops;
     if (oldest?.awaitsTurn) this.status.onQueued();
     else this.status.onDequeued();
-    if (oldest?.awaitsTurn) this.#verdicts?.decide("held");
+    if (oldest?.awaitsTurn) this.#inference?.decide("held");
     // A pause for other processes follows a response, and has no request that could be unanswered.
     if (oldest?.isInFlight === false) this.status.onQueueConfirmed();
   }
 
   confirmQueue(): void {
-    if (!this.status.isQueuedBlindly) return;
+    if (!this.status.isQueueUnconfirmed) return;
     void this.acquirer.isResponding().then((isUp) => isUp && this.status.onQueueConfirmed());
   }
 
@@ -232,7 +236,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, VerdictsOwne
     status.onGranted();
     const head = this.line.first();
     if (head === undefined || error !== undefined) return false;
-    this.#verdicts?.decide("held");
+    this.#inference?.decide("held");
     // The backend may have dropped a lock whose holder in this process has not been notified yet.
     if (this.status.isHeldLocally(holding.share)) return false;
     const waiter = head.accepts(holding) ? head : this.#overtaking?.recipientOf(holding, head);
@@ -256,7 +260,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, VerdictsOwne
       return;
     }
     this.status.onRefused(refusal);
-    this.#verdicts?.decide("held");
+    this.#inference?.decide("held");
     if (head !== undefined) this.line.deny(head);
   }
 
@@ -268,12 +272,12 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, VerdictsOwne
     if (!isTransient(error)) {
       if (!isOldestQueued) status.onDropped();
       this.#reject({ error, share });
-      this.#verdicts?.decide("void");
+      this.#inference?.decide("retry");
       return;
     }
     const head = line.first();
     // The first fault of a wait may come from a dead connection. A single attempt has been repeated already.
-    if (status.state === "failing" || head?.kind !== "wait") this.#verdicts?.decide(error);
+    if (status.state === "failing" || head?.kind !== "wait") this.#inference?.decide(error);
     if (head !== undefined && head.kind !== "wait") line.reject(head, error);
     if (isOldestQueued) return;
     status.onFailed();

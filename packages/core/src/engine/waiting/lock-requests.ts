@@ -19,8 +19,8 @@ import type { NameQueue } from "./name-queue.ts";
 import type { NameQueues } from "./name-queues.ts";
 import { onAbort } from "./on-abort.ts";
 import { outerLease, reenter } from "./reentrancy.ts";
+import type { InferredResult } from "./result-inference.ts";
 import { warnOfSelfWait } from "./self-wait.ts";
-import type { Verdict } from "./verdict.ts";
 import { copyOf } from "./wait-errors.ts";
 import type { WaiterKind } from "./waiter.ts";
 
@@ -133,17 +133,17 @@ export class LockRequests {
   ): Promise<ManagedLease | undefined> {
     const { name } = queue;
     const { signal, share } = settings;
-    const pending = call.kind === "timed-try" ? undefined : queue.verdict(share);
+    const pending = call.kind === "timed-try" ? undefined : queue.inferResult(share);
     if (pending === undefined) return this.#refuseLocally(name, call.kind);
-    // An abort voids the verdict, and the attempt then fails as it would have at its start.
-    const decided = new Promise<Verdict>((resolve) => {
-      const unsubscribe = signal && onAbort(signal, () => resolve("void"));
+    // After an abort, the attempt starts again and fails as it would have at its start.
+    const decided = new Promise<InferredResult>((resolve) => {
+      const unsubscribe = signal && onAbort(signal, () => resolve("retry"));
       void pending.then(resolve).finally(unsubscribe);
     });
-    return decided.then((verdict) => {
-      if (verdict === "held") return this.#refuseLocally(name, call.kind);
-      if (verdict === "void") return this.#enter(name, settings, call);
-      return rejectedForCaller(copyOf(verdict, { outcome: "not-applied" }));
+    return decided.then((result) => {
+      if (result === "held") return this.#refuseLocally(name, call.kind);
+      if (result === "retry") return this.#enter(name, settings, call);
+      return rejectedForCaller(copyOf(result, { outcome: "not-applied" }));
     });
   }
 

@@ -7,8 +7,8 @@ import type { Holding } from "../lease/holding.ts";
 import type { AcquireSettings } from "../options/settings.ts";
 import { fitsBeside, isReadLock, unitsOf } from "../options/share-options.ts";
 import { Dispatcher, type DispatcherOwner, type WaitServices } from "./dispatcher.ts";
+import type { InferredResult } from "./result-inference.ts";
 import { recordHolders, warnOfLongWait } from "./self-wait.ts";
-import type { Verdict } from "./verdict.ts";
 import type { Waiter, WaiterKind } from "./waiter.ts";
 
 /** The services that the queues of one `Locks` share. */
@@ -64,10 +64,10 @@ export class NameQueue implements HeldLocksOwner, DispatcherOwner {
   }
 
   /** Call it if {@link wouldWait}. Defined if only requests without a response are in the way, and no known holder. */
-  verdict(share: Share | undefined): Promise<Verdict> | undefined {
+  inferResult(share: Share | undefined): Promise<InferredResult> | undefined {
     if (!fitsBeside(share, this.held.unitsInUse)) return undefined;
     const [attempt] = this.#attempts ?? [];
-    return (this.#waiting.line.size > 0 ? this.#waiting : attempt)?.verdict();
+    return (this.#waiting.line.size > 0 ? this.#waiting : attempt)?.inferResult();
   }
 
   /** Adds a pending acquire, and sends a request for it if it could be granted. */

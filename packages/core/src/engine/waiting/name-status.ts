@@ -97,7 +97,7 @@ export class NameStatus {
   }
 
   /** True if a request joined the backend's queue without evidence of a holder, and nothing has been heard since. */
-  get isQueuedBlindly(): boolean {
+  get isQueueUnconfirmed(): boolean {
     return this.#state === "queued" && !this.#isQueueConfirmed;
   }
 
@@ -107,7 +107,7 @@ export class NameStatus {
 
   /** The backend responds, so only a holder or its other waiters can be delaying the oldest request. */
   onQueueConfirmed(): void {
-    if (!this.isQueuedBlindly) return;
+    if (!this.isQueueUnconfirmed) return;
     this.#isQueueConfirmed = true;
     this.#observeHolder();
   }

@@ -4,12 +4,12 @@ import type { WaitLine } from "./wait-line.ts";
 
 /**
  * - `held`: the backend has responded, so the lock has another holder or goes to a caller that came first.
- * - `void`: the requests have ended without showing either, so the attempt starts again.
+ * - `retry`: the requests have ended without showing either, so the attempt starts again.
  * - An error: the backend is failing.
  */
-export type Verdict = "held" | "void" | LockError;
+export type InferredResult = "held" | "retry" | LockError;
 
-export interface VerdictsOwner {
+export interface ResultInferenceOwner {
   readonly line: WaitLine;
   readonly status: NameStatus;
   readonly hasRequestInFlight: boolean;
@@ -21,38 +21,38 @@ export interface VerdictsOwner {
  * What the requests of one dispatcher show to the single attempts that arrive behind them. Such an attempt sends no request
  * of its own, but must not report a held lock while the backend has not responded (G-20).
  */
-export class Verdicts {
-  readonly #owner: VerdictsOwner;
-  #pending: Promise<Verdict> | undefined;
-  #settle: ((verdict: Verdict) => void) | undefined;
+export class ResultInference {
+  readonly #owner: ResultInferenceOwner;
+  #pending: Promise<InferredResult> | undefined;
+  #settle: ((result: InferredResult) => void) | undefined;
 
-  constructor(owner: VerdictsOwner) {
+  constructor(owner: ResultInferenceOwner) {
     this.#owner = owner;
   }
 
   /** Undefined unless the waiters depend on a backend that has not responded to their last request. */
-  forAttempt(): Promise<Verdict> | undefined {
+  forAttempt(): Promise<InferredResult> | undefined {
     const { line, status, hasRequestInFlight } = this.#owner;
     const next = this.#next();
     const isRetrying = line.head?.kind === "wait" && status.state === "failing";
     if (!isRetrying || !hasRequestInFlight) return next;
     // The retry in flight may fail because of an outage that has ended since it was sent (G-18).
-    return next?.then((first) => (typeof first === "string" ? first : (this.#next() ?? "void")));
+    return next?.then((first) => (typeof first === "string" ? first : (this.#next() ?? "retry")));
   }
 
-  decide(verdict: Verdict): void {
-    this.#settle?.(verdict);
+  decide(result: InferredResult): void {
+    this.#settle?.(result);
     this.#settle = undefined;
     this.#pending = undefined;
   }
 
-  /** Settles a pending verdict that no longer depends on a response. */
+  /** Settles a pending result that no longer depends on a response. */
   update(): void {
     if (this.#pending === undefined || this.#isUndecided) return;
-    this.decide(this.#owner.line.size > 0 ? "held" : "void");
+    this.decide(this.#owner.line.size > 0 ? "held" : "retry");
   }
 
-  #next(): Promise<Verdict> | undefined {
+  #next(): Promise<InferredResult> | undefined {
     if (!this.#isUndecided) return undefined;
     this.#pending ??= new Promise((resolve) => {
       this.#settle = resolve;
