@@ -1,59 +1,182 @@
-import { exec } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { exec, spawn } from "node:child_process";
+import { once } from "node:events";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { connectLocks } from "../packages/config/dist/index.js";
 import { rootFolder } from "../scripts/workspace.mjs";
-import { type RedisServer, startRedis } from "../tools/test-servers/dist/index.js";
+import { freePort, startPostgres, startRedis } from "../tools/test-servers/dist/index.js";
 
-/** Follows the manual's path in one new project, which has only what page 1 installs: `holdfast` and ioredis. */
-const read = (page: string) => readFileSync(path.join(rootFolder, "docs", page), "utf8");
-const steps = [...read("README.md").matchAll(/^\d+\. \[[^\]]+\]\(([^)]+)\)/gm)];
-const [, ...pagesAfterInstallation] = steps.map(([, page = ""]) => page);
+/** Runs the guide and the introductory pages in a new project, which has only these packages beside `holdfast`. */
+const PACKAGES = {
+  ioredis: "packages/redis",
+  pg: "packages/postgres",
+  "@types/node": ".",
+};
+const GUIDE = "getting-started/guide.md";
+const PAGES = [
+  "lock-types/mutex.md",
+  "backends/redis.md",
+  "getting-started/environments.md",
+  "concepts/lost-locks.md",
+  "concepts/fencing-tokens.md",
+  "guides/graceful-shutdown.md",
+];
 const BLOCK = /^```(?<info>.*)\n(?<text>[\s\S]*?)^```$/gm;
+const POLL = { timeout: 15_000 };
 
 const project = mkdtempSync(path.join(tmpdir(), "holdfast-my-app-"));
-let server: RedisServer;
 
-beforeAll(async () => {
-  server = await startRedis();
+beforeAll(() => {
   const modules = path.join(project, "node_modules");
   for (const part of ["package.json", "dist"]) {
     cpSync(path.join(rootFolder, part), path.join(modules, "holdfast", part), { recursive: true });
   }
-  const driver = path.join(rootFolder, "packages/redis/node_modules/ioredis");
-  symlinkSync(driver, path.join(modules, "ioredis"), "junction");
+  mkdirSync(path.join(modules, "@types"));
+  for (const [name, home] of Object.entries(PACKAGES)) {
+    const source = path.join(rootFolder, home, "node_modules", name);
+    symlinkSync(source, path.join(modules, name), "junction");
+  }
 });
 
-afterAll(async () => {
-  rmSync(project, { recursive: true });
-  await server?.stop();
-});
+afterAll(() => rmSync(project, { recursive: true }));
+
+function blocksOf(page: string): { info: string; text: string }[] {
+  const markdown = readFileSync(path.join(rootFolder, "docs", page), "utf8");
+  return [...markdown.matchAll(BLOCK)].map(([, info = "", text = ""]) => ({ info, text }));
+}
+
+/** Saves an `app` block under the name in its first line. */
+function save(text: string): void {
+  writeFileSync(path.join(project, text.slice("// ".length, text.indexOf("\n"))), text);
+}
 
 async function run(command: string, variables = {}): Promise<string> {
   const env = { PATH: process.env["PATH"], ...variables };
-  const { stdout, stderr } = await promisify(exec)(command, { cwd: project, env });
+  const { stdout, stderr } = await promisify(exec)(command, { cwd: project, env }).catch((error) =>
+    expect.fail(`${error.message}${error.stdout}`),
+  );
   expect(stderr, command).toBe("");
   return stdout;
 }
 
-test("the path has ten pages", () => expect(steps).toHaveLength(10));
+async function runLines(script: string): Promise<void> {
+  for (const command of script.trim().split("\n")) expect(await run(command)).not.toBe("");
+}
 
-test.each(pagesAfterInstallation)("the examples of %s run after those before it", async (page) => {
-  let output = "";
-  for (const { groups } of read(page).matchAll(BLOCK)) {
-    const info = groups?.["info"];
-    const text = groups?.["text"]?.replaceAll("redis://localhost:6379", server.url) ?? "";
-    if (info === "js app") {
-      writeFileSync(path.join(project, text.slice("// ".length, text.indexOf("\n"))), text);
-    } else if (info === "js") {
-      writeFileSync(path.join(project, "first.mjs"), text);
-      output = await run("node first.mjs", { HOLDFAST_URL: "memory:" });
-    } else if (info === "sh") {
-      const commands = text.replace("npm install ioredis\n", "").trim().split("\n");
-      for (const command of commands) expect(await run(command)).not.toBe("");
-    } else if (info === "text") expect(output).toBe(text);
-    else expect(info, "Node.js cannot run this block").toBe("sql");
+/** Starts the guide's compiled server. `ship` resolves with the status and the body of a response. */
+async function startService(url: string) {
+  const port = await freePort();
+  const env = { HOLDFAST_URL: url, PORT: String(port) };
+  const child = spawn(process.execPath, ["server.mjs"], { cwd: project, env });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  const exited = once(child, "close");
+  const failure = child.stderr.toArray().then((chunks) => chunks.join(""));
+  expect(String(await Promise.race([once(child.stdout, "data"), failure]))).toBe("listening\n");
+  async function ship(): Promise<string> {
+    const headers = { connection: "close" };
+    const response = await fetch(`http://127.0.0.1:${port}/42`, { headers });
+    return `${response.status} ${await response.text()}`;
   }
+  return { child, exited, ship };
+}
+
+function tokenIn(response: string): bigint {
+  expect(response).toMatch(/^200 shipped with token \d+\n$/);
+  return BigInt(response.slice("200 shipped with token ".length));
+}
+
+describe("the guide", () => {
+  const block = (info: string) => blocksOf(GUIDE).find((one) => one.info === info)?.text ?? "";
+
+  beforeAll(async () => {
+    save(block("ts app"));
+    const tsc = path.join(rootFolder, "node_modules/typescript/bin/tsc");
+    await run(`node "${tsc}" --strict --module nodenext --types node --skipLibCheck server.mts`);
+  });
+
+  test.each([
+    { scheme: "redis:", start: () => startRedis() },
+    { scheme: "postgres+table:", start: () => startPostgres() },
+  ])(
+    "two servers on $scheme take turns, finish their work at SIGTERM and report an outage",
+    async ({ scheme, start }) => {
+      const backend = await start();
+      onTestFinished(() => backend.stop());
+      const url = backend.url.replace(/^\w+:/, scheme);
+      const [first, second] = await Promise.all([startService(url), startService(url)]);
+      const locks = await connectLocks(url);
+      onTestFinished(async () => void (await locks.close()));
+      await locks.using("orders/42", () => expect.poll(first.ship, POLL).toBe("409 "));
+
+      const shipped = first.ship();
+      await expect.poll(() => locks.inspect("orders/42"), POLL).toMatchObject({ held: true });
+      // The pause keeps the first server's work from ending, however slow the second server is.
+      first.child.kill("SIGSTOP");
+      await expect.poll(second.ship, POLL).toBe("409 ");
+      first.child.kill("SIGCONT");
+      first.child.kill("SIGTERM");
+      const firstToken = tokenIn(await shipped);
+      expect(await first.exited).toEqual([0, null]);
+      expect(tokenIn(await second.ship())).toBeGreaterThan(firstToken);
+
+      await backend.stop();
+      expect(await second.ship()).toBe("503 ");
+    },
+    60_000,
+  );
+
+  test("G-04 the SQL statements reject an earlier holder after a later holder's read", async () => {
+    const [alter, read, write] = block("sql").split(";");
+    const backend = await startPostgres();
+    onTestFinished(() => backend.stop());
+    const { Client } = createRequire(path.join(project, "server.mjs"))("pg");
+    const client = new Client(backend.url);
+    await client.connect();
+    onTestFinished(() => client.end());
+    await client.query("CREATE TABLE orders AS SELECT 42 AS id, 'paid' AS status");
+    await client.query(alter);
+    // These tokens are equal as doubles.
+    const [earlier, later] = ["9007199254740992", "9007199254740993"];
+    expect((await client.query(read, [earlier, 42])).rows).toEqual([{ status: "paid" }]);
+    expect((await client.query(read, [later, 42])).rows).toEqual([{ status: "paid" }]);
+    expect((await client.query(write, [earlier, 42, "late"])).rowCount).toBe(0);
+    expect((await client.query(write, [later, 42, "shipped"])).rowCount).toBe(1);
+    expect((await client.query(read, [earlier, 42])).rows).toEqual([]);
+  });
+});
+
+describe("the introductory pages", () => {
+  let url: string;
+
+  beforeAll(async () => {
+    const server = await startRedis();
+    url = server.url;
+    return () => server.stop();
+  });
+
+  test.each(PAGES)("the examples of %s run and print their documented output", async (page) => {
+    let output = "";
+    for (const { info, text: original } of blocksOf(page)) {
+      const text = original.replaceAll("redis://localhost:6379", url);
+      if (info === "js app") save(text);
+      else if (info === "js") {
+        writeFileSync(path.join(project, "example.mjs"), text);
+        output = await run("node example.mjs", { HOLDFAST_URL: "memory:" });
+      } else if (info === "sh") await runLines(text);
+      else if (info === "text") expect(output).toBe(text);
+      else expect(info, "Node.js cannot run this block").toBe("sql");
+    }
+  });
 });

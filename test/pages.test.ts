@@ -75,19 +75,10 @@ test.each([
   expect(covered.filter((page) => !linked.has(page))).toEqual([]);
 });
 
-test("the reading path leads from installation to production", () => {
-  const steps = readingPath();
-  expect(steps.at(0)).toBe("docs/getting-started/installation.md");
-  expect(steps.at(-1)).toBe("docs/operations/production-checklist.md");
-});
-
-test("every page on the reading path links to the next page", () => {
-  const steps = readingPath();
-  const nextPages = steps.slice(0, -1).map((page) => {
-    const [link] = captures(read(page), /^Next: \[[^\]]+\]\(([^)]+)\)/gm);
-    return link && path.posix.join(page, "..", link);
-  });
-  expect(nextPages).toEqual(steps.slice(1));
+test("the manual starts with the installation, which leads to the guide", () => {
+  const steps = captures(read("docs/README.md"), /^\d+\. \[[^\]]+\]\(([^)]+)\)/gm);
+  expect(steps).toEqual(["getting-started/installation.md", "getting-started/guide.md"]);
+  expect(read("docs/getting-started/installation.md")).toMatch(/^Next: \[[^\]]+\]\(guide\.md\)/m);
 });
 
 test("the guarantees state every invariant", () => {
@@ -128,12 +119,6 @@ test("every file that ARCHITECTURE.md names exists", () => {
   expect(named).not.toEqual([]);
   expect(named.filter((file) => !isThere(file))).toEqual([]);
 });
-
-/** The pages in the numbered list of the manual's index. */
-function readingPath(): string[] {
-  const links = captures(read("docs/README.md"), /^\d+\. \[[^\]]+\]\(([^)]+)\)/gm);
-  return links.map((link) => `docs/${link}`);
-}
 
 /** `a/{b,c}.ts` names two files. */
 function filesNamedIn(page: string): string[] {

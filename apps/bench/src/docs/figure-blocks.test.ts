@@ -67,7 +67,7 @@ test("a library wins with a lower time or a higher rate, on the same servers and
   ]);
 });
 
-test("the README's table has a column for each library, and all acquisitions beside hand-offs", () => {
+test("the README's table has a column for each library, and counts all acquisitions of a contended lock", () => {
   const contended = (strategy: string, handoffs: number, all: number): Result[] =>
     resultsOf(onePerProcess, "switchesPerSecond", { [strategy]: [handoffs] }).map((result) => ({
       ...result,
@@ -80,31 +80,23 @@ test("the README's table has a column for each library, and all acquisitions bes
     ...contended("verrou-tuned", 100, 430),
   ];
   expect(rowsOf(figureBlocks({ results })["headline"])).toEqual([
-    ["A free lock, 2 ms latency", "900 µs", "–", "–", "800 µs"],
-    ["A free lock, loopback", "300 µs", "300 µs", "–", "–"],
-    ["One lock, 4 processes × 1 caller, loopback", "210/s of 220/s", "–", "–", "100/s of 430/s"],
+    ["Time to lock and unlock, 2 ms network latency", "900 µs", "–", "–", "800 µs"],
+    ["Time to lock and unlock, local server", "300 µs", "300 µs", "–", "–"],
+    ["4 processes take turns on one lock, local server", "220/s", "–", "–", "430/s"],
   ]);
 });
 
-test("the README's table has CPU ratios and request counts instead of noisy times", () => {
-  const free = (strategy: string, client: number[], server: number[]): Result[] =>
-    resultsOf(oneCaller, "commandsPerCycle", { [strategy]: [2, 2] }).map((result) => ({
-      ...result,
-      values: { clientCpuUsPerCycle: client, serverCpuUsPerCycle: server },
-    }));
+test("the README's table omits a row that failed the noise check", () => {
   const results = [
-    ...free("redis-ioredis", [60, 150], [40, 50]),
-    ...free("verrou", [40, 100], [10, 40]),
+    ...resultsOf(oneCaller, "p50Us", { "redis-ioredis": [250] }),
+    ...resultsOf(distant(oneCaller), "p50Us", { "redis-ioredis": [900] }),
   ];
   const { strategy, scenario, variant } = results[0] as Result;
   const ratios = { p50Us: spreadOf([0.5, 2]) };
   const noise = [{ strategy, scenario, variant, ratios, tooNoisy: ["p50Us"] }];
-  const [table, note] = figureBlocks({ results, noise })["headline"]?.split("\n\n") ?? [];
-  expect(rowsOf(table)).toEqual([
-    ["A free lock, loopback: CPU ÷ Holdfast", "1.0", "–", "–", "0.60 (0.50–0.70)"],
-    ["A free lock, loopback: requests per lock", "2", "–", "–", "2"],
+  expect(rowsOf(figureBlocks({ results, noise })["headline"])).toEqual([
+    ["Time to lock and unlock, 2 ms network latency", "900 µs", "–", "–", "–"],
   ]);
-  expect(note).toContain("too noisy");
 });
 
 test("a table that had time for only one round has no winner", () => {

@@ -18,6 +18,10 @@ test("the committed result is not from a quick run", () => {
   expect(JSON.parse(committed("docs/benchmarks/published.json")).notForGating).toBe(false);
 });
 
+test("the README's figures need no warning", () => {
+  expect(committed("README.md")).not.toContain("This run");
+});
+
 test("every figure on the benchmarks page is generated", () => {
   const page = committed("docs/internals/benchmarks.md");
   const prose = page.replaceAll(/<!-- bench:.*?<!-- \/bench -->|```.*?```/gs, "");

@@ -36,6 +36,8 @@ export function generatedFiles(
     path,
     text: withBlocks(readFileSync(new URL(path, ROOT), "utf8"), blocks),
   });
+  // The README omits the noisy rows, so their warning does not apply there.
+  const withoutNoise = report.noise.map((control) => ({ ...control, tooNoisy: [] }));
   return [
     { path: "docs/crowd.svg", text: contentionChart(report) },
     { path: "docs/backends/side-by-side.svg", text: backendsChart(backends) },
@@ -43,7 +45,7 @@ export function generatedFiles(
       ...backendBlocks(backends),
       measured: measuredText(report),
     }),
-    page("README.md", { ...figures, measured: measuredText(report) }),
+    page("README.md", { ...figures, measured: measuredText({ ...report, noise: withoutNoise }) }),
     page("docs/internals/benchmarks.md", {
       source: sourceText(report, `../benchmarks/${FIGURES_FILE}`),
       ...figures,

@@ -21,18 +21,19 @@ export const HEADLINE_PEERS: readonly { readonly id: string; readonly title: str
 export interface HeadlineRow {
   readonly title: string;
   readonly workload: Workload;
-  readonly metrics: readonly string[];
+  /** The table shows the first metric. All must pass the noise check. */
+  readonly metrics: readonly [string, ...string[]];
   /** Holdfast, followed by {@link HEADLINE_PEERS}. */
   readonly strategyIds: readonly string[];
 }
 
 /** The rows with latency come first, because a production server is reached over a network. */
 export const HEADLINE_ROWS: readonly HeadlineRow[] = [
-  free("A free lock, 2 ms latency", distant(oneCaller), "p50Us"),
-  contended("One lock, 4 processes × 16 callers, 2 ms latency", distant(contention)),
-  free("A free lock, loopback", oneCaller, "p50Us"),
-  free("Free locks of 64 callers, loopback", manyCallers, "cyclesPerSecond"),
-  contended("One lock, 4 processes × 1 caller, loopback", onePerProcess),
+  free("Time to lock and unlock, 2 ms network latency", distant(oneCaller), "p50Us"),
+  contended("64 callers take turns on one lock, 2 ms network latency", distant(contention)),
+  free("Time to lock and unlock, local server", oneCaller, "p50Us"),
+  free("64 callers take separate locks, local server", manyCallers, "cyclesPerSecond"),
+  contended("4 processes take turns on one lock, local server", onePerProcess),
 ];
 
 function free(title: string, workload: Workload, metric: string): HeadlineRow {
@@ -43,5 +44,5 @@ function free(title: string, workload: Workload, metric: string): HeadlineRow {
 /** Hand-offs alone would hide that a library which polls lets one caller retake the lock at a high rate. */
 function contended(title: string, workload: Workload): HeadlineRow {
   const strategyIds = [HEADLINE, ...HEADLINE_PEERS.map(({ id }) => `${id}-tuned`)];
-  return { title, workload, metrics: ["switchesPerSecond", "acquisitionsPerSecond"], strategyIds };
+  return { title, workload, metrics: ["acquisitionsPerSecond", "switchesPerSecond"], strategyIds };
 }

@@ -105,13 +105,13 @@ test("a run without --publish is never refused", () => {
   expect(withVerdicts(withNoisy("p50Us"), parseRun(["--full"])).refused).toBeUndefined();
 });
 
-test("every page states that its result is noisy", () => {
+test("every page that shows noisy figures has a warning", () => {
   const flawed = { ...measured, noise: withNoisy("p50Us").noise };
   const pages = generatedFiles(flawed).filter(({ path }) => path.endsWith(".md"));
-  expect(pages.map(({ text }) => text.includes("This run failed its noise check"))).toEqual([
-    true,
-    true,
-    true,
+  const warned = pages.filter(({ text }) => text.includes("This run failed its noise check"));
+  expect(warned.map(({ path }) => path)).toEqual([
+    "docs/backends/comparison.md",
+    "docs/internals/benchmarks.md",
   ]);
   for (const flaw of flawsOf(flawed)) expect(pages.at(-1)?.text).toContain(flawText(flaw));
 });
