@@ -57,7 +57,7 @@ function differenceOf({ from, entry, titles }: Addition, current: Observations):
   return { from, entry, now: Object.fromEntries(added) };
 }
 
-function candidateVersion(): Version {
+export function candidateVersion(): Version {
   const version = process.env["HOLDFAST_CANDIDATE"] ?? "current";
   if (version === "current" || isBundledRelease(version)) return version;
   throw new RangeError(
