@@ -154,10 +154,25 @@ test("G-04 a ticket cannot be adopted twice", async () => {
   adopted.assertValid();
 });
 
+test.each([
+  ["an exclusive lock", {}],
+  ["a permit", { atMost: 1 }],
+])("G-01 the next caller inherits nothing from the adopter of %s", async (_kind, options) => {
+  const provider = memory();
+  await using locks = createLocks({ provider, localHandoffMaxMs: 10_000 });
+  await using elsewhere = createLocks({ provider });
+  const ticket = (await elsewhere.acquire("a", options)).detach();
+  const adopted = await locks.adopt(ticket);
+  const next = locks.acquire("a", options);
+  await adopted.release();
+  await (await next).extend(30_000);
+  await expect(elsewhere.adopt(ticket)).rejects.toMatchObject({ code: "LEASE_LOST" });
+});
+
 test("waiters send no request until an adopted lease is released", async () => {
   const provider = faultyProvider();
   const elsewhere = createLocks({ provider });
-  const locks = createLocks({ provider, localHandoffMaxMs: 10_000 });
+  const locks = createLocks({ provider });
   const ticket = (await elsewhere.acquire("a")).detach();
   const waiting = locks.acquire("a");
   await provider.clock.advance(500);
@@ -167,7 +182,8 @@ test("waiters send no request until an adopted lease is released", async () => {
   await provider.clock.advance(5_000);
   expect(provider.acquires).toHaveLength(attempts);
   await adopted.release();
-  expect((await waiting).fencingToken).toBe(66n);
+  await provider.clock.advance(100);
+  expect((await waiting).fencingToken).toBe(128n);
 });
 
 test("G-02 after a system suspend, an expired lock is not handed off and new grants are valid", async () => {

@@ -20,6 +20,8 @@ export function isWithinHandOffLimits(
   if (localIndex > localHandoffMax) return false;
   // An extended lock is not handed off, because the next caller did not request the longer TTL.
   if (holding.isExtended) return false;
+  // Nor is an adopted lock, whose ticket stays valid until the backend releases it.
+  if (holding.isAdopted) return false;
   const nowMs = elapsed.nowWatchfulMs();
   if (minHoldUntilMs !== undefined && nowMs < minHoldUntilMs) return false;
   const ageMs = nowMs - holding.acceptedAtMs;
