@@ -1,11 +1,9 @@
-import type { EventEmitter } from "node:events";
-import type { LockProvider } from "@holdfast/core";
 import type { LaunchedServer, ProgramKind, ServerClock } from "@holdfast/test-servers";
 import type { BenchProfile } from "./bench/bench-profile.ts";
 import type { ChaosProfile } from "./chaos/fault.ts";
 import type { OutageProfile, ServerOutageId } from "./outage-profile.ts";
 
-/** Describes one cross-process backend to the shared tests, the benchmark, chaos and soak. */
+/** Describes one cross-process backend to the shared tests, the benchmark and chaos. */
 export interface BackendFixture<Started extends Deployment = Deployment> {
   /** The name used in `--backend`, test titles and stored results. */
   readonly id: string;
@@ -23,30 +21,18 @@ export interface BackendFixture<Started extends Deployment = Deployment> {
   readonly outages?: OutageProfile<Started>;
   readonly bench?: BenchProfile<Started>;
   readonly chaos?: ChaosProfile<Started>;
-  readonly soak?: SoakProfile;
 }
 
 /** Hints for `start`. A fixture may ignore them. */
 export interface StartOptions {
   /** Undefined for most tests. Chaos kills servers, so they must not lose acknowledged writes in a crash. */
-  readonly purpose?: "bench" | "chaos" | "soak" | "outage";
+  readonly purpose?: "bench" | "chaos" | "outage";
   /** The outage that the test will cause, so that the fixture can enable any server commands that it needs. */
   readonly outage?: ServerOutageId | undefined;
   /** Starts enough members to tolerate the failure of one, if the backend's outage profile has `members`. */
   readonly isReplicated?: boolean;
   /** Creates an adjustable clock for one server, which enables the clock faults. The caller disposes of it. */
   readonly newClock?: () => ServerClock | undefined;
-}
-
-export interface SoakProfile {
-  /** The number of concurrent callers that gives the highest throughput. Default: 64. */
-  readonly callerCount?: number;
-  /** Connects user-supplied clients, which the soak checks for leaked listeners. Default: connect by URL. */
-  connect?(driverUrls: readonly string[]): Promise<{
-    readonly clients: readonly EventEmitter[];
-    createProvider(): LockProvider;
-    disconnect(): Promise<void>;
-  }>;
 }
 
 type VersionedServer = LaunchedServer & { version?(): Promise<string> };

@@ -11,8 +11,6 @@ import { etcdBench } from "./bench.ts";
 import { type EtcdDeployment, etcdFaults } from "./faults.ts";
 import { etcdOutages } from "./outages.ts";
 
-/** Every acquire and release creates a revision, so a long run needs compaction. */
-const COMPACTION = ["--auto-compaction-mode", "revision", "--auto-compaction-retention", "10000"];
 const ALL_KEYS = { key: "AA==", range_end: "AA==", keys_only: true };
 const WATCHERS = /^etcd_debugging_mvcc_watcher_total (\d+)$/m;
 
@@ -25,7 +23,7 @@ export const fixture: BackendFixture<EtcdDeployment> = {
     const cluster =
       purpose === "chaos" || outage === "blocked" || isReplicated
         ? await startEtcdCluster(3, { isIsolable: purpose === "chaos" })
-        : new EtcdCluster([await startEtcd({ args: purpose === "soak" ? COMPACTION : [] })]);
+        : new EtcdCluster([await startEtcd()]);
     const servers = cluster.members;
     const areHealthy = async () => (await Promise.all(servers.map(isHealthy))).every(Boolean);
     return {
@@ -49,7 +47,6 @@ export const fixture: BackendFixture<EtcdDeployment> = {
     // Tombstones are attached to leases of 120 seconds.
     leftoverMs: 150_000,
   },
-  soak: { callerCount: 128 },
 };
 
 async function isHealthy(server: EtcdServer): Promise<boolean> {

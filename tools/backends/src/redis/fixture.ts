@@ -4,7 +4,7 @@ import { redisBench } from "./bench.ts";
 import { dataLossFaults } from "./data-loss-faults.ts";
 import { redisOutages, shareClient } from "./outages.ts";
 import { redisServerFaults } from "./server-faults.ts";
-import { alternateDrivers, connectClients, startIndependent } from "./setup.ts";
+import { alternateDrivers, startIndependent } from "./setup.ts";
 
 export const fixture: BackendFixture<Deployment<RedisServer>> = {
   id: "redis",
@@ -18,14 +18,5 @@ export const fixture: BackendFixture<Deployment<RedisServer>> = {
     about: "one Redis server with appendfsync always",
     faults: [...redisServerFaults, ...dataLossFaults],
     clientOptions: alternateDrivers,
-  },
-  soak: {
-    async connect(urls) {
-      const { redis } = await import("@holdfast/redis");
-      const connected = await connectClients(urls);
-      const [client] = connected.clients;
-      if (client === undefined) throw new Error("Redis needs a URL");
-      return { ...connected, createProvider: () => redis({ client }) };
-    },
   },
 };

@@ -1,5 +1,4 @@
 import { type RedisServer, startRedis } from "@holdfast/test-servers";
-import type { Redis } from "ioredis";
 import type { UrlOptions } from "../connect.ts";
 import { type Deployment, deploymentOf, hostsOf, type StartOptions } from "../fixture.ts";
 import { redisLeftovers } from "./leftovers.ts";
@@ -37,19 +36,4 @@ export async function alternateDrivers(clientIndex: number): Promise<UrlOptions>
   // Load the driver now: an import that is still pending at shutdown would be reported as a leak.
   await import(driver);
   return { driver };
-}
-
-/** Connects one ioredis client to each URL. */
-export async function connectClients(
-  urls: readonly string[],
-): Promise<{ readonly clients: readonly Redis[]; disconnect(): Promise<void> }> {
-  const { Redis } = await import("ioredis");
-  const clients = urls.map((url) => new Redis(url, { lazyConnect: true }));
-  await Promise.all(clients.map((client) => client.connect()));
-  return {
-    clients,
-    async disconnect() {
-      await Promise.all(clients.map((client) => client.quit()));
-    },
-  };
 }

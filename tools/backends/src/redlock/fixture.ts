@@ -1,7 +1,7 @@
 import { type RedisServer, serverKinds } from "@holdfast/test-servers";
 import { type BackendFixture, type Deployment, urlPerHost } from "../fixture.ts";
 import { redisServerFaults } from "../redis/server-faults.ts";
-import { alternateDrivers, connectClients, startIndependent } from "../redis/setup.ts";
+import { alternateDrivers, startIndependent } from "../redis/setup.ts";
 import { redlockBench } from "./bench.ts";
 import { quorumFaults } from "./faults.ts";
 import { redlockOutages } from "./outages.ts";
@@ -26,12 +26,5 @@ export const fixture: BackendFixture<Deployment<RedisServer>> = {
     skips: { "server-clock-back": "member-clock-astray covers it" },
     brokenLinkCountMax: 1,
     clientOptions: async (index, ttlMsMax) => ({ ...(await alternateDrivers(index)), ttlMsMax }),
-  },
-  soak: {
-    async connect(urls) {
-      const { redlock } = await import("@holdfast/redlock");
-      const { clients, disconnect } = await connectClients(urls);
-      return { clients, disconnect, createProvider: () => redlock({ clients, restartGuardMs: 0 }) };
-    },
   },
 };

@@ -1,4 +1,0 @@
-import { openLocks } from "./open-locks.ts";
-import { serveCommands } from "./serve-commands.ts";
-
-serveCommands(openLocks);
