@@ -89,7 +89,10 @@ test("a nested call examines only its own name, however large the set around it 
       },
       REENTRANT,
     );
-  expect(await readsUnder(500)).toBe(await readsUnder(10));
+  const readCount = await readsUnder(10);
+  // With no reads, the getter would no longer show which leases a call examines.
+  expect(readCount).toBeGreaterThan(0);
+  expect(await readsUnder(500)).toBe(readCount);
 });
 
 test("a set reads the system uptime as often as a single name does", async () => {
@@ -100,7 +103,9 @@ test("a set reads the system uptime as often as a single name does", async () =>
     return readUptime.mock.calls.length;
   };
   await readsFor(1);
-  expect(await readsFor(20)).toBe(await readsFor(1));
+  const readCount = await readsFor(1);
+  expect(readCount).toBeGreaterThan(0);
+  expect(await readsFor(20)).toBe(readCount);
 });
 
 const ROUTES: Record<string, (locks: LockManager) => Pick<Locks, "acquire">> = {

@@ -4,7 +4,7 @@ import { until } from "@holdfast/test-servers";
 import { createClient as createClient6 } from "redis";
 import { createClient as createClient4 } from "redis4";
 import { createClient as createClient5 } from "redis5";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { nodeRedisEnd } from "../src/driver/node-redis-end.ts";
 import type { NodeRedisSubscriber } from "../src/driver/redis-client.ts";
 
@@ -93,10 +93,24 @@ describe.each(versions)("G-09 a client of node-redis %s", (_version, create) => 
 
   test("stops reconnecting if it is closed between attempts", async () => {
     const { client, end } = open();
+    const connects = vi.fn();
+    client.on("connect", connects);
+    await until("the client has connected", async () => connects.mock.calls.length > 0);
     await until("the server has seen it", async () => sockets.length > 0);
     sockets[0]?.destroy();
     await once(client as never, "error");
     end();
+    // A client that started later has the same delay, so its reconnects show that the delay has passed.
+    const control = open();
+    for (const count of [2, 3]) {
+      await until("the control has connected", async () => sockets.length >= count);
+      sockets.at(-1)?.destroy();
+    }
+    await until("the control has reconnected", async () => sockets.length >= 4);
+    control.end();
+    await until("every socket is closed", allClosed);
     expect(client.isOpen).toBe(false);
+    expect(connects).toHaveBeenCalledOnce();
+    expect(sockets).toHaveLength(4);
   });
 });
