@@ -1,8 +1,8 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFile } from "node:child_process";
 import { accessSync, constants, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { findLocalBinary } from "./local-binary.ts";
 
 const INSTALL_TIMEOUT_MS = 300_000;
@@ -29,7 +29,7 @@ export function aptObstacle(): string | undefined {
   return undefined;
 }
 
-/** Installs Debian packages without enabling or starting their services. Output goes to stderr. */
+/** Installs Debian packages without enabling or starting their services. The error includes apt's output. */
 export async function aptInstall(packages: readonly string[]): Promise<void> {
   await aptGet(["update", "-qq"]);
   const folder = mkdtempSync(join(tmpdir(), "holdfast-apt-"));
@@ -47,12 +47,11 @@ export async function aptInstall(packages: readonly string[]): Promise<void> {
 }
 
 async function aptGet(args: readonly string[]): Promise<void> {
-  const child = spawn("apt-get", args, {
-    env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
-    // Keeps apt's output out of the caller's stdout.
-    stdio: ["ignore", 2, 2],
-    timeout: INSTALL_TIMEOUT_MS,
+  const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
+  const running = promisify(execFile)("apt-get", args, { env, timeout: INSTALL_TIMEOUT_MS });
+  running.child.stdin?.end();
+  await running.catch((error: Error & { stdout?: string }) => {
+    // The message has only stderr, but dpkg reports the step that failed on stdout.
+    throw new Error(`${error.message}${error.stdout ?? ""}`, { cause: error });
   });
-  const [code, signal] = await once(child, "exit");
-  if (code !== 0) throw new Error(`apt-get ${args.join(" ")} exited with ${code ?? signal}`);
 }
