@@ -4,6 +4,7 @@ import { relativePath, rootFolder, workspacePackages } from "./scripts/workspace
 import { FileOrder } from "./test/file-order.ts";
 import { LoadLimiter } from "./test/load-limiter.ts";
 import { memoryFolder } from "./test/memory-folder.ts";
+import { ProgressReporter } from "./test/progress-reporter.ts";
 import { SummaryReporter } from "./test/summary-reporter.ts";
 
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
@@ -26,6 +27,10 @@ const OFFLINE_ENV = { NODE_EXTRA_CA_CERTS: "" };
 const folders = workspacePackages().map(({ folder }) => relativePath(rootFolder, folder));
 const testsIn = (part: string) => folders.map((folder) => `${folder}/${part}/**/*.test.ts`);
 const unit = [...testsIn("src"), "packages/core/test/**/*.test.ts"];
+
+/** The files of `npm test`: the unit tests of `packages`, and every file that is named quick. */
+const QUICK = ["packages/{*/src,core/test}/**/*.test.ts", "**/*.quick.test.ts"];
+const quickFiles = process.env["HOLDFAST_QUICK_FILES"];
 
 /** Each project starts new workers and transforms its modules again, so packages share projects. */
 const repository = [
@@ -56,6 +61,12 @@ const repository = [
   },
 ];
 
+const quick = [
+  { name: "quick", include: QUICK, exclude: [...LONG, "**/node_modules/**"], env: OFFLINE_ENV },
+];
+const withoutQuick = repository.map((each) => ({ ...each, exclude: [...each.exclude, ...QUICK] }));
+const selected = { only: quick, omit: withoutQuick }[quickFiles ?? ""] ?? repository;
+
 /** `vitest run` inside a package runs that package; at the root, everything. */
 const isInPackage = folders.includes(relativePath(rootFolder, process.cwd()));
 const onePackage = [
@@ -68,7 +79,7 @@ const limiter = new LoadLimiter();
 
 export default defineConfig({
   test: {
-    projects: (isInPackage ? onePackage : repository).map((project) => ({
+    projects: (isInPackage ? onePackage : selected).map((project) => ({
       extends: true as const,
       root: isInPackage ? process.cwd() : rootFolder,
       plugins: [limiter.plugin],
@@ -97,6 +108,6 @@ export default defineConfig({
     teardownTimeout: 10_000,
     passWithNoTests: true,
     runner: path.join(rootFolder, "test", "no-server-runner.ts"),
-    reporters: ["default", new SummaryReporter()],
+    reporters: [new ProgressReporter(), new SummaryReporter()],
   },
 });

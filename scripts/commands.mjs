@@ -6,39 +6,37 @@ import { runProcess } from "./run-process.mjs";
 import { build, install, progress } from "./set-up.mjs";
 import { StepFailure, USAGE_EXIT_CODE } from "./step-failure.mjs";
 import { sync } from "./sync.mjs";
-import { runTests } from "./tests.mjs";
+import { isTestSuite, runTests, selectionOf } from "./tests.mjs";
 import { rootFolder } from "./workspace.mjs";
 
 const INTERRUPTED = 130;
 
 const RELEASE = "tools/checks/release/release.mjs";
 
-/** The test commands, and the variables with which `vitest.config.ts` selects their files. */
-const TEST_SUITES = {
-  test: {},
-  "test:ci": { HOLDFAST_EVERY_BACKEND: "1" },
-  "test:all": { HOLDFAST_LONG_TESTS: "1" },
-};
-
 /**
  * @typedef {object} Command
  * @property {string} script Relative to the root. A script in a `dist` folder is built first.
  * @property {string[]} [args] Passed before the user's arguments.
+ * @property {string[]} [defaultArgs] Passed if the user gives no arguments.
  * @property {boolean} [needsBuild]
+ * @property {string} [onlyPackage] Limits the build to this package and its dependencies.
  * @property {(rest: string[]) => Promise<Record<string, string>>} [servers] Finds its servers.
  */
 
 /** @type {Record<string, Command>} */
 const commands = {
+  start: {
+    script: "examples/balance/dist/main.js",
+    defaultArgs: ["file:"],
+    onlyPackage: "@holdfast/example-balance",
+  },
   bench: { script: "apps/bench/dist/main.js", servers: (rest) => serversFor("bench", rest) },
   "bench:readme": { script: "apps/bench/dist/docs/write-docs.js" },
   "bench:web": { script: "apps/bench/dist/web/web-main.js", servers: () => ensureServers() },
   chaos: { script: "apps/chaos/dist/main.js", servers: (rest) => serversFor("chaos", rest) },
-  soak: { script: "apps/chaos/dist/soak/soak-main.js", servers: () => ensureServers() },
   sim: { script: "tools/simulation/dist/main.js" },
   history: { script: "tools/history/dist/cli.js" },
   check: { script: "tools/checks/check.mjs" },
-  mutate: { script: "tools/checks/mutation/mutate.mjs", needsBuild: true },
   red: {
     script: "tools/checks/red/red.mjs",
     needsBuild: true,
@@ -70,20 +68,13 @@ export async function runCommand(name, rest) {
 }
 
 /**
- * @param {keyof typeof TEST_SUITES} suite
+ * @param {import("./tests.mjs").TestSuite} suite
  * @param {string[]} rest
  */
 async function test(suite, rest) {
   await build();
-  return await runTests(rest, { ...(await ensureServers(suite)), ...TEST_SUITES[suite] });
-}
-
-/**
- * @param {string | undefined} name
- * @returns {name is keyof typeof TEST_SUITES}
- */
-function isTestSuite(name) {
-  return Object.hasOwn(TEST_SUITES, name ?? "");
+  const env = { ...(await ensureServers(suite)), ...(await selectionOf(suite, rest)) };
+  return await runTests(suite, rest, env);
 }
 
 /**
@@ -110,10 +101,11 @@ async function runScript(name, rest) {
   const file = path.join(rootFolder, script);
   // Help is printed from the last build, without waiting for a new one.
   const isHelp = rest.some((word) => ["--help", "-h"].includes(word));
-  if (needsBuild && !(isHelp && existsSync(file))) await build();
+  if (needsBuild && !(isHelp && existsSync(file))) await build(command.onlyPackage);
   const env = isHelp || servers === undefined ? {} : await servers(rest);
   const options = { env, interactive: name === "changeset" };
-  const result = await runProcess(process.execPath, [file, ...args, ...rest], options);
+  const userArgs = rest.length > 0 ? rest : (command.defaultArgs ?? []);
+  const result = await runProcess(process.execPath, [file, ...args, ...userArgs], options);
   // Ctrl-C is the normal way to stop the web server.
   return result.interrupted && name !== "bench:web" ? INTERRUPTED : result.code;
 }

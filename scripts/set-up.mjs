@@ -31,7 +31,7 @@ export async function install() {
   const wanted = lockfileDigest();
   if (existsSync(stampFile) && readFileSync(stampFile, "utf8") === wanted) return;
   progress("installing dependencies; the first run takes a minute or two");
-  const { code, interrupted } = await runPnpm(["install", "--frozen-lockfile"]);
+  const { code, interrupted } = await runPnpm(["install", "--frozen-lockfile"], { quiet: true });
   if (code !== 0) {
     throw new StepFailure(
       code,
@@ -45,10 +45,15 @@ export async function install() {
   writeFileSync(stampFile, wanted);
 }
 
-/** Brings every `dist` up to date; unchanged packages come from turbo's cache. */
-export async function build() {
+/**
+ * Brings every `dist` up to date; unchanged packages come from turbo's cache.
+ *
+ * @param {string} [onlyPackage] Builds only this package and its dependencies.
+ */
+export async function build(onlyPackage) {
   progress("building");
-  const { code, interrupted } = await runTurbo(["build", "bundle"]);
+  const tasks = onlyPackage === undefined ? ["build", "bundle"] : [`${onlyPackage}#build`];
+  const { code, interrupted } = await runTurbo(tasks);
   if (code !== 0) throw new StepFailure(code, interrupted, "The build failed; see above.");
 }
 

@@ -8,17 +8,59 @@ import { cacheFolder, readJson, rootFolder, writeJson } from "./workspace.mjs";
 
 const INTERRUPTED = 130;
 
-/** The totals of the last run, which `.ci/run` prints. */
-const summaryFile = path.join(cacheFolder, "test-summary.json");
+/**
+ * The test commands, and the variables with which `vitest.config.ts` selects their files. `.ci/run` calls `test` and
+ * then `test:ci`, so these two have no file in common.
+ */
+const TEST_SUITES = {
+  test: { HOLDFAST_QUICK_FILES: "only" },
+  "test:ci": { HOLDFAST_QUICK_FILES: "omit", HOLDFAST_EVERY_BACKEND: "1" },
+  "test:all": { HOLDFAST_LONG_TESTS: "1" },
+};
+
+/** @typedef {keyof typeof TEST_SUITES} TestSuite */
+
+/**
+ * @param {string | undefined} name
+ * @returns {name is TestSuite}
+ */
+export function isTestSuite(name) {
+  return Object.hasOwn(TEST_SUITES, name ?? "");
+}
+
+/**
+ * Returns the variables that select a command's files. A filter searches quick and ordinary files alike.
+ *
+ * @param {TestSuite} suite
+ * @param {string[]} rest The arguments for vitest.
+ */
+export async function selectionOf(suite, rest) {
+  if (rest.length === 0) return TEST_SUITES[suite];
+  const { parseCLI } = await import("vitest/node");
+  const { filter, options } = parseCLI(["vitest", "run", ...rest], { allowUnknownOptions: true });
+  const hasFilter = filter.length > 0 || options.testNamePattern !== undefined;
+  return { ...TEST_SUITES[suite], ...(hasFilter && { HOLDFAST_QUICK_FILES: "" }) };
+}
+
+/**
+ * The file with the totals of a command's last run, which `.ci/run` prints.
+ *
+ * @param {string} suite
+ */
+export function summaryFileOf(suite) {
+  return path.join(cacheFolder, `${suite.replace(":", "-")}-summary.json`);
+}
 
 /**
  * Runs vitest once on the whole repository. A process that the tests leave running counts as a failure.
  *
+ * @param {TestSuite} suite
  * @param {string[]} rest Passed to vitest.
  * @param {Record<string, string>} env
  * @returns {Promise<number>} The exit code.
  */
-export async function runTests(rest, env) {
+export async function runTests(suite, rest, env) {
+  const summaryFile = summaryFileOf(suite);
   mkdirSync(cacheFolder, { recursive: true });
   rmSync(summaryFile, { force: true });
   progress("testing");

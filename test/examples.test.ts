@@ -17,8 +17,9 @@ import {
 const RUN_MS_MAX = 40_000;
 const TEST_MS_MAX = 60_000;
 
+/** The output of `balance` is measured, so `start.test.ts` tests it. */
 const examples = workspacePackages()
-  .filter((each) => each.path.startsWith("examples/"))
+  .filter((each) => each.path.startsWith("examples/") && each.path !== "examples/balance")
   .map(({ folder, path: home }) => ({
     home,
     program: path.join(folder, "dist", "main.js"),

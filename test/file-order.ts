@@ -2,9 +2,9 @@ import { hash } from "node:crypto";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { relativePath, rootFolder } from "../scripts/workspace.mjs";
 
-/** These files cover every backend or driver in turn, or a backend with slow expiry, and take the longest. */
+/** These files take the longest: they cover every backend or driver, have slow expiry, or run among unit tests. */
 const SLOWEST =
-  /^test\/api\/(?:specification\.|lock-types\.long|changing|histories)|^packages\/(?:red\w+|dynamodb|kubernetes)\/test\/conformance.*\.long\./;
+  /\.quick\.|^test\/api\/(?:specification\.|lock-types\.long|changing|histories)|^packages\/(?:red\w+|dynamodb|kubernetes)\/test\/conformance.*\.long\./;
 /** Files that can take a minute or more. */
 const SLOW = /\.long\.|\/conformance[^/]*$|^test\/(?:api|released)\/|^packages\/cli\/test\//;
 

@@ -29,6 +29,15 @@ describe("the summary of a run", () => {
     ]);
   });
 
+  test("lists each check that a passing test has excused", () => {
+    const excused = ["an idle holder lost its lease", "a busy holder lost its lease"];
+    const test = { ...ended("passed", ["partial failures", "etcd: a frozen leader"]), excused };
+    expect(summarize([test, ended("passed", ["a"])], 0).excused).toEqual([
+      "etcd: a frozen leader: an idle holder lost its lease",
+      "etcd: a frozen leader: a busy holder lost its lease",
+    ]);
+  });
+
   test("distinguishes tests that lack a server from explained and unexplained skips", () => {
     const noServer = ended("skipped", ["redis (not run: no redis server)", "a"]);
     const noServerNote = ended("skipped", ["b"], "not run: no redis server");

@@ -1,3 +1,6 @@
+/** The type of an annotation that describes a check which a passing test has waived. */
+export const EXCUSED = "excused";
+
 export interface TestOutcome {
   readonly file: string;
   /** The titles of the enclosing suites and of the test, outermost first. */
@@ -7,6 +10,8 @@ export interface TestOutcome {
   readonly note: string | undefined;
   /** The message of a failed test's first error. */
   readonly error?: string | undefined;
+  /** The messages of its `EXCUSED` annotations. */
+  readonly excused?: readonly string[];
 }
 
 /** The conformance results of one provider. */
@@ -28,6 +33,8 @@ export interface RunSummary {
   readonly notRun: readonly TestOutcome[];
   /** Tests that were skipped without a reason. */
   readonly unexplained: readonly TestOutcome[];
+  /** One line for each check that a test has waived. */
+  readonly excused: readonly string[];
 }
 
 const CONFORMANCE_TITLE = /^conformance: (.+)$/;
@@ -47,6 +54,9 @@ export function summarize(tests: readonly TestOutcome[], otherFailures: number):
     failed: tests.filter(({ state }) => state === "failed"),
     notRun,
     unexplained: skipped.filter((test) => !notRun.includes(test) && !isExplained(test)),
+    excused: tests.flatMap(({ titles, excused = [] }) =>
+      excused.map((message) => `${titles.at(-1)}: ${message}`),
+    ),
   };
 }
 

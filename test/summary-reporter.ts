@@ -1,15 +1,15 @@
 import { writeFileSync } from "node:fs";
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
 import { relativePath, rootFolder } from "../scripts/workspace.mjs";
-import { type RunSummary, summarize, type TestOutcome } from "./run-summary.ts";
+import { EXCUSED, type RunSummary, summarize, type TestOutcome } from "./run-summary.ts";
 
 const NO_SERVER = "not run: no server";
 /** Further tests are only counted, so that a long list does not push the result off the screen. */
 const LISTED_MAX = 40;
 
 /**
- * Prints the conformance results per provider, the tests that lacked a server, and the totals as the last line. With
- * `CI=true`, a test that did not run or was skipped without a reason counts as a failure.
+ * Prints the conformance results per provider, the tests that lacked a server, the excused checks, and the totals as the
+ * last line. With `CI=true`, a test that did not run or was skipped without a reason counts as a failure.
  */
 export class SummaryReporter implements Reporter {
   #vitest: Vitest | undefined;
@@ -74,6 +74,7 @@ function toTestEnd(test: TestCase): TestOutcome {
     state: result.state === "pending" ? "failed" : result.state,
     note: result.state === "skipped" ? (result.note ?? suiteNote ?? reasonOf(titles)) : undefined,
     error: result.errors?.[0]?.message,
+    excused: test.annotations().flatMap(({ type, message }) => (type === EXCUSED ? [message] : [])),
   };
 }
 
@@ -118,6 +119,12 @@ function summaryLines(summary: RunSummary, isFiltered: boolean): string[] {
     lines.push(
       `SKIPPED WITHOUT A REASON: ${summary.unexplained.length} tests.`,
       ...listed(summary.unexplained),
+    );
+  }
+  if (summary.excused.length > 0) {
+    lines.push(
+      `EXCUSED: ${summary.excused.length} cases failed in an outage longer than they must outlast.`,
+      ...summary.excused.map((line) => `  ${line}`),
     );
   }
   return lines;
