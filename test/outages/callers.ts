@@ -45,6 +45,8 @@ interface Cell extends Scene {
   readonly plan: ClientPlan;
   readonly route: Route;
   readonly ttlMs: number;
+  /** Reports a failure that the test accepts, because the backend was out of service for too long. */
+  excuse(failure: string): void;
 }
 
 /** The steps of a caller that has connected. A step throws if a rule is broken. */
@@ -111,9 +113,10 @@ function outlastsConnection({ limits }: Cell): boolean {
   return Number.isFinite(limits.ownClient.idleMs);
 }
 
-/** True if the backend served no process for half the TTL, which is more than a call has to outlast. */
-async function exceedsTtl({ served }: Cell, ttlMs: number): Promise<boolean> {
-  return (await served) >= ttlMs / 2;
+/** Fails, unless the backend served no process for half of `ttlMs`, which is more than a call has to outlast. */
+async function failUnlessExcused(cell: Cell, ttlMs: number, failure: string): Promise<void> {
+  assert((await cell.served) >= ttlMs / 2, failure);
+  cell.excuse(failure);
 }
 
 async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
@@ -138,8 +141,8 @@ async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
 
   async function finish(): Promise<void> {
     const error = await one.finish();
-    if (error === undefined || (await exceedsTtl(cell, outlastedMs))) return;
-    assert.fail(`G-19 the holder must keep its lease: ${error}`);
+    if (error === undefined) return;
+    await failUnlessExcused(cell, outlastedMs, `G-19 the holder must keep its lease: ${error}`);
   }
 
   return {
@@ -196,8 +199,9 @@ async function waiters(
     for (const [at, error] of errors.entries()) {
       if (error === undefined || (service === "refused" && error.code === "BACKEND_REJECTED"))
         continue;
-      if (isOutage(error) && (await exceedsTtl(cell, unavailableMs ?? ttlsMs[at] ?? 0))) continue;
-      assert.fail(`${goal} with a TTL of ${ttlsMs[at]} ms: ${error}`);
+      const failure = `${goal} with a TTL of ${ttlsMs[at]} ms: ${error}`;
+      assert(isOutage(error), failure);
+      await failUnlessExcused(cell, unavailableMs ?? ttlsMs[at] ?? 0, failure);
     }
   }
 
@@ -310,8 +314,9 @@ async function release(cell: Cell): Promise<Steps> {
       // A release that is repeated after the deadline finds the lock expired. It must not report that as a loss.
       const isLoss = lease.signal.aborted || performance.now() < deadlineMs;
       if (outcome === "absent" && isLoss && wasHeld && outlastsConnection(cell)) {
-        const isExpected = cell.service === "served" && (await exceedsTtl(cell, ttlMs));
-        assert(isExpected, `G-22 the release must not invent a loss: ${lease.signal.reason}`);
+        const failure = `G-22 the release must not invent a loss: ${lease.signal.reason}`;
+        assert(cell.service === "served", failure);
+        await failUnlessExcused(cell, ttlMs, failure);
       }
       if (cell.service === "served") await checkFreed();
     },

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, type TestContext, test } from "vitest";
 import { type BackendFixture, timeLimitsOf } from "../../tools/backends/dist/index.js";
+import { EXCUSED } from "../run-summary.ts";
 import { CALLERS, type Scene, type Steps } from "./callers.ts";
 import { openClient } from "./clients.mjs";
 import { FAILURES, type Failure } from "./failures.ts";
@@ -33,6 +34,8 @@ export interface Target {
 interface Case {
   readonly title: string;
   readonly steps: Steps;
+  /** The failures that were accepted, because the backend was out of service for too long. */
+  readonly excused: readonly string[];
   error?: string;
 }
 
@@ -101,6 +104,11 @@ async function run(target: Target, failure: Failure, context: TestContext): Prom
     const outageMs = Math.round(await scene.served);
     const summary = `${cases.length} callers, no service for ${outageMs} ms, ${Math.round(lag.totalMs)} ms of lag`;
     await context.annotate(summary);
+    for (const { title, excused } of cases.filter(({ excused }) => excused.length > 0)) {
+      const more = excused.length > 1 ? ` (and ${excused.length - 1} more calls)` : "";
+      const note = `${title}, no service for ${outageMs} ms: ${excused[0]}${more}`;
+      await context.annotate(note, EXCUSED);
+    }
     const broken = cases.flatMap(({ title, error }) => (error ? [`${title}: ${error}`] : []));
     if (broken.length > 0) context.expect.fail(`${summary}\n${broken.sort().join("\n")}`);
   } finally {
@@ -122,8 +130,10 @@ async function connectCallers(fixture: BackendFixture, scene: Scene) {
       const plan = { fixtureId: fixture.id, url: route.url, isSupplied, index: callerIndex + at };
       const ttl = ttlMs === 0 ? "" : `, TTL ${ttlMs / 1_000} s`;
       const title = `${caller.title}${ttl}, ${isSupplied ? "supplied" : "own"} client`;
-      const steps = await caller.connect({ ...scene, plan, route, ttlMs });
-      if (steps !== undefined) cases.push({ title, steps });
+      const excused: string[] = [];
+      const excuse = (failure: string) => void excused.push(failure);
+      const steps = await caller.connect({ ...scene, plan, route, ttlMs, excuse });
+      if (steps !== undefined) cases.push({ title, steps, excused });
     });
     // Wait for all, so that every client is registered for disposal.
     await Promise.allSettled(connecting);
