@@ -82,8 +82,8 @@ test("the manual starts with the installation, which leads to the guide", () => 
 });
 
 test("the guarantees state every invariant", () => {
-  const text = read("docs/concepts/guarantees.md");
-  expect(INVARIANTS.filter((id) => !text.includes(id))).toEqual([]);
+  const text = read("docs/concepts/guarantees.md") + read("docs/internals/outage-limits.md");
+  expect(INVARIANTS.filter((id) => !text.includes(`**${id} `))).toEqual([]);
 });
 
 test("every case that the page on providers names exists", () => {

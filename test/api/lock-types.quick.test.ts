@@ -2,7 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect } from "vitest";
 import type { Lease, UsingOptions } from "../../packages/core/dist/index.js";
 import { until } from "../../tools/test-servers/dist/index.js";
-import { declaredColumn, documentedColumn } from "./comparison-table.ts";
+import {
+  declaredColumn,
+  declaredSummary,
+  documentedColumn,
+  documentedSummary,
+} from "./comparison-table.ts";
 import { gate, outcomeOf, scenariosOn } from "./scenario.ts";
 import { backends, PATIENCE_MS, TIMEOUTS, usePackage } from "./subject.ts";
 
@@ -18,9 +23,10 @@ describe.each(backends)("on $id", (backend) => {
   const { lead, once, usingAll, within } = subject.api;
   const scenario = scenariosOn(subject);
 
-  scenario("the comparison table matches the declared capabilities", async ({ open }) => {
+  scenario("the comparison tables match the declared capabilities", async ({ open }) => {
     const { capabilities } = await open({ localHandoffMax: 0 });
     expect(documentedColumn(backend.id)).toEqual(declaredColumn(capabilities));
+    expect(documentedSummary(backend.id)).toEqual(declaredSummary(capabilities));
   });
 
   scenario("exactly one of five simultaneous callers runs a job", async ({ a, b, name, open }) => {

@@ -10,7 +10,7 @@ export interface Footprint {
   readonly requests: number;
 }
 
-/** The limits on load that docs/operations/outages.md states, for one provider with default options. */
+/** The limits on load that docs/internals/outage-limits.md states, for one provider with default options. */
 export interface OutageLimits {
   /** G-14: the largest footprint on one server. */
   readonly footprint: Footprint;

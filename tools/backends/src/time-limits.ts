@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { BackendFixture } from "./fixture.ts";
 
-const PAGE = new URL("../../../docs/operations/outages.md", import.meta.url);
+const PAGE = new URL("../../../docs/internals/outage-limits.md", import.meta.url);
 const SECTION = /^## Time limits$(.*?)(?=^## |(?![\s\S]))/ms;
 
 /** The shortest TTLs with which a holder outlasts a silent connection. Infinite if no TTL is enough. */
@@ -10,7 +10,7 @@ export interface ShortestTtls {
   readonly busyMs: number;
 }
 
-/** One row of the table "Time limits" in docs/operations/outages.md, which explains each column. */
+/** One row of the table "Time limits" in docs/internals/outage-limits.md, which explains each column. */
 export interface TimeLimits {
   readonly recoveryMs: number;
   readonly waitEndsMs: number;
@@ -21,7 +21,7 @@ export interface TimeLimits {
   readonly suppliedClient: ShortestTtls | undefined;
 }
 
-/** Reads the limits of a backend from the manual, so that the tests check what users are promised. */
+/** Reads the limits of a backend from the documentation, so that the tests check what it promises. */
 export function timeLimitsOf({ title }: Pick<BackendFixture, "title">): TimeLimits {
   const [, section = ""] = SECTION.exec(readFileSync(PAGE, "utf8")) ?? [];
   const row = section
