@@ -42,7 +42,8 @@ export interface LockInstrumentation {
 const ACTIVE = Symbol.for("holdfast.opentelemetry");
 
 /**
- * Records spans and metrics for every lock in this process. A later call replaces the earlier instrumentation.
+ * Records spans and metrics for every lease in this process, but not for owned locks. A later call replaces the earlier
+ * instrumentation.
  *
  * @example
  * ```ts

@@ -8,6 +8,9 @@ import {
 } from "@holdfast/core";
 import { type Attributes, type Span, SpanStatusCode, type Tracer } from "@opentelemetry/api";
 
+/** The application causes these itself, for example in every follower of an election at shutdown. */
+const CANCELLATIONS = ["ABORTED", "PROVIDER_CLOSED"];
+
 /** Turns events into spans. Events arrive in the caller's async context, so the active span is the parent. */
 export class LockSpans {
   readonly #tracer: Tracer;
@@ -25,8 +28,10 @@ export class LockSpans {
       startTime: endMs - waitedMs,
       attributes,
     });
-    if (code !== undefined)
-      span.setAttribute("error.type", code).setStatus({ code: SpanStatusCode.ERROR });
+    if (code !== undefined) {
+      span.setAttribute("error.type", code);
+      if (!CANCELLATIONS.includes(code)) span.setStatus({ code: SpanStatusCode.ERROR });
+    }
     span.end(endMs);
   }
 

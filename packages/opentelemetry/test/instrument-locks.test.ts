@@ -89,6 +89,24 @@ test("records wait time, hold time and timeouts", async () => {
   expect(await points("lease.losses")).toMatchObject([{ value: 0 }]);
 });
 
+test.each(["ABORTED", "PROVIDER_CLOSED"])(
+  "a follower that shuts down with %s records no error status",
+  async (code) => {
+    const { provider, locks, clock, spans } = setUp();
+    await createLocks({ provider, clock }).acquire("a");
+    const stop = new AbortController();
+    const election = locks.lead("a", () => {}, { signal: stop.signal }).catch((error) => error);
+    await clock.advance(100);
+    if (code === "ABORTED") stop.abort();
+    else await locks.close();
+    expect(await election).toMatchObject({ code });
+    expect((await spans("wait")).at(-1)).toMatchObject({
+      attributes: { "holdfast.result": "failed", "error.type": code },
+      status: { code: SpanStatusCode.UNSET },
+    });
+  },
+);
+
 test("records a failed renewal and the loss", async () => {
   const { provider, locks, clock, spans, points } = setUp();
   vi.spyOn(provider, "renew").mockRejectedValueOnce(new Error("connection reset"));
