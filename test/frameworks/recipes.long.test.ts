@@ -55,6 +55,23 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
     expect(lines).toEqual(["false", "synced 7"]);
   });
 
+  test("BullMQ runs a burst for one account without postponing the jobs again and again", async () => {
+    const [completed, postponed] = await linesOf(`import "./sync-worker.mjs";
+      import { Queue, QueueEvents } from "bullmq";
+      const connection = { url: process.env.REDIS_URL };
+      const queue = new Queue("sync", { connection });
+      const events = new QueueEvents("sync", { connection, lastEventId: "0" });
+      const jobs = await queue.addBulk(Array(40).fill({ name: "sync", data: { account: 8 } }));
+      const results = await Promise.all(jobs.map((job) => job.waitUntilFinished(events)));
+      const finished = await Promise.all(jobs.map(({ id }) => queue.getJob(id)));
+      console.log(results.filter((result) => result === "synced 8").length);
+      console.log(finished.reduce((sum, job) => sum + job.attemptsStarted - 1, 0));
+      await Promise.all([queue.close(), events.close()]);
+      process.emit("SIGTERM");`);
+    expect(completed).toBe("40");
+    expect(Number(postponed)).toBeLessThan(40);
+  });
+
   test("a serverless function leaves no lock held, and stops waiting at its deadline", async () => {
     const lines = await linesOf(`import { handler } from "./handler.mjs";
       const invoke = (ms) => handler({ id: 2 }, { getRemainingTimeInMillis: () => ms });
