@@ -83,6 +83,7 @@ describe("a third-party package", () => {
     ["counting:?size=10", "url.size is 10; expected a whole number from 1 to 9"],
     ["counting:?sise=1", "url.sise is not an option of counting; expected one of size, ttlMs"],
     ["counting://:secret@a?size=9", "size 9 is not for counting://:***@a"],
+    ["counting://token@a?size=9", "size 9 is not for counting://***@a"],
     ["absent:", "the package holdfast-absent is not installed: npm install holdfast-absent"],
     ["empty:", "needs holdfast-empty to export holdfastBackend with options and create"],
   ])("is validated like a built-in backend: %s", async (url, words) => {
@@ -143,6 +144,17 @@ describe("a missing package", () => {
       `the package ${driver} is not installed: npm install ${driver}`,
     );
   });
+
+  test.each(["postgres", "postgres:postgres", "driver"])(
+    "is reported legibly for the login %s",
+    async (login) => {
+      const folder = bareConfig();
+      const text = 'throw new Error("postgres: cannot load the driver pg");';
+      addPackage(folder, "@holdfast/postgres", { text, exports: "./index.js" });
+      const program = `${CONNECT}await connectLocks("postgres://${login}@a").catch(say);`;
+      expect(await runIn(folder, program)).toContain("postgres: cannot load the driver pg");
+    },
+  );
 
   test("does not affect other backends", async () => {
     const program = `${CONNECT}

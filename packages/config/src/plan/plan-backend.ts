@@ -70,7 +70,7 @@ function planned(
     throw unknownScheme(split.scheme, configPath, foreignSchemes);
   }
   const base = expandUrl(split.base, env, configPath).text;
-  hidePassword(base, configPath);
+  hidePassword(base, kind, configPath);
   const addresses = kind?.addressesOf(base, configPath) ?? [];
   const { url, rest } = urlOf(base, queryOptions(split, configPath), { kind, env });
   const given = translated(merged(inObject, rest), kind);
@@ -103,9 +103,13 @@ function membersOf(
 }
 
 /** Registers the URL's password for redaction from adapter messages. */
-function hidePassword(url: string, configPath: ConfigPath): void {
-  const [, login = ""] = /^[^:]*:\/\/([^/]*)@/.exec(url) ?? [];
+function hidePassword(url: string, kind: BackendKind | undefined, configPath: ConfigPath): void {
+  const [, scheme = "", login = ""] = /^([^:]*):\/\/([^/]*)@/.exec(url) ?? [];
+  // A login without a colon is a user name, except that a third party's can be a token.
+  if (kind !== undefined && !login.includes(":")) return;
   const password = login.slice(login.indexOf(":") + 1);
+  // Messages start with the backend's name, so redacting a password such as `postgres` would reveal it.
+  if (scheme.includes(password)) return;
   configPath.secrets.add(password, "***");
   configPath.secrets.add(decodeURIComponent(password), "***");
 }
