@@ -152,6 +152,9 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
    * Returns the lock `name` as used by `owner`, without sending a request. Any process that knows the owner can extend
    * or release the lock, so treat the owner as a secret, and use a new one for each piece of work.
    *
+   * On Redlock, quorums, bridges and session backends, such as PostgreSQL advisory locks, every method of the lock
+   * rejects with `UNSUPPORTED`.
+   *
    * @example
    * ```ts
    * const grant = await locks.owned("cart/42", checkoutId).tryAcquire({ ttlMs: 300_000 });

@@ -61,8 +61,8 @@ export interface Locks<Token extends bigint | undefined = bigint | undefined>
   tryAcquire(name: string, options?: TryAcquireOptions): Promise<Lease<Token> | undefined>;
 
   /**
-   * Acquires the lock, runs `work`, and releases the lock when `work` settles. A failed release does not affect the
-   * result.
+   * Acquires the lock, runs `work`, and releases the lock when `work` settles. By default it waits for a held lock
+   * forever; set `waitMs` to limit the wait. A failed release does not affect the result.
    *
    * @example
    * ```ts
