@@ -10,7 +10,7 @@ import { ConfigError } from "./config-error.ts";
 import { ConfigPath } from "./config-path.ts";
 import type { ConnectOptions } from "./connect-options.ts";
 import type { HoldfastConfigInput } from "./holdfast-config.ts";
-import type { BackendOptions } from "./kinds/kind-table.ts";
+import { type BackendOptions, KINDS } from "./kinds/kind-table.ts";
 import { LOCKS_FIELDS } from "./locks-fields.ts";
 import {
   asConfigError,
@@ -198,7 +198,14 @@ function splitOverrides(
   const entries = recordEntries(options, configPath, "an object");
   const known = [...Object.keys(LOCKS_FIELDS), ...KEYS];
   for (const [key] of entries) {
-    if (!known.includes(key)) throw configPath.at(key).isNot("an option", key, known);
+    if (known.includes(key)) continue;
+    const at = configPath.at(key);
+    const isOfBackend = key === "url" || KINDS.some(({ fields }) => Object.hasOwn(fields, key));
+    if (!isOfBackend) throw at.isNot("an option", key, known);
+    const example = key === "url" ? "url" : `{ url, ${key} }`;
+    throw at.error(
+      `is an option of a backend; set it in the first argument, as in connectLocks(${example}), or in the configuration`,
+    );
   }
   const isOther = ([key]: readonly [string, unknown]) => KEYS.includes(key);
   return {

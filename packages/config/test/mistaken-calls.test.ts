@@ -41,6 +41,17 @@ test("connectLocks suggests its own options for a misspelling", async () => {
   await expect(connecting).rejects.toThrow("did you mean environment?");
 });
 
+test.each([
+  [{ prefix: "shop:" }, "connectLocks({ url, prefix })"],
+  [{ table: "locks" }, "connectLocks({ url, table })"],
+  [{ url: "memory:" }, "connectLocks(url)"],
+])("connectLocks names the place of the backend option %j", async (options, call) => {
+  await expect(connectLocks("memory:", options as never)).rejects.toMatchObject({
+    code: "CONFIG_INVALID",
+    message: expect.stringContaining(`set it in the first argument, as in ${call}`),
+  });
+});
+
 test("once warns about the first everyMs below one second in a process", async () => {
   const program = `
     import { connectLocks } from "@holdfast/config";

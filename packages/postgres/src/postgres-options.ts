@@ -122,6 +122,12 @@ const KNOWN = [
 
 /** Validates the options without connecting. Throws a `TypeError` or `RangeError`. */
 export function postgresSettings(options: PostgresOptions): PostgresSettings {
+  if ("pool" in Object(options)) {
+    throw new TypeError(
+      'unknown option "pool" in postgres(options): advisory locks need their own connections; ' +
+        "set url or connection, or pass the pool to postgresTable({ pool })",
+    );
+  }
   checkKeys(options, "postgres(options)", KNOWN);
   const { prefix = DEFAULT_PREFIX, fencing = true, flushEachToken = true } = options;
   const { connectionCountMax = 8, applicationName = "holdfast", pooling } = options;

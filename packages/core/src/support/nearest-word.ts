@@ -1,5 +1,7 @@
-/** Maximum edit distance, as a fraction of the word length, that counts as a typo. */
+/** A typo changes at most half of a word, and either two characters or a third of it. `pool` is not a typo of `pooling`. */
 const MISTAKE_SHARE_MAX = 0.5;
+const SHORT_WORD_EDITS_MAX = 2;
+const LONG_WORD_SHARE_MAX = 1 / 3;
 /** Bounds the cost of the edit distance, which is quadratic. */
 const WORD_LENGTH_MAX = 64;
 
@@ -17,7 +19,9 @@ export function nearestWord(word: string, known: readonly string[]): string | un
   let bestShare = MISTAKE_SHARE_MAX;
   for (const candidate of known) {
     const length = Math.max(word.length, candidate.length);
-    const share = editDistance(word.toLowerCase(), candidate.toLowerCase()) / length;
+    const edits = editDistance(word.toLowerCase(), candidate.toLowerCase());
+    const share = edits / length;
+    if (edits > SHORT_WORD_EDITS_MAX && share > LONG_WORD_SHARE_MAX) continue;
     if (share > bestShare || (share === bestShare && best !== undefined)) continue;
     best = candidate;
     bestShare = share;

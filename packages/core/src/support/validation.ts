@@ -164,7 +164,9 @@ export function unknownOptionError(
   parameter: string,
   { known, restricted = {} }: ValidOptions,
 ): TypeError {
-  const nearest = nearestWord(key, [...known, ...Object.keys(restricted)]);
+  // Drivers use these names for what every adapter calls `url`.
+  const isUrl = ["connectionString", "uri"].includes(key) && known.includes("url");
+  const nearest = isUrl ? "url" : nearestWord(key, [...known, ...Object.keys(restricted)]);
   const hint = nearest === undefined || nearest === key ? "" : ` (did you mean ${nearest}?)`;
   const others = Object.entries(restricted).map(([name, where]) => `${name} (only for ${where})`);
   const valid = [...known, ...others].join(", ");
