@@ -127,11 +127,15 @@ test.each([0, 16])(
   },
 );
 
-describe.each([2_000, 30_000])("with a commandTimeoutMs of %i", (commandTimeoutMs) => {
+describe.each([
+  { commandTimeoutMs: 2_000, concurrency: 0 },
+  { commandTimeoutMs: 2_000, concurrency: 16 },
+  { commandTimeoutMs: 30_000, concurrency: 0 },
+])("with a commandTimeoutMs of $commandTimeoutMs and concurrency $concurrency", (settings) => {
   /** Holds a lease of 10 s, and silences the network just before its first renewal. */
   async function startOutage() {
     const service = new DatedService();
-    const options = { concurrency: 0, skewMs: 0, commandTimeoutMs, connectTimeoutMs: 10_000 };
+    const options = { ...settings, skewMs: 0, connectTimeoutMs: 10_000 };
     const locks = createLocks({ provider: service.open(options) });
     const lease = await service.run(locks.acquire("a"));
     await work(service, 3_000, 0);

@@ -36,12 +36,11 @@ export class Sessions {
   }
 
   /**
-   * A handshake that began during an outage may never end, and `connectTimeoutMs` can outlast a lease. Pools and
-   * stores with concurrent calls open their own sockets, so another attempt would not help them.
+   * A handshake that began during an outage may never end, and `connectTimeoutMs` can outlast a lease. A pool
+   * opens its own sockets, so another attempt would not help it.
    */
   repeatSilentHandshake(): void {
-    const { isPooled, concurrency } = this.#host.store;
-    if (isPooled || concurrency || this.#extraAttemptCount >= EXTRA_ATTEMPT_COUNT_MAX) return;
+    if (this.#host.store.isPooled || this.#extraAttemptCount >= EXTRA_ATTEMPT_COUNT_MAX) return;
     const races = this.#connectors.flatMap(({ race }) => race ?? []);
     if (races.length === 0 || races.some(({ waitedMs }) => waitedMs < HANDSHAKE_MS)) return;
     this.#extraAttemptCount += 1;
