@@ -1,8 +1,9 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { createLocks, type LockError, type LocksOptions } from "../src/index.ts";
+import { createLocks, type LockError, type LocksOptions, type ManagedLease } from "../src/index.ts";
 import type { RenewOutcome, Standby, StandbyReport } from "../src/provider.ts";
-import { faultyProvider, unknownFault } from "./faulty-provider.ts";
+import { faultyProvider, settled, unknownFault } from "./faulty-provider.ts";
+import { after } from "./two-clients.ts";
 
 /** With a TTL of 3 s, the first renewal is due after 1 s and the lease ends after 2,938 ms. */
 const TTL_MS = 3_000;
@@ -75,4 +76,21 @@ test("a lock that the worker thread reports as lost no longer counts toward leas
   expect(lease.validForMs).toBe(0);
   expect((lease.signal.reason as LockError).why).toBe("deleted");
   expect(await locks.tryAcquire("b")).toBeDefined();
+});
+
+test.each([
+  { call: "renew", send: (lease: ManagedLease) => lease.renew() },
+  { call: "extend", send: (lease: ManagedLease) => lease.extend(60_000) },
+])("$call resolves although a block delays the reading of its response", async ({ send }) => {
+  const provider = faultyProvider();
+  const { clock } = provider;
+  const lease = await createLocks({ provider, ttlMs: TTL_MS }).acquire("a");
+  // The response is read just after the timers that the block has delayed.
+  provider.faults.renew = (_, real) => real().finally(() => after(clock, 1_201));
+  const result = settled(send(lease));
+  await clock.advance(0);
+  clock.stall(1_200);
+  await clock.advance(1);
+  expect(await result).toEqual({ value: expect.any(Number) });
+  expect(provider.renewals).toHaveLength(1);
 });

@@ -207,3 +207,20 @@ describe("a lease table with one request per row", () => {
     expect((await service.run(provider.inspect("doc"))).holders).toHaveLength(2);
   });
 });
+
+test.each([0, 330, 660])(
+  "G-19 a lease survives requests that take 1.85 s, on one connection and without extra writes (%i ms into a second)",
+  async (startMs) => {
+    const service = new DatedService();
+    await service.clock.advance(startMs);
+    const locks = createLocks({ provider: service.open({ commandTimeoutMs: 2_000 }) });
+    const lease = await service.run(locks.acquire("job"));
+    // Only requests are delayed, so the `Date` of each response includes the delay.
+    let delayCount = 0;
+    service.delayMs = () => (delayCount++ % 2 === 0 ? 1_850 : 0);
+    service.putCount = 0;
+    await service.run(service.sleep(20_000));
+    expect([lease.signal.aborted, service.connectCount]).toEqual([false, 1]);
+    expect(service.putCount).toBeLessThanOrEqual(7);
+  },
+);

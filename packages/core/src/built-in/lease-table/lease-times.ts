@@ -38,10 +38,13 @@ export class LeaseTimes {
   /**
    * Whether the write's stamp was too far behind the server, as after a freeze. The lease is then too short, or the
    * refusal may rest on a lease that has expired. The response has corrected the bound, so one repetition suffices.
+   *
+   * A slow response has a late `Date` however fresh the stamp was. `slackMs` is the shortfall that is accepted for that.
    */
   needsRepeat(
     receipt: Receipt,
     lease: { readonly id: string; readonly ttlMs: number; readonly isFinal?: boolean },
+    slackMs = 0,
   ): boolean {
     const { dateMs, ledger, view } = receipt;
     if (dateMs === undefined) return false;
@@ -51,6 +54,6 @@ export class LeaseTimes {
       return hasExpiredSince || dateMs - view.stamp / 1_000 > this.padMs;
     }
     const share = lease.isFinal ? 1 : VALID_SHARE_MIN;
-    return this.validMs(holder, receipt, lease.ttlMs) < lease.ttlMs * share;
+    return this.validMs(holder, receipt, lease.ttlMs) + slackMs < lease.ttlMs * share;
   }
 }

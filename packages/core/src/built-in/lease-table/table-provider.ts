@@ -229,7 +229,10 @@ class TableProvider implements FencedProvider {
     const operation = { op: "renew", id, us: this.#times.lifeUs(ttlMs), final } as const;
     const write = (): Promise<Receipt> => this.#batcher.write(name, operation);
     let receipt = await write();
-    if (this.#times.needsRepeat(receipt, { id, ttlMs, isFinal: final })) receipt = await write();
+    // A second slow write would make the renewal overdue, and core renews a shorter lease sooner anyway.
+    const slackMs = final || request.isOwned ? 0 : this.clock.monotonicMs() - receipt.sentAtMs;
+    if (this.#times.needsRepeat(receipt, { id, ttlMs, isFinal: final }, slackMs))
+      receipt = await write();
     const lease = request.isOwned
       ? await ownedLease(receipt, {
           backend: this.name,

@@ -13,7 +13,8 @@ export class Renewal {
   readonly previousDeadlineMs: number;
   /** When the renewal was passed to the provider, and when it becomes overdue, in `Elapsed` milliseconds. */
   readonly startedAtMs: number;
-  readonly endsAtMs: number;
+  endsAtMs: number;
+  #isPostponed = false;
   /** True if this renewal repeats one that is still unanswered. */
   readonly #isOverdue: boolean;
   /** Resolves with the remaining validity in milliseconds. */
@@ -26,7 +27,10 @@ export class Renewal {
     this.ttlMs = holding.renewalTtlMs;
     this.previousDeadlineMs = holding.deadlineMs;
     this.startedAtMs = nowMs;
-    this.endsAtMs = nowMs + overdueMs(holding.deadlineMs - nowMs);
+    const leftMs = holding.deadlineMs - nowMs;
+    // A slow server can confirm less than the TTL. That must not shorten the time that it has for its next response.
+    const shortfallMs = Math.max(0, holding.grantedTtlMs - holding.validMs);
+    this.endsAtMs = nowMs + overdueMs(leftMs + Math.min(shortfallMs, leftMs / 2));
     this.#isOverdue = holding.failure !== undefined && holding.openRenewals.isPending;
     this.promise = new Promise((resolve, reject) => {
       this.resolve = resolve;
@@ -34,6 +38,18 @@ export class Renewal {
     });
     // A background renewal has no caller to reject. If it keeps failing, the lease expires.
     this.promise.catch(() => undefined);
+  }
+
+  /**
+   * Timers run before I/O, so after a blocked event loop the response may be unread. Returns the timer's lateness to the
+   * renewal, once. Returns false if that has already happened.
+   */
+  postpone(nowMs: number): boolean {
+    if (this.#isPostponed) return false;
+    this.#isPostponed = true;
+    const lateMs = nowMs - this.endsAtMs;
+    this.endsAtMs = nowMs + Math.min(lateMs, overdueMs(this.holding.deadlineMs - nowMs));
+    return true;
   }
 
   request(): RenewRequest {

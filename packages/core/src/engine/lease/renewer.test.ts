@@ -177,14 +177,14 @@ describe("a renewal without a response", () => {
     const made = scene(0.999);
     made.hold("a", { renewMs: 1_000, deadlineMs: 2_805 });
     await made.clock.advance(2_100);
-    expect(made.sent.map(([atMs]) => atMs)).toEqual([1_000, 1_607, 2_012]);
+    expect(made.sent.map(([atMs]) => atMs)).toEqual([1_000, 1_603, 2_005]);
   });
 
   test("is retried at once the first time, even if it was sent shortly before the deadline", async () => {
     const made = scene(0.999);
     made.hold("a", { renewMs: 1_000, deadlineMs: 1_300 });
     await made.clock.advance(1_299);
-    expect(made.sent.map(([atMs]) => atMs)).toEqual([1_000, 1_105]);
+    expect(made.sent.map(([atMs]) => atMs)).toEqual([1_000, 1_100]);
   });
 
   test.each([

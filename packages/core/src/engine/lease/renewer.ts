@@ -163,9 +163,12 @@ export class Renewer {
   #tick(): void {
     const nowMs = this.#settings.elapsed.nowSampledMs();
     const { due, overdue } = this.#takeDue(nowMs);
+    for (const renewal of overdue) {
+      if (renewal.holding.ended) continue;
+      if (renewal.postpone(nowMs)) this.#schedule(renewal.holding);
+      else this.#retryOverdue(renewal);
+    }
     this.#gatherEarly(due, nowMs);
-    // A retry must not join this batch, because a response that arrived during a block has not been read yet.
-    for (const renewal of overdue) if (!renewal.holding.ended) this.#retryOverdue(renewal);
     // Abort listeners of an expired lease may have released other leases.
     const held = due.filter((holding) => !holding.ended);
     for (const holding of held) holding.owner?.onRenewalDue(holding);
@@ -301,8 +304,8 @@ export class Renewer {
   }
 
   /**
-   * An overdue renewal has an unknown outcome. Its first retry needs the remaining time to connect, so it waits only until
-   * the responses that have already arrived are read.
+   * An overdue renewal has an unknown outcome. Its first retry needs the remaining time to connect, so it is due soon
+   * enough to join the current batch.
    */
   #retryOverdue(renewal: Renewal): void {
     const { holding } = renewal;
