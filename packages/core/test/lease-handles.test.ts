@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { createLocks, type LockError } from "../src/index.ts";
 import { faultyProvider } from "./faulty-provider.ts";
 
@@ -56,4 +56,25 @@ test("G-02 a lost lease keeps its first loss reason", async () => {
     await expect(call()).rejects.toMatchObject({ why: "deleted", message: /was lost: deleted/ });
   }
   expect(await lease.release()).toBe("absent");
+});
+
+test("G-02 the signal of a polyfilled AbortController aborts at the deadline", async () => {
+  class PlainSignal extends EventTarget {
+    aborted = false;
+    reason: unknown = undefined;
+  }
+  class PlainController {
+    readonly signal = new PlainSignal();
+    abort(reason: unknown): void {
+      Object.assign(this.signal, { aborted: true, reason }).dispatchEvent(new Event("abort"));
+    }
+  }
+  vi.stubGlobal("AbortController", PlainController);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { locks, clock } = setUp();
+  const signals = [(await locks.acquire("a")).signal, (await locks.acquireAll(["b", "c"])).signal];
+  expect(signals.map(({ aborted }) => aborted)).toEqual([false, false]);
+  await clock.advance(DEADLINE_MS);
+  const lost = { aborted: true, reason: { code: "LEASE_LOST" } };
+  expect(signals).toMatchObject([lost, lost]);
 });

@@ -16,6 +16,8 @@ const REASON = checkedAccessor("reason");
  * The signal keeps its prototype and its enumerable properties, so that assertions treat it like any other signal.
  */
 export function checkOnRead(signal: AbortSignal, check: () => unknown): AbortSignal {
+  // A polyfill stores its state in this property, which a getter would replace.
+  if (Object.hasOwn(signal, "aborted")) return signal;
   // Separate calls are faster than `Object.defineProperties`. A proxy may replace only configurable properties.
   Object.defineProperty(signal, CHECKED, { configurable: true, value: { signal, check } });
   Object.defineProperty(signal, "aborted", ABORTED);
