@@ -136,6 +136,16 @@ test("G-22 using reports a loss although connections are refused for three secon
   expect((await result).error).toMatchObject({ code: "LEASE_LOST", result: 42 });
 });
 
+test("using does not wait for the repeats of a release that the server rejects permanently", async () => {
+  const { provider, locks, clock } = setUp();
+  const denied = faultError("faulty", { kind: "permanent", reason: "NOPERM", text: "denied" });
+  provider.faults.release = () => Promise.reject(denied);
+  expect(await locks.using("a", () => 42)).toBe(42);
+  delete provider.faults.release;
+  await clock.advance(1_000);
+  expect((await locks.inspect("a")).held).toBe(false);
+});
+
 test("a release that is never applied does not wait beyond the lease's deadline", async () => {
   const { provider, locks, clock } = setUp();
   const lease = await locks.acquire("a", { ttlMs: 1_000 });

@@ -15,7 +15,7 @@ type ReleaserSettings = Pick<Settings, "clock" | "releaseTimeoutMs"> & {
 
 /**
  * `closed` is an unknown outcome that persists for as long as the provider's client is closed. `not-applied` means that
- * the release certainly did not run.
+ * a transient fault certainly kept the release from running, so a repeat is worth waiting for.
  */
 export type ReleaseAnswer = ReleaseOutcome | "closed" | "not-applied";
 
@@ -82,7 +82,7 @@ function identity(response: ReleaseAnswer): ReleaseAnswer {
 
 function outcomeOfError(error: unknown): ReleaseAnswer {
   if (LockError.is(error) && error.code === "PROVIDER_CLOSED") return "closed";
-  return isNotApplied(error) ? "not-applied" : "unknown";
+  return isNotApplied(error) && error.code === "BACKEND_UNAVAILABLE" ? "not-applied" : "unknown";
 }
 
 /** An unrecognized reply counts as `unknown`. */
