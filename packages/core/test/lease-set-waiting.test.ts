@@ -76,6 +76,13 @@ describe.each(routes)("G-12 a set that is acquired %s", (_, route) => {
   });
 });
 
+test("G-12 a set with more names than leasesMax is rejected before it requests a lock", async () => {
+  const { locks, acquires } = setUp({ limits: { leasesMax: 2 } });
+  await expect(locks.acquireAll(["a", "b", "c"])).rejects.toMatchObject({ code: "LIMIT_EXCEEDED" });
+  expect(acquires).toEqual([]);
+  expect((await locks.acquireAll(["a", "b", "a"])).leases).toHaveLength(3);
+});
+
 describe.each(routes)("a set with renew: false that is acquired %s", (_, route) => {
   test.each([200, 900, 5_000])(
     "starts with its full TTL after a wait of %i ms, and then expires",

@@ -9,7 +9,7 @@ import { HeldLease } from "../lease/held-lease.ts";
 import { unwrap } from "../lease/unwrap.ts";
 import { type CallContext, withContext } from "../options/call-context.ts";
 import { leasesToCheck } from "./run-locked.ts";
-import { type NameRequest, requestNames } from "./set-requests.ts";
+import { checkSetSize, type NameRequest, requestNames } from "./set-requests.ts";
 import { UnrenewedLeases } from "./unrenewed-leases.ts";
 
 /** Maximum number of concurrent requests, so that a large set does not cause timeouts on a backend without batching. */
@@ -70,6 +70,7 @@ export class SetAcquisition {
     const names = given.map((name) => this.#admit(name));
     // The default sort compares code units, so the order does not depend on the locale.
     const sorted = [...new Set(names)].sort();
+    checkSetSize(this.#locks, sorted);
     try {
       while (held.size < sorted.length) {
         const size = this.#hadConflict ? 1 : BATCH_SIZE_MAX;

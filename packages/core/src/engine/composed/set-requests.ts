@@ -58,6 +58,14 @@ export function forwardSets(
   requestSetsDirectly(wrapper, acquire, () => directRequests(inner));
 }
 
+/** Rejects a set that can never be granted. A wrapper is exempt, because it may spread the names over several `Locks`. */
+export function checkSetSize(locks: Acquiring, names: readonly string[]): void {
+  const leasesMax = directRequests(locks)?.settings.limits.leasesMax ?? names.length;
+  if (names.length <= leasesMax) return;
+  const message = `the set was not acquired: it has ${names.length} names, but limits.leasesMax is ${leasesMax}; split the set or raise the limit`;
+  throw new LockError("LIMIT_EXCEEDED", message, { lockName: names[leasesMax] });
+}
+
 /** Requests the first name, and the following names too if no wrapper or instrumentation is in the way. */
 export function requestNames(
   locks: Acquiring,
