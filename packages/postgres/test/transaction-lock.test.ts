@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { type PostgresServer, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { withTransactionLock } from "../src/index.ts";
@@ -223,6 +224,30 @@ test("G-01 a signal or lock_timeout ends an upgrade from a shared lock without r
   });
   expect((await faultOf(limited)).code).toBe("WAIT_TIMEOUT");
   await client.end();
+});
+
+test("a wait with a signal outlasts deadlock_timeout although each statement is delayed", async () => {
+  const [holder, waiter] = await Promise.all([server.connect(), server.connect()]);
+  await holder.query("BEGIN; SET LOCAL deadlock_timeout = '1 min'");
+  await waiter.query("BEGIN; SET LOCAL deadlock_timeout = 100");
+  await withTransactionLock(holder, "distant/0", () => 1);
+  await withTransactionLock(waiter, "distant/1", () => 1);
+  const blocked = withTransactionLock(holder, "distant/1", () => "granted");
+  await until("the holder waits", async () =>
+    (await advisoryLocks(server)).some((lock) => lock.endsWith("false")),
+  );
+  // The delay exceeds the longest slice, which is 250 ms more than `deadlock_timeout`.
+  const distant = {
+    async query(text: string, values: unknown[]) {
+      if (text.startsWith("DO")) await sleep(400);
+      return await waiter.query(text, values);
+    },
+  };
+  const signal = AbortSignal.timeout(15_000);
+  const result = withTransactionLock(distant, "distant/0", () => "granted", { signal });
+  await expect(result.finally(() => waiter.end())).rejects.toThrow("deadlock detected");
+  expect(await blocked).toBe("granted");
+  await holder.end();
 });
 
 test("the server detects a deadlock between waits that have a signal", async () => {

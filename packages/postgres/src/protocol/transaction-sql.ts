@@ -78,20 +78,21 @@ export interface Slice {
  * transaction, and an ORM's global object for several.
  */
 export function addSlice({ id, keys, way, durationMs }: Slice): string {
-  const deadline = `extract(epoch FROM clock_timestamp()) * 1000 + ${durationMs}`;
-  const fields = `'${id}', '${way}', ${bitsOf(keys)}, ${pairFlagsOf(keys)}, ${deadline}`;
+  const fields = `'${id}', '${way}', ${bitsOf(keys)}, ${pairFlagsOf(keys)}, ${durationMs}`;
   return `SELECT set_config('holdfast.slices',
     concat_ws(';', nullif(current_setting('holdfast.slices', true), ''), concat_ws(' ', ${fields})), true) IS NULL AS unused`;
 }
 
 /**
  * Runs the listed slices in order, and records each outcome as `id=1` or `id=0`. A timeout rolls back only the inner block,
- * which releases the locks of that slice and leaves the user's transaction usable. The constant text takes one entry in
- * `pg_stat_statements`.
+ * which releases the locks of that slice and leaves the user's transaction usable. Durations count from the start of this
+ * statement, so that the round trip before it does not shorten a wait below `deadlock_timeout`. The constant text takes one
+ * entry in `pg_stat_statements`.
  */
 export const RUN_SLICES: string = `DO $$ DECLARE
     original text := current_setting('lock_timeout');
     outcomes text := coalesce(current_setting('holdfast.outcomes', true), '');
+    started timestamptz := clock_timestamp();
     slice text[];
     k bigint;
     is_pair boolean;
@@ -101,7 +102,7 @@ export const RUN_SLICES: string = `DO $$ DECLARE
       BEGIN
         FOR k, is_pair IN SELECT * FROM ${rowsOf("slice[3]", "slice[4]")} LOOP
           PERFORM set_config('lock_timeout',
-            greatest(1, ceil(slice[5]::numeric - extract(epoch FROM clock_timestamp()) * 1000))::int::text, true);
+            greatest(1, ceil(slice[5]::numeric - extract(epoch FROM clock_timestamp() - started) * 1000))::int::text, true);
           IF slice[2] = 'shared' THEN PERFORM ${callOnKey("pg_advisory_xact_lock_shared")};
           ELSE PERFORM ${callOnKey("pg_advisory_xact_lock")};
           END IF;
