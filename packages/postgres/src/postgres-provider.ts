@@ -28,6 +28,7 @@ import { urlFindings } from "./driver/url-settings.ts";
 import { Attempt, type AttemptHost } from "./locks/attempt.ts";
 import { aborted, grantOf } from "./locks/grant.ts";
 import { HeldLock, type LockHost } from "./locks/held-lock.ts";
+import { keepAlive } from "./locks/keep-alive.ts";
 import { LockSessions } from "./locks/lock-sessions.ts";
 import { LockTable } from "./locks/lock-table.ts";
 import { OrphanedSessions } from "./locks/orphaned-sessions.ts";
@@ -367,6 +368,7 @@ class SinglePostgres implements PostgresProvider<"none" | "monotonic">, AttemptH
   #opened(session: Session, validMs: () => number): void {
     this.#lockCountMax = Math.floor(session.facts.lockTableSize * LOCK_TABLE_SHARE);
     session.onEnd((fault) => this.#sessionEnded(session, { fault, validMs: validMs() }));
+    keepAlive(session, this.clock, () => this.table.hasHolders(session));
   }
 
   /** Ends every lock of the session and notifies the holders immediately. */
