@@ -170,6 +170,16 @@ describe.runIf(pooler?.available)("a pooler", () => {
     await Promise.all([other.end(), session.close()]);
   });
 
+  test("that cannot reach the server is quoted in the error", async () => {
+    await using own = await startPostgres();
+    await using bouncer = await startPgBouncer({ server: own, poolMode: "session" });
+    await own.kill();
+    await using provider = providerOf(bouncer, { connectTimeoutMs: 500 });
+    const messageOf = () => provider.ping().then(String, (error: Error) => error.message);
+    await until("the pooler rejects the query", async () => !/TIMEOUT/.test(await messageOf()));
+    expect(await messageOf()).toContain("server_login_retry");
+  });
+
   test("in session mode supports locks, waits and cancellation", async () => {
     await using bouncer = await startPgBouncer({ server, poolMode: "session" });
     await using provider = providerOf(bouncer, { pooling: "session" });

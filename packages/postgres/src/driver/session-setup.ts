@@ -169,7 +169,9 @@ function refuseUnsupported(version: string): void {
 
 /** Rejects with a specific error if setup failed because of an incompatible server, and otherwise with `error`. */
 async function refuse(client: PostgresClient, error: unknown): Promise<never> {
-  const { message = "" } = error as { readonly message?: string };
+  const { message = "", severity } = error as Record<string, string | undefined>;
+  // The connection is closing, and its end would be reported before another query fails.
+  if (severity === "FATAL") throw error;
   if (/wal_level/.test(message)) {
     throw unsuitable({
       what: "fencing tokens need the WAL position, which this server exposes only when logical replication is enabled",
