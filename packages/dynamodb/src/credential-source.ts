@@ -9,14 +9,28 @@ const SERVICE_VARIABLES = [
 const SERVICE_FAILURE = /status: (5\d\d|429)|ECONN|ETIMEDOUT|EAI_AGAIN|TimeoutError/;
 
 /**
- * Distinguishes missing credentials from an unavailable source. The SDK's provider chain reports both with the same
- * error. A provider has one instance, which outlives its clients.
+ * What the successive clients of one provider know about their credentials. It passes the SDK's cache from client to
+ * client, and distinguishes missing credentials from an unavailable source, which the SDK reports with the same error.
  */
 export class CredentialSource {
   #hasWorked = false;
+  #credentialProvider: unknown;
 
-  onSigned(): void {
+  /** Returns the credential provider for a new client. It is passed on again only after it has signed, because it can hang. */
+  take(): unknown {
+    const credentialProvider = this.#credentialProvider;
+    this.#credentialProvider = undefined;
+    return credentialProvider;
+  }
+
+  onSigned(credentialProvider: unknown): void {
     this.#hasWorked = true;
+    this.#credentialProvider = credentialProvider;
+  }
+
+  /** After a rejection, the next client resolves its credentials again. */
+  onFault({ kind, reason }: StoreFault): void {
+    if (kind === "permanent" || /^ExpiredToken/.test(reason)) this.#credentialProvider = undefined;
   }
 
   /** Returns undefined unless the error means that the SDK obtained no credentials. */

@@ -23,6 +23,8 @@ interface Command {
 }
 
 export interface Client {
+  /** `credentials` is a function that caches its result. */
+  readonly config?: { readonly credentials: unknown };
   send(command: Command, options: { readonly abortSignal: AbortSignal }): Promise<unknown>;
   destroy(): void;
 }

@@ -35,14 +35,17 @@ export class Requests {
   readonly #options: CheckedOptions;
   readonly #client: Client;
   readonly #credentials: CredentialSource;
+  readonly #credentialProvider: unknown;
   readonly #server: Shared["server"];
   readonly #controller = new AbortController();
   readonly #clock: Clock;
   #respondedAtMs = Number.NEGATIVE_INFINITY;
-  #hasResponse = false;
+  #mayHaveSockets: boolean;
 
   constructor(driver: Driver, options: CheckedOptions, shared: Shared) {
-    const { client, region, endpoint, credentials } = options;
+    const { client, region, endpoint } = options;
+    const inherited = shared.credentials.take();
+    const credentials = inherited ?? options.credentials;
     const configuration = Object.entries({ region, endpoint, credentials }).filter(
       ([, value]) => value !== undefined,
     );
@@ -54,6 +57,8 @@ export class Requests {
     this.#clock = options.clock ?? systemClock;
     this.#client =
       (client as Client | undefined) ?? driver.createClient(Object.fromEntries(configuration));
+    this.#mayHaveSockets = client !== undefined;
+    this.#credentialProvider = inherited ?? this.#client.config?.credentials;
     setMaxListeners(0, this.#controller.signal);
   }
 
@@ -84,6 +89,7 @@ export class Requests {
     } catch (error) {
       const fault = this.#credentials.faultOf(error) ?? faultOf(error, operation);
       if (fault.reason === NOT_FOUND) throw this.missingTableError();
+      this.#credentials.onFault(fault);
       throw new RequestError({ ...(exchange.doubt ?? fault), retryAfterMs: exchange.retryAfterMs });
     }
   }
@@ -117,14 +123,14 @@ export class Requests {
     const isUpdate = operation === "UpdateItem";
     return async (request) => {
       if (exchange.doubt !== undefined) throw new RequestError(exchange.doubt);
-      this.#credentials.onSigned();
+      this.#credentials.onSigned(this.#credentialProvider);
       this.#server.address = addressOf(request);
       const onResponse = this.timeBound.startRequest();
       try {
         const result = await next(request);
         const { statusCode, headers } = result.response;
         this.#respondedAtMs = this.#clock.monotonicMs();
-        this.#hasResponse = true;
+        this.#mayHaveSockets = true;
         // A proxy's error page has the proxy's time.
         const isFromService = statusCode < 300 || headers["x-amzn-requestid"] !== undefined;
         exchange.dateMs = isFromService ? onResponse(headers["date"]) : undefined;
@@ -148,8 +154,8 @@ export class Requests {
     if (operation === "UpdateItem" && fault.kind !== "permanent" && !NOT_SENT.test(fault.reason)) {
       exchange.doubt = { ...fault, kind: "unknown" };
     }
-    // A retry replaces a stale socket. A client that was never answered has none, and leaves the backoff to core (G-21).
-    return this.#hasResponse ? error : new RequestError(fault);
+    // A retry replaces a stale socket. A new client has none, and leaves the backoff to core (G-21).
+    return this.#mayHaveSockets ? error : new RequestError(fault);
   }
 }
 

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { createLocks } from "@holdfast/core";
-import { startDynalite } from "@holdfast/test-servers";
+import { startDynalite, startFaultProxy } from "@holdfast/test-servers";
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { type DynamodbOptions, dynamodb } from "../src/index.ts";
 
@@ -51,6 +51,40 @@ test("a source that has worked is unavailable when it later provides no credenti
   await expect(locks.inspect("worked")).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
   isDown = false;
   expect(await locks.using("worked", () => "ran")).toBe("ran");
+});
+
+test("a replaced connection keeps the cached credentials until DynamoDB rejects them", async () => {
+  await using proxy = await startFaultProxy({ target: server.address });
+  const expiration = new Date(Date.now() + 3_600_000);
+  const credentials = vi.fn(async () => ({ accessKeyId: "a", secretAccessKey: "b", expiration }));
+  const locks = open({ ...server.clientOptions(proxy), credentials });
+  await locks.using("cached", () => undefined);
+  proxy.refuse();
+  proxy.reset();
+  await expect(locks.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+  await proxy.heal();
+  await locks.using("cached", () => undefined);
+  expect(credentials).toHaveBeenCalledTimes(1);
+
+  const body = { __type: "com.amazon.coral.service#UnrecognizedClientException" };
+  await server.behave({ replies: { "*": { status: 400, body, count: 1 } } });
+  await expect(locks.inspect("cached")).rejects.toMatchObject({ code: "BACKEND_REJECTED" });
+  await locks.using("cached", () => undefined);
+  expect(credentials).toHaveBeenCalledTimes(2);
+});
+
+test("a replaced connection does not wait forever for a credential source that hangs", async () => {
+  let isHung = false;
+  async function credentials() {
+    if (isHung) await new Promise(() => undefined);
+    return { accessKeyId: "dummy", secretAccessKey: "dummy", expiration: new Date() };
+  }
+  const locks = open({ credentials, commandTimeoutMs: 300, connectTimeoutMs: 1_000 });
+  await locks.using("hung", () => undefined, { unavailableMs: 30_000 });
+  isHung = true;
+  await expect(locks.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+  isHung = false;
+  expect(await locks.using("hung", () => "ran", { unavailableMs: 30_000 })).toBe("ran");
 });
 
 test("an election without any source of credentials fails at once", async () => {
