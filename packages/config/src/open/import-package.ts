@@ -7,8 +7,9 @@ import { missingPackage, ownFolder } from "./missing-package.ts";
 import { OWN_PACKAGES } from "./own-packages.ts";
 
 /**
- * Loads an adapter. One that the program imported or bundled comes first, then the package as
- * resolved from the configuration's folder, then as resolved from here (a globally installed CLI).
+ * Loads an adapter. This package's own comes first, because another copy of Holdfast can register
+ * an older one. Next is one that the program imported or bundled, then the package as resolved
+ * from the configuration's folder, then as resolved from here (a globally installed CLI).
  * The driver is normally loaded on first use, so its presence is checked now.
  */
 export async function importPackage(
@@ -56,7 +57,7 @@ interface Found {
 function findPackage(name: string, folder: string): Found | undefined {
   const seenFrom = [folder, ownFolder() ?? folder];
   const offered = offeredAdapter(name);
-  const load = offered === undefined ? OWN_PACKAGES[name] : async () => offered;
+  const load = OWN_PACKAGES[name] ?? (offered && (async () => offered));
   if (load !== undefined) return { seenFrom, load };
   for (const from of seenFrom) {
     const entry = entryOf(name, from);
