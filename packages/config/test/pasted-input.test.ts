@@ -55,6 +55,10 @@ describe("a configuration file as editors save it", () => {
     ["no end", `{\n"backends": {\n`, /has invalid JSON at line 3/],
     ["the frame of a chat", `\`\`\`json\n${JSON_TEXT}\n\`\`\``, /has invalid JSON at line 1/],
     ["nothing", "\n", /is empty/],
+    ["an unclosed comment at the end", '{ "backends": {} }\n/* one', /has invalid JSON at line 2/],
+    // At this size, quadratic time would exceed the test's timeout.
+    ["many unclosed comments", `{${"/* ".repeat(330_000)}`, /has invalid JSON at line 1/],
+    ["many unclosed strings", `{${'"\\'.repeat(500_000)}`, /has invalid JSON at line 1/],
   ])("is rejected with the line number of the error: %s", async (_what, text, message) => {
     await expect(connected(text)).rejects.toThrow(message);
   });

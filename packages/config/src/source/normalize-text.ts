@@ -5,14 +5,15 @@ export function textOf(bytes: Buffer): string {
   return new TextDecoder(encoding ?? (isLittle ? "utf-16le" : "utf-8")).decode(bytes);
 }
 
-const STRING = String.raw`"(?:[^"\\\n]|\\.)*"`;
-const COMMENT = new RegExp(String.raw`${STRING}|//[^\n]*|/\*[\s\S]*?\*/`, "g");
-const LAST_COMMA = new RegExp(String.raw`${STRING}|,(?=\s*[}\]])`, "g");
+// An unclosed string or comment also matches, so that its text is scanned only once. Only the group is replaced.
+const STRING = String.raw`"(?:[^"\\\n]|\\.)*"?`;
+const COMMENT = new RegExp(String.raw`${STRING}|(//[^\n]*|/\*[\s\S]*?\*/)|/\*[\s\S]*`, "g");
+const LAST_COMMA = new RegExp(String.raw`${STRING}|(,)(?=\s*[}\]])`, "g");
 
 /** Replaces comments and trailing commas with spaces, preserving line numbers. */
 export function plainJson(text: string): string {
-  const blank = (found: string): string =>
-    found.startsWith('"') ? found : found.replaceAll(/[^\n]/g, " ");
+  const blank = (found: string, group: string | undefined): string =>
+    group?.replaceAll(/[^\n]/g, " ") ?? found;
   return text.replaceAll(COMMENT, blank).replaceAll(LAST_COMMA, blank);
 }
 
