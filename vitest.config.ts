@@ -100,6 +100,7 @@ export default defineConfig({
       "adapter-registry.ts",
       "symbolic-links.ts",
       "seeded-jitter.ts",
+      "abandoned-leases.ts",
     ].map((file) => path.join(rootFolder, "test", file)),
     testTimeout: hasLongFiles ? 180_000 : 60_000,
     hookTimeout: hasLongFiles ? 300_000 : 120_000,

@@ -12,3 +12,12 @@ export function spyOnWarnings(): Mock<typeof process.emitWarning> {
   onTestFinished(() => spy.mockRestore());
   return warn;
 }
+
+/** Silences the warnings with this code until the test ends. Other warnings are still printed. */
+export function silenceWarning(code: string): void {
+  const { emitWarning } = process;
+  const spy = vi.spyOn(process, "emitWarning").mockImplementation((...call) => {
+    if (call[1]?.code !== code) emitWarning(...call);
+  });
+  onTestFinished(() => spy.mockRestore());
+}

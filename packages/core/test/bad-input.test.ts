@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import {
   createLocks,
   LockError,
@@ -87,6 +88,7 @@ test.each(LOCKS_OPTIONS)("createLocks with %s: %s is rejected", (key, value, wor
 });
 
 test("requireFencing rejects a provider without tokens", () => {
+  silenceWarning("HOLDFAST_NOOP");
   const refused = () => createLocks({ provider: noop(), requireFencing: true });
   expect(refused).toThrow(expect.objectContaining({ code: "UNSUPPORTED" }));
 });

@@ -1,4 +1,5 @@
 import { expect, test, vi } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import { bridge, createLocks, manualClock, memory, noop, quorum } from "../src/index.ts";
 import type { LockProvider } from "../src/provider.ts";
 import { faultyProvider, refusedConnection, settled } from "./faulty-provider.ts";
@@ -104,6 +105,7 @@ test("tickets and minimum holds cover both backends, and a pre-bridge ticket is 
 });
 
 test("invalid options name the remedy", () => {
+  silenceWarning("HOLDFAST_NOOP");
   const valid = { id: "move", from: memory(), to: memory() };
   expect(() => bridge({ ...valid, to: quorum([memory(), memory(), memory()]) })).toThrow(
     /set switchStore/,

@@ -1,5 +1,6 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { expect, onTestFinished, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import {
   bridge,
   createLocks,
@@ -193,6 +194,7 @@ test("G-22 a bridge reports no loss if only one of its backends applied the firs
 });
 
 test("G-17 a repeated final renewal that finds the minimum hold over is no loss", async () => {
+  silenceWarning("HOLDFAST_SHORT_INTERVAL");
   const { provider, locks, clock } = setUp();
   provider.faults.renew = async (_, real) => {
     delete provider.faults.renew;

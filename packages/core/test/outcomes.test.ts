@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import { createLocks, type Lease, type LockError, noop } from "../src/index.ts";
 import { faultyProvider, settled, unknownFault } from "./faulty-provider.ts";
 
@@ -183,6 +184,7 @@ test("G-06 a grant that arrives after close is released", async () => {
 });
 
 test("noop grants every request immediately and closes like any provider", async () => {
+  silenceWarning("HOLDFAST_NOOP");
   const locks = createLocks({ provider: noop() });
   const leases = await Promise.all([1, 2, 3].map(() => locks.acquire("a")));
   expect(leases.map((lease) => lease.fencingToken)).toEqual([undefined, undefined, undefined]);

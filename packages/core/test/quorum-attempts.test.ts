@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import { quorum } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
 import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
@@ -15,6 +16,7 @@ test.each([
   [4, [3, 4], "held"],
   [6, [4, 5, 6], "no-quorum"],
 ])("G-12 an even split of %i members settles", async (count, held, why) => {
+  silenceWarning("HOLDFAST_QUORUM_SIZE");
   const { clock, members, provider } = testQuorum(count);
   await heldAt(members, ...held);
   const answer = provider.tryAcquire(attempt("mine"));
@@ -31,6 +33,7 @@ test.each([
 ])(
   "G-12 an even split settles at the member timeout: %i members, %i unresponsive",
   async (count, silent) => {
+    silenceWarning("HOLDFAST_QUORUM_SIZE");
     const { clock, members, provider } = testQuorum(count, { memberTimeoutMs: 200 });
     for (const member of members.slice(0, silent)) member.behave("silent");
     const answer = settled(provider.tryAcquire(attempt("mine")));
@@ -97,6 +100,7 @@ test("G-01 one of three and two of five are not a quorum", async () => {
 });
 
 test("G-01 two clients that each have half of the votes both fail", async () => {
+  silenceWarning("HOLDFAST_QUORUM_SIZE");
   const { clock, members, provider } = testQuorum(4);
   const other = quorum(members);
   for (const member of members.slice(2)) member.behave("stopped");
@@ -111,6 +115,7 @@ test("G-01 two clients that each have half of the votes both fail", async () => 
 });
 
 test("a single-member quorum behaves like its member", async () => {
+  silenceWarning("HOLDFAST_QUORUM_SIZE");
   const { members, provider } = testQuorum(1);
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));

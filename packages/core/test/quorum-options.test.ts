@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning, spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { manualClock, memory, noop, type QuorumOptions, quorum } from "../src/index.ts";
 import { faultyProvider } from "./faulty-provider.ts";
 
@@ -39,6 +39,7 @@ test("proposalSlackMs is at most a quarter of ttlMsMax", () => {
 });
 
 test("ttlMsMax defaults to one minute and is capped by every member's maximum", () => {
+  silenceWarning("HOLDFAST_QUORUM_SIZE");
   const short = faultyProvider(clock);
   const members = [
     ...three(),
@@ -51,6 +52,7 @@ test("ttlMsMax defaults to one minute and is capped by every member's maximum", 
 });
 
 test("an invalid option throws a TypeError that names it", () => {
+  silenceWarning("HOLDFAST_NOOP");
   const wrong: readonly [unknown, unknown, RegExp][] = [
     [undefined, {}, /at least one provider/],
     [[], {}, /at least one provider/],

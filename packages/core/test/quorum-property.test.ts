@@ -1,5 +1,6 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import type { Grant, Refusal } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
 import {
@@ -18,6 +19,9 @@ import {
 type Part = Exclude<Behaviour, "stopped"> | "held" | "abstaining" | { readonly late: number };
 
 const TIMEOUT_MS = 100;
+
+// The scripts also create quorums of one member, and of an even number.
+beforeEach(() => silenceWarning("HOLDFAST_QUORUM_SIZE"));
 
 const part: fc.Arbitrary<Part> = fc.oneof(
   { weight: 4, arbitrary: fc.constant<Part>("up") },

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import {
   type AcquireRequest,
   type Grant,
@@ -219,6 +220,7 @@ describe("clocks", () => {
     // The restart guard exceeds that retention time.
     [{ ttlMsMax: 10_000, restartGuardMs: 700_000, proposalSlackMs: 100 }, 599_800],
   ] as const)("may differ by up to the restart guard: %j", async (options, limitMs) => {
+    silenceWarning("HOLDFAST_QUORUM_SIZE");
     for (const [apartMs, isGranted] of [
       [limitMs, true],
       [limitMs + 1, false],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import { createLocks, LockError, memory, quorum, type Vote } from "../src/index.ts";
 import { faultyProvider, settled } from "./faulty-provider.ts";
 import {
@@ -68,6 +69,7 @@ describe("membership", () => {
   });
 
   test("G-01 a client with different members or a different TTL is rejected", async () => {
+    silenceWarning("HOLDFAST_QUORUM_SIZE");
     const { members, provider } = testQuorum(3);
     await granted(provider.tryAcquire(attempt("mine")));
     for (const other of [quorum(members, { ttlMsMax: 30_000 }), quorum(members.slice(0, 2))]) {
@@ -369,6 +371,7 @@ describe("queries", () => {
   });
 
   test("doctor reports findings by member name, and an even member count", async () => {
+    silenceWarning("HOLDFAST_QUORUM_SIZE");
     const { members, provider } = testQuorum(4, { memberNames: ["n", "e", "s", "w"] });
     at(members, 1).doctor = async () => [
       { severity: "warning", what: "it may forget", remedy: "Tell it not to." },

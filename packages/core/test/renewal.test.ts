@@ -48,6 +48,7 @@ test("G-03 a thousand leases are renewed in one batch", async () => {
   for (let index = 0; index < 1_000; index += 1) await locks.acquire(`name ${index}`);
   await clock.advance(1_000);
   expect(provider.renewals.map((batch) => batch.length)).toEqual([1_000]);
+  await locks.close();
 });
 
 test("G-12 staggered leases are renewed in at most ten batches per period", async () => {
@@ -60,6 +61,7 @@ test("G-12 staggered leases are renewed in at most ten batches per period", asyn
   await clock.advance(3_000);
   expect(provider.renewals.length).toBeLessThanOrEqual(33);
   expect(provider.renewals.flat().length).toBeGreaterThanOrEqual(1_500);
+  await locks.close();
 });
 
 test("G-02 without a response, the signal aborts no later than the deadline", async () => {
