@@ -2,15 +2,17 @@ import { Etcd3 } from "etcd3";
 import type { EtcdClient } from "../src/index.ts";
 
 type WatchStream = Awaited<ReturnType<EtcdClient["watchClient"]["watch"]>>;
-type Txn = Parameters<EtcdClient["kv"]["txn"]>[0];
+export type Txn = Parameters<EtcdClient["kv"]["txn"]>[0];
 
 /** Controls a response: it is delivered when the gate resolves, and lost when the gate rejects. */
 type Gate<Request> = (request: Request) => Promise<void> | undefined;
 
 const open = (): undefined => undefined;
 
-/** An etcd3 client whose responses a test can delay or drop. A real server executes the requests. */
+/** An etcd3 client whose transactions and responses a test can delay or drop. A real server executes the requests. */
 export class GatedClient implements EtcdClient {
+  /** Runs before a transaction is sent. */
+  beforeTxn: Gate<Txn> = open;
   onTxn: Gate<Txn> = open;
   onGrant: Gate<object> = open;
   /** Runs before a keepalive is sent. */
@@ -31,6 +33,7 @@ export class GatedClient implements EtcdClient {
       range: (request, options) => kv.range(request, options),
       deleteRange: (request, options) => kv.deleteRange(request, options),
       txn: async (request, options) => {
+        await this.beforeTxn(request);
         const answer = await kv.txn(request, options);
         await this.onTxn(request);
         return answer;

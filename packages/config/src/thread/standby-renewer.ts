@@ -87,7 +87,7 @@ export class StandbyRenewer {
     postedAtMs: number,
   ): Promise<readonly RenewalRecord[]> {
     const nowMs = this.#context.mainClock.nowMs();
-    for (const { isOverdue: _, ...request } of requests) {
+    for (const { isOverdue: _overdue, isAdoption: _adoption, ...request } of requests) {
       const lock = this.#locks.get(request.holderId);
       if (lock === undefined) continue;
       lock.request = request;

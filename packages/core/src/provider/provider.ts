@@ -147,6 +147,8 @@ export interface RenewRequest extends Claim, QuorumRenew {
    * requests: the server may only be slow, and core uses the first response.
    */
   readonly isOverdue?: boolean;
+  /** Marks the renewal with which `adopt` takes over a detached lock, possibly in the process that detached it. */
+  readonly isAdoption?: boolean;
   readonly state?: string;
 }
 

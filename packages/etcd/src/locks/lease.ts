@@ -52,11 +52,6 @@ export class Lease {
   refreshing: Promise<unknown> | undefined;
   #provenAtMs: number;
   #kept: KeptAlive | undefined;
-  /**
-   * The requested TTL if this lease was granted for `extend`, otherwise 0. A renewal with a shorter TTL needs another
-   * lease.
-   */
-  extendedToMs = 0;
 
   constructor(id: string, granted: { ttlMs: number; sentAtMs: number; isOwn: boolean }) {
     this.id = id;

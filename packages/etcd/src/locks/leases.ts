@@ -13,6 +13,7 @@ import { removeHolder } from "./remove-holder.ts";
 /** Shared leases last 2, 4, 8 … 256 s. A lock with a longer TTL gets a dedicated lease. */
 const SHARED_TTL_MS_MAX = 256_000;
 const SECOND_MS = 1_000;
+const NOT_KEPT_ALIVE = "its lease was not kept alive in time";
 
 /** Maximum number of keys checked before revoking a lease on close. A lease with more is left to expire. */
 const CHECKED_AT_CLOSE_MAX = 100;
@@ -44,6 +45,8 @@ export class Leases {
   /** Lease grants in flight. */
   readonly #pendingGrants = new Set<Promise<Lease>>();
   readonly #alive = new Set<Lease>();
+  /** The size of `#alive` after the last check for expired leases. */
+  #checkedCount = 0;
   #isClosed = false;
   readonly #ofHolder = new Map<string, Lease>();
   readonly #keys: HolderKeys;
@@ -87,8 +90,11 @@ export class Leases {
     return lease;
   }
 
-  /** Grants a lease with exactly this TTL. `close` does not revoke it. */
-  async forMinimumHold(ttlMs: number): Promise<Lease> {
+  /**
+   * Grants a dedicated lease for an existing key. `close` revokes it only if a claim was attached, because a move
+   * with an unknown outcome may have put a detached lock on it.
+   */
+  async forMove(ttlMs: number): Promise<Lease> {
     const lease = await this.#grant({ ttlMs, isOwn: true });
     this.#alive.delete(lease);
     return lease;
@@ -111,7 +117,7 @@ export class Leases {
 
   /** True if a claim with this TTL can stay on `lease`. */
   fits(lease: Lease, ttlMs: number): boolean {
-    if (lease.hasEnded || ttlMs < lease.extendedToMs) return false;
+    if (lease.hasEnded) return false;
     return lease.isOwn ? lease.ttlMs >= ttlMs : lease === this.#shared.get(classOf(ttlMs) ?? 0);
   }
 
@@ -121,6 +127,7 @@ export class Leases {
     if (earlier !== lease) earlier?.claims.delete(claim.holderId);
     lease.claims.set(claim.holderId, claim);
     this.#ofHolder.set(claim.holderId, lease);
+    if (!lease.hasEnded) this.#alive.add(lease);
     if (earlier !== undefined && earlier !== lease) this.#endIfUnused(earlier);
   }
 
@@ -139,6 +146,11 @@ export class Leases {
       if (isKeyFree) this.#keys.free(claim.name, claim.key);
     }
     this.#endIfUnused(lease);
+  }
+
+  /** Stops tracking a claim, unless an adoption or a move has replaced it since the caller read it. */
+  detachIfCurrent(claim: LeasedClaim): void {
+    if (this.claimOf(claim.holderId) === claim) this.detach(claim.holderId);
   }
 
   /** Stops tracking a claim whose key stays on the server until `lease` expires. */
@@ -245,7 +257,7 @@ export class Leases {
   #isGone(lease: Lease): boolean {
     if (lease.hasEnded) return true;
     if (!lease.mayHaveExpired(this.#host.clock.monotonicMs())) return false;
-    this.ended(lease, "its lease was not kept alive in time");
+    this.ended(lease, NOT_KEPT_ALIVE);
     this.#revokeId(lease.id);
     return true;
   }
@@ -271,8 +283,7 @@ export class Leases {
     try {
       return await this.#grant({ ttlMs, isOwn: true, id });
     } catch (error) {
-      // If the ID exists, its lease belongs to the process that first acquired the lock, which may revoke it. Use a new
-      // ID.
+      // If the ID exists, its lease belongs to another copy of the request, whose sender may revoke it. Use a new ID.
       if (reasonOf(error) !== "LEASE_EXISTS") throw error;
       return await this.#grant({ ttlMs, isOwn: true });
     }
@@ -281,6 +292,7 @@ export class Leases {
   /** `close` waits for pending grants, so that it can revoke them. */
   async #grant(wanted: GrantWanted): Promise<Lease> {
     if (this.#isClosed) throw closedError("etcd");
+    this.#forgetExpired();
     const pending = this.#request(wanted);
     this.#pendingGrants.add(pending);
     try {
@@ -300,6 +312,17 @@ export class Leases {
     const lease = new Lease(response.ID, { ttlMs: grantedMs, sentAtMs, isOwn });
     this.#alive.add(lease);
     return lease;
+  }
+
+  /** Drops the leases of detached locks, which no release ends here. Runs when their count has doubled, to bound the cost. */
+  #forgetExpired(): void {
+    if (this.#alive.size <= 2 * this.#checkedCount) return;
+    const nowMs = this.#host.clock.monotonicMs();
+    for (const lease of this.#alive) {
+      const isGranted = lease.isOwn && [...lease.claims.values()].some((claim) => claim.isHeld);
+      if (isGranted && lease.mayHaveExpired(nowMs)) this.ended(lease, NOT_KEPT_ALIVE);
+    }
+    this.#checkedCount = this.#alive.size;
   }
 
   #endIfUnused(lease: Lease): void {
@@ -331,14 +354,15 @@ export class Leases {
   async #removeExpired(lease: Lease, claim: LeasedClaim): Promise<void> {
     const { name, holderId, key, createRevision } = claim;
     const { caller } = this.#host;
-    if (createRevision === undefined || lease.isRetired) {
+    // A lock that was never released may have been detached and adopted, so its holder ID no longer identifies it.
+    if (createRevision === undefined || (lease.isRetired && !claim.isHeld)) {
       const tombstoneLease = lease.isRetired ? lease : undefined;
       await removeHolder({ name, holderId, claim, tombstoneLease }, this.#host);
     } else {
       const txn = removeIfOnLeaseTxn({ key, create_revision: createRevision }, lease);
       await caller.run({ send: ({ client, options }) => client.kv.txn(txn, options) });
     }
-    this.detach(holderId);
+    this.detachIfCurrent(claim);
   }
 }
 
@@ -350,7 +374,7 @@ interface GrantWanted {
 }
 
 /** Rounds a TTL up to a power of two seconds. Returns undefined if it is too long for a shared lease. */
-function classOf(ttlMs: number): number | undefined {
+export function classOf(ttlMs: number): number | undefined {
   if (ttlMs > SHARED_TTL_MS_MAX) return undefined;
   let classMs = 2 * SECOND_MS;
   while (classMs < ttlMs) classMs *= 2;

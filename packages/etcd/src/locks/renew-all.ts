@@ -7,7 +7,7 @@ import { keyOf } from "../protocol/stored-value.ts";
 import { moveTxn, readTxn } from "../protocol/transactions.ts";
 import type { HeldWatch } from "./held-watch.ts";
 import type { Lease, LeasedClaim } from "./lease.ts";
-import type { Leases } from "./leases.ts";
+import { classOf, type Leases } from "./leases.ts";
 
 /** The provider components that renewal depends on. */
 export interface RenewTarget {
@@ -47,7 +47,7 @@ async function renewBatch(
   const { caller, keyspace, leases } = target;
   const refreshing = refreshAll(batch, leases);
   const provenBefore = new Map([...refreshing.keys()].map((lease) => [lease, lease.provenAtMs]));
-  const claims = batch.map(({ holderId }) => known(leases.claimOf(holderId)));
+  const claims = batch.map((request) => knownClaim(request, leases));
   const txn = readTxn(batch.map(({ name }, at) => claims[at]?.key ?? keyspace.range(name)));
   const answer = await caller.run({
     send: ({ client, sentAtMs, options }) => {
@@ -66,11 +66,12 @@ async function renewBatch(
   return await Promise.all(
     batch.map((request, at) => {
       const kvs = answer.response.responses[at]?.response_range?.kvs;
-      const found = ownOf(request, claims[at], kvs);
+      const claim = claims[at];
+      const found = ownOf(request, claim, kvs);
       const lease = leases.of(request.holderId);
       const { revision } = answer.response.header;
-      const reading = { found, revision, keepAliveError: lease && keepAliveErrors.get(lease) };
-      return settle(request, reading, target);
+      const keepAliveError = lease && keepAliveErrors.get(lease);
+      return settle(request, { claim, found, revision, keepAliveError }, target);
     }),
   );
 }
@@ -81,8 +82,8 @@ function refreshAll(
   leases: Leases,
 ): ReadonlyMap<Lease, Promise<unknown> | undefined> {
   const refreshing = new Map<Lease, Promise<unknown> | undefined>();
-  for (const { holderId, isFinal } of batch) {
-    const lease = isFinal ? undefined : leases.of(holderId);
+  for (const { holderId, isFinal, isAdoption } of batch) {
+    const lease = isFinal || isAdoption ? undefined : leases.of(holderId);
     if (lease === undefined || refreshing.get(lease) !== undefined) continue;
     const knownUntilMs = lease.claims.get(holderId)?.validUntilMs ?? 0;
     const hasChanged = lease.provenAtMs + lease.ttlMs > knownUntilMs;
@@ -91,8 +92,12 @@ function refreshAll(
   return refreshing;
 }
 
-/** Returns the claim only if the server has confirmed its key. */
-function known(claim: LeasedClaim | undefined): LeasedClaim | undefined {
+/** Returns the claim only if the server has confirmed its key. An adoption ignores the claim of the previous holder. */
+function knownClaim(
+  { holderId, isAdoption }: RenewRequest,
+  leases: Leases,
+): LeasedClaim | undefined {
+  const claim = isAdoption ? undefined : leases.claimOf(holderId);
   return claim?.createRevision === undefined ? undefined : claim;
 }
 
@@ -108,6 +113,8 @@ function ownOf(
 
 /** The result of reading one key, and the error of its lease's keepalive, if any. */
 interface Reading {
+  /** The claim when the read was sent. */
+  readonly claim: LeasedClaim | undefined;
   readonly found: KeyValue | undefined;
   readonly revision: string;
   readonly keepAliveError: unknown;
@@ -115,57 +122,73 @@ interface Reading {
 
 async function settle(
   request: RenewRequest,
-  { found, revision, keepAliveError }: Reading,
+  { claim, found, revision, keepAliveError }: Reading,
   target: RenewTarget,
 ): Promise<RenewOutcome> {
   const { leases, heldWatch } = target;
-  const { holderId, ttlMs } = request;
+  const { name, holderId, ttlMs } = request;
   const lease = leases.of(holderId);
   if (found === undefined) {
     leases.detach(holderId);
     return { status: "lost", why: "its key is gone" };
   }
   if (request.isFinal) return await leaveToExpire(request, found, target);
-  if (lease?.id !== found.lease || !leases.fits(lease, ttlMs)) {
-    return await move(request, found, target);
+  if (claim === undefined) {
+    return await move(request, { found, to: leaseForAdoption(request, leases) }, target);
   }
-  const claim = lease.claims.get(holderId);
-  if (claim !== undefined) heldWatch.begin(claim, revision);
+  if (lease?.id !== found.lease) {
+    // This renewal may predate a detach, and must not take the key from its adopter. If the lock is still held here,
+    // core retries, and the retry adopts the key.
+    leases.detachIfCurrent(claim);
+    return { status: "unknown", cause: movedMeanwhile(name) };
+  }
+  if (!leases.fits(lease, ttlMs)) {
+    // An extension gets a new, dedicated lease. A shared lease could have less time left than the current one.
+    const isExtension = ttlMs > lease.ttlMs;
+    const to = isExtension
+      ? leases.forMove(ttlMs)
+      : leases.for({ holderId, ttlMs, renewable: true });
+    return await move(request, { found, to }, target);
+  }
+  const current = lease.claims.get(holderId) ?? claim;
+  heldWatch.begin(current, revision);
   const untilMs = lease.provenAtMs + lease.ttlMs;
-  if (keepAliveError !== undefined && claim !== undefined && claim.validUntilMs >= untilMs) {
+  if (keepAliveError !== undefined && current.validUntilMs >= untilMs) {
     return { status: "unknown", cause: keepAliveError };
   }
   return renewed(lease, request, found);
 }
 
-/** Attaches the key to a suitable lease of this process, after a TTL change or an adoption. */
+/**
+ * An adoption always moves the key to a new lease. Every cleanup and every move compares the key's lease, so no
+ * delayed request of an earlier holder or of a failed adoption can affect the key afterwards.
+ */
+function leaseForAdoption({ ttlMs }: RenewRequest, leases: Leases): Promise<Lease> {
+  return leases.forMove(classOf(ttlMs) ?? ttlMs);
+}
+
+/** Attaches the key to another lease of this process. */
 async function move(
   request: RenewRequest,
-  found: KeyValue,
+  { found, to }: { readonly found: KeyValue; readonly to: Promise<Lease> },
   { caller, leases }: RenewTarget,
 ): Promise<RenewOutcome> {
-  const { name, holderId, ttlMs } = request;
+  const { name, holderId } = request;
+  const earlier = leases.claimOf(holderId);
   try {
-    // An extension gets a new, dedicated lease. A shared lease could have less time left than the current one.
-    const isExtension = ttlMs > (leases.of(holderId)?.ttlMs ?? ttlMs);
-    const lease = await leases.for({ holderId, ttlMs, renewable: !isExtension });
-    lease.extendedToMs = isExtension ? ttlMs : 0;
+    const lease = await to;
     const refreshing = leases.refresh(lease);
     const txn = moveTxn(found, lease);
-    const { key, create_revision: createRevision } = found;
-    const claim = { name, holderId, key, createRevision, isHeld: true };
-    // Track the claim first, so that the key is swept even if the response to the move is lost.
-    if (leases.of(holderId) === undefined) {
-      leases.attach(lease, { ...claim, validUntilMs: lease.provenAtMs + lease.ttlMs });
-    }
     const answer = await caller.run({ send: ({ client, options }) => client.kv.txn(txn, options) });
     await refreshing;
-    if (answer.response.succeeded) {
-      lease.confirm(answer);
-      leases.attach(lease, { ...claim, validUntilMs: 0 });
-      return renewed(lease, request, found);
-    }
-    return notMoved(request, answer.response, leases);
+    if (!answer.response.succeeded) return notMoved(request, answer.response, leases);
+    // Responses can arrive out of order. Replacing the claim of a later move would revoke the lease that has the key.
+    const isReplaced = (leases.claimOf(holderId) ?? earlier) !== earlier;
+    if (isReplaced || lease.hasEnded) return { status: "unknown", cause: movedMeanwhile(name) };
+    lease.confirm(answer);
+    const { key, create_revision: createRevision } = found;
+    leases.attach(lease, { name, holderId, key, createRevision, isHeld: true, validUntilMs: 0 });
+    return renewed(lease, request, found);
   } catch (cause) {
     return { status: "unknown", cause };
   }
@@ -181,7 +204,7 @@ async function leaveToExpire(
   { caller, leases }: RenewTarget,
 ): Promise<RenewOutcome> {
   try {
-    const lease = await leases.forMinimumHold(request.ttlMs);
+    const lease = await leases.forMove(request.ttlMs);
     const txn = moveTxn(found, lease);
     const answer = await caller.run({ send: ({ client, options }) => client.kv.txn(txn, options) });
     if (!answer.response.succeeded) return notMoved(request, answer.response, leases);
@@ -224,6 +247,6 @@ function unconfirmed(): LockError {
 }
 
 function movedMeanwhile(lockName: string): LockError {
-  const message = `etcd: another process renewed lock ${JSON.stringify(lockName)} concurrently; use each ticket in one process only`;
+  const message = `etcd: another request moved lock ${JSON.stringify(lockName)} to a different etcd lease; retry, and use each ticket in one process only`;
   return new LockError("BACKEND_UNAVAILABLE", message, { lockName, outcome: "unknown" });
 }

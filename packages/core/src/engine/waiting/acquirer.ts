@@ -168,7 +168,7 @@ export class Acquirer {
     const { name, holderId, ttlMs, renewable, state } = ticket;
     const share = ticket.share && shareOf(ticket.share);
     const claim = { name, holderId, ttlMs, ...(share && { share }) };
-    const request = { ...claim, ...(state !== undefined && { state }) };
+    const request = { ...claim, isAdoption: true, ...(state !== undefined && { state }) };
     const outcome = await renewOne(provider, request);
     if (outcome.status !== "renewed") throw notAdopted(name, outcome);
     const { sentAtMs, validMs, fencingToken = optionalToken(ticket) } = outcome;

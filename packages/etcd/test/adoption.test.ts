@@ -1,0 +1,191 @@
+import { createLocks, type Lease, type LockManager } from "@holdfast/core";
+import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
+import { afterAll, beforeAll, describe, expect, type TestContext, test } from "vitest";
+import { etcd } from "../src/index.ts";
+import { EtcdContents } from "./etcd-contents.ts";
+import { GatedClient, type Txn } from "./gated-client.ts";
+
+const TTL_MS = 8_000;
+/** Longer than any test, so that a delayed request does not time out. */
+const COMMAND_TIMEOUT_MS = 60_000;
+const UNAVAILABLE = { code: "BACKEND_UNAVAILABLE" };
+
+let server: EtcdServer;
+
+beforeAll(async () => {
+  server = await startEtcd();
+});
+afterAll(() => server.stop());
+
+interface Process {
+  readonly locks: LockManager;
+  readonly client: GatedClient;
+}
+
+/** Opens a provider whose locks only the same test can see. */
+function open(
+  { task, onTestFinished }: TestContext,
+  commandTimeoutMs = COMMAND_TIMEOUT_MS,
+): Process {
+  const client = new GatedClient(server.url);
+  const provider = etcd({ client, commandTimeoutMs, prefix: task.id });
+  const locks = createLocks({ provider, ttlMs: TTL_MS });
+  onTestFinished(async () => {
+    await locks.close();
+    client.close();
+  });
+  return { locks, client };
+}
+
+const isDeletion = ({ success = [] }: Txn) => success.some((op) => op.request_delete_range);
+const isMove = ({ success = [] }: Txn) => success.some((op) => op.request_put?.ignore_value);
+const isRead = ({ success = [] }: Txn) => success.every((op) => op.request_range);
+const leaseOf = ({ success = [] }: Txn) => success[0]?.request_put?.lease ?? "";
+
+/** Delays the next matching request or response. Resolves when it is waiting; `deliver` then lets it complete. */
+function delayNext(
+  client: GatedClient,
+  gate: "beforeTxn" | "onTxn",
+  matches: (txn: Txn) => boolean,
+): Promise<{ readonly txn: Txn; deliver(): Promise<void> }> {
+  return new Promise((onWaiting) => {
+    client[gate] = (txn) => {
+      if (!matches(txn)) return undefined;
+      client[gate] = () => undefined;
+      return new Promise((resume) => {
+        const deliver = async (): Promise<void> => {
+          const answered = gate === "beforeTxn" && nextResponse(client, (each) => each === txn);
+          resume();
+          await answered;
+          await new Promise(setImmediate);
+        };
+        onWaiting({ txn, deliver });
+      });
+    };
+  });
+}
+
+async function nextResponse(client: GatedClient, matches: (txn: Txn) => boolean): Promise<Txn> {
+  const { txn, deliver } = await delayNext(client, "onTxn", matches);
+  await deliver();
+  return txn;
+}
+
+function loseNextResponse(client: GatedClient, matches: (txn: Txn) => boolean): void {
+  client.onTxn = (txn) => {
+    if (!matches(txn)) return undefined;
+    client.onTxn = () => undefined;
+    return Promise.reject(new Error("14 UNAVAILABLE: the response is lost"));
+  };
+}
+
+async function expectToHold(lease: Lease, other: LockManager): Promise<void> {
+  expect(await other.tryAcquire(lease.name)).toBeUndefined();
+  await lease.renew();
+  expect(await lease.release()).toBe("released");
+}
+
+describe.concurrent("G-01 an adopted lock survives", () => {
+  test("the delayed cleanup of its expired ticket in the same process", async (context) => {
+    const [{ locks, client }, other] = [open(context), open(context)];
+    // The renewals of this lock keep the shared lease alive, and with it the detached key.
+    await locks.acquire("busy");
+    const ticket = (await locks.acquire("a")).detach();
+    const cleanup = await delayNext(client, "beforeTxn", isDeletion);
+    const adopted = await locks.adopt(ticket);
+    await cleanup.deliver();
+    await expectToHold(adopted, other.locks);
+  });
+
+  test("the sender's cleanup after an unrelated request got no response", async (context) => {
+    const [{ locks, client }, adopter] = [open(context), open(context)];
+    await adopter.locks.acquire("leader");
+    // A waiter keeps using a lease that has been closed to new locks.
+    locks.acquire("leader").catch(() => undefined);
+    const ticket = (await locks.acquire("a")).detach();
+    await until("the sender waits", async () => (await locks.inspect("leader")).waiters === 1);
+    const adopted = await adopter.locks.adopt(ticket);
+    const isOn = (name: string) => (txn: Txn) => `${txn.compare?.[0]?.key}`.includes(`/${name}/`);
+    const cleanup = delayNext(client, "beforeTxn", (txn) => isDeletion(txn) && isOn("a")(txn));
+    loseNextResponse(client, isOn("unrelated"));
+    await locks.tryAcquire("unrelated").catch(() => undefined);
+    await (await cleanup).deliver();
+    await expectToHold(adopted, locks);
+  });
+
+  test("the late write of an adoption that timed out, after the sender took its ticket back", async (context) => {
+    const [{ locks }, worker] = [open(context), open(context, 2_000)];
+    const ticket = (await locks.acquire("a", { ttlMs: 60_000 })).detach();
+    const delayed = delayNext(worker.client, "beforeTxn", isMove);
+    await expect(worker.locks.adopt(ticket)).rejects.toMatchObject(UNAVAILABLE);
+    const adopted = await locks.adopt(ticket);
+    const write = await delayed;
+    await write.deliver();
+    // Nothing renews the worker's lease, so it would expire.
+    await new EtcdContents(server).revoke(leaseOf(write.txn));
+    await expectToHold(adopted, worker.locks);
+  });
+
+  test("a renewal that the sender sent before it detached the lease", async (context) => {
+    const [{ locks, client }, adopter] = [open(context), open(context)];
+    const acquisition = nextResponse(client, () => true);
+    const lease = await locks.acquire("a", { ttlMs: 60_000 });
+    const delayed = delayNext(client, "beforeTxn", isRead);
+    const renewal = expect(lease.renew()).rejects.toMatchObject({ code: "LEASE_LOST" });
+    const read = await delayed;
+    const adopted = await adopter.locks.adopt(lease.detach());
+    await read.deliver();
+    await renewal;
+    await locks.inspect("a");
+    await new EtcdContents(server).revoke(leaseOf(await acquisition));
+    await expectToHold(adopted, locks);
+  });
+
+  test("the late response to an extension by the same process", async (context) => {
+    const [{ locks, client }, other] = [open(context), open(context)];
+    const lease = await locks.acquire("a", { ttlMs: 60_000 });
+    const delayed = delayNext(client, "onTxn", isMove);
+    const extension = expect(lease.extend(120_000)).rejects.toMatchObject({ code: "LEASE_LOST" });
+    const response = await delayed;
+    const adopted = await locks.adopt(lease.detach());
+    await response.deliver();
+    await extension;
+    await locks.inspect("a");
+    await expectToHold(adopted, other.locks);
+  });
+});
+
+test.concurrent("a ticket stays usable if its adopter gets no response and closes", async (context) => {
+  const [{ locks }, worker, other] = [open(context), open(context), open(context)];
+  const ticket = (await locks.acquire("a", { ttlMs: 60_000 })).detach();
+  loseNextResponse(worker.client, isMove);
+  await expect(worker.locks.adopt(ticket)).rejects.toMatchObject(UNAVAILABLE);
+  await worker.locks.close();
+  await expectToHold(await locks.adopt(ticket), other.locks);
+});
+
+test.concurrent("G-02 a holder takes its key back after an extension whose response was lost", async (context) => {
+  const [{ locks, client }, other] = [open(context), open(context)];
+  const lease = await locks.acquire("a", { ttlMs: 60_000 });
+  loseNextResponse(client, isMove);
+  await expect(lease.extend(120_000)).rejects.toMatchObject(UNAVAILABLE);
+  await until("a retry extends the lease", () => lease.validForMs > 100_000);
+  await expectToHold(lease, other.locks);
+});
+
+test.concurrent("G-09 a process forgets the expired leases of the locks that it detached", async (context) => {
+  const { locks, client } = open(context);
+  const detachAll = async (names: readonly string[], ttlMs: number): Promise<void> => {
+    for (const name of names) (await locks.acquire(name, { ttlMs, renew: false })).detach();
+  };
+  await detachAll(["a", "b", "c"], 4_000);
+  await until("the last lock has expired", async () => !(await locks.inspect("c")).held);
+  const later = ["d", "e", "f", "g", "h", "i"];
+  await detachAll(later, 60_000);
+  let checkCount = 0;
+  client.beforeTxn = async () => {
+    checkCount += 1;
+  };
+  await locks.close();
+  expect(checkCount).toBe(later.length);
+});
