@@ -112,6 +112,7 @@ describe("a renewal", () => {
     [5, 2, "unknown"],
     [5, 3, "lost"],
   ] as const)("on %i members, of which %i lost the lock, is %s", async (count, lost, status) => {
+    silenceWarning("HOLDFAST_QUORUM_SIZE");
     const { members, provider } = await held(count);
     const answers = members.map((_, index) => (index < lost ? LOST : UNKNOWN));
     answering(members, ...answers);
