@@ -49,5 +49,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
+      - run: npm start
       - run: npm test
+      - run: npm run test:ci
       - run: npm run bench
