@@ -12,11 +12,8 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { connectLocks } from "../packages/config/dist/index.js";
 import { rootFolder } from "../scripts/workspace.mjs";
 import { startRedis } from "../tools/test-servers/dist/index.js";
-import { snippetsOf } from "./snippets/snippet.ts";
-import { SnippetProject } from "./snippets/snippet-project.ts";
 
 const read = (page: string) => readFileSync(path.join(rootFolder, "docs", page), "utf8");
 const HOSTS = ["a", "b", "c"];
@@ -24,42 +21,6 @@ const HOSTS = ["a", "b", "c"];
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-guides-"));
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-test("the endpoint returns 200, 409 while the lock is held, and 503 without its server", async () => {
-  const [found] = snippetsOf("frameworks.md", read("guides/frameworks.md"));
-  if (!found?.text.includes("409")) throw new Error("the endpoint is no longer the first example");
-  const text = found.text.replace(
-    "listen(3000)",
-    "listen(0, () => console.log(server.address().port))",
-  );
-  const project = new SnippetProject();
-  const server = await startRedis();
-  const env = { ...process.env, HOLDFAST_URL: server.url };
-  const endpoint = spawn(process.execPath, [project.programOf({ ...found, text })], { env });
-  try {
-    const [port] = await once(endpoint.stdout, "data");
-    const answer = async () => {
-      const response = await fetch(`http://127.0.0.1:${Number(port)}/42`);
-      return `${response.status} ${await response.text()}`;
-    };
-    const locks = await connectLocks(server.url);
-    const lease = await locks.acquire("orders/42");
-    expect(await answer()).toBe("409 ");
-    await lease.release();
-    const first = answer();
-    await expect.poll(() => locks.inspect("orders/42")).toMatchObject({ held: true });
-    expect(await answer()).toBe("409 ");
-    expect(await first).toBe("200 paid\n");
-    expect(await answer()).toBe("200 already paid\n");
-    await locks.close();
-    await server.stop();
-    expect(await answer()).toBe("503 ");
-  } finally {
-    endpoint.kill();
-    project.remove();
-    await server.stop();
-  }
-});
 
 test("the crontab runs its job on one of three hosts, and exits silently on the others", async () => {
   const page = read("lock-types/scheduled-jobs.md");

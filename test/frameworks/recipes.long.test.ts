@@ -1,12 +1,29 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
+import { freePort } from "../../tools/test-servers/dist/index.js";
 import { eventually, STEP_MS_MAX, useApplication } from "./application.ts";
 
-const { cwd, run, serve } = useApplication(
+const { cwd, run, serve, start } = useApplication(
   ["docs/guides/frameworks.md"],
-  ["ioredis@5", "fastify@5", "node-cron@4", "bullmq@5", "next@16.5.3", "react@19", "react-dom@19"],
+  [
+    "ioredis@5",
+    "express@5",
+    "fastify@5",
+    "node-cron@4",
+    "bullmq@5",
+    "next@16.5.3",
+    "react@19",
+    "react-dom@19",
+  ],
 );
+
+/** Holds the lock of order 2 until SIGTERM. */
+const HOLDER = `import { connectLocks } from "holdfast";
+  const locks = await connectLocks();
+  globalThis.lease = await locks.acquire("orders/2");
+  process.once("SIGTERM", () => locks.close());
+  console.log("held");`;
 
 /** Runs a module that must exit by itself, and returns its lines. `competitor` competes with the recipe's locks. */
 async function linesOf(code: string) {
@@ -18,6 +35,26 @@ async function linesOf(code: string) {
 }
 
 describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
+  test("Express responds with 409 while the order is locked, and exits at SIGTERM", async () => {
+    const server = await serve(["express-app.mjs"]);
+    const holder = start(["--input-type=module", "--eval", HOLDER]);
+    await eventually(() => expect(holder.output()).toBe("held\n"));
+    const ship = () => server.post("/orders/2/ship");
+    await eventually(async () =>
+      expect(await ship()).toEqual({ status: 409, text: '{"code":"WAIT_TIMEOUT"}' }),
+    );
+    await holder.stop();
+    expect(await ship()).toEqual({ status: 200, text: '{"shipped":"2"}' });
+    expect(await server.stop()).toBe(0);
+  });
+
+  test("Express responds with 503 without its backend", async () => {
+    const server = await serve(["express-app.mjs"], {
+      HOLDFAST_URL: `redis://127.0.0.1:${await freePort()}`,
+    });
+    expect((await server.post("/orders/2/ship")).status).toBe(503);
+  });
+
   test("Fastify responds with 409 while the order is locked", async () => {
     const lines = await linesOf(`import { app } from "./fastify-app.mjs";
       const ship = async () => (await app.inject().post("/orders/1/ship")).statusCode;
