@@ -8,9 +8,8 @@ export const ITEM_TOO_LARGE = "ITEM_TOO_LARGE";
 
 const THROTTLED = /^(ProvisionedThroughputExceeded|Throttling|RequestLimitExceeded|LimitExceeded)/;
 const BAD_CREDENTIALS = /^(UnrecognizedClient|InvalidSignature|MissingAuthentication|Incomplete)/;
-/** A refreshed token, a recovered identity provider or a finished transaction resolves these. */
-const TRANSIENT =
-  /^(ExpiredToken|IDPCommunication|TransactionConflict|ResourceInUse|ConditionalCheckFailed)/;
+/** A recovered identity provider or a finished transaction resolves these. */
+const TRANSIENT = /^(IDPCommunication|TransactionConflict|ResourceInUse|ConditionalCheckFailed)/;
 
 /** A classified failure. It has no `cause`, because the SDK's errors can quote the signed request. */
 export class RequestError extends Error {
@@ -63,6 +62,10 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
   if (name === "AccessDeniedException") return fault("permanent", denialOf(message, operation));
   if (BAD_CREDENTIALS.test(name)) {
     return fault("permanent", "DynamoDB rejected the credentials; check them and the region");
+  }
+  if (/^ExpiredToken/.test(name)) {
+    const advice = "renew them, or use a credential provider that refreshes them";
+    return fault("passing", `the AWS credentials have expired; ${advice}`);
   }
   if (name === "ValidationException" && /item size/i.test(message)) {
     const text = "the lock's item has reached DynamoDB's limit of 400 KB";

@@ -272,6 +272,7 @@ describe("the SDK's retries", () => {
     ["ProvisionedThroughputExceededException", "BACKEND_UNAVAILABLE", /throttled/],
     ["AccessDeniedException", "BACKEND_REJECTED", /dynamodb:UpdateItem/],
     ["InvalidSignatureException", "BACKEND_REJECTED", /credentials/],
+    ["ExpiredTokenException", "BACKEND_UNAVAILABLE", /credentials have expired; renew them/],
   ])("%s is reported as %s, without the server's text", async (name, code, message) => {
     const provider = open();
     await server.behave({ replies: { UpdateItem: rejection(name) } });

@@ -1,3 +1,4 @@
+import { STATUS_CODES } from "node:http";
 import type { StoreFault } from "@holdfast/core/lease-table";
 import { certificateFault, redactedMessage } from "@holdfast/core/provider";
 
@@ -13,7 +14,9 @@ export class ApiError extends Error {
   readonly details: Details;
 
   constructor(status: number, body: unknown, details: Details = {}) {
-    super(Object(body).message ?? "the response is not from a Kubernetes API server");
+    // An API server that is overloaded or shutting down responds in plain text.
+    const plain = status === 429 || status >= 500 ? STATUS_CODES[status] : undefined;
+    super(Object(body).message ?? plain ?? "the response is not from a Kubernetes API server");
     this.status = status;
     this.details = details;
   }
@@ -38,6 +41,11 @@ const ANONYMOUS: Meaning = {
   text: "the request had no credentials; set a token, a client certificate or an exec plugin in the kubeconfig",
 };
 
+const NOT_AUTHORIZED: Meaning = {
+  kind: "permanent",
+  text: "access was denied; apply and bind the Role that holdfast schema prints",
+};
+
 /** The API server sends these statuses only for requests that it has not applied. */
 const MEANINGS: Readonly<Record<number, Meaning>> = {
   400: { kind: "permanent", text: "the API server rejected the request" },
@@ -47,7 +55,7 @@ const MEANINGS: Readonly<Record<number, Meaning>> = {
   },
   403: {
     kind: "permanent",
-    text: "access was denied; apply and bind the Role that holdfast schema prints",
+    text: "the request was forbidden; check the namespace's quotas and admission policies",
   },
   404: { kind: "permanent", text: "check the namespace and the server's address" },
   410: { kind: "passing", text: "the listing has expired" },
@@ -89,6 +97,7 @@ function inKubeconfigTerms(advice: string): string {
 function meaningOf({ status, message, details }: ApiError): Meaning | undefined {
   if (status === 401 && details.hasAuthenticated) return AUTHENTICATION_INTERRUPTED;
   if (status === 403 && message.includes('"system:anonymous"')) return ANONYMOUS;
+  if (status === 403 && / cannot \w+ resource /.test(message)) return NOT_AUTHORIZED;
   if (status === 422 && /too long/i.test(message)) return TOO_LARGE;
   return MEANINGS[status];
 }

@@ -164,6 +164,22 @@ describe("credentials", () => {
     await expect(locks.acquire("a")).rejects.toThrow("the request had no credentials");
   });
 
+  test("an account whose quota is full is not advised to bind the Role", async () => {
+    const metadata = { name: "full" };
+    const quotas = "/api/v1/namespaces/full/resourcequotas";
+    const hard = { "count/leases.coordination.k8s.io": "0" };
+    const quota = { metadata, spec: { hard }, status: { hard, used: hard } };
+    await api.send({ method: "POST", path: "/api/v1/namespaces", body: { metadata } });
+    await api.send({ method: "POST", path: quotas, body: quota });
+    // No controller runs here to compute the status.
+    await api.send({ method: "PUT", path: `${quotas}/full/status`, body: quota });
+    const kubeconfig = writeKubeconfig("admin", api.kubeconfig({ token: "admin" }));
+    const locks = locksOn({ kubeconfig, namespace: "full" });
+    await expect
+      .poll(() => locks.acquire(crypto.randomUUID()).catch(String), { timeout: 20_000 })
+      .toMatch(/check the namespace's quotas and admission policies .*exceeded quota/);
+  });
+
   test("an invalid kubeconfig is not quoted, and an unknown context is reported", async () => {
     const kubeconfig = writeKubeconfig("invalid", "token: s3cret\n  users: [");
     const error = await locksOn({ kubeconfig })

@@ -300,3 +300,14 @@ test("API servers whose clocks differ by more than skewMs cause one warning", as
     [expect.any(String), { code: "HOLDFAST_CLOCK_SKEW" }],
   ]);
 });
+
+test.each([
+  [429, "the API server is limiting requests (Too Many Requests)"],
+  [503, "the request failed (Service Unavailable)"],
+  [200, "the response is not from a Kubernetes API server"],
+])("a plain-text response with status %i is reported as: %s", async (status, message) => {
+  const api = await startApi(first);
+  writeKubeconfig({ shop: api.cluster });
+  api.onRequest = (_request, response) => response.writeHead(status).end("Try again later.");
+  await expect(open().inspect("a")).rejects.toThrow(message);
+});
