@@ -39,11 +39,12 @@ export function outdatedFiles() {
 function rootManifest() {
   const file = path.join(rootFolder, "package.json");
   const manifest = readJson(file);
-  // A released range is kept: narrowing it would fail installs that never use that driver to lock.
-  const ranges = { ...driverRanges("peerDependencies"), ...manifest.peerDependencies };
-  // For the same reason, any version of a framework is accepted.
-  for (const name of integrations().flatMap(externalPeers)) ranges[name] = "*";
-  const peerDependencies = sorted(ranges);
+  // A narrow range fails installs that never use that peer to lock, so only an existing lower bound is kept.
+  const ranges = [...adapters(), ...integrations()].flatMap(externalPeers).map((name) => {
+    const range = manifest.peerDependencies?.[name] ?? "";
+    return [name, /^>=[\d.]+$/.test(range) ? range : "*"];
+  });
+  const peerDependencies = sorted(Object.fromEntries(ranges));
   const optional = Object.keys(peerDependencies).map((name) => [name, { optional: true }]);
   const json = {
     ...manifest,
@@ -77,14 +78,13 @@ function withAdapters(manifest) {
   const field = manifest.holdfast?.allAdaptersIn;
   if (field === undefined) return manifest;
   const packages = Object.fromEntries(adapters().map((it) => [it.manifest.name, "workspace:*"]));
-  const all = { ...manifest[field], ...packages, ...driverRanges("devDependencies") };
+  const all = { ...manifest[field], ...packages, ...testedDrivers() };
   return { ...manifest, [field]: sorted(all) };
 }
 
-/** @param {"peerDependencies" | "devDependencies"} field Supported or tested versions. */
-function driverRanges(field) {
+function testedDrivers() {
   const ranges = adapters().flatMap(({ drivers, manifest }) =>
-    Object.entries(manifest[field] ?? {}).filter(([name]) => drivers.includes(name)),
+    Object.entries(manifest.devDependencies ?? {}).filter(([name]) => drivers.includes(name)),
   );
   return Object.fromEntries(ranges);
 }
