@@ -2,7 +2,7 @@ import { build, progress, runTurbo } from "../../scripts/set-up.mjs";
 import { StepFailure, USAGE_EXIT_CODE } from "../../scripts/step-failure.mjs";
 import { outdatedFiles } from "../../scripts/sync.mjs";
 import { apiProblems } from "./gates/api.mjs";
-import { consumerProblems } from "./gates/consumers.mjs";
+import { consumerProblems, latestDriverProblems } from "./gates/consumers.mjs";
 import { gitInstallProblems } from "./gates/git-install.mjs";
 import { packageProblems } from "./gates/packages.mjs";
 import { simulationProblems } from "./gates/simulation.mjs";
@@ -14,6 +14,7 @@ import { toolPasses } from "./tool.mjs";
 /**
  * @typedef {object} Gate
  * @property {string} what
+ * @property {boolean} [isFullOnly] `--quick` skips the check unless it is named.
  * @property {boolean} [readsBuilds]
  * @property {boolean} [readsTarballs]
  * @property {() => Promise<boolean>} passes Also prints any problems.
@@ -33,6 +34,13 @@ const gates = {
     readsBuilds: true,
     readsTarballs: true,
     passes: async () => reportProblems(await consumerProblems(isQuick)),
+  },
+  latest: {
+    what: "holdfast beside the latest version of every driver",
+    isFullOnly: true,
+    readsBuilds: true,
+    readsTarballs: true,
+    passes: async () => reportProblems(await latestDriverProblems()),
   },
   git: {
     what: "the holdfast package installed from git",
@@ -79,7 +87,8 @@ if (args.includes("--help")) {
   progress(`unknown gate ${unknown.join(", ")}; expected ${Object.keys(gates).join(", ")}`);
   process.exitCode = USAGE_EXIT_CODE;
 } else {
-  process.exitCode = await runGates(named.length > 0 ? named : Object.keys(gates));
+  const all = Object.keys(gates).filter((name) => !(isQuick && gates[name]?.isFullOnly));
+  process.exitCode = await runGates(named.length > 0 ? named : all);
 }
 
 /** @param {string[]} names */

@@ -9,14 +9,20 @@ import { progress } from "../../../scripts/set-up.mjs";
 import { adapters, readJson, rootFolder, writeText } from "../../../scripts/workspace.mjs";
 import { publish } from "../release/publish.mjs";
 import { toolFile } from "../tool.mjs";
-import { installNodes, npmInstall } from "./nodes.mjs";
+import { installNewestNode, installNodes, npmInstall } from "./nodes.mjs";
 import { startRegistry } from "./registry.mjs";
 
 const RUN_MS_MAX = 60_000;
 /** The declarations of drivers and of Node do not compile under these options. */
 const FOREIGN_DECLARATION = /^node_modules\/(?!@?holdfast\/)/;
 
-/** @typedef {{ isCombined: boolean, ids: string[], drivers: string[] }} Project */
+/**
+ * @typedef {object} Project
+ * @property {boolean} isCombined
+ * @property {string[]} ids
+ * @property {string[]} drivers
+ * @property {import("./nodes.mjs").Node} [installer] The Node that runs npm.
+ */
 
 const BODY = `(async () => {
   if (cases.length === 0 || typeof TimeLimit !== "function") throw new Error("an export is missing");
@@ -42,10 +48,26 @@ const BODY = `(async () => {
  * @param {boolean} isQuick Skip the projects with a single driver, and intermediate Node versions.
  */
 export async function consumerProblems(isQuick) {
+  return projectProblems(pinnedProjects(isQuick), await installNodes(isQuick), isQuick);
+}
+
+/** Does the same for `holdfast` beside the latest version of every driver, which may need the newest Node. */
+export async function latestDriverProblems() {
+  const installer = await installNewestNode();
+  const ids = adapters().map(({ id }) => id);
+  const drivers = adapters().flatMap((it) => it.drivers.map((name) => `${name}@latest`));
+  return projectProblems([{ isCombined: true, ids, drivers, installer }], [installer], false);
+}
+
+/**
+ * @param {Project[]} projects
+ * @param {import("./nodes.mjs").Node[]} nodes
+ * @param {boolean} isQuick Start only the servers of `npm test`.
+ */
+async function projectProblems(projects, nodes, isQuick) {
   await ensureServers();
   const backends = pathToFileURL(path.join(rootFolder, "tools/backends/dist/index.js"));
   const { fixtures, testFixtures } = await import(backends.href);
-  const nodes = await installNodes(isQuick);
   const work = mkdtempSync(path.join(tmpdir(), "holdfast-consumers-"));
   const registry = await startRegistry(work);
   const deployments = new Map();
@@ -57,7 +79,7 @@ export async function consumerProblems(isQuick) {
     }
     /** @type {string[]} */
     const problems = [];
-    for (const [index, project] of projects(isQuick).entries()) {
+    for (const [index, project] of projects.entries()) {
       const cwd = path.join(work, String(index));
       await install(project, cwd, registry);
       const urls = project.ids.flatMap((id) => deployments.get(id)?.url ?? []);
@@ -79,7 +101,7 @@ export async function consumerProblems(isQuick) {
  * @param {boolean} isQuick
  * @returns {Project[]}
  */
-function projects(isQuick) {
+function pinnedProjects(isQuick) {
   const single = adapters().flatMap(({ id, folder, drivers }) =>
     drivers.map((name) => {
       const { version } = readJson(path.join(folder, "node_modules", name, "package.json"));
@@ -95,7 +117,7 @@ function projects(isQuick) {
  * @param {string} cwd
  * @param {{ url: string, flags: string[] }} registry
  */
-async function install({ isCombined, ids, drivers }, cwd, { url, flags }) {
+async function install({ isCombined, ids, drivers, installer }, cwd, { url, flags }) {
   const prefix = isCombined ? "holdfast" : "@holdfast";
   const [core, config] = ["core", "config"].map((id) => (isCombined ? prefix : `${prefix}/${id}`));
   const imports = Object.entries({
@@ -113,10 +135,12 @@ async function install({ isCombined, ids, drivers }, cwd, { url, flags }) {
     "holdfast.config.ts": 'export default { backends: { only: "memory:?ttlMs=5000" } } as const;',
   };
   for (const [file, text] of Object.entries(files)) writeText(path.join(cwd, file), text);
-  await npmInstall([...drivers, "@types/node@20"], cwd);
+  // The cache can have an outdated `latest` tag.
+  const cache = installer ? ["--no-prefer-offline", "--prefer-online"] : [];
+  await npmInstall([...drivers, "@types/node@20", ...cache], cwd, installer);
   const scoped = ["core", "config", "cli", "conformance", ...ids].map((id) => `@holdfast/${id}`);
   const source = isCombined ? `--registry=${url}` : `--@holdfast:registry=${url}`;
-  await npmInstall([...(isCombined ? ["holdfast"] : scoped), source, ...flags], cwd);
+  await npmInstall([...(isCombined ? ["holdfast"] : scoped), source, ...flags], cwd, installer);
 }
 
 /**

@@ -26,12 +26,19 @@ export async function installNodes(isQuick) {
   );
   /** @type {Node[]} */
   const nodes = [];
-  for (const major of majors) {
-    const node = installed.get(major) ?? installNode(major);
-    installed.set(major, node);
-    nodes.push(await node);
-  }
+  for (const major of majors) nodes.push(await installOnce(major));
   return nodes;
+}
+
+export function installNewestNode() {
+  return installOnce(Math.max(...NODE_MAJORS));
+}
+
+/** @param {number} major */
+function installOnce(major) {
+  const node = installed.get(major) ?? installNode(major);
+  installed.set(major, node);
+  return node;
 }
 
 /**
@@ -57,12 +64,14 @@ async function installNode(major) {
 /**
  * @param {string[]} args
  * @param {string} cwd
+ * @param {Node} [node] The Node that runs npm. Default: the one on `PATH`.
  */
-export async function npmInstall(args, cwd) {
+export async function npmInstall(args, cwd, node) {
+  const env = node && { PATH: path.dirname(node.program) + path.delimiter + process.env["PATH"] };
   const { code } = await runProcess(
     "npm",
     ["install", "--no-audit", "--no-fund", "--prefer-offline", ...args],
-    { cwd, quiet: true, timeoutMs: INSTALL_MS_MAX },
+    { cwd, ...(env && { env }), quiet: true, timeoutMs: INSTALL_MS_MAX },
   );
   if (code !== 0) throw new Error(`npm install ${args.join(" ")} failed`);
 }
