@@ -88,6 +88,21 @@ describe("servers that were just started", () => {
     expect(error.message).toMatch(/has no vote until .*set restartGuardMs: 0/);
   });
 
+  test("vote after the steps that the error advises for development", async () => {
+    const first = servers.locks({ provider: servers.provider(guarded), ...patient });
+    const { message } = await faultOf(first.tryAcquire("a"));
+    await first.close();
+    const key = /delete the key (\S+) on each/.exec(message)?.[1] ?? "";
+    const open = () =>
+      servers.locks({ provider: servers.provider({ ...guarded, restartGuardMs: 0 }), ...patient });
+    const tooEarly = open();
+    const mismatch = await faultOf(tooEarly.tryAcquire("a"));
+    await tooEarly.close();
+    expect(mismatch.message).toContain(`delete the key ${key} on each server`);
+    for (const server of servers.all) await server.command("DEL", key);
+    expect(await open().using("a", () => "granted")).toBe("granted");
+  });
+
   test("vote once the guard has passed", async () => {
     const locks = servers.locks({ provider: servers.provider(guarded), ...patient });
     const lease = await locks.acquire("a", { waitMs: 20_000 });

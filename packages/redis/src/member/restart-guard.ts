@@ -200,7 +200,7 @@ export class RestartGuard {
       command: evalsha(JOIN, "1", markerKey, fingerprint, fenceTtl, guardUs, known, runId),
       decode: (response) => {
         if (!Array.isArray(response.reply)) {
-          throw settingsMismatch(fingerprint, textOf(response.reply).slice(1));
+          throw settingsMismatch(fingerprint, textOf(response.reply).slice(1), markerKey);
         }
         const [marker = "", abstainUs] = response.reply.map(textOf);
         return { marker, abstainMs: Number(abstainUs) / 1_000, response };
@@ -209,12 +209,13 @@ export class RestartGuard {
   }
 }
 
-function settingsMismatch(ours: string, theirs: string): LockError {
+function settingsMismatch(ours: string, theirs: string, markerKey: string): LockError {
   return new LockError(
     "CONFIG_INVALID",
     `redis: this server is a member of a quorum with different settings: ${theirs || "unreadable"}, ` +
-      `not ${ours} (n members; ttlMsMax, restart guard, fence TTL and proposal slack in milliseconds). Configure all clients ` +
-      "identically, or stop the other clients and wait for their fence TTL",
+      `not ${ours} (the number of servers, ttlMsMax, restartGuardMs, the lifetime of a token counter and ` +
+      "proposalSlackMs). Configure all clients identically. To change the settings, stop all clients, wait until " +
+      `their locks have expired, and delete the key ${markerKey} on each server`,
   );
 }
 

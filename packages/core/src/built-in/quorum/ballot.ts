@@ -79,7 +79,8 @@ export class Ballot {
     if (why === "abstaining" && retryAfterMs !== undefined) {
       this.why =
         `recently started or lost its data, so it has no vote until ${timeText(wallMs + retryAfterMs)}; ` +
-        "in development and tests, set restartGuardMs: 0";
+        "wait until then, or in development stop all clients, delete the key holdfast:member on each Redis server, " +
+        "and set restartGuardMs: 0";
     }
   }
 
