@@ -249,6 +249,9 @@ describe("renewal", () => {
     third.resume();
     await clock.advance(0);
     expect(await holders(members)).toEqual([1, 3]);
+    // Member 3 alone cannot distinguish a holder from a failed attempt. The check of member 2 decides the retry.
+    expect(await provider.renew([lease])).toMatchObject([{ status: "unknown" }]);
+    await clock.advance(0);
     expect(await provider.renew([lease])).toMatchObject([{ status: "lost" }]);
   });
 });

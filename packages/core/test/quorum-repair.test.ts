@@ -116,6 +116,18 @@ describe("after a split vote", () => {
     },
   );
 
+  test("G-17 the release waits for a renewal's check for a second holder", async () => {
+    const { clock, lease, first, succeed } = await splitWin(false);
+    await succeed();
+    first.behave("stopped", "acquire");
+    lease.renew().catch(() => {});
+    await clock.advance(0);
+    const outcome = lease.release();
+    await clock.advance(0);
+    first.resume();
+    expect(await outcome).toBe("absent");
+  });
+
   test("G-02 the release reports a loss on both members that held the lock", async () => {
     const { members, lease } = await splitWin(false);
     for (const member of members.slice(0, 2)) member.restartEmpty();
@@ -138,4 +150,37 @@ test("G-03 a late vote with a larger token counts after its repair", async () =>
   at(members, 0).behave("down");
   await clock.advance(30_000);
   expect(lease.signal.aborted).toBe(false);
+});
+
+describe("a vote that arrives after a second holder", () => {
+  /** Acquires a lease while its request to the third member is delayed, and lets another client succeed it. */
+  async function succeededBeforeVote() {
+    const { clock, members, provider } = testQuorum(3);
+    await granted(provider.tryAcquire(attempt("warm", { name: "b" })));
+    const [first, third] = [at(members, 0), at(members, 2)];
+    third.behave("stopped", "acquire");
+    const lease = await createLocks({ provider }).acquire("a");
+    await first.breakLock("a", { incarnation: "any" });
+    const successor = attempt("successor", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
+    for (const { inner } of [first, third]) {
+      await granted(inner.tryAcquire(successor));
+      await inner.release(giveBack(successor));
+    }
+    return { clock, lease, third };
+  }
+
+  test.each([0, 100])("G-17 does not hide the loss from a release %d ms later", async (delayMs) => {
+    const { clock, lease, third } = await succeededBeforeVote();
+    third.resume();
+    await clock.advance(delayMs);
+    expect(await lease.release()).toBe("absent");
+  });
+
+  test("G-17 does not hide the loss if its response never arrives", async () => {
+    const { clock, lease, third } = await succeededBeforeVote();
+    await granted(third.inner.tryAcquire(at(third.acquires, third.acquires.length - 1)));
+    const outcome = lease.release();
+    await clock.advance(1_000);
+    expect(await outcome).toBe("absent");
+  });
 });

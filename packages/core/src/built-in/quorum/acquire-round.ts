@@ -8,7 +8,7 @@ import { Ballot, inStates, isUndecided, largestToken, permanentFaults } from "./
 import {
   claimOf,
   forMembers,
-  isSuperseded,
+  isUnproven,
   type QuorumHolding,
   raiseToken,
   requestVote,
@@ -169,7 +169,7 @@ export class AcquireRound {
     if (answer.granted && answer.serverTimeMs !== undefined) {
       this.#host.offsets.record(ballot.member, answer.sentAtMs, answer.serverTimeMs);
     }
-    if (this.#isWon) this.#answeredLate(ballot, answer);
+    if (this.#isWon && (answer.granted || answer.why === "held")) this.#repairIfOutvoted(ballot);
     if (this.#isOver || ballot.state !== "pending") return;
     if (answer.granted) {
       if (this.#ballots.some(({ hasNewIdentity }) => hasNewIdentity)) {
@@ -183,11 +183,6 @@ export class AcquireRound {
       ballot.refused(answer, this.#host.settings.clock.wallMs());
     }
     this.#decide();
-  }
-
-  #answeredLate(ballot: Ballot, answer: Answer): void {
-    if (answer.granted) this.#repairIfOutvoted(ballot, answer.fencingToken);
-    else if (answer.why === "held") this.#repairIfOutvoted(ballot, undefined);
   }
 
   /** Whether to retry a member that refused. Attempts that did not get the lead's vote soon release their locks. */
@@ -320,15 +315,15 @@ export class AcquireRound {
     this.#holding.isWon = true;
     for (const ballot of this.#ballots) {
       const isAnswered = ballot.state === "held" || ballot.heldCount > 0 || ballot.seat.isGranted;
-      if (isAnswered && ballot.seat.open === 0) this.#repairIfOutvoted(ballot, ballot.token);
+      if (isAnswered && ballot.seat.open === 0) this.#repairIfOutvoted(ballot);
     }
     this.#resolve(grant);
   }
 
   /** Repairs a member whose response shows a competitor's vote: a refusal, or a grant with a larger token. */
-  #repairIfOutvoted({ seat }: Ballot, token: bigint | undefined): void {
+  #repairIfOutvoted({ seat }: Ballot): void {
     const holding = this.#holding;
-    if (this.#request.share || (seat.isGranted && !isSuperseded(holding, seat, token))) return;
+    if (this.#request.share || (seat.isGranted && !isUnproven(holding, seat))) return;
     const { settings, majority } = this.#host;
     repairSoon({ request: this.#request, holding }, seat, { clock: settings.clock, majority });
   }

@@ -1,21 +1,28 @@
 import type { Claim } from "../../provider/provider.ts";
 import type { Random } from "../../support/random.ts";
-import { newSeats, type QuorumHolding, requestVote, type Seat } from "./quorum-holding.ts";
+import {
+  isUnproven,
+  newSeats,
+  type QuorumHolding,
+  requestVote,
+  type Seat,
+} from "./quorum-holding.ts";
 
 /**
  * Whether it counts toward a loss that this member lacks the lock. A member that never held it counts only once another
- * holder is known, whose majority it could complete. The votes for an adopted lease are unknown, so every member counts.
+ * holder is known, whose majority it could complete. The votes for an adopted lease are unknown, so every member
+ * counts.
  */
-export function countsTowardLoss({ isWon, hasOtherHolder }: QuorumHolding, seat: Seat): boolean {
-  const hasHeld = seat.wasGranted === true || (seat.isGranted && !seat.isUnproven);
-  return !isWon || hasOtherHolder === true || hasHeld;
+export function countsTowardLoss(holding: QuorumHolding, seat: Seat): boolean {
+  const hasHeld = seat.wasGranted === true || (seat.isGranted && !isUnproven(holding, seat));
+  return !holding.isWon || holding.hasOtherHolder === true || hasHeld;
 }
 
 /**
- * Sets `hasOtherHolder` if one of these members has voted for another holder since it lost the lock. A member refuses to
- * restore a token in exactly that case, whereas a restarted member abstains. Without a token to check, only an abstention
- * rules out another holder. The request has its own holder ID and is released at once, so it cannot revive the lease. Never
- * rejects.
+ * Sets `hasOtherHolder` if one of these members has voted for another holder since it lost the lock. A member refuses
+ * to restore a token in exactly that case, whereas a restarted member abstains. Without a token to check, only an
+ * abstention rules out another holder. The request has its own holder ID and is released at once, so it cannot revive
+ * the lease. Never rejects.
  */
 export async function checkForOtherHolder(
   holding: QuorumHolding,
@@ -32,16 +39,15 @@ export async function checkForOtherHolder(
     const token = hasToken ? { restore } : {};
     const vote = { ...claim, ...token, mode: "exclusive", renewable: false } as const;
     lost.isRepairing = true;
-    const answer = await requestVote(seat, (member.joined ?? member).provider, vote).catch(
-      () => {},
-    );
+    const answer = await requestVote(seat, member.voter, vote).catch(() => {});
     if (answer?.granted ? !hasToken : answer?.why === "held") holding.hasOtherHolder = true;
     // The next check must not mistake this request for another holder's.
     void Promise.resolve(member.leave(seat, claim, false)).then(() => {
       lost.isRepairing = false;
     });
   };
-  await Promise.all(
-    lacking.filter((seat) => countsTowardLoss(holding, seat) && !seat.isRepairing).map(check),
-  );
+  const seats = lacking.filter((seat) => countsTowardLoss(holding, seat));
+  for (const seat of seats) if (!seat.isRepairing) seat.check = check(seat);
+  // A release also needs the result of a check that a renewal has started.
+  await Promise.all(seats.map((seat) => seat.check));
 }

@@ -80,6 +80,7 @@ describe("a holder's state on one member", () => {
       answer: undefined,
       requestCount: 0,
       isGranted: false,
+      token: undefined,
       state: undefined,
       isRepairing: false,
       isLost: false,

@@ -32,17 +32,20 @@ export interface Seat {
   isGranted: boolean;
   /** The opaque state from the member's grant, passed back in renewals and the release. */
   state: string | undefined;
+  /** True while a repair or a check for another holder uses the member. */
   isRepairing: boolean;
+  /** The latest check for another holder. */
+  check?: Promise<void>;
   /** True if the member reported the loss of this lock. */
   isLost: boolean;
   /** Absent until the first renewal. */
   renewals?: OpenRenewals;
-  /** True if the member granted the lock earlier, and has refused a repair since. */
+  /** True if the member granted the lock earlier, and has refused a repair or changed its token since. */
   wasGranted?: boolean;
+  /** The token in the member's latest grant or renewal. Undefined for a read lock, because other readers raise it. */
+  token: bigint | undefined;
   /** The member's token, if it exceeds the lease's although the lock has had no other holder. */
   acceptedToken?: bigint | undefined;
-  /** True if a repair asked for a new vote, which may follow another holder's, and that has not been ruled out yet. */
-  isUnproven?: boolean;
   /** The next repair after a split vote. */
   repairTimer?: Timer;
 }
@@ -59,6 +62,22 @@ export function isSuperseded(
 ): boolean {
   if (token === undefined || memberToken === undefined) return false;
   return memberToken > token + 1n && memberToken !== acceptedToken;
+}
+
+/**
+ * True if a lock on this member does not show that the lease had no successor. The member may have granted it after
+ * another holder: its token is superseded, or the response with that token has not arrived.
+ */
+export function isUnproven(holding: QuorumHolding, seat: Seat): boolean {
+  return seat.isGranted ? isSuperseded(holding, seat, seat.token) : seat.requestCount > 0;
+}
+
+/** Records that the member has the lock, with this token. */
+export function recordGrant(seat: Seat, token: bigint | undefined): void {
+  if (seat.isGranted && token !== seat.token) seat.wasGranted = true;
+  seat.isGranted = true;
+  seat.isLost = false;
+  seat.token = token;
 }
 
 export function renewalsOf(seat: Seat): OpenRenewals {
@@ -147,6 +166,7 @@ export function newSeats(members: readonly QuorumMember[], open: 0 | 1): readonl
     answer: undefined,
     requestCount: 0,
     isGranted: false,
+    token: undefined,
     state: undefined,
     isRepairing: false,
     isLost: false,
@@ -165,14 +185,18 @@ export function requestVote(
   const answered = (answer: Grant | Refusal): Grant | Refusal => {
     if (typeof answer?.granted !== "boolean") return faulted(noUsableAnswer());
     seat.open -= 1;
+    if (answer.granted) {
+      recordGrant(seat, request.share ? undefined : answer.fencingToken);
+      seat.state = answer.state;
+      return answer;
+    }
     // A late refusal of an earlier request must not overwrite the grant of a later request.
-    if (!answer.granted && number !== seat.requestCount) return answer;
-    if (seat.isGranted && !answer.granted) seat.wasGranted = true;
+    if (number !== seat.requestCount) return answer;
+    if (seat.isGranted) seat.wasGranted = true;
     // A restarted member abstains without looking at the lock, which it may have kept.
-    if (!answer.granted && answer.why === "abstaining") return answer;
-    seat.isGranted = answer.granted;
-    if (answer.granted) seat.isLost = false;
-    seat.state = answer.granted ? answer.state : undefined;
+    if (answer.why === "abstaining") return answer;
+    seat.isGranted = false;
+    seat.state = undefined;
     return answer;
   };
   const faulted = (error: unknown): never => {
@@ -192,12 +216,13 @@ export function raiseToken(
   settle: (outcome: RenewOutcome) => void,
 ): void {
   const { member, state } = seat;
-  const { provider } = member.joined ?? member;
   renewalsOf(seat).begin(request.ttlMs);
-  void renewOne(provider, state === undefined ? request : { ...request, state }).then((outcome) => {
-    renewalsOf(seat).end(request.ttlMs, outcome);
-    settle(outcome);
-  });
+  void renewOne(member.voter, state === undefined ? request : { ...request, state }).then(
+    (outcome) => {
+      renewalsOf(seat).end(request.ttlMs, outcome);
+      settle(outcome);
+    },
+  );
 }
 
 /** Converts a synchronous exception into a rejection. */

@@ -70,6 +70,11 @@ export class QuorumMember {
     return this.#joined;
   }
 
+  /** The provider that receives acquires and renewals. */
+  get voter(): LockProvider {
+    return (this.#joined ?? this).provider;
+  }
+
   /** The server's identity. Empty until the member has joined. */
   get identity(): string {
     return this.#joined?.identity ?? "";

@@ -1,7 +1,7 @@
 import type { ReleaseOutcome, ReleaseRequest } from "../../provider/provider.ts";
 import type { Random } from "../../support/random.ts";
 import { checkForOtherHolder, countsTowardLoss } from "./loss-evidence.ts";
-import type { QuorumHolding, Seat } from "./quorum-holding.ts";
+import { isUnproven, type QuorumHolding, type Seat } from "./quorum-holding.ts";
 
 /**
  * Releases a lock on every member that may have it. Returns `released` if a majority released it,
@@ -50,8 +50,8 @@ export function releaseEverywhere(
     };
     const count = (seat: Seat, response: ReleaseOutcome): void => {
       // An unproven vote does not show that the lock was held throughout.
-      const isUnproven = response === "released" && seat.isUnproven && !request.inDoubt;
-      const outcome = isUnproven ? "absent" : response;
+      const isIgnored = response === "released" && !request.inDoubt && isUnproven(holding, seat);
+      const outcome = isIgnored ? "absent" : response;
       pending -= 1;
       if (outcome === "released") released += 1;
       if (outcome === "absent") lacking.push(seat);

@@ -9,6 +9,7 @@ import {
   claimOf,
   isSuperseded,
   type QuorumHolding,
+  recordGrant,
   renewalsOf,
   type Seat,
 } from "./quorum-holding.ts";
@@ -184,14 +185,10 @@ class Tally {
     if (outcome?.status === "lost") {
       this.#lacks(seat, outcome.why);
     } else if (outcome?.status === "renewed") {
-      seat.isGranted = true;
-      seat.isLost = false;
+      recordGrant(seat, outcome.fencingToken);
       if (isSuperseded(this.lease.holding, seat, outcome.fencingToken)) {
         this.#lacks(seat, "another held it since");
-      } else {
-        seat.isUnproven &&= false;
-        this.#count(index, identity, outcome);
-      }
+      } else this.#count(index, identity, outcome);
     } else if (outcome?.status === "unknown") this.#objections.set(index, reasonOf(outcome.cause));
   }
 

@@ -3,7 +3,7 @@ import type { Clock } from "../../time/clock.ts";
 import { isSuperseded, requestVote, type Seat, wouldShorten } from "./quorum-holding.ts";
 import type { Renewable } from "./renewal-round.ts";
 
-/** The delays before the repairs that follow a split vote. The competitor needs a round trip or two to release its votes. */
+/** The delays before the repairs that follow a split vote. A competitor releases its votes within two round trips. */
 const EARLY_DELAYS_MS: readonly number[] = [50, 100, 200, 400];
 
 /**
@@ -21,14 +21,12 @@ export async function repair(lease: Renewable, seat: Seat, majority: number): Pr
     // The member is free, but has issued a larger token. That is usual after a split vote.
     const isOvertaken = !answer.granted && answer.why === "held" && !answer.retryAfterMs;
     if (isOvertaken && token !== undefined && mayAsk(lease, seat)) {
-      seat.isUnproven = true;
       answer = await ask(lease, seat, { proposal: token });
     }
     const larger = answer.granted ? answer.fencingToken : undefined;
     if (isSuperseded(holding, seat, larger) && (await isStillHeld(lease, majority))) {
       seat.acceptedToken = larger;
     }
-    if (answer.granted && !isSuperseded(holding, seat, larger)) seat.isUnproven &&= false;
   } catch {
     // The next renewal retries the repair.
   }
@@ -68,9 +66,8 @@ function ask(
   seat: Seat,
   token: Pick<AcquireRequest, "restore" | "proposal">,
 ): Promise<Grant | Refusal> {
-  const { provider } = seat.member.joined ?? seat.member;
   const request = { name, holderId, ttlMs, mode: "exclusive", renewable: !isFinal } as const;
-  return requestVote(seat, provider, { ...request, ...token });
+  return requestVote(seat, seat.member.voter, { ...request, ...token });
 }
 
 /**
