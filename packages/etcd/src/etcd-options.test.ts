@@ -15,23 +15,57 @@ test("omitted options get their defaults", () => {
   });
 });
 
+const NOT_ONE_SOURCE = "etcd() requires either client or hosts, but not both";
+
 test.each([
-  ["no options", undefined],
-  ["neither client nor hosts", {}],
-  ["an unknown option", { hosts: HOSTS, host: "b" }],
-  ["auth for a client", { client: {}, auth: { username: "a", password: "b" } }],
-  ["both client and hosts", { client: {}, hosts: HOSTS }],
-  ["an empty prefix", { hosts: HOSTS, prefix: "" }],
-  ["a slash at the end of the prefix", { hosts: HOSTS, prefix: "a/" }],
-  ["a slash at its beginning", { hosts: HOSTS, prefix: "/a" }],
-  ["an empty part", { hosts: HOSTS, prefix: "a//b" }],
-  ["a control character", { hosts: HOSTS, prefix: "a\n" }],
-  ["a lone surrogate", { hosts: HOSTS, prefix: "a\ud800" }],
-  ["a timeout of nothing", { hosts: HOSTS, commandTimeoutMs: 0 }],
-  ["half a millisecond", { hosts: HOSTS, commandTimeoutMs: 10.5 }],
-  ["a largest ttl below the smallest", { hosts: HOSTS, ttlMsMax: 1_000 }],
-])("rejects invalid options: %s", (_what, options) => {
-  expect(() => etcdSettings(options as never)).toThrow(/etcd\(|must|belong/);
+  ["missing options", undefined, TypeError, "etcd(options) must be an object, not undefined"],
+  ["neither client nor hosts", {}, TypeError, NOT_ONE_SOURCE],
+  ["both client and hosts", { client: {}, hosts: HOSTS }, TypeError, NOT_ONE_SOURCE],
+  [
+    "auth with a client",
+    { client: {}, auth: {} },
+    TypeError,
+    "auth and tls must be used with hosts",
+  ],
+  ["a client that is not an Etcd3", { client: {} }, TypeError, "client must be an Etcd3 instance"],
+])("rejects %s", (_what, options, type, message) => {
+  expect(() => etcdSettings(options as never)).toThrow(type);
+  expect(() => etcdSettings(options as never)).toThrow(message);
+});
+
+const BAD_PREFIX =
+  "prefix must not contain control characters, a double slash, or a leading or trailing slash";
+
+test.each([
+  ["an unknown option", { host: "b" }, TypeError, /unknown option.+host.+did you mean hosts/],
+  ["an empty prefix", { prefix: "" }, RangeError, "prefix must be a string of 1 to 128 bytes"],
+  ["a prefix with a trailing slash", { prefix: "a/" }, TypeError, BAD_PREFIX],
+  ["a prefix with a leading slash", { prefix: "/a" }, TypeError, BAD_PREFIX],
+  ["a prefix with a double slash", { prefix: "a//b" }, TypeError, BAD_PREFIX],
+  ["a prefix with a control character", { prefix: "a\n" }, TypeError, BAD_PREFIX],
+  ["a prefix with a lone surrogate", { prefix: "a\ud800" }, TypeError, BAD_PREFIX],
+  [
+    "a commandTimeoutMs of 0",
+    { commandTimeoutMs: 0 },
+    RangeError,
+    "commandTimeoutMs must be a whole number from 10 to 60000, not 0",
+  ],
+  [
+    "a fractional commandTimeoutMs",
+    { commandTimeoutMs: 10.5 },
+    RangeError,
+    "commandTimeoutMs must be a whole number, not 10.5",
+  ],
+  [
+    "a ttlMsMax below the minimum TTL",
+    { ttlMsMax: 1_000 },
+    RangeError,
+    /^ttlMsMax must be a whole number from 2000 to \d+, not 1000$/,
+  ],
+])("rejects %s", (_what, option, type, message) => {
+  const create = () => etcdSettings({ hosts: HOSTS, ...option });
+  expect(create).toThrow(type);
+  expect(create).toThrow(message);
 });
 
 test("hosts are converted to URLs, with TLS if requested", () => {
@@ -42,17 +76,23 @@ test("hosts are converted to URLs, with TLS if requested", () => {
   ]);
 });
 
+const BAD_HOST = "a host must be https://name:port, http://name:port or name:port";
+
 test.each([
-  ["none", []],
-  ["one without a port", ["http://a"]],
-  ["one with a path", ["http://a:1/x"]],
-  ["one with a password, which is not quoted", ["http://user:secret@a:1"]],
-  ["another scheme", ["ftp://a:1"]],
-  ["mixed ones", ["http://a:1", "https://b:1"]],
-  ["one twice", ["http://a:1", "a:1"]],
-  ["too many", Array.from({ length: 17 }, (_, port) => `a:${port + 1}`)],
-])("rejects invalid hosts: %s", (_what, hosts) => {
-  expect(() => hostUrls({ hosts })).toThrow(/host/);
+  ["an empty list of hosts", [], "hosts must have 1 to 16 entries, not 0"],
+  ["17 hosts", Array.from({ length: 17 }, (_, port) => `a:${port + 1}`), "1 to 16 entries, not 17"],
+  ["a host without a port", ["http://a"], BAD_HOST],
+  ["a host with a path", ["http://a:1/x"], BAD_HOST],
+  ["a host with a password, without quoting it", ["http://user:secret@a:1"], BAD_HOST],
+  ["a host with another scheme", ["ftp://a:1"], BAD_HOST],
+  [
+    "hosts with and without TLS",
+    ["http://a:1", "https://b:1"],
+    "must not mix https:// and http://",
+  ],
+  ["a duplicate host", ["http://a:1", "a:1"], "hosts must not contain duplicates"],
+])("rejects %s", (_what, hosts, message) => {
+  expect(() => hostUrls({ hosts })).toThrow(message);
   expect(() => hostUrls({ hosts })).not.toThrow(/secret/);
 });
 
