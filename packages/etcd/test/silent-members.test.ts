@@ -1,7 +1,7 @@
 import { createLocks } from "@holdfast/core";
 import { type ServerAddress, startEtcd, startFaultProxy, until } from "@holdfast/test-servers";
 import { Etcd3, type IOptions } from "etcd3";
-import { afterAll, describe, type TestContext, test } from "vitest";
+import { afterAll, describe, type TestContext, test, vi } from "vitest";
 import { type EtcdOptions, etcd } from "../src/index.ts";
 import { faultOf, request, take } from "./requests.ts";
 
@@ -71,6 +71,38 @@ describe.concurrent("a silent member or connection", { timeout: 60_000 }, () => 
     context.expect(methods).toContain("txn");
     client.close();
     await context.expect(locks.ping()).rejects.toThrow("the client is closed");
+  });
+
+  /** Stands for a minified class too, because its name is not `Etcd3`. */
+  class Subclass extends Etcd3 {
+    constructor(address: ServerAddress) {
+      super({ hosts: hostOf(address) });
+    }
+  }
+
+  test("G-18 a subclass of Etcd3 stops using it", async (context) => {
+    const route = await startMember(context);
+    const endpoint = await startMember(context, route);
+    const client = new Subclass(endpoint);
+    context.onTestFinished(() => client.close());
+    const locks = open(context, { client });
+    await locks.ping();
+    endpoint.redirect(server);
+    route.blackHole();
+    context.expect(await locks.tryUsing("subclass", () => 1)).toMatchObject({ ran: true });
+  });
+
+  test("a client whose kv is a wrapper still receives the calls after a failure", async (context) => {
+    const member = await startMember(context);
+    const client = clientOf(context, { hosts: hostOf(member) });
+    const { kv } = client;
+    const range = vi.fn(kv.range.bind(kv));
+    Object.assign(client, { kv: { range, txn: kv.txn.bind(kv) } });
+    await using provider = etcd({ client });
+    range.mockRejectedValueOnce(new Error("14 UNAVAILABLE: no connection"));
+    await context.expect(provider.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+    await provider.ping();
+    context.expect(range).toHaveBeenCalledTimes(2);
   });
 
   test("G-15 a waiter reports a silent server long before its TTL", async (context) => {

@@ -29,15 +29,6 @@ export async function openClients(
   return urls.map((hosts) => createClient(Etcd3, { ...options, hosts }, settings));
 }
 
-/** Opens a client with the same driver as a user-supplied one. */
-export function copyClient(
-  client: EtcdClient,
-  options: DriverOptions,
-  settings: EtcdSettings,
-): EtcdClient {
-  return createClient(client.constructor as Etcd3Constructor, options, settings);
-}
-
 /** Moves the client whose member responds first to the front. Keeps the order if none responds in time. */
 export async function respondingFirst(
   clients: readonly EtcdClient[],
@@ -52,7 +43,7 @@ export async function respondingFirst(
   return [...clients.slice(first), ...clients.slice(0, first)];
 }
 
-function createClient(
+export function createClient(
   Etcd3: Etcd3Constructor,
   { auth, ...options }: DriverOptions,
   settings: EtcdSettings,
@@ -71,7 +62,7 @@ function createClient(
   return client;
 }
 
-type Etcd3Constructor = new (options: object) => EtcdClient;
+export type Etcd3Constructor = new (options: object) => EtcdClient;
 
 /** Rejects with `CONFIG_INVALID` if etcd3 cannot be loaded. */
 export async function loadDriver(): Promise<Etcd3Constructor> {

@@ -4,7 +4,12 @@ import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
 import { addressOfHosts, type CallPlan, type Endpoints, OpenedClients } from "./endpoints.ts";
 import { type InterceptedCall, withoutDriverLogin } from "./intercepted-call.ts";
 import { hasCallOptions } from "./login.ts";
-import { copyClient, type DriverOptions, respondingFirst } from "./open-clients.ts";
+import {
+  createClient,
+  type DriverOptions,
+  type Etcd3Constructor,
+  respondingFirst,
+} from "./open-clients.ts";
 
 /**
  * How far the gRPC deadline exceeds the provider's timeout. It only frees abandoned calls: unlike the provider's
@@ -54,7 +59,7 @@ export class SuppliedClient implements Endpoints {
 
   failed(client: EtcdClient): void {
     if (client !== this.#client) this.#copies?.failed(client);
-    else if (this.#canCopy) this.#copies ??= this.#copy();
+    else if (!this.#isClosed) this.#copies ??= this.#copy();
   }
 
   /** Adds no interceptor if that could replace the client's own interceptors. */
@@ -83,17 +88,14 @@ export class SuppliedClient implements Endpoints {
     return [this.#client.pool?.options?.hosts ?? []].flat();
   }
 
-  /** A copy would bypass a wrapper, a subclass or a mock. */
-  get #canCopy(): boolean {
-    const isPlain = this.#client.constructor.name === "Etcd3" && !this.#client.pool?.mockImpl;
-    return isPlain && this.#hosts.length > 0 && !this.#isClosed;
-  }
-
-  #copy(): OpenedClients {
+  /** Returns undefined if a copy would bypass a wrapper or a mock. */
+  #copy(): OpenedClients | undefined {
     const [client, settings] = [this.#client, this.#settings];
+    const Etcd3 = driverClassOf(client);
+    if (Etcd3 === undefined || !callsOwnPool(client) || this.#hosts.length === 0) return undefined;
     return new OpenedClients(this.#hosts, () => {
       const copyFor = (hosts: string) =>
-        copyClient(client, { ...client.pool?.options, hosts }, settings);
+        createClient(Etcd3, { ...client.pool?.options, hosts }, settings);
       return respondingFirst(this.#hosts.map(copyFor), settings);
     });
   }
@@ -109,4 +111,19 @@ export class SuppliedClient implements Endpoints {
     const options = { deadline, interceptors: [intercept] };
     return options;
   }
+}
+
+/** Finds `Etcd3` by a method that it declares. A subclass may take other arguments, and a minifier renames classes. */
+function driverClassOf(client: EtcdClient): Etcd3Constructor | undefined {
+  let found: Etcd3Constructor | undefined;
+  for (let each = Object.getPrototypeOf(client); each; each = Object.getPrototypeOf(each)) {
+    if (Object.hasOwn(each, "unmock")) found = each.constructor;
+  }
+  return found;
+}
+
+/** True if the services that the provider calls send directly through the client's connection pool. */
+function callsOwnPool({ kv, leaseClient, watchClient, pool }: EtcdClient & WithPool): boolean {
+  const services = [kv, leaseClient, watchClient];
+  return !pool?.mockImpl && services.every((each) => "client" in each && each.client === pool);
 }
