@@ -1,7 +1,8 @@
 import { expect, test, vi } from "vitest";
 import { silenceWarning } from "../../../test/spy-on-warnings.ts";
-import { bridge, createLocks, manualClock, memory, noop, quorum } from "../src/index.ts";
-import type { LockProvider } from "../src/provider.ts";
+import { bridge, createLocks, LockError, manualClock, memory, noop, quorum } from "../src/index.ts";
+import { faultError, type LockProvider } from "../src/provider.ts";
+import { sleep } from "../src/time/waits.ts";
 import { faultyProvider, refusedConnection, settled } from "./faulty-provider.ts";
 import { after } from "./two-clients.ts";
 
@@ -92,6 +93,58 @@ test("G-06 a fault on the new backend releases the old lock", async () => {
   const locks = createLocks({ provider: bridge({ id: "move", from, to }) });
   await expect(locks.tryAcquire("a")).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
   expect(await from.inspect?.("a")).toMatchObject({ held: false });
+});
+
+/** Three processes on a bridge whose new backend or switch store can fail. */
+function failingFleet(failing: "to" | "switchStore") {
+  const faulty = faultyProvider();
+  const { clock } = faulty;
+  const sides = { from: memory({ clock }), to: memory({ clock }), [failing]: faulty };
+  const open = () => createLocks({ provider: bridge({ id: "move", ...sides }) });
+  return { clock, faulty, from: sides.from, processes: [open(), open(), open()] as const };
+}
+
+const refused = () => faultError("faulty", { kind: "passing", reason: "DOWN", text: "refused" });
+
+test.each(["to", "switchStore"] as const)(
+  "G-15 while %s is down, each process takes the old lock at most once, and every wait ends",
+  async (failing) => {
+    const { clock, faulty, from, processes } = failingFleet(failing);
+    const fail = () => sleep(clock, 2_000).then(() => Promise.reject(refused()));
+    for (const method of ["tryAcquire", "inspect", "ping"] as const)
+      Object.assign(faulty, { [method]: fail });
+    const attempts = vi.spyOn(from, "tryAcquire");
+    const codes: unknown[] = [];
+    for (const locks of processes) void locks.acquire("a").catch(({ code }) => codes.push(code));
+    await clock.advance(20_000);
+    expect(codes).toEqual(processes.map(() => "BACKEND_UNAVAILABLE"));
+    expect(attempts).toHaveBeenCalledTimes(processes.length);
+  },
+);
+
+test("G-15 a new backend that fails only acquires does not keep the old lock held between retries", async () => {
+  const { clock, faulty, from, processes } = failingFleet("to");
+  faulty.faults.acquire = () => Promise.reject(refused());
+  const waiting = settled(processes[0].acquire("a"));
+  await clock.advance(8_100);
+  expect(await from.inspect("a")).toMatchObject({ held: false });
+  await clock.advance(10_000);
+  expect((await waiting).error?.code).toBe("BACKEND_UNAVAILABLE");
+});
+
+test("only a refused call pings the new backend, once, and a rejected ping does not fail it", async () => {
+  const { clock, faulty, processes } = failingFleet("to");
+  const [holder, waiter] = processes;
+  const ping = vi.fn(() => Promise.reject(new LockError("BACKEND_REJECTED", "no permission")));
+  Object.assign(faulty, { ping });
+  const lease = await holder.acquire("a");
+  expect(ping).not.toHaveBeenCalled();
+  const waiting = waiter.acquire("a");
+  await clock.advance(30_000);
+  await lease.release();
+  await clock.advance(1_000);
+  (await waiting).assertValid();
+  expect(ping).toHaveBeenCalledOnce();
 });
 
 test("tickets and minimum holds cover both backends, and a pre-bridge ticket is rejected but stays usable", async () => {

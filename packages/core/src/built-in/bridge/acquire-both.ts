@@ -1,4 +1,5 @@
 import { LockError } from "../../api/lock-error.ts";
+import { isTransient } from "../../engine/waiting/repeats.ts";
 import { isNotApplied } from "../../provider/fault.ts";
 import type {
   AcquireRequest,
@@ -10,6 +11,7 @@ import type {
 import { renewOne } from "../../provider/renew-together.ts";
 import { systemClock } from "../../time/clock.ts";
 import { pairGrants } from "./paired-lock.ts";
+import type { Reachability } from "./reachability.ts";
 import type { TokenSwitch } from "./token-switch.ts";
 
 const RENEW_DELAY_MS_MIN = 5;
@@ -21,6 +23,7 @@ export interface Sides {
   readonly to: LockProvider;
   /** Undefined unless both backends have fencing tokens. */
   readonly tokenSwitch: TokenSwitch | undefined;
+  readonly reachability: Reachability;
 }
 
 /** How to request the lock from each backend. */
@@ -32,18 +35,25 @@ interface Method {
 
 /** Acquires the lock on the old backend and then on the new one. The fixed order prevents deadlocks between bridges. */
 export async function acquireBoth(
-  { from, to, tokenSwitch }: Sides,
+  { from, to, tokenSwitch, reachability }: Sides,
   request: AcquireRequest,
   { acquireOn, mayWait }: Method,
 ): Promise<Grant | Refusal> {
+  const isChecked = reachability.isInDoubt;
+  if (isChecked) await reachability.check(request.name);
   const first = await acquireOn(from);
-  if (!first.granted) return first;
+  if (!first.granted) {
+    // The holder may be an acquire that is failing on the new backend. Every wait begins with a single attempt.
+    if (!mayWait && !isChecked && first.why === "held") await reachability.check(request.name);
+    return first;
+  }
   const kept = keepRenewed({ from, to }, request, first);
   const clock = from.clock ?? systemClock;
   const startedAtMs = clock.monotonicMs();
   try {
     const second = await acquireOn(to);
     if (!second.granted) {
+      if (second.why !== "held") reachability.isInDoubt = true;
       await releaseOrThrow(from, request, first);
       return second;
     }
@@ -58,7 +68,12 @@ export async function acquireBoth(
     return pairGrants(await kept.stop(), second, token ?? first.fencingToken);
   } catch (error) {
     if (!LockError.is(error)) throw error;
-    // The lock is still held on the old backend. The outcome `unknown` makes core release it on both backends.
+    if (isTransient(error)) {
+      reachability.isInDoubt = true;
+      // In an outage, core postpones its cleanup until its next round of retries.
+      await releaseOrThrow(from, request, first).catch(() => undefined);
+    }
+    // The lock may still be held on either backend. The outcome `unknown` makes core release it on both.
     const { code, message, lockName, cause, votes } = error;
     throw new LockError(code, message, { lockName, cause, votes, outcome: "unknown" });
   } finally {

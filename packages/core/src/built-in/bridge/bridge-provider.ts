@@ -27,6 +27,7 @@ import { type Clock, systemClock } from "../../time/clock.ts";
 import { sleep } from "../../time/waits.ts";
 import { acquireBoth, type Sides } from "./acquire-both.ts";
 import { pairRenewals, requestOn } from "./paired-lock.ts";
+import { Reachability } from "./reachability.ts";
 import { TokenSwitch } from "./token-switch.ts";
 
 /** The delay before an attempt on a backend that has no queue. It matches the default `backoffMsMin`. */
@@ -73,7 +74,8 @@ class Bridge implements BridgeProvider {
     this.#all = [...new Set([from, to, store])];
     const isFenced = this.#both.every(({ capabilities }) => capabilities.fencing === "monotonic");
     const tokenSwitch = isFenced ? new TokenSwitch({ from, to, store }, id) : undefined;
-    this.#sides = { from, to, tokenSwitch };
+    const reachability = new Reachability(this.#all.slice(1));
+    this.#sides = { from, to, tokenSwitch, reachability };
     this.clock = from.clock ?? systemClock;
     this.capabilities = commonCapabilities(from.capabilities, to.capabilities);
   }
