@@ -68,10 +68,20 @@ export function isUnanswered(error: unknown): error is LockError {
 
 function reportOf(error: unknown): Report {
   if (error instanceof UsageError) return { exitCode: EXIT.usage, hint: error.hint };
+  if (isDiskFull(error)) {
+    return { exitCode: EXIT.unavailable, hint: "free some space on the disk of the lock folder" };
+  }
   if (LockError.is(error)) return BY_CODE[error.code];
   // Core rejected a lock name or a number from the command line.
   if (error instanceof RangeError) return { exitCode: EXIT.usage };
   return { exitCode: EXIT.defect, hint: "this is a bug in holdfast; --debug prints a stack trace" };
+}
+
+/** `ping` writes nothing, so it succeeds on a full disk. */
+function isDiskFull(error: unknown): boolean {
+  if (!LockError.is(error) || error.code !== "BACKEND_UNAVAILABLE") return false;
+  const { code } = (error.cause ?? {}) as NodeJS.ErrnoException;
+  return code === "ENOSPC" || code === "EDQUOT" || isDiskFull(error.cause);
 }
 
 /** Lists the servers involved in a failure, without repeating addresses that the message shows. */

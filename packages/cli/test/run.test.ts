@@ -1,11 +1,12 @@
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { connectLocks } from "@holdfast/config";
-import { until } from "@holdfast/test-servers";
+import { skipNote, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { BACKEND_NAMES, type Backends, startBackends } from "../../config/test/backends.ts";
-import { holdfast, isAlive, shell, start } from "./holdfast.ts";
+import { Holdfast, holdfast, isAlive, MAIN, shell, start } from "./holdfast.ts";
 
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-run-"));
 let backends: Backends;
@@ -177,6 +178,35 @@ describe("without a server", () => {
 
   test.each(["--version", "-V", "-v", "version"])("%s prints the version", async (word) => {
     expect((await holdfast([word])).stdout).toMatch(/^holdfast \d+\.\d+\.\d+\n$/);
+  });
+});
+
+const PRIVATE_MOUNTS = ["--map-root-user", "--mount", "--propagation", "private"];
+const canMount =
+  spawnSync("unshare", [...PRIVATE_MOUNTS, "mount", "-t", "tmpfs", "tmpfs", folder]).status === 0;
+
+describe.runIf(canMount)(`the disk of file locks${skipNote(canMount, "root or unshare")}`, () => {
+  /** Runs a script after a first run, with the locks on a small disk that only the script can see. */
+  function onDisk(script: string) {
+    const disk = mkdtempSync(path.join(folder, "disk-"));
+    const setup = `holdfast() { '${process.execPath}' '${MAIN}' "$@"; }
+      mount -t tmpfs -o size=64k tmpfs "$DISK" && holdfast run job -- true || exit`;
+    const options = { url: `file://${disk}/locks?unavailableMs=100`, env: { DISK: disk } };
+    const args = [...PRIVATE_MOUNTS, "sh", "-c", `${setup}\n${script}`];
+    return new Holdfast("unshare", args, options).finished();
+  }
+
+  test("is reported as full by run and by doctor", async () => {
+    const { stdout, stderr } = await onDisk(`cat /dev/zero >"$DISK/ballast" 2>/dev/null
+      holdfast run job -- true; echo "run $?"; holdfast doctor; echo "doctor $?"`);
+    expect(stderr).toMatch(/ENOSPC.+\n {2}free some space on the disk of the lock folder\n$/);
+    expect(stdout).toMatch(/^run 69\nerror: the disk of .+ is full.+\n.+\ndoctor 1\n$/);
+  });
+
+  test("is reported as rejecting the request if it is read-only", async () => {
+    const { code, stderr } = await onDisk(`mount -o remount,ro "$DISK"; holdfast run job -- true`);
+    expect(code).toBe(69);
+    expect(stderr).toMatch(/EROFS.+ open .+\n {2}holdfast doctor /);
   });
 });
 

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createLocks } from "../../engine/calls/create-locks.ts";
+import { listLocks } from "../../index.ts";
 import type { Share } from "../../provider/provider.ts";
 import { manualClock } from "../../time/manual-clock.ts";
 import { file } from "./file-provider.ts";
@@ -86,6 +87,39 @@ test("a full disk is a transient error that leaves no staging folder", async () 
     code: "BACKEND_UNAVAILABLE",
   });
   expect(entries().filter((each) => each.includes("new-"))).toEqual([]);
+});
+
+test("a read-only disk is a permanent error, although it also rejects the cleanup", async () => {
+  await ask("a", { atMost: 2, units: 1 });
+  for (const call of ["writeFileSync", "unlinkSync"] as const) {
+    vi.spyOn(fs, call).mockImplementation(() => {
+      throw Object.assign(new Error("EROFS: read-only file system"), { code: "EROFS" });
+    });
+  }
+  syncBuiltinESMExports();
+  await expect(ask("b", { atMost: 2, units: 1 })).rejects.toMatchObject({
+    outcome: "not-applied",
+    code: "BACKEND_REJECTED",
+  });
+});
+
+test("inspect, list, doctor and breakLock do not create the folder", async () => {
+  const provider = file({ folder: path.join(folder, "locks") });
+  await using locks = createLocks({ provider });
+  expect(await locks.inspect("a")).toMatchObject({ held: false });
+  for await (const lock of listLocks(locks)) expect.unreachable(`${lock.name} is listed`);
+  expect(await provider.doctor?.()).toEqual([]);
+  expect(await locks.breakLock("a", { any: true })).toBe(false);
+  expect(entries()).toEqual([]);
+  await using _lease = await locks.acquire("a");
+  expect(await locks.inspect("a")).toMatchObject({ held: true });
+});
+
+test("inspect and doctor reject a folder whose parent is missing", async () => {
+  const provider = file({ folder: path.join(folder, "misspelled", "locks") });
+  const rejected = { code: "BACKEND_REJECTED", message: expect.stringContaining("misspelled") };
+  await expect(provider.inspect?.("a")).rejects.toMatchObject(rejected);
+  await expect(provider.doctor?.()).rejects.toMatchObject(rejected);
 });
 
 test("G-06 the outcome is unknown if a replaced record cannot be removed", async () => {

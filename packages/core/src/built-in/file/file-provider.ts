@@ -24,7 +24,7 @@ import { type Clock, systemClock } from "../../time/clock.ts";
 import { sleep } from "../../time/waits.ts";
 import { admits } from "./admission.ts";
 import { withLockName } from "./file-calls.ts";
-import { accessFindings, defaultRoot, prepareRoot } from "./folders.ts";
+import { accessFindings, defaultRoot, findRoot, prepareRoot, spaceFindings } from "./folders.ts";
 import { FreshGrants } from "./fresh-grants.ts";
 import { formatNote, holdersIn, listFolder, stateOf } from "./inspection.ts";
 import { hashOf, identityOf, type LockRecord } from "./lock-record.ts";
@@ -139,16 +139,18 @@ class FileProvider implements FencedProvider {
   }
 
   async inspect(name: string): Promise<LockState> {
+    if (!this.#hasRoot(name)) return stateOf(name, []);
     const store = this.#storeOf(name);
     return stateOf(name, store.removeAbandoned(store.list()));
   }
 
   async *list(request: ListRequest): AsyncIterable<LockState> {
-    await this.ping();
-    yield* listFolder(this.#root, request, this.clock);
+    if (this.#isClosed) throw closedError("file");
+    if (findRoot(this.#root)) yield* listFolder(this.#root, request, this.clock);
   }
 
   async breakLock(name: string, { incarnation }: BreakTarget): Promise<boolean> {
+    if (!this.#hasRoot(name)) return false;
     const store = this.#storeOf(name);
     const holders = holdersIn(store.removeAbandoned(store.list()));
     if (incarnation !== "any" && incarnation !== String(holders[0]?.token)) return false;
@@ -164,8 +166,9 @@ class FileProvider implements FencedProvider {
   }
 
   async doctor(): Promise<readonly Finding[]> {
-    await this.ping();
-    return accessFindings(this.#root);
+    if (this.#isClosed) throw closedError("file");
+    const findings = findRoot(this.#root) ? accessFindings(this.#root) : [];
+    return [...findings, ...spaceFindings(this.#root)];
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -184,7 +187,16 @@ class FileProvider implements FencedProvider {
     }
   }
 
-  /** Validates the folder before reads too, because listing removes expired records. */
+  /** Validates the folder for reads too, because listing removes expired records. */
+  #hasRoot(name: string): boolean {
+    try {
+      this.#isPrepared ||= findRoot(this.#root);
+      return this.#isPrepared;
+    } catch (error) {
+      throw withLockName(error, name);
+    }
+  }
+
   #storeOf(name: string): RecordStore {
     try {
       if (!this.#isPrepared) prepareRoot(this.#root);

@@ -2,6 +2,7 @@ import {
   accessSync,
   closeSync,
   constants,
+  existsSync,
   fchmodSync,
   fchownSync,
   lstatSync,
@@ -38,12 +39,30 @@ export function defaultRoot(): string {
 
 /** Creates the lock folder, but not its parents. Throws if the folder is unsafe for locks. */
 export function prepareRoot(root: string): void {
-  const isDefault = root === defaultRoot();
   const create = (): void => {
     mkdirSync(root, { mode: 0o700 });
-    if (!isDefault) inheritAccess(root);
+    if (root !== defaultRoot()) inheritAccess(root);
   };
   orElse(undefined, create, { codes: ["EEXIST"] });
+  assertSafe(root);
+}
+
+/**
+ * Returns whether the lock folder exists, without creating it: a folder that root created while reading could lock its
+ * intended user out. Throws if the folder is unsafe for locks or could not be created.
+ */
+export function findRoot(root: string): boolean {
+  const exists = orElse(undefined, () => lstatSync(root), { codes: ["ENOENT"] }) !== undefined;
+  if (exists) assertSafe(root);
+  else {
+    const parent = path.dirname(root);
+    orElse(undefined, () => accessSync(parent, constants.W_OK | constants.X_OK), { codes: [] });
+    assertSafe(parent);
+  }
+  return exists;
+}
+
+function assertSafe(root: string): void {
   const { type, ownerId } = orElse(
     { type: 0, ownerId: 0 },
     () => ({ type: statfsSync(root).type, ownerId: lstatSync(root).uid }),
@@ -54,7 +73,7 @@ export function prepareRoot(root: string): void {
     throw faultError("file", { kind: "permanent", reason: "NETWORK", text });
   }
   // Check the owner of the default folder, because any user could have created it in /tmp.
-  if (isDefault && ownerId !== (process.geteuid?.() ?? ownerId)) {
+  if (root === defaultRoot() && ownerId !== (process.geteuid?.() ?? ownerId)) {
     const text = `${root} belongs to another user, who could modify your locks; use another folder`;
     throw faultError("file", { kind: "permanent", reason: "OWNER", text });
   }
@@ -88,6 +107,18 @@ export function accessFindings(root: string): readonly Finding[] {
   const what = `the current user cannot write to ${denied}, so locks stored there cannot be acquired`;
   const remedy = `use another folder or, if ${root} contains only locks, make this user the owner of it and its contents (chown -R)`;
   return [{ severity: "error", what, remedy }];
+}
+
+/** Reports a disk without free blocks or inodes. */
+export function spaceFindings(root: string): readonly Finding[] {
+  const disk = orElse(undefined, () => statfsSync(existsSync(root) ? root : path.dirname(root)));
+  if (disk === undefined) return [];
+  // Root can use the reserved blocks. A total of 0 means that the file system sets no limit.
+  const freeBlocks = process.geteuid?.() === 0 ? disk.bfree : disk.bavail;
+  const isFull = (disk.blocks > 0 && freeBlocks === 0) || (disk.files > 0 && disk.ffree === 0);
+  if (!isFull) return [];
+  const what = `the disk of ${root} is full, so locks cannot be acquired`;
+  return [{ severity: "error", what, remedy: "free some space or inodes on that disk" }];
 }
 
 function isDenied(folder: string): boolean {

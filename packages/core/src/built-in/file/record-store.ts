@@ -1,4 +1,4 @@
-import { linkSync, writeFileSync } from "node:fs";
+import { existsSync, linkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { faultError } from "../../provider/fault.ts";
 import type { Clock } from "../../time/clock.ts";
@@ -197,8 +197,9 @@ function create(file: string, content: string): boolean {
     // With an explicit encoding, Node.js opens, writes and closes the file in one native call.
     return winsRace(() => writeFileSync(file, content, { flag: "wx", encoding: "utf8" }));
   } catch (error) {
-    // A full disk leaves an empty file, which would count as a holder.
-    remove(file, "unknown");
+    // A full disk leaves an empty file, which would count as a holder. A read-only disk rejects even the removal of a
+    // missing file, which would hide the first error.
+    if (existsSync(file)) remove(file, "unknown");
     throw error;
   }
 }
