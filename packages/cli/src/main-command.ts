@@ -39,7 +39,8 @@ const VERSION: readonly string[] = ["--version", "-V", "-v", "version"];
  */
 export async function main(args: readonly string[]): Promise<number> {
   process.stdout.on("error", ignoreMissingReader);
-  process.stderr.on("error", ignoreMissingReader);
+  // A message that cannot be written, as to a full disk, must not change the exit code or prevent the release.
+  process.stderr.on("error", () => {});
   hidePasswordsOf(args);
   let commandLine: CommandLine | undefined;
   let backend: SelectedBackend | undefined;

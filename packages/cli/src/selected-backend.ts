@@ -45,6 +45,7 @@ export class SelectedBackend {
     const connected = await connectProvider(url, {
       environment: flags.get("env"),
       configFile: flags.get("config"),
+      cwd: workingFolder(),
     });
     this.#servers = connected.servers ?? [];
     this.#location = connected.location ?? connected.provider.name;
@@ -60,6 +61,15 @@ export class SelectedBackend {
       await provider[Symbol.asyncDispose]();
       throw error;
     }
+  }
+}
+
+/** A deployment can delete the working folder. Relative paths then fail, but an absolute path or a URL still works. */
+function workingFolder(): string {
+  try {
+    return process.cwd();
+  } catch {
+    return "/(deleted working folder)";
   }
 }
 
