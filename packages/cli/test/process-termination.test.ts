@@ -176,6 +176,91 @@ describe("at a terminal, where the command shares holdfast's process group", () 
   );
 });
 
+describe("at a terminal with piped input", () => {
+  /** Prints each signal, and exits at SIGUSR2. */
+  const LISTENER = `for (const signal of ["SIGINT", "SIGQUIT", "SIGTERM", "SIGHUP"]) process.on(signal, () => console.log(signal));
+    process.on("SIGUSR2", () => globalThis.setTimeout(() => process.exit(0), 500));
+    console.log("worker", process.pid); globalThis.setTimeout(() => {}, 60000);`;
+
+  /** Starts a run whose command is `command`, and waits until the listener is ready. */
+  async function listening(command: string) {
+    const guard = `sh -c 'echo guard $$ >&2; exec "$NODE" "$MAIN" run piped -- ${command}'`;
+    const env = { ...options().env, LISTENER, NODE: process.execPath, MAIN, NO_COLOR: "1" };
+    const line = `stty noflsh; trap : INT QUIT TERM; echo group $$; echo data | ${guard}`;
+    const terminal = inTerminal(line, { url, env });
+    const worker = await pidOf(terminal, "worker");
+    const countOf = async (signal: string) => {
+      await terminal.prints(signal);
+      process.kill(worker, "SIGUSR2");
+      return (await terminal.finished()).stdout.split(signal).length - 1;
+    };
+    return { terminal, countOf };
+  }
+
+  const DIRECT = '"$NODE" -e "$LISTENER"';
+  const NESTED = `"$NODE" "$MAIN" run inner -- ${DIRECT}`;
+
+  test.each([
+    ["the command", DIRECT],
+    ["a command in its own process group", `new-group ${DIRECT}`],
+    ["the command of a nested run", NESTED],
+  ])("Ctrl-C reaches %s once", async (_what, command) => {
+    const { terminal, countOf } = await listening(command);
+    terminal.child.stdin?.write("\u0003");
+    expect(await countOf("SIGINT")).toBe(1);
+  });
+
+  test.each([
+    ["SIGINT", "the command", DIRECT],
+    ["SIGQUIT", "the command", DIRECT],
+    ["SIGHUP", "a worker", `bash -c "trap : HUP; \\"\\$@\\"; true" - ${DIRECT}`],
+    ["SIGTERM", "the command of a nested run", NESTED],
+  ])("a supervisor's %s to holdfast reaches %s once", async (signal, _what, command) => {
+    const { terminal, countOf } = await listening(command);
+    process.kill(await pidOf(terminal, "guard"), signal);
+    expect(await countOf(signal)).toBe(1);
+  });
+
+  test("a supervisor's SIGTERM to the process group reaches the command once", async () => {
+    const { terminal, countOf } = await listening(DIRECT);
+    process.kill(-(await pidOf(terminal, "group")), "SIGTERM");
+    expect(await countOf("SIGTERM")).toBe(1);
+  });
+});
+
+test.each([
+  ["a terminal", ""],
+  ["a pipe", "echo data |"],
+])(
+  "at a terminal, a descendant with a cleared environment ends before the release if the input is %s",
+  async (_input, pipe) => {
+    const stubborn = `sh -c 'trap "" TERM; echo worker $$; exec sleep 60 ${QUIET}'; true`;
+    const run = `"$NODE" "$MAIN" run clean --max-runtime 1s --grace 0s -- env -i PATH="$PATH" sh -c "$INNER"`;
+    const env = { ...options().env, INNER: stubborn, NODE: process.execPath, MAIN };
+    const terminal = inTerminal(`${pipe} ${run}; echo "code $?"; read -r line`, { url, env });
+    const worker = await pidOf(terminal, "worker");
+    await terminal.prints("code 124");
+    expect(isAlive(worker)).toBe(false);
+    terminal.child.stdin?.write("\n");
+    await terminal.finished();
+  },
+);
+
+test.each([
+  ["while the command runs", []],
+  ["during the grace period", ["--max-runtime", "1s"]],
+])(
+  "if holdfast is killed %s, a command that ignores the signal ends before the lock expires",
+  async (_when, flags) => {
+    const script = `trap "" TERM; echo worker $$; exec sleep 60 ${QUIET}`;
+    const run = runScript("slow", script, ["--ttl", "4s", "--grace", "1m", ...flags]);
+    const worker = await pidOf(run, "worker");
+    if (flags.length > 0) await run.prints("stopping it");
+    run.kill("SIGKILL");
+    await locks.using("slow", () => expect(isAlive(worker)).toBe(false));
+  },
+);
+
 describe("Ctrl-C", () => {
   test("ends a shell loop around holdfast", async () => {
     // `read` is a builtin. A child that the shell forks just after Ctrl-C would miss the signal.

@@ -1,3 +1,4 @@
+import { isatty } from "node:tty";
 import {
   type Lease,
   type Locks,
@@ -10,7 +11,8 @@ import { cancelMinHold } from "@holdfast/core/provider";
 import { durationText } from "../command-line/duration.ts";
 import { EXIT, exitCodeOfSignal } from "../exit-code.ts";
 import { printNotice } from "../notice.ts";
-import { type ExitStatus, GuardedCommand } from "./guarded-command.ts";
+import { GroupSignals } from "./group-signals.ts";
+import { type ExitStatus, GuardedCommand, hasTerminal } from "./guarded-command.ts";
 import { printLoss } from "./loss-notice.ts";
 import { RUNS_VARIABLE } from "./process-search.ts";
 import type { SignalRelay } from "./signal-relay.ts";
@@ -40,20 +42,34 @@ const ENDING_COUNT_MAX = 2;
  * timers can run before it learns that the command exited in time, because any of its threads may receive SIGCHLD.
  */
 const EXIT_REPORT_MS = 100;
+/** A lease is renewed after a third of its TTL, so a third after this process's death leaves another third as a margin. */
+const TTL_SHARE_AFTER_DEATH = 1 / 3;
+/** The watchdog's head start before this process kills the command. The watchdog needs the command to find its children. */
+const WATCHDOG_LEAD_MS = 1_000;
 
 /**
  * Runs a command under a lease, releases the lease and resolves with the exit code. The command starts
- * only if the lease is still valid and the watchdog has been given its PID. If the command is stopped,
+ * only if the lease is still valid and the watchdog has been started. If the command is stopped,
  * its descendants are stopped before the release.
  */
 export async function guard(lease: Lease, options: GuardOptions): Promise<number> {
   const { stopPolicy, signals } = options;
   const runId = systemRandom.holderId();
-  using watchdog = new Watchdog(runId, stopPolicy);
+  const { graceMs } = stopPolicy;
+  const graceAfterDeathMs = lease.ttlMs * TTL_SHARE_AFTER_DEATH;
+  using watchdog = new Watchdog(runId, { ...stopPolicy, graceAfterDeathMs });
+  const sharesGroup = hasTerminal();
+  using groupSignals = sharesGroup && !isatty(0) ? new GroupSignals() : undefined;
   const env = environmentOf(lease, runId);
-  const command = new GuardedCommand({ ...options, env, ignoresHangup: signals.ignoresHangup });
+  if (lease.signal.aborted) {
+    printLoss(lease, "the command was not started");
+    await lease.release();
+    return EXIT.lost;
+  }
+  const { ignoresHangup } = signals;
+  const command = new GuardedCommand({ ...options, env, ignoresHangup, sharesGroup });
   if (command.target !== undefined) watchdog.watch(command.target);
-  signals.relayTo(relayTo(command, { watchdog, graceMs: stopPolicy.graceMs }));
+  signals.relayTo(relayTo(command, { watchdog, graceMs, groupSignals }));
   let isLost = false;
   let isTimedOut = false;
   const onLoss = () => {
@@ -67,8 +83,6 @@ export async function guard(lease: Lease, options: GuardOptions): Promise<number
     stop(command, watchdog, stopPolicy);
   });
   lease.signal.addEventListener("abort", onLoss, { once: true });
-  if (lease.signal.aborted) onLoss();
-  else command.begin();
   const status = await command.ended.finally(() => limit?.cancel());
   const exitCode = isTimedOut ? EXIT.timedOut : exitCodeOf(status);
   if (!isLost) await signals.awaitCauseOf(exitCode);
@@ -79,12 +93,6 @@ export async function guard(lease: Lease, options: GuardOptions): Promise<number
   lease.signal.removeEventListener("abort", onLoss);
   if (isInterrupted && skipsHold(exitCode, options.locks)) cancelMinHold(lease);
   const outcome = await releaseAfterHold(lease, options);
-  if (outcome === "unknown") {
-    printNotice(
-      "the backend did not confirm the release",
-      `the lock expires ${lease.ttlMs} ms after its last renewal`,
-    );
-  }
   if (!isLost && outcome === "absent" && lease.signal.aborted) {
     printLoss(lease, "the command may have finished without it");
     return EXIT.lost;
@@ -96,8 +104,12 @@ export async function guard(lease: Lease, options: GuardOptions): Promise<number
 function stop(command: GuardedCommand, watchdog: Watchdog, { signal, graceMs }: StopPolicy): void {
   if (watchdog.isListening) watchdog.tell(signal);
   else command.send(signal);
+  startGrace(command, watchdog, graceMs);
+}
+
+function startGrace(command: GuardedCommand, watchdog: Watchdog, graceMs: number): void {
+  command.killAfter(graceMs + (watchdog.isListening ? WATCHDOG_LEAD_MS : 0));
   void watchdog.end();
-  command.killAfter(graceMs);
 }
 
 function limitRuntime(runtimeMsMax: number | undefined, onTimeout: () => void): Timer | undefined {
@@ -121,12 +133,22 @@ function skipsHold(exitCode: number, locks: Locks): boolean {
 }
 
 /** On a session backend, `release` waits for the minimum hold to end. A signal cuts that short. */
-function releaseAfterHold(lease: Lease, { locks, signals }: GuardOptions): Promise<ReleaseOutcome> {
+async function releaseAfterHold(
+  lease: Lease,
+  { locks, signals }: GuardOptions,
+): Promise<ReleaseOutcome> {
   signals.relayTo((signal) => {
     const isEnding = !USER_SIGNALS.includes(signal);
     if (isEnding && locks.capabilities.endsBy === "session") void locks.close();
   });
-  return lease.release();
+  const outcome = await lease.release();
+  if (outcome === "unknown") {
+    printNotice(
+      "the backend did not confirm the release",
+      `the lock expires ${lease.ttlMs} ms after its last renewal`,
+    );
+  }
+  return outcome;
 }
 
 /** Builds the command's environment. It never inherits the fencing token of an enclosing `holdfast run`. */
@@ -141,25 +163,39 @@ function environmentOf({ name, fencingToken }: Lease, runId: string): NodeJS.Pro
 interface RelayOptions {
   readonly watchdog: Watchdog;
   readonly graceMs: number;
+  /** Defined if the command shares this process's group, although its input is not a terminal. */
+  readonly groupSignals: GroupSignals | undefined;
 }
 
+/** Forwards each signal to those of the command's processes that have not received it from the sender. */
 function relayTo(
   command: GuardedCommand,
-  { watchdog, graceMs }: RelayOptions,
+  { watchdog, graceMs, groupSignals }: RelayOptions,
 ): (signal: NodeJS.Signals) => void {
+  const isInteractive = isatty(0);
   let endingCount = 0;
-  return (signal) => {
-    const isSentByTerminal = command.isInteractive && TERMINAL_SIGNALS.includes(signal);
+  const forward = (signal: NodeJS.Signals, isSentToGroup: boolean): void => {
     const isEnding = ENDING.includes(signal);
-    if (isEnding && watchdog.isListening) watchdog.tell(signal, isSentByTerminal);
-    else if (USER_SIGNALS.includes(signal)) command.sendToLeader(signal);
-    else if (!isSentByTerminal) command.send(signal);
+    const isUserSignal = USER_SIGNALS.includes(signal);
+    // Only the watchdog can find descendants that are in another group, or in this process's group.
+    const needsSearch = isEnding || (groupSignals !== undefined && !isUserSignal && !isSentToGroup);
+    if (needsSearch && watchdog.isListening) watchdog.tell(signal, isSentToGroup);
+    else if (!isSentToGroup && isUserSignal) command.sendToLeader(signal);
+    else if (!isSentToGroup) command.send(signal);
     if (isEnding) endingCount += 1;
     if (endingCount !== ENDING_COUNT_MAX) return;
     endingCount += 1;
     printNotice(`the command will be killed unless it exits within ${graceMs / 1_000} s`);
-    void watchdog.end();
-    command.killAfter(graceMs);
+    startGrace(command, watchdog, graceMs);
+  };
+  if (groupSignals === undefined) {
+    return (signal) => forward(signal, isInteractive && TERMINAL_SIGNALS.includes(signal));
+  }
+  let previous = Promise.resolve();
+  return (signal) => {
+    previous = Promise.all([groupSignals.includes(signal), previous]).then(([isSentToGroup]) =>
+      forward(signal, isSentToGroup && !command.leadsGroup),
+    );
   };
 }
 

@@ -1,8 +1,8 @@
 import { type BigIntStats, fstatSync, lstatSync, readdirSync, readlinkSync } from "node:fs";
 
 /**
- * At startup, Node.js marks descriptors 3 to 15 close-on-exec, so a child does not inherit them.
- * Those that the parent process left unused are taken by Node's event queues and internal pipes.
+ * At startup, Node.js marks descriptors 3 to 15 close-on-exec, and any that follow without a gap, so a child does not
+ * inherit them. Those that the parent process left unused are taken by Node's event queues and internal pipes.
  */
 const CANDIDATES = Array.from({ length: 13 }, (_, index) => index + 3);
 const PROC_FDS = "/proc/self/fd";
@@ -13,9 +13,12 @@ const PROC_FDS = "/proc/self/fd";
  */
 export function inheritedDescriptors(): readonly number[] {
   const links = attempt(readLinks);
-  return CANDIDATES.filter((fd) =>
-    links ? isInheritedLink(fd, links) : attempt(() => isInheritedFile(fd)),
-  );
+  if (links === undefined) return CANDIDATES.filter((fd) => attempt(() => isInheritedFile(fd)));
+  // Files that this process opened itself come after its event queues.
+  const fdMax = Math.max(...CANDIDATES, ...links.filter(isEventQueue).map(({ fd }) => fd));
+  return links
+    .filter((link) => link.fd > 2 && link.fd <= fdMax && isInheritedLink(link, links))
+    .map(({ fd }) => fd);
 }
 
 /** An entry of /proc/self/fd. */
@@ -38,17 +41,19 @@ function readLinks(): readonly Link[] {
   });
 }
 
-function isInheritedLink(fd: number, links: readonly Link[]): boolean {
-  const isEventQueue = ({ target }: Link) => target.startsWith("anon_inode:");
-  const link = links.find((each) => each.fd === fd);
-  if (link === undefined || isEventQueue(link)) return false;
+function isEventQueue({ target }: Link): boolean {
+  return target.startsWith("anon_inode:");
+}
+
+function isInheritedLink(link: Link, links: readonly Link[]): boolean {
+  if (isEventQueue(link)) return false;
   if (!link.target.startsWith("pipe:")) return true;
   // Excludes Node's internal pipes: this process holds both of their ends, and their descriptors come after an event
   // queue's.
   const hasBothEnds = links.some(
     ({ target, mode }) => target === link.target && mode !== link.mode,
   );
-  return !(hasBothEnds && links.some((each) => each.fd < fd && isEventQueue(each)));
+  return !(hasBothEnds && links.some((each) => each.fd < link.fd && isEventQueue(each)));
 }
 
 /** Without /proc, a pipe is recognized only if it duplicates stdin, stdout or stderr. */

@@ -1,52 +1,88 @@
 /** Lists the IDs of the enclosing runs, innermost first. Even detached descendants inherit it. */
 export const RUNS_VARIABLE = "HOLDFAST_COMMAND_IDS";
 
+/** An argument of every watchdog. The parent of a process that has it is a `holdfast run`. */
+export const WATCHDOG_NAME = "holdfast-watchdog";
+
 const SEARCH_S_MAX = 5;
 
 /**
- * Defines the shell function `look TEXT`, which stores the command's live processes in `found`.
+ * An awk program that reads the process table and prints `PID/START` for each of the command's processes. The start time
+ * guards against PID reuse. Parents are first, so that a script is signalled before its current step ends. A line of
+ * input comes from /proc/PID/stat or from `ps`.
+ */
+const DESCENDANTS = String.raw`
+function lists(list, item) { return index(" " list " ", " " item " ") }
+function show(pid) {
+  if (shown[pid]++) return
+  if (parent[pid] in work) show(parent[pid])
+  print name[pid]
+}
+{ start = sub(/\/stat:.*\) /, " ") ? $21 : $5 $6 $7 $8 $9 }
+$2 !~ /^[ZX]/ {
+  parent[$1] = $3
+  group_of[$1] = $4
+  name[$1] = $1 "/" start
+  if ($1 == target || "-" $4 == target || lists(marked, $1) || lists(known, name[$1])) work[$1] = 1
+  if (lists(watchdogs, $1)) nested[$3] = 1
+}
+END {
+  do {
+    more = 0
+    for (pid in parent)
+      if (!(pid in work) && !(parent[pid] in nested) && (parent[pid] in work || group_of[pid] in work))
+        more = work[pid] = 1
+  } while (more)
+  if (NR == 0) exit 1
+  for (pid in work) show(pid)
+}`;
+
+/**
+ * Defines two shell functions that store the command's live processes in `found`: `look_for_all`, and `look_for_own`,
+ * which skips the commands of nested runs if /proc is available.
  *
- * With /proc, it finds processes whose environment contains TEXT, and the command's process group.
- * Otherwise it uses `ps` to follow descendants and their groups, and compares start times to guard
- * against PID reuse. That misses processes orphaned before the first search. Without `ps`, it finds
- * only `target`.
+ * A search starts from `target`, from the processes of earlier searches and, with /proc, from processes that have the run
+ * ID in their environment. It adds their children and the groups that they lead. Without awk, or with neither /proc nor
+ * `ps`, it finds only the starting points.
  *
- * Inputs: `proc` (the path of /proc), `lead` (the command's PID), `group` (its own process group, if
- * any), `shared` (its group otherwise) and `by_zero` (a cached grep flag, initially empty).
+ * Inputs: `proc` (the path of /proc), `id` (the run ID) and `target` (a PID, or a negated process group ID).
  */
 export const PROCESS_SEARCH: string = `
-look() {
-  if [ -r "$proc/self/environ" ]; then
-    # Some minimal greps reject -z, but treat NUL as a line end anyway.
-    [ -n "$by_zero" ] || if echo a | grep -qz a; then by_zero=-z; else by_zero=-s; fi
-    # An environment cannot be read while its process hangs in the kernel.
-    found=$(timeout -s KILL ${SEARCH_S_MAX} grep "$by_zero" -lsF -e "$1" "$proc"/[0-9]*/environ | tr -dc '0-9\\n')
-    mates=
-    [ -z "$lead" ] || mates=$(grep -lsE -e "$is_own" "$proc"/[0-9]*/stat | tr -dc '0-9\\n')
-    # Once the group is empty, its ID can be reused by an unrelated process.
-    [ -n "$mates" ] || lead=
-    found=$(echo $found $mates)
-    return
+found= all= own=
+
+# Prints the PIDs whose file $1 in /proc contains $2. The file cannot be read while its process hangs in the kernel.
+having() {
+  # Some minimal greps reject -z, but treat NUL as a line end anyway.
+  if echo a | grep -qz a; then by_zero=-z; else by_zero=-s; fi
+  echo $(timeout -s KILL ${SEARCH_S_MAX} grep "$by_zero" -lsF -e "$2" "$proc"/[0-9]*/"$1" | tr -dc '0-9\\n')
+}
+
+process_table() {
+  if [ -r "$proc/self/stat" ]; then
+    cd "$proc" && grep -s '' [0-9]*/stat
+  else
+    ps -A -o pid= -o stat= -o ppid= -o pgid= -o lstart=
   fi
-  found=$(ps -A -o pid= -o ppid= -o pgid= -o stat= -o lstart= |
-    awk -v lead="$lead" -v group="$group" -v shared="$shared" -v known="$(echo $found)" '
-      $4 !~ /^Z/ {
-        parent[$1] = $2
-        group_of[$1] = $3
-        name[$1] = $1 "/" $5 $6 $7 $8 $9
-        if (known == "" ? $1 == lead || $3 == group : index(" " known " ", " " name[$1] " "))
-          work[$1] = 1
-      }
-      END {
-        do {
-          more = 0
-          for (pid in work) if (group_of[pid] != shared) groups[group_of[pid]] = 1
-          for (pid in parent)
-            if (!(pid in work) && (parent[pid] in work || group_of[pid] in groups))
-              more = work[pid] = 1
-        } while (more)
-        for (pid in work) print name[pid]
-      }')
-  [ -n "$found" ] || ! kill -s 0 -- "$target" || found=$target
+}
+
+# Arguments: the text in the environment, the known processes, and the watchdogs of the runs to skip.
+look() {
+  marked=$(having environ "$1")
+  found=$(process_table |
+    awk -v target="$target" -v marked="$marked" -v known="$(echo $2)" -v watchdogs="$3" '${DESCENDANTS}')
+  status=$?
+  # Once the process or group is gone, its ID can be reused.
+  kill -s 0 -- "$target" || target=
+  [ "$status" = 0 ] || found=$(echo $marked $target)
+}
+
+look_for_all() {
+  look "$id" "$all $own" ''
+  all=$found
+}
+
+look_for_own() {
+  look "${RUNS_VARIABLE}=$id" "$own" "$(having cmdline ${WATCHDOG_NAME})"
+  own=$found
 }
 `;

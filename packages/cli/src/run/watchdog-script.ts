@@ -1,21 +1,22 @@
-import { PROCESS_SEARCH, RUNS_VARIABLE } from "./process-search.ts";
+import { PROCESS_SEARCH } from "./process-search.ts";
 
 /** Maximum rounds of SIGKILL. Each round searches again for newly forked processes. */
 const KILL_COUNT_MAX = 50;
 
 /**
- * The watchdog, in POSIX shell. Its arguments are the run ID, the stop signal, the grace period in
- * tenths of a second and the path of /proc. It reads the target PID from stdin, followed by commands:
+ * The watchdog, in POSIX shell. Its arguments are the run ID, the stop signal, two grace periods in seconds (the usual
+ * one, and the one after holdfast's death) and the path of /proc. It reads commands from stdin:
  *
- * - `tell SIGNAL [terminal]`: forward a signal, except to processes that the terminal has signalled.
+ * - `watch TARGET`: the command has started, with this PID or negated process group ID.
+ * - `tell SIGNAL [group]`: forward a signal. With `group`, holdfast's process group has already received it.
  * - `leave`: exit and leave any daemons running.
  * - `end`: stop the command and its descendants.
  *
- * End of input means that holdfast was killed. The lock is no longer renewed, so the command is
+ * End of input, even after `end`, means that holdfast was killed. The lock is no longer renewed, so the command is
  * stopped.
  */
 export const WATCHDOG_SCRIPT: string = `
-id=$1 farewell=$2 grace=$3 proc=$4
+id=$1 farewell=$2 grace=$3 grace_after_death=$4 proc=$5
 # Survive signals sent to a whole session or container, in order to stop the command afterwards.
 trap '' HUP INT QUIT TERM
 ${PROCESS_SEARCH}
@@ -34,59 +35,67 @@ pass_on() {
     case $told in *" $each "*) continue ;; esac
     told="$told$each "
     pid=\${each%%/*}
-    [ "$pid" = "\${target#-}" ] || [ "$(group_of "$pid")" = "$told_group" ] || kill -s "$1" "$pid"
+    [ "$pid" = "$target" ] || [ "$(group_of "$pid")" = "$told_group" ] || kill -s "$1" -- "$pid"
   done
 }
-
-# Skips the commands of nested runs, because each nested run forwards the signal itself.
-look_for_own() { look "${RUNS_VARIABLE}=$id"; }
 
 tell() {
   # Search first: parent links are still intact, and cleanup processes started later are spared.
   look_for_own
   last=$1 told=' ' told_group=$group
-  if [ "$2" = terminal ]; then told_group=$shared; else kill -s "$1" -- "$target"; fi
+  if [ "$2" = group ]; then told_group=$(group_of "$PPID"); else kill -s "$1" -- "$target"; fi
   pass_on "$1"
 }
 
-read -r target || exit 0
-lead=\${target#-} group= shared= found= by_zero= last= told=' '
-case $target in
-  -*) group=$lead is_own="\\\\) [^ZX] [0-9]+ $lead " ;;
-  *) shared=$(group_of "$lead") is_own="^$lead \\\\(.*\\\\) [^ZX] " ;;
-esac
-order=
-while read -r order signal sender; do
+# Some versions of sleep accept only whole seconds.
+pause() { sleep "$1" || sleep "\${1%.*}"; }
+is_in_grace() { kill -s 0 "$timer" && kill -s 0 "$death_timer"; }
+
+order= target= lead= group= last= told=' '
+while read -r order value sender; do
   case $order in
-    tell) tell "$signal" "$sender" ;;
+    watch)
+      target=$value lead=\${value#-}
+      [ "$target" = "$lead" ] || group=$lead ;;
+    tell) tell "$value" "$sender" ;;
     leave) exit 0 ;;
     end) break ;;
   esac
 done
+
+# These timers measure real time, however long the searches take.
+exec 3<&0
+pause "$grace" &
+timer=$!
+{ while read -r line; do :; done <&3; pause "$grace_after_death"; } &
+death_timer=$!
+
 [ "$order" = end ] || tell "$farewell"
 [ "$last" = "$farewell" ] || told=' ' told_group=
 
 # Processes forked during signalling are signalled too, once the command itself has exited.
-is_tidying=yes waited=0
-while look "$id" && [ -n "$found" ] && [ "$waited" -lt "$grace" ]; do
-  if [ -n "$is_tidying" ] && ! kill -s 0 "\${target#-}"; then
+is_tidying=yes ticks=0
+while look_for_all && [ -n "$found" ] && is_in_grace; do
+  if [ -n "$is_tidying" ] && ! kill -s 0 "$lead"; then
     is_tidying=
     look_for_own
     pass_on "$farewell"
   fi
-  # Most processes exit quickly, so poll less often after the first second.
-  if [ "$waited" -lt 10 ] && sleep 0.1; then
-    waited=$((waited + 1))
-  else
-    sleep 1
-    waited=$((waited + 10))
-  fi
+  # Most processes exit quickly, so search less often after the first second.
+  while is_in_grace; do
+    sleep 0.1 || sleep 1
+    ticks=$((ticks + 1))
+    [ "$ticks" -gt 10 ] && [ $((ticks % 10)) != 0 ] || break
+  done
 done
 count=0
 while [ -n "$found" ] && [ "$count" -lt ${KILL_COUNT_MAX} ]; do
-  for each in $found; do kill -s KILL -- "\${each%%/*}"; done
+  # The target also covers members of its group that were forked after the search.
+  for each in $target $found; do kill -s KILL -- "\${each%%/*}"; done
   sleep 0.1 || sleep 1
   count=$((count + 1))
-  look "$id"
+  look_for_all
 done
+# The timers are in the watchdog's own process group.
+kill -s KILL -- "-$$"
 `;

@@ -1,13 +1,15 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import type { Writable } from "node:stream";
 import { systemClock, type Timer } from "@holdfast/core";
-import { RUNS_VARIABLE } from "./process-search.ts";
+import { WATCHDOG_NAME } from "./process-search.ts";
 import { WATCHDOG_SCRIPT } from "./watchdog-script.ts";
 
 /** How to stop a command: send `signal`, then SIGKILL after `graceMs`. */
 export interface StopPolicy {
   readonly signal: NodeJS.Signals;
   readonly graceMs: number;
+  /** The most time that the command has left once this process has died. Default: `graceMs`. */
+  readonly graceAfterDeathMs?: number;
 }
 
 /** The mount point of procfs on Linux. */
@@ -27,16 +29,17 @@ export class Watchdog implements Disposable {
   readonly #graceMs: number;
   #ended: Promise<void> | undefined;
 
-  /** `runId` is the first entry of the command's {@link RUNS_VARIABLE}. */
-  constructor(runId: string, { signal, graceMs }: StopPolicy, processes: string = PROCESSES) {
+  /** `runId` is the first entry of the command's `HOLDFAST_COMMAND_IDS`. */
+  constructor(runId: string, policy: StopPolicy, processes: string = PROCESSES) {
+    const { signal, graceMs, graceAfterDeathMs = graceMs } = policy;
     this.#graceMs = graceMs;
-    const graceTenths = String(Math.ceil(graceMs / 100));
-    const args = [runId, signal.slice(3), graceTenths, processes];
-    // Drop the variable, so that an enclosing run does not stop this watchdog as part of its command.
-    const { [RUNS_VARIABLE]: _outer, ...env } = process.env;
-    this.#shell = spawn("/bin/sh", ["-c", WATCHDOG_SCRIPT, "holdfast-watchdog", ...args], {
+    const seconds = [graceMs, graceAfterDeathMs].map((ms) => (ms / 1_000).toFixed(3));
+    const args = [runId, signal.slice(3), ...seconds, processes];
+    this.#shell = spawn("/bin/sh", ["-c", WATCHDOG_SCRIPT, WATCHDOG_NAME, ...args], {
       detached: true,
-      env,
+      cwd: "/",
+      // The job's PATH may lack the standard tools, and its other variables could change what they do.
+      env: { PATH: `/usr/bin:/bin:${process.env["PATH"] ?? ""}` },
       stdio: ["pipe", "ignore", "ignore"],
     });
     this.#pipe = this.#shell.stdin as Writable;
@@ -53,17 +56,17 @@ export class Watchdog implements Disposable {
   get isListening(): boolean {
     const { pid, exitCode, signalCode } = this.#shell;
     const isRunning = pid !== undefined && exitCode === null && signalCode === null;
-    return isRunning && !this.#pipe.writableEnded;
+    return isRunning && this.#ended === undefined && !this.#pipe.writableEnded;
   }
 
   /** Sets the PID, or negated process group ID, to stop if this process dies. */
   watch(target: number): void {
-    this.#pipe.write(`${target}\n`);
+    this.#pipe.write(`watch ${target}\n`);
   }
 
-  /** Signals the command and its descendants, except processes that the terminal has already signalled. */
-  tell(signal: NodeJS.Signals, isSentByTerminal = false): void {
-    this.#pipe.write(`tell ${signal.slice(3)}${isSentByTerminal ? " terminal" : ""}\n`);
+  /** Signals the command and its descendants, except those in this process's group if `isSentToGroup`. */
+  tell(signal: NodeJS.Signals, isSentToGroup = false): void {
+    this.#pipe.write(`tell ${signal.slice(3)}${isSentToGroup ? " group" : ""}\n`);
   }
 
   /** Stops the command and its descendants, and resolves when they have exited. */
@@ -73,7 +76,8 @@ export class Watchdog implements Disposable {
   }
 
   async #end(): Promise<void> {
-    this.#pipe.end("end\n");
+    // The pipe stays open, so that the watchdog notices if this process dies during the grace period.
+    this.#pipe.write("end\n");
     let timer: Timer | undefined;
     const bound = new Promise<void>((resolve) => {
       timer = systemClock.setTimer(this.#graceMs + END_MS_MAX, resolve);
