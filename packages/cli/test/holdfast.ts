@@ -8,7 +8,7 @@ import { installForWorker } from "../../../test/released/installations.ts";
 /** The path of the CLI as users install it. The bundle also starts faster than the separate modules. */
 export const MAIN: string = path.join(installForWorker(), "dist", "cli.js");
 /** Portable replacements for Linux tools, added to the PATH of every process. */
-const BIN = fileURLToPath(new URL("bin", import.meta.url));
+export const BIN: string = fileURLToPath(new URL("bin", import.meta.url));
 const RUN_MS_MAX = 25_000;
 
 export interface RunOptions {
