@@ -98,6 +98,7 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
       const connection = { url: process.env.REDIS_URL };
       const queue = new Queue("sync", { connection });
       const events = new QueueEvents("sync", { connection, lastEventId: "0" });
+      queue.setMaxListeners(0); // Each waitUntilFinished adds one.
       const jobs = await queue.addBulk(Array(40).fill({ name: "sync", data: { account: 8 } }));
       const results = await Promise.all(jobs.map((job) => job.waitUntilFinished(events)));
       const finished = await Promise.all(jobs.map(({ id }) => queue.getJob(id)));
