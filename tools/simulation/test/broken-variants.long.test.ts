@@ -17,9 +17,9 @@ describe(`within ${SEEDS_MAX} seeds, the simulation detects`, () => {
 /** Returns the first seed that fails with the defect and passes without it. */
 async function seedNoticing({ topology, sabotage }: BrokenVariant): Promise<number | undefined> {
   for (let seed = 1; seed <= SEEDS_MAX; seed += 1) {
-    const broken = await runSeed(seed, { topology, sabotage });
+    const broken = await runSeed(seed, { topology, workload: "random", sabotage });
     if (broken.violations.length === 0) continue;
-    const whole = await runSeed(seed, { topology });
+    const whole = await runSeed(seed, { topology, workload: "random" });
     if (whole.violations.length === 0) return seed;
   }
   return undefined;

@@ -40,6 +40,8 @@ describe("the command line", () => {
     ["--seed", "-1"],
     ["--minutes", "none"],
     ["--topology", "paper"],
+    ["--workload", "idle"],
+    ["--workload", "split-votes", "--topology", "memory"],
     ["--trace"],
     ["--trace", "--seed", "1", "--seeds", "2"],
     ["--json", "/does/not/exist/file"],
@@ -58,7 +60,7 @@ describe("the command line", () => {
 
   test("prints the totals of all runs", () => {
     const tally = new Tally();
-    const chunk = { firstSeed: 10, seedCount: 5, topology: undefined };
+    const chunk = { firstSeed: 10, seedCount: 5, choice: {} };
     for (let count = 0; count < 3; count += 1) tally.add({ chunk, eventCount: 2, failed: [] });
     expect(tally.summary()).toBe("15 seeds, 6 events, 0 violations");
   });

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
 import { runSeed } from "../src/run/run-seed.ts";
-import { EVENTS_MIN } from "../src/run/scenario.ts";
+import { type Choice, EVENTS_MIN } from "../src/run/scenario.ts";
 import { topologies } from "../src/run/topology.ts";
 import regressionSeeds from "./regression-seeds.json" with { type: "json" };
 
@@ -56,20 +56,22 @@ describe("no invariant is violated", () => {
   }, 300_000);
 
   test("for the regression seeds", async () => {
-    for (const { seed, topology, found } of regressionSeeds as readonly RegressionSeed[]) {
-      const { violations } = await runSeed(seed, { topology: topologyOf(topology) });
-      expect(violations, `${found}: npm run sim -- --seed ${seed} --trace`).toEqual([]);
+    for (const {
+      seed,
+      topology,
+      workload = "random",
+      found,
+    } of regressionSeeds as readonly RegressionSeed[]) {
+      const { violations } = await runSeed(seed, { topology, workload });
+      const flags = `--seed ${seed} --workload ${workload}${topology ? ` --topology ${topology}` : ""}`;
+      expect(violations, `${found}: npm run sim -- ${flags} --trace`).toEqual([]);
     }
   });
 });
 
-interface RegressionSeed {
+/** The default workload is `random`. */
+interface RegressionSeed extends Choice {
   readonly seed: number;
-  readonly topology?: string;
   /** The defect that the seed exposed. */
   readonly found: string;
-}
-
-function topologyOf(name: string | undefined): (typeof topologies)[number] | undefined {
-  return topologies.find((topology) => topology === name);
 }

@@ -1,6 +1,8 @@
 import { availableParallelism } from "node:os";
 import { readFlags, readNumber, readOutputFile, UsageError } from "@holdfast/command-line";
-import { type Topology, topologies } from "../run/topology.ts";
+import type { Choice } from "../run/scenario.ts";
+import { topologies } from "../run/topology.ts";
+import { SPLIT_VOTE_TOPOLOGIES, workloads } from "../run/workload.ts";
 
 /** The seeds to run, and how to run them. */
 export interface Selection {
@@ -9,7 +11,7 @@ export interface Selection {
   /** Undefined runs as many seeds as `minutes` allows. */
   readonly seedCount: number | undefined;
   readonly minutes: number | undefined;
-  readonly topology: Topology | undefined;
+  readonly choice: Choice;
   readonly jobs: number;
   readonly isTraced: boolean;
   readonly jsonFile: string | undefined;
@@ -32,6 +34,7 @@ const FLAGS = {
   seed: "<s>",
   minutes: "<m>",
   topology: "<t>",
+  workload: "<w>",
   jobs: "<n>",
   trace: undefined,
   json: "<file>",
@@ -47,13 +50,14 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
   const minutes = readNumber("minutes", flags.minutes, { min: MINUTES_MIN, max: MINUTES_MAX });
   const jobs = readNumber("jobs", flags.jobs, { min: 1, max: JOBS_MAX, isWhole: true });
   const isTraced = flags.trace === true;
-  const topology = readTopology(flags.topology);
+  const topology = readOneOf("topology", flags.topology, topologies);
+  const workload = readOneOf("workload", flags.workload, workloads);
   const seedsDefault = firstSeed === undefined ? SEEDS_DEFAULT : 1;
   const selection: Selection = {
     firstSeed,
     seedCount: seeds ?? (minutes === undefined ? seedsDefault : undefined),
     minutes,
-    topology,
+    choice: { topology, workload },
     jobs: isTraced ? 1 : (jobs ?? availableParallelism()),
     isTraced,
     jsonFile: readOutputFile("json", flags.json),
@@ -68,13 +72,21 @@ function checkConflicts(selection: Selection): void {
   if (seedCount !== undefined && minutes !== undefined) {
     throw new UsageError("--seeds and --minutes cannot be combined");
   }
+  const { topology, workload } = selection.choice;
+  if (workload === "split-votes" && topology && !SPLIT_VOTE_TOPOLOGIES.includes(topology)) {
+    throw new UsageError(`--workload split-votes needs ${SPLIT_VOTE_TOPOLOGIES.join(" or ")}`);
+  }
   if (isTraced && firstSeed === undefined) throw new UsageError("--trace needs --seed");
   if (isTraced && seedCount !== 1) throw new UsageError("--trace shows one seed");
 }
 
-function readTopology(value: unknown): Topology | undefined {
+function readOneOf<Name extends string>(
+  flag: string,
+  value: unknown,
+  names: readonly Name[],
+): Name | undefined {
   if (value === undefined) return undefined;
-  const found = topologies.find((topology) => topology === value);
+  const found = names.find((name) => name === value);
   if (found !== undefined) return found;
-  throw new UsageError(`--topology takes one of ${topologies.join(", ")}, not "${String(value)}"`);
+  throw new UsageError(`--${flag} takes one of ${names.join(", ")}, not "${String(value)}"`);
 }

@@ -9,6 +9,8 @@ Usage: npm run sim -- [flags]
   --seed s         first seed; the others are consecutive (default: random)
   --minutes m      run for this long instead of a number of seeds
   --topology t     use only this backend: ${topologies.join(", ")}
+  --workload w     use only this workload: random (calls and faults), or split-votes (split votes
+                   of a quorum, followed by member failures)
   --jobs n         number of threads (default: one per core)
   --trace          print every event of one seed
   --json FILE      also write the result to this file

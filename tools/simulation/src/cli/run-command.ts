@@ -3,6 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { Interruption } from "@holdfast/command-line";
 import { createProgress, type Progress } from "@holdfast/command-line/progress";
 import { runSeed } from "../run/run-seed.ts";
+import type { Choice } from "../run/scenario.ts";
 import type { Selection } from "./command-line.ts";
 import type { Chunk, FailedSeed } from "./seed-message.ts";
 import { runPool } from "./seed-pool.ts";
@@ -28,14 +29,14 @@ export async function runCommand(selection: Selection): Promise<number> {
   return interruption.exitCode ?? (tally.failed.length > 0 ? 1 : 0);
 }
 
-async function runTraced({ firstSeed, topology }: Selection, tally: Tally): Promise<void> {
+async function runTraced({ firstSeed, choice }: Selection, tally: Tally): Promise<void> {
   const seed = firstSeed ?? 0;
   const print = (line: string): void => void process.stdout.write(`${line}\n`);
-  const { scenario, violations, eventCount, traceHash } = await runSeed(seed, { topology, print });
+  const { scenario, violations, eventCount, traceHash } = await runSeed(seed, { ...choice, print });
   print(`trace hash ${traceHash}`);
   const failed = violations.length === 0 ? [] : [{ seed, topology: scenario.topology, violations }];
-  tally.add({ chunk: { firstSeed: seed, seedCount: 1, topology }, eventCount, failed });
-  for (const one of failed) print(report(one, topology !== undefined));
+  tally.add({ chunk: { firstSeed: seed, seedCount: 1, choice }, eventCount, failed });
+  for (const one of failed) print(report(one, choice));
 }
 
 interface RunState {
@@ -45,7 +46,7 @@ interface RunState {
 }
 
 async function runAll(selection: Selection, { tally, firstSeed, signal }: RunState): Promise<void> {
-  const { seedCount = Number.POSITIVE_INFINITY, minutes, topology, jobs } = selection;
+  const { seedCount = Number.POSITIVE_INFINITY, minutes, choice, jobs } = selection;
   const startedMs = performance.now();
   const durationMs = minutes === undefined ? Number.POSITIVE_INFINITY : minutes * MS_PER_MINUTE;
   const isTimed = !Number.isFinite(seedCount);
@@ -60,14 +61,13 @@ async function runAll(selection: Selection, { tally, firstSeed, signal }: RunSta
     const count = Math.min(SEEDS_PER_CHUNK, seedCount - given);
     if (isOver || count <= 0) return undefined;
     given += count;
-    return { firstSeed: firstSeed + given - count, seedCount: count, topology };
+    return { firstSeed: firstSeed + given - count, seedCount: count, choice };
   };
   await runPool({
     jobs,
     next,
     onResult: (result) => {
-      for (const failed of result.failed)
-        show(progress, tally, report(failed, topology !== undefined));
+      for (const failed of result.failed) show(progress, tally, report(failed, choice));
       tally.add(result);
       const doneS = (performance.now() - startedMs) / 1_000;
       progress.update(
@@ -84,11 +84,13 @@ function show(progress: Progress, tally: Tally, text: string): void {
 }
 
 /** Formats the violations of one seed, with the command that reproduces them. */
-function report({ seed, topology, violations }: FailedSeed, isChosen: boolean): string {
+function report({ seed, topology, violations }: FailedSeed, choice: Choice): string {
   const found = violations.map(
     ({ rule, message, atMs }) => `  ${rule} at ${atMs.toFixed(3)} ms: ${message}`,
   );
-  const flags = isChosen ? ` --topology ${topology}` : "";
+  const flags = Object.entries(choice)
+    .map(([flag, value]) => (value === undefined ? "" : ` --${flag} ${value}`))
+    .join("");
   const command = `npm run sim -- --seed ${seed}${flags} --trace`;
   return [`seed ${seed} (${topology}) failed:`, ...found, `  reproduce with: ${command}`].join(
     "\n",

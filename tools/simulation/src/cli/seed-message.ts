@@ -1,11 +1,12 @@
 import type { SeedViolation } from "../run/observer.ts";
+import type { Choice } from "../run/scenario.ts";
 import type { Topology } from "../run/topology.ts";
 
 /** Consecutive seeds for one thread. */
 export interface Chunk {
   readonly firstSeed: number;
   readonly seedCount: number;
-  readonly topology: Topology | undefined;
+  readonly choice: Choice;
 }
 
 export interface FailedSeed {

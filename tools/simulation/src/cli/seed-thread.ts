@@ -8,11 +8,11 @@ Error.stackTraceLimit = 0;
 parentPort?.on("message", (chunk: Chunk) => void runChunk(chunk));
 
 async function runChunk(chunk: Chunk): Promise<void> {
-  const { firstSeed, seedCount, topology } = chunk;
+  const { firstSeed, seedCount, choice } = chunk;
   const failed: FailedSeed[] = [];
   let eventCount = 0;
   for (let seed = firstSeed; seed < firstSeed + seedCount; seed += 1) {
-    const result = await runSeed(seed, { topology });
+    const result = await runSeed(seed, choice);
     eventCount += result.eventCount;
     if (result.violations.length === 0) continue;
     failed.push({ seed, topology: result.scenario.topology, violations: result.violations });

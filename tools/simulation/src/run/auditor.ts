@@ -33,6 +33,8 @@ interface Attempt {
   grantedNs: number;
   /** The provider reported that the attempt was not applied. */
   isOver: boolean;
+  /** The client has requested a release. */
+  isReleasing: boolean;
   /** The client has requested an in-doubt release. */
   isDisowned: boolean;
   /** When the server last executed a release for this holder ID, in real time and on its wall clock. */
@@ -78,17 +80,33 @@ export class Auditor {
         return reply;
       },
       release: (request) => {
-        if (request.inDoubt) this.#attempt(request.holderId).isDisowned = true;
+        const attempt = this.#attempt(request.holderId);
+        attempt.isReleasing = true;
+        if (request.inDoubt) attempt.isDisowned = true;
         const reply = provider.release(request);
         return reply instanceof Promise ? this.#auditRelease(request, reply) : reply;
       },
     });
   }
 
-  /** Whether an acquire of this holder ID can still arrive, because it has not been sent or has no response. */
+  /**
+   * Whether an acquire of this holder ID can still arrive: a request without a response, or the first request or repair
+   * on a server that has not granted the lock yet.
+   */
   mayGrant(holderId: string): boolean {
     const attempt = this.#attempts.get(holderId);
-    return attempt === undefined || attempt.openCount > 0;
+    return attempt === undefined || attempt.openCount > 0 || attempt.grantedNs < 0;
+  }
+
+  /** Whether an acquire or a renewal of this holder ID has not been sent, or has no response. */
+  hasRequestInFlight(holderId: string): boolean {
+    const attempt = this.#attempts.get(holderId);
+    return attempt === undefined || attempt.openCount + attempt.renewingCount > 0;
+  }
+
+  /** Whether the client has requested a release of this holder ID. */
+  isReleasing(holderId: string): boolean {
+    return this.#attempts.get(holderId)?.isReleasing === true;
   }
 
   /** Whether a renewal for this holder ID is in flight. */
@@ -148,6 +166,7 @@ export class Auditor {
       grantedNs: Number.NEGATIVE_INFINITY,
       renewingCount: 0,
       isOver: false,
+      isReleasing: false,
       isDisowned: false,
       released: undefined,
     };

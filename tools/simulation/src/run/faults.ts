@@ -4,6 +4,7 @@ import type { Direction, Link } from "../world/link.ts";
 import { nsOf } from "../world/nanoseconds.ts";
 import type { Server } from "./backend.ts";
 import { calm } from "./calm-delay.ts";
+import type { Client } from "./client.ts";
 import type { FaultKind } from "./fault-kind.ts";
 import type { Run } from "./run.ts";
 
@@ -48,6 +49,20 @@ export class Faults {
     for (const kind of this.#run.scenario.faults) this.#later(kind);
   }
 
+  /** Injects one fault on this server. It ends after a random time, or when the returned function is called. */
+  inject(kind: FaultKind, server: Server): Heal {
+    if (this.#isOver) return NOTHING;
+    this.#run.world.trace.add("fault", kind);
+    return this.#until(this.#durationMs(), this.#injectOn(kind, server));
+  }
+
+  /** Closes a client and starts another. Call it in the client's process. */
+  close(client: Client): Promise<void> {
+    if (this.#isOver) return Promise.resolve();
+    this.#replace(client.name);
+    return client.close();
+  }
+
   /** Ends all faults and stops injecting new ones. */
   heal(): void {
     this.#isOver = true;
@@ -65,13 +80,14 @@ export class Faults {
     });
   }
 
-  #until(durationMs: number, end: Heal): void {
-    if (end === NOTHING) return;
+  #until(durationMs: number, end: Heal): Heal {
+    if (end === NOTHING) return NOTHING;
     const heal = (): void => {
       if (this.#heals.delete(heal)) end();
     };
     this.#heals.add(heal);
     this.#run.world.scheduler.after(nsOf(durationMs), heal);
+    return heal;
   }
 
   #durationMs(): number {
@@ -84,10 +100,13 @@ export class Faults {
     if (kind.startsWith("client")) return this.#injectClientFault(kind);
     const [server] = this.#run.backend.servers;
     if (server === undefined) return NOTHING;
-    const one = this.#random.pick(this.#run.backend.servers);
+    return this.#injectOn(kind, this.#random.pick(this.#run.backend.servers));
+  }
+
+  #injectOn(kind: FaultKind, server: Server): Heal {
     return kind.startsWith("block") || kind === "slow-network" || kind === "reset"
-      ? this.#injectNetworkFault(kind, one)
-      : this.#injectServerFault(kind, one);
+      ? this.#injectNetworkFault(kind, server)
+      : this.#injectServerFault(kind, server);
   }
 
   #injectClientFault(kind: FaultKind): Heal {

@@ -53,9 +53,9 @@ export class Holder {
   /** Detaches, forgets or releases the lease, at random. */
   async finish(tracked: TrackedLease): Promise<void> {
     const random = this.#random;
-    if (random.chance(0.1)) return this.#detach(tracked);
+    if (random.chance(0.1)) return this.#transfer(tracked);
     if (random.chance(0.05)) return this.#forget(tracked);
-    await this.#release(tracked);
+    await this.release(tracked);
   }
 
   async adopt(ticket: Ticket): Promise<void> {
@@ -70,7 +70,7 @@ export class Holder {
       const lease = await this.#client.settled(`adoption by ${hold.id}`, locks.adopt(ticket));
       const tracked = this.listen(observer.granted(hold, lease, originMs));
       await this.hold(tracked);
-      await this.#release(tracked);
+      await this.release(tracked);
     } catch (error) {
       if (!LockError.is(error)) throw error;
       observer.record(hold, { operation: "acquire", phase: "unknown", detail: error.code });
@@ -100,7 +100,7 @@ export class Holder {
       case "write":
         return this.#write(tracked);
       case "renew":
-        return this.#renew(tracked);
+        return this.renew(tracked);
       case "stall":
         if (this.#run.scenario.faults.includes("client-stall")) this.#stall(tracked);
     }
@@ -170,7 +170,7 @@ export class Holder {
     observer.record(hold, { operation: "write", phase: end, token });
   }
 
-  async #renew(tracked: TrackedLease): Promise<void> {
+  async renew(tracked: TrackedLease): Promise<void> {
     const { lease, hold } = tracked;
     const { world } = this.#run;
     world.trace.add(this.#client.name, `${hold.id} renews`);
@@ -182,7 +182,8 @@ export class Holder {
     }
   }
 
-  async #release(tracked: TrackedLease): Promise<void> {
+  /** Returns undefined if the lease had been lost. */
+  async release(tracked: TrackedLease): Promise<ReleaseOutcome | undefined> {
     const { lease, hold } = tracked;
     const wasLost = this.isOver(tracked) || tracked.isEnded;
     this.releasing(tracked);
@@ -193,7 +194,9 @@ export class Holder {
     }
     const outcome = await this.#client.settled(`release of ${hold.id}`, released);
     // A lost lease was released when the loss occurred, so this call's outcome is not meaningful.
-    this.released(tracked, wasLost ? undefined : outcome);
+    const meaningful = wasLost ? undefined : outcome;
+    this.released(tracked, meaningful);
+    return meaningful;
   }
 
   /** Delays the release until the lease ends by itself, or for two TTLs. */
@@ -203,23 +206,31 @@ export class Holder {
       await this.#client.sleep(ttlMs / 2);
       if (!this.#run.isHealing) this.#assert(tracked);
     }
-    await this.#release(tracked);
+    await this.release(tracked);
   }
 
-  /** Transfers the lease by ticket to a random client, which can be this one. */
-  async #detach(tracked: TrackedLease): Promise<void> {
-    const { clients, observer } = this.#run;
+  /** Returns undefined if the lease cannot be detached. */
+  detach(tracked: TrackedLease): Ticket | undefined {
+    const { observer } = this.#run;
     const { lease, hold } = tracked;
     let ticket: Ticket;
     try {
       ticket = lease.detach();
     } catch (error) {
       if (!LockError.is(error)) throw error;
-      return await this.#release(tracked);
+      return undefined;
     }
     this.releasing(tracked);
     observer.record(hold, { operation: "release", phase: "unknown", detail: "detached" });
-    const recipient = this.#random.pick(clients);
+    return ticket;
+  }
+
+  /** Transfers the lease by ticket to a random client, which can be this one. */
+  async #transfer(tracked: TrackedLease): Promise<void> {
+    const { lease } = tracked;
+    const ticket = this.detach(tracked);
+    if (ticket === undefined) return void (await this.release(tracked));
+    const recipient = this.#random.pick(this.#run.clients);
     const arrivesNs =
       this.#client.host.clock.nowNs + nsOf(this.#random.between(0, lease.ttlMs / 4));
     recipient.post(arrivesNs, () => void recipient.tickets.push(ticket));

@@ -11,34 +11,57 @@ export interface QuorumParts extends BackendParts {
 
 /** Creates one client's quorum, with every member audited. */
 export function accessToQuorum(host: Host, parts: QuorumParts): LockProvider {
-  const { world, scenario, sabotage, servers, providers } = parts;
+  const { world, scenario, observer, sabotage, servers, providers } = parts;
   const members = providers.map((provider, index) => {
     const server = servers[index];
-    return server === undefined ? provider : audited(provider, { server, index, sabotage });
+    return server === undefined
+      ? provider
+      : audited(provider, { server, index, observer, sabotage });
   });
   const options = {
     ttlMsMax: scenario.ttlMsMax,
     random: world.random(`quorum of ${host.name}`),
+    ...sabotage.quorum,
   };
-  return quorum(members, { ...options, ...sabotage.quorum });
+  return scenario.fencing
+    ? quorum(members, options)
+    : quorum(members, { ...options, fencing: false });
 }
 
-interface MemberParts extends Pick<BackendParts, "sabotage"> {
+interface MemberParts extends Pick<BackendParts, "observer" | "sabotage"> {
   readonly server: Server;
   readonly index: number;
 }
 
 /** Audits both the provider, which gets releases, and its `asMember` provider, which gets acquires and renewals. */
-function audited(provider: LockProvider, { server, index, sabotage }: MemberParts): LockProvider {
+function audited(
+  provider: LockProvider,
+  { server, index, observer, sabotage }: MemberParts,
+): LockProvider {
+  let isClosed = false;
   const watch = (part: LockProvider): LockProvider =>
     server.auditor.watch(sabotage.provider?.(part, index) ?? part);
   return delegate(watch(provider), {
+    [Symbol.asyncDispose]: () => {
+      isClosed = true;
+      return provider[Symbol.asyncDispose]();
+    },
     asMember: async (membership) => {
       const member = await provider.asMember?.(membership);
       if (member === undefined) throw new TypeError(`${server.host.name} cannot be a member`);
       const joined = watch(member.provider);
       return {
-        provider: joined,
+        provider: delegate(joined, {
+          tryAcquire: (request) => {
+            if (isClosed && request.restore !== undefined) {
+              observer.violate(
+                "closed",
+                `${request.holderId} repairs ${server.host.name} after close()`,
+              );
+            }
+            return joined.tryAcquire(request);
+          },
+        }),
         get identity(): string {
           return member.identity;
         },

@@ -12,14 +12,12 @@ import { RedisBackend } from "./redis-backend.ts";
 import { RemoteBackend } from "./remote-backend.ts";
 import { Resource } from "./resource.ts";
 import type { Run, Sabotage } from "./run.ts";
-import { drawScenario, EVENTS_MIN, type Scenario } from "./scenario.ts";
-import type { Topology } from "./topology.ts";
+import { type Choice, drawScenario, EVENTS_MIN, type Scenario } from "./scenario.ts";
+import { startSplitVotes } from "./split-votes.ts";
 import type { TrackedLease } from "./tracked-lease.ts";
 import { Worker } from "./worker.ts";
 
-export interface SeedOptions {
-  /** Default: chosen by the seed. */
-  readonly topology?: Topology | undefined;
+export interface SeedOptions extends Choice {
   readonly sabotage?: (() => Sabotage) | undefined;
   /** Receives each line of the trace as it is produced. */
   readonly print?: ((line: string) => void) | undefined;
@@ -67,10 +65,10 @@ class SeedRun {
   readonly #timersLateMs: number;
   #clientCount = 0;
 
-  constructor(seed: number, { topology, sabotage, print }: SeedOptions) {
+  constructor(seed: number, { sabotage, print, ...choice }: SeedOptions) {
     this.#seed = seed;
     const world = new World(seed, print);
-    const scenario = drawScenario(world.random("scenario"), topology);
+    const scenario = drawScenario(world, choice);
     world.trace.add("scenario", JSON.stringify(scenario));
     const observer = new Observer(world, scenario);
     const broken = sabotage?.() ?? {};
@@ -98,7 +96,8 @@ class SeedRun {
       await this.#until(scenario.restartGuardMs + WARM_UP_MS, () => false);
       for (let count = 0; count < scenario.clientCount; count += 1) this.#startClient();
       const faults = new Faults(run, () => this.#startClient());
-      faults.start();
+      if (scenario.workload === "random") faults.start();
+      else startSplitVotes(run, { faults, track: (client, work) => this.#track(client, work) });
       await this.#until(SAFETY_MS_MAX, () => world.scheduler.eventCount >= scenario.eventCountMin);
       faults.heal();
       await this.#heal();
@@ -124,6 +123,7 @@ class SeedRun {
       const client = new Client(name, host, this.#run);
       const { clients } = this.#run;
       this.#run.clients = [...clients.filter((other) => other.isAlive && !other.isClosed), client];
+      if (scenario.workload !== "random") return;
       for (let fiber = 0; fiber < scenario.fibersPerClient; fiber += 1) {
         this.#track(client, new Worker(client).work());
       }

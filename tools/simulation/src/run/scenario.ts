@@ -1,16 +1,21 @@
 import type { RandomStream } from "@holdfast/command-line/random-stream";
 import type { Share } from "@holdfast/core";
+import type { World } from "../world/world.ts";
 import { FAULTS_BY_TOPOLOGY, type FaultKind, keepsTokens, takesLocks } from "./fault-kind.ts";
 import { type Topology, topologies } from "./topology.ts";
+import { SPLIT_VOTE_TOPOLOGIES, type Workload } from "./workload.ts";
 
 /** The parameters of a run, all derived from the seed. */
 export interface Scenario {
   readonly topology: Topology;
+  readonly workload: Workload;
   readonly memberCount: number;
   /** The number of servers that must agree. */
   readonly majority: number;
   /** The time for which a quorum member abstains after it starts. */
   readonly restartGuardMs: number;
+  /** The quorum's option. */
+  readonly fencing: boolean;
   readonly clientCount: number;
   readonly fibersPerClient: number;
   readonly names: readonly string[];
@@ -42,6 +47,12 @@ export interface Scenario {
   readonly eventCountMin: number;
 }
 
+/** The parameters that can be chosen. The seed determines those that are undefined. */
+export interface Choice {
+  readonly topology?: Topology | undefined;
+  readonly workload?: Workload | undefined;
+}
+
 const SHARING_CHANCE = 0.6;
 const READER: Share = { atMost: Number.POSITIVE_INFINITY, units: 1 };
 const COUNTED = [undefined, undefined, READER, { atMost: 3, units: 1 }, { atMost: 3, units: 2 }];
@@ -61,8 +72,57 @@ export const EVENTS_MIN = 300;
 /** Allows for two round trips after NOSCRIPT, plus a margin. */
 const DELAYS_PER_COMMAND = 5;
 const EVENTS_MAX = 600;
+/** The fraction of the runs on a suitable topology that use the `split-votes` workload. */
+const SPLIT_VOTES_CHANCE = 0.5;
+/** Enough for about ten split votes. */
+const SPLIT_VOTES_EVENTS = 1_500;
+const MEMBER_FAILURES: readonly FaultKind[] = [
+  "server-hang",
+  "server-restart",
+  "lose-all",
+  "reset",
+];
 
-export function drawScenario(random: RandomStream, wanted: Topology | undefined): Scenario {
+export function drawScenario(world: World, { topology, workload }: Choice): Scenario {
+  // A separate stream, so that the regression seeds keep their scenarios.
+  const random = world.random("workload");
+  const wanted = workload === "split-votes" ? random.pick(SPLIT_VOTE_TOPOLOGIES) : undefined;
+  const scenario = drawRandomScenario(world.random("scenario"), topology ?? wanted);
+  const isDrawn =
+    SPLIT_VOTE_TOPOLOGIES.includes(scenario.topology) && random.chance(SPLIT_VOTES_CHANCE);
+  const isSplitVotes = workload === undefined ? isDrawn : workload === "split-votes";
+  return isSplitVotes ? withSplitVotes(scenario, random) : scenario;
+}
+
+/** The TTLs and timeouts are long enough for the repairs, and for a release to check the members. */
+function withSplitVotes(scenario: Scenario, random: RandomStream): Scenario {
+  const ttlMs = random.pick([1_000, 3_000, 10_000]);
+  const isExclusive = random.chance(0.25);
+  const fencing = random.chance(0.8);
+  return {
+    ...scenario,
+    workload: "split-votes",
+    fencing,
+    restartGuardMs: restartGuardMsOf(ttlMs),
+    clientCount: 3,
+    names: ["a"],
+    shares: [undefined, undefined, undefined, undefined, READER],
+    ttlsMs: [ttlMs],
+    ttlMsMax: ttlMs,
+    commandTimeoutMs: random.pick([200, 1_000]),
+    releaseTimeoutMs: random.pick([1_000, 5_000]),
+    faults: isExclusive ? MEMBER_FAILURES : [...MEMBER_FAILURES, "delete-lock"],
+    isExclusive,
+    isFenced: fencing,
+    eventCountMin: SPLIT_VOTES_EVENTS,
+  };
+}
+
+function restartGuardMsOf(ttlMsMax: number): number {
+  return Math.ceil(ttlMsMax * 1.01) + 2;
+}
+
+function drawRandomScenario(random: RandomStream, wanted: Topology | undefined): Scenario {
   const topology = wanted ?? random.pick(topologies);
   const memberCount = Number(/\d$/.exec(topology)?.[0] ?? 1);
   const ttlsMs = drawTtls(random);
@@ -70,9 +130,11 @@ export function drawScenario(random: RandomStream, wanted: Topology | undefined)
   const delayMsMax = random.pick([0.3, 2, 20]);
   return {
     topology,
+    workload: "random",
+    fencing: true,
     memberCount,
     majority: Math.floor(memberCount / 2) + 1,
-    restartGuardMs: memberCount > 1 ? Math.ceil(Math.max(...ttlsMs) * 1.01) + 2 : 0,
+    restartGuardMs: memberCount > 1 ? restartGuardMsOf(Math.max(...ttlsMs)) : 0,
     clientCount: random.integer(2, 5),
     fibersPerClient: random.integer(1, 3),
     names: ["a", "b", "c", "d"].slice(0, random.pick([1, 1, 2, 4])),
