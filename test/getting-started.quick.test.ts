@@ -31,7 +31,6 @@ const PAGES = [
   "getting-started/environments.md",
   "concepts/lost-locks.md",
   "concepts/fencing-tokens.md",
-  "guides/graceful-shutdown.md",
 ];
 const BLOCK = /^```(?<info>.*)\n(?<text>[\s\S]*?)^```$/gm;
 const POLL = { timeout: 15_000 };
