@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from "vitest";
 import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import { createLocks, manualClock, memory, once, quorum } from "../src/index.ts";
+import { sleep } from "../src/time/waits.ts";
 import { faultyProvider, unknownFault } from "./faulty-provider.ts";
 import { twoClients } from "./two-clients.ts";
 
@@ -66,6 +67,57 @@ test("G-06 the final renewal is retried, and close waits for it", async () => {
   delete provider.faults.renew;
   await provider.clock.advance(1_000);
   expect([await released, await closing]).toEqual(["released", { inDoubt: [] }]);
+});
+
+describe("a delayed renewal", () => {
+  const minHoldMs = 500_000;
+
+  /** Acquires a lock whose renewals reach the backend after the given delays, and later ones at once. */
+  async function hold(ttlMs: number, delaysMs: number[]) {
+    const provider = faultyProvider();
+    const { clock } = provider;
+    const locks = createLocks({ provider, ttlMs });
+    const lease = await locks.acquire("a", { minHoldMs });
+    provider.faults.renew = (_, real) => sleep(clock, delaysMs.shift() ?? 0).then(real);
+    const remainingMs = async () => (await locks.inspect("a")).remainingMs;
+    return { clock, lease, remainingMs, renewals: provider.renewals };
+  }
+
+  test("precedes the final renewal if it is answered in time", async () => {
+    const { clock, lease, remainingMs } = await hold(10_000, [1_000]);
+    await clock.advance(3_400);
+    const released = lease.release();
+    await clock.advance(1_600);
+    expect([await released, await remainingMs()]).toEqual(["released", minHoldMs - 5_000]);
+  });
+
+  test.each([1_000, 10_000, 90_000])(
+    "holds back the final renewal neither until a TTL of %i ms expires nor until the release times out",
+    async (ttlMs) => {
+      const { clock, lease, remainingMs } = await hold(ttlMs, [2 * minHoldMs]);
+      await clock.advance(0.34 * ttlMs);
+      const released = lease.release();
+      await clock.advance(2 * ttlMs);
+      expect(await released).toBe("released");
+      expect(await remainingMs()).toBeCloseTo(minHoldMs - 2.34 * ttlMs, -1);
+    },
+  );
+
+  test("is repeated as overdue if it is the final one", async () => {
+    const { clock, lease, remainingMs, renewals } = await hold(10_000, [2 * minHoldMs]);
+    const released = lease.release();
+    await clock.advance(20_000);
+    expect(renewals.flat().map(({ isOverdue }) => isOverdue)).toEqual([undefined, true]);
+    expect(await released).toBe("released");
+    expect(await remainingMs()).toBeCloseTo(minHoldMs - 20_000, -1);
+  });
+
+  test("confirms the hold after it has been repeated", async () => {
+    const { clock, lease } = await hold(10_000, [4_000, 4_000]);
+    const released = lease.release();
+    await clock.advance(5_000);
+    expect(await released).toBe("released");
+  });
 });
 
 describe("a lock with minHoldMs", () => {

@@ -51,9 +51,17 @@ export class RenewalSender {
   }
 
   /** The renewals in flight that would undo `request` if they arrived after it. The promises never reject. */
-  conflictsWith({ holderId, ttlMs, isFinal, isOwned }: RenewRequest): Promise<unknown>[] {
+  conflictsWith({
+    holderId,
+    ttlMs,
+    isFinal,
+    isOwned,
+    isOverdue,
+  }: RenewRequest): Promise<unknown>[] {
     // No request shortens an owned lock.
     if (isOwned) return [];
+    // The lock could expire before the renewals in flight end.
+    if (isFinal && isOverdue) return [];
     const inFlight = [...(this.#open.get(holderId)?.inFlight ?? [])];
     return inFlight.filter((each) => isFinal || each.ttlMs < ttlMs).map(({ settled }) => settled);
   }

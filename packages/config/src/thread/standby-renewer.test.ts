@@ -113,6 +113,14 @@ test.each([{ ttlMs: 60_000 }, { ttlMs: 1_000, isFinal: true }])(
   },
 );
 
+test("an overdue final renewal does not wait for the standby's renewal in flight", async () => {
+  const { clock, delayNext, renewForCore } = await setUp();
+  delayNext();
+  await clock.advance(TTL_MS / 2);
+  const renewal = renewForCore({ ttlMs: 60_000, isFinal: true, isOverdue: true });
+  expect(await renewal).toMatchObject([{ outcome: { validMs: 60_000 } }]);
+});
+
 test("G-01 the TTL cannot rise after a standby renewal with an unknown outcome", async () => {
   const { clock, renew, renewForCore } = await setUp();
   renew.mockRejectedValueOnce(new Error("connection reset"));

@@ -1,9 +1,10 @@
 import { LockError } from "../../api/lock-error.ts";
-import type { ReleaseOutcome, RenewRequest } from "../../provider/provider.ts";
+import type { ReleaseOutcome, RenewOutcome, RenewRequest } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
 import { Backoff } from "../../time/backoff.ts";
 import { deadlineMs } from "../../time/deadline.ts";
 import { TimeLimit } from "../../time/time-limit.ts";
+import { overdueMs } from "../../time/timeouts.ts";
 import { sleep } from "../../time/waits.ts";
 import type { Settings } from "../options/settings.ts";
 import type { Holding } from "./holding.ts";
@@ -14,6 +15,7 @@ import { NewRelease } from "./requests.ts";
 const WARN_ABOVE_MS = 60_000;
 const RETRY_MS_MIN = 10;
 const RETRY_MS_MAX = 1_000;
+const AS_RELEASE = { renewed: "released", lost: "absent", unknown: "unknown" } as const;
 
 /** Keeps a lock held until its `minHoldMs` is over after its lease was released. */
 export class MinimumHold {
@@ -73,23 +75,21 @@ export class MinimumHold {
    * it and still accept ordinary renewals, as etcd does when it is full. Those then keep the lock while this process runs.
    */
   async #sendFinalRenewal(holding: Holding): Promise<ReleaseOutcome> {
-    const { provider, clock, elapsed, random, allowance } = this.#settings;
-    const { ttlMsMin, ttlResolutionMs } = provider.capabilities;
+    const { provider, clock, elapsed, random } = this.#settings;
     const { inDoubt: _, ...claim } = { ...new NewRelease(holding) };
     const backoff = new Backoff(RETRY_MS_MIN, RETRY_MS_MAX, random);
-    // A renewal that arrived after the final one would overwrite its TTL.
-    await holding.renewal?.promise.catch(() => undefined);
+    await this.#awaitRenewal(holding);
     let renewedUntilMs = Number.NEGATIVE_INFINITY;
     const validUntilMs = (): number => Math.max(holding.deadlineMs, renewedUntilMs);
     let hasWarned = false;
+    let overdue: Promise<RenewOutcome> | undefined;
     do {
-      const leftMs = Math.max(holding.minHoldLeftMs(elapsed), ttlMsMin);
-      const ttlMs = Math.ceil(leftMs / ttlResolutionMs) * ttlResolutionMs;
-      const endMs = deadlineMs(elapsed.nowMs(), { validMs: ttlMs, ttlMs }, allowance);
-      holding.finalDeadlineMs = Math.min(holding.finalDeadlineMs, endMs);
-      const outcome = await renewOne(provider, { ...claim, ttlMs, isFinal: true });
-      if (outcome.status !== "unknown") return outcome.status === "renewed" ? "released" : "absent";
-      const { cause } = outcome;
+      const final = { ...claim, ttlMs: this.#finalTtlMs(holding), isFinal: true };
+      const response = renewBeside(overdue, provider, final);
+      const outcome = await this.#within(overdueMs(validUntilMs() - elapsed.nowMs()), response);
+      if (outcome !== undefined && outcome.status !== "unknown") return AS_RELEASE[outcome.status];
+      overdue = outcome === undefined ? response : undefined;
+      const cause = outcome?.cause;
       const isCovered = elapsed.nowMs() + holding.minHoldLeftMs(elapsed) <= validUntilMs();
       if (LockError.is(cause) && cause.code === "BACKEND_REJECTED" && !isCovered) {
         if (!hasWarned) warnOfRejectedHold(holding.name, cause);
@@ -98,7 +98,38 @@ export class MinimumHold {
       }
       await sleep(clock, backoff.nextMs(), { ref: false });
     } while (this.#state !== "stopped" && elapsed.nowMs() < validUntilMs());
-    return "unknown";
+    return AS_RELEASE[(await overdue)?.status ?? "unknown"];
+  }
+
+  /**
+   * A provider that ignores `hasMinHold` would let the renewal in flight overwrite the final TTL. The wait leaves time to
+   * send the final renewal before the lock expires, and before the caller continues and may exit.
+   */
+  async #awaitRenewal({ renewal }: Holding): Promise<void> {
+    if (renewal === undefined) return;
+    const { elapsed, releaseTimeoutMs } = this.#settings;
+    const limitMs = Math.min(renewal.endsAtMs - elapsed.nowMs(), releaseTimeoutMs / 2);
+    await this.#within(limitMs, renewal.promise).catch(() => undefined);
+  }
+
+  /** Returns the TTL for the rest of the hold, and records when the lock may expire with it. */
+  #finalTtlMs(holding: Holding): number {
+    const { provider, elapsed, allowance } = this.#settings;
+    const { ttlMsMin, ttlResolutionMs } = provider.capabilities;
+    const leftMs = Math.max(holding.minHoldLeftMs(elapsed), ttlMsMin);
+    const ttlMs = Math.ceil(leftMs / ttlResolutionMs) * ttlResolutionMs;
+    const endMs = deadlineMs(elapsed.nowMs(), { validMs: ttlMs, ttlMs }, allowance);
+    holding.finalDeadlineMs = Math.min(holding.finalDeadlineMs, endMs);
+    return ttlMs;
+  }
+
+  /** Resolves with undefined after `limitMs`. Only the release's own timeout keeps the process alive. */
+  #within<Result>(limitMs: number, work: Promise<Result>): Promise<Result | undefined> {
+    return new Promise((resolve, reject) => {
+      const end = (): void => resolve(undefined);
+      const timer = this.#settings.clock.setTimer(Math.max(0, limitMs), end, { ref: false });
+      work.then(resolve, reject).finally(() => timer.cancel());
+    });
   }
 
   /** Returns the new deadline, which is in the past if the renewal failed. */
@@ -110,6 +141,16 @@ export class MinimumHold {
     const { sentAtMs, validMs } = outcome;
     return deadlineMs(sentAtMs + offsetMs, { validMs, ttlMs: claim.ttlMs }, allowance);
   }
+}
+
+/** Sends a renewal. If it repeats an overdue one, the first response counts, because the server may only be slow. */
+function renewBeside(
+  overdue: Promise<RenewOutcome> | undefined,
+  provider: Settings["provider"],
+  request: RenewRequest,
+): Promise<RenewOutcome> {
+  if (overdue === undefined) return renewOne(provider, request);
+  return Promise.race([overdue, renewOne(provider, { ...request, isOverdue: true })]);
 }
 
 function warnOfLongHold(name: string, leftMs: number): void {
