@@ -103,6 +103,8 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
     await move.moveKeys();
     expect(await renew(60_000)).toBe("renewed");
     expect(await renew(600_000, "stranger")).toBe("lost");
+    // A late renewal with a shorter TTL changes nothing.
+    expect(await renew(10_000)).toBe("renewed");
     await move.end();
     const node = await cluster.masterOf(key);
     for (const each of [key, `${key}:s`]) {

@@ -191,8 +191,8 @@ export class Scene implements AsyncDisposable {
 }
 
 async function loadScripts(server: RedisServer): Promise<void> {
-  const { ACQUIRE, JOIN_QUEUE, HEARTBEAT, RELEASE, RELEASE_IN_DOUBT, RENEW } = scripts;
-  for (const { text } of [ACQUIRE, JOIN_QUEUE, HEARTBEAT, RELEASE, RELEASE_IN_DOUBT, RENEW]) {
+  const { ACQUIRE, JOIN_QUEUE, HEARTBEAT, RELEASE, RELEASE_IN_DOUBT, EXTEND } = scripts;
+  for (const { text } of [ACQUIRE, JOIN_QUEUE, HEARTBEAT, RELEASE, RELEASE_IN_DOUBT, EXTEND]) {
     await server.command("SCRIPT", "LOAD", text);
   }
 }

@@ -1,5 +1,5 @@
 import { until } from "@holdfast/test-servers";
-import { JOIN_QUEUE, RELEASE, RENEW } from "../src/protocol/scripts.ts";
+import { EXTEND, JOIN_QUEUE, RELEASE } from "../src/protocol/scripts.ts";
 import type { Actor, Scene } from "./hand-off-scene.ts";
 import type { Step } from "./hand-off-table.ts";
 
@@ -35,16 +35,16 @@ export const reach: Readonly<Record<Step, (scene: Scene) => Promise<void>>> = {
     await until("it is delivered", () => first.proxy.traffic("to-client").waitingBytes === 0);
   },
   "claim running, nothing renewed": async (scene) => {
-    scene.first.proxy.drop("to-server", RENEW.sha);
+    scene.first.proxy.drop("to-server", EXTEND.sha);
     await claimed(scene);
   },
   "first renewal sent": async (scene) => {
-    scene.first.proxy.hold("to-server", RENEW.sha);
+    scene.first.proxy.hold("to-server", EXTEND.sha);
     await claimed(scene);
     await isHeld(scene.first, "to-server");
   },
   "first renewal made, its response on its way": async (scene) => {
-    scene.first.proxy.hold("to-server", RENEW.sha);
+    scene.first.proxy.hold("to-server", EXTEND.sha);
     await claimed(scene);
     await isHeld(scene.first, "to-server");
     await replyToHeld(scene.first);

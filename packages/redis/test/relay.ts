@@ -11,6 +11,11 @@ interface Relay extends AsyncDisposable {
   /** Discards all further requests on the current connections, like a gateway that has forgotten them. */
   silenceOpenConnections(): void;
   closeOpenConnections(): void;
+  /**
+   * Delays a connection from the next request that contains `text`, and then resolves with a function that delivers its
+   * requests, even if the client has closed it. That function resolves when the server replies.
+   */
+  delayFrom(text: string): Promise<() => Promise<unknown>>;
 }
 
 /** Starts a proxy that closes a connection when it receives one of the `unsupported` commands, as twemproxy does. */
@@ -19,17 +24,29 @@ export async function startRelay(
   unsupported: readonly string[] = [],
 ): Promise<Relay> {
   const clients: Socket[] = [];
+  const delayed: Socket[] = [];
   const silenced = new Set<Socket>();
+  let trap: { readonly text: string; resolve(deliver: () => Promise<unknown>): void } | undefined;
   const isUnsupported = (data: Buffer): boolean =>
     unsupported.some((name) => `${data}`.toUpperCase().includes(`\r\n${name}\r\n`));
   const relay = createServer((client) => {
     const { host, port } = typeof target === "function" ? target() : target;
     const server = connect({ host, port });
     clients.push(client);
-    client.on("error", () => {}).on("close", () => server.destroy());
+    client.on("error", () => {}).on("close", () => server.writableCorked || server.destroy());
+    const deliver = (): Promise<unknown> => {
+      server.resume().uncork();
+      return once(server, "data");
+    };
     server.on("error", () => {}).on("close", () => client.destroy());
     server.pipe(client);
     client.on("data", (data: Buffer) => {
+      if (trap !== undefined && data.includes(trap.text)) {
+        server.cork();
+        delayed.push(server);
+        trap.resolve(deliver);
+        trap = undefined;
+      }
       if (isUnsupported(data)) client.destroy();
       else if (!silenced.has(client)) server.write(data);
     });
@@ -48,7 +65,12 @@ export async function startRelay(
       for (const client of clients) silenced.add(client);
     },
     closeOpenConnections,
+    delayFrom: (text) =>
+      new Promise((resolve) => {
+        trap = { text, resolve };
+      }),
     async [Symbol.asyncDispose]() {
+      for (const server of delayed) server.destroy();
       closeOpenConnections();
       await once(relay.close(), "close");
     },

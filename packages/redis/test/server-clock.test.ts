@@ -56,8 +56,7 @@ describe.runIf(canRun)(`the clock of the server jumps${without}`, () => {
     expect(await others.tryAcquire("a")).toBeUndefined();
 
     await held.renew();
-    expect(Number(await server.command("PTTL", "holdfast:{a}"))).toBeLessThanOrEqual(TTL_MS);
-    await held.release();
+    expect(await held.release()).toBe("released");
     let last = held.fencingToken;
     for (let count = 1; count <= 3; count += 1) {
       const lease = await others.acquire("a");

@@ -68,17 +68,23 @@ test.each([
 test.each([
   ["exclusive", {}],
   ["shared", { share: { atMost: Number.POSITIVE_INFINITY, units: 1 } }],
-])("a renewal that arrives after the final one keeps the minimum hold: %s", async (kind, share) => {
-  const provider = servers.provider({ memberTimeoutMs: 5_000 });
-  const claim = { ...request(`late ${kind}`, 2_000), ...share };
-  await take(provider, claim);
-  const renewed = [{ status: "renewed" }];
-  expect(await provider.renew([{ ...claim, ttlMs: 60_000, isFinal: true }])).toMatchObject(renewed);
-  expect(await provider.renew([{ ...claim, hasMinHold: true }])).toMatchObject(renewed);
-  const replies = servers.all.map((server) => server.command("PTTL", `holdfast:{${claim.name}}`));
-  const holding = (await Promise.all(replies)).filter((leftMs) => Number(leftMs) > 30_000);
-  expect(holding.length).toBeGreaterThanOrEqual(2);
-});
+])(
+  "a request that arrives after the final renewal keeps the minimum hold: %s",
+  async (kind, share) => {
+    const provider = servers.provider({ memberTimeoutMs: 5_000 });
+    const claim = { ...request(`late ${kind}`, 2_000), ...share };
+    await take(provider, claim);
+    const renewed = [{ status: "renewed" }];
+    expect(await provider.renew([{ ...claim, ttlMs: 60_000, isFinal: true }])).toMatchObject(
+      renewed,
+    );
+    expect(await provider.renew([claim])).toMatchObject(renewed);
+    await take(provider, claim);
+    const replies = servers.all.map((server) => server.command("PTTL", `holdfast:{${claim.name}}`));
+    const holding = (await Promise.all(replies)).filter((leftMs) => Number(leftMs) > 30_000);
+    expect(holding.length).toBeGreaterThanOrEqual(2);
+  },
+);
 
 test("a holder that waited releases its turn in the queue when its minimum hold begins", async () => {
   const first = await newClient().acquire("job");

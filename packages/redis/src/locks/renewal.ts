@@ -47,10 +47,9 @@ function renewBatch(
     keys.push(fence.key(lock));
     operands.push(String(raiseFenceTo > TOKEN_MAX ? 0 : raiseFenceTo), String(fence.ttlMs));
   }
-  // A renewal on a replaced connection can run after the final one, and must not shorten its minimum hold. Other renewals
-  // reset the TTL, which a backward jump of the server's clock lengthens.
-  const mustExtend = batch.some(({ isOwned, hasMinHold }) => isOwned || hasMinHold);
-  const [plain, raising] = mustExtend ? [EXTEND, EXTEND_AND_RAISE] : [RENEW, RENEW_AND_RAISE];
+  // Any other renewal may be a late one from a replaced connection, which must not shorten a minimum hold.
+  const mayShorten = batch.every(({ isFinal }) => isFinal);
+  const [plain, raising] = mayShorten ? [RENEW, RENEW_AND_RAISE] : [EXTEND, EXTEND_AND_RAISE];
   const script = isRaising ? raising : plain;
   const command = evalsha(script, String(keys.length), ...keys, ...operands);
   const decode = (response: CommandResponse): readonly RenewOutcome[] => {

@@ -114,7 +114,7 @@ export class RedisMember implements LockProvider {
       const { command } = new VoteCall(this.#voting, voteRequest, verification);
       // The extra argument turns the acquire into a renewal.
       command.push(String(raiseFenceTo ?? 0));
-      if (request.hasMinHold) command.push("extend");
+      if (request.isFinal) command.push("final");
       return await runner.run({
         command,
         lockName: name,

@@ -3,13 +3,15 @@ import { NOW_US } from "./script-parts.ts";
 
 /**
  * Renews a shared holder's permits. KEYS: the sorted set of shared holders. ARGV: holderId, ttlMs,
- * units. Returns '+', or '-' if the holder has no unexpired permit.
+ * units. Only with a further argument can permits be shortened. Returns '+', or '-' if the holder has no unexpired permit.
  */
 export const RENEW_PERMITS: Script = script(`
 local call, holders, id, ttlMs = redis.call, KEYS[1], ARGV[1], tonumber(ARGV[2])
 ${NOW_US.trim()}
 local nowMs = math.floor(nowUs / 1000)
-if tonumber(call('ZSCORE', holders, id) or 0) <= nowMs then return '-' end
+local leftMs = tonumber(call('ZSCORE', holders, id) or 0) - nowMs
+if leftMs <= 0 then return '-' end
+if not ARGV[4] then ttlMs = math.max(ttlMs, leftMs) end
 call('PEXPIRE', holders, string.format('%.0f', math.max(call('PTTL', holders), ttlMs)))
 local endsAt = string.format('%.0f', nowMs + ttlMs)
 for i = 1, ARGV[3] do call('ZADD', holders, endsAt, i == 1 and id or id .. ':' .. i) end

@@ -3,7 +3,8 @@ import { each, MINT, NOW_US, PUMP, SINCE_DIGITS, serveTheQueue } from "./script-
 
 /**
  * Acquires the lock if it is free and has no waiters; otherwise joins the queue. The entry is valid for liveMs,
- * and the queue expires after keepMs without activity. A duplicate request keeps its position.
+ * and the queue expires after keepMs without activity. A duplicate request keeps its position, and never
+ * shortens the lock.
  *
  * KEYS: lock fence tombstone queue waiters. ARGV: the first three of ACQUIRE, then claimMs inbox liveMs keepMs.
  *
@@ -17,7 +18,7 @@ if have[3] then return '!' end
 ${serveTheQueue("")}
 local value, holder = have[1], ARGV[1]
 if value and string.sub(value, 1, #holder) == holder then
-  call('PEXPIRE', lock, ARGV[2])
+  call('PEXPIRE', lock, math.max(tonumber(ARGV[2]), call('PTTL', lock)))
   return '+' .. string.match(value, '^%d*', #holder + 1)
 end
 ${NOW_US}
@@ -41,7 +42,7 @@ return '=' .. (call('GET', fence) or '0') .. ' ' .. call('PTTL', lock) .. ' ' ..
  *
  * KEYS: (lock fence queue waiters) × n. ARGV: liveMs keepMs, then (holderId ttlMs) × n.
  *
- * Each item returns '+token' if the waiter holds the lock (now extended to the full TTL), '=stamp pttl rank' if it
+ * Each item returns '+token' if the waiter holds the lock (now for at least the full TTL), '=stamp pttl rank' if it
  * is queued, '-' if it is neither, or '!' and an error.
  */
 export const HEARTBEAT: Script = script(`
@@ -57,7 +58,7 @@ local function beat(i)
   local function token()
     local value = call('MGET', lock)[1]
     if not value or string.sub(value, 1, #holder) ~= holder then return value, nil end
-    call('PEXPIRE', lock, ttlMs)
+    call('PEXPIRE', lock, math.max(tonumber(ttlMs), call('PTTL', lock)))
     return value, '+' .. string.match(value, '^%d*', #holder + 1)
   end
   local value, mine = token()

@@ -110,7 +110,7 @@ local function left(value)
   return call('PTTL', lock)
 end`;
 
-/** Raises `ttlMs` to the time that the holder's permits have left, so that a renewal does not shorten them. */
+/** Raises `ttlMs` to the time that the holder's permits have left, so that a late request does not shorten a minimum hold. */
 const KEEP_LONGER = "ttlMs = math.max(ttlMs, tonumber(call('ZSCORE', crowd, id) or 0) - nowMs)";
 
 /**
@@ -124,6 +124,7 @@ local call, lock, fence, queue, waiters, crowd = redis.call, KEYS[1], KEYS[2], K
 if call('EXISTS', KEYS[3]) == 1 then return '!' end
 ${PERMIT_HELPERS}
 local id, ttlMs, atMost, units = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[4]), tonumber(ARGV[5])
+${KEEP_LONGER}
 local answer = inside(id, units, ttlMs)
 if call('EXISTS', queue) == 1 then
   local problem = pump()
@@ -194,7 +195,7 @@ return wasIn and '1' or '0'`);
  * with each heartbeat, so that it is within one heartbeat of the grant.
  *
  * KEYS: (lock fence queue waiters permits details) × n. ARGV: liveMs keepMs, then (holderId ttlMs units) × n.
- * With any further argument, no permit is shortened.
+ * Only with a further argument can permits be shortened.
  */
 export const SHARE_BEAT: Script = script(`
 local call = redis.call
@@ -205,7 +206,7 @@ local function beat(i)
   local details = KEYS[k + 5]
   local id, ttlMs, units = ARGV[a], tonumber(ARGV[a + 1]), tonumber(ARGV[a + 2])
   ${PERMIT_HELPERS.trim()}
-  if ARGV[3 * count + 3] then ${KEEP_LONGER} end
+  if not ARGV[3 * count + 3] then ${KEEP_LONGER} end
   local answer = inside(id, units, ttlMs)
   local entry = not answer and call('HGET', waiters, id)
   if not answer and (not entry or not call('ZSCORE', queue, id)) then return '-' end
@@ -236,8 +237,8 @@ ${each("beat")}`);
  * refused while a writer holds the turn lock.
  *
  * KEYS: lock fence tombstone marker permits turn details. ARGV: holderId, the remaining arguments of
- * ACQUIRE_AS_MEMBER, units, and for a renewal the token to raise the counter to. With any further argument, no permit is
- * shortened.
+ * ACQUIRE_AS_MEMBER, units, and for a renewal the token to raise the counter to. Only with a further argument can
+ * permits be shortened.
  */
 export const SHARE_AS_MEMBER: Script = script(`
 local call, lock, fence, crowd = redis.call, KEYS[1], KEYS[2], KEYS[5]
@@ -246,7 +247,7 @@ if have[4] ~= ARGV[7] then return '~' end
 if have[3] and not ARGV[9] then return '!' end
 ${PERMIT_HELPERS}
 local id, ttlMs, units, raiseTo = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[8]), ARGV[9]
-if ARGV[10] then ${KEEP_LONGER} end
+if not ARGV[10] then ${KEEP_LONGER} end
 local answer = inside(id, units, ttlMs)
 if answer then redis.pcall('PEXPIRE', KEYS[7], digits(ttlMs)) end
 if answer and raiseTo and tonumber(have[2] or 0) < tonumber(raiseTo) then

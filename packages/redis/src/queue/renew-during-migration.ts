@@ -1,4 +1,4 @@
-import type { Claim, RenewOutcome } from "@holdfast/core/provider";
+import type { RenewOutcome, RenewRequest } from "@holdfast/core/provider";
 import type { Runner } from "../locks/runner.ts";
 import { permitsKey } from "../protocol/keyspace.ts";
 import { EXTEND_LOCK, RENEW_PERMITS } from "../protocol/migration-scripts.ts";
@@ -15,7 +15,7 @@ const SHARED = "~";
 export async function renewDuringMigration(
   runner: Runner,
   lockKey: string,
-  { holderId, ttlMs, share }: Claim,
+  { holderId, ttlMs, share, isFinal }: RenewRequest,
 ): Promise<RenewOutcome> {
   const run = (script: Script, ...operands: string[]): Promise<RenewOutcome> =>
     runner.run({
@@ -23,8 +23,9 @@ export async function renewDuringMigration(
       command: evalsha(script, "1", ...operands),
       decode: ({ reply, sentAtMs }) => renewReply(reply, sentAtMs, ttlMs),
     });
+  const args = [holderId, String(ttlMs), String(share?.units), ...(isFinal ? ["final"] : [])];
   const renewPermits = (): Promise<RenewOutcome> =>
-    run(RENEW_PERMITS, permitsKey(lockKey), holderId, String(ttlMs), String(share?.units));
+    run(RENEW_PERMITS, permitsKey(lockKey), ...args);
 
   // Permits come first, because other holders set the lock's expiry from the last permit.
   const permits = await renewPermits();

@@ -135,7 +135,7 @@ export class Sharing {
     const script = this.#keyspace.scripts.shareBeat;
     const keys = claims.flatMap((claim) => this.#beatKeys(claim));
     const args = [LIVE_MS, KEEP_MS].map(String).concat(claims.flatMap(beatArgs));
-    if (claims.some((claim: RenewRequest) => claim.hasMinHold)) args.push("extend");
+    if (claims.every((claim: RenewRequest) => claim.isFinal)) args.push("final");
     return this.#runner.run({
       script,
       command: evalsha(script, String(keys.length), ...keys, ...args),
