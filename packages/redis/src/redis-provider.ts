@@ -58,15 +58,11 @@ export interface RedisProvider<Fencing extends "none" | "monotonic" = "monotonic
 
 /** `F` is the type of the `fencing` option. */
 export function providerOn<F extends boolean>(
-  { runner, keyspace, address }: Topology,
+  topology: Topology,
   settings: RedisSettings,
 ): RedisProvider<F extends false ? "none" : "monotonic"> {
-  const provider: RedisProvider<"none" | "monotonic"> = new RedisLockProvider(
-    runner,
-    settings,
-    keyspace,
-  );
-  Object.defineProperty(provider, "address", { get: address });
+  const provider: RedisProvider<"none" | "monotonic"> = new RedisLockProvider(topology, settings);
+  Object.defineProperty(provider, "address", { get: topology.address });
   return provider as RedisProvider<F extends false ? "none" : "monotonic">;
 }
 
@@ -83,6 +79,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   readonly capabilities: RedisProvider<"none" | "monotonic">["capabilities"];
   readonly clock: Clock;
   readonly #runner: Runner;
+  readonly #ownerRunner: Runner;
   readonly #keyspace: Keyspace;
   readonly #settings: RedisSettings;
   readonly #waitQueue: WaitQueue;
@@ -90,7 +87,10 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   readonly #acquiring: AcquireParts;
   #turns: RedisLockProvider | undefined;
 
-  constructor(runner: Runner, settings: RedisSettings, keyspace: Keyspace) {
+  constructor(
+    { runner, ownerRunner = runner, keyspace }: Omit<Topology, "address">,
+    settings: RedisSettings,
+  ) {
     const { clock, fencing, ttlMsMax } = settings;
     this.clock = clock;
     this.capabilities = {
@@ -101,6 +101,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     this.#keyspace = keyspace;
     const { commandTimeoutMs, random } = settings;
     this.#runner = runner;
+    this.#ownerRunner = ownerRunner;
     this.#waitQueue = new WaitQueue({
       runner: this.#runner,
       clock,
@@ -123,7 +124,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     if (share !== undefined) return this.#sharing.tryAcquire(request);
     const call = new AcquireCall(this.#acquiring, request, this.#proposal(request));
     // A batch is resent after NOSCRIPT, including its aborted calls. No tombstone would stop that of an owner.
-    return request.isOwned ? this.#runner.run(call) : this.#runner.runBatched(call);
+    return request.isOwned ? this.#ownerRunner.run(call) : this.#runner.runBatched(call);
   }
 
   /** Returns the token to propose, or undefined if fencing is disabled. */
@@ -144,7 +145,10 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
 
   /** A quorum's turn locks: a separate keyspace on the same connection. */
   get turns(): TurnQueue {
-    this.#turns ??= new RedisLockProvider(this.#runner, this.#settings, this.#keyspace.ofTurns());
+    this.#turns ??= new RedisLockProvider(
+      { runner: this.#runner, keyspace: this.#keyspace.ofTurns() },
+      this.#settings,
+    );
     return this.#turns;
   }
 
@@ -167,7 +171,8 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
 
   async #renewExclusive(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
     const outcomes = await renewAll(requests, {
-      runner: this.#runner,
+      // Core sends an owner's renewal alone.
+      runner: requests[0]?.isOwned ? this.#ownerRunner : this.#runner,
       keyspace: this.#keyspace,
       fence: { key: (lock) => this.#keyspace.fence(lock), ttlMs: 0 },
     });
@@ -207,7 +212,8 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   }
 
   #releaseConfirmed(request: ReleaseRequest): Promise<ReleaseOutcome> {
-    return this.#runner.runBatched(new ReleaseCall(this.#keyspace, request));
+    const runner = request.isOwned ? this.#ownerRunner : this.#runner;
+    return runner.runBatched(new ReleaseCall(this.#keyspace, request));
   }
 
   /** Releases with a tombstone, unbatched. Uses EVAL: replies are being lost, so a NOSCRIPT reply could be lost too. */
@@ -282,6 +288,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
       kept.#waitQueue.close();
       kept.#sharing.close();
     }
+    this.#ownerRunner.close();
     this.#runner.close();
   }
 }

@@ -3,7 +3,7 @@ import { ClusterRunner } from "./cluster/cluster-runner.ts";
 import { suppliedCluster } from "./cluster/supplied-cluster.ts";
 import { endpointOf } from "./driver/connection-fault.ts";
 import type { ConnectionSource } from "./driver/connection-source.ts";
-import { SuppliedClient } from "./driver/supplied-client.ts";
+import { ReplaceableClient, SuppliedClient } from "./driver/supplied-client.ts";
 import { CommandRunner } from "./locks/command-runner.ts";
 import type { Runner } from "./locks/runner.ts";
 import { Keyspace } from "./protocol/keyspace.ts";
@@ -19,6 +19,8 @@ import { SentinelSource } from "./sentinel/sentinel-source.ts";
 /** The key layout and command routing for one deployment. */
 export interface Topology {
   readonly runner: Runner;
+  /** Sends the requests of owned locks. Default: `runner`. */
+  readonly ownerRunner?: Runner;
   readonly keyspace: Keyspace;
   /** Where requests currently go, for error messages. */
   address(): string | undefined;
@@ -35,12 +37,16 @@ const FENCE_TTL_MS = 600_000;
 export function topologyOfClient(client: unknown, settings: RedisSettings): Topology {
   const cluster = suppliedCluster(client);
   if (cluster !== undefined) return clustered(cluster, settings);
-  return single(suppliedSource(client, settings), settings);
+  const sentinel = suppliedSentinel(client, settings);
+  if (sentinel !== undefined) return single(sentinel, settings);
+  // Redis orders commands only within a connection, and no tombstone stops a late request of an owner.
+  const ownerRunner = new CommandRunner(new SuppliedClient(client), settings);
+  return { ...single(new ReplaceableClient(client), settings), ownerRunner };
 }
 
-function suppliedSource(client: unknown, settings: RedisSettings): ConnectionSource {
+function suppliedSentinel(client: unknown, settings: RedisSettings): ConnectionSource | undefined {
   if (isIoredisSentinel(client)) return new SentinelSource(ioredisSentinel(client), settings);
-  if (!isNodeRedisSentinel(client)) return new SuppliedClient(client);
+  if (!isNodeRedisSentinel(client)) return undefined;
   const access = nodeRedisSentinel(client);
   return access === undefined ? followDriver(client) : new SentinelSource(access, settings);
 }

@@ -31,6 +31,8 @@ export class ClusterNodes {
   #map: SlotMap = { masters: [], nodes: new Set() };
   /** Nodes that have failed since the last refresh. */
   readonly #suspects = new Set<string>();
+  /** True if an overdue renewal is waiting for the refresh, which therefore cannot wait for a timeout either. */
+  #isOverdue = false;
   readonly #refreshListeners: ((masters: readonly string[]) => void)[] = [];
   #refreshing: Promise<void> | undefined;
   /** Number of commands that are waiting for a connection. */
@@ -95,8 +97,9 @@ export class ClusterNodes {
   }
 
   /** Marks a node as failed, so that the next command for its slots refreshes the map first. */
-  suspect(address: string): void {
+  suspect(address: string, isOverdue = false): void {
     this.#suspects.add(address);
+    this.#isOverdue ||= isOverdue;
   }
 
   onRefresh(listener: (masters: readonly string[]) => void): void {
@@ -156,6 +159,7 @@ export class ClusterNodes {
       },
     });
     this.#suspects.clear();
+    this.#isOverdue = false;
     const { masters } = this;
     for (const [address, runner] of this.#runners) {
       if (!masters.includes(address)) this.disconnect(address, runner);
@@ -181,6 +185,7 @@ export class ClusterNodes {
     const runner = this.at(address);
     const ranges = await runner.run({
       command: ["CLUSTER", "SLOTS"],
+      isOverdue: this.#isOverdue,
       decode: ({ reply }) => listOf(reply).map(listOf),
     });
     if (ranges.length === 0) {

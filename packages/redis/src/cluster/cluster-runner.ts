@@ -73,7 +73,7 @@ export class ClusterRunner implements Runner {
     };
     // A replica may have taken over from a frozen master, long before the first renewal times out.
     const silent = call.isOverdue ? this.#nodes.masterOf(slot) : undefined;
-    if (silent !== undefined) this.#nodes.suspect(silent);
+    if (silent !== undefined) this.#nodes.suspect(silent, true);
     let target: Target = { address: await this.#masterOf(slot, call), isAsking: false };
     try {
       for (let hopCount = 1; ; hopCount += 1) {

@@ -15,9 +15,9 @@ export interface ConnectionSource {
   /** Discards a connection that is unresponsive or leads to a replica. Has no effect on a user-supplied client. */
   giveUp(): void;
   /** Opens a second connection to the same server, which the caller closes or passes to `replaceWith`. */
-  openSpare(): Promise<OwnClient | undefined>;
+  openSpare?(): Promise<OwnClient | undefined>;
   /** Discards a silent connection, after a second connection has reached the server. */
-  replaceWith(spare: OwnClient): void;
+  replaceWith?(spare: OwnClient): void;
   /** Closes the connections that Holdfast opened. A user-supplied client stays open. */
   close(): void;
   /** What `open()` is connecting to, for timeout errors. */

@@ -24,41 +24,59 @@ interface Duplicable extends IoredisClient {
   duplicate(options?: object): IoredisClient & IoredisSubscriber;
 }
 
-/**
- * A user-supplied client, which Holdfast never closes or reconnects. If an ioredis client has gone silent, a duplicate
- * takes its place for as long as the duplicate's connection lasts. node-redis does not expose the database that its
- * user has selected, so its duplicate could grant a held lock.
- */
+/** A user-supplied client, which Holdfast never closes, reconnects or replaces. */
 export class SuppliedClient implements ConnectionSource {
-  readonly #client: unknown;
-  readonly #supplied: RedisConnection;
-  #duplicate: OwnClient | undefined;
-  #stopListening: (() => void) | undefined;
+  readonly #connection: RedisConnection;
 
   constructor(client: unknown) {
-    this.#client = client;
-    this.#supplied = adaptClient(client);
+    this.#connection = adaptClient(client);
   }
 
   get keyPrefix(): string {
-    return this.#supplied.keyPrefix;
+    return this.#connection.keyPrefix;
   }
 
   get isEnded(): boolean {
-    return this.#supplied.isEnded;
+    return this.#connection.isEnded;
   }
 
   get connection(): RedisConnection {
-    if (this.#duplicate?.connection.isEnded) this.giveUp();
-    return this.#duplicate?.connection ?? this.#supplied;
+    return this.#connection;
   }
 
   open(): Promise<RedisConnection> {
     return Promise.resolve(this.connection);
   }
 
+  giveUp(): void {}
+
+  close(): void {
+    this.giveUp();
+    this.#connection.detach();
+  }
+}
+
+/**
+ * If a supplied ioredis client has gone silent, a duplicate takes its place for as long as the duplicate's connection
+ * lasts. node-redis does not expose the database that its user has selected, so its duplicate could grant a held lock.
+ */
+export class ReplaceableClient extends SuppliedClient {
+  readonly #client: unknown;
+  #duplicate: OwnClient | undefined;
+  #stopListening: (() => void) | undefined;
+
+  constructor(client: unknown) {
+    super(client);
+    this.#client = client;
+  }
+
+  override get connection(): RedisConnection {
+    if (this.#duplicate?.connection.isEnded) this.giveUp();
+    return this.#duplicate?.connection ?? super.connection;
+  }
+
   async openSpare(): Promise<OwnClient | undefined> {
-    if (this.#supplied.driver !== "ioredis" || this.isEnded) return undefined;
+    if (super.connection.driver !== "ioredis" || this.isEnded) return undefined;
     const client = this.#client as Duplicable;
     return ownIoredis(client.duplicate({ ...ONE_CONNECTION, db: databaseOf(client) }));
   }
@@ -71,15 +89,10 @@ export class SuppliedClient implements ConnectionSource {
     if (this.isEnded) this.giveUp();
   }
 
-  giveUp(): void {
+  override giveUp(): void {
     this.#stopListening?.();
     this.#duplicate?.connection.detach();
     this.#duplicate?.close();
     this.#duplicate = undefined;
-  }
-
-  close(): void {
-    this.giveUp();
-    this.#supplied.detach();
   }
 }

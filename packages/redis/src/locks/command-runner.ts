@@ -82,6 +82,11 @@ export class CommandRunner implements Runner {
     return (await this.#source.findings?.()) ?? [];
   }
 
+  /** Replaces a silent connection before its commands time out. Use it only if the order of commands does not matter. */
+  probeEarly(): void {
+    this.#transmitter.probeEarly();
+  }
+
   /** Whether another command fits within the in-flight limit. */
   get hasRoom(): boolean {
     return this.#transmitter.hasRoom;

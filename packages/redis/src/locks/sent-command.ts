@@ -15,7 +15,7 @@ export interface Call<Result> {
   readonly signal?: AbortSignal | undefined;
   /** Sends ASKING first, for a cluster node that is importing the key's slot. */
   readonly isAsking?: boolean;
-  /** Marks the retry of a renewal that is still unanswered. */
+  /** Marks the retry of a renewal that is still unanswered, or a command for which that retry waits. */
   readonly isOverdue?: boolean;
   /** Receives the raw server or driver error before it is converted to a LockError. */
   refused?(error: unknown): void;

@@ -26,11 +26,15 @@ interface WatchParts {
 }
 
 /**
- * Distinguishes a silent connection from a slow server. While commands go unanswered, it probes the server on a second
- * connection. Redis serves its clients in turn, so a probe that is answered first proves that the first connection is
- * dead, and takes its place. Otherwise the probe is closed, and no command is affected.
+ * Distinguishes a silent connection from a slow server by probing the server on a second connection. A probe that is
+ * answered first takes the place of the first connection. Otherwise it is closed, and no command is affected.
+ *
+ * The first connection may only be busy, and its abandoned commands then run after their repeats. It is therefore probed
+ * only when waiting is no option: after a timeout, or for an overdue renewal.
  */
 export class SilenceWatch {
+  /** If true, every silence is probed, without waiting for a timeout or an overdue renewal. */
+  probesEarly = false;
   readonly #parts: WatchParts;
   #connection: RedisConnection | undefined;
   /** Commands are numbered. These are the first and the latest on the watched connection. */
@@ -38,6 +42,8 @@ export class SilenceWatch {
   #lastNumber = 0;
   #isWaiting = false;
   #hasReplied = false;
+  /** True if a command has timed out or a renewal has become overdue during this silence. */
+  #isSuspected = false;
   #silentTicks = 0;
   /** How long recent replies took. A slow server is not probed until it has been silent for twice as long. */
   #usualTicks = 0;
@@ -59,9 +65,15 @@ export class SilenceWatch {
       this.#firstNumber = this.#lastNumber;
     }
     this.#isWaiting = true;
+    if (isOverdue) this.suspect();
     if (isOverdue && this.#probeEndTick === undefined) this.#usualTicks = 0;
     this.#timer ??= this.#nextTick();
     return this.#lastNumber;
+  }
+
+  /** Allows probes until the next reply. */
+  suspect(): void {
+    this.#isSuspected = true;
   }
 
   replied(number: number): void {
@@ -95,12 +107,14 @@ export class SilenceWatch {
       return;
     }
     this.#silentTicks += 1;
+    if (!this.#isSuspected && !this.probesEarly) return;
     const firstTick = (SILENCE_MS + blockedMsMax) / TICK_MS + 2 * this.#usualTicks;
     if (this.#silentTicks >= (this.#probeEndTick ?? firstTick)) this.#probe();
   }
 
   #endSilence(): void {
     this.#hasReplied = false;
+    this.#isSuspected = false;
     this.#silentTicks = 0;
     this.#probeEndTick = undefined;
     this.#endProbe?.();
@@ -119,7 +133,7 @@ export class SilenceWatch {
     };
     this.#endProbe = close;
     const run = async (): Promise<void> => {
-      spare = await this.#parts.source.openSpare();
+      spare = await this.#parts.source.openSpare?.();
       if (spare === undefined || this.#endProbe !== close) return;
       const { connection } = spare;
       await probe(connection);
@@ -137,7 +151,7 @@ export class SilenceWatch {
     this.#usualTicks = Math.floor(Math.min(this.#silentTicks, PROBE_TICKS_MIN) / 2);
     this.#endProbe = undefined;
     this.stop();
-    this.#parts.source.replaceWith(spare);
+    this.#parts.source.replaceWith?.(spare);
     this.#parts.onReplaced();
   }
 }

@@ -62,6 +62,10 @@ export class Transmitter {
     return this.#inFlight < IN_FLIGHT_MAX;
   }
 
+  probeEarly(): void {
+    this.#watch.probesEarly = true;
+  }
+
   /** Stops the timer once no command is in flight. */
   close(): void {
     this.#isClosed = true;
@@ -87,6 +91,8 @@ export class Transmitter {
       // Discard a silent connection first, so that a retry does not use it.
       const isSilent = replyCount === this.#replyCount;
       if (isSilent && connection === this.#source.connection) this.#source.giveUp();
+      // A supplied client cannot be discarded, so only a probe can replace it.
+      if (connection === this.#source.connection) this.#watch.suspect();
       sent.expire(this.#abandonedWhy ?? `no reply within ${timeLimit.limitMs} ms`);
     };
     const limit = timeLimit.start(expire, sentAtMs);

@@ -15,6 +15,8 @@ interface JoinParts extends Pick<MemberParts, "provider" | "runner" | "keyspace"
 export async function joinAsMember(membership: Membership, parts: JoinParts): Promise<Member> {
   const { provider, runner, keyspace, settings } = parts;
   checkMembership(membership);
+  // A vote ends before its command times out, so a single attempt would otherwise fail on a dead idle connection.
+  runner.probeEarly();
   const { clock } = settings;
   const guard = new RestartGuard({ runner, clock, markerKey: keyspace.member, membership });
   await guard.verified();

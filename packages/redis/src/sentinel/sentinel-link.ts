@@ -48,6 +48,8 @@ export class SentinelLink {
     this.#options = options;
     this.#source = new OpenedClient(async () => options.open());
     this.#runner = new CommandRunner(this.#source, options.settings);
+    // This connection carries no lock commands, and an overdue renewal cannot reconnect without it.
+    this.#runner.probeEarly();
   }
 
   /**
