@@ -48,7 +48,8 @@ export const minimumHoldCases: readonly ConformanceCase[] = [
     async run(context) {
       const [probe, other] = [await context.probe(), await context.locks()];
       const locks = await context.locks({ provider: probe });
-      const ttlMs = context.ttl(300);
+      // The release waits for the renewal only until it is overdue, after a third of the validity.
+      const ttlMs = context.ttl(600);
       const minHoldMs = context.ttl(ttlMs + 400);
       const sinceMs = nowMs();
       const lease = await locks.acquire(context.name(), { ttlMs, minHoldMs });
