@@ -136,7 +136,8 @@ export interface Refusal extends QuorumRefusal {
 export interface RenewRequest extends Claim, QuorumRenew {
   /**
    * Marks the last renewal of a minimum hold. No renewal or release follows, so the lock must expire `ttlMs` from now,
-   * even if that shortens it, and must outlive this process. Sent only to providers with `endsBy: "ttl"`.
+   * even if that shortens it, and must outlive this process. Core sends it alone, and only to providers with
+   * `endsBy: "ttl"`. It is repeated if it fails or becomes overdue.
    */
   readonly isFinal?: boolean;
   /** Set if a final renewal will follow. If this request can arrive after that one, it must not shorten the lock. */

@@ -65,9 +65,9 @@ export function reconnectDelayMs(failingForMs: number): number {
 }
 
 /**
- * How long a connection may be silent before a provider checks whether a new one is served, if it can do so without
- * disturbing a slow server. The delays of a single attempt's repeats outlast this, so that its last request uses the new
- * connection even if a quorum's votes end sooner.
+ * How long a connection of a quorum's member may be silent before the member checks whether a new one is served, if it
+ * can do so without disturbing a slow server. The delays of a single attempt's repeats outlast this, so that its last
+ * request uses the new connection even if a quorum's votes end sooner.
  */
 export const SILENCE_MS = 250;
 
