@@ -82,7 +82,7 @@ test("the manual starts with the installation, which leads to the guide", () => 
 });
 
 test("the guarantees state every invariant", () => {
-  const text = read("docs/concepts/guarantees.md") + read("docs/internals/outage-limits.md");
+  const text = read("docs/internals/guarantees.md");
   expect(INVARIANTS.filter((id) => !text.includes(`**${id} `))).toEqual([]);
 });
 
