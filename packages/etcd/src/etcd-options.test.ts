@@ -15,57 +15,57 @@ test("omitted options get their defaults", () => {
   });
 });
 
-const NOT_ONE_SOURCE = "etcd() requires either client or hosts, but not both";
+const NOT_ONE_SOURCE = /^TypeError: etcd\(\) requires either client or hosts, but not both/;
+const BAD_PREFIX = /^TypeError: prefix must not contain control characters, a double slash, or/;
+
+function errorOf(options: unknown): string | undefined {
+  try {
+    etcdSettings(options as never);
+    return undefined;
+  } catch (error) {
+    return String(error);
+  }
+}
 
 test.each([
-  ["missing options", undefined, TypeError, "etcd(options) must be an object, not undefined"],
-  ["neither client nor hosts", {}, TypeError, NOT_ONE_SOURCE],
-  ["both client and hosts", { client: {}, hosts: HOSTS }, TypeError, NOT_ONE_SOURCE],
+  ["missing options", undefined, "TypeError: etcd(options) must be an object, not undefined"],
+  ["neither client nor hosts", {}, NOT_ONE_SOURCE],
+  ["both client and hosts", { client: {}, hosts: HOSTS }, NOT_ONE_SOURCE],
   [
     "auth with a client",
     { client: {}, auth: {} },
-    TypeError,
-    "auth and tls must be used with hosts",
+    "TypeError: auth and tls must be used with hosts",
   ],
-  ["a client that is not an Etcd3", { client: {} }, TypeError, "client must be an Etcd3 instance"],
-])("rejects %s", (_what, options, type, message) => {
-  expect(() => etcdSettings(options as never)).toThrow(type);
-  expect(() => etcdSettings(options as never)).toThrow(message);
+  ["a client that is not an Etcd3", { client: {} }, "TypeError: client must be an Etcd3 instance"],
+])("rejects %s", (_what, options, error) => {
+  expect(errorOf(options)).toMatch(error);
 });
 
-const BAD_PREFIX =
-  "prefix must not contain control characters, a double slash, or a leading or trailing slash";
-
 test.each([
-  ["an unknown option", { host: "b" }, TypeError, /unknown option.+host.+did you mean hosts/],
-  ["an empty prefix", { prefix: "" }, RangeError, "prefix must be a string of 1 to 128 bytes"],
-  ["a prefix with a trailing slash", { prefix: "a/" }, TypeError, BAD_PREFIX],
-  ["a prefix with a leading slash", { prefix: "/a" }, TypeError, BAD_PREFIX],
-  ["a prefix with a double slash", { prefix: "a//b" }, TypeError, BAD_PREFIX],
-  ["a prefix with a control character", { prefix: "a\n" }, TypeError, BAD_PREFIX],
-  ["a prefix with a lone surrogate", { prefix: "a\ud800" }, TypeError, BAD_PREFIX],
+  ["an unknown option", { host: "b" }, /^TypeError: .*unknown option.+did you mean hosts/],
+  ["an empty prefix", { prefix: "" }, "RangeError: prefix must be a string of 1 to 128 bytes"],
+  ["a prefix with a trailing slash", { prefix: "a/" }, BAD_PREFIX],
+  ["a prefix with a leading slash", { prefix: "/a" }, BAD_PREFIX],
+  ["a prefix with a double slash", { prefix: "a//b" }, BAD_PREFIX],
+  ["a prefix with a control character", { prefix: "a\n" }, BAD_PREFIX],
+  ["a prefix with a lone surrogate", { prefix: "a\ud800" }, BAD_PREFIX],
   [
     "a commandTimeoutMs of 0",
     { commandTimeoutMs: 0 },
-    RangeError,
-    "commandTimeoutMs must be a whole number from 10 to 60000, not 0",
+    "RangeError: commandTimeoutMs must be a whole number from 10 to 60000, not 0",
   ],
   [
     "a fractional commandTimeoutMs",
     { commandTimeoutMs: 10.5 },
-    RangeError,
-    "commandTimeoutMs must be a whole number, not 10.5",
+    "RangeError: commandTimeoutMs must be a whole number, not 10.5",
   ],
   [
     "a ttlMsMax below the minimum TTL",
     { ttlMsMax: 1_000 },
-    RangeError,
-    /^ttlMsMax must be a whole number from 2000 to \d+, not 1000$/,
+    "RangeError: ttlMsMax must be a whole number from 2000 to 31536000000, not 1000",
   ],
-])("rejects %s", (_what, option, type, message) => {
-  const create = () => etcdSettings({ hosts: HOSTS, ...option });
-  expect(create).toThrow(type);
-  expect(create).toThrow(message);
+])("rejects %s", (_what, option, error) => {
+  expect(errorOf({ hosts: HOSTS, ...option })).toMatch(error);
 });
 
 test("hosts are converted to URLs, with TLS if requested", () => {
