@@ -122,9 +122,10 @@ test.each(["to", "switchStore"] as const)(
   },
 );
 
-test("G-15 a new backend that fails only acquires does not keep the old lock held between retries", async () => {
+test("G-15 a new backend that fails only writes does not keep the old lock held between retries", async () => {
   const { clock, faulty, from, processes } = failingFleet("to");
-  faulty.faults.acquire = () => Promise.reject(refused());
+  const fail = () => sleep(clock, 10).then(() => Promise.reject(refused()));
+  Object.assign(faulty.faults, { acquire: fail, release: fail });
   const waiting = settled(processes[0].acquire("a"));
   await clock.advance(8_100);
   expect(await from.inspect("a")).toMatchObject({ held: false });

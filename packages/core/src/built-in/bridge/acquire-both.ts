@@ -35,18 +35,14 @@ interface Method {
 
 /** Acquires the lock on the old backend and then on the new one. The fixed order prevents deadlocks between bridges. */
 export async function acquireBoth(
-  { from, to, tokenSwitch, reachability }: Sides,
+  sides: Sides,
   request: AcquireRequest,
-  { acquireOn, mayWait }: Method,
+  method: Method,
 ): Promise<Grant | Refusal> {
-  const isChecked = reachability.isInDoubt;
-  if (isChecked) await reachability.check(request.name);
-  const first = await acquireOn(from);
-  if (!first.granted) {
-    // The holder may be an acquire that is failing on the new backend. Every wait begins with a single attempt.
-    if (!mayWait && !isChecked && first.why === "held") await reachability.check(request.name);
-    return first;
-  }
+  const { from, to, tokenSwitch, reachability } = sides;
+  const { acquireOn, mayWait } = method;
+  const first = await acquireOld(sides, request, method);
+  if (!first.granted) return first;
   const kept = keepRenewed({ from, to }, request, first);
   const clock = from.clock ?? systemClock;
   const startedAtMs = clock.monotonicMs();
@@ -67,18 +63,31 @@ export async function acquireBoth(
     if (!request.renewable && mayWait && !second.isAtOnce && hasWaited) await kept.renewLast();
     return pairGrants(await kept.stop(), second, token ?? first.fencingToken);
   } catch (error) {
-    if (!LockError.is(error)) throw error;
-    if (isTransient(error)) {
+    if (LockError.is(error) && isTransient(error)) {
       reachability.isInDoubt = true;
       // In an outage, core postpones its cleanup until its next round of retries.
       await releaseOrThrow(from, request, first).catch(() => undefined);
     }
-    // The lock may still be held on either backend. The outcome `unknown` makes core release it on both.
-    const { code, message, lockName, cause, votes } = error;
-    throw new LockError(code, message, { lockName, cause, votes, outcome: "unknown" });
+    throw withUnknownOutcome(error);
   } finally {
     kept.stop().catch(() => undefined);
   }
+}
+
+/** Acquires the lock on the old backend. Rejects instead if the other backends turn out to be unavailable. */
+async function acquireOld(
+  { from, reachability }: Sides,
+  { name }: AcquireRequest,
+  { acquireOn, mayWait }: Method,
+): Promise<Grant | Refusal> {
+  if (reachability.isInDoubt) {
+    await reachability.check(name);
+    return await acquireOn(from);
+  }
+  const response = await acquireOn(from);
+  // The holder may be an acquire that is failing on the new backend. A wait makes a single attempt before it queues.
+  if (!mayWait && !response.granted && response.why === "held") await reachability.check(name);
+  return response;
 }
 
 /**
@@ -153,6 +162,13 @@ async function releaseOrThrow(
     request,
     `was refused by the new backend, and ${provider.name} did not confirm its release`,
   );
+}
+
+/** The lock may still be held on either backend. The outcome `unknown` makes core release it on both. */
+function withUnknownOutcome(error: unknown): unknown {
+  if (!LockError.is(error)) return error;
+  const { code, message, lockName, cause, votes } = error;
+  return new LockError(code, message, { lockName, cause, votes, outcome: "unknown" });
 }
 
 function claimOf({ name, holderId, ttlMs, share }: AcquireRequest, { state }: Grant) {
