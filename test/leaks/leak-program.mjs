@@ -87,25 +87,30 @@ function countResources() {
   };
 }
 
+async function main() {
+  const resourcesBefore = countResources();
+
+  // Two clients contend on the server, while the callers of one client hand the lock off locally.
+  const options = { cwd: adaptersFolder, ttlMs: 30_000 };
+  const clients = [await connectLocks(url, options), await connectLocks(url, options)];
+  await callUntil(clients, callCount * WARM_UP_SHARE);
+  const bytesBefore = await usedBytes();
+  await callUntil(clients, callCount);
+  const bytesPerCall = ((await usedBytes()) - bytesBefore) / (callCount * (1 - WARM_UP_SHARE));
+  await Promise.all(clients.map((locks) => locks.close()));
+
+  if (plant) {
+    planted.push(new Socket().connect(Number(new URL(url).port), "127.0.0.1").unref());
+    setInterval(() => planted.length, 60_000).unref();
+    signal.addEventListener("abort", () => {});
+    process.on("exit", () => {});
+  }
+  process.send({ bytesPerCall, resourcesBefore });
+}
+
 // The process stays alive until its parent disconnects, because an exit would close leaked connections.
 process.on("message", () => process.send(countResources()));
 // These streams are created on first use, and would count as leaked sockets.
 void [process.stdout, process.stderr];
-const resourcesBefore = countResources();
-
-// Two clients contend on the server, while the callers of one client hand the lock off locally.
-const options = { cwd: adaptersFolder, ttlMs: 30_000 };
-const clients = [await connectLocks(url, options), await connectLocks(url, options)];
-await callUntil(clients, callCount * WARM_UP_SHARE);
-const bytesBefore = await usedBytes();
-await callUntil(clients, callCount);
-const bytesPerCall = ((await usedBytes()) - bytesBefore) / (callCount * (1 - WARM_UP_SHARE));
-await Promise.all(clients.map((locks) => locks.close()));
-
-if (plant) {
-  planted.push(new Socket().connect(Number(new URL(url).port), "127.0.0.1").unref());
-  setInterval(() => planted.length, 60_000).unref();
-  signal.addEventListener("abort", () => {});
-  process.on("exit", () => {});
-}
-process.send({ bytesPerCall, resourcesBefore });
+// Node.js has an exit listener of its own until this module has been evaluated.
+setImmediate(main);
