@@ -29,7 +29,7 @@ afterAll(async () => {
 async function check(snippet: Snippet): Promise<void> {
   expect(project.errorsOf(snippet)).toEqual([]);
   if (snippet.kind === "fragment") return;
-  // `npm test` only compiles the examples whose server belongs to `test:all`.
+  // `.ci/run` only compiles the examples whose server belongs to `test:all`.
   if (!serversOf(snippet).every(({ fixture }) => testFixtures.includes(fixture))) return;
   await project.run(snippet, await servers.urlsFor(snippet));
 }

@@ -2,5 +2,5 @@ import { testConformance } from "@holdfast/table-tests";
 import { mariadbKind } from "@holdfast/test-servers";
 import { startSubject } from "./subject.ts";
 
-// The SQL stores share most of their code, so each runs half of the suite in `npm test`.
+// The first half of the suite. The halves are separate files, so that they run in parallel.
 await testConformance(await startSubject(mariadbKind), { half: 1 });

@@ -1,6 +1,6 @@
 import { type Fixture, selectedBackends } from "../subject.ts";
 
-/** One backend of each design that needs a single server. `npm test` runs these. */
+/** One backend of each design that needs a single server. Their file is not long. */
 const QUICK_IDS = ["memory", "file", "redis", "postgres", "postgres-table"];
 const others = selectedBackends.filter(({ id }) => !QUICK_IDS.includes(id));
 

@@ -11,7 +11,7 @@ export interface BackendFixture<Started extends Deployment = Deployment> {
   readonly title: string;
   /** The server programs that `start` needs, and how each one is installed. */
   readonly programs: readonly ProgramKind[];
-  /** `"test"` runs in `npm test` and `npm run test:all`; `"test:all"` runs only in the latter. */
+  /** `"test"` joins the shared tests of every test command; `"test:all"` only those of `npm run test:all`. */
   readonly suite: "test" | "test:all";
   /** Starts fresh servers on loopback ports. Rejects with installation advice if a program is missing. */
   start(options?: StartOptions): Promise<Started>;

@@ -1,5 +1,5 @@
 import { testConformance } from "@holdfast/table-tests";
 import { startSubject } from "./subject.ts";
 
-// The half of the suite that `npm test` omits.
+// The second half of the suite.
 await testConformance(await startSubject(), { half: 1 });
