@@ -40,6 +40,7 @@ export function dynamodb(options: DynamodbOptions = {}): LeaseTableProvider {
   const credentials = new CredentialSource();
   const server = { address: checked.endpoint && addressInUrl(checked.endpoint) };
   const spare = new SpareConnection<DynamodbConnection>(checked.clock ?? systemClock);
+  let isFirst = true;
   const store: LeaseStore<ItemConnection> = {
     name: "dynamodb",
     get address() {
@@ -59,7 +60,8 @@ export function dynamodb(options: DynamodbOptions = {}): LeaseTableProvider {
       if (kept !== undefined) return kept;
       const driver = await loadDriver();
       signal.throwIfAborted();
-      const requests = new Requests(driver, checked, { timeBound, credentials, server });
+      const requests = new Requests(driver, checked, { timeBound, credentials, server, isFirst });
+      isFirst = false;
       const connection = new DynamodbConnection(requests, checked, spare);
       const destroy = (): void => connection.destroy();
       signal.addEventListener("abort", destroy);

@@ -22,6 +22,8 @@ interface Exchange {
 
 /** What the connections of one provider share. */
 interface Shared {
+  /** True until the provider has created a client. */
+  readonly isFirst: boolean;
   readonly timeBound: TimeBound;
   readonly credentials: CredentialSource;
   /** Where the latest request went. The SDK selects the endpoint for each request. */
@@ -40,7 +42,8 @@ export class Requests {
   readonly #controller = new AbortController();
   readonly #clock: Clock;
   #respondedAtMs = Number.NEGATIVE_INFINITY;
-  #mayHaveSockets: boolean;
+  /** Whether the SDK may retry after a socket error. */
+  #mayRetry: boolean;
 
   constructor(driver: Driver, options: CheckedOptions, shared: Shared) {
     const { client, region, endpoint } = options;
@@ -57,7 +60,7 @@ export class Requests {
     this.#clock = options.clock ?? systemClock;
     this.#client =
       (client as Client | undefined) ?? driver.createClient(Object.fromEntries(configuration));
-    this.#mayHaveSockets = client !== undefined;
+    this.#mayRetry = client !== undefined || shared.isFirst;
     this.#credentialProvider = inherited ?? this.#client.config?.credentials;
     setMaxListeners(0, this.#controller.signal);
   }
@@ -130,7 +133,7 @@ export class Requests {
         const result = await next(request);
         const { statusCode, headers } = result.response;
         this.#respondedAtMs = this.#clock.monotonicMs();
-        this.#mayHaveSockets = true;
+        this.#mayRetry = true;
         // A proxy's error page has the proxy's time.
         const isFromService = statusCode < 300 || headers["x-amzn-requestid"] !== undefined;
         exchange.dateMs = isFromService ? onResponse(headers["date"]) : undefined;
@@ -154,8 +157,8 @@ export class Requests {
     if (operation === "UpdateItem" && fault.kind !== "permanent" && !NOT_SENT.test(fault.reason)) {
       exchange.doubt = { ...fault, kind: "unknown" };
     }
-    // A retry replaces a stale socket. A new client has none, and leaves the backoff to core (G-21).
-    return this.#mayHaveSockets ? error : new RequestError(fault);
+    // A retry replaces a stale socket. A replacement client has none, and leaves the backoff to core (G-21).
+    return this.#mayRetry ? error : new RequestError(fault);
   }
 }
 

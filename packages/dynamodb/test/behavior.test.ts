@@ -236,20 +236,24 @@ describe("the SDK's retries", () => {
     expect(await provider.tryAcquire(request("thawed"))).toMatchObject({ granted: true });
   });
 
-  test("G-18 the first call survives a dead socket of the user's client", async () => {
-    await using proxy = await startFaultProxy({ target: server.address });
-    const own = new sdk.DynamoDBClient(server.clientOptions(proxy));
-    onTestFinished(() => own.destroy());
-    await own.send(new sdk.ListTablesCommand({}));
-    const provider = dynamodb({ client: own });
-    onTestFinished(async () => await provider[Symbol.asyncDispose]());
-    proxy.hold("to-server");
-    const pinged = provider.ping();
-    await until("the request is sent", () => proxy.traffic("to-server").waitingBytes > 0);
-    proxy.reset();
-    await proxy.heal();
-    await expect(pinged).resolves.toBeUndefined();
-  });
+  test.each([
+    { whose: "the user's", isSupplied: true },
+    { whose: "its own", isSupplied: false },
+  ])(
+    "G-18 a provider's first request survives a reset on $whose client",
+    async ({ isSupplied }) => {
+      await using proxy = await startFaultProxy({ target: server.address });
+      const own = new sdk.DynamoDBClient(server.clientOptions(proxy));
+      onTestFinished(() => own.destroy());
+      await using provider = dynamodb(isSupplied ? { client: own } : server.clientOptions(proxy));
+      proxy.hold("to-server");
+      const pinged = provider.ping();
+      await until("the request is sent", () => proxy.traffic("to-server").waitingBytes > 0);
+      proxy.reset();
+      await proxy.heal();
+      await expect(pinged).resolves.toBeUndefined();
+    },
+  );
 
   test("G-01 the Date of a proxy's error page does not end a lease", async () => {
     await open().tryAcquire(request("proxied"));
