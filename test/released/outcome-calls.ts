@@ -174,10 +174,17 @@ export async function connect(
   url: string,
 ): Promise<Client> {
   const cwd = installations.folderOf(version);
-  // `connectLocks` prefers the adapter that the process imported last, which may belong to another version.
-  Reflect.get(globalThis, Symbol.for("holdfast.adapters"))?.clear();
-  const locks = await load(installations, version).connectLocks(url, { ...OPTIONS, cwd });
+  const locks = await withOwnAdapters(installations, version).connectLocks(url, {
+    ...OPTIONS,
+    cwd,
+  });
   return { locks, url, load: (name) => load(installations, version, name) };
+}
+
+/** Up to 0.4.0, `connectLocks` prefers the adapter that the process imported last, which may belong to another version. */
+export function withOwnAdapters(installations: Installations, version: Version): Api {
+  Reflect.get(globalThis, Symbol.for("holdfast.adapters"))?.clear();
+  return load(installations, version);
 }
 
 /** The result of a call, or the code of its error. Messages may change between versions. */
