@@ -128,7 +128,7 @@ test("G-15 a new backend that fails only writes does not keep the old lock held 
   Object.assign(faulty.faults, { acquire: fail, release: fail });
   const waiting = settled(processes[0].acquire("a"));
   await clock.advance(8_100);
-  expect(await from.inspect("a")).toMatchObject({ held: false });
+  expect(await from.inspect?.("a")).toMatchObject({ held: false });
   await clock.advance(10_000);
   expect((await waiting).error?.code).toBe("BACKEND_UNAVAILABLE");
 });
