@@ -8,7 +8,9 @@ import { queryObjects } from "node:v8";
 import { connectLocks } from "../../packages/config/dist/index.js";
 import { adaptersFolder } from "../../tools/backends/dist/index.js";
 
-const CALLER_COUNT = 32;
+/** @typedef {import("../../packages/core/dist/index.js").LockManager} LockManager */
+
+const CALLERS_PER_CLIENT = 16;
 const CONTENDED_NAME_COUNT = 4;
 /** The share of the calls that run before the first measurement, while code is compiled and tables grow. */
 const WARM_UP_SHARE = 0.2;
@@ -17,17 +19,21 @@ const COLLECTION_COUNT = 4;
 /** A wait that ends before the first response is reported as an outage. */
 const TIMEOUTS = ["WAIT_TIMEOUT", "BACKEND_UNAVAILABLE", "NO_QUORUM"];
 
-const [url, callCountText, plant] = process.argv.slice(2);
+const [url = "", callCountText, plant] = process.argv.slice(2);
 const callCount = Number(callCountText);
 /** Shared by all calls and never aborted, like an application's shutdown signal. */
 const { signal } = new AbortController();
 setMaxListeners(0, signal);
+/** @type {unknown[]} */
 const planted = [];
 let startedCount = 0;
 
+/** @param {number} index */
 const free = (index) => `free/${index}`;
+/** @param {number} index */
 const contended = (index) => `contended/${Math.floor(index / CALLS.length) % CONTENDED_NAME_COUNT}`;
 
+/** @type {((locks: LockManager, index: number) => Promise<unknown>)[]} */
 const CALLS = [
   (locks, index) => locks.acquire(free(index), { signal }).then((lease) => lease.release()),
   (locks, index) => locks.tryUsing(free(index), (lease) => lease.assertValid(), { signal }),
@@ -47,27 +53,39 @@ const CALLS = [
   },
 ];
 
+/**
+ * @template Result
+ * @param {string[]} codes
+ * @param {Promise<Result>} call
+ */
 function allowing(codes, call) {
   return call.catch((error) => {
     if (!codes.includes(error.code)) throw error;
+    return undefined;
   });
 }
 
+/**
+ * @param {LockManager[]} clients
+ * @param {number} count
+ */
 async function callUntil(clients, count) {
-  const caller = async (_, callerIndex) => {
-    while (startedCount < count) {
-      const index = startedCount++;
-      await CALLS[index % CALLS.length](clients[callerIndex % clients.length], index);
-      if (plant) planted.push(Array(30).fill(index));
-    }
-  };
-  await Promise.all(Array.from({ length: CALLER_COUNT }, caller));
+  const callers = clients.flatMap((locks) =>
+    Array.from({ length: CALLERS_PER_CLIENT }, async () => {
+      while (startedCount < count) {
+        const index = startedCount++;
+        await CALLS[index % CALLS.length]?.(locks, index);
+        if (plant) planted.push(Array(30).fill(index));
+      }
+    }),
+  );
+  await Promise.all(callers);
 }
 
 async function usedBytes() {
   for (let count = 0; count < COLLECTION_COUNT; count += 1) {
     await nextIteration();
-    globalThis.gc();
+    globalThis.gc?.();
   }
   const { heapUsed, external } = process.memoryUsage();
   return heapUsed + external;
@@ -77,13 +95,14 @@ async function usedBytes() {
 function countResources() {
   const timer = setTimeout(() => {}, 0);
   clearTimeout(timer);
-  const inHeap = (type, inUse) =>
+  const inHeap = (/** @type {Function} */ type, /** @type {RegExp} */ inUse) =>
     queryObjects(type, { format: "summary" }).filter((text) => inUse.test(text)).length;
   return {
     timers: inHeap(timer.constructor, /_destroyed: false/),
     sockets: inHeap(Socket, /\[?Symbol\(kHandle\)\]?: \[/),
     signalListeners: getEventListeners(signal, "abort").length,
-    processListeners: process.eventNames().flatMap((event) => process.listeners(event)).length,
+    processListeners: process.eventNames().flatMap((event) => getEventListeners(process, event))
+      .length,
   };
 }
 
@@ -105,11 +124,11 @@ async function main() {
     signal.addEventListener("abort", () => {});
     process.on("exit", () => {});
   }
-  process.send({ bytesPerCall, resourcesBefore });
+  process.send?.({ bytesPerCall, resourcesBefore });
 }
 
 // The process stays alive until its parent disconnects, because an exit would close leaked connections.
-process.on("message", () => process.send(countResources()));
+process.on("message", () => process.send?.(countResources()));
 // These streams are created on first use, and would count as leaked sockets.
 void [process.stdout, process.stderr];
 // Node.js has an exit listener of its own until this module has been evaluated.

@@ -1,5 +1,4 @@
-import { expect, test } from "vitest";
-import { silenceWarning } from "../../../../../test/spy-on-warnings.ts";
+import { expect, test, vi } from "vitest";
 import { memory } from "../../built-in/memory/memory-provider.ts";
 import { noop } from "../../built-in/noop.ts";
 import type { LockProvider } from "../../provider/provider.ts";
@@ -45,7 +44,7 @@ test("eviction keeps busy queues, and runs again when the number of queues has d
 });
 
 test("with the noop provider, each call has its own queue, which is tracked until it is idle", async () => {
-  silenceWarning("HOLDFAST_NOOP");
+  using _noopWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   const { queues, settings } = made(noop());
   const [first, second] = [queues.open("a"), queues.open("a")];
   expect(queues.find("a")).toBeUndefined();
