@@ -160,7 +160,8 @@ test("an adopted lease is valid from its renewal and uses the ticket's renewal s
     provider.renewals.length = 0;
     const adopted = await createLocks({ provider }).adopt(ticket);
     const { holderId } = ticket;
-    expect(provider.renewals).toStrictEqual([[{ name: "a", holderId, ttlMs: 3_000 }]]);
+    const adoption = { name: "a", holderId, ttlMs: 3_000, isAdoption: true };
+    expect(provider.renewals).toStrictEqual([[adoption]]);
     expect([adopted.validForMs, adopted.ttlMs]).toEqual([2_938, 3_000]);
     await clock.advance(1_000);
     expect(provider.renewals).toHaveLength(renew ? 2 : 1);
