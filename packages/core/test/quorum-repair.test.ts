@@ -83,6 +83,22 @@ describe("after a split vote", () => {
     expect(await lease.release()).toBe("released");
   });
 
+  test("G-02 a restart and a repair in flight are no loss at the release", async () => {
+    const { clock, members, provider } = testQuorum(3);
+    const [first, third] = [at(members, 0), at(members, 2)];
+    await granted(third.inner.tryAcquire(attempt("competitor")));
+    const lease = await createLocks({ provider }).acquire("a");
+    await third.inner.release(giveBack(attempt("competitor")));
+    third.behave("stopped");
+    await clock.advance(60);
+    first.restartEmpty();
+    const outcome = lease.release();
+    await clock.advance(0);
+    third.resume();
+    expect(await outcome).toBe("released");
+    expect(await holders(members)).toEqual([]);
+  });
+
   describe.each([true, false])("with fencing: %s", (fencing) => {
     test.each([0, 100])(
       "G-02 a release after %d ms reports a second holder that had the votes of the other members",

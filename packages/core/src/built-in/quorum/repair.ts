@@ -31,7 +31,10 @@ export async function repair(lease: Renewable, seat: Seat, majority: number): Pr
     // The next renewal retries the repair.
   }
   seat.isRepairing = false;
-  if (holding.isReleased && !seat.member.isDisposed) void seat.member.leave(seat, request, false);
+  const { member } = seat;
+  if (!holding.isReleased || member.isDisposed) return;
+  // The lease's own release must go first, or it would find the lock absent and count that toward a loss.
+  member.afterLeaving(request.name, () => void member.leave(seat, request, false));
 }
 
 /**
