@@ -6,6 +6,8 @@ import { bundledSources } from "./layout.mjs";
 /** @typedef {import("./layout.mjs").Layout} Layout */
 
 const ENTRY = "\0entry:";
+/** The command runs this file before it loads any package's chunk. */
+const BEFORE_PACKAGES = /[\\/]cli[\\/]src[\\/]standard-streams\.ts$/;
 /** The code for `blockedMsMax` stays out of its package's chunk, so that other programs do not load it. */
 const ON_DEMAND = /^src[/\\]thread\b/;
 /** The modules of the Redis adapter that reach its drivers. A bundle of `redis/client` must not include them. */
@@ -33,6 +35,7 @@ export async function writeBundles(layout, dist) {
     test: (/** @type {string} */ file) =>
       path.normalize(file).startsWith(folder + path.sep) &&
       !ON_DEMAND.test(path.relative(folder, file)) &&
+      !BEFORE_PACKAGES.test(file) &&
       !Object.values(layout.programs).includes(path.normalize(file)),
   }));
   const output = {

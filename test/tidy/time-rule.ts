@@ -11,6 +11,8 @@ const EXEMPT_FILES = [
   // These observe the real event loop and the global timers, which no `Clock` represents.
   "packages/config/src/thread/fake-timers.ts",
   "packages/config/src/thread/loop-watch.ts",
+  // This runs before core may be imported.
+  "packages/cli/src/standard-streams.ts",
 ];
 
 const BANNED_CODE: Readonly<Record<string, RegExp>> = {

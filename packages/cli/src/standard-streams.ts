@@ -1,7 +1,6 @@
 import { closeSync, createReadStream, write } from "node:fs";
 import { Writable } from "node:stream";
 import { isatty, WriteStream } from "node:tty";
-import { systemClock } from "@holdfast/core";
 
 /** The delay before writing again to a full pipe that another process has made non-blocking. */
 const RETRY_MS = 20;
@@ -42,7 +41,7 @@ function outputStream(fd: number): Writable {
 
 function writeAll(fd: number, data: Buffer, done: (error: Error | null) => void): void {
   write(fd, data, (error, byteCount) => {
-    if (error?.code === "EAGAIN") systemClock.setTimer(RETRY_MS, () => writeAll(fd, data, done));
+    if (error?.code === "EAGAIN") setTimeout(() => writeAll(fd, data, done), RETRY_MS);
     else if (error !== null || byteCount === data.length) done(error);
     else writeAll(fd, data.subarray(byteCount), done);
   });
