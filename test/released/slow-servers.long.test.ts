@@ -117,6 +117,12 @@ function openPatient({ url, servers }: Deployment): Promise<LockManager> {
   return open("current", servers.length === 0 ? url : withOptions(url, { [option]: 10_000 }));
 }
 
+/** On a cluster, it would otherwise depend on the name whether a call has to connect or to load a script. */
+async function warmUp(locks: LockManager, name: string): Promise<void> {
+  await locks.using(name, (lease) => lease.renew(), { unavailableMs: 50_000 });
+  for await (const _ of locks.list({ prefix: name }));
+}
+
 /** Runs the calls of all versions together, each on its own client. Returns the failures, in the order of `VERSIONS`. */
 async function failuresUnder(
   deployment: Deployment,
@@ -136,14 +142,15 @@ async function failuresUnder(
     all.push(failures);
     for (const [title, call] of calls) {
       const locks = await open(version, await newUrl());
-      if (isWarm) await locks.using(randomUUID(), () => undefined, { unavailableMs: 50_000 });
+      const name = randomUUID();
+      if (isWarm) await warmUp(locks, name);
       await new Promise<void>((onPrepared, onError) => {
         const begin = (lease?: Lease) => {
           if (lease !== undefined) leases.push(lease);
           onPrepared();
           return new Promise<void>((start) => starts.push(start));
         };
-        const result = call({ locks, other, name: randomUUID(), isWarm, begin });
+        const result = call({ locks, other, name, isWarm, begin });
         result.catch(onError);
         const record = (outcome: unknown): void => {
           if (outcome !== true) failures[title] = outcome;
