@@ -83,9 +83,9 @@ async function startService(url: string) {
   const exited = once(child, "close");
   const failure = child.stderr.toArray().then((chunks) => chunks.join(""));
   expect(String(await Promise.race([once(child.stdout, "data"), failure]))).toBe("listening\n");
-  async function ship(): Promise<string> {
+  async function ship(query = ""): Promise<string> {
     const headers = { connection: "close" };
-    const response = await fetch(`http://127.0.0.1:${port}/42`, { headers });
+    const response = await fetch(`http://127.0.0.1:${port}/42${query}`, { headers });
     return `${response.status} ${await response.text()}`;
   }
   return { child, exited, ship };
@@ -123,7 +123,7 @@ describe("the guide", () => {
       await expect.poll(() => locks.inspect("orders/42"), POLL).toMatchObject({ held: true });
       // The pause keeps the first server's work from ending, however slow the second server is.
       first.child.kill("SIGSTOP");
-      await expect.poll(second.ship, POLL).toBe("409 ");
+      await expect.poll(() => second.ship("?retry=1"), POLL).toBe("409 ");
       first.child.kill("SIGCONT");
       first.child.kill("SIGTERM");
       const firstToken = tokenIn(await shipped);
