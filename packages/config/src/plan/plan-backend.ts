@@ -108,10 +108,10 @@ function hidePassword(url: string, kind: BackendKind | undefined, configPath: Co
   // A login without a colon is a user name, except that a third party's can be a token.
   if (kind !== undefined && !login.includes(":")) return;
   const password = login.slice(login.indexOf(":") + 1);
-  // Messages start with the backend's name, so redacting a password such as `postgres` would reveal it.
-  if (scheme.includes(password)) return;
-  configPath.secrets.add(password, "***");
-  configPath.secrets.add(decodeURIComponent(password), "***");
+  // Messages start with the backend's name, so redacting a password such as `postgres` outside a URL would reveal it.
+  const end = scheme.includes(password) ? "@" : "";
+  configPath.secrets.add(password + end, `***${end}`);
+  configPath.secrets.add(decodeURIComponent(password) + end, `***${end}`);
 }
 
 function unknownScheme(scheme: string, configPath: ConfigPath, foreign: readonly string[]): Error {
