@@ -1,5 +1,13 @@
 import { type Script, script } from "./script.ts";
-import { each, MINT, NOW_US, PUMP, SINCE_DIGITS, serveTheQueue } from "./script-parts.ts";
+import {
+  each,
+  longerTtl,
+  MINT,
+  NOW_US,
+  PUMP,
+  SINCE_DIGITS,
+  serveTheQueue,
+} from "./script-parts.ts";
 
 /**
  * Acquires the lock if it is free and has no waiters; otherwise joins the queue. The entry is valid for liveMs,
@@ -18,7 +26,7 @@ if have[3] then return '!' end
 ${serveTheQueue("")}
 local value, holder = have[1], ARGV[1]
 if value and string.sub(value, 1, #holder) == holder then
-  call('PEXPIRE', lock, math.max(tonumber(ARGV[2]), call('PTTL', lock)))
+  call('PEXPIRE', lock, ${longerTtl("lock", "ARGV[2]")})
   return '+' .. string.match(value, '^%d*', #holder + 1)
 end
 ${NOW_US}
@@ -58,7 +66,7 @@ local function beat(i)
   local function token()
     local value = call('MGET', lock)[1]
     if not value or string.sub(value, 1, #holder) ~= holder then return value, nil end
-    call('PEXPIRE', lock, math.max(tonumber(ttlMs), call('PTTL', lock)))
+    call('PEXPIRE', lock, ${longerTtl("lock", "ttlMs")})
     return value, '+' .. string.match(value, '^%d*', #holder + 1)
   end
   local value, mine = token()

@@ -144,6 +144,14 @@ if redis.call('EXISTS', queue) == 1 then
   pcall(pump)
 end`;
 
+/**
+ * Returns a Lua expression for the longer of `ttlMs` and the key's remaining TTL. The result is a string, because Redis
+ * 7.2.0 to 7.2.4 passes the number 100000000 to a command as "1e+8".
+ */
+export function longerTtl(key: string, ttlMs: string): string {
+  return `string.format('%.0f', math.max(tonumber(${ttlMs}), redis.call('PTTL', ${key})))`;
+}
+
 /** Runs each item under pcall, so that one item's error, such as WRONGTYPE, does not affect the others. */
 export function each(item: string): string {
   return `

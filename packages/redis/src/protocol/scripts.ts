@@ -3,6 +3,7 @@ import { type BatchScript, batchScript } from "./batch-script.ts";
 import { type Script, script } from "./script.ts";
 import {
   each,
+  longerTtl,
   MEMBER_TOKEN,
   NOW_US,
   PASS_ON,
@@ -45,7 +46,7 @@ local value = have[1]
 if value then
   local holder = ARGV[1]
   if string.sub(value, 1, #holder) == holder then
-    call('PEXPIRE', lock, math.max(tonumber(ARGV[2]), call('PTTL', lock)))
+    call('PEXPIRE', lock, ${longerTtl("lock", "ARGV[2]")})
     return '+' .. string.match(value, '^%d*', #holder + 1)
   end
   return '-' .. call('PTTL', lock)
@@ -231,10 +232,7 @@ ${each("renew")}`);
 
 /** Like RENEW, but never shortens a lock. It writes in either case, so that a replica rejects it. */
 export const EXTEND: Script = script(
-  RENEW.text.replace(
-    "key, ARGV[2 * i])",
-    "key, math.max(tonumber(ARGV[2 * i]), redis.call('PTTL', key)))",
-  ),
+  RENEW.text.replace("key, ARGV[2 * i])", `key, ${longerTtl("key", "ARGV[2 * i]")})`),
 );
 
 /**
@@ -272,7 +270,7 @@ ${each("renew")}`);
 export const EXTEND_AND_RAISE: Script = script(
   RENEW_AND_RAISE.text.replace(
     "redis.call('PEXPIRE', key, ttlMs)",
-    "ttlMs = math.max(tonumber(ttlMs), redis.call('PTTL', key))\n  $&",
+    `ttlMs = ${longerTtl("key", "ttlMs")}\n  $&`,
   ),
 );
 
