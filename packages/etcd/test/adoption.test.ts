@@ -40,6 +40,7 @@ function open(
 const isDeletion = ({ success = [] }: Txn) => success.some((op) => op.request_delete_range);
 const isMove = ({ success = [] }: Txn) => success.some((op) => op.request_put?.ignore_value);
 const isRead = ({ success = [] }: Txn) => success.every((op) => op.request_range);
+const isOn = (name: string) => (txn: Txn) => `${txn.compare?.[0]?.key}`.includes(`/${name}/`);
 const leaseOf = ({ success = [] }: Txn) => success[0]?.request_put?.lease ?? "";
 
 /** Delays the next matching request or response. Resolves when it is waiting; `deliver` then lets it complete. */
@@ -89,7 +90,7 @@ describe.concurrent("G-01 an adopted lock survives", () => {
   test("the delayed cleanup of its expired ticket in the same process", async (context) => {
     const [{ locks, client }, other] = [open(context), open(context)];
     // The renewals of this lock keep the shared lease alive, and with it the detached key.
-    await locks.acquire("busy");
+    await using _busy = await locks.acquire("busy");
     const ticket = (await locks.acquire("a")).detach();
     const cleanup = await delayNext(client, "beforeTxn", isDeletion);
     const adopted = await locks.adopt(ticket);
@@ -99,13 +100,12 @@ describe.concurrent("G-01 an adopted lock survives", () => {
 
   test("the sender's cleanup after an unrelated request got no response", async (context) => {
     const [{ locks, client }, adopter] = [open(context), open(context)];
-    await adopter.locks.acquire("leader");
+    await using _leader = await adopter.locks.acquire("leader");
     // A waiter keeps using a lease that has been closed to new locks.
     locks.acquire("leader").catch(() => undefined);
     const ticket = (await locks.acquire("a")).detach();
     await until("the sender waits", async () => (await locks.inspect("leader")).waiters === 1);
     const adopted = await adopter.locks.adopt(ticket);
-    const isOn = (name: string) => (txn: Txn) => `${txn.compare?.[0]?.key}`.includes(`/${name}/`);
     const cleanup = delayNext(client, "beforeTxn", (txn) => isDeletion(txn) && isOn("a")(txn));
     loseNextResponse(client, isOn("unrelated"));
     await locks.tryAcquire("unrelated").catch(() => undefined);
@@ -171,6 +171,32 @@ test.concurrent("G-02 a holder takes its key back after an extension whose respo
   await expect(lease.extend(120_000)).rejects.toMatchObject(UNAVAILABLE);
   await until("a retry extends the lease", () => lease.validForMs > 100_000);
   await expectToHold(lease, other.locks);
+});
+
+test.concurrent("G-01 a lock survives the revocation of a shared lease after lost responses", async (context) => {
+  const [{ locks, client }, other] = [open(context), open(context)];
+  const options = { ttlMs: 60_000 };
+  const lease = await locks.acquire("a", options);
+  const lost = () => Promise.reject(new Error("14 UNAVAILABLE: the response is lost"));
+  let lastLeaseId = "";
+  client.onTxn = (txn) => {
+    if (isMove(txn)) return lost();
+    if (!isOn("unrelated")(txn) || isDeletion(txn)) return undefined;
+    lastLeaseId = leaseOf(txn);
+    return lost();
+  };
+  // Each failed attempt closes its shared lease to new locks. The lease is revoked once it seems unused.
+  const failAttempt = () =>
+    expect(locks.tryAcquire("unrelated", options)).rejects.toMatchObject(UNAVAILABLE);
+  await failAttempt();
+  await lease.renew().catch(() => undefined);
+  client.beforeTxn = (txn) => (isRead(txn) ? lost() : undefined);
+  await failAttempt();
+  await until("the last shared lease is revoked", async () => {
+    return !(await new EtcdContents(server).leases()).includes(`lease ${lastLeaseId}`);
+  });
+  lease.assertValid();
+  expect(await other.locks.tryAcquire("a")).toBeUndefined();
 });
 
 test.concurrent("G-09 a process forgets the expired leases of the locks that it detached", async (context) => {

@@ -115,12 +115,6 @@ export class Leases {
     return this.claimOf(holderId)?.key ?? this.#keys.take(name, share);
   }
 
-  /** True if a claim with this TTL can stay on `lease`. */
-  fits(lease: Lease, ttlMs: number): boolean {
-    if (lease.hasEnded) return false;
-    return lease.isOwn ? lease.ttlMs >= ttlMs : lease === this.#shared.get(classOf(ttlMs) ?? 0);
-  }
-
   attach(lease: Lease, claim: LeasedClaim): void {
     const earlier = this.#ofHolder.get(claim.holderId);
     earlier?.claims.get(claim.holderId)?.stopWatching?.();

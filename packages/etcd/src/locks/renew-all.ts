@@ -134,7 +134,9 @@ async function settle(
   }
   if (request.isFinal) return await leaveToExpire(request, found, target);
   if (claim === undefined) {
-    return await move(request, { found, to: leaseForAdoption(request, leases) }, target);
+    // An adoption always moves the key. Every cleanup and every move compares the key's lease, so no delayed request of
+    // an earlier holder or of a failed adoption can affect the key afterwards.
+    return await move(request, { found, ttlMs: classOf(ttlMs) ?? ttlMs }, target);
   }
   if (lease?.id !== found.lease) {
     // This renewal may predate a detach, and must not take the key from its adopter. If the lock is still held here,
@@ -142,14 +144,7 @@ async function settle(
     leases.detachIfCurrent(claim);
     return { status: "unknown", cause: movedMeanwhile(name) };
   }
-  if (!leases.fits(lease, ttlMs)) {
-    // An extension gets a new, dedicated lease. A shared lease could have less time left than the current one.
-    const isExtension = ttlMs > lease.ttlMs;
-    const to = isExtension
-      ? leases.forMove(ttlMs)
-      : leases.for({ holderId, ttlMs, renewable: true });
-    return await move(request, { found, to }, target);
-  }
+  if (lease.hasEnded || ttlMs > lease.ttlMs) return await move(request, { found, ttlMs }, target);
   const current = lease.claims.get(holderId) ?? claim;
   heldWatch.begin(current, revision);
   const untilMs = lease.provenAtMs + lease.ttlMs;
@@ -160,23 +155,18 @@ async function settle(
 }
 
 /**
- * An adoption always moves the key to a new lease. Every cleanup and every move compares the key's lease, so no
- * delayed request of an earlier holder or of a failed adoption can affect the key afterwards.
+ * Attaches the key to a new, dedicated lease. After a move with an unknown outcome, a shared lease could expire before
+ * the holder's deadline, or be revoked as unused.
  */
-function leaseForAdoption({ ttlMs }: RenewRequest, leases: Leases): Promise<Lease> {
-  return leases.forMove(classOf(ttlMs) ?? ttlMs);
-}
-
-/** Attaches the key to another lease of this process. */
 async function move(
   request: RenewRequest,
-  { found, to }: { readonly found: KeyValue; readonly to: Promise<Lease> },
+  { found, ttlMs }: { readonly found: KeyValue; readonly ttlMs: number },
   { caller, leases }: RenewTarget,
 ): Promise<RenewOutcome> {
   const { name, holderId } = request;
   const earlier = leases.claimOf(holderId);
   try {
-    const lease = await to;
+    const lease = await leases.forMove(ttlMs);
     const refreshing = leases.refresh(lease);
     const txn = moveTxn(found, lease);
     const answer = await caller.run({ send: ({ client, options }) => client.kv.txn(txn, options) });
