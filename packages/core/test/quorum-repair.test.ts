@@ -59,6 +59,14 @@ describe("after a split vote", () => {
     expect(third.acquires).toHaveLength(requestCount);
   });
 
+  test("the repairs of a sender leave no vote after the adopter's release", async () => {
+    const { clock, members, lease } = await splitWin(true);
+    const adopted = await createLocks({ provider: quorum(members) }).adopt(lease.detach());
+    await adopted.release();
+    await clock.advance(1_000);
+    expect(await holders(members)).toEqual([]);
+  });
+
   test("G-02 a restart and the member that never held the lock are no loss at the release", async () => {
     const { lease, first } = await splitWin(false);
     first.restartEmpty();
@@ -199,4 +207,18 @@ describe("a vote that arrives after a second holder", () => {
     await clock.advance(1_000);
     expect(await outcome).toBe("absent");
   });
+});
+
+test("a member receives isAdoption with an adoption, but not with later renewals", async () => {
+  const { members } = testQuorum(3);
+  const locks = createLocks({ provider: quorum(members) });
+  const ticket = (await locks.acquire("a")).detach();
+  const flags: unknown[] = [];
+  at(members, 0).faults.renew = (requests, real) => {
+    flags.push(...requests.map(({ isAdoption }) => isAdoption));
+    return real();
+  };
+  await using adopted = await locks.adopt(ticket);
+  await adopted.renew();
+  expect(flags).toEqual([true, undefined]);
 });

@@ -156,6 +156,7 @@ class Tally {
       ...claimOf(request),
       ...(request.isFinal ? { isFinal: true } : {}),
       ...(request.hasMinHold ? { hasMinHold: true } : {}),
+      ...(request.isAdoption ? { isAdoption: true } : {}),
       // A round ends at the member timeout, so core does not see that a member's renewal is still unanswered.
       ...(this.#isRetry && renewals?.isPending ? { isOverdue: true } : {}),
       ...(holding.token === undefined ? {} : { raiseFenceTo: holding.token }),
