@@ -64,6 +64,8 @@ export interface Subject {
   readonly project: string;
   /** The messages of all `HOLDFAST_WAITS_FOR_ITSELF` warnings so far. */
   readonly selfWaitWarnings: readonly string[];
+  /** Creates a provider, which has not connected yet. The caller disposes of it. */
+  openProvider(url: string): Promise<Core.LockProvider>;
   /** Opens a client with its own connections, as another process would. The caller closes it. */
   open(factory: Factory, options?: Config.LocksSettings, url?: string): Promise<Core.LockManager>;
 }
@@ -106,6 +108,7 @@ export function usePackage(version = process.env["HOLDFAST_API_PACKAGE"] ?? "cur
       get url() {
         return deployment.url;
       },
+      openProvider: async (url) => (await api.connectProvider(url, location)).provider,
       async open(factory, settings, url = deployment.url) {
         const options = { ...location, ...settings };
         const locks =
