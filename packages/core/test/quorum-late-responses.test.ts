@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Refusal } from "../src/index.ts";
 import { acquireScene, FREE, HELD, later, raised } from "./acquire-scene.ts";
 import { settled } from "./faulty-provider.ts";
+import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
 
 const SILENT = (): Promise<never> => new Promise<never>(() => undefined);
 
@@ -175,3 +176,19 @@ test.each([
     expect((await run()).granted).toBe(isGranted);
   },
 );
+
+test("G-09 a vote that was delayed past the final renewal does not outlast the minimum hold", async () => {
+  const { clock, members, provider } = testQuorum();
+  // The third member's vote for the second holder waits for its response to the first holder.
+  at(members, 2).behave("stopped", "acquire");
+  await granted(provider.tryAcquire(attempt("first")));
+  await provider.release(giveBack(attempt("first")));
+  await granted(provider.tryAcquire(attempt("second")));
+  at(members, 2).behave("mute", "renew");
+  await provider.renew([{ name: "a", holderId: "second", ttlMs: 500, isFinal: true }]);
+  at(members, 2).resume();
+  await clock.advance(499);
+  expect(await holders(members)).toEqual(expect.arrayContaining([1, 2]));
+  await clock.advance(101);
+  expect(await holders(members)).toEqual([]);
+});

@@ -8,11 +8,11 @@ import { Ballot, inStates, isUndecided, largestToken, permanentFaults } from "./
 import {
   claimOf,
   forMembers,
+  hasOutdatedTtl,
   isUnproven,
   type QuorumHolding,
   raiseToken,
   requestVote,
-  wouldShorten,
 } from "./quorum-holding.ts";
 import type { Joined } from "./quorum-member.ts";
 import { memberTimeoutMs } from "./quorum-options.ts";
@@ -149,7 +149,7 @@ export class AcquireRound {
 
   /** Sends a delayed request unless the attempt has failed or was released. After a success, it still adds a vote. */
   #askUnlessOver(ballot: Ballot, joined: Joined): void {
-    if (this.#isWon && wouldShorten(ballot.seat, this.#request)) return;
+    if (this.#isWon && hasOutdatedTtl(ballot.seat, this.#request)) return;
     if (this.#holding.isReleased) this.#abort();
     else if (ballot.state === "pending" && (this.#isWon || !this.#isOver)) {
       this.#askJoined(ballot, joined);

@@ -85,9 +85,9 @@ export function renewalsOf(seat: Seat): OpenRenewals {
   return seat.renewals;
 }
 
-/** True for a delayed request that would undo an extension on this member. */
-export function wouldShorten({ renewals }: Seat, { ttlMs }: Claim): boolean {
-  return ttlMs < (renewals?.latestTtlMs ?? 0);
+/** True for a delayed request that would undo an extension or a final renewal on this member. */
+export function hasOutdatedTtl({ renewals }: Seat, { ttlMs }: Claim): boolean {
+  return renewals !== undefined && ttlMs !== renewals.latestTtlMs;
 }
 
 /** Copies the fields that identify a holder in every request to a member. */

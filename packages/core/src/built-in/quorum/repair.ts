@@ -1,6 +1,6 @@
 import type { AcquireRequest, Grant, Refusal } from "../../provider/provider.ts";
 import type { Clock } from "../../time/clock.ts";
-import { isSuperseded, requestVote, type Seat, wouldShorten } from "./quorum-holding.ts";
+import { hasOutdatedTtl, isSuperseded, requestVote, type Seat } from "./quorum-holding.ts";
 import type { Renewable } from "./renewal-round.ts";
 
 /** The delays before the repairs that follow a split vote. A competitor releases its votes within two round trips. */
@@ -61,7 +61,7 @@ export function repairSoon(
 }
 
 function mayAsk({ request, holding }: Renewable, seat: Seat): boolean {
-  return !holding.isReleased && !seat.member.isDisposed && !wouldShorten(seat, request);
+  return !holding.isReleased && !seat.member.isDisposed && !hasOutdatedTtl(seat, request);
 }
 
 function ask(
