@@ -183,10 +183,10 @@ describe("at a terminal with piped input", () => {
     console.log("worker", process.pid); globalThis.setTimeout(() => {}, 60000);`;
 
   /** Starts a run whose command is `command`, and waits until the listener is ready. */
-  async function listening(command: string) {
-    const guard = `sh -c 'echo guard $$ >&2; exec "$NODE" "$MAIN" run piped -- ${command}'`;
+  async function listening(command: string, flags = "") {
+    const guard = `sh -c 'echo guard $$ >&2; exec "$NODE" "$MAIN" run piped ${flags} -- ${command}'`;
     const env = { ...options().env, LISTENER, NODE: process.execPath, MAIN, NO_COLOR: "1" };
-    const line = `stty noflsh; trap : INT QUIT TERM; echo group $$; echo data | ${guard}`;
+    const line = `stty noflsh; trap : HUP INT QUIT TERM; echo group $$; echo data | ${guard}`;
     const terminal = inTerminal(line, { url, env });
     const worker = await pidOf(terminal, "worker");
     const countOf = async (signal: string) => {
@@ -225,6 +225,14 @@ describe("at a terminal with piped input", () => {
     const { terminal, countOf } = await listening(DIRECT);
     process.kill(-(await pidOf(terminal, "group")), "SIGTERM");
     expect(await countOf("SIGTERM")).toBe(1);
+  });
+
+  test("with --nohup, a hangup does not reach a command that resets SIGHUP", async () => {
+    const { terminal, countOf } = await listening(DIRECT, "--nohup");
+    process.kill(-(await pidOf(terminal, "group")), "SIGHUP");
+    process.kill(await pidOf(terminal, "guard"), "SIGTERM");
+    expect(await countOf("SIGTERM")).toBe(1);
+    expect(terminal.stdout).not.toContain("SIGHUP");
   });
 });
 

@@ -12,7 +12,7 @@ import { durationText } from "../command-line/duration.ts";
 import { EXIT, exitCodeOfSignal } from "../exit-code.ts";
 import { printNotice } from "../notice.ts";
 import { GroupSignals } from "./group-signals.ts";
-import { type ExitStatus, GuardedCommand, hasTerminal } from "./guarded-command.ts";
+import { type ExitStatus, GuardedCommand, keepsTerminal } from "./guarded-command.ts";
 import { printLoss } from "./loss-notice.ts";
 import { RUNS_VARIABLE } from "./process-search.ts";
 import type { SignalRelay } from "./signal-relay.ts";
@@ -58,7 +58,8 @@ export async function guard(lease: Lease, options: GuardOptions): Promise<number
   const { graceMs } = stopPolicy;
   const graceAfterDeathMs = lease.ttlMs * TTL_SHARE_AFTER_DEATH;
   using watchdog = new Watchdog(runId, { ...stopPolicy, graceAfterDeathMs });
-  const sharesGroup = hasTerminal();
+  const { ignoresHangup } = signals;
+  const sharesGroup = keepsTerminal(ignoresHangup);
   using groupSignals = sharesGroup && !isatty(0) ? new GroupSignals() : undefined;
   const env = environmentOf(lease, runId);
   if (lease.signal.aborted) {
@@ -66,7 +67,6 @@ export async function guard(lease: Lease, options: GuardOptions): Promise<number
     await lease.release();
     return EXIT.lost;
   }
-  const { ignoresHangup } = signals;
   const command = new GuardedCommand({ ...options, env, ignoresHangup, sharesGroup });
   if (command.target !== undefined) watchdog.watch(command.target);
   signals.relayTo(relayTo(command, { watchdog, graceMs, groupSignals }));

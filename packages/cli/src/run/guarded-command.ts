@@ -18,7 +18,7 @@ export interface CommandStart {
   /** Descriptors above stderr that the command inherits. */
   readonly descriptors: readonly number[];
   readonly ignoresHangup: boolean;
-  /** See {@link hasTerminal}. */
+  /** See {@link keepsTerminal}. */
   readonly sharesGroup: boolean;
 }
 
@@ -26,7 +26,9 @@ export interface CommandStart {
  * True if the command must stay in this process's group to use the terminal. Node.js can create a process group only
  * together with a session, which has no terminal.
  */
-export function hasTerminal(): boolean {
+export function keepsTerminal(ignoresHangup: boolean): boolean {
+  // A hangup reaches the whole group, and would end a command that resets SIGHUP, as Node.js does.
+  if (ignoresHangup) return isatty(0);
   try {
     closeSync(openSync("/dev/tty", constants.O_RDONLY | constants.O_NONBLOCK));
     return true;
