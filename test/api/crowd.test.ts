@@ -35,7 +35,13 @@ describe.each(fixtures)("G-01 G-04 G-09 G-13 on $id", { timeout }, (fixture) => 
     const outcomes = await runCrowd(subject, fixture, { url, seed, durationMs });
     if (HOLDFAST_API_SECONDS)
       console.info(fixture.id, JSON.stringify(outcomes, Object.keys(outcomes).sort()));
-    await expect.poll(async () => (await subject.deployment.leftovers?.()) ?? []).toEqual([]);
+    await expect.poll(leftovers).toEqual([]);
+  }
+
+  /** An abandoned etcd lease expires only after its TTL. Any key on it is listed separately. */
+  async function leftovers(): Promise<readonly string[]> {
+    const all = (await subject.deployment.leftovers?.()) ?? [];
+    return all.filter((what) => !(fixture.id === "etcd" && what.startsWith("lease ")));
   }
 
   test("a crowd keeps the guarantees", () => check(subject.url, 1));
