@@ -130,7 +130,8 @@ function captureSelfWaitWarnings(): readonly string[] {
   const { emitWarning } = process;
   const spy = vi.spyOn(process, "emitWarning").mockImplementation((...args) => {
     if (args[1]?.code === "HOLDFAST_WAITS_FOR_ITSELF") messages.push(String(args[0]));
-    else emitWarning(...args);
+    // The tests use short intervals on purpose.
+    else if (args[1]?.code !== "HOLDFAST_SHORT_INTERVAL") emitWarning(...args);
   });
   afterAll(() => spy.mockRestore());
   return messages;

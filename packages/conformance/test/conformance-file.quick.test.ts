@@ -6,4 +6,5 @@ await runConformance({
   concurrency: 5,
   harness: fileHarness(),
   runner: { describe, test, after: afterAll },
+  print: () => {},
 });

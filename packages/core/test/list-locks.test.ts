@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import {
   bridge,
   createLocks,
@@ -103,6 +104,7 @@ test("a quorum lists what a majority holds, and reports an undecided lock last",
 });
 
 test("a file record without a name, as earlier versions write it, is listed by its hash", async () => {
+  silenceWarning("HOLDFAST_QUORUM_SIZE");
   const folder = mkdtempSync(path.join(tmpdir(), "holdfast-list-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   await using locks = createLocks({ provider: file({ folder }) });

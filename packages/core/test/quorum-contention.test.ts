@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { silenceWarning } from "../../../test/spy-on-warnings.ts";
 import { createLocks, quorum } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
 import {
@@ -45,6 +46,7 @@ async function leadOf({ members, provider }: TestQuorum): Promise<FaultyMember> 
 test.each([2, 3, 4, 5, 6])(
   "a lock held on all %i members is reported as held, in any response order",
   async (count) => {
+    silenceWarning("HOLDFAST_QUORUM_SIZE");
     const { members, provider } = testQuorum(count);
     await granted(quorum(members).tryAcquire(holder));
     expect(await provider.tryAcquire(attempt("mine"))).toMatchObject({
@@ -78,6 +80,7 @@ test.each([
 test.each([1, 2, 3])(
   "a contended name that becomes free is granted immediately, with %i members",
   async (count) => {
+    silenceWarning("HOLDFAST_QUORUM_SIZE");
     const { provider, release } = await contended(count);
     await release();
     // The clock does not advance, so this call would hang if it waited for a timer.

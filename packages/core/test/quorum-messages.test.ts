@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning, spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import {
   type Finding,
   LockError,
@@ -306,6 +306,7 @@ describe("the doctor", () => {
     [2, 1],
     [4, 3],
   ])("warns about %i members", async (count, as) => {
+    silenceWarning("HOLDFAST_QUORUM_SIZE");
     expect(await examine(testQuorum(count))).toEqual([
       {
         severity: "warning",

@@ -1,5 +1,5 @@
-import { describe, expect, test, vi } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { beforeEach, describe, expect, test, vi } from "vitest";
+import { silenceWarning, spyOnWarnings } from "../../../test/spy-on-warnings.ts";
 import {
   acquireAll,
   createLocks,
@@ -24,6 +24,9 @@ const CALLS: [string, Call][] = [
     (locks, work) => lead(locks, "a", work, { reentrant, signal: new AbortController().signal }),
   ],
 ];
+
+// The short interval keeps the minimum hold of `once` from outlasting the call.
+beforeEach(() => silenceWarning("HOLDFAST_SHORT_INTERVAL"));
 
 describe.each(CALLS)("a nested %s", (_title, inner) => {
   test.each(CALLS)("G-01 keeps the lock after an outer %s has ended", async (_outer, outer) => {

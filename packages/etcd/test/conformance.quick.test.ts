@@ -7,5 +7,6 @@ await runConformance({
   concurrency: 5,
   harness: { name: "etcd", ...(await etcdHarness()) },
   runner: { describe, test, after: afterAll },
+  print: () => {},
   choose: (each) => !part(3, 3)(each),
 });

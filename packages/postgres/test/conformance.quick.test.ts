@@ -15,4 +15,5 @@ await runConformance({
   concurrency: 5,
   harness: { name: "postgres", ...(await postgresHarness()) },
   runner: { describe, test, after: afterAll },
+  print: () => {},
 });

@@ -7,4 +7,5 @@ await runConformance({
   concurrency: 5,
   harness: { name: "redis (ioredis 6)", ...(await redisHarness(ioredis6)) },
   runner: { describe, test, after: afterAll },
+  print: () => {},
 });

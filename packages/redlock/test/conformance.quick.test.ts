@@ -7,4 +7,5 @@ await runConformance({
   concurrency: 5,
   harness: { name: "redlock of 3 (ioredis)", ...(await redlockHarness(ioredis, 3)) },
   runner: { describe, test, after: afterAll },
+  print: () => {},
 });
