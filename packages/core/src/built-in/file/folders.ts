@@ -52,10 +52,12 @@ export function prepareRoot(root: string): void {
  * intended user out. Throws if the folder is unsafe for locks or could not be created.
  */
 export function findRoot(root: string): boolean {
-  const exists = orElse(undefined, () => lstatSync(root), { codes: ["ENOENT"] }) !== undefined;
+  const parent = path.dirname(root);
+  // A missing parent is an error, which names the lock folder.
+  const codes = existsSync(parent) ? ["ENOENT"] : [];
+  const exists = orElse(undefined, () => lstatSync(root), { codes }) !== undefined;
   if (exists) assertSafe(root);
   else {
-    const parent = path.dirname(root);
     orElse(undefined, () => accessSync(parent, constants.W_OK | constants.X_OK), { codes: [] });
     assertSafe(parent);
   }
