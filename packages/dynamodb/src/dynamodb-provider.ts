@@ -38,9 +38,8 @@ export function dynamodb(options: DynamodbOptions = {}): LeaseTableProvider {
   const checked = checkedOptions(options);
   const timeBound = new TimeBound({ ...checked, name: "dynamodb" });
   const credentials = new CredentialSource();
-  const server = { address: checked.endpoint && addressInUrl(checked.endpoint) };
+  const server = { address: checked.endpoint && addressInUrl(checked.endpoint), isFailing: false };
   const spare = new SpareConnection<DynamodbConnection>(checked.clock ?? systemClock);
-  let isFirst = true;
   const store: LeaseStore<ItemConnection> = {
     name: "dynamodb",
     get address() {
@@ -60,8 +59,7 @@ export function dynamodb(options: DynamodbOptions = {}): LeaseTableProvider {
       if (kept !== undefined) return kept;
       const driver = await loadDriver();
       signal.throwIfAborted();
-      const requests = new Requests(driver, checked, { timeBound, credentials, server, isFirst });
-      isFirst = false;
+      const requests = new Requests(driver, checked, { timeBound, credentials, server });
       const connection = new DynamodbConnection(requests, checked, spare);
       const destroy = (): void => connection.destroy();
       signal.addEventListener("abort", destroy);

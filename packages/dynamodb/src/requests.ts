@@ -22,12 +22,14 @@ interface Exchange {
 
 /** What the connections of one provider share. */
 interface Shared {
-  /** True until the provider has created a client. */
-  readonly isFirst: boolean;
   readonly timeBound: TimeBound;
   readonly credentials: CredentialSource;
-  /** Where the latest request went. The SDK selects the endpoint for each request. */
-  readonly server: { address: string | undefined };
+  readonly server: {
+    /** Where the latest request went. The SDK selects the endpoint for each request. */
+    address: string | undefined;
+    /** True from a socket error until the next response. */
+    isFailing: boolean;
+  };
 }
 
 /** Sends commands for one table, and feeds the time bound. Rejects with a {@link RequestError}. */
@@ -60,7 +62,7 @@ export class Requests {
     this.#clock = options.clock ?? systemClock;
     this.#client =
       (client as Client | undefined) ?? driver.createClient(Object.fromEntries(configuration));
-    this.#mayRetry = client !== undefined || shared.isFirst;
+    this.#mayRetry = !shared.server.isFailing;
     this.#credentialProvider = inherited ?? this.#client.config?.credentials;
     setMaxListeners(0, this.#controller.signal);
   }
@@ -134,6 +136,7 @@ export class Requests {
         const { statusCode, headers } = result.response;
         this.#respondedAtMs = this.#clock.monotonicMs();
         this.#mayRetry = true;
+        this.#server.isFailing = false;
         // A proxy's error page has the proxy's time.
         const isFromService = statusCode < 300 || headers["x-amzn-requestid"] !== undefined;
         exchange.dateMs = isFromService ? onResponse(headers["date"]) : undefined;
@@ -153,11 +156,12 @@ export class Requests {
   #onSocketError(error: unknown, operation: Operation, exchange: Exchange): unknown {
     // The other idle sockets are probably broken too.
     this.#respondedAtMs = Number.NEGATIVE_INFINITY;
+    this.#server.isFailing = true;
     const fault = faultOf(error, operation);
     if (operation === "UpdateItem" && fault.kind !== "permanent" && !NOT_SENT.test(fault.reason)) {
       exchange.doubt = { ...fault, kind: "unknown" };
     }
-    // A retry replaces a stale socket. A replacement client has none, and leaves the backoff to core (G-21).
+    // A retry replaces a stale socket. A connection that is opened during an outage leaves the backoff to core (G-21).
     return this.#mayRetry ? error : new RequestError(fault);
   }
 }

@@ -1,4 +1,6 @@
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { type AddressInfo, createServer as createTcpServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as sdk from "@aws-sdk/client-dynamodb";
 import {
@@ -254,6 +256,24 @@ describe("the SDK's retries", () => {
       await expect(pinged).resolves.toBeUndefined();
     },
   );
+
+  test("G-21 during an outage, a call on the user's client opens one connection", async () => {
+    let connectionCount = 0;
+    const closing = createTcpServer((socket) => {
+      connectionCount += 1;
+      socket.resetAndDestroy();
+    }).listen(0, "127.0.0.1");
+    await once(closing, "listening");
+    onTestFinished(() => void closing.close());
+    const endpoint = `http://127.0.0.1:${(closing.address() as AddressInfo).port}`;
+    const own = new sdk.DynamoDBClient({ ...server.clientOptions(), endpoint });
+    onTestFinished(() => own.destroy());
+    await using provider = dynamodb({ client: own });
+    await expect(provider.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+    connectionCount = 0;
+    await expect(provider.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
+    expect(connectionCount).toBe(1);
+  });
 
   test("G-01 the Date of a proxy's error page does not end a lease", async () => {
     await open().tryAcquire(request("proxied"));
