@@ -66,7 +66,7 @@ export class LossReports {
     return (outcome) => {
       // After the deadline, a release may find the lock expired, and reports no loss.
       if (world.nowNs >= validUntilNs) return;
-      if (allowed?.includes(outcome) === false) {
+      if (allowed?.includes(outcome) === false && this.#hasEvidence) {
         const message = `the release of ${hold.id} returned ${outcome} although the lock had a second holder`;
         observer.violate("unreported-holder", message);
       }
@@ -74,6 +74,14 @@ export class LossReports {
         observer.violate("false-loss", `the release of ${hold.id} reported a loss`);
       }
     };
+  }
+
+  /**
+   * Only a member that lost the lock can distinguish a second holder from the competitor in the split vote, so it must
+   * not fail before the release has checked it.
+   */
+  get #hasEvidence(): boolean {
+    return ![...this.#deleted].some((server) => this.#failed.has(server));
   }
 
   /** True if no lock was deleted, and only a minority of the members has failed. */
@@ -88,8 +96,6 @@ export class LossReports {
     { voters, hasLateVote }: Succession,
   ): readonly ReleaseOutcome[] | undefined {
     const { world, scenario } = this.#run;
-    // Only a member that lost the lock can distinguish a second holder from the competitor in the split vote.
-    if ([...this.#deleted].some((server) => this.#failed.has(server))) return undefined;
     const isDelayed = this.#delays.some(
       ({ client, untilNs }) => client === hold.host && untilNs >= world.nowNs,
     );
