@@ -22,7 +22,10 @@ export class SummaryReporter implements Reporter {
   onTestCaseResult(test: TestCase): void {
     const result = test.result();
     if (result.state !== "failed") return;
-    const errors = result.errors.map(({ stack, message, diff }) => [stack ?? message, diff ?? ""]);
+    // The stack of a timeout does not include its message.
+    const errors = result.errors.map(({ stack = "", message, diff = "" }) =>
+      stack.includes(message) ? [stack, diff] : [message, stack, diff],
+    );
     const title = `FAILED ${fileOf(test.module)} > ${test.fullName}`;
     this.#vitest?.logger.log([title, ...errors.flat()].join("\n"));
   }
