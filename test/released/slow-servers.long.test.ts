@@ -119,7 +119,9 @@ function openPatient({ url, servers }: Deployment): Promise<LockManager> {
 
 /** On a cluster, it would otherwise depend on the name whether a call has to connect or to load a script. */
 async function warmUp(locks: LockManager, name: string): Promise<void> {
-  await locks.using(name, (lease) => lease.renew(), { unavailableMs: 50_000 });
+  await using lease = await locks.acquire(name, { unavailableMs: 50_000 });
+  await lease.renew();
+  // A listing inspects only the locks that are held.
   for await (const _ of locks.list({ prefix: name }));
 }
 
