@@ -60,11 +60,16 @@ export interface Stage {
 export interface Probe {
   /** Runs one unmeasured slice, so that connections are open and scripts are cached. */
   warmUp?(seconds: number): Promise<unknown>;
-  /** Runs before each `measure`, to warm up again or to start processes. If strategies are measured concurrently, all of them are prepared first. */
-  prepare?(): Promise<unknown>;
   /**
-   * Measures for about `seconds`, or for one unit of work if that takes longer. Undefined and non-finite values are
-   * omitted from the sample.
+   * Runs in each round of `seconds`, to warm up again or to start processes. If strategies are measured concurrently or
+   * in turns, all of them are prepared first.
+   */
+  prepare?(seconds: number): Promise<unknown>;
+  /** Does a part of a round's work for about `seconds`, and returns the seconds that it took. See `method/turns.ts`. */
+  takeTurn?(seconds: number): Promise<number>;
+  /**
+   * Measures for about `seconds`, or for one unit of work if that takes longer. A probe that takes turns returns the
+   * totals of the round's turns instead. Undefined and non-finite values are omitted from the sample.
    */
   measure(seconds: number): Promise<Readonly<Record<string, number | undefined>>>;
   /** Returns additional data from all slices measured so far. */

@@ -11,6 +11,8 @@ const NODE_FLAGS = [
   "--no-deprecation",
   // An agent is idle between its slices. V8 would then compact the heap, which discards optimized code.
   "--no-memory-reducer",
+  // V8's collector and compiler would otherwise continue in other threads during the next strategy's turn.
+  "--single-threaded",
 ];
 
 /** A request to an agent. An agent handles one request at a time. */

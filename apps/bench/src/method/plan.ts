@@ -17,7 +17,7 @@ export interface PlanItem {
 
 /** How long and how often to measure. */
 export interface Effort {
-  /** The length of a slice. */
+  /** The length of a slice, or the total of a strategy's turns in one round. */
   readonly seconds: number;
   readonly rounds: number;
   /** The time limit for warming up one strategy's code. */

@@ -1,6 +1,9 @@
 import { expect, test, vi } from "vitest";
 import type { Probe } from "../scenario.ts";
+import { turnProbe } from "../scenarios/parts/turn-probe.ts";
+import { ServerMeter } from "../server/server-meter.ts";
 import { type Participant, runRounds } from "./rounds.ts";
+import { quotients } from "./summary.ts";
 
 function participant(strategyId: string, probe: Partial<Probe> = {}): Participant {
   return {
@@ -95,4 +98,45 @@ test("concurrent strategies are all prepared, and then measured together with st
   expect(steps.slice(0, 4)).toEqual(["prepare a", "prepare b", "begin a", "begin b"]);
   expect(steps.slice(4).sort()).toEqual(["end a", "end b"]);
   expect(beganMs[1]).toBeGreaterThan(40);
+});
+
+/** A participant whose cycles take `cycleUs()` each. It stands in for a process, and reports its own time. */
+function inTurns(strategyId: string, cycleUs: () => number): Participant {
+  const probe = turnProbe({
+    meter: new ServerMeter([]),
+    async run(seconds) {
+      const latencyUs = cycleUs();
+      const count = Math.ceil((seconds * 1e6) / latencyUs);
+      return { count, elapsedUs: count * latencyUs, latenciesUs: [latencyUs] };
+    },
+    sampleOf: ({ sum }) => ({
+      cycleUs: sum((turn) => turn.elapsedUs) / sum((turn) => turn.count),
+      elapsedUs: sum((turn) => turn.elapsedUs),
+    }),
+  });
+  return participant(strategyId, probe);
+}
+
+test("in turns, equal strategies get equal results although the machine's speed changes", async () => {
+  let turnCount = 0;
+  // The speed halves or doubles every second.
+  const cycleUs = () => (Math.floor(turnCount++ / 40) % 2 === 0 ? 100 : 200);
+  const [a, b] = [inTurns("a", cycleUs), inTurns("b", cycleUs)];
+  await runRounds([a, b], { rounds: 4, seconds: 1, ...unobserved });
+  const ratios = quotients({ id: "cycleUs" }, a.samples, b.samples);
+  expect(ratios).toEqual(Array.from({ length: 4 }, () => expect.closeTo(1, 1)));
+  // A sample sums the turns of its own round only.
+  for (const { elapsedUs = 0 } of a.samples) expect(elapsedUs / 1e6).toBeCloseTo(1, 1);
+});
+
+test("a strategy that fails in a turn is dropped and the others continue", async () => {
+  let turnCount = 0;
+  const failing = inTurns("a", () => {
+    if (turnCount++ === 3) throw new Error("broken");
+    return 100;
+  });
+  const successful = inTurns("b", () => 100);
+  await runRounds([failing, successful], { rounds: 2, seconds: 0.25, ...unobserved });
+  expect([failing.failure, failing.samples.length, turnCount]).toEqual(["broken", 0, 4]);
+  expect(successful.samples).toHaveLength(2);
 });

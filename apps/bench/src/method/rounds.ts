@@ -1,6 +1,7 @@
 import { setTimeout as sleepMs } from "node:timers/promises";
 import type { Probe, Sample, Scenario, Variant } from "../scenario.ts";
 import type { TimedEffort } from "./time-budget.ts";
+import { runTurns } from "./turns.ts";
 
 /** After a shorter warm-up, JIT compilation would still affect the first rounds. */
 const WARM_UP_SECONDS_MIN = 0.1;
@@ -61,18 +62,26 @@ async function runRound(
   participants: readonly Participant[],
   { seconds, isConcurrent, signal, listener }: RoundsOptions,
 ): Promise<void> {
-  const prepare = async ({ probe }: Participant) => await probe.prepare?.();
+  const prepare = async ({ probe }: Participant) => await probe.prepare?.(seconds);
   const measure = async ({ strategyId, probe, samples, controlOf }: Participant): Promise<void> => {
     listener.onSlice(strategyId);
     const sample = finiteValuesIn(await probe.measure(seconds));
     samples.push(sample);
     if (controlOf === undefined) listener.onSample(strategyId, sample);
   };
+  if (participants.some(({ probe }) => probe.takeTurn !== undefined)) {
+    await forEachActive(participants, signal, prepare);
+    await runTurns(participants, seconds, (participant, turnSeconds) =>
+      ifActive(participant, signal, async ({ probe }) => await probe.takeTurn?.(turnSeconds)),
+    );
+    await forEachActive(participants, signal, measure);
+    return;
+  }
   if (isConcurrent) {
     await forEachActive(participants, signal, prepare);
     const slices = participants.map(async (participant, index) => {
       await sleepMs(index * STAGGER_MS);
-      await forEachActive([participant], signal, measure);
+      await ifActive(participant, signal, measure);
     });
     await Promise.all(slices);
     return;
@@ -83,21 +92,27 @@ async function runRound(
   });
 }
 
-/** Runs `step` for each participant sequentially. A participant that fails is skipped from then on. */
+/** Runs `step` for each participant sequentially. */
 async function forEachActive(
   participants: readonly Participant[],
   signal: AbortSignal,
   step: (participant: Participant) => Promise<unknown>,
 ): Promise<void> {
-  for (const participant of participants) {
-    if (signal.aborted) return;
-    if (participant.failure !== undefined) continue;
-    try {
-      await step(participant);
-    } catch (error) {
-      if (signal.aborted) return;
-      participant.failure = messageOf(error);
-    }
+  for (const participant of participants) await ifActive(participant, signal, step);
+}
+
+/** Returns the result of `step`, or undefined after an abort or a failure. A participant that fails is skipped from then on. */
+async function ifActive<Value>(
+  participant: Participant,
+  signal: AbortSignal,
+  step: (participant: Participant) => Promise<Value>,
+): Promise<Value | undefined> {
+  if (signal.aborted || participant.failure !== undefined) return undefined;
+  try {
+    return await step(participant);
+  } catch (error) {
+    if (!signal.aborted) participant.failure = messageOf(error);
+    return undefined;
   }
 }
 

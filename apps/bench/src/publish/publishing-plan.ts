@@ -74,20 +74,20 @@ const CONCURRENT = { rounds: ROUNDS_MIN, seconds: 0, isConcurrent: true };
 export const publishingItems: readonly PlanItem[] = [
   table(oneCaller, [...redisForms, ...freeOnRedis], {
     ...CONTROLLED,
-    expectedSeconds: 55,
-    seconds: 0.2,
+    expectedSeconds: 115,
+    seconds: 0.75,
     warmUpSeconds: 20,
   }),
   table(manyCallers, [...redisForms, ...freeOnRedis], {
     ...CONTROLLED,
-    expectedSeconds: 90,
-    seconds: 0.4,
+    expectedSeconds: 160,
+    seconds: 1,
     warmUpSeconds: 40,
   }),
   table(oneCaller, [...otherBackends, ...freeElsewhere, ...databasePeers], {
     ...CONTROLLED,
-    expectedSeconds: 90,
-    seconds: 0.1,
+    expectedSeconds: 130,
+    seconds: 0.15,
     warmUpSeconds: 8,
   }),
   table(manyCallers, [...otherBackends, ...freeElsewhere], {
@@ -98,8 +98,8 @@ export const publishingItems: readonly PlanItem[] = [
   }),
   table(distant(oneCaller), [...own, ...freeOnRedis], {
     ...CONTROLLED,
-    expectedSeconds: 45,
-    seconds: 0.1,
+    expectedSeconds: 75,
+    seconds: 0.15,
     warmUpSeconds: 0.5,
   }),
   table(onePerProcess, [...redisForms, ...tunedRedisPeers, ...waitingElsewhere], {
@@ -130,8 +130,8 @@ export const publishingItems: readonly PlanItem[] = [
   table(permits, sharing, { ...TIME_ONLY, expectedSeconds: 20, seconds: 0.5, warmUpSeconds: 3 }),
   table(readersAndWriters, sharing, { ...TIME_ONLY, expectedSeconds: 25, seconds: 0.75 }),
   table(distant(onlyReaders), sharing, { ...TIME_ONLY, expectedSeconds: 15, seconds: 0.5 }),
-  table(severalNames, sets, { ...TIME_ONLY, expectedSeconds: 6, seconds: 0.3 }),
-  table(distant(severalNames), sets, { ...TIME_ONLY, expectedSeconds: 6, seconds: 0.3 }),
+  table(severalNames, sets, { ...TIME_ONLY, expectedSeconds: 12, seconds: 0.5, warmUpSeconds: 3 }),
+  table(distant(severalNames), sets, { ...TIME_ONLY, expectedSeconds: 7, seconds: 0.3 }),
   table(command, redis, { ...TIME_ONLY, expectedSeconds: 20, seconds: 0 }),
   table(pollingCosts, ownShared, { ...CONCURRENT, expectedSeconds: 150 }),
   table(crashedHolder, ownShared, { ...CONCURRENT, expectedSeconds: 130 }),

@@ -1,8 +1,7 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import type { Scenario } from "../scenario.ts";
-import { Latencies } from "./parts/latencies.ts";
 import { newName } from "./parts/lock-steps.ts";
-import { LEAD_IN_SECONDS } from "./parts/warm-up.ts";
+import { type Turn, turnProbe } from "./parts/turn-probe.ts";
 
 /** The cost of locking several new names in one call. */
 export const multiple: Scenario = {
@@ -11,6 +10,7 @@ export const multiple: Scenario = {
   usesServer: true,
   secondsDefault: 0.5,
   roundsDefault: 8,
+  warmUpSlices: 4,
   metrics: [
     { id: "setsPerSecond", title: "sets/s", kind: "per-second", compared: true },
     { id: "p50Us", title: "p50", kind: "us", compared: true },
@@ -19,46 +19,38 @@ export const multiple: Scenario = {
   variants: [{ title: "20 free names", params: { names: 20 } }],
   paramsFor: ({ acquiresSets }, { params }) => (acquiresSets ? params : undefined),
   work: [cycleSets],
-  async open({ params: { names: nameCount = 1 }, meter, start }) {
+  async open({ params: { names: nameCount = 1 }, meter, warmUpSeconds, start }) {
     const agent = (await start(1)).at(0);
     const run = (seconds: number) => agent.run(cycleSets, { nameCount, seconds }, seconds * 1000);
-    return {
-      async warmUp(seconds) {
-        await run(seconds);
-        await meter.learn(() => run(seconds));
-      },
-      prepare: () => run(LEAD_IN_SECONDS),
-      async measure(seconds) {
-        const { value, cost } = await meter.measure(() => run(seconds));
-        const { count, ...sample } = value;
-        return { ...sample, commandsPerSet: cost && cost.commands / count };
-      },
-    };
+    await run(warmUpSeconds);
+    return turnProbe({
+      meter,
+      run,
+      sampleOf: ({ sum, latencies, cost }) => ({
+        setsPerSecond: (sum((turn) => turn.count) / sum((turn) => turn.elapsedUs)) * 1e6,
+        p50Us: latencies.percentileUs(50),
+        commandsPerSet: cost?.commands,
+      }),
+    });
   },
 };
 
 async function cycleSets(
   { acquireAll }: LockClient,
   { nameCount, seconds }: Readonly<Record<"nameCount" | "seconds", number>>,
-) {
+): Promise<Turn> {
   if (acquireAll === undefined)
     throw new Error("the strategy sets acquiresSets but has no acquireAll");
-  const latencies = new Latencies();
+  const latenciesUs: number[] = [];
   const beganMs = performance.now();
-  let nowMs = beganMs;
-  let count = 0;
-  while (nowMs - beganMs < seconds * 1000) {
+  let nowMs: number;
+  do {
     const names = Array.from({ length: nameCount }, newName);
     const startMs = performance.now();
     const set = await acquireAll(names);
     await set.release();
     nowMs = performance.now();
-    latencies.record((nowMs - startMs) * 1000);
-    count += 1;
-  }
-  return {
-    count,
-    setsPerSecond: (count * 1000) / (nowMs - beganMs),
-    p50Us: latencies.percentileUs(50),
-  };
+    latenciesUs.push((nowMs - startMs) * 1000);
+  } while (nowMs - beganMs < seconds * 1000);
+  return { count: latenciesUs.length, elapsedUs: (nowMs - beganMs) * 1000, latenciesUs };
 }

@@ -2,9 +2,9 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { medianOf } from "../method/spread.ts";
 import type { Scenario } from "../scenario.ts";
 import { otherThreadsCpuUs } from "../server/process-cpu.ts";
-import { Latencies } from "./parts/latencies.ts";
 import { cycleOf, newName } from "./parts/lock-steps.ts";
-import { LEAD_IN_SECONDS, warmCycleCountOf, warmUpCycles, warmUpFleet } from "./parts/warm-up.ts";
+import { type Round, turnProbe } from "./parts/turn-probe.ts";
+import { warmCycleCountOf, warmUpCycles, warmUpFleet } from "./parts/warm-up.ts";
 
 /** The percentiles that are stored in the result's details. */
 const LATENCY_PERCENTS: readonly number[] = [1, 5, 10, 25, 50, 75, 90, 95, 99, 99.9, 100];
@@ -28,7 +28,7 @@ export const uncontended: Scenario = {
     { id: "cycleUs", title: "mean\ncycle", kind: "us", compared: true },
     { id: "cyclesPerSecond", title: "cycles/s", kind: "per-second", compared: true },
     { id: "clientCpuUsPerCycle", title: "client\nCPU", kind: "us", compared: true },
-    // Part of the client's CPU time. It shows a compiler or garbage collector that is still busy during the slices.
+    // Part of the client's CPU time. It shows the work of a worker thread or of the thread pool for files.
     { id: "otherThreadsCpuUsPerCycle", title: "… in other\nthreads", kind: "us" },
     { id: "serverCpuUsPerCycle", title: "server\nCPU", kind: "us", compared: true },
     { id: "commandsPerCycle", title: "commands", kind: "count" },
@@ -39,44 +39,43 @@ export const uncontended: Scenario = {
   ],
   paramsFor: (_strategy, variant) => variant.params,
   work: [cycles, warmUpCycles],
-  async open({ params: { callers = 1 }, servers, meter, warmUpSeconds, start }) {
+  async open({ params: { callers = 1 }, meter, warmUpSeconds, start }) {
     const fleet = await start(1, { autoPipelining: callers > 1 });
     const warmCount = await warmUpFleet(fleet, {
       seconds: warmUpSeconds,
       callers,
       cycleCount: warmCycleCountOf(callers),
     });
-    /** One in `stride` cycles is timed. The value is derived from the previous slice, starting with the warm-up. */
+    /** One in `stride` cycles is timed. The value is derived from the previous turn. */
     let stride = 1;
-    const latencies: (readonly number[])[] = [];
+    /** The latencies of each round at {@link LATENCY_PERCENTS}. */
+    const percentiles: (readonly number[])[] = [];
     const run = async (seconds: number) => {
       const reply = await fleet.at(0).run(cycles, { callers, seconds, stride }, seconds * 1000);
       const cycleUs = reply.elapsedUs / reply.count;
       stride = Math.max(1, Math.min(STRIDE_MAX, Math.round(TIMED_EVERY_US / cycleUs)));
       return reply;
     };
+    const sampleOf = ({ sum, latencies, cost }: Round<Awaited<ReturnType<typeof run>>>) => {
+      const [count, elapsedUs] = [sum((turn) => turn.count), sum((turn) => turn.elapsedUs)];
+      percentiles.push(LATENCY_PERCENTS.map((percent) => latencies.percentileUs(percent)));
+      return {
+        p50Us: latencies.percentileUs(50),
+        p99Us: latencies.percentileUs(99),
+        cycleUs: (elapsedUs * callers) / count,
+        cyclesPerSecond: (count / elapsedUs) * 1e6,
+        clientCpuUsPerCycle: sum((turn) => turn.cpuUs) / count,
+        otherThreadsCpuUsPerCycle: sum((turn) => turn.otherThreadsUs) / count,
+        serverCpuUsPerCycle: cost?.cpuUs,
+        commandsPerCycle: cost?.commands,
+      };
+    };
     return {
-      async warmUp(seconds) {
-        // The code is warm already. This slice only sets up the meter, or the stride of a lock without a server.
-        if (meter.hasServers || servers.length === 0) await meter.learn(() => run(seconds));
-      },
-      prepare: () => run(LEAD_IN_SECONDS),
-      async measure(seconds) {
-        const { value, cost } = await meter.measure(() => run(seconds));
-        const { count, elapsedUs, cpuUs, otherThreadsUs, latencyUs, ...percentiles } = value;
-        latencies.push(latencyUs);
-        return {
-          ...percentiles,
-          cycleUs: (elapsedUs * callers) / count,
-          cyclesPerSecond: (count / elapsedUs) * 1e6,
-          clientCpuUsPerCycle: cpuUs / count,
-          otherThreadsCpuUsPerCycle: otherThreadsUs / count,
-          serverCpuUsPerCycle: cost && cost.cpuUs / count,
-          commandsPerCycle: cost && cost.commands / count,
-        };
-      },
+      ...turnProbe({ meter, run, sampleOf }),
       details() {
-        const us = LATENCY_PERCENTS.map((_, at) => medianOf(latencies.map((one) => one[at] ?? 0)));
+        const us = LATENCY_PERCENTS.map((_, at) =>
+          medianOf(percentiles.map((one) => one[at] ?? 0)),
+        );
         return { latency: { percents: LATENCY_PERCENTS, us }, warmUpCycles: warmCount };
       },
     };
@@ -91,7 +90,7 @@ async function cycles(
   client: LockClient,
   { callers, seconds, stride }: Readonly<Record<"callers" | "seconds" | "stride", number>>,
 ) {
-  const latencies = new Latencies();
+  const latenciesUs: number[] = [];
   const cycle = cycleOf(client);
   const otherThreadsBeforeUs = otherThreadsCpuUs();
   const cpuBefore = process.cpuUsage();
@@ -103,7 +102,7 @@ async function cycles(
       const startMs = performance.now();
       await cycle(name);
       const endMs = performance.now();
-      latencies.record((endMs - startMs) * 1000);
+      latenciesUs.push((endMs - startMs) * 1000);
       if (endMs >= untilMs) return count;
       for (let untimed = 1; untimed < stride; untimed += 1) await cycle(newName());
     }
@@ -115,8 +114,6 @@ async function cycles(
     elapsedUs: (performance.now() - beganMs) * 1000,
     cpuUs: user + system,
     otherThreadsUs: otherThreadsCpuUs() - otherThreadsBeforeUs,
-    p50Us: latencies.percentileUs(50),
-    p99Us: latencies.percentileUs(99),
-    latencyUs: LATENCY_PERCENTS.map((percent) => latencies.percentileUs(percent)),
+    latenciesUs,
   };
 }

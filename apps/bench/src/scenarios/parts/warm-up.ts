@@ -6,7 +6,7 @@ import { cycleOf, newName } from "./lock-steps.ts";
 export const WARM_CYCLE_COUNT = 6_000;
 /**
  * While other strategies are measured, a process loses its place in the CPU's caches, and its client may close idle
- * connections. The workload therefore runs for this long before each slice, without being measured.
+ * connections. The workload therefore runs for this long in each round, before it is measured.
  */
 export const LEAD_IN_SECONDS = 0.03;
 
