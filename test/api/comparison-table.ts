@@ -46,6 +46,11 @@ export function documentedSummary(id: string): string[] | undefined {
     ?.slice(1);
 }
 
+/** What the benchmark's overview says that the backend with this fixture id lacks, formatted as in the comparison. */
+export function lacksInOverview(id: string): string {
+  return (id === "memory" ? undefined : fixtureOf(id).bench?.traits?.lacks?.join(", ")) ?? "–";
+}
+
 /** The declared capabilities, formatted as in the comparison. */
 export function declaredSummary(capabilities: Capabilities): string[] {
   const features = {

@@ -7,6 +7,7 @@ import {
   declaredSummary,
   documentedColumn,
   documentedSummary,
+  lacksInOverview,
 } from "./comparison-table.ts";
 import { gate, outcomeOf, scenariosOn } from "./scenario.ts";
 import { backends, PATIENCE_MS, TIMEOUTS, usePackage } from "./subject.ts";
@@ -27,6 +28,7 @@ describe.each(backends)("on $id", (backend) => {
     const { capabilities } = await open({ localHandoffMax: 0 });
     expect(documentedColumn(backend.id)).toEqual(declaredColumn(capabilities));
     expect(documentedSummary(backend.id)).toEqual(declaredSummary(capabilities));
+    expect(lacksInOverview(backend.id)).toBe(declaredSummary(capabilities)[0]);
   });
 
   scenario("exactly one of five simultaneous callers runs a job", async ({ a, b, name, open }) => {

@@ -62,6 +62,10 @@ test(
     expect(bench.stdout).toMatch(/Local files +│ +[\d.]+ [µm]s │ +[\d.]+ ms │ +[\d,.]+\/s │/);
     expect(bench.stdout).toMatch(/Local files +│ [\d,.]+ ms +│ no +│ no failover +│ file:/);
     expect(bench.stdout).toMatch(/^No server was available for redis-ioredis, .*kubernetes\.$/m);
+    expect(bench.stdout).toContain(
+      "Not available on Local files: FIFO order.\nThe other backends have every feature.\n",
+    );
+    expect(bench.stdout).toMatch(/ read docs\/backends\/comparison\.md\n$/);
   },
   RUN_MS_MAX,
 );

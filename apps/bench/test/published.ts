@@ -11,7 +11,7 @@ const contended = published.results.find(
   ({ strategy, scenario }) => strategy === "redis-ioredis" && scenario === "contended",
 );
 
-/** Holdfast's hand-offs per second on Redis, the first figure of the page. */
+/** Holdfast's new holders per second on Redis, the first figure of the page. */
 export const firstFigure: string = formatNumber(
   contended?.metrics["switchesPerSecond"]?.median ?? Number.NaN,
   "per-second",

@@ -30,6 +30,7 @@ export async function overview(): Promise<number> {
     ...absentLines(found.notMeasured),
     ...warningsOf(report),
     "More: npm run bench -- --quick --peers (other libraries), --full, --help",
+    "To choose a backend, read docs/backends/comparison.md",
   ];
   process.stdout.write(`\n${lines.join("\n")}\n`);
   return interruption.exitCode ?? 0;

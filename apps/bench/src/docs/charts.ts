@@ -1,6 +1,7 @@
 import { html, Markup } from "@holdfast/command-line/markup";
 import { backendChart, CHART_WIDTH, chartHeight } from "../page/backend-chart.ts";
-import { findingChart, valueText } from "../page/finding-chart.ts";
+import { findingChart, labelOf, valueText } from "../page/finding-chart.ts";
+import { HEADLINE } from "../publish/headline.ts";
 import { contention } from "../publish/workloads.ts";
 import { figureText } from "../report/figure-text.ts";
 import { bestOfEach, findingsOf } from "../report/findings.ts";
@@ -16,24 +17,26 @@ const STYLE = html`<style>${new Markup(`
 const COLUMN_COUNT = 2;
 const PANEL_MARGIN = 14;
 const CAPTION_HEIGHT = 46;
+const TITLE = "Holdfast on each backend";
+const TITLE_HEIGHT = 34;
 
-/** Draws the hand-offs per second under contention, with the best configuration of each other library. */
+/** Draws the contended lock on one Redis server, with the best configuration of each other library. */
 export function contentionChart(report: Report): string {
-  const findings = findingsOf(contentionTopic, report)
-    .filter(({ variant }) => variant === contention.variant.title)
-    .map((finding) => ({
-      ...finding,
-      candidates: finding.candidates.map((one) => ({
-        ...one,
-        figure: figureText(one.result, "switchesPerSecond"),
-      })),
-    }));
-  const values = findings
-    .flatMap(({ candidates }) => bestOfEach(candidates))
-    .map((one) => `${one.strategy} ${valueText(one)}`);
-  const name = `Hand-offs per second with 64 callers competing for one lock. ${values.join(", ")}.`;
-  const svg = findingChart(name, findings, "wide").toString();
-  return `${svg.replace(">", `>${STYLE}`)}\n`;
+  const finding = findingsOf(contentionTopic, report).find(
+    ({ variant, candidates }) =>
+      variant === contention.variant.title &&
+      candidates.some(({ strategy }) => strategy === HEADLINE),
+  );
+  if (finding === undefined) throw new Error(`the result has no ${contention.label} on Redis`);
+  const candidates = bestOfEach(finding.candidates).map((one) => ({
+    ...one,
+    figure: figureText(one.result, "switchesPerSecond"),
+  }));
+  const values = candidates.map((one) => `${labelOf(one, candidates)} ${valueText(one)}`);
+  const name = `New holders per second with 64 callers competing for one lock on Redis. ${values.join(", ")}.`;
+  const svg = findingChart(name, [{ ...finding, candidates }], "wide").toString();
+  return `${svg.replace(">", `>${STYLE}`)}
+`;
 }
 
 /** Arranges the charts of the backend comparison in one image. */
@@ -41,14 +44,15 @@ export function backendsChart({ panels, labels }: SideBySide): string {
   const cellWidth = CHART_WIDTH + 2 * PANEL_MARGIN;
   const cellHeight = CAPTION_HEIGHT + Math.max(...panels.map(chartHeight)) + PANEL_MARGIN;
   const width = COLUMN_COUNT * cellWidth;
-  const height = Math.ceil(panels.length / COLUMN_COUNT) * cellHeight;
+  const height = TITLE_HEIGHT + Math.ceil(panels.length / COLUMN_COUNT) * cellHeight;
   const cells = panels.map((panel, index) => {
     const x = (index % COLUMN_COUNT) * cellWidth + PANEL_MARGIN;
-    const y = Math.floor(index / COLUMN_COUNT) * cellHeight;
+    const y = TITLE_HEIGHT + Math.floor(index / COLUMN_COUNT) * cellHeight;
     return html`<g transform="translate(${x},${y})">
 <text y="24" font-size="14" font-weight="700" fill="var(--ink)">${panel.title}</text>
 <text y="40" font-size="11" fill="var(--quiet)">${panel.about}</text>
 <g transform="translate(0,${CAPTION_HEIGHT})">${backendChart(panel, labels)}</g></g>`;
   });
-  return `${html`<svg xmlns="http://www.w3.org/2000/svg" class="chart" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif"><title>All backends side by side</title>${STYLE}${cells}</svg>`}\n`;
+  const heading = html`<text x="${PANEL_MARGIN}" y="28" font-size="18" font-weight="700" fill="var(--ink)">${TITLE}</text>`;
+  return `${html`<svg xmlns="http://www.w3.org/2000/svg" class="chart" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif"><title>${TITLE}</title>${STYLE}${heading}${cells}</svg>`}\n`;
 }

@@ -110,7 +110,7 @@ test.each([
   [800, 900, "none"],
   [150, 100, "no lead"],
 ])(
-  "with %i hand-offs (%i without local hand-off) against a peer's 200, local hand-off explains %s of the advantage",
+  "with %i new holders (%i without local hand-off) against a peer's 200, local hand-off explains %s of the advantage",
   (usual, strict, share) => {
     const results = [
       ...resultsOf(contention, "switchesPerSecond", { "redis-ioredis": [usual], verrou: [200] }),

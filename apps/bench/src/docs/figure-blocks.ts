@@ -25,10 +25,10 @@ import {
   workloadTable,
 } from "./figure-tables.ts";
 import type { Blocks } from "./generated-blocks.ts";
-import { type Figures, headlineTable } from "./headline-table.ts";
+import { type Figures, headlineTable, withNoiseMark } from "./headline-table.ts";
 import { type Matchup, matchupsOf } from "./matchups.ts";
 
-const HANDOFFS = "switchesPerSecond";
+const NEW_HOLDERS = "switchesPerSecond";
 const ACQUISITIONS = "acquisitionsPerSecond";
 
 /** Every generated table and statement of the README and the benchmarks page, by block name. */
@@ -39,7 +39,7 @@ export function figureBlocks(report: Figures): Blocks {
     ...of(ACQUISITIONS, permits, distant(permits), distant(onlyReaders), readersAndWriters),
     ...of("setsPerSecond", severalNames, distant(severalNames)),
   ];
-  const perProcess = of(HANDOFFS, onePerProcess);
+  const perProcess = of(NEW_HOLDERS, onePerProcess);
   const reacquiring = of(ACQUISITIONS, {
     ...onePerProcess,
     label: "one caller per process, all acquisitions",
@@ -47,27 +47,30 @@ export function figureBlocks(report: Figures): Blocks {
   const all = [
     ...of("p50Us", oneCaller, distant(oneCaller)),
     ...of("cyclesPerSecond", manyCallers),
-    ...of(HANDOFFS, contention, distant(contention)),
+    ...of(NEW_HOLDERS, contention, distant(contention)),
     ...perProcess,
     ...reacquiring,
     ...of("handoffP50Ms", oneWaiter),
     ...lockTypes,
   ];
-  const strict = of(HANDOFFS, noLocalHandoff);
-  const commandRows = of("runCpuMs", command).map(({ own }) => [
-    own.strategy,
-    ...["runMs", "runCpuMs", "nodeCpuMs"].map((metric) => figureText(own, metric)),
-  ]);
+  const strict = of(NEW_HOLDERS, noLocalHandoff);
+  const marked = (workload: Workload, table: string) => withNoiseMark(table, report, workload);
   return {
     headline: headlineTable(report),
-    oneCaller: freeLockTable(of("p50Us", oneCaller)),
-    oneCallerDistant: freeLockTable(of("p50Us", distant(oneCaller))),
-    manyCallers: freeLockTable(of("cyclesPerSecond", manyCallers)),
-    contention: contentionTable(of(HANDOFFS, contention)),
-    contentionDistant: contentionTable(of(HANDOFFS, distant(contention))),
-    localHandoff: localHandoffTable(of(HANDOFFS, contention), strict, perProcess),
-    onePerProcess: contentionTable(perProcess),
-    reacquiring: peerTable(reacquiring.filter(({ peers }) => peers.length > 0)),
+    oneCaller: marked(oneCaller, freeLockTable(of("p50Us", oneCaller))),
+    oneCallerDistant: marked(distant(oneCaller), freeLockTable(of("p50Us", distant(oneCaller)))),
+    manyCallers: marked(manyCallers, freeLockTable(of("cyclesPerSecond", manyCallers))),
+    contention: contentionTable(of(NEW_HOLDERS, contention)),
+    contentionDistant: marked(
+      distant(contention),
+      contentionTable(of(NEW_HOLDERS, distant(contention))),
+    ),
+    localHandoff: localHandoffTable(of(NEW_HOLDERS, contention), strict, perProcess),
+    onePerProcess: marked(onePerProcess, contentionTable(perProcess)),
+    reacquiring: marked(
+      onePerProcess,
+      peerTable(reacquiring.filter(({ peers }) => peers.length > 0)),
+    ),
     oneWaiter: peerTable(of("handoffP50Ms", oneWaiter)),
     lockTypes: workloadTable(lockTypes),
     writers: writersTable(of(ACQUISITIONS, readersAndWriters)),
@@ -78,10 +81,7 @@ export function figureBlocks(report: Figures): Blocks {
     ]),
     requests: requestsTable(of("takeoverMs", pollingCosts), of("p50Us", oneCaller)),
     peerWins: peerWinsTable(all),
-    command: tableText(
-      ["Strategy", "Wall time", "CPU time", "CPU time of `node -e 0`"],
-      commandRows,
-    ),
+    command: commandTable(of("runCpuMs", command)),
   };
 }
 
@@ -130,9 +130,9 @@ function localHandoffTable(
     );
     if (without === undefined) return [];
     const results = [own, without, peer];
-    const share = leadShareText(results.map((result) => result?.metrics[HANDOFFS]?.median));
-    const figures = results.map((result) => figureText(result, HANDOFFS));
-    return [[own.strategy, ...figures, share, figureText(single, HANDOFFS)]];
+    const share = leadShareText(results.map((result) => result?.metrics[NEW_HOLDERS]?.median));
+    const figures = results.map((result) => figureText(result, NEW_HOLDERS));
+    return [[own.strategy, ...figures, share, figureText(single, NEW_HOLDERS)]];
   });
   const head = [
     "Strategy",
@@ -162,4 +162,12 @@ function writersTable(matchups: readonly Matchup[]): string {
       ...[ACQUISITIONS, "writesPerSecond", "writerWaitMaxMs"].map((id) => figureText(result, id)),
     ]);
   return tableText(["Strategy", "Reads", "Writes", "Longest wait of a writer"], rows);
+}
+
+function commandTable(matchups: readonly Matchup[]): string {
+  const rows = matchups.map(({ own }) => [
+    own.strategy,
+    ...["runMs", "runCpuMs", "nodeCpuMs"].map((metric) => figureText(own, metric)),
+  ]);
+  return tableText(["Strategy", "Wall time", "CPU time", "CPU time of `node -e 0`"], rows);
 }

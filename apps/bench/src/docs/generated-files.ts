@@ -36,20 +36,32 @@ export function generatedFiles(
     path,
     text: withBlocks(readFileSync(new URL(path, ROOT), "utf8"), blocks),
   });
-  // The README omits the noisy rows, so their warning does not apply there.
-  const withoutNoise = report.noise.map((control) => ({ ...control, tooNoisy: [] }));
+  // The README omits the noisy rows, and the benchmarks page marks their tables.
+  const withoutNoise = withNoiseOnlyIn(report, []);
+  const charted = withNoiseOnlyIn(
+    report,
+    backends.panels.map(({ workload }) => workload.scenario.id),
+  );
   return [
     { path: "docs/crowd.svg", text: contentionChart(report) },
     { path: "docs/backends/side-by-side.svg", text: backendsChart(backends) },
     page("docs/backends/comparison.md", {
       ...backendBlocks(backends),
-      measured: measuredText(report),
+      measured: measuredText(charted),
     }),
-    page("README.md", { ...figures, measured: measuredText({ ...report, noise: withoutNoise }) }),
+    page("README.md", { ...figures, measured: measuredText(withoutNoise) }),
     page("docs/internals/benchmarks.md", {
-      source: sourceText(report, `../benchmarks/${FIGURES_FILE}`),
+      source: sourceText(withoutNoise, `../benchmarks/${FIGURES_FILE}`),
       ...figures,
       ...backendBlocks(backends),
     }),
   ];
+}
+
+/** A page's warning applies only to the scenarios that it shows without a mark. */
+function withNoiseOnlyIn(report: Report, scenarioIds: readonly string[]): Report {
+  const noise = report.noise.map((control) =>
+    scenarioIds.includes(control.scenario) ? control : { ...control, tooNoisy: [] },
+  );
+  return { ...report, noise };
 }

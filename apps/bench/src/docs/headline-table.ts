@@ -1,6 +1,6 @@
 import { HEADLINE_PEERS, HEADLINE_ROWS } from "../publish/headline.ts";
 import { noiseIn } from "../publish/refusal.ts";
-import { isOf } from "../publish/workloads.ts";
+import { isOf, type Workload } from "../publish/workloads.ts";
 import { figureText } from "../report/figure-text.ts";
 import type { Report } from "../report/report.ts";
 import { tableText } from "./figure-tables.ts";
@@ -21,4 +21,12 @@ export function headlineTable({ results, noise = [] }: Figures): string {
   });
   const libraries = HEADLINE_PEERS.map(({ title }) => title);
   return tableText(["On one Redis server", "Holdfast", ...libraries], rows);
+}
+
+/** Marks the table of a workload whose row the README omits because of noise. */
+export function withNoiseMark(table: string, { noise = [] }: Figures, { label }: Workload): string {
+  const rows = HEADLINE_ROWS.filter(({ workload }) => workload.label === label);
+  const failed = rows.flatMap((row) => noiseIn({ noise }, row));
+  if (failed.length === 0) return table;
+  return `${table}\n\n**Noisy.** This table failed its noise check: ${failed.join("; ")}.`;
 }

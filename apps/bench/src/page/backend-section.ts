@@ -2,6 +2,7 @@ import { html, type Markup } from "@holdfast/command-line/markup";
 import type { SideBySide } from "../report/side-by-side.ts";
 import {
   figureTable,
+  lackNotes,
   SIDE_BY_SIDE_TITLE,
   traitNotes,
   traitTable,
@@ -25,6 +26,6 @@ export function backendSection(comparison: SideBySide): Markup {
 ${notes(warmUpNotes(comparison))}
 <h3>What else differs</h3>
 ${tableOf(traitTable(comparison))}
-${notes(traitNotes(comparison))}
+${notes([...traitNotes(comparison), ...lackNotes(comparison)])}
 <details><summary>The charts as a table</summary>${tableOf(figureTable(comparison))}</details></section>`;
 }

@@ -21,7 +21,9 @@ export function findingChart(
     ...(groups.includes(group) ? [group.id] : []),
     ...bestOfEach(candidates).map(({ strategy }) => strategy),
   ]);
-  const bars = findings.flatMap(({ candidates }) => bestOfEach(candidates));
+  const bars = findings.flatMap(({ candidates }) =>
+    bestOfEach(candidates).map((one) => ({ ...one, name: labelOf(one, candidates) })),
+  );
   const isWide = layout === "wide";
   const { rowHeight, barTop, ...size } = isWide ? WIDE : NARROW;
   const above = { dy: (barTop - rowHeight) / 2 + 1 };
@@ -67,7 +69,7 @@ export function findingChart(
         stroke: "var(--ink)",
         strokeOpacity: 0.75,
       }),
-      text(bars, { y, text: "strategy", ...label }),
+      text(bars, { y, text: "name", ...label }),
       text(groups, { y: "id", text: "title", fontWeight: 700, ...label }),
       text(bars, {
         y,
@@ -85,6 +87,13 @@ function axisOf(finding: Finding | undefined): string {
   return finding === undefined
     ? ""
     : `${finding.unit}, ${finding.topic.better === "less" ? "lower" : "higher"} is better`;
+}
+
+/** Names Holdfast, whose strategy ids, such as `redlock-5` and `postgres`, resemble the names of other packages. */
+export function labelOf({ family, strategy }: Candidate, group: readonly Candidate[]): string {
+  if (family !== "own") return strategy;
+  const isOnlyOwn = group.filter((one) => one.family === "own").length === 1;
+  return isOnlyOwn ? "Holdfast" : `Holdfast (${strategy})`;
 }
 
 /** Formats a figure and its problem, if any. A lower bound (≥) already implies starvation. */

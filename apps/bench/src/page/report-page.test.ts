@@ -132,7 +132,7 @@ test("a slice that was too short is reported instead of starvation", () => {
   const metrics = { switchesPerSecond: spread(20), tooShort: spread(1) };
   const results = [result({ strategy: "mongodb", scenario: "contended", metrics })];
   expect(summaries("contended", results)).toEqual([
-    "Holdfast: 20.0 hand-offs per second, slice too short.",
+    "Holdfast: 20.0 new holders per second, slice too short.",
   ]);
   expect(reportPage(report(results))).toContain("Raise --seconds");
 });
@@ -179,7 +179,7 @@ test("the summary reports starvation regardless of throughput", () => {
       contendedResult("verrou", 125, 43),
     ]),
   ).toEqual([
-    "Holdfast: 760 hand-offs per second, no caller starved. Best other library, verrou: 125, 43 of 64 starved.",
+    "Holdfast: 760 new holders per second, no caller starved. Best other library, verrou: 125, 43 of 64 starved.",
   ]);
   expect(
     summaries("contended", [
@@ -187,7 +187,7 @@ test("the summary reports starvation regardless of throughput", () => {
       contendedResult("verrou", 900, 2.5),
     ]),
   ).toEqual([
-    "verrou: 900 hand-offs per second, about 3 of 64 starved. Holdfast: 400, no caller starved.",
+    "verrou: 900 new holders per second, about 3 of 64 starved. Holdfast: 400, no caller starved.",
   ]);
 });
 
@@ -197,6 +197,16 @@ test("each summary has a labelled chart and a table of figures", () => {
   const chart = page.match(/<svg.*?<\/svg>/s)?.[0] ?? "";
   expect(chart).toContain(`aria-label="${sentence}"`);
   expect(chart.match(/<rect /g)).toHaveLength(2);
+  expect(chart).toContain(">Holdfast</text>");
+  expect(chart).not.toContain("redis-ioredis");
   expect(chart).not.toMatch(/NaN|Infinity|undefined/);
   expect(page).toContain("<td>14.0 µs</td><td>13.0–16.0 µs</td>");
+});
+
+test("a chart with several Holdfast strategies names Holdfast in each label", () => {
+  const page = reportPage(report([cycle("redis-ioredis", 14), cycle("redis-thread", 30)]));
+  expect(page.match(/(?<=>)Holdfast \(.*?\)(?=<\/text>)/g)).toEqual([
+    "Holdfast (redis-ioredis)",
+    "Holdfast (redis-thread)",
+  ]);
 });

@@ -41,7 +41,7 @@ function free(title: string, workload: Workload, metric: string): HeadlineRow {
   return { title, workload, metrics: [metric], strategyIds };
 }
 
-/** Hand-offs alone would hide that a library which polls lets one caller retake the lock at a high rate. */
+/** New holders alone would hide that a library which polls lets one caller retake the lock at a high rate. */
 function contended(title: string, workload: Workload): HeadlineRow {
   const strategyIds = [HEADLINE, ...HEADLINE_PEERS.map(({ id }) => `${id}-tuned`)];
   return { title, workload, metrics: ["acquisitionsPerSecond", "switchesPerSecond"], strategyIds };

@@ -8,7 +8,7 @@ import type { Control, Result } from "../method/outcome.ts";
 import { spreadOf } from "../method/spread.ts";
 import type { Report } from "../report/report.ts";
 import { HEADLINE_ROWS } from "./headline.ts";
-import { flawsOf, flawText, isOnlyNoisy } from "./refusal.ts";
+import { isOnlyNoisy } from "./refusal.ts";
 
 const keyed = HEADLINE_ROWS.map(({ workload: { scenario, variant }, strategyIds }) => ({
   key: { scenario: scenario.id, variant: variant.title },
@@ -85,7 +85,7 @@ test.each<[string, Report]>([
   expect(() => generatedFiles(judged)).toThrow(reason);
 });
 
-test("--publish refuses a noisy run, whose costs can be published only if it has no other flaw", () => {
+test("--publish refuses a noisy run, whose other rows can be published only if it has no other flaw", () => {
   const judged = withVerdicts(withNoisy("p50Us"), parseRun(["--publish"]));
   expect(judged.refused).toEqual([
     "This run failed its noise check: raw-ioredis ÷ itself was 1.20 (0.98–2.21) in “free lock”.",
@@ -105,13 +105,16 @@ test("a run without --publish is never refused", () => {
   expect(withVerdicts(withNoisy("p50Us"), parseRun(["--full"])).refused).toBeUndefined();
 });
 
-test("every page that shows noisy figures has a warning", () => {
+test("the pages that show a noisy row have a warning, and the benchmarks page has it below that table only", () => {
   const flawed = { ...measured, noise: withNoisy("p50Us").noise };
   const pages = generatedFiles(flawed).filter(({ path }) => path.endsWith(".md"));
-  const warned = pages.filter(({ text }) => text.includes("This run failed its noise check"));
+  const warned = pages.filter(({ text }) => /This (?:run|table) failed its noise check/.test(text));
   expect(warned.map(({ path }) => path)).toEqual([
     "docs/backends/comparison.md",
     "docs/internals/benchmarks.md",
   ]);
-  for (const flaw of flawsOf(flawed)) expect(pages.at(-1)?.text).toContain(flawText(flaw));
+  const blocks = pages.at(-1)?.text.split("<!-- bench:") ?? [];
+  expect(blocks.filter((block) => block.includes("failed its noise check"))).toEqual([
+    expect.stringMatching(/^oneCaller .*raw-ioredis ÷ itself was 1\.20 \(0\.98–2\.21\)/s),
+  ]);
 });

@@ -42,7 +42,7 @@ export function flawsOf(report: Report): readonly Flaw[] {
   ];
 }
 
-/** True if noise is the only reason why the run was refused. Its CPU ratios and request counts can still be published. */
+/** True if noise is the only reason why the run was refused. Its other rows can still be published. */
 export function isOnlyNoisy(report: Report): boolean {
   return report.refused?.length === 1 && flawsOf(report)[0]?.summary === NOISY;
 }

@@ -29,7 +29,7 @@ test("the progress bar shows the position, the latest value and a sparkline", as
   progress.onSlice("redis-ioredis");
   progress.onSample("redis-ioredis", { switchesPerSecond: 800 });
   await expect.poll(text).toContain("2/6 contended");
-  await expect.poll(text).toContain("(redis-ioredis: hand-offs /s 800 ▅█)");
+  await expect.poll(text).toContain("(redis-ioredis: new holders /s 800 ▅█)");
   progress.stop();
   vi.unstubAllEnvs();
 });

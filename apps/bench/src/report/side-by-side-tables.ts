@@ -53,9 +53,19 @@ export function traitTable({ backends, recovery }: SideBySide): PlainTable {
 export function traitNotes({ recovery }: SideBySide): readonly string[] {
   return [
     ...(recovery ? [`${recovery.title}: ${recovery.about}.`] : []),
-    "FIFO: processes are served in the order of their requests, apart from hand-offs inside a process.",
+    "FIFO: processes are served in the order of their requests, but callers in the holder's process can go first.",
     "The failover column applies to default options.",
   ];
+}
+
+/** States what each backend lacks. */
+export function lackNotes({ backends }: SideBySide): readonly string[] {
+  const list = new Intl.ListFormat("en-GB");
+  const notes = backends.flatMap(({ title, lacks }) =>
+    lacks === undefined ? [] : [`Not available on ${title}: ${list.format(lacks)}.`],
+  );
+  if (notes.length === backends.length) return notes;
+  return [...notes, `The ${notes.length > 0 ? "other " : ""}backends have every feature.`];
 }
 
 /** Names the backends whose free-lock time was measured before the warm-up had reached its count. */
@@ -80,6 +90,7 @@ export function sideBySidePart(comparison: SideBySide): Part {
       ...warmUpNotes(comparison).map(quiet),
       traitTable(comparison),
       ...traitNotes(comparison).map(quiet),
+      ...lackNotes(comparison),
     ],
   };
 }

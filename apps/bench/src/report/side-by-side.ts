@@ -71,7 +71,7 @@ const MEASURES: readonly Measure[] = [
   },
   {
     title: "Contention",
-    about: "hand-offs per second, 64 callers on one name",
+    about: "new holders per second, 64 callers on one name",
     workload: contention,
     metric: "switchesPerSecond",
   },

@@ -25,7 +25,7 @@ function higherIsBetter(...args: TopicArgs): Topic {
 export const contentionTopic: Topic = higherIsBetter(
   "Throughput under contention",
   "contended switchesPerSecond",
-  "hand-offs per second",
+  "new holders per second",
 );
 
 /** All topics, in order of importance. */
@@ -42,7 +42,7 @@ export const topics: readonly Topic[] = [
   higherIsBetter(
     "Contention without local hand-off",
     "cross-process switchesPerSecond",
-    "hand-offs per second",
+    "new holders per second",
   ),
   higherIsBetter("Semaphore", "semaphore acquisitionsPerSecond", "acquisitions per second"),
   higherIsBetter("Read locks", "readers acquisitionsPerSecond", "reads per second"),
@@ -53,5 +53,5 @@ export const topics: readonly Topic[] = [
   lowerIsBetter("A minority of the servers is down", "member-down p99Us", "at the 99th percentile"),
   lowerIsBetter("A minority of the servers hangs", "member-hung p99Us", "at the 99th percentile"),
   lowerIsBetter("Many held locks", "holding heapKibPerLease", "of heap per lease"),
-  lowerIsBetter("Many waiters for one lock", "waiters handoffNs", "per hand-off"),
+  lowerIsBetter("Many waiters for one lock", "waiters handoffNs", "per local hand-off"),
 ];

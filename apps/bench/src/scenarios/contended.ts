@@ -15,7 +15,7 @@ export const contended: Scenario = {
   secondsDefault: 1.5,
   roundsDefault: 8,
   metrics: [
-    { id: "switchesPerSecond", title: "hand-offs\n/s", kind: "per-second", compared: true },
+    { id: "switchesPerSecond", title: "new holders\n/s", kind: "per-second", compared: true },
     { id: "processSwitchesPerSecond", title: "… between\nprocesses", kind: "per-second" },
     { id: "acquisitionsPerSecond", title: "acquired\n/s", kind: "per-second", compared: true },
     { id: "jain", title: "fairness\n(Jain)", kind: "index" },
@@ -112,7 +112,7 @@ export async function openContended(stage: Stage): Promise<Probe> {
       allTurns = turnCounts.map((count, index) => count + (allTurns[index] ?? 0));
       const { acquisitionsPerSecond, failures } = sample;
       return {
-        // A single caller has no hand-offs, but with a perfect queue each of its acquisitions would be one. Fairness
+        // A single caller is never a new holder, but with a perfect queue each acquisition would have one. Fairness
         // and wait times do not apply.
         ...(strategy.waits
           ? sample

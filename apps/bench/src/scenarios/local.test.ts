@@ -7,7 +7,7 @@ test("acquisitions during the slice are counted separately from those that drain
   const reply = await contendLocally(client, { name: "bench", contenders: 4, seconds: 0.2 });
   const turns = reply.turns.reduce((sum, count) => sum + count, 0);
   expect(turns).toBeGreaterThan(4);
-  // The mutex is fair, so every acquisition is a hand-off.
+  // The mutex is fair, so every acquisition has a new holder.
   expect(reply.switchCount).toBe(turns);
   expect(reply.lateCount).toBeLessThanOrEqual(4);
   expect(reply).toMatchObject({ abandonedCount: 0, failureCount: 0 });

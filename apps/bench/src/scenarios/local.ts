@@ -18,7 +18,7 @@ export const local: Scenario = {
   roundsDefault: 8,
   metrics: [
     { id: "acquisitionsPerSecond", title: "acquired\n/s", kind: "per-second", compared: true },
-    { id: "switchesPerSecond", title: "hand-offs\n/s", kind: "per-second", compared: true },
+    { id: "switchesPerSecond", title: "new holders\n/s", kind: "per-second", compared: true },
     { id: "commandsPerAcquisition", title: "commands", kind: "count" },
     { id: "jain", title: "fairness\n(Jain)", kind: "index" },
     { id: "starved", title: "starved", kind: "count" },
@@ -57,7 +57,7 @@ export const local: Scenario = {
         return {
           acquisitionsPerSecond: inTime / seconds,
           failures,
-          // Hand-offs and fairness do not apply to a single caller.
+          // New holders and fairness do not apply to a single caller.
           ...(strategy.waits && {
             switchesPerSecond: switchCount / seconds,
             jain: jainIndex(turns),

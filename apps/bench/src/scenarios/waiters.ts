@@ -14,7 +14,7 @@ export const waiters: Scenario = {
   secondsDefault: 0.25,
   roundsDefault: 8,
   metrics: [
-    { id: "handoffNs", title: "per hand-off", kind: "ns", compared: true },
+    { id: "handoffNs", title: "per local\nhand-off", kind: "ns", compared: true },
     { id: "queueNs", title: "per waiter queued", kind: "ns", compared: true },
   ],
   variants: [

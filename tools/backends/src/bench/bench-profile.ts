@@ -41,6 +41,8 @@ export interface Traits {
   readonly title?: string;
   /** Whether a failover can give a lock to two holders, with default options. */
   readonly failoverRisk: string;
+  /** The features that the backend lacks, as in `docs/backends/comparison.md`. Default: none. */
+  readonly lacks?: readonly string[];
   /** An example URL for `connectLocks`. */
   readonly url: string;
 }

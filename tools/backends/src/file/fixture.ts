@@ -51,7 +51,7 @@ export const fixture: BackendFixture<FileDeployment> = {
       ...properLockfile,
       flock,
     ],
-    traits: { failoverRisk: "no failover", url: "file:///FOLDER" },
+    traits: { lacks: ["FIFO order"], failoverRisk: "no failover", url: "file:///FOLDER" },
   },
   chaos: {
     about: "a local folder, without a server",

@@ -84,7 +84,11 @@ export const postgresBench: BenchProfile<Deployment<PostgresServer>> = {
     advisoryLock,
     pgMutexLock,
   ],
-  traits: { failoverRisk: "yes", url: "postgres://USER@HOST/DATABASE" },
+  traits: {
+    lacks: ["owned locks", "extend", "detach", "FIFO order"],
+    failoverRisk: "yes",
+    url: "postgres://USER@HOST/DATABASE",
+  },
   packages: ["pg"],
   targets: `
 uncontended · 1 caller

@@ -45,7 +45,12 @@ export const redlockBench: BenchProfile = {
     }),
     rawQuorum5NodeRedis,
   ],
-  traits: { title: "Redlock", failoverRisk: "no failover", url: "redlock://A,B,C" },
+  traits: {
+    title: "Redlock",
+    lacks: ["semaphores", "owned locks", "FIFO order"],
+    failoverRisk: "no failover",
+    url: "redlock://A,B,C",
+  },
   targets: `
 uncontended · 1 caller
   commandsPerCycle        at most 10.1   redlock-5

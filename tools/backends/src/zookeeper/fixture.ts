@@ -44,7 +44,11 @@ export const fixture: BackendFixture<ZookeeperDeployment> = {
       }),
       rawZookeeper,
     ],
-    traits: { failoverRisk: "no", url: "zookeeper://A,B,C" },
+    traits: {
+      lacks: ["owned locks", "extend", "detach"],
+      failoverRisk: "no",
+      url: "zookeeper://A,B,C",
+    },
     packages: ["node-zookeeper-client"],
     // Three requests take and release a lock. A new name needs two more, which create and remove its parent node.
     targets: `

@@ -17,7 +17,7 @@ function reply(leases: readonly LeaseTimes[], rest: Partial<ContenderReply> = {}
   };
 }
 
-test("acquisitions from all processes are merged by time before hand-offs are counted", () => {
+test("acquisitions from all processes are merged by time before new holders are counted", () => {
   // Grant order: process 0 contender 0, process 1 contender 0, then process 0 contender 1 twice.
   const replies = [
     reply([lease(0, 10_000), lease(1, 30_000), lease(1, 40_000)]),
