@@ -65,6 +65,7 @@ test(
     expect(bench.stdout).toContain(
       "Not available on Local files: FIFO order.\nThe other backends have every feature.\n",
     );
+    expect(bench.stdout).toContain("Memory: locks apply only within one process.");
     expect(bench.stdout).toMatch(/ read docs\/backends\/comparison\.md\n$/);
   },
   RUN_MS_MAX,

@@ -35,8 +35,7 @@ export function contentionChart(report: Report): string {
   const values = candidates.map((one) => `${labelOf(one, candidates)} ${valueText(one)}`);
   const name = `New holders per second with 64 callers competing for one lock on Redis. ${values.join(", ")}.`;
   const svg = findingChart(name, [{ ...finding, candidates }], "wide").toString();
-  return `${svg.replace(">", `>${STYLE}`)}
-`;
+  return `${svg.replace(">", `>${STYLE}`)}\n`;
 }
 
 /** Arranges the charts of the backend comparison in one image. */

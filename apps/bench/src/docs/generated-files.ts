@@ -36,7 +36,7 @@ export function generatedFiles(
     path,
     text: withBlocks(readFileSync(new URL(path, ROOT), "utf8"), blocks),
   });
-  // The README omits the noisy rows, and the benchmarks page marks their tables.
+  // The README omits the noisy rows, so their warning does not apply there.
   const withoutNoise = withNoiseOnlyIn(report, []);
   const charted = withNoiseOnlyIn(
     report,
@@ -51,14 +51,14 @@ export function generatedFiles(
     }),
     page("README.md", { ...figures, measured: measuredText(withoutNoise) }),
     page("docs/internals/benchmarks.md", {
-      source: sourceText(withoutNoise, `../benchmarks/${FIGURES_FILE}`),
+      source: sourceText(report, `../benchmarks/${FIGURES_FILE}`),
       ...figures,
       ...backendBlocks(backends),
     }),
   ];
 }
 
-/** A page's warning applies only to the scenarios that it shows without a mark. */
+/** A page's warning applies only to the scenarios that it shows. */
 function withNoiseOnlyIn(report: Report, scenarioIds: readonly string[]): Report {
   const noise = report.noise.map((control) =>
     scenarioIds.includes(control.scenario) ? control : { ...control, tooNoisy: [] },

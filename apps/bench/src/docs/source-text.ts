@@ -43,6 +43,6 @@ export function sourceText(report: Report, link: string): string {
     ...warningsOf(measured),
     ...(missing.size === 0 ? [] : [`Failed or unavailable: ${[...missing].join(", ")}.`]),
     `[Full results](${link}). To repeat: \`${repeatCommand(report)}\``,
-    ...flawsOf(report).map((flaw) => `\n**Treat these figures as rough.** ${flawText(flaw)}`),
+    ...flawsOf(report).map((flaw) => `\n${flawText(flaw)} Treat the affected figures as rough.`),
   ].join("\n");
 }

@@ -92,7 +92,8 @@ export function effortOf(plan: Plan, { scenario, variant, effort }: PlanItem): E
 
 /**
  * Returns the total seconds of all slices, including warm-up and control, assuming that every server is available. This
- * is a lower bound: it excludes process startup, queue draining and untimed scenarios.
+ * is a lower bound: it excludes process startup, queue draining, untimed scenarios and the separate slices in which
+ * the servers' cost of free locks is counted.
  */
 export function sliceSeconds(plan: Plan): number {
   return plan.items.reduce((sum, item) => {

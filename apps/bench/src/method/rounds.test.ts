@@ -129,6 +129,16 @@ test("in turns, equal strategies get equal results although the machine's speed 
   for (const { elapsedUs = 0 } of a.samples) expect(elapsedUs / 1e6).toBeCloseTo(1, 1);
 });
 
+test("in turns, progress is reported during a round, with one slice per strategy", async () => {
+  let turnCount = 0;
+  const participants = ["a", "b", "c"].map((id) => inTurns(id, () => ++turnCount && 31_250));
+  const reportedAt: number[] = [];
+  const listener = { onSlice: () => reportedAt.push(turnCount), onSample: () => {} };
+  await runRounds(participants, { ...unobserved, rounds: 1, seconds: 0.25, listener });
+  // Three warm-ups without work and three lead-ins precede the 24 turns.
+  expect(reportedAt).toEqual([0, 0, 0, 3, 11, 19]);
+});
+
 test("a strategy that fails in a turn is dropped and the others continue", async () => {
   let turnCount = 0;
   const failing = inTurns("a", () => {

@@ -60,21 +60,23 @@ export async function runRounds(
 
 async function runRound(
   participants: readonly Participant[],
-  { seconds, isConcurrent, signal, listener }: RoundsOptions,
+  options: RoundsOptions,
 ): Promise<void> {
+  const { seconds, isConcurrent, signal, listener } = options;
   const prepare = async ({ probe }: Participant) => await probe.prepare?.(seconds);
-  const measure = async ({ strategyId, probe, samples, controlOf }: Participant): Promise<void> => {
-    listener.onSlice(strategyId);
-    const sample = finiteValuesIn(await probe.measure(seconds));
-    samples.push(sample);
-    if (controlOf === undefined) listener.onSample(strategyId, sample);
+  const sample = async ({ strategyId, probe, samples, controlOf }: Participant): Promise<void> => {
+    const values = finiteValuesIn(await probe.measure(seconds));
+    samples.push(values);
+    if (controlOf === undefined) listener.onSample(strategyId, values);
+  };
+  const measure = (participant: Participant): Promise<void> => {
+    listener.onSlice(participant.strategyId);
+    return sample(participant);
   };
   if (participants.some(({ probe }) => probe.takeTurn !== undefined)) {
     await forEachActive(participants, signal, prepare);
-    await runTurns(participants, seconds, (participant, turnSeconds) =>
-      ifActive(participant, signal, async ({ probe }) => await probe.takeTurn?.(turnSeconds)),
-    );
-    await forEachActive(participants, signal, measure);
+    await takeTurns(participants, options);
+    await forEachActive(participants, signal, sample);
     return;
   }
   if (isConcurrent) {
@@ -90,6 +92,26 @@ async function runRound(
     await prepare(participant);
     await measure(participant);
   });
+}
+
+/** Runs a round's turns. The listener receives one slice per participant, spread over the time of the round. */
+async function takeTurns(
+  participants: readonly Participant[],
+  { seconds, signal, listener }: RoundsOptions,
+): Promise<void> {
+  const active = participants.filter(({ failure }) => failure === undefined);
+  let [workedSeconds, sliceCount] = [0, 0];
+  await runTurns(active, seconds, (participant, turnSeconds) =>
+    ifActive(participant, signal, async ({ strategyId, probe }) => {
+      if (sliceCount < active.length && sliceCount * seconds <= workedSeconds) {
+        listener.onSlice(strategyId);
+        sliceCount += 1;
+      }
+      const took = await probe.takeTurn?.(turnSeconds);
+      workedSeconds += took ?? 0;
+      return took;
+    }),
+  );
 }
 
 /** Runs `step` for each participant sequentially. */

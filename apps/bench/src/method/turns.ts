@@ -1,5 +1,5 @@
 /**
- * A machine's speed changes within seconds. Turns of this length let both sides of a ratio meet the same speed, and
+ * A machine's speed changes within seconds. Turns of this length let both sides of a ratio run at the same speed, and
  * their sum still includes garbage collection.
  */
 export const TURN_SECONDS = 0.025;

@@ -1,5 +1,6 @@
 import type { Markup } from "@holdfast/command-line/markup";
 import { axisX, barX, ruleY, type TextOptions, text } from "@observablehq/plot";
+import { HEADLINE_PEERS } from "../publish/headline.ts";
 import { bestOfEach, type Candidate, type Finding } from "../report/findings.ts";
 import { plotMarkup } from "./plot-markup.ts";
 
@@ -89,9 +90,14 @@ function axisOf(finding: Finding | undefined): string {
     : `${finding.unit}, ${finding.topic.better === "less" ? "lower" : "higher"} is better`;
 }
 
-/** Names Holdfast, whose strategy ids, such as `redlock-5` and `postgres`, resemble the names of other packages. */
+/** Names libraries as the README does. Holdfast's ids, such as `redlock-5` and `postgres`, resemble other packages. */
 export function labelOf({ family, strategy }: Candidate, group: readonly Candidate[]): string {
-  if (family !== "own") return strategy;
+  if (family !== "own") {
+    const peer = HEADLINE_PEERS.find(({ id }) => strategy === id || strategy === `${id}-tuned`);
+    return peer === undefined
+      ? strategy
+      : strategy.replace(peer.id, peer.title).replace("-tuned", " (tuned)");
+  }
   const isOnlyOwn = group.filter((one) => one.family === "own").length === 1;
   return isOnlyOwn ? "Holdfast" : `Holdfast (${strategy})`;
 }

@@ -86,8 +86,8 @@ export const publishingItems: readonly PlanItem[] = [
   }),
   table(oneCaller, [...otherBackends, ...freeElsewhere, ...databasePeers], {
     ...CONTROLLED,
-    expectedSeconds: 130,
-    seconds: 0.15,
+    expectedSeconds: 170,
+    seconds: 0.3,
     warmUpSeconds: 8,
   }),
   table(manyCallers, [...otherBackends, ...freeElsewhere], {
@@ -98,8 +98,8 @@ export const publishingItems: readonly PlanItem[] = [
   }),
   table(distant(oneCaller), [...own, ...freeOnRedis], {
     ...CONTROLLED,
-    expectedSeconds: 75,
-    seconds: 0.15,
+    expectedSeconds: 100,
+    seconds: 0.25,
     warmUpSeconds: 0.5,
   }),
   table(onePerProcess, [...redisForms, ...tunedRedisPeers, ...waitingElsewhere], {

@@ -105,7 +105,7 @@ test("a run without --publish is never refused", () => {
   expect(withVerdicts(withNoisy("p50Us"), parseRun(["--full"])).refused).toBeUndefined();
 });
 
-test("the pages that show a noisy row have a warning, and the benchmarks page has it below that table only", () => {
+test("the pages that show a noisy row have a warning, and the benchmarks page repeats it below that table", () => {
   const flawed = { ...measured, noise: withNoisy("p50Us").noise };
   const pages = generatedFiles(flawed).filter(({ path }) => path.endsWith(".md"));
   const warned = pages.filter(({ text }) => /This (?:run|table) failed its noise check/.test(text));
@@ -115,6 +115,7 @@ test("the pages that show a noisy row have a warning, and the benchmarks page ha
   ]);
   const blocks = pages.at(-1)?.text.split("<!-- bench:") ?? [];
   expect(blocks.filter((block) => block.includes("failed its noise check"))).toEqual([
+    expect.stringMatching(/^source .*in “free lock”/s),
     expect.stringMatching(/^oneCaller .*raw-ioredis ÷ itself was 1\.20 \(0\.98–2\.21\)/s),
   ]);
 });

@@ -64,8 +64,12 @@ export function lackNotes({ backends }: SideBySide): readonly string[] {
   const notes = backends.flatMap(({ title, lacks }) =>
     lacks === undefined ? [] : [`Not available on ${title}: ${list.format(lacks)}.`],
   );
-  if (notes.length === backends.length) return notes;
-  return [...notes, `The ${notes.length > 0 ? "other " : ""}backends have every feature.`];
+  const reach = backends.flatMap(({ title, reach }) =>
+    reach === undefined ? [] : [`${title}: locks apply only within ${reach}.`],
+  );
+  const isComplete = backends.some(({ lacks }) => lacks === undefined);
+  const rest = `The ${notes.length > 0 ? "other " : ""}backends have every feature.`;
+  return [...notes, ...(isComplete ? [rest] : []), ...reach];
 }
 
 /** Names the backends whose free-lock time was measured before the warm-up had reached its count. */

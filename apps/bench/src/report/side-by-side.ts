@@ -86,7 +86,13 @@ const RECOVERY: Measure = {
 
 /** Holdfast's default strategy on each backend. Redlock has one for each number of servers. */
 const BACKENDS: readonly Backend[] = [
-  { title: "Memory", strategy: memory, failoverRisk: "no failover", url: "memory:" },
+  {
+    title: "Memory",
+    strategy: memory,
+    reach: "one process",
+    failoverRisk: "no failover",
+    url: "memory:",
+  },
   ...fixtures.flatMap((fixture) => {
     const own = strategiesOf(fixture).filter(({ id }) => familyOf(id) === "own");
     const { title = fixture.title, ...traits } = fixture.bench?.traits ?? {};

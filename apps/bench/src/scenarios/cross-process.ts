@@ -2,7 +2,7 @@ import type { Scenario } from "../scenario.ts";
 import { contended } from "./contended.ts";
 import { fairness } from "./fairness.ts";
 
-/** Contention in which every hand-off goes through the backend. Beside `contended`, it shows what local hand-off adds. */
+/** Contention in which every new holder acquires the lock from the backend. Beside `contended`, it shows what local hand-off adds. */
 export const crossProcess: Scenario = {
   ...contended,
   id: "cross-process",

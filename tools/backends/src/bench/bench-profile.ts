@@ -43,6 +43,8 @@ export interface Traits {
   readonly failoverRisk: string;
   /** The features that the backend lacks, as in `docs/backends/comparison.md`. Default: none. */
   readonly lacks?: readonly string[];
+  /** Where locks exclude each other, such as "one host". Default: across hosts. */
+  readonly reach?: string;
   /** An example URL for `connectLocks`. */
   readonly url: string;
 }

@@ -51,7 +51,12 @@ export const fixture: BackendFixture<FileDeployment> = {
       ...properLockfile,
       flock,
     ],
-    traits: { lacks: ["FIFO order"], failoverRisk: "no failover", url: "file:///FOLDER" },
+    traits: {
+      lacks: ["FIFO order"],
+      reach: "one host",
+      failoverRisk: "no failover",
+      url: "file:///FOLDER",
+    },
   },
   chaos: {
     about: "a local folder, without a server",

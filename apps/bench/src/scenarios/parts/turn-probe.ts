@@ -42,16 +42,16 @@ export function turnProbe<Taken extends Turn>({
 }: TurnProbeOptions<Taken>): Probe {
   let turns: Taken[] = [];
   let cost: ServerCost | undefined;
-  const runMetered = (seconds: number) => run(Math.min(seconds, METERED_SECONDS_MAX));
   return {
     async warmUp(seconds) {
-      if (meter.hasServers) await meter.learn(() => runMetered(seconds));
+      if (meter.hasServers) await meter.learn(() => run(seconds));
     },
     async prepare(seconds) {
       turns = [];
       await run(LEAD_IN_SECONDS);
       if (!meter.hasServers) return;
-      const { value, cost: all } = await meter.measure(() => runMetered(seconds));
+      const meteredSeconds = Math.min(seconds, METERED_SECONDS_MAX);
+      const { value, cost: all } = await meter.measure(() => run(meteredSeconds));
       cost = all && { commands: all.commands / value.count, cpuUs: all.cpuUs / value.count };
     },
     async takeTurn(seconds) {

@@ -5,8 +5,8 @@ import { cycleOf, newName } from "./lock-steps.ts";
 /** The CPU time of a cycle falls severalfold until V8 has optimized the code, which takes about this many cycles. */
 export const WARM_CYCLE_COUNT = 6_000;
 /**
- * While other strategies are measured, a process loses its place in the CPU's caches, and its client may close idle
- * connections. The workload therefore runs for this long in each round, before it is measured.
+ * While other strategies are measured, a client may close its idle connections. The workload therefore runs for this long
+ * in each round before it is measured.
  */
 export const LEAD_IN_SECONDS = 0.03;
 
