@@ -31,6 +31,13 @@ const SLOW_LIMITS: Readonly<Record<string, readonly string[]>> = {
   // The driver reconnects after an idle watch stream is cancelled, and the handshake shares the next request's timeout.
   etcd: ["adopt", "list"],
 };
+/**
+ * On Kubernetes, a write that meets a conflict needs further requests within the same timeout. Whether a wait gets past
+ * these timeouts within the default `unavailableMs` depends on chance, in every version.
+ */
+const SLOW_WAIT_OPTIONS: Readonly<Record<string, WaitOptions>> = {
+  kubernetes: { unavailableMs: 50_000 },
+};
 /** The share of a lease's TTL for which the event loop blocks. It exceeds every timeout, and makes a renewal overdue. */
 const BLOCK_SHARE = 0.5;
 /** How long a holder works beyond its TTL. */
@@ -42,6 +49,8 @@ const PATIENT = { ttlMs: 60_000, unavailableMs: 50_000 };
 const installations = new Installations();
 afterAll(() => installations.remove());
 
+type WaitOptions = { readonly unavailableMs?: number } | undefined;
+
 interface Scene {
   readonly locks: LockManager;
   /** Another process, which the condition does not affect. */
@@ -51,6 +60,7 @@ interface Scene {
   begin(lease?: Lease): Promise<void>;
   /** If false, `locks` must not send a request before `begin`. */
   readonly isWarm: boolean;
+  readonly waitOptions: WaitOptions;
 }
 
 /** Each call resolves with true if it had the result that a fast server gives. */
@@ -66,11 +76,11 @@ const CALLS: Readonly<Record<string, (scene: Scene) => Promise<boolean>>> = {
     await begin();
     return (await locks.tryUsing(name, () => undefined)).ran;
   },
-  async wait({ locks, other, name, begin }) {
+  async wait({ locks, other, name, begin, waitOptions }) {
     const lease = await other.acquire(name, PATIENT);
     await begin();
     const released = sleep(WAIT_MS).then(() => lease.release());
-    return await locks.using(name, () => true).finally(() => released);
+    return await locks.using(name, () => true, waitOptions).finally(() => released);
   },
   async once({ locks, name, begin }) {
     await begin();
@@ -105,6 +115,7 @@ interface Condition {
   readonly isWarm: boolean;
   /** The calls that may fail according to the manual, if they also fail on every compared release. */
   readonly limits?: readonly string[];
+  readonly waitOptions?: WaitOptions;
   /** Returns the URL for the client of one call. */
   newUrl(): Promise<string>;
   /** Calls `startCalls` under the condition. `ttlMs` is the default TTL after the backend's rounding. */
@@ -137,7 +148,7 @@ async function failuresUnder(
   deployment: Deployment,
   condition: Condition,
 ): Promise<Observations[]> {
-  const { isWarm, newUrl, impose } = condition;
+  const { isWarm, waitOptions, newUrl, impose } = condition;
   const other = await openPatient(deployment);
   const { transferable, endsBy } = other.capabilities;
   const unsupported = [!transferable && "adopt", endsBy !== "ttl" && "extend"];
@@ -159,7 +170,7 @@ async function failuresUnder(
           onPrepared();
           return new Promise<void>((start) => starts.push(start));
         };
-        const result = call({ locks, other, name, isWarm, begin });
+        const result = call({ locks, other, name, isWarm, waitOptions, begin });
         result.catch(onError);
         const record = (outcome: unknown): void => {
           if (outcome !== true) failures[title] = outcome;
@@ -240,6 +251,7 @@ describe.each(BACKENDS.filter((id) => id !== "quorum"))("%s", (id) => {
     const delayMs = DELAY_SHARE * (TIMEOUT_MS[id] ?? OTHER_TIMEOUT_MS);
     await compare(deployment, {
       limits: SLOW_LIMITS[id] ?? [],
+      waitOptions: SLOW_WAIT_OPTIONS[id],
       isWarm: true,
       newUrl: async () => url,
       async impose(startCalls) {
