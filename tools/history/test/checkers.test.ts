@@ -272,6 +272,20 @@ describe("a free lock", () => {
     expect(failedCheckers(`${refused} fail detail=aborted`, { availableMs: 28 })).toEqual([]);
     expect(failedCheckers(`${refused} ok token=2`, { availableMs: 28 })).toEqual([]);
   });
+
+  test("may time out only until a new client's first response, and within the recovery time", () => {
+    const bounds = { availableMs: 1, settleMs: 100 };
+    const first = (end: string) => `0 a acquire invoke ttl=100\n ${end}`;
+    expect(failedCheckers(first("99 a acquire unknown"), bounds)).toEqual([]);
+    expect(failedCheckers(first("100 a acquire unknown"), bounds)).toEqual(["availability"]);
+    expect(failedCheckers(first("99 a acquire fail"), bounds)).toEqual(["availability"]);
+    const second = `${A_HOLDS}
+      2 a release invoke
+      3 a release ok
+      40 a:second acquire invoke ttl=100
+      50 a:second acquire unknown`;
+    expect(failedCheckers(second, bounds)).toEqual(["availability"]);
+  });
 });
 
 describe("a loss", () => {

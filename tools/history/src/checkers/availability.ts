@@ -11,7 +11,8 @@ import type { Violation } from "../violation.ts";
 
 /**
  * Reports an acquire that failed although the lock was certainly free from `availableMs` before it began until it
- * ended, with no fault or pause in that time. Aborted acquires are ignored.
+ * ended, with no fault or pause in that time. Aborted acquires are ignored, and so are acquires that time out
+ * while a new client connects.
  */
 export function checkAvailability(
   history: readonly HistoryEvent[],
@@ -20,16 +21,36 @@ export function checkAvailability(
   const { availableMs, settleMs } = options;
   if (availableMs === undefined) return [];
   const conditions = conditionsOf(history, settleMs);
+  const connectedNs = connectedTimesOf(history, settleMs);
+  const isConnecting = ({ phase, client, atNs }: HistoryEvent): boolean =>
+    phase === "unknown" && atNs < (connectedNs.get(client) ?? 0);
   return [...byName(holdsOf(history)).values()].flatMap((holds) => {
     const taken = takenBy(holds, conditions, options);
     return holds.filter(wasRefused).flatMap((hold) => {
       const requested = hold.requested as HistoryEvent;
       const completed = hold.completed as HistoryEvent;
       const interval = { startNs: requested.atNs - availableMs * 1e6, endNs: completed.atNs };
-      if (isTaken(taken, interval, hold)) return [];
+      if (isConnecting(completed) || isTaken(taken, interval, hold)) return [];
       return [violation(hold, requested, completed)];
     });
   });
+}
+
+/**
+ * When each client had its first grant or refusal, but at most `settleMs` after its first acquire. The timeout of a wait
+ * includes the time to load a driver, connect and create a table.
+ */
+function connectedTimesOf(
+  history: readonly HistoryEvent[],
+  settleMs = 0,
+): ReadonlyMap<string, number> {
+  const times = new Map<string, number>();
+  for (const { operation, phase, client, atNs } of history) {
+    if (operation !== "acquire" || phase === "unknown") continue;
+    const latestNs = phase === "invoke" ? atNs + settleMs * 1e6 : atNs;
+    times.set(client, Math.min(latestNs, times.get(client) ?? latestNs));
+  }
+  return times;
 }
 
 function wasRefused({ requested, completed }: Hold): boolean {
