@@ -6,6 +6,8 @@ import { fractions } from "./fractions.ts";
 const TTL_MS = 2_000;
 const PAD_MS = 2_000;
 const SKEW_MS = 2_000;
+/** A TTL of 60 seconds less the allowance for clock drift. */
+const EXTENDED_VALID_MS = 58_798;
 
 function request(name: string, changes: Partial<AcquireRequest> = {}): AcquireRequest {
   const holderId = systemRandom.holderId();
@@ -222,5 +224,31 @@ test.each([0, 330, 660])(
     await service.run(service.sleep(20_000));
     expect([lease.signal.aborted, service.connectCount]).toEqual([false, 1]);
     expect(service.putCount).toBeLessThanOrEqual(7);
+  },
+);
+
+test.each([
+  [940, 40],
+  [500, 300],
+  [0, 1_300],
+  [0, 1_850],
+])(
+  "extend succeeds at any time within a second, %i ms after the grant and with requests that take %i ms",
+  async (pauseMs, delayMs) => {
+    const extendAt = async (startMs: number): Promise<void> => {
+      const service = new DatedService();
+      await service.clock.advance(startMs);
+      const locks = createLocks({ provider: service.open({ commandTimeoutMs: 2_000 }) });
+      const lease = await service.run(locks.acquire("job"));
+      await service.clock.advance(pauseMs);
+      let delayCount = 0;
+      service.delayMs = () => (delayCount++ % 2 === 0 ? delayMs : 0);
+      const calledAtMs = service.clock.monotonicMs();
+      await service.run(lease.extend(60_000));
+      const validUntilMs = service.clock.monotonicMs() + lease.validForMs;
+      expect(validUntilMs - calledAtMs).toBeGreaterThanOrEqual(EXTENDED_VALID_MS);
+      await service.run(locks.close());
+    };
+    for (let startMs = 0; startMs < 1_000; startMs += 10) await extendAt(startMs);
   },
 );

@@ -5,8 +5,11 @@ import { roundedTtlMs } from "../options/settings.ts";
 import type { HeldLease } from "./held-lease.ts";
 import { unwrap } from "./unwrap.ts";
 
-/** An extension can take two renewals: a provider may confirm the first with a keepalive that was sent before the call. */
-const RENEWAL_COUNT_MAX = 2;
+/**
+ * A provider may confirm the first renewal with a keepalive that was sent before the call. A provider that reads the time in
+ * whole seconds confirms less than the TTL if a second ends during a renewal, which can happen twice in a row.
+ */
+const RENEWAL_COUNT_MAX = 3;
 /** Absorbs floating-point error when deadlines are compared. */
 const TOLERANCE_MS = 1;
 
