@@ -252,3 +252,19 @@ test.each([
     for (let startMs = 0; startMs < 1_000; startMs += 10) await extendAt(startMs);
   },
 );
+
+test("a lock is adopted at any time within a second, if requests take a quarter of its TTL", async () => {
+  for (let startMs = 0; startMs < 1_000; startMs += 10) {
+    const service = new DatedService();
+    await service.clock.advance(startMs);
+    const sender = createLocks({ provider: service.open() });
+    const adopter = createLocks({ provider: service.open() });
+    await service.run(adopter.inspect("other"));
+    const ticket = (await service.run(sender.acquire("job", { ttlMs: 1_000 }))).detach();
+    let delayCount = 0;
+    service.delayMs = () => (delayCount++ % 2 === 0 ? 250 : 0);
+    const lease = await service.run(adopter.adopt(ticket));
+    expect(lease.validForMs).toBeGreaterThan(0);
+    await service.run(Promise.all([sender.close(), adopter.close()]));
+  }
+});

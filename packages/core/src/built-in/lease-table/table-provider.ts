@@ -230,7 +230,8 @@ class TableProvider implements FencedProvider {
     const write = (): Promise<Receipt> => this.#batcher.write(name, operation);
     let receipt = await write();
     // A second slow write would make the renewal overdue, and core renews a shorter lease sooner anyway.
-    const slackMs = final || request.isOwned ? 0 : this.clock.monotonicMs() - receipt.sentAtMs;
+    const isRoutine = !final && !request.isOwned && !request.isAdoption;
+    const slackMs = isRoutine ? this.clock.monotonicMs() - receipt.sentAtMs : 0;
     if (this.#times.needsRepeat(receipt, { id, ttlMs, isFinal: final }, slackMs))
       receipt = await write();
     const lease = request.isOwned
