@@ -276,14 +276,20 @@ describe("a free lock", () => {
   test("may time out only until a new client's first response, and within the recovery time", () => {
     const bounds = { availableMs: 1, settleMs: 100 };
     const first = (end: string) => `0 a acquire invoke ttl=100\n ${end}`;
-    expect(failedCheckers(first("99 a acquire unknown"), bounds)).toEqual([]);
-    expect(failedCheckers(first("100 a acquire unknown"), bounds)).toEqual(["availability"]);
-    expect(failedCheckers(first("99 a acquire fail"), bounds)).toEqual(["availability"]);
+    const timesOut = "acquire unknown detail=WAIT_TIMEOUT";
+    expect(failedCheckers(first(`99 a ${timesOut}`), bounds)).toEqual([]);
+    for (const end of [
+      `100 a ${timesOut}`,
+      "99 a acquire fail detail=WAIT_TIMEOUT",
+      "99 a acquire unknown detail=BACKEND_UNAVAILABLE",
+    ]) {
+      expect(failedCheckers(first(end), bounds)).toEqual(["availability"]);
+    }
     const second = `${A_HOLDS}
       2 a release invoke
       3 a release ok
       40 a:second acquire invoke ttl=100
-      50 a:second acquire unknown`;
+      50 a:second ${timesOut}`;
     expect(failedCheckers(second, bounds)).toEqual(["availability"]);
   });
 });

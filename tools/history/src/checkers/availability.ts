@@ -22,8 +22,8 @@ export function checkAvailability(
   if (availableMs === undefined) return [];
   const conditions = conditionsOf(history, settleMs);
   const connectedNs = connectedTimesOf(history, settleMs);
-  const isConnecting = ({ phase, client, atNs }: HistoryEvent): boolean =>
-    phase === "unknown" && atNs < (connectedNs.get(client) ?? 0);
+  const isConnecting = ({ phase, detail, client, atNs }: HistoryEvent): boolean =>
+    phase === "unknown" && detail === "WAIT_TIMEOUT" && atNs < (connectedNs.get(client) ?? 0);
   return [...byName(holdsOf(history)).values()].flatMap((holds) => {
     const taken = takenBy(holds, conditions, options);
     return holds.filter(wasRefused).flatMap((hold) => {
