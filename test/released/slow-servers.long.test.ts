@@ -32,7 +32,7 @@ const SLOW_LIMITS: Readonly<Record<string, readonly string[]>> = {
   etcd: ["adopt", "list"],
 };
 /**
- * On Kubernetes, a write that meets a conflict needs further requests within the same timeout. Whether a wait gets past
+ * On Kubernetes, a write that conflicts needs further requests within the same timeout. Whether a wait gets past
  * these timeouts within the default `unavailableMs` depends on chance, in every version.
  */
 const SLOW_WAIT_OPTIONS: Readonly<Record<string, WaitOptions>> = {
