@@ -55,19 +55,28 @@ export async function eventually(
   }
 }
 
+/** True if the backend's queue has at least `count` waiters, or if the provider does not report their number. */
+export async function isQueued(
+  provider: Pick<LockProvider, "inspect">,
+  name: string,
+  count: number,
+): Promise<boolean> {
+  const { waiters = count } = (await provider.inspect?.(name)) ?? {};
+  return waiters >= count;
+}
+
 /**
- * Waits until the backend's queue has at least `count` waiters, unless the provider does not report their number.
- * Joining a queue can take several requests, during which a later waiter could overtake an earlier one.
+ * Waits until `isQueued` is true. Joining a queue can take several requests, during which a later waiter could overtake
+ * an earlier one.
  */
 export function untilQueued(
   provider: Pick<LockProvider, "inspect">,
   name: string,
   count: number,
 ): Promise<void> {
-  return eventually(JOIN_BOUND_MS, "the backend has queued the waiter", async () => {
-    const { waiters = count } = (await provider.inspect?.(name)) ?? {};
-    return waiters >= count;
-  });
+  return eventually(JOIN_BOUND_MS, "the backend has queued the waiter", () =>
+    isQueued(provider, name, count),
+  );
 }
 
 /** Waits until the signal aborts. Fails the case after `boundMs`. */

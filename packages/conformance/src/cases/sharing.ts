@@ -4,7 +4,15 @@ import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { capability, member, needs, sharing } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
-import { aborts, eventually, nextTurn, pause, settlesWithin } from "../waits.ts";
+import {
+  aborts,
+  eventually,
+  isQueued,
+  JOIN_BOUND_MS,
+  nextTurn,
+  pause,
+  settlesWithin,
+} from "../waits.ts";
 
 /** The time allowed for the next waiter to acquire a free lock. */
 const TURN_BOUND_MS = 3_000;
@@ -45,6 +53,7 @@ export const sharingCases: readonly ConformanceCase[] = [
     async run(context) {
       const readers = await clients(context, 3);
       const writer = await context.locks();
+      const observer = await context.open();
       const name = context.name();
       let isOver = false;
       const first = await Promise.all(readers.map((each) => each.acquire(name, { shared: true })));
@@ -58,12 +67,20 @@ export const sharingCases: readonly ConformanceCase[] = [
           await nextTurn();
         }
       });
-      const write = async (): Promise<void> => {
-        const lease = await settlesWithin(TURN_BOUND_MS, "the writer", writer.acquire(name));
+      const acquiring = writer.acquire(name).finally(() => {
         isOver = true;
+      });
+      const write = async (): Promise<void> => {
+        // With compare-and-swap, the writer holds back readers only after it has won a race against their writes.
+        await eventually(
+          JOIN_BOUND_MS,
+          "the backend has queued the writer",
+          async () => isOver || (await isQueued(observer, name, 1)),
+        );
+        const lease = await settlesWithin(TURN_BOUND_MS, "the writer", acquiring);
         await lease.release();
       };
-      await Promise.all([write(), ...overlapping]);
+      await Promise.all([acquiring, write(), ...overlapping]);
     },
   },
   {
