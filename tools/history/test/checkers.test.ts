@@ -276,12 +276,12 @@ describe("a free lock", () => {
   test("may time out only until a new client's first response, and within the recovery time", () => {
     const bounds = { availableMs: 1, settleMs: 100 };
     const first = (end: string) => `0 a acquire invoke ttl=100\n ${end}`;
-    const timesOut = "acquire unknown detail=WAIT_TIMEOUT";
+    const timesOut = "acquire unknown detail=BACKEND_UNAVAILABLE";
     expect(failedCheckers(first(`99 a ${timesOut}`), bounds)).toEqual([]);
     for (const end of [
       `100 a ${timesOut}`,
-      "99 a acquire fail detail=WAIT_TIMEOUT",
-      "99 a acquire unknown detail=BACKEND_UNAVAILABLE",
+      "99 a acquire fail detail=BACKEND_UNAVAILABLE",
+      "99 a acquire unknown detail=WAIT_TIMEOUT",
     ]) {
       expect(failedCheckers(first(end), bounds)).toEqual(["availability"]);
     }

@@ -22,8 +22,11 @@ export function checkAvailability(
   if (availableMs === undefined) return [];
   const conditions = conditionsOf(history, settleMs);
   const connectedNs = connectedTimesOf(history, settleMs);
+  // A wait that times out before any response has this code. `WAIT_TIMEOUT` would claim that the lock was held.
   const isConnecting = ({ phase, detail, client, atNs }: HistoryEvent): boolean =>
-    phase === "unknown" && detail === "WAIT_TIMEOUT" && atNs < (connectedNs.get(client) ?? 0);
+    phase === "unknown" &&
+    detail === "BACKEND_UNAVAILABLE" &&
+    atNs < (connectedNs.get(client) ?? 0);
   return [...byName(holdsOf(history)).values()].flatMap((holds) => {
     const taken = takenBy(holds, conditions, options);
     return holds.filter(wasRefused).flatMap((hold) => {
