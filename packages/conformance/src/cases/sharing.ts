@@ -6,6 +6,7 @@ import { capability, member, needs, sharing } from "../needs.ts";
 import { rejectsWith } from "../rejects-with.ts";
 import {
   aborts,
+  connect,
   eventually,
   isQueued,
   JOIN_BOUND_MS,
@@ -54,6 +55,7 @@ export const sharingCases: readonly ConformanceCase[] = [
       const readers = await clients(context, 3);
       const writer = await context.locks();
       const observer = await context.open();
+      await connect(observer);
       const name = context.name();
       let isOver = false;
       const first = await Promise.all(readers.map((each) => each.acquire(name, { shared: true })));
@@ -71,16 +73,17 @@ export const sharingCases: readonly ConformanceCase[] = [
         isOver = true;
       });
       const write = async (): Promise<void> => {
-        // With compare-and-swap, the writer holds back readers only after it has won a race against their writes.
-        await eventually(
+        // With compare-and-swap, the writer blocks new readers only after it has won a race against their writes.
+        const joining = eventually(
           JOIN_BOUND_MS,
           "the backend has queued the writer",
-          async () => isOver || (await isQueued(observer, name, 1)),
+          async () => isOver || (await isQueued(observer, name, 1).catch(() => false)),
         );
+        await Promise.race([acquiring, joining]);
         const lease = await settlesWithin(TURN_BOUND_MS, "the writer", acquiring);
         await lease.release();
       };
-      await Promise.all([acquiring, write(), ...overlapping]);
+      await Promise.all([write(), ...overlapping]);
     },
   },
   {
