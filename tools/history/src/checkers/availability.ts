@@ -22,7 +22,7 @@ export function checkAvailability(
   if (availableMs === undefined) return [];
   const conditions = conditionsOf(history, settleMs);
   const connectedNs = connectedTimesOf(history, settleMs);
-  // A wait that times out before any response has this code. `WAIT_TIMEOUT` would claim that the lock was held.
+  // If `waitMs` passes without a response, the code is `BACKEND_UNAVAILABLE`. `WAIT_TIMEOUT` means that the lock was held.
   const isConnecting = ({ phase, detail, client, atNs }: HistoryEvent): boolean =>
     phase === "unknown" &&
     detail === "BACKEND_UNAVAILABLE" &&
