@@ -28,14 +28,26 @@ export function fileHarness(): Harness & { urlOf(): string } {
 
 /** Returns the locks that have not expired. A file's name has only a hash, so its contents supply the lock's name. */
 function held(folder: string): readonly string[] {
-  const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
-  return files.flatMap((file) => {
+  return filesIn(folder).flatMap((file) => {
     const [, endsAtMs] = /\.(\d+)\.\w+$/.exec(file) ?? [];
     if (endsAtMs === undefined || Number(endsAtMs) <= systemClock.bootMs()) return [];
     try {
       return [`${file} ${readFileSync(path.join(folder, file), "utf8")}`];
     } catch {
       return [file]; // A child process has renamed or removed the file.
+    }
+  });
+}
+
+/** Lists files recursively. Unlike `readdirSync`, it skips a subfolder that a child process renames during the listing. */
+function filesIn(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    if (!entry.isDirectory()) return [entry.name];
+    try {
+      return filesIn(path.join(folder, entry.name)).map((file) => path.join(entry.name, file));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
+      throw error;
     }
   });
 }
