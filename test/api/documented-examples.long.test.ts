@@ -21,7 +21,10 @@ const POLL_MS = 500;
 const EARLY_POLL_MS = 5_000;
 
 const read = (page: string) => readFileSync(path.join(rootFolder, page), "utf8");
-const pages = readdirSync(path.join(rootFolder, FOLDER)).map((file) => `${FOLDER}/${file}`);
+const pages = readdirSync(path.join(rootFolder, FOLDER))
+  // Transaction locks exist only on PostgreSQL, and do not use a provider.
+  .filter((file) => file !== "transaction-locks.md")
+  .map((file) => `${FOLDER}/${file}`);
 
 /** Each page has one complete program, followed by its output. */
 const programs = pages.map((page) => ({
