@@ -162,7 +162,9 @@ test("the page and the terminal summary show the backends side by side before th
   const text = stripVTControlCharacters(reportText(measured, false)).replaceAll(/[│ ]+/g, " ");
   expect(text).toMatch(/side by side.* Redis 140 µs 4\.5 ms \n etcd 3\.0 ms – .*\nSummary\n/s);
   expect(text).toContain("can be faster: etcd.");
-  expect(text).toContain(" Redis – yes yes redis://HOST \n etcd 1,500 ms yes no etcd://A,B,C ");
+  expect(text).toContain(
+    " Redis – yes yes redis://HOST \n etcd 1,500 ms yes no, unless a leader is paused etcd://A,B,C ",
+  );
 });
 
 test("the summary reports starvation regardless of throughput", () => {

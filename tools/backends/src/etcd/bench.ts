@@ -26,7 +26,7 @@ export const etcdBench: BenchProfile<Deployment<EtcdServer>> = {
     rawEtcd3,
     ...etcd3Lock,
   ],
-  traits: { failoverRisk: "no", url: "etcd://A,B,C" },
+  traits: { failoverRisk: "no, unless a leader is paused", url: "etcd://A,B,C" },
   packages: ["etcd3"],
   targets: `
 uncontended · 1 caller
