@@ -1,11 +1,11 @@
 import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { relativePath, rootFolder, workspacePackages } from "./scripts/workspace.mjs";
-import { FileOrder } from "./test/file-order.ts";
-import { LoadLimiter } from "./test/load-limiter.ts";
-import { memoryFolder } from "./test/memory-folder.ts";
-import { ProgressReporter } from "./test/progress-reporter.ts";
-import { SummaryReporter } from "./test/summary-reporter.ts";
+import { FileOrder } from "./test/support/file-order.ts";
+import { LoadLimiter } from "./test/support/load-limiter.ts";
+import { memoryFolder } from "./test/support/memory-folder.ts";
+import { ProgressReporter } from "./test/support/progress-reporter.ts";
+import { SummaryReporter } from "./test/support/summary-reporter.ts";
 
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
 /** Whether the run includes files of `npm run test:all`, and so the slower servers. */
@@ -15,7 +15,7 @@ const LONG = isLong ? [] : [`**/${hasLongFiles ? "!(conformance*|histories*)" : 
 
 /** Tests that install packages, and so may need the machine's extra certificates to reach a registry. */
 const ONLINE = [
-  "test/{frameworks/*,next-build,released/objects}.long.test.ts",
+  "test/{frameworks/*,released/objects}.long.test.ts",
   "packages/postgres/test/query-builders.long.test.ts",
 ];
 /** Leases of 3 seconds must survive a failure here, which leaves no time for other files. */
@@ -101,14 +101,14 @@ export default defineConfig({
       "symbolic-links.ts",
       "seeded-jitter.ts",
       "abandoned-leases.ts",
-    ].map((file) => path.join(rootFolder, "test", file)),
+    ].map((file) => path.join(rootFolder, "test", "support", file)),
     testTimeout: hasLongFiles ? 180_000 : 60_000,
     hookTimeout: hasLongFiles ? 300_000 : 120_000,
     /** A poll waits for a condition, so only a failing test waits this long. */
     expect: { poll: { timeout: 20_000 } },
     teardownTimeout: 10_000,
     passWithNoTests: true,
-    runner: path.join(rootFolder, "test", "no-server-runner.ts"),
+    runner: path.join(rootFolder, "test", "support", "no-server-runner.ts"),
     reporters: [new ProgressReporter(), new SummaryReporter()],
   },
 });

@@ -8,7 +8,7 @@ import { readJson } from "./workspace.mjs";
  */
 const MISSING = { passedCount: 0, failedCount: 1, skippedCount: 0, failed: [] };
 
-/** @type {Pick<import("../test/run-summary.ts").RunSummary, keyof typeof MISSING>[]} */
+/** @type {Pick<import("../test/support/run-summary.ts").RunSummary, keyof typeof MISSING>[]} */
 const summaries = process.argv
   .slice(2)
   .map(summaryFileOf)

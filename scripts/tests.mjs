@@ -75,7 +75,7 @@ export async function runTests(suite, rest, env) {
   for (const { pid, command } of leftovers) {
     progress(`killed a process that the tests left running: ${pid} ${command}`);
   }
-  /** @type {import("../test/run-summary.ts").RunSummary | undefined} */
+  /** @type {import("../test/support/run-summary.ts").RunSummary | undefined} */
   const summary = existsSync(runFile) ? readJson(runFile) : undefined;
   rmSync(runFile, { force: true });
   if (interrupted) return INTERRUPTED;

@@ -7,7 +7,7 @@ import { compileFunction } from "node:vm";
 import { expect, test } from "vitest";
 import type { Locks, ShareOptions } from "../../packages/core/dist/index.js";
 import { rootFolder } from "../../scripts/workspace.mjs";
-import { snippetsOf } from "../snippets/snippet.ts";
+import { snippetsOf } from "../manual/snippet.ts";
 import { gate, latestEndMs } from "./scenario.ts";
 import { backends, memoryFixture, supports, TIMEOUTS, usePackage } from "./subject.ts";
 

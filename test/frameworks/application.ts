@@ -8,7 +8,7 @@ import { rootFolder, writeText } from "../../scripts/workspace.mjs";
 import { fixtureOf } from "../../tools/backends/dist/index.js";
 import { npmInstall } from "../../tools/checks/gates/nodes.mjs";
 import { freePort } from "../../tools/checks/gates/registry.mjs";
-import { snippetsOf } from "../snippets/snippet.ts";
+import { snippetsOf } from "../manual/snippet.ts";
 
 export const STEP_MS_MAX = 300_000;
 

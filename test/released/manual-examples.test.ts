@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { snippetsOf } from "../snippets/snippet.ts";
-import { SnippetProject } from "../snippets/snippet-project.ts";
-import { withServerUrls } from "../snippets/snippet-servers.ts";
+import { snippetsOf } from "../manual/snippet.ts";
+import { SnippetProject } from "../manual/snippet-project.ts";
+import { withServerUrls } from "../manual/snippet-servers.ts";
 import { Installations, releasesSince } from "./installations.ts";
 
 /** Users copy examples from the manual, so those of a released manual must compile with the current package. */

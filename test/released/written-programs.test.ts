@@ -4,8 +4,8 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { snippetsOf } from "../snippets/snippet.ts";
-import { serversOf, withServerUrls } from "../snippets/snippet-servers.ts";
+import { snippetsOf } from "../manual/snippet.ts";
+import { serversOf, withServerUrls } from "../manual/snippet-servers.ts";
 import { compile } from "./compile.ts";
 import {
   BUNDLED_RELEASES,

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { type ConnectOptions, connectLocks, connectProvider, defineConfig } from "../src/index.ts";
 
 const root = mkdtempSync(path.join(tmpdir(), "holdfast-sources-"));

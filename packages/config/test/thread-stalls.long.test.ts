@@ -5,7 +5,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { connectProvider } from "../src/index.ts";
 
 const STALLING = {

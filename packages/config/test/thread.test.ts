@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { type BridgeProvider, manualClock, type RenewedEvent, systemClock } from "@holdfast/core";
 import type { LeaseTableProvider } from "@holdfast/core/lease-table";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import {
   type ConfigInput,
   type ConnectOptions,

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { silenceWarning } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import { bridge, createLocks, LockError, manualClock, memory, noop, quorum } from "../src/index.ts";
 import { faultError, type LockProvider } from "../src/provider.ts";
 import { sleep } from "../src/time/waits.ts";

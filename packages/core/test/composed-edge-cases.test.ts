@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { acquireAll, createLocks, lead, once, usingAll, within } from "../src/index.ts";
 import { faultyProvider, settled } from "./faulty-provider.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import {
   acquireAll,
   bridge,

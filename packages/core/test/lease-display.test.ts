@@ -1,7 +1,7 @@
 import { mock } from "node:test";
 import { format, inspect, isDeepStrictEqual } from "node:util";
 import { describe, expect, test, vi } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { createLocks, type LockManager, type ManagedLease, noop } from "../src/index.ts";
 import { twoClients } from "./two-clients.ts";
 

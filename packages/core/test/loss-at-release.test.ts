@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { expect, onTestFinished, test } from "vitest";
-import { silenceWarning } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import {
   bridge,
   createLocks,

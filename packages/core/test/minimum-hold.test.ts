@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { createLocks, manualClock, memory, once, quorum } from "../src/index.ts";
 import { sleep } from "../src/time/waits.ts";
 import { faultyProvider, unknownFault } from "./faulty-provider.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { silenceWarning } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import { createLocks, type Lease, type LockError, noop } from "../src/index.ts";
 import { faultyProvider, settled, unknownFault } from "./faulty-provider.ts";
 

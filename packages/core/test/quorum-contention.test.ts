@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { silenceWarning } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import { createLocks, quorum } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
 import {

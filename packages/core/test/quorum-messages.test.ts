@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { silenceWarning, spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning, spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import {
   type Finding,
   LockError,

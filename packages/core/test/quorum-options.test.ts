@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { silenceWarning, spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning, spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { manualClock, memory, noop, type QuorumOptions, quorum } from "../src/index.ts";
 import { faultyProvider } from "./faulty-provider.ts";
 

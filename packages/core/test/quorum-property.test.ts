@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { beforeEach, expect, test } from "vitest";
-import { silenceWarning } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import type { Grant, Refusal } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { silenceWarning } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import { createLocks, LockError, memory, quorum, type Vote } from "../src/index.ts";
 import { faultyProvider, settled } from "./faulty-provider.ts";
 import {

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import { silenceWarning, spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { silenceWarning, spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import {
   acquireAll,
   createLocks,

@@ -1,7 +1,7 @@
 import { createLocks } from "@holdfast/core";
 import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { openOn, request, take } from "./requests.ts";
 
 let server: EtcdServer;

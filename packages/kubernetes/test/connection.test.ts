@@ -8,7 +8,7 @@ import path from "node:path";
 import { createLocks, type LockManager, systemClock } from "@holdfast/core";
 import { type Certificate, createCertificate, until } from "@holdfast/test-servers";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { type KubernetesOptions, kubernetes } from "../src/index.ts";
 import { loadDriver } from "../src/kube-config.ts";
 

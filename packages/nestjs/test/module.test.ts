@@ -1,7 +1,7 @@
 import { createLocks, memory } from "@holdfast/core";
 import { Scope } from "@nestjs/common";
 import { describe, expect, test } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import {
   HOLDFAST_LOCKS,
   HoldfastModule,

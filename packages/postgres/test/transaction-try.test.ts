@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { createLocks } from "@holdfast/core";
 import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { postgres, tryWithTransactionLock, withTransactionLock } from "../src/index.ts";
 import { advisoryLocks } from "./harness.ts";
 import { faultOf, request } from "./requests.ts";

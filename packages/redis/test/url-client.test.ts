@@ -10,7 +10,7 @@ import {
   until,
 } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { spyOnWarnings } from "../../../test/spy-on-warnings.ts";
+import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { type RedisDriver, redis } from "../src/index.ts";
 import { startRelay } from "./relay.ts";
 import { faultOf, giveBack, request, take } from "./requests.ts";

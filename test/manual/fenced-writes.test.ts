@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { rootFolder } from "../scripts/workspace.mjs";
-import { startPostgres, startRedis } from "../tools/test-servers/dist/index.js";
+import { rootFolder } from "../../scripts/workspace.mjs";
+import { startPostgres, startRedis } from "../../tools/test-servers/dist/index.js";
 
 const PAGE = readFileSync(path.join(rootFolder, "docs/concepts/fencing-tokens.md"), "utf8");
 /** The tokens include adjacent values that are equal as doubles, and one with more digits. */

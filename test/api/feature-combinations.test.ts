@@ -1,15 +1,15 @@
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { connectLocks } from "../packages/config/dist/index.js";
+import { connectLocks } from "../../packages/config/dist/index.js";
 import {
   acquireAll,
   createLocks,
   type LockManager,
   withPrefix,
-} from "../packages/core/dist/index.js";
-import { storedName } from "../packages/core/dist/provider.js";
-import { postgres } from "../packages/postgres/dist/index.js";
-import { adaptersFolder, openProvider } from "../tools/backends/dist/index.js";
+} from "../../packages/core/dist/index.js";
+import { storedName } from "../../packages/core/dist/provider.js";
+import { postgres } from "../../packages/postgres/dist/index.js";
+import { adaptersFolder, openProvider } from "../../tools/backends/dist/index.js";
 import {
   type FaultProxy,
   type LaunchedServer,
@@ -18,7 +18,7 @@ import {
   startPostgres,
   startRedis,
   until,
-} from "../tools/test-servers/dist/index.js";
+} from "../../tools/test-servers/dist/index.js";
 
 /** Each feature either works with each way to build a provider, or is rejected with a clear error. */
 interface Setup {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type TrackedFile, trackedFiles } from "./tidy/tracked-files.ts";
+import { type TrackedFile, trackedFiles } from "../tidy/tracked-files.ts";
 
 /** A URL or provider whose locks exclude no other host. */
 const LOCAL = String.raw`["'\x60]?(?:file|memory|noop)[:(]`;

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
-import { relativePath, rootFolder } from "../scripts/workspace.mjs";
+import { relativePath, rootFolder } from "../../scripts/workspace.mjs";
 import { EXCUSED, type RunSummary, summarize, type TestOutcome } from "./run-summary.ts";
 
 const NO_SERVER = "not run: no server";

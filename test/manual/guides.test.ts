@@ -12,8 +12,8 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { rootFolder } from "../scripts/workspace.mjs";
-import { startRedis } from "../tools/test-servers/dist/index.js";
+import { rootFolder } from "../../scripts/workspace.mjs";
+import { startRedis } from "../../tools/test-servers/dist/index.js";
 
 const read = (page: string) => readFileSync(path.join(rootFolder, "docs", page), "utf8");
 const HOSTS = ["a", "b", "c"];

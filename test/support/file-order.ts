@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { relativePath, rootFolder } from "../scripts/workspace.mjs";
+import { relativePath, rootFolder } from "../../scripts/workspace.mjs";
 
 /** These files take the longest: they cover every backend or driver, have slow expiry, or run among unit tests. */
 const SLOWEST =

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { runProcess } from "../scripts/run-process.mjs";
-import { publishedPackages } from "../scripts/workspace.mjs";
-import { snippetsOf } from "./snippets/snippet.ts";
-import { SnippetProject } from "./snippets/snippet-project.ts";
-import { SnippetServers, withServerUrls } from "./snippets/snippet-servers.ts";
+import { runProcess } from "../../scripts/run-process.mjs";
+import { publishedPackages } from "../../scripts/workspace.mjs";
+import { snippetsOf } from "./snippet.ts";
+import { SnippetProject } from "./snippet-project.ts";
+import { SnippetServers, withServerUrls } from "./snippet-servers.ts";
 
 const packages = publishedPackages();
 const servers = new SnippetServers();

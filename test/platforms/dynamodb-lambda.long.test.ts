@@ -7,13 +7,13 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { build } from "rolldown";
 import { expect, onTestFinished, test } from "vitest";
-import { adaptersFolder, fixtureOf } from "../tools/backends/dist/index.js";
+import { adaptersFolder, fixtureOf } from "../../tools/backends/dist/index.js";
 
 const WAVE_COUNT = 4;
 const WAVE_SIZE = 5;
 const SDK = "@aws-sdk/client-dynamodb";
 
-const inRoot = (file: string): string => fileURLToPath(new URL(`../${file}`, import.meta.url));
+const inRoot = (file: string): string => fileURLToPath(new URL(`../../${file}`, import.meta.url));
 
 /** Bundles the first example of the DynamoDB page with the SDK, and returns the path of the bundle. */
 async function bundleHandler(): Promise<string> {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import type { LockThread } from "../packages/config/src/thread/lock-thread.ts";
-import { forwardingProvider } from "../packages/config/src/thread/thread-provider.ts";
-import type { LeaseTableProvider } from "../packages/core/src/built-in/lease-table/table-provider.ts";
+import type { LockThread } from "../../packages/config/src/thread/lock-thread.ts";
+import { forwardingProvider } from "../../packages/config/src/thread/thread-provider.ts";
+import type { LeaseTableProvider } from "../../packages/core/src/built-in/lease-table/table-provider.ts";
 import {
   type BridgeProvider,
   bridge,
@@ -10,8 +10,8 @@ import {
   quorum,
   systemClock,
   withPrefix,
-} from "../packages/core/src/index.ts";
-import { isolatedProvider } from "../packages/core/src/provider/isolated-provider.ts";
+} from "../../packages/core/src/index.ts";
+import { isolatedProvider } from "../../packages/core/src/provider/isolated-provider.ts";
 
 type Member = keyof BridgeProvider | keyof LeaseTableProvider;
 

@@ -4,12 +4,12 @@ import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { runProcess } from "../scripts/run-process.mjs";
-import { rootFolder, writeText } from "../scripts/workspace.mjs";
-import { fixtureOf } from "../tools/backends/dist/index.js";
-import { npmInstall } from "../tools/checks/gates/nodes.mjs";
-import { freePort } from "../tools/checks/gates/registry.mjs";
-import { snippetsOf } from "./snippets/snippet.ts";
+import { runProcess } from "../../scripts/run-process.mjs";
+import { rootFolder, writeText } from "../../scripts/workspace.mjs";
+import { fixtureOf } from "../../tools/backends/dist/index.js";
+import { npmInstall } from "../../tools/checks/gates/nodes.mjs";
+import { freePort } from "../../tools/checks/gates/registry.mjs";
+import { snippetsOf } from "../manual/snippet.ts";
 
 const STEP_MS_MAX = 300_000;
 const GUIDE = "docs/guides/bundling.md";

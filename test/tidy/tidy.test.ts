@@ -1,18 +1,18 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
-import { rootFolder, workspaceGroups, workspacePackages } from "../scripts/workspace.mjs";
-import { dependencyProblems, driverTypeProblems } from "./tidy/dependency-rule.ts";
-import { nameProblems, remarkProblems, silenceProblems } from "./tidy/file-rules.ts";
-import { backendListProblems, layerProblems } from "./tidy/layout-rules.ts";
+import { rootFolder, workspaceGroups, workspacePackages } from "../../scripts/workspace.mjs";
+import { dependencyProblems, driverTypeProblems } from "./dependency-rule.ts";
+import { nameProblems, remarkProblems, silenceProblems } from "./file-rules.ts";
+import { backendListProblems, layerProblems } from "./layout-rules.ts";
 import {
   adapterProblems,
   type PackageFacts,
   publishedProblems,
   scriptProblems,
-} from "./tidy/package-rules.ts";
-import { timeProblems } from "./tidy/time-rule.ts";
-import { type TrackedFile, trackedFiles } from "./tidy/tracked-files.ts";
+} from "./package-rules.ts";
+import { timeProblems } from "./time-rule.ts";
+import { type TrackedFile, trackedFiles } from "./tracked-files.ts";
 
 const files = trackedFiles();
 const packages = workspacePackages().map(

@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
-import { rootFolder } from "../scripts/workspace.mjs";
-import { fixtureOf } from "../tools/backends/dist/index.js";
-import { freePort, processTree } from "../tools/test-servers/dist/index.js";
+import { rootFolder } from "../../scripts/workspace.mjs";
+import { fixtureOf } from "../../tools/backends/dist/index.js";
+import { freePort, processTree } from "../../tools/test-servers/dist/index.js";
 
 const PROGRAM = path.join(rootFolder, "examples/balance/dist/main.js");
 

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import path from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { rootFolder } from "../scripts/workspace.mjs";
+import { rootFolder } from "../../scripts/workspace.mjs";
 
 test("--help uses the existing build instead of rebuilding", async () => {
   const door = path.join(rootFolder, "scripts", "run.mjs");

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
-import { cases } from "../packages/conformance/dist/index.js";
-import { rootFolder } from "../scripts/workspace.mjs";
-import { trackedFiles } from "./tidy/tracked-files.ts";
+import { cases } from "../../packages/conformance/dist/index.js";
+import { rootFolder } from "../../scripts/workspace.mjs";
+import { trackedFiles } from "../tidy/tracked-files.ts";
 
 const files = trackedFiles();
 const pages = files.filter(

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { afterAll, expect, test } from "vitest";
-import { workspacePackages } from "../scripts/workspace.mjs";
+import { workspacePackages } from "../../scripts/workspace.mjs";
 import {
   type EtcdServer,
   type PostgresServer,
@@ -11,7 +11,7 @@ import {
   startEtcd,
   startPostgres,
   startRedisMany,
-} from "../tools/test-servers/dist/index.js";
+} from "../../tools/test-servers/dist/index.js";
 
 /** Allows for starting programs and servers on a busy machine. */
 const RUN_MS_MAX = 40_000;

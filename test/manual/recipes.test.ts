@@ -4,10 +4,10 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
-import { rootFolder } from "../scripts/workspace.mjs";
-import { startRedis } from "../tools/test-servers/dist/index.js";
-import { snippetsOf } from "./snippets/snippet.ts";
-import { SnippetProject } from "./snippets/snippet-project.ts";
+import { rootFolder } from "../../scripts/workspace.mjs";
+import { startRedis } from "../../tools/test-servers/dist/index.js";
+import { snippetsOf } from "./snippet.ts";
+import { SnippetProject } from "./snippet-project.ts";
 
 interface Instance {
   readonly child: ChildProcess;
