@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import { quorum } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
-import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
+import { at, attempt, releaseOf, granted, holders, testQuorum } from "./quorum-members.ts";
 
 /** Acquires the lock on one member, as if another client had left it behind. */
 async function heldAt(members: ReturnType<typeof testQuorum>["members"], ...numbers: number[]) {
@@ -51,7 +51,7 @@ test.each([
   for (const member of members.slice(0, hung)) member.behave("silent");
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   await granted(provider.tryAcquire(attempt("next")));
   expect(clock.monotonicMs()).toBe(0);
 });
@@ -120,7 +120,7 @@ test("a single-member quorum behaves like its member", async () => {
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
   expect(await provider.tryAcquire(attempt("second"))).toMatchObject({ why: "held" });
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   at(members, 0).behave("down");
   expect(await provider.tryAcquire(attempt("third"))).toMatchObject({ why: "no-quorum" });
 });
@@ -157,7 +157,7 @@ test("G-12 a member whose handshake hangs delays only the first attempt, by one 
   const answer = granted(provider.tryAcquire(first));
   await clock.advance(500);
   await answer;
-  await provider.release(giveBack(first));
+  await provider.release(releaseOf(first));
   await granted(provider.tryAcquire(attempt("second")));
   expect(clock.monotonicMs()).toBe(500);
 });
@@ -212,7 +212,7 @@ test("G-09 a majority grants and keeps the lock even if other members throw", as
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
   expect(await holders(members)).toEqual([3, 4, 5]);
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   expect(await holders(members)).toEqual([]);
 });
 

@@ -7,7 +7,7 @@ import {
   attempt,
   type Behaviour,
   type FaultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   releasesOf,
@@ -115,7 +115,7 @@ test("G-06 a release is normal on members that granted, and in doubt on members 
   at(members, 2).behave("down");
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   await clock.advance(2_500);
   const [first, silent, ...rest] = releasesOf(members, "mine");
   expect([first, ...rest]).toEqual(["plain", "", "plain", "plain"]);
@@ -128,7 +128,7 @@ test("G-10 a release resolves with the majority and continues on the other membe
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
   at(members, 2).behave("stopped");
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   expect([clock.monotonicMs(), await holders(members)]).toEqual([0, [3]]);
   at(members, 2).resume();
   await clock.advance(0);
@@ -141,7 +141,7 @@ test("G-06 an in-doubt release waits for every member that may hold the lock", a
   await granted(provider.tryAcquire(mine));
   at(members, 2).behave("stopped");
   let outcome: unknown;
-  void provider.release(giveBack(mine, true)).then((said) => {
+  void provider.release(releaseOf(mine, true)).then((said) => {
     outcome = said;
   });
   await clock.advance(500);
@@ -157,11 +157,11 @@ test("G-10 a release is absent if no majority held the lock, and unknown after a
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
   for (const member of members.slice(1)) await member.breakLock("a", { incarnation: "any" });
-  expect(await provider.release(giveBack(mine))).toBe("absent");
+  expect(await provider.release(releaseOf(mine))).toBe("absent");
   const next = attempt("next");
   await granted(provider.tryAcquire(next));
   for (const member of members.slice(1)) member.behave("silent");
-  const outcome = provider.release(giveBack(next));
+  const outcome = provider.release(releaseOf(next));
   // The TTL, plus the longest delay before the last release, plus the 1,125 ms that this release may take.
   await clock.advance(12_200);
   expect(await outcome).toBe("unknown");
@@ -172,7 +172,7 @@ test("G-10 concurrent releases share one request, and a release after an unknown
   const mine = attempt("mine", { ttlMs: 5_000 });
   await granted(provider.tryAcquire(mine));
   for (const member of members) member.behave("stopped");
-  const both = Promise.all([provider.release(giveBack(mine)), provider.release(giveBack(mine))]);
+  const both = Promise.all([provider.release(releaseOf(mine)), provider.release(releaseOf(mine))]);
   await clock.advance(0);
   expect(releasesOf(members, "mine")).toEqual(["plain", "plain", "plain"]);
   for (const member of members) member.resume();
@@ -180,11 +180,11 @@ test("G-10 concurrent releases share one request, and a release after an unknown
   const next = attempt("next", { ttlMs: 5_000 });
   await granted(provider.tryAcquire(next));
   for (const member of members) member.behave("silent");
-  const unknown = provider.release(giveBack(next));
+  const unknown = provider.release(releaseOf(next));
   await clock.advance(8_000);
   expect(await unknown).toBe("unknown");
   for (const member of members) member.behave("up");
-  expect(await provider.release(giveBack(next))).toBe("absent");
+  expect(await provider.release(releaseOf(next))).toBe("absent");
 });
 
 /** Starts an attempt, and abandons it as core does when `until` completes. */
@@ -199,7 +199,7 @@ async function leave(
   const reason = new LockError("ABORTED", "the caller has left");
   controller.abort(reason);
   const { error } = await answer;
-  const release = provider.release(giveBack(mine, true));
+  const release = provider.release(releaseOf(mine, true));
   for (const member of members) member.resume();
   await clock.advance(3_000);
   await release;
@@ -243,10 +243,10 @@ test("G-09 abort between round one and round two leaves nothing", async () => {
   const made = testQuorum(3);
   const old = attempt("old", { proposal: 10n ** 18n });
   await granted(made.provider.tryAcquire(attempt("warm up")));
-  await made.provider.release(giveBack(attempt("warm up")));
+  await made.provider.release(releaseOf(attempt("warm up")));
   const ahead = at(made.members, 0);
   await granted(ahead.inner.tryAcquire(old));
-  await ahead.inner.release(giveBack(old));
+  await ahead.inner.release(releaseOf(old));
   for (const member of made.members) member.behave("silent", "renew");
   const error = await leave(made, async () => {
     await made.clock.advance(0);
@@ -272,7 +272,7 @@ test("G-09 a release during a running attempt ends it and leaves nothing", async
   const mine = attempt("mine");
   const answer = settled(provider.tryAcquire(mine));
   await clock.advance(0);
-  const release = provider.release(giveBack(mine));
+  const release = provider.release(releaseOf(mine));
   for (const member of members) member.resume();
   await clock.advance(0);
   expect((await answer).error?.code).toBe("ABORTED");
@@ -289,7 +289,7 @@ test("G-12 close waits one second for unknown outcomes, then closes every member
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
   for (const member of members) member.behave("silent");
-  void provider.release(giveBack(mine, true));
+  void provider.release(releaseOf(mine, true));
   let isClosed = false;
   const closing = provider[Symbol.asyncDispose]().then(() => {
     isClosed = true;
@@ -309,11 +309,11 @@ test("G-12 close waits one second for unknown outcomes, then closes every member
 test("G-06 leftovers on a slow member do not cause the next attempt to be refused", async () => {
   const { clock, members, provider } = testQuorum(3);
   await granted(provider.tryAcquire(attempt("warm")));
-  await provider.release(giveBack(attempt("warm")));
+  await provider.release(releaseOf(attempt("warm")));
   const slow = at(members, 0);
   slow.behave("stopped");
   await granted(provider.tryAcquire(attempt("first")));
-  expect(await provider.release(giveBack(attempt("first")))).toBe("released");
+  expect(await provider.release(releaseOf(attempt("first")))).toBe("released");
   // The release waits for the acquire's response, and the next attempt waits for the release.
   expect(releasesOf([slow], "first")).toEqual([""]);
   const next = provider.tryAcquire(attempt("next"));
@@ -332,7 +332,7 @@ test("G-12 close waits for a release in flight on a slow member", async () => {
   await granted(provider.tryAcquire(mine));
   const slow = at(members, 2);
   slow.behave("stopped");
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   let isClosed = false;
   const closing = provider[Symbol.asyncDispose]().then(() => {
     isClosed = true;
@@ -365,7 +365,7 @@ test("G-12 an attempt aborted before its first request leaves nothing in doubt",
   const attempted = settled(made.provider.tryAcquire(mine));
   controller.abort();
   expect((await attempted).error).toMatchObject({ code: "ABORTED", outcome: "not-applied" });
-  expect(await made.provider.release(giveBack(mine, true))).toBe("absent");
+  expect(await made.provider.release(releaseOf(mine, true))).toBe("absent");
   expect(releasesOf(made.members, "mine")).toEqual(["", "", ""]);
 });
 

@@ -6,7 +6,7 @@ import {
   at,
   attempt,
   type FaultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   type TestQuorum,
@@ -27,7 +27,7 @@ async function contended(
     acquires.length = 0;
     releases.length = 0;
   }
-  return { ...made, release: async () => other.release(giveBack(holder)) };
+  return { ...made, release: async () => other.release(releaseOf(holder)) };
 }
 
 function askedCounts(members: readonly FaultyMember[]): number[] {
@@ -137,7 +137,7 @@ test("after the lead member grants, the others are contacted, and retried while 
   const grant = await granted(answer);
   expect(grant.sentAtMs).toBe(0);
   expect(lead.acquires).toHaveLength(1);
-  await provider.release(giveBack(attempt("mine")));
+  await provider.release(releaseOf(attempt("mine")));
   await clock.advance(0);
   expect(await holders(members)).toEqual([]);
   expect(clock.pendingTimers).toBe(0);
@@ -172,7 +172,7 @@ test.each(["silent", "down"] as const)(
     const { sentAtMs, validMs } = await granted(answer);
     expect([sentAtMs, validMs]).toEqual([0, 10_000]);
     lead.resume();
-    await provider.release(giveBack(attempt("mine")));
+    await provider.release(releaseOf(attempt("mine")));
     await clock.advance(2_000);
     expect(await holders(members)).toEqual([]);
   },
@@ -200,7 +200,7 @@ test("G-09 an abort while a lead member is selected or members are retried leave
     await clock.advance(12);
     controller.abort();
     expect((await answer).error?.code).toBe("ABORTED");
-    const released = provider.release(giveBack(mine, true));
+    const released = provider.release(releaseOf(mine, true));
     lead.resume();
     await made.release();
     await clock.advance(20_000);
@@ -217,7 +217,7 @@ test("G-12 many releases in flight do not block acquires", async () => {
   );
   for (const claim of claims) await granted(provider.tryAcquire(claim));
   for (const member of members) member.behave("stopped", "release");
-  const releases = Promise.all(claims.map((claim) => provider.release(giveBack(claim))));
+  const releases = Promise.all(claims.map((claim) => provider.release(releaseOf(claim))));
   await clock.advance(0);
   await granted(provider.tryAcquire(attempt("mine")));
   for (const member of members) member.resume();
@@ -231,7 +231,7 @@ test("G-12 G-14 a hung member with many unknown outcomes is skipped until it rec
   for (let index = 0; index < 300; index += 1) {
     const claim = attempt(`h${index}`, { name: `n${index}` });
     await granted(provider.tryAcquire(claim));
-    await provider.release(giveBack(claim));
+    await provider.release(releaseOf(claim));
     await clock.advance(20);
   }
   // The bound is 128, plus the requests sent during the one second that a release may take.

@@ -6,7 +6,7 @@ import {
   at,
   attempt,
   type FaultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   releasesOf,
@@ -21,7 +21,7 @@ const FAR_AHEAD = 10n ** 18n;
 async function lift(member: FaultyMember): Promise<bigint> {
   const past = attempt("past", { proposal: FAR_AHEAD });
   const { fencingToken } = await granted(member.inner.tryAcquire(past));
-  await member.inner.release(giveBack(past));
+  await member.inner.release(releaseOf(past));
   return fencingToken ?? 0n;
 }
 
@@ -30,7 +30,7 @@ async function unevenQuorum(count: number, ...numbers: number[]): Promise<TestQu
   const made = testQuorum(count, { proposalSlackMs: 1_000, memberTimeoutMs: 100 });
   const warmUp = attempt("warm up");
   await granted(made.provider.tryAcquire(warmUp));
-  await made.provider.release(giveBack(warmUp));
+  await made.provider.release(releaseOf(warmUp));
   for (const number of numbers) await lift(at(made.members, number - 1));
   return made;
 }
@@ -58,7 +58,7 @@ describe("round one", () => {
     for (const holderId of ["one", "two", "three"]) {
       const mine = attempt(holderId);
       await granted(provider.tryAcquire(mine));
-      await provider.release(giveBack(mine));
+      await provider.release(releaseOf(mine));
       const asked = members.map(({ acquires }) => acquires.at(-1)?.proposal);
       expect(new Set(asked).size).toBe(1);
       proposals.push(asked[0]);
@@ -77,7 +77,7 @@ describe("round one", () => {
       const { fencingToken = 0n } = await granted(await client.tryAcquire(mine));
       expect(fencingToken).toBeGreaterThan(last);
       last = fencingToken;
-      await client.release(giveBack(mine));
+      await client.release(releaseOf(mine));
     }
   });
 
@@ -102,7 +102,7 @@ describe("round two", () => {
     at(members, 1).behave("down");
     const { fencingToken = 0n } = await granted(provider.tryAcquire(attempt("mine")));
     expect(fencingToken).toBeGreaterThan(past);
-    await provider.release(giveBack(attempt("mine")));
+    await provider.release(releaseOf(attempt("mine")));
     at(members, 0).behave("down");
     at(members, 1).behave("up");
     // Only member 3 reports the raised token.
@@ -193,7 +193,7 @@ describe("round two", () => {
     const first = await granted(provider.tryAcquire(mine));
     const second = await granted(provider.tryAcquire(mine));
     expect(second.fencingToken).toBe(first.fencingToken);
-    expect(await provider.release(giveBack(mine))).toBe("released");
+    expect(await provider.release(releaseOf(mine))).toBe("released");
     expect(await holders(members)).toEqual([]);
   });
 
@@ -244,7 +244,7 @@ describe("renewal", () => {
     for (const member of [second, third]) {
       const successor = attempt("successor", { proposal: fencingToken + 1n });
       await granted(member.inner.tryAcquire(successor));
-      await member.inner.release(giveBack(successor));
+      await member.inner.release(releaseOf(successor));
     }
     third.resume();
     await clock.advance(0);
@@ -262,7 +262,7 @@ test("G-01 members whose clocks disagree cannot form a majority", async () => {
   for (const member of members) member.clockOffsetMs = 0;
   first.clockOffsetMs = 3_600_000;
   await granted(provider.tryAcquire(attempt("mine")));
-  await provider.release(giveBack(attempt("mine")));
+  await provider.release(releaseOf(attempt("mine")));
   await clock.advance(0);
   third.behave("down");
   const answer = await provider.tryAcquire(attempt("next"));
@@ -280,7 +280,7 @@ test("G-04 proposed tokens follow the members' clocks, not the client's", async 
   const { clock, members, provider } = testQuorum(3);
   for (const member of members) member.clockOffsetMs = 5_000;
   await granted(provider.tryAcquire(attempt("mine")));
-  await provider.release(giveBack(attempt("mine")));
+  await provider.release(releaseOf(attempt("mine")));
   await clock.advance(0);
   await settled(provider.tryAcquire(attempt("next")));
   const proposal = at(members, 0).acquires.at(-1)?.proposal ?? 0n;

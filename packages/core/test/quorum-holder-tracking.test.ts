@@ -3,7 +3,7 @@ import { type Grant, quorum } from "../src/index.ts";
 import {
   at,
   attempt,
-  giveBack,
+  releaseOf,
   granted,
   releasesOf,
   type TestQuorum,
@@ -17,13 +17,13 @@ const CLAIM = { name: "a", holderId: "mine", ttlMs: 10_000 };
 async function passing({ provider }: TestQuorum): Promise<void> {
   const other = attempt("passing", { name: "b" });
   await granted(provider.tryAcquire(other));
-  await provider.release(giveBack(other));
+  await provider.release(releaseOf(other));
 }
 
 /** Releases `mine` and returns the requests to the members. An unknown holder is released in doubt. */
 async function released({ clock, members, provider }: TestQuorum): Promise<string[]> {
   for (const { releases } of members) releases.length = 0;
-  await provider.release(giveBack(mine));
+  await provider.release(releaseOf(mine));
   await clock.advance(0);
   return releasesOf(members, "mine");
 }
@@ -99,7 +99,7 @@ describe("a holder is tracked", () => {
     at(members, 2).behave("down");
     await granted(provider.tryAcquire(mine));
     for (const member of members) member.behave("silent", "release");
-    const release = provider.release(giveBack(mine));
+    const release = provider.release(releaseOf(mine));
     await clock.advance(12_200);
     expect(await release).toBe("unknown");
     for (const member of members) member.behave("up");
@@ -121,7 +121,7 @@ describe("a quorum request", () => {
       member.faults.acquire = (_, real) => ({ ...real(), fencingToken: 10n ** 18n }) as Grant;
     }
     await granted(provider.tryAcquire(mine));
-    await provider.release(giveBack(mine));
+    await provider.release(releaseOf(mine));
     await granted(provider.tryAcquire(attempt("next")));
     expect(at(members, 0).acquires.at(-1)?.proposal).toBe(10n ** 18n + 1n);
   });
@@ -150,7 +150,7 @@ describe("a quorum request", () => {
     await granted(provider.tryAcquire(mine));
     await provider.renew([CLAIM]);
     await provider.renew([CLAIM]);
-    await provider.release(giveBack(mine));
+    await provider.release(releaseOf(mine));
     expect(members.map(({ joins }) => joins.length)).toEqual([1, 1, 1]);
   });
 });

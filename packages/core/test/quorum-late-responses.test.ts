@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Refusal } from "../src/index.ts";
 import { acquireScene, FREE, HELD, later, raised } from "./acquire-scene.ts";
 import { settled } from "./faulty-provider.ts";
-import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
+import { at, attempt, releaseOf, granted, holders, testQuorum } from "./quorum-members.ts";
 
 const SILENT = (): Promise<never> => new Promise<never>(() => undefined);
 
@@ -182,7 +182,7 @@ test("G-09 a vote that was delayed past the final renewal does not outlast the m
   // The third member's vote for the second holder waits for its response to the first holder.
   at(members, 2).behave("stopped", "acquire");
   await granted(provider.tryAcquire(attempt("first")));
-  await provider.release(giveBack(attempt("first")));
+  await provider.release(releaseOf(attempt("first")));
   await granted(provider.tryAcquire(attempt("second")));
   at(members, 2).behave("mute", "renew");
   await provider.renew([{ name: "a", holderId: "second", ttlMs: 500, isFinal: true }]);

@@ -5,7 +5,7 @@ import {
   at,
   attempt,
   faultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   testQuorum,
@@ -23,7 +23,7 @@ test("a failed duplicate of a granted attempt does not release the lock", async 
   await clock.advance(200);
   expect(await holders(members)).toEqual([1, 2, 3]);
   expect(await provider.tryAcquire(attempt("another"))).toMatchObject({ why: "held" });
-  const release = provider.release(giveBack(mine));
+  const release = provider.release(releaseOf(mine));
   await clock.advance(1_000);
   expect(await release).toBe("released");
   expect(await holders(members)).toEqual([]);
@@ -35,7 +35,7 @@ test("G-01 withPrefix reports a member's current server identity", async () => {
   await using provider = quorum(prefixed, { clock });
   const mine = attempt("mine");
   await granted(provider.tryAcquire(mine));
-  await provider.release(giveBack(mine));
+  await provider.release(releaseOf(mine));
   // The second member's address now points to the first member's server.
   at(members, 1).identity = at(members, 0).identity;
   await expect(provider.tryAcquire(attempt("another"))).rejects.toMatchObject({
@@ -76,7 +76,7 @@ test("a late refusal does not override a later repair", async () => {
   expect(await holders(members)).toEqual([1, 2, 3]);
   refuse?.({ granted: false, why: "abstaining" });
   await clock.advance(0);
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   await clock.advance(1_000);
   expect(await holders(members)).toEqual([]);
 });

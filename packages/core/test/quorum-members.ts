@@ -178,7 +178,7 @@ export function attempt(holderId: string, more: Partial<AcquireRequest> = {}): A
 }
 
 /** Builds the release request for an attempt. It is in doubt if the attempt's outcome is unknown. */
-export function giveBack(
+export function releaseOf(
   { name, holderId, ttlMs }: AcquireRequest,
   inDoubt = false,
 ): ReleaseRequest {

@@ -9,7 +9,7 @@ import {
   quorum,
 } from "../src/index.ts";
 import { faultyProvider, settled } from "./faulty-provider.ts";
-import { at, attempt, giveBack, granted, type TestQuorum, testQuorum } from "./quorum-members.ts";
+import { at, attempt, releaseOf, granted, type TestQuorum, testQuorum } from "./quorum-members.ts";
 
 /** Returns the error's structured fields and message. */
 async function told(promise: unknown): Promise<Record<string, unknown>> {
@@ -152,9 +152,9 @@ describe("the error of an attempt", () => {
     const { clock, members, provider } = testQuorum(3, { memberTimeoutMs: 100 });
     const past = attempt("past", { proposal: 10n ** 18n });
     await granted(provider.tryAcquire(attempt("warm")));
-    await provider.release(giveBack(attempt("warm")));
+    await provider.release(releaseOf(attempt("warm")));
     await granted(at(members, 0).inner.tryAcquire(past));
-    await at(members, 0).inner.release(giveBack(past));
+    await at(members, 0).inner.release(releaseOf(past));
     for (const member of members) member.behave("silent", "renew");
     const answer = provider.tryAcquire(attempt("mine"));
     await clock.advance(100);

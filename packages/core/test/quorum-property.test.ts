@@ -8,7 +8,7 @@ import {
   attempt,
   type Behaviour,
   type FaultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   releasesOf,
@@ -105,7 +105,7 @@ test("G-06 for any member behavior, a release removes the holder from every memb
       if (!inDoubt) await clock.advance(settleMs(parts));
       const isGranted = ((await (inDoubt ? undefined : answer))?.value as Grant | undefined)
         ?.granted;
-      if (inDoubt || isGranted) void provider.release(giveBack(mine, inDoubt));
+      if (inDoubt || isGranted) void provider.release(releaseOf(mine, inDoubt));
       await clock.advance(2 * TIMEOUT_MS);
       for (const member of members) member.resume();
       // This is far below the TTL, so nothing has expired.
@@ -130,7 +130,7 @@ test("G-05 members that refused get no release, and members that granted get exa
       const answer = provider.tryAcquire(mine);
       await clock.advance(15 * TIMEOUT_MS);
       if ((await answer).granted) {
-        void provider.release(giveBack(mine));
+        void provider.release(releaseOf(mine));
         await clock.advance(15 * TIMEOUT_MS);
       }
       const told = releasesOf(members, "mine");

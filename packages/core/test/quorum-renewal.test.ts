@@ -6,7 +6,7 @@ import {
   attempt,
   type FaultyMember,
   faultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   releasesOf,
@@ -148,7 +148,7 @@ test("G-06 a release during a repair leaves nothing behind", async () => {
   first.behave("stopped", "acquire");
   await provider.renew([mine]);
   await clock.advance(0);
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   await clock.advance(500);
   const [repaired, ...others] = releasesOf(members, "mine");
   expect(repaired).toMatch(/doubt/);
@@ -164,7 +164,7 @@ test("G-06 a repair that arrives after the release is released", async () => {
   await first.breakLock("a", { incarnation: "any" });
   first.faults.acquire = async (request) => {
     // The release has already been processed, and this server has lost its tombstone.
-    expect(await provider.release(giveBack(mine))).toBe("released");
+    expect(await provider.release(releaseOf(mine))).toBe("released");
     return first.inner.tryAcquire({ ...request, holderId: "mine again" });
   };
   first.faults.release = () => "absent";
@@ -182,7 +182,7 @@ test("G-04 a repair never lowers the token of a member", async () => {
   for (const member of [first, second]) await member.breakLock("a", { incarnation: "any" });
   const successor = attempt("successor", { proposal: 10n ** 18n });
   const { fencingToken: successorToken } = await granted(second.inner.tryAcquire(successor));
-  await second.inner.release(giveBack(successor));
+  await second.inner.release(releaseOf(successor));
   expect(await provider.renew([mine])).toMatchObject([{ status: "renewed" }]);
   await clock.advance(0);
   expect(await holders(members)).toEqual([1, 2, 3, 4, 5]);
@@ -339,7 +339,7 @@ test("G-03 without fencing, a slow member's token does not cause a loss", async 
   for (let count = 0; count < 3; count += 1) {
     const other = attempt("other", { name: "b" });
     await granted(at(members, 2).inner.tryAcquire(other));
-    await at(members, 2).inner.release(giveBack(other));
+    await at(members, 2).inner.release(releaseOf(other));
   }
   await granted(provider.tryAcquire(mine));
   const { name, holderId, ttlMs } = mine;

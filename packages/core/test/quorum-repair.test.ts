@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { createLocks, type LockProvider, quorum } from "../src/index.ts";
-import { at, attempt, giveBack, granted, holders, testQuorum } from "./quorum-members.ts";
+import { at, attempt, releaseOf, granted, holders, testQuorum } from "./quorum-members.ts";
 
 /** Acquires a lease with the votes of the first two members, while a competitor with a larger token has the third. */
 async function splitWin(isCompetitorGone: boolean, fencing = true) {
@@ -12,7 +12,7 @@ async function splitWin(isCompetitorGone: boolean, fencing = true) {
   const competitor = attempt("competitor", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
   await granted(third.inner.tryAcquire(competitor));
   const lease = await createLocks({ provider }).acquire("a");
-  const leave = () => third.inner.release(giveBack(competitor));
+  const leave = () => third.inner.release(releaseOf(competitor));
   if (isCompetitorGone) await leave();
   /** Deletes the lock on the first member, and lets another client hold it there and on the third. */
   const succeed = async (): Promise<void> => {
@@ -20,7 +20,7 @@ async function splitWin(isCompetitorGone: boolean, fencing = true) {
     await leave();
     const other = open();
     await granted(other.tryAcquire(attempt("successor")));
-    await other.release(giveBack(attempt("successor")));
+    await other.release(releaseOf(attempt("successor")));
   };
   return { clock, members, lease, first, third, leave, succeed };
 }
@@ -96,7 +96,7 @@ describe("after a split vote", () => {
     const [first, third] = [at(members, 0), at(members, 2)];
     await granted(third.inner.tryAcquire(attempt("competitor")));
     const lease = await createLocks({ provider }).acquire("a");
-    await third.inner.release(giveBack(attempt("competitor")));
+    await third.inner.release(releaseOf(attempt("competitor")));
     third.behave("stopped");
     await clock.advance(60);
     first.restartEmpty();
@@ -166,7 +166,7 @@ test("G-03 a late vote with a larger token counts after its repair", async () =>
   const third = at(members, 2);
   const competitor = attempt("competitor", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
   await granted(third.inner.tryAcquire(competitor));
-  await third.inner.release(giveBack(competitor));
+  await third.inner.release(releaseOf(competitor));
   third.behave("stopped");
   const lease = await createLocks({ provider }).acquire("a");
   third.resume();
@@ -188,7 +188,7 @@ describe("a vote that arrives after a second holder", () => {
     const successor = attempt("successor", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
     for (const { inner } of [first, third]) {
       await granted(inner.tryAcquire(successor));
-      await inner.release(giveBack(successor));
+      await inner.release(releaseOf(successor));
     }
     return { clock, lease, third };
   }

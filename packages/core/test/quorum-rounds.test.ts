@@ -14,7 +14,7 @@ import {
   attempt,
   type FaultyMember,
   faultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   type TestQuorum,
@@ -301,7 +301,7 @@ describe("the handshake with the members", () => {
     const { signal } = new AbortController();
     await granted(provider.tryAcquire(attempt("mine", { signal })));
     expect([clock.monotonicMs(), clock.pendingTimers]).toEqual([0, 0]);
-    await provider.release(giveBack(attempt("mine")));
+    await provider.release(releaseOf(attempt("mine")));
   });
 });
 

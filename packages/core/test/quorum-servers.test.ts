@@ -7,7 +7,7 @@ import {
   attempt,
   type FaultyMember,
   faultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   testQuorum,
@@ -37,7 +37,7 @@ describe("duplicates", () => {
     const { members, provider } = testQuorum(3);
     const mine = attempt("mine");
     await granted(provider.tryAcquire(mine));
-    await provider.release(giveBack(mine));
+    await provider.release(releaseOf(mine));
     at(members, 1).identity = at(members, 0).identity;
     const { error } = await settled(provider.tryAcquire(attempt("next")));
     expect(error?.code).toBe("CONFIG_INVALID");
@@ -177,7 +177,7 @@ describe("invalid responses", () => {
       await granted(provider.tryAcquire(attempt("warm up", { name: "b" })));
       const past = attempt("past", { proposal: 10n ** 18n });
       await granted(at(members, 0).inner.tryAcquire(past));
-      await at(members, 0).inner.release(giveBack(past));
+      await at(members, 0).inner.release(releaseOf(past));
       at(members, 1).faults.renew = () => {
         if (answer === "throws") throw new Error("thrown synchronously");
         return Promise.resolve(answer as never);
@@ -197,7 +197,7 @@ describe("invalid responses", () => {
       const mine = attempt("mine");
       await granted(provider.tryAcquire(mine));
       expect(await provider.renew([mine])).toMatchObject([{ status: "renewed" }]);
-      expect(await provider.release(giveBack(mine))).toBe("released");
+      expect(await provider.release(releaseOf(mine))).toBe("released");
     }
   });
 });
@@ -277,7 +277,7 @@ test("G-01 without fencing, providers that lack asMember provide mutual exclusio
   expect(members.flatMap(({ renewals }) => renewals.flat())).not.toContainEqual(
     expect.objectContaining({ raiseFenceTo: expect.anything() }),
   );
-  expect(await provider.release(giveBack(mine))).toBe("released");
+  expect(await provider.release(releaseOf(mine))).toBe("released");
   await granted(provider.tryAcquire(attempt("next")));
 });
 
@@ -364,7 +364,7 @@ describe("queries", () => {
   test("breakLock ends the inspected grant, not its successor", async () => {
     const { provider } = await down();
     const { incarnation = "" } = await provider.inspect("a");
-    await provider.release(giveBack(attempt("mine")));
+    await provider.release(releaseOf(attempt("mine")));
     await granted(provider.tryAcquire(attempt("successor")));
     expect(await provider.breakLock("a", { incarnation })).toBe(false);
     expect((await provider.inspect("a")).held).toBe(true);

@@ -13,7 +13,7 @@ import {
   attempt,
   type FaultyMember,
   faultyMember,
-  giveBack,
+  releaseOf,
   granted,
   holders,
   scatter,
@@ -93,7 +93,7 @@ test("G-01 G-04 for any message order, writers are exclusive and tokens exceed t
         checker.enter(asked, answer.fencingToken);
         await new Promise<void>((resolve) => void clock.setTimer(next(), resolve));
         checker.leave(asked);
-        await provider.release({ ...giveBack(asked), ...share });
+        await provider.release({ ...releaseOf(asked), ...share });
       }
     };
     const clients = Array.from({ length: CLIENT_COUNT }, (_, client) =>
@@ -124,7 +124,7 @@ test("a reader gives up its queue turn once it acquires the lock, and a writer o
   await provider.enqueue?.({ ...reader, signal });
   await clock.advance(0);
   expect(await turnCount()).toBe(0);
-  await provider.release({ ...giveBack(reader), ...READER });
+  await provider.release({ ...releaseOf(reader), ...READER });
   await provider.enqueue?.({ ...attempt("writer"), signal });
   expect(await turnCount()).toBe(1);
 });

@@ -12,7 +12,7 @@ import { type EtcdProvider, etcd } from "../src/index.ts";
 import { CYCLES_MS_MAX, disturbedCycles } from "./disturbed-cycles.ts";
 import { leaderOf, successorOf } from "./elections.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { giveBack, request, take } from "./requests.ts";
+import { releaseLock, request, take } from "./requests.ts";
 
 const [found] = await ensureServers(["etcd"]);
 const isLocal = found?.available === true && found.source === "local";
@@ -122,7 +122,7 @@ describe.runIf(isLocal)("three members", () => {
           () => false,
         );
       });
-      expect(await giveBack(provider, asked, true)).toBe("released");
+      expect(await releaseLock(provider, asked, true)).toBe("released");
       await two.kill();
       const alone = request("b");
       const fault = await provider.tryAcquire(alone).catch((error: unknown) => error);
@@ -130,11 +130,11 @@ describe.runIf(isLocal)("three members", () => {
       await one.resume();
       await two.restart({ keepData: true });
       await until("the release is answered", async () => {
-        return (await giveBack(provider, alone, true)) !== "unknown";
+        return (await releaseLock(provider, alone, true)) !== "unknown";
       });
       const next = request("b");
       await take(provider, next);
-      expect(await giveBack(provider, next)).toBe("released");
+      expect(await releaseLock(provider, next)).toBe("released");
     },
     FAULT_MS_MAX,
   );

@@ -10,7 +10,7 @@ import { Etcd3 } from "etcd3";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { faultOf, giveBack, openOn, request, take } from "./requests.ts";
+import { faultOf, releaseLock, openOn, request, take } from "./requests.ts";
 
 const COMMAND_TIMEOUT_MS = 300;
 /** The timeout of tests that wait for a lease to expire. */
@@ -46,7 +46,7 @@ async function isWarm(which: EtcdProvider): Promise<boolean> {
     ({ granted }) => granted,
     () => false,
   );
-  return (await giveBack(which, warm, !isTaken)) === "released";
+  return (await releaseLock(which, warm, !isTaken)) === "released";
 }
 
 test(
@@ -62,7 +62,7 @@ test(
     events.push("granted to another");
     expect(events).toEqual(["told", "granted to another"]);
     expect(LockError.is(lease.signal.reason) && lease.signal.reason.code).toBe("LEASE_LOST");
-    expect(await giveBack(direct, asked)).toBe("released");
+    expect(await releaseLock(direct, asked)).toBe("released");
     await proxy.heal();
     await locks.close();
   },
@@ -80,7 +80,7 @@ test("G-06 an in-doubt release cleans up an acquire whose response was lost", as
   await until("the acquire is applied", async () => (await direct.inspect("a")).held);
   await proxy.heal();
   await until("the release is answered", async () => {
-    return (await giveBack(provider, asked, true)) !== "unknown";
+    return (await releaseLock(provider, asked, true)) !== "unknown";
   });
   expect(await direct.inspect("a")).toMatchObject({ held: false });
   await until("its lease and tombstone are gone", async () => {
@@ -131,7 +131,7 @@ test("G-09 a dedicated lease is revoked if its grant gets no response", async ()
   await proxy.heal();
   expect(await asking).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "not-applied" });
   await until("it is revoked", async () => (await own()).length === 0);
-  await giveBack(patient, warm);
+  await releaseLock(patient, warm);
 });
 
 test("G-06 a response that arrived during a process pause is not a timeout", async () => {
@@ -145,8 +145,8 @@ test("G-06 a response that arrived during a process pause is not a timeout", asy
   const endMs = performance.now() + 1_500;
   while (performance.now() < endMs);
   expect(await asking).toMatchObject({ granted: true });
-  expect(await giveBack(hasty, asked)).toBe("released");
-  expect(await giveBack(hasty, warm)).toBe("released");
+  expect(await releaseLock(hasty, asked)).toBe("released");
+  expect(await releaseLock(hasty, warm)).toBe("released");
 });
 
 test("G-09 a waiter that aborts while joining the queue leaves no watcher", async () => {
@@ -164,31 +164,31 @@ test("G-09 a waiter that aborts while joining the queue leaves no watcher", asyn
   leaving.abort();
   expect(await left).toMatchObject({ code: "ABORTED", outcome: "unknown" });
   proxy.deliver("to-client");
-  expect(await giveBack(patient, asked, true)).toBe("released");
+  expect(await releaseLock(patient, asked, true)).toBe("released");
   const next = { ...request("b"), signal: new AbortController().signal };
   const waiting = patient.enqueue(next);
   await until("the next one watches", async () => (await contents.watchers()) > 0);
   expect(await contents.watchers()).toBe(1);
-  expect(await giveBack(direct, held)).toBe("released");
-  expect(await giveBack(direct, other)).toBe("released");
+  expect(await releaseLock(direct, held)).toBe("released");
+  expect(await releaseLock(direct, other)).toBe("released");
   await waiting;
-  expect(await giveBack(patient, next)).toBe("released");
+  expect(await releaseLock(patient, next)).toBe("released");
 });
 
 test("G-06 an acquire that arrives after its release takes no lock, because its etcd lease has ended", async () => {
   proxy.hold("to-server");
   const asked = request("a");
   expect(await faultOf(provider.tryAcquire(asked))).toMatchObject({ outcome: "unknown" });
-  expect(await giveBack(provider, asked, true)).toBe("unknown");
-  expect(await giveBack(direct, asked, true)).toBe("absent");
+  expect(await releaseLock(provider, asked, true)).toBe("unknown");
+  expect(await releaseLock(direct, asked, true)).toBe("absent");
   proxy.deliver("to-server");
   await until("the release is answered", async () => {
-    return (await giveBack(provider, asked, true)) !== "unknown";
+    return (await releaseLock(provider, asked, true)) !== "unknown";
   });
   expect(await direct.inspect("a")).toMatchObject({ held: false });
   const next = request("a");
   await take(direct, next);
-  expect(await giveBack(direct, next)).toBe("released");
+  expect(await releaseLock(direct, next)).toBe("released");
 });
 
 test("G-06 an acquire that arrives after its release was confirmed takes no lock", async () => {
@@ -197,12 +197,12 @@ test("G-06 an acquire that arrives after its release was confirmed takes no lock
   const asked = request("a");
   const fault = faultOf(provider.tryAcquire(asked));
   await until("it is on its way", () => proxy.traffic("to-server").waitingBytes > 0);
-  expect(await giveBack(direct, asked, true)).toBe("absent");
+  expect(await releaseLock(direct, asked, true)).toBe("absent");
   proxy.deliver("to-server");
   await fault;
   expect(await direct.inspect("a")).toMatchObject({ held: false });
   await until("a later call is answered", async () => {
-    return (await giveBack(provider, asked, true)) === "absent";
+    return (await releaseLock(provider, asked, true)) === "absent";
   });
 });
 
@@ -214,9 +214,9 @@ test("G-07 a disconnected watcher misses no wake-up", async () => {
   const waiting = patient.enqueue(asked);
   await until("it waits", async () => (await contents.watchers()) === 1);
   proxy.reset();
-  await giveBack(direct, held);
+  await releaseLock(direct, held);
   await waiting;
-  expect(await giveBack(patient, asked)).toBe("released");
+  expect(await releaseLock(patient, asked)).toBe("released");
 });
 
 test("G-07 a waiter polls if its watcher delivers no events", async () => {
@@ -227,11 +227,11 @@ test("G-07 a waiter polls if its watcher delivers no events", async () => {
   const waiting = patient.enqueue(asked);
   await until("it waits", async () => (await contents.watchers()) === 1);
   proxy.drop("to-client");
-  await giveBack(direct, held);
+  await releaseLock(direct, held);
   await until("a look was lost", () => proxy.traffic("to-client").lostBytes > 0);
   await proxy.heal();
   await waiting;
-  expect(await giveBack(patient, asked)).toBe("released");
+  expect(await releaseLock(patient, asked)).toBe("released");
 });
 
 test("G-07 compaction during a wait loses no wake-up", async () => {
@@ -244,13 +244,13 @@ test("G-07 compaction during a wait loses no wake-up", async () => {
   // Disconnect during the deletion and compaction, so that the next watcher starts at a compacted revision.
   proxy.hold("to-server");
   proxy.reset();
-  await giveBack(direct, held);
+  await releaseLock(direct, held);
   const { header } = await server.ask("/v3/kv/range", { key: "AA==" });
   const { revision } = header as { readonly revision: string };
   await server.ask("/v3/kv/compaction", { revision, physical: true });
   await proxy.heal();
   await waiting;
-  expect(await giveBack(patient, asked)).toBe("released");
+  expect(await releaseLock(patient, asked)).toBe("released");
 });
 
 test(
@@ -264,13 +264,13 @@ test(
     proxy.blackHole();
     await until("its key is gone", async () => (await direct.inspect("a")).waiters === 0);
     await proxy.heal();
-    await giveBack(direct, held);
+    await releaseLock(direct, held);
     const end = await waiting;
     // The waiter may fail or rejoin. Either way, its result must match the server's state.
     if (end instanceof Error) expect(end).toMatchObject({ outcome: "unknown" });
     else expect(await direct.inspect("a")).toMatchObject({ held: true });
     await until("the release is answered", async () => {
-      return (await giveBack(provider, asked, true)) !== "unknown";
+      return (await releaseLock(provider, asked, true)) !== "unknown";
     });
     expect(await direct.inspect("a")).toMatchObject({ held: false });
   },
@@ -291,7 +291,7 @@ test("nothing is sent while the server is down, so the outcome is not-applied", 
       () => false,
     );
   });
-  await giveBack(provider, asked);
+  await releaseLock(provider, asked);
 });
 
 test("G-02 a renewal reports a deleted key as lost, and does not recreate it", async () => {

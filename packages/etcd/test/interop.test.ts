@@ -4,7 +4,7 @@ import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcd } from "../src/index.ts";
 import { hasProgram } from "./has-program.ts";
-import { giveBack, openOn, request, take } from "./requests.ts";
+import { releaseLock, openOn, request, take } from "./requests.ts";
 
 const isThere = hasProgram("etcdctl");
 const why = isThere ? "" : " (skipped: no etcdctl, which is in Debian's etcd-client)";
@@ -33,7 +33,7 @@ describe.runIf(isThere)(`etcdctl lock on the same name${why}`, () => {
     const other = etcdctl(lockPrefix + name);
     const hasAcquired = new Promise((resolve) => other.stdout?.once("data", resolve));
     await until("etcdctl waits", async () => (await provider.inspect(name)).waiters === 1);
-    await giveBack(provider, held);
+    await releaseLock(provider, held);
     await hasAcquired;
     expect(await provider.tryAcquire(request(name))).toEqual({ granted: false, why: "held" });
     other.kill("SIGINT");
@@ -52,7 +52,7 @@ describe.runIf(isThere)(`etcdctl lock on the same name${why}`, () => {
     });
     await until("it waits", async () => (await provider.inspect("jobs/1")).waiters === 1);
     expect(said).toBe("");
-    expect(await giveBack(provider, held)).toBe("released");
+    expect(await releaseLock(provider, held)).toBe("released");
     await until("it holds", () => said.includes("holdfast/jobs%2F1/"));
     expect(await provider.tryAcquire(request("jobs/1"))).toEqual({ granted: false, why: "held" });
     const state = await provider.inspect("jobs/1");
@@ -65,6 +65,6 @@ describe.runIf(isThere)(`etcdctl lock on the same name${why}`, () => {
     await once(other, "exit");
     const { fencingToken = 0n } = await waiting;
     expect(fencingToken > (state.fencingToken ?? 0n)).toBe(true);
-    expect(await giveBack(provider, asked)).toBe("released");
+    expect(await releaseLock(provider, asked)).toBe("released");
   });
 });

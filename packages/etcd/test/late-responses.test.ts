@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from "vi
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 import { GatedClient } from "./gated-client.ts";
-import { faultOf, giveBack, openOn, request, take } from "./requests.ts";
+import { faultOf, releaseLock, openOn, request, take } from "./requests.ts";
 
 const TTL_MS = 4_000;
 /** Long enough that no call in these tests times out. */
@@ -39,7 +39,7 @@ afterEach(async () => {
 async function leaseOfAge(share: number): Promise<number> {
   const warm = request("warm", { ttlMs: TTL_MS });
   const { sentAtMs } = await take(provider, warm);
-  await giveBack(provider, warm);
+  await releaseLock(provider, warm);
   await until("the lease is that old", () => {
     return provider.clock.monotonicMs() > sentAtMs + TTL_MS * share;
   });
@@ -76,8 +76,8 @@ test("G-01 a grant is discarded if its lease was abandoned before the response w
   await until("the old lease is revoked", async () => !(await isHeld("a")));
   open();
   expect(await asking).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
-  expect(await giveBack(provider, asked, true)).toBe("absent");
-  expect(await giveBack(provider, next)).toBe("released");
+  expect(await releaseLock(provider, asked, true)).toBe("absent");
+  expect(await releaseLock(provider, next)).toBe("released");
 });
 
 test("G-06 a grant is discarded if it was released in doubt before the response was read", async () => {
@@ -87,7 +87,7 @@ test("G-06 a grant is discarded if it was released in doubt before the response 
   const asked = request("a", { ttlMs: TTL_MS });
   const asking = faultOf(provider.tryAcquire(asked));
   await until("the server has granted it", () => isHeld("a"));
-  expect(await giveBack(provider, asked, true)).toBe("released");
+  expect(await releaseLock(provider, asked, true)).toBe("released");
   open();
   expect(await asking).toMatchObject({ code: "ABORTED" });
 });
@@ -105,7 +105,7 @@ test("G-09 a keepalive stream that opens after its renewal timed out is cancelle
   const stream = await (begun?.value as ReturnType<typeof client.leaseClient.leaseKeepAlive>);
   const error = await new Promise<Error>((resolve) => stream.on("error", resolve));
   expect(error.message).toContain("CANCELLED");
-  expect(await giveBack(hasty, asked)).toBe("released");
+  expect(await releaseLock(hasty, asked)).toBe("released");
 });
 
 test("G-08 a lock whose adoption failed expires, even while the adopter renews another lock", async () => {
@@ -126,7 +126,7 @@ test("G-08 a lock whose adoption failed expires, even while the adopter renews a
     expect((await provider.renew([busy]))[0]).toMatchObject({ status: "renewed" });
     return !(await isHeld("a"));
   });
-  expect(await giveBack(provider, busy)).toBe("released");
+  expect(await releaseLock(provider, busy)).toBe("released");
 });
 
 test("G-09 a lease that is granted while the provider closes is revoked", async () => {
@@ -155,9 +155,9 @@ test("G-07 without watch events, each waiter is granted within a third of its TT
     const waiting = provider.enqueue(asked);
     await until("it waits", async () => (await contents.watchers()) === 1);
     client.isDeaf = isDeaf;
-    expect(await giveBack(direct, held)).toBe("released");
+    expect(await releaseLock(direct, held)).toBe("released");
     await waiting;
-    expect(await giveBack(provider, asked)).toBe("released");
+    expect(await releaseLock(provider, asked)).toBe("released");
     await until("its watcher is gone", async () => (await contents.watchers()) === 0);
   }
 });
@@ -178,8 +178,8 @@ test("G-03 deleting a waiter's key while keepalives fail reports no loss to hold
   await until("it joined anew", async () => (await direct.inspect("a")).waiters === 1);
   expect(losses).toEqual([]);
   client.onKeepAlive = () => undefined;
-  await giveBack(direct, held);
+  await releaseLock(direct, held);
   await waiting;
-  expect(await giveBack(provider, asked)).toBe("released");
-  expect(await giveBack(provider, own)).toBe("released");
+  expect(await releaseLock(provider, asked)).toBe("released");
+  expect(await releaseLock(provider, own)).toBe("released");
 });

@@ -6,7 +6,7 @@ import {
 } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
 import { etcd } from "../src/index.ts";
-import { faultOf, findingsOf, giveBack, request, take } from "./requests.ts";
+import { faultOf, findingsOf, releaseLock, request, take } from "./requests.ts";
 
 const [found] = await ensureServers(["etcd"]);
 const isLocal = found?.available === true && found.source === "local";
@@ -20,7 +20,7 @@ test.runIf(isLocal)(
     await using provider = etcd({ hosts: [learner.url, ...cluster.urls] });
     const asked = request("a");
     await take(provider, asked);
-    expect(await giveBack(provider, asked)).toBe("released");
+    expect(await releaseLock(provider, asked)).toBe("released");
     await using alone = etcd({ hosts: learner.url });
     expect(await faultOf(alone.tryAcquire(request("b")))).toMatchObject({
       code: "BACKEND_UNAVAILABLE",

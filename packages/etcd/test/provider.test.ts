@@ -4,7 +4,7 @@ import { Etcd3 } from "etcd3";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { faultOf, giveBack, openOn, request, take } from "./requests.ts";
+import { faultOf, releaseLock, openOn, request, take } from "./requests.ts";
 
 let server: EtcdServer;
 let contents: EtcdContents;
@@ -35,7 +35,7 @@ describe("leases", () => {
     for (const each of asked) expect(await take(provider, each)).toMatchObject({ ttlMs: 8_000 });
     await take(provider, request("d", { ttlMs: 9_000 }));
     expect(await contents.leases()).toHaveLength(2);
-    for (const each of asked) expect(await giveBack(provider, each)).toBe("released");
+    for (const each of asked) expect(await releaseLock(provider, each)).toBe("released");
     expect(await contents.leases()).toHaveLength(2);
     await provider.breakLock("d", { incarnation: "any" });
   });
@@ -47,7 +47,7 @@ describe("leases", () => {
     const refused = request("a", { ttlMs: 5_000, renewable: false });
     expect(await provider.tryAcquire(refused)).toEqual({ granted: false, why: "held" });
     await until("its lease is gone", async () => (await contents.leases()).length === 1);
-    expect(await giveBack(provider, asked)).toBe("released");
+    expect(await releaseLock(provider, asked)).toBe("released");
     await until("no lease is left", async () => (await contents.leases()).length === 0);
   });
 
@@ -57,7 +57,7 @@ describe("leases", () => {
     expect(await take(provider, asked)).toMatchObject({ ttlMs: 300_000 });
     const [outcome] = await provider.renew([asked]);
     expect(outcome).toMatchObject({ status: "renewed", validMs: 300_000 });
-    expect(await giveBack(provider, asked)).toBe("released");
+    expect(await releaseLock(provider, asked)).toBe("released");
     await until("no lease is left", async () => (await contents.leases()).length === 0);
   });
 
@@ -77,7 +77,7 @@ describe("leases", () => {
       ["b", second.holderId],
     ]);
     expect(losses[0]?.why).toContain("lease has ended");
-    await giveBack(provider, next);
+    await releaseLock(provider, next);
   });
 
   test("G-02 deleting a renewed key is reported immediately, but a release is not", async () => {
@@ -88,7 +88,7 @@ describe("leases", () => {
     await take(provider, kept);
     await take(provider, broken);
     await provider.renew([kept, broken]);
-    expect(await giveBack(provider, kept)).toBe("released");
+    expect(await releaseLock(provider, kept)).toBe("released");
     await open().breakLock("broken", { incarnation: "any" });
     await until("the loss is told", () => losses.length > 0);
     expect(losses).toEqual([
@@ -105,7 +105,7 @@ describe("leases", () => {
       expect((await provider.renew([busy]))[0]).toMatchObject({ status: "renewed" });
       return !(await provider.inspect("idle")).held;
     });
-    expect(await giveBack(provider, busy)).toBe("released");
+    expect(await releaseLock(provider, busy)).toBe("released");
   });
 
   test("a process reuses one key per name, and uses a second key when necessary", async () => {
@@ -119,9 +119,9 @@ describe("leases", () => {
       const waiting = provider.enqueue(waits);
       await until("it waits", async () => (await provider.inspect("a")).waiters === 1);
       for (const key of await contents.keys()) seen.add(key);
-      expect(await giveBack(provider, asked)).toBe("released");
+      expect(await releaseLock(provider, asked)).toBe("released");
       await waiting;
-      expect(await giveBack(provider, waits)).toBe("released");
+      expect(await releaseLock(provider, waits)).toBe("released");
     }
     expect(seen.size).toBe(2);
   });
@@ -130,13 +130,13 @@ describe("leases", () => {
     const [provider, other] = [open(), open()];
     const [first, second] = [request("a"), request("a")];
     await take(provider, first);
-    expect(await giveBack(provider, first)).toBe("released");
+    expect(await releaseLock(provider, first)).toBe("released");
     await take(provider, second);
     for (const each of [provider, other]) {
-      expect(await giveBack(each, first)).toBe("absent");
+      expect(await releaseLock(each, first)).toBe("absent");
       expect((await each.renew([first]))[0]).toMatchObject({ status: "lost" });
     }
-    expect(await giveBack(provider, second)).toBe("released");
+    expect(await releaseLock(provider, second)).toBe("released");
   });
 
   test("G-01 a key that another process adopted is not used for the next lock of its name", async () => {
@@ -147,16 +147,16 @@ describe("leases", () => {
       expect((await taker.renew([asked]))[0]).toMatchObject({ status: "renewed" });
       const busy = request("b", { ttlMs: 2_000 });
       await take(giver, busy);
-      await giveBack(giver, busy);
+      await releaseLock(giver, busy);
       return giver.clock.monotonicMs() > sentAtMs + 1.5 * validMs;
     });
     expect(await giver.tryAcquire(request("a"))).toMatchObject({ granted: false });
     const waits = { ...request("a"), signal: new AbortController().signal };
     const waiting = giver.enqueue(waits);
     await until("it waits", async () => (await taker.inspect("a")).waiters === 1);
-    expect(await giveBack(taker, asked)).toBe("released");
+    expect(await releaseLock(taker, asked)).toBe("released");
     await waiting;
-    expect(await giveBack(giver, waits)).toBe("released");
+    expect(await releaseLock(giver, waits)).toBe("released");
   });
 
   test("an adopted lock is attached to the adopter's lease", async () => {
@@ -167,7 +167,7 @@ describe("leases", () => {
     expect(outcome).toMatchObject({ status: "renewed", fencingToken });
     await giver[Symbol.asyncDispose]();
     expect(await taker.inspect("a")).toMatchObject({ held: true, fencingToken });
-    expect(await giveBack(taker, asked)).toBe("released");
+    expect(await releaseLock(taker, asked)).toBe("released");
   });
 });
 
@@ -185,13 +185,13 @@ describe("waiting", () => {
       const turn = client.enqueue(asked).then(async ({ fencingToken = 0n }) => {
         order.push(`client ${index}`);
         tokens.push(fencingToken);
-        expect(await giveBack(client, asked)).toBe("released");
+        expect(await releaseLock(client, asked)).toBe("released");
       });
       waiting.push(turn);
       await until("it joined", async () => (await first.inspect("q")).waiters === index + 1);
     }
     expect(await first.tryAcquire(request("q"))).toMatchObject({ granted: false });
-    await giveBack(first, held);
+    await releaseLock(first, held);
     await Promise.all(waiting);
     expect(order).toEqual(["client 0", "client 1", "client 2"]);
     expect(tokens).toEqual([...tokens].sort((a, b) => Number(a - b)));
@@ -209,9 +209,9 @@ describe("waiting", () => {
       if (count % 3 === 2) {
         await until("it watches", async () => (await contents.watchers()) === 1);
       }
-      expect(await giveBack(holder, held)).toBe("released");
+      expect(await releaseLock(holder, held)).toBe("released");
       await waiting;
-      expect(await giveBack(waiter, asked)).toBe("released");
+      expect(await releaseLock(waiter, asked)).toBe("released");
     }
     expect(await contents.watchers()).toBeLessThanOrEqual(1);
   });
@@ -232,12 +232,12 @@ describe("waiting", () => {
     await until("both wait", async () => (await holder.inspect("q")).waiters === 2);
     leaving.abort();
     expect(await left).toMatchObject({ code: "ABORTED", outcome: "unknown" });
-    expect(await giveBack(leaver, middle, true)).toBe("released");
+    expect(await releaseLock(leaver, middle, true)).toBe("released");
     await until("one waits", async () => (await holder.inspect("q")).waiters === 1);
     expect(isGranted).toBe(false);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     await granted;
-    expect(await giveBack(last, asked)).toBe("released");
+    expect(await releaseLock(last, asked)).toBe("released");
   });
 
   test("G-01 a waiter whose key is deleted rejoins instead of holding the lock", async () => {
@@ -253,10 +253,10 @@ describe("waiting", () => {
       expect((await holder.renew([held]))[0]).toMatchObject({ status: "renewed" });
       return (await holder.inspect("q")).waiters === 1;
     });
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const grant = await waiting;
     expect(await waiter.inspect("q")).toMatchObject({ fencingToken: grant.fencingToken });
-    expect(await giveBack(waiter, asked)).toBe("released");
+    expect(await releaseLock(waiter, asked)).toBe("released");
   });
 });
 
@@ -275,7 +275,7 @@ describe("inspecting", () => {
       return ((await provider.inspect("a")).remainingMs ?? remainingMs) < remainingMs;
     });
     expect((await provider.renew([asked]))[0]).toMatchObject({ status: "renewed" });
-    expect(await giveBack(provider, asked)).toBe("released");
+    expect(await releaseLock(provider, asked)).toBe("released");
     const driver = new Etcd3({ hosts: server.url });
     await driver.put("holdfast/b/of-others").value("");
     const { incarnation, ...other } = await provider.inspect("b");

@@ -1,7 +1,7 @@
 import { startEtcd, startEtcdProxy, until } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
 import { EtcdContents } from "./etcd-contents.ts";
-import { giveBack, openOn, request, take } from "./requests.ts";
+import { releaseLock, openOn, request, take } from "./requests.ts";
 
 test("G-02 G-07 through a proxy, each deletion is reported immediately for the right lock", async () => {
   await using server = await startEtcd();
@@ -20,9 +20,9 @@ test("G-02 G-07 through a proxy, each deletion is reported immediately for the r
     const next = request(each.name, { ttlMs: 64_000 });
     const granted = provider.enqueue({ ...next, signal: new AbortController().signal });
     await until("it waits", async () => (await provider.inspect(each.name)).waiters === 1);
-    expect(await giveBack(provider, each)).toBe("released");
+    expect(await releaseLock(provider, each)).toBe("released");
     await granted;
-    expect(await giveBack(provider, next)).toBe("released");
+    expect(await releaseLock(provider, next)).toBe("released");
   }
   expect(lost).toEqual([]);
   const broken = request("d");

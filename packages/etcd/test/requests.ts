@@ -16,7 +16,7 @@ export async function take(provider: EtcdProvider, asked: AcquireRequest): Promi
 }
 
 /** Releases the lock that a request acquired. */
-export function giveBack(
+export function releaseLock(
   provider: EtcdProvider,
   { name, holderId, ttlMs }: AcquireRequest,
   inDoubt = false,

@@ -6,7 +6,7 @@ import { Etcd3 } from "etcd3";
 import { describe, expect, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { faultOf, findingsOf, giveBack, request, take } from "./requests.ts";
+import { faultOf, findingsOf, releaseLock, request, take } from "./requests.ts";
 
 const PASSWORD = "p4ssw0rd";
 
@@ -22,7 +22,7 @@ test("locks work over TLS with client certificates", async () => {
   const asked = request("a");
   await take(provider, asked);
   expect((await provider.renew([asked]))[0]).toMatchObject({ status: "renewed" });
-  expect(await giveBack(provider, asked)).toBe("released");
+  expect(await releaseLock(provider, asked)).toBe("released");
 });
 
 test("an IP address is not sent as the TLS server name, which newer versions of Node.js reject", async () => {
@@ -117,12 +117,12 @@ describe("users", () => {
     const waiting = provider.enqueue(asked);
     expect((await provider.inspect("a")).remainingMs).toBeGreaterThan(0);
     expect((await provider.renew([held]))[0]).toMatchObject({ status: "renewed" });
-    expect(await giveBack(provider, held)).toBe("released");
+    expect(await releaseLock(provider, held)).toBe("released");
     await waiting;
-    expect(await giveBack(provider, asked)).toBe("released");
+    expect(await releaseLock(provider, asked)).toBe("released");
     const other = { ...request("a", { renewable: false }) };
     await take(provider, other);
-    expect(await giveBack(provider, other)).toBe("released");
+    expect(await releaseLock(provider, other)).toBe("released");
   });
 
   test("unauthorized and unknown users are rejected permanently, without revealing the password", async () => {
@@ -192,9 +192,9 @@ describe("users", () => {
         [held, next],
         [first, last],
       ] as const) {
-        expect(await giveBack(provider, holder)).toBe("released");
+        expect(await releaseLock(provider, holder)).toBe("released");
         await waiter.granted;
-        expect(await giveBack(provider, waiter.asked)).toBe("released");
+        expect(await releaseLock(provider, waiter.asked)).toBe("released");
       }
       client.close();
     },

@@ -3,7 +3,7 @@ import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { giveBack, openOn, request, take } from "./requests.ts";
+import { releaseLock, openOn, request, take } from "./requests.ts";
 
 let server: EtcdServer;
 
@@ -63,14 +63,14 @@ test.each([2, Number.POSITIVE_INFINITY])(
       expect((await taker.renew([asked]))[0]).toMatchObject({ status: "renewed" });
       const busy = request("b", { ttlMs: 2_000 });
       await take(giver, busy);
-      await giveBack(giver, busy);
+      await releaseLock(giver, busy);
       return giver.clock.monotonicMs() > sentAtMs + 1.5 * validMs;
     });
     const next = request("adopted", { share });
     await take(giver, next);
     expect(await taker.inspect("adopted")).toMatchObject({ units: 2 });
-    expect(await giveBack(giver, next)).toBe("released");
-    expect(await giveBack(taker, asked)).toBe("released");
+    expect(await releaseLock(giver, next)).toBe("released");
+    expect(await releaseLock(taker, asked)).toBe("released");
   },
 );
 

@@ -12,7 +12,7 @@ import { advisoryLocks } from "./harness.ts";
 import {
   type AnyPostgres,
   faultOf,
-  giveBack,
+  releaseLock,
   providerOf,
   request,
   take,
@@ -83,7 +83,7 @@ test("G-06 an in-doubt release of a cancelled wait reports unknown, not absent, 
     return (await provider.release({ ...asked, inDoubt: true })) === "absent";
   });
   expect(await advisoryLocks(server)).toHaveLength(1);
-  await giveBack(holder, held);
+  await releaseLock(holder, held);
 });
 
 test("G-06 an in-doubt release does not report absent while the server may still run the attempt", async () => {
@@ -109,7 +109,7 @@ test("G-06 an in-doubt release does not report absent while the server may still
   firstController.abort();
   await firstAnswer;
   await until("nothing else is left", async () => (await advisoryLocks(server)).length === 1);
-  await giveBack(holder, held);
+  await releaseLock(holder, held);
 });
 
 test("G-06 a wait that fails after it has lost the response to an attempt reports an unknown outcome", async () => {
@@ -127,7 +127,7 @@ test("G-06 a wait that fails after it has lost the response to an attempt report
   await proxy.heal();
   await firstAnswer;
   await until("nothing else is left", async () => (await advisoryLocks(server)).length === 1);
-  await giveBack(holder, held);
+  await releaseLock(holder, held);
 });
 
 test("G-07 a wait can be cancelled from a session with a different time format", async () => {
@@ -142,7 +142,7 @@ test("G-07 a wait can be cancelled from a session with a different time format",
   controller.abort();
   expect((await answer).code).toBe("ABORTED");
   await until("it left", async () => (await advisoryLocks(server)).length === 1);
-  await giveBack(holder, held);
+  await releaseLock(holder, held);
 });
 
 test("G-12 a session that hangs during setup is replaced, regardless of its TTL", async () => {

@@ -5,7 +5,7 @@ import { Session } from "../src/driver/session.ts";
 import { lockKey } from "../src/protocol/lock-key.ts";
 import { closeGates, gateKey } from "../src/protocol/sql.ts";
 import { advisoryLocks } from "./harness.ts";
-import { giveBack, providerOf, request, take } from "./requests.ts";
+import { releaseLock, providerOf, request, take } from "./requests.ts";
 
 let server: PostgresServer;
 
@@ -178,6 +178,6 @@ test("G-12 G-13 500 concurrent semaphore requests take a few statements and fill
   const grants = [first, ...answers.filter((answer) => answer.granted)];
   expect(grants).toHaveLength(400);
   expect(await advisoryLocks(server)).toHaveLength(801);
-  await Promise.all(grants.map((grant) => giveBack(provider, grant)));
+  await Promise.all(grants.map((grant) => releaseLock(provider, grant)));
   expect(await advisoryLocks(server)).toEqual([]);
 });

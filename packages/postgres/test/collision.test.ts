@@ -10,7 +10,7 @@ vi.doMock("../src/protocol/lock-key.ts", async (importOriginal) => ({
 }));
 /** Test files share a module cache, so reset it before and after this file. */
 vi.resetModules();
-const { faultOf, giveBack, providerOf, request, take, waiting } = await import("./requests.ts");
+const { faultOf, releaseLock, providerOf, request, take, waiting } = await import("./requests.ts");
 
 let server: PostgresServer;
 
@@ -35,8 +35,8 @@ test("G-01 G-11 names with one key exclude each other, in a process and between 
   expect(await advisoryLocks(server)).toHaveLength(1);
   // The holder still has the lock: it was neither reacquired on the same session nor released.
   expect(await provider.renew([one])).toMatchObject([{ status: "renewed" }]);
-  expect(await giveBack(provider, one)).toBe("released");
-  expect(await giveBack(other, await take(other, request("two")))).toBe("released");
+  expect(await releaseLock(provider, one)).toBe("released");
+  expect(await releaseLock(other, await take(other, request("two")))).toBe("released");
 });
 
 test("G-05 releasing a name does not release another name with the same key", async () => {
@@ -47,7 +47,7 @@ test("G-05 releasing a name does not release another name with the same key", as
   expect(await provider.release(foreign)).toBe("absent");
   expect(await provider.renew([foreign])).toMatchObject([{ status: "lost" }]);
   expect(await advisoryLocks(server)).toHaveLength(1);
-  expect(await giveBack(provider, one)).toBe("released");
+  expect(await releaseLock(provider, one)).toBe("released");
 });
 
 test("G-07 G-09 a name waits for another name with the same key, and leaves nothing behind", async () => {

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { createLocks } from "@holdfast/core";
 import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { faultOf, giveBack, providerOf, request, sessionsOn, signal, take } from "./requests.ts";
+import { faultOf, releaseLock, providerOf, request, sessionsOn, signal, take } from "./requests.ts";
 
 let server: PostgresServer;
 
@@ -31,7 +31,7 @@ test("G-14 unresponsive server processes are limited to twice connectionCountMax
       stopped.add(pid);
     }
     expect(stopped.size).toBeLessThanOrEqual(4);
-    if (result.granted) await giveBack(provider, result);
+    if (result.granted) await releaseLock(provider, result);
     return false;
   });
   expect(stopped.size).toBe(4);
@@ -95,7 +95,7 @@ test("G-15 a slow session is used again once it responds, while its replacement 
   const isGranted = async (): Promise<boolean> => {
     const asked = request(crypto.randomUUID());
     const answer = await provider.tryAcquire(asked).catch(() => undefined);
-    if (answer?.granted) await giveBack(provider, answer);
+    if (answer?.granted) await releaseLock(provider, answer);
     return answer?.granted === true;
   };
   // Only a startup message contains this text.

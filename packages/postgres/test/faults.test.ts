@@ -15,7 +15,7 @@ import { crashRepeatedly } from "./crash-repeatedly.ts";
 import { advisoryLocks } from "./harness.ts";
 import {
   faultOf,
-  giveBack,
+  releaseLock,
   needsSilentEnded,
   providerOf,
   request,
@@ -101,7 +101,7 @@ describe("loss", () => {
     const [asked] = waiting("a");
     const granting = provider.enqueue(asked);
     await until("it waits", async () => (await advisoryLocks(server)).length === 2);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const grant = await granting;
     const told = new Promise<Loss>((resolve) => void provider.onLoss(resolve));
     await terminateAll();
@@ -139,7 +139,7 @@ describe("loss", () => {
       isToldFirst = lease.signal.aborted;
       expect(lease.validForMs).toBe(0);
       await until("it is told", () => lease.signal.aborted);
-      expect(await giveBack(other, { ...asked, ...grant })).toBe("released");
+      expect(await releaseLock(other, { ...asked, ...grant })).toBe("released");
       await proxy.heal();
       await locks.close();
     }
@@ -171,7 +171,7 @@ describe("unknown outcomes", () => {
     await using provider = providerOf(proxy);
     await using other = providerOf(server);
     // Open the session for this TTL before dropping replies.
-    await giveBack(provider, await take(provider, request("warm", { ttlMs: 60_000 })));
+    await releaseLock(provider, await take(provider, request("warm", { ttlMs: 60_000 })));
     proxy.drop("to-client");
     const asked = request("a", { ttlMs: 60_000 });
     expect(await faultOf(provider.tryAcquire(asked))).toMatchObject({ outcome: "unknown" });
@@ -236,7 +236,7 @@ describe("unknown outcomes", () => {
       return (await provider.release({ ...asked, inDoubt: true })) === "absent";
     });
     await until("the waiter left", async () => (await advisoryLocks(server)).length === 1);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
   });
 
   test("G-06 a repeated request is granted again with the same token, but not after an in-doubt release", async () => {
@@ -294,6 +294,6 @@ describe("a holder that dies", () => {
     child.kill("SIGKILL");
     const grant = await next;
     expect(stopwatch.runningMs).toBeLessThan(HOLDER_TTL_MS / 2);
-    expect(await giveBack(provider, grant)).toBe("released");
+    expect(await releaseLock(provider, grant)).toBe("released");
   }, 60_000);
 });

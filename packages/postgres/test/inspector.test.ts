@@ -6,7 +6,7 @@ import { lockKey } from "../src/protocol/lock-key.ts";
 import { advisoryLocks } from "./harness.ts";
 import {
   faultOf,
-  giveBack,
+  releaseLock,
   providerOf,
   request,
   sessionsOn,
@@ -43,7 +43,7 @@ test("inspect queries the holding process and reveals no holderId", async () => 
   controller.abort();
   await waits;
   await until("it left", async () => (await advisoryLocks(server)).length === 1);
-  await giveBack(holder, asked);
+  await releaseLock(holder, asked);
   expect(await operator.inspect("seen")).toMatchObject({ held: false, waiters: 0 });
 });
 
@@ -62,8 +62,8 @@ test("breakLock ends only one lock of a session and notifies its holder", async 
   const next = await take(operator, request("one"));
   // The inspected grant has ended, and its successor has a different incarnation.
   expect(await operator.breakLock("one", { incarnation })).toBe(false);
-  expect(await giveBack(operator, next)).toBe("released");
-  expect(await giveBack(holder, other)).toBe("released");
+  expect(await releaseLock(operator, next)).toBe("released");
+  expect(await releaseLock(holder, other)).toBe("released");
 });
 
 test("breaking an unresponsive holder requires force, and the side effects are reported", async () => {

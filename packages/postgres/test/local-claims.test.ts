@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import {
   type AnyPostgres,
   faultOf,
-  giveBack,
+  releaseLock,
   providerOf,
   READER,
   request,
@@ -27,7 +27,7 @@ const PATIENT = { commandTimeoutMs: 20_000 };
 /** Opens the lock session of a TTL, and returns its process ID. */
 async function openSession(provider: AnyPostgres, ttlMs: number): Promise<number> {
   const earlier = await sessionsOn(server);
-  await giveBack(provider, await take(provider, request("open the session", { ttlMs })));
+  await releaseLock(provider, await take(provider, request("open the session", { ttlMs })));
   return Math.max(...(await sessionsOn(server)).filter((pid) => !earlier.includes(pid)));
 }
 
@@ -68,9 +68,9 @@ test("G-04 a reader's token exceeds that of a writer that followed an aborted re
     const aborted = provider.tryAcquire(request("b", { ...READER, signal: controller.signal }));
     controller.abort();
     await faultOf(aborted);
-    await giveBack(provider, first);
+    await releaseLock(provider, first);
     const writer = await provider.tryAcquire(request("b"));
-    if (writer.granted) await giveBack(provider, writer);
+    if (writer.granted) await releaseLock(provider, writer);
     return [writer, take(provider, request("b", READER))] as const;
   });
   const writerToken = writer.granted ? writer.fencingToken : undefined;

@@ -11,7 +11,7 @@ import { lockKey } from "../src/protocol/lock-key.ts";
 import {
   type AnyPostgres,
   faultOf,
-  giveBack,
+  releaseLock,
   ONE_OF_TWO,
   providerOf,
   READER,
@@ -128,12 +128,12 @@ test.concurrent.for([
       expect(ticketMs - openedMs).toBeLessThan(QUIET_MS);
     let previous = holder;
     for (const { index } of tickets.toSorted((a, b) => a.ticketMs - b.ticketMs)) {
-      await giveBack(previous, held);
+      await releaseLock(previous, held);
       using stopwatch = new Stopwatch();
       [previous, held] = [fleet[index] as AnyPostgres, (await grants[index]) as Grant];
       expect(stopwatch.runningMs).toBeLessThan(1_000);
     }
-    expect(await giveBack(previous, held)).toBe("released");
+    expect(await releaseLock(previous, held)).toBe("released");
     await untilParked(name, 0);
   },
 );
@@ -184,7 +184,7 @@ test.concurrent.for([
     expect((await left).code).toBe("ABORTED");
     expect(await first.release({ ...asked, inDoubt: true })).toBe("absent");
     await untilParked(name, 1);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     await granted;
     expect(await holder.breakLock(name, { incarnation: "any" })).toBe(true);
   },
@@ -207,7 +207,7 @@ test.concurrent.for([
     stalled?.catch(() => undefined);
     await untilParked(name, 2);
     proxy.hold("to-client");
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     using stopwatch = new Stopwatch();
     await granted;
     expect(stopwatch.runningMs).toBeLessThan(5_000);
@@ -231,7 +231,7 @@ test.concurrent(
       WHERE application_name = 'late' AND objsubid = 2 AND NOT granted`;
     const isBehind = async (): Promise<boolean> => (await server.query(text)).length === 1;
     await until("the newer wait awaits the older ticket", isBehind, 20_000);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     await granted;
   },
   TIMEOUT_MS,
@@ -250,7 +250,7 @@ test.concurrent(
     proxy.hold("to-client");
     await until("the server ends the session", async () => (await sessionCount("idle")) === 0);
     await proxy.heal();
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     expect(await granted).toMatchObject({ granted: true });
   },
   TIMEOUT_MS,
@@ -287,7 +287,7 @@ test.concurrent(
     const before = await rejectionCount();
     expect(await statementCount("polling", 6_000)).toBeLessThanOrEqual(2 * 6);
     expect((await rejectionCount()) - before).toBeLessThanOrEqual(2 * 6);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     expect(await first).toBe("ran");
     await polling.close();
     expect(await second).toBe("ran");

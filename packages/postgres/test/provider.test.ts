@@ -2,7 +2,7 @@ import { type Clock, createLocks, type Grant, systemClock } from "@holdfast/core
 import { type PostgresServer, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
-import { faultOf, giveBack, providerOf, request, sessionsOn, take, waiting } from "./requests.ts";
+import { faultOf, releaseLock, providerOf, request, sessionsOn, take, waiting } from "./requests.ts";
 
 /** The timeout of tests that run a thousand operations, with room for a loaded machine. */
 const HEAVY_MS_MAX = 30_000;
@@ -44,7 +44,7 @@ describe("sessions", () => {
     }
     expect(await sessionsOn(server)).toHaveLength(3);
     expect(grants[0]?.ttlMs).toBe(16_000);
-    for (const grant of grants) expect(await giveBack(provider, grant)).toBe("released");
+    for (const grant of grants) expect(await releaseLock(provider, grant)).toBe("released");
     await using other = providerOf(server);
     const shortest = await take(other, request("class-shortest", { ttlMs: 500 }));
     expect(shortest).toMatchObject({ ttlMs: 1_000, validMs: 1_000 });
@@ -64,7 +64,7 @@ describe("sessions", () => {
     expect(Math.max(...sessionCounts)).toBeLessThanOrEqual(2);
     for (const [index, grant] of grants.entries()) {
       expect(grant.validMs).toBeGreaterThanOrEqual(ttls[index] ?? 0);
-      expect(await giveBack(provider, grant)).toBe("released");
+      expect(await releaseLock(provider, grant)).toBe("released");
     }
   });
 
@@ -95,7 +95,7 @@ describe("sessions", () => {
       expect(await advisoryLocks(server)).toHaveLength(10_000);
       const outcomes = await provider.renew(asked);
       expect(outcomes.every(({ status }) => status === "renewed")).toBe(true);
-      const ends = await Promise.all(asked.map((each) => giveBack(provider, each)));
+      const ends = await Promise.all(asked.map((each) => releaseLock(provider, each)));
       expect(ends.every((end) => end === "released")).toBe(true);
       expect(await advisoryLocks(server)).toEqual([]);
     },
@@ -109,7 +109,7 @@ describe("sessions", () => {
     expect(answers.filter(({ granted }) => granted)).toHaveLength(1);
     expect(await advisoryLocks(server)).toHaveLength(1);
     const grant = answers.find(({ granted }) => granted);
-    if (grant?.granted) expect(await giveBack(provider, grant)).toBe("released");
+    if (grant?.granted) expect(await releaseLock(provider, grant)).toBe("released");
     expect(await advisoryLocks(server)).toEqual([]);
   });
 
@@ -188,12 +188,12 @@ describe("waits", () => {
       const [asked] = waiting("line");
       const turn = client.enqueue(asked).then(async (grant) => {
         served.push(index);
-        return await giveBack(client, grant);
+        return await releaseLock(client, grant);
       });
       all.push(turn);
       await until("it waits", async () => (await advisoryLocks(server)).length === index + 2);
     }
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     expect(await Promise.all(all)).toEqual(clients.map(() => "released"));
     expect(served).toEqual([0, 1, 2, 3, 4]);
     await Promise.all(clients.map((client) => client[Symbol.asyncDispose]()));
@@ -220,10 +220,10 @@ describe("waits", () => {
         for (const [, controller] of waits) controller.abort();
         await Promise.all(ends);
       }
-      await giveBack(holder, held);
+      await releaseLock(holder, held);
       expect(await advisoryLocks(server)).toEqual([]);
       const again = await take(provider, request("wanted"));
-      expect(await giveBack(provider, again)).toBe("released");
+      expect(await releaseLock(provider, again)).toBe("released");
     },
     HEAVY_MS_MAX,
   );
@@ -236,10 +236,10 @@ describe("waits", () => {
     const granting = provider.enqueue(asked);
     await until("it waits", async () => (await advisoryLocks(server)).length === 2);
     const meanwhile = await take(holder, request("meanwhile"));
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const grant = await granting;
     expect(grant.granted && grant.fencingToken).toBeGreaterThan(meanwhile.fencingToken ?? 0n);
-    await giveBack(holder, meanwhile);
+    await releaseLock(holder, meanwhile);
   });
 
   test.each([
@@ -261,7 +261,7 @@ describe("waits", () => {
         return systemClock.monotonicMs() - isWaitingAtMs >= waitedMs;
       });
       const givenBackAtMs = systemClock.monotonicMs();
-      await giveBack(holder, held);
+      await releaseLock(holder, held);
       const grant = await granting;
       const { sentAtMs = 0 } = grant.granted ? grant : {};
       // After a long wait the session is verified again. Otherwise too little validity would remain.
@@ -285,8 +285,8 @@ describe("waits", () => {
     const [held] = waiting("kept");
     await provider.enqueue(held);
     const [asked] = waiting("free");
-    expect(await giveBack(provider, await provider.enqueue(asked))).toBe("released");
-    expect(await giveBack(provider, held)).toBe("released");
+    expect(await releaseLock(provider, await provider.enqueue(asked))).toBe("released");
+    expect(await releaseLock(provider, held)).toBe("released");
   });
 
   test("G-07 G-09 that are aborted during their grant do not leak the lock", async () => {
@@ -296,11 +296,11 @@ describe("waits", () => {
       const held = await take(holder, request("raced"));
       const [asked, controller] = waiting("raced");
       const answer = provider.enqueue(asked).then(
-        (grant) => giveBack(provider, grant),
+        (grant) => releaseLock(provider, grant),
         () => provider.release({ ...asked, inDoubt: true }),
       );
       await until("it waits", async () => (await advisoryLocks(server)).length === 2);
-      const released = giveBack(holder, held);
+      const released = releaseLock(holder, held);
       controller.abort();
       await Promise.all([answer, released]);
     }

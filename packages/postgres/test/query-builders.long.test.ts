@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
-import { giveBack, providerOf, request, take } from "./requests.ts";
+import { releaseLock, providerOf, request, take } from "./requests.ts";
 
 /** Installed in a temporary project, because they are too large to add to every checkout. */
 const PACKAGES = [
@@ -80,7 +80,7 @@ test.each(["knex", "kysely", "drizzle", "prisma", "sequelize", "typeorm", "mikro
       lockTimeout: "WAIT_TIMEOUT",
     });
     expect(await server.query(`SELECT DISTINCT number FROM ${library}`)).toHaveLength(20);
-    await giveBack(provider, held);
+    await releaseLock(provider, held);
     expect(await advisoryLocks(server)).toEqual([]);
   },
   TIMEOUT_MS,

@@ -4,7 +4,7 @@ import { type PostgresServer, startFaultProxy, startPostgres, until } from "@hol
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { postgres } from "../src/index.ts";
 import { advisoryLocks } from "./harness.ts";
-import { type AnyPostgres, giveBack, providerOf, request, take, waiting } from "./requests.ts";
+import { type AnyPostgres, releaseLock, providerOf, request, take, waiting } from "./requests.ts";
 
 let server: PostgresServer;
 
@@ -46,7 +46,7 @@ async function takeAfterWait(provider: AnyPostgres): Promise<Grant> {
   const held = await takeFree(holder);
   const granted = provider.enqueue(waiting("a")[0]);
   await until("the request waits", async () => (await advisoryLocks(server)).length === 2);
-  await giveBack(holder, held);
+  await releaseLock(holder, held);
   return await granted;
 }
 
@@ -58,17 +58,17 @@ describe.each([
     await using provider = providerOf(server);
     const grant = await acquire(provider);
     terminateUnnoticed();
-    expect(await giveBack(provider, grant)).toBe("absent");
+    expect(await releaseLock(provider, grant)).toBe("absent");
   });
 
   test("G-02 is unknown if the server ends the session during the unlock", async () => {
     await using provider = await interruptedBy("pg_terminate_backend");
-    expect(await giveBack(provider, await acquire(provider))).toBe("unknown");
+    expect(await releaseLock(provider, await acquire(provider))).toBe("unknown");
   });
 
   test("G-02 is released if a cancelled unlock had taken effect", async () => {
     await using provider = await interruptedBy("pg_cancel_backend");
-    expect(await giveBack(provider, await acquire(provider))).toBe("released");
+    expect(await releaseLock(provider, await acquire(provider))).toBe("released");
   });
 
   test.each(["breaks", "is closed"])("G-02 is unknown if the connection %s first", async (end) => {
@@ -76,7 +76,7 @@ describe.each([
     await using provider = providerOf(proxy);
     const grant = await acquire(provider);
     proxy.hold("to-client");
-    const outcome = giveBack(provider, grant);
+    const outcome = releaseLock(provider, grant);
     await until("the unlock is applied", async () => (await advisoryLocks(server)).length === 0);
     if (end === "breaks") proxy.reset();
     else void provider[Symbol.asyncDispose]();

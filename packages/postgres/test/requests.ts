@@ -53,7 +53,7 @@ export async function take(
 }
 
 /** Releases a grant. */
-export function giveBack(
+export function releaseLock(
   provider: AnyPostgres,
   { name, holderId, ttlMs }: Grant | AcquireRequest,
 ): Promise<string> {

@@ -67,12 +67,12 @@ class HoldWorld implements World {
         const failed = (): void => told(false);
         this.lock.try({ key, way, isCancelled: false, isSent: false, answered, failed });
       });
-    const giveBack = async (): Promise<void> =>
+    const unlock = async (): Promise<void> =>
       expect(await this.lock.unlock({ key, way })).toBe(true);
     return this.#call(`take ${key}`, async () => {
       const isGranted = await taken();
       expect(this.#locks.get(key) ?? 0).toBe(Number(isGranted));
-      if (isGranted) this.#calls.push(this.#call(`give back ${key}`, giveBack));
+      if (isGranted) this.#calls.push(this.#call(`unlock ${key}`, unlock));
     });
   }
 

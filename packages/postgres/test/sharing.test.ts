@@ -2,7 +2,7 @@ import { createLocks, type Grant, type Lease, type Locks } from "@holdfast/core"
 import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
-import { giveBack, providerOf, READER, request, sessionsOn, take } from "./requests.ts";
+import { releaseLock, providerOf, READER, request, sessionsOn, take } from "./requests.ts";
 
 let server: PostgresServer;
 
@@ -61,7 +61,7 @@ test("G-01 readers of two names keep a writer out until the last one releases", 
   await using reading = providerOf(server);
   await using writing = providerOf(server);
   const read = (name: string): Promise<Grant> => take(reading, request(name, READER));
-  await giveBack(reading, await read("open the session"));
+  await releaseLock(reading, await read("open the session"));
   // One batch joins the readers of a held name and requests a new name. Another reader of that name follows it.
   const first = read("held");
   const batch = ["held", "new", "new", "new"].map(read);
@@ -69,7 +69,7 @@ test("G-01 readers of two names keep a writer out until the last one releases", 
   const [, ...readers] = await Promise.all([...batch, late]);
   for (const reader of readers) {
     expect(await writing.tryAcquire(request("new"))).toMatchObject({ granted: false });
-    expect(await giveBack(reading, reader)).toBe("released");
+    expect(await releaseLock(reading, reader)).toBe("released");
   }
   await take(writing, request("new"));
 });

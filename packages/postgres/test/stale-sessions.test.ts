@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
 import {
   faultOf,
-  giveBack,
+  releaseLock,
   providerOf,
   request,
   sessionsOn,
@@ -23,7 +23,7 @@ afterAll(() => server.stop());
 
 test("G-15 a request that was lost on a dead idle session leaves the lock free and its next holder reachable", async () => {
   await using provider = providerOf(server);
-  await giveBack(provider, await take(provider, request("warm")));
+  await releaseLock(provider, await take(provider, request("warm")));
   const [pid = 0] = await sessionsOn(server);
   await signal(server, pid, "STOP");
   onTestFinished(() => signal(server, pid, "CONT"));
@@ -54,14 +54,14 @@ test("G-15 a wait on a dead connection ends long before its slice", async () => 
 
 test("G-11 the late grant of an abandoned request leaves the next holder's lock exclusive", async () => {
   await using provider = providerOf(server);
-  await giveBack(provider, await take(provider, request("warm")));
+  await releaseLock(provider, await take(provider, request("warm")));
   const controller = new AbortController();
   const abandoned = faultOf(provider.tryAcquire(request("late", { signal: controller.signal })));
   controller.abort();
   const grant = await take(provider, request("late"));
   expect(await abandoned).toMatchObject({ outcome: "unknown" });
   expect(await provider.tryAcquire(request("late"))).toMatchObject({ granted: false });
-  expect(await giveBack(provider, grant)).toBe("released");
+  expect(await releaseLock(provider, grant)).toBe("released");
   expect(await advisoryLocks(server)).toEqual([]);
 });
 

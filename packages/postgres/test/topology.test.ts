@@ -14,7 +14,7 @@ import { tryLocks, waitForLock } from "../src/protocol/sql.ts";
 import { advisoryLocks } from "./harness.ts";
 import {
   faultOf,
-  giveBack,
+  releaseLock,
   ONE_OF_TWO,
   providerOf,
   READER,
@@ -56,7 +56,7 @@ describe("a standby", () => {
     expect(after.fencingToken).toBeGreaterThan(before.fencingToken ?? 0n);
     expect((after.fencingToken ?? 0n) >> 48n).toBe(2n);
     // The old primary keeps granting locks, with smaller tokens.
-    await giveBack(primary, before);
+    await releaseLock(primary, before);
     const behind = await take(primary, request("moved"));
     expect(behind.fencingToken).toBeLessThan(after.fencingToken ?? 0n);
   });
@@ -195,8 +195,8 @@ describe.runIf(pooler?.available)("a pooler", () => {
     const [again] = waiting("pooled");
     const waited = provider.enqueue(again);
     await until("it waits", async () => (await advisoryLocks(server)).length === 2);
-    expect(await giveBack(provider, held)).toBe("released");
-    expect(await giveBack(provider, await waited)).toBe("released");
+    expect(await releaseLock(provider, held)).toBe("released");
+    expect(await releaseLock(provider, await waited)).toBe("released");
     expect(await advisoryLocks(server)).toEqual([]);
   });
 
@@ -212,9 +212,9 @@ describe.runIf(pooler?.available)("a pooler", () => {
     await until("it waits", async () => (await provider.inspect("read")).waiters === 1);
     expect(await provider.tryAcquire(request("read", share))).toMatchObject({ granted: false });
     for (const reader of [first, second]) {
-      expect(await giveBack(provider, reader)).toBe("released");
+      expect(await releaseLock(provider, reader)).toBe("released");
     }
-    expect(await giveBack(provider, await written)).toBe("released");
+    expect(await releaseLock(provider, await written)).toBe("released");
     expect(await advisoryLocks(server)).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { type PostgresServer, startPostgres, until } from "@holdfast/test-server
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { withTransactionLock } from "../src/index.ts";
 import { advisoryLocks } from "./harness.ts";
-import { faultOf, giveBack, providerOf, READER, request, take } from "./requests.ts";
+import { faultOf, releaseLock, providerOf, READER, request, take } from "./requests.ts";
 
 let server: PostgresServer;
 
@@ -68,7 +68,7 @@ test("transaction locks and leases with the same prefix exclude each other", asy
   await until("it waits", async () => (await advisoryLocks(server)).length === 2);
   await withTransactionLockOfAnotherPrefix(server);
   expect(isDone).toBe(false);
-  await giveBack(provider, held);
+  await releaseLock(provider, held);
   await waiting;
   expect(isDone).toBe(true);
   await client.query("COMMIT");
@@ -86,7 +86,7 @@ test("G-01 shared transaction locks and read leases coexist, and writers wait", 
   const code = "WAIT_TIMEOUT";
   expect(await faultOf(withTransactionLock(writer, "read", nothing))).toMatchObject({ code });
   await writer.query("ROLLBACK");
-  expect(await giveBack(provider, held)).toBe("released");
+  expect(await releaseLock(provider, held)).toBe("released");
   // A sole reader can take the write lock in the same transaction, and then holds both.
   await withTransactionLock(reader, "read", nothing);
   await withTransactionLock(reader, "read", nothing, { shared: true });
@@ -192,7 +192,7 @@ test.each([0, 150])(
       const held = await take(provider, request(name));
       const error = await faultOf(withTransactionLock(client, names, () => 1, { waitMs }));
       expect(error.code).toBe("WAIT_TIMEOUT");
-      await giveBack(provider, held);
+      await releaseLock(provider, held);
       expect(await advisoryLocks(server)).toEqual([]);
     }
     const held = await withTransactionLock(client, names, () => advisoryLocks(server), { waitMs });

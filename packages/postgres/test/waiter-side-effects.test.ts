@@ -6,7 +6,7 @@ import { advisoryLocks } from "./harness.ts";
 import {
   type AnyPostgres,
   faultOf,
-  giveBack,
+  releaseLock,
   needsSilentEnded,
   ONE_OF_TWO,
   providerOf,
@@ -53,10 +53,10 @@ test.each([
     await client.query("CREATE INDEX CONCURRENTLY ON city (id)");
     await client.end();
     await until("all wait again", async () => (await waitingPids()).length === 3);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const order = answers.map(async (answer, index) => {
       const provider = waiters[index] ?? holder;
-      await giveBack(provider, await answer);
+      await releaseLock(provider, await answer);
     });
     await Promise.all(order);
     await Promise.all(waiters.map((each) => each[Symbol.asyncDispose]()));
@@ -104,13 +104,13 @@ test("G-08 a process that is paused during a grant keeps the lock for that lock'
   await using holder = providerOf(server);
   await using frozen = providerOf(proxy);
   const [before, long] = await waitBehind(holder, frozen, 32_000);
-  await giveBack(holder, before);
-  await giveBack(frozen, await long);
+  await releaseLock(holder, before);
+  await releaseLock(frozen, await long);
   // The same session waits again, with a shorter TTL.
   const [held, short] = await waitBehind(holder, frozen, 1_000);
   // The client now sends nothing, but its connections stay open.
   proxy.drop("to-server");
-  await giveBack(holder, held);
+  await releaseLock(holder, held);
   // On a slow machine the waiter needs another round trip, which fails because the session has ended.
   await Promise.allSettled([short]);
   await until("it is free", async () => (await advisoryLocks(server)).length === 0, 16_000);
@@ -122,8 +122,8 @@ test("G-09 a paused process leaves no session behind", async (context) => {
   await using holder = providerOf(server);
   await using frozen = providerOf(proxy, { applicationName: "frozen" });
   const [held, answer] = await waitBehind(holder, frozen, 1_000);
-  await giveBack(holder, held);
-  await giveBack(frozen, await answer);
+  await releaseLock(holder, held);
+  await releaseLock(frozen, await answer);
   proxy.drop("to-server");
   await until("the server has ended them", async () => {
     const text = "SELECT FROM pg_stat_activity WHERE application_name = 'frozen'";
@@ -150,6 +150,6 @@ test.each([
   await until("it left", async () => (await advisoryLocks(server)).length === 1);
   const answer = other.enqueue(waiting("plain", more)[0]);
   await until("it waits", async () => (await waitingPids()).length === 1);
-  await giveBack(holder, held);
+  await releaseLock(holder, held);
   expect((await answer).fencingToken).toBeGreaterThan(held.fencingToken ?? 0n);
 });

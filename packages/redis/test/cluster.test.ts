@@ -13,7 +13,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { redis } from "../src/index.ts";
 import { deferringClock } from "./deferring-clock.ts";
 import { Load } from "./load.ts";
-import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
+import { type AnyRedis, faultOf, releaseLock, request, take } from "./requests.ts";
 
 const [source] = await ensureServers(["redis"]);
 const isLocal = source?.available === true && source.source === "local";
@@ -41,7 +41,7 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
   test("G-04 each name has its own fence counter, which expires", async () => {
     await using provider = redis({ url });
     const grants = await Promise.all(["a", "b", "c"].map((name) => take(provider, request(name))));
-    for (const grant of grants) await giveBack(provider, grant);
+    for (const grant of grants) await releaseLock(provider, grant);
     for (const { name } of grants) {
       const node = await cluster.masterOf(`{${name}}`);
       const ttlMs = await node.command("PTTL", `holdfast:{${name}}:f`);
@@ -59,7 +59,7 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
         Promise.all(
           Array.from({ length: 64 }, (_, at) => take(provider, request(`${driver}${at}`))),
         );
-      await Promise.all((await takeAll()).map((grant) => giveBack(provider, grant)));
+      await Promise.all((await takeAll()).map((grant) => releaseLock(provider, grant)));
       using single = vi.spyOn(Socket.prototype, "_write");
       using combined = vi.spyOn(Socket.prototype as Required<Socket>, "_writev");
       const grants = await takeAll();
@@ -68,7 +68,7 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
         ({ port }) => sockets.filter(({ remotePort }) => remotePort === port).length,
       );
       expect(writeCounts.filter((count) => count > 0)).toEqual([1, 1, 1]);
-      await Promise.all(grants.map((grant) => giveBack(provider, grant)));
+      await Promise.all(grants.map((grant) => releaseLock(provider, grant)));
     },
   );
 
@@ -85,7 +85,7 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
     const next = createLocks({ provider }).acquire("moved", { waitMs: 10_000 });
     await move.end();
     expect(await renews(provider, held)).toBe("renewed");
-    expect(await giveBack(provider, held)).toBe("released");
+    expect(await releaseLock(provider, held)).toBe("released");
     await (await next).release();
   });
 
@@ -126,7 +126,7 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
     const seeds = [hung, first].map((node) => `${node?.host}:${node?.port}`).join(",");
     const options = { url: `redis+cluster://${seeds}`, random, connectTimeoutMs: 60_000 };
     await using provider = redis(options);
-    await giveBack(provider, await take(provider, request("early")));
+    await releaseLock(provider, await take(provider, request("early")));
     await hung?.resume();
     await cluster.agreed();
   });
@@ -146,7 +146,7 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
   test("a slot migration that exceeds the command timeout is a transient fault", async () => {
     const clock = deferringClock();
     await using provider = redis({ url, clock, commandTimeoutMs: 200 });
-    const cycle = async () => giveBack(provider, await take(provider, request("long")));
+    const cycle = async () => releaseLock(provider, await take(provider, request("long")));
     await clock.withoutTimeouts(cycle);
     const move = await cluster.beginMove("{long}");
     await move.moveKeys("holdfast:{long}:f");
@@ -177,13 +177,13 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
     const waiting = take(provider, request("waits"));
     isReplaced = true;
     const [grant] = await Promise.all([waiting, provider.doctor()]);
-    await giveBack(provider, grant);
+    await releaseLock(provider, grant);
     client.disconnect();
   });
 
   test("two nodes that redirect to each other do not cause a request loop", async () => {
     await using provider = redis({ url, commandTimeoutMs: 1_000 });
-    await giveBack(provider, await take(provider, request("disputed")));
+    await releaseLock(provider, await take(provider, request("disputed")));
     const owner = await cluster.masterOf("{disputed}");
     const other = cluster.nodes.slice(0, 3).find((node) => node !== owner);
     const slot = Number(await owner.command("CLUSTER", "KEYSLOT", "{disputed}"));

@@ -12,7 +12,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { redis } from "../src/index.ts";
 import { deferringClock } from "./deferring-clock.ts";
 import { type Driver, type DriverClient, drivers, ioredis6 } from "./drivers.ts";
-import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
+import { type AnyRedis, faultOf, releaseLock, request, take } from "./requests.ts";
 
 const COMMAND_TIMEOUT_MS = 250;
 /** The number of requests that are sent individually before batching starts. */
@@ -41,7 +41,7 @@ async function openThrough(driver: Driver): Promise<void> {
   provider = redis({ client: opened.client, commandTimeoutMs: 10_000 });
   await until("it is connected", () => isConnected(provider));
   const warm = await Promise.all(askFor("warm", SINGLES + 2));
-  for (const response of warm) await giveBack(provider, response as Grant);
+  for (const response of warm) await releaseLock(provider, response as Grant);
   await server.command("CONFIG", "RESETSTAT");
 }
 
@@ -102,7 +102,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     const tokens = responses.map((response) => (response as Grant).fencingToken);
     expect(new Set(tokens).size).toBe(64);
     const released = await Promise.all(
-      responses.map((response) => giveBack(provider, response as Grant)),
+      responses.map((response) => releaseLock(provider, response as Grant)),
     );
     expect(new Set(released)).toEqual(new Set(["released"]));
     expect(await commandCount()).toBeLessThanOrEqual(2 * (SINGLES + 1));
@@ -142,7 +142,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
       provider.release({ ...request("held"), inDoubt: false }),
       provider.tryAcquire(request("twice")),
       provider.tryAcquire(request("twice")),
-      giveBack(provider, held),
+      releaseLock(provider, held),
     ]);
     await filled;
     expect(await commandCount()).toBe(SINGLES + 1);
@@ -168,7 +168,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     const filled = Promise.allSettled(askFor("fill", SINGLES));
     const [error, outcome] = await Promise.all([
       faultOf(provider.tryAcquire(request("free"))),
-      giveBack(provider, held),
+      releaseLock(provider, held),
     ]);
     await filled;
     expect(error).toMatchObject({ code: "BACKEND_REJECTED", outcome: "not-applied" });
@@ -181,7 +181,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     const filled = fill();
     const [early, outcome, late] = await Promise.all([
       provider.tryAcquire(request("a")),
-      giveBack(provider, held),
+      releaseLock(provider, held),
       provider.tryAcquire(request("a")),
     ]);
     await filled;
@@ -198,7 +198,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
   test("a single queued call is sent without a batch", async () => {
     const [, grant] = await Promise.all([fill(), take(provider, request("a"))]);
     expect(await commandCount()).toBe(SINGLES + 1);
-    expect(await giveBack(provider, grant)).toBe("released");
+    expect(await releaseLock(provider, grant)).toBe("released");
   });
 
   test("an abort before the send sends nothing, and leaves no listener", async () => {
@@ -270,7 +270,7 @@ describe.each(drivers)("concurrent calls through $name", (driver) => {
     const responses = await Promise.all([...(await fill()), ...askFor("n", 10)]);
     await server.command("SCRIPT", "FLUSH");
     const released = await Promise.all(
-      responses.map((response) => giveBack(provider, response as Grant)),
+      responses.map((response) => releaseLock(provider, response as Grant)),
     );
     expect(new Set(released)).toEqual(new Set(["released"]));
   });
@@ -343,7 +343,7 @@ describe.each(drivers)("a server crash during a batch, through $name", (driver) 
     const clock = deferringClock();
     const doomed = redis({ client: client.client, clock, commandTimeoutMs: COMMAND_TIMEOUT_MS });
     await until("it is connected", () => isConnected(doomed));
-    await clock.withoutTimeouts(async () => giveBack(doomed, await take(doomed, request("warm"))));
+    await clock.withoutTimeouts(async () => releaseLock(doomed, await take(doomed, request("warm"))));
     path.hold("to-client");
     const ask = (lockRequest: AcquireRequest) => faultOf(doomed.tryAcquire(lockRequest));
     const sent = Array.from({ length: SINGLES + BATCH_ITEMS }, (_, at) => ask(request(`s-${at}`)));

@@ -11,7 +11,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { redis } from "../src/index.ts";
 import { type DeferringClock, deferringClock } from "./deferring-clock.ts";
 import { type Driver, drivers, ioredis6 } from "./drivers.ts";
-import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
+import { type AnyRedis, faultOf, releaseLock, request, take } from "./requests.ts";
 
 const COMMAND_TIMEOUT_MS = 150;
 
@@ -38,7 +38,7 @@ async function throughProxy(
   const clock = deferringClock();
   const provider = redis({ client: opened.client, clock, commandTimeoutMs });
   await clock.withoutTimeouts(async () =>
-    giveBack(provider, await take(provider, request("warm"))),
+    releaseLock(provider, await take(provider, request("warm"))),
   );
   const dispose = async (): Promise<void> => {
     await provider[Symbol.asyncDispose]();
@@ -158,7 +158,7 @@ test("G-04 an acquire that ioredis resent has an unknown outcome, because anothe
   await using context = await resendingThroughProxy();
   const { provider } = context;
   // The first request on a connection is too slow to estimate the server's time for a token proposal.
-  await giveBack(provider, await take(provider, request("warm")));
+  await releaseLock(provider, await take(provider, request("warm")));
   // Drop the reply, so that only the resent command gets a response.
   proxy.drop("to-client");
   const lockRequest = request("a", { ttlMs: 60_000 });
@@ -213,7 +213,7 @@ describe("a command that the driver sends again after it took effect", () => {
     await using context = await resendingThroughProxy();
     const { provider } = context;
     const grant = await take(provider, request("a", { ttlMs: 60_000 }));
-    expect(await sentTwice(() => giveBack(provider, grant))).toBe("unknown");
+    expect(await sentTwice(() => releaseLock(provider, grant))).toBe("unknown");
     expect(await server.command("EXISTS", "holdfast:{a}")).toBe(0);
     const inDoubt = { ...grant, inDoubt: true };
     expect(await sentTwice(async () => provider.release(inDoubt))).toBe("unknown");

@@ -3,7 +3,7 @@ import { startRedisCluster, until } from "@holdfast/test-servers";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { redis } from "../src/index.ts";
 import { QueueEntry } from "../src/queue/queue-entry.ts";
-import { giveBack, request, take } from "./requests.ts";
+import { releaseLock, request, take } from "./requests.ts";
 
 const NAME_COUNT = 300;
 /** A scan of all entries for each heartbeat or grant would make `NAME_COUNT` visits per name. */
@@ -30,7 +30,7 @@ test("the work of heartbeats and of confirming grants is linear in the number of
   const hasBeaten = () => confirmations.mock.calls.length >= 2 * NAME_COUNT;
   await until("every entry has joined and had a heartbeat", hasBeaten);
   for (const [index, wait] of waits.entries()) {
-    await giveBack(holder, held[index] as Grant);
+    await releaseLock(holder, held[index] as Grant);
     expect(await wait).toMatchObject({ granted: true });
   }
 

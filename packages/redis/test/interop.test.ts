@@ -6,7 +6,7 @@ import { Mutex } from "redis-semaphore";
 import Redlock, { ExecutionError } from "redlock";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { redis } from "../src/index.ts";
-import { type AnyRedis, giveBack, request, take } from "./requests.ts";
+import { type AnyRedis, releaseLock, request, take } from "./requests.ts";
 
 /** The key of lock "a", which the other libraries must use too. */
 const KEY = "holdfast:{a}";
@@ -53,7 +53,7 @@ describe("the canonical pattern, by a raw client", () => {
     const compareAndDelete =
       "if redis.call('get',KEYS[1])==ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
     expect(await server.command("EVAL", compareAndDelete, 1, KEY, "somebody")).toBe(0);
-    expect(await giveBack(provider, grant)).toBe("released");
+    expect(await releaseLock(provider, grant)).toBe("released");
     expect(await server.command("SET", KEY, "somebody", "NX", "PX", 5_000)).toBe("OK");
   });
 
@@ -87,7 +87,7 @@ describe("inspecting a foreign lock", () => {
     const late = redis({ client, clock });
     const grant = await take(late, request("a", { description: "text" }));
     expect(await provider.inspect("a")).toMatchObject({ sinceMs: 5, description: "text" });
-    await giveBack(late, grant);
+    await releaseLock(late, grant);
     await late[Symbol.asyncDispose]();
   });
 });
@@ -118,7 +118,7 @@ describe("redis-semaphore", () => {
     expect(await foreign.tryAcquire()).toBe(true);
     expect(await meeting.tryAcquire(request("a"))).toMatchObject({ granted: false });
     await foreign.release();
-    await giveBack(meeting, await take(meeting, request("a")));
+    await releaseLock(meeting, await take(meeting, request("a")));
   });
 
   test("a Holdfast lock excludes it, and it cannot release that lock", async () => {
@@ -127,7 +127,7 @@ describe("redis-semaphore", () => {
     expect(await foreign.tryAcquire()).toBe(false);
     await foreign.release();
     expect((await meeting.renew([grant]))[0]?.status).toBe("renewed");
-    await giveBack(meeting, grant);
+    await releaseLock(meeting, grant);
     expect(await foreign.tryAcquire()).toBe(true);
     await foreign.release();
   });
@@ -145,7 +145,7 @@ describe("redlock", () => {
     const grant = await take(provider, request("a"));
     await expect(redlock.acquire([KEY], 5_000)).rejects.toThrow(ExecutionError);
     expect((await provider.renew([grant]))[0]?.status).toBe("renewed");
-    await giveBack(provider, grant);
+    await releaseLock(provider, grant);
     await (await redlock.acquire([KEY], 5_000)).release();
   });
 });

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type RedisDriver, redis } from "../src/index.ts";
-import { giveBack, request, take } from "./requests.ts";
+import { releaseLock, request, take } from "./requests.ts";
 
 const drivers: readonly RedisDriver[] = ["ioredis", "redis"];
 /** The default of `limits.waitersPerNameMax`. */
@@ -90,7 +90,7 @@ describe.each(drivers)("100,000 waiters for one lock in one process, through %s"
     expect(closed.ends).toEqual({ PROVIDER_CLOSED: WAITERS });
     expect(closed.leftBytes).toBeLessThan(WAITERS * LEFT_BYTES_MAX);
     expect(await server.command("EXISTS", `${KEY}:q`, `${KEY}:w`)).toBe(0);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
   }, 120_000);
 });
 

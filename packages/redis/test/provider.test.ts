@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { redis } from "../src/index.ts";
 import { ACQUIRE } from "../src/protocol/scripts.ts";
 import { type DriverClient, drivers, ioredis6 } from "./drivers.ts";
-import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
+import { type AnyRedis, faultOf, releaseLock, request, take } from "./requests.ts";
 
 let server: RedisServer;
 
@@ -58,17 +58,17 @@ describe.each(drivers)("one server through $name", (driver) => {
     const refusal = await provider.tryAcquire(request("a"));
     expect(refusal).toMatchObject({ granted: false, why: "held" });
     expect((refusal as { retryAfterMs: number }).retryAfterMs).toBeGreaterThan(40_000);
-    expect(await giveBack(provider, first)).toBe("released");
-    expect(await giveBack(provider, first)).toBe("absent");
+    expect(await releaseLock(provider, first)).toBe("released");
+    expect(await releaseLock(provider, first)).toBe("absent");
     const second = await take(provider, request("a"));
     expect(second.fencingToken).toBeGreaterThan(first.fencingToken as bigint);
   });
 
   test("an uncontended cycle is exactly two top-level commands, fencing included", async () => {
-    await giveBack(provider, await take(provider, request("warm")));
+    await releaseLock(provider, await take(provider, request("warm")));
     await server.command("CONFIG", "RESETSTAT");
     for (let cycle = 0; cycle < 10; cycle += 1) {
-      await giveBack(provider, await take(provider, request("a")));
+      await releaseLock(provider, await take(provider, request("a")));
     }
     expect(await topLevelCalls()).toEqual({ evalsha: 20 });
   });
@@ -140,7 +140,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     await flush();
     expect(await provider.inspect("a")).toMatchObject({ held: true, description: "test" });
     await flush();
-    expect(await giveBack(provider, grant)).toBe("released");
+    expect(await releaseLock(provider, grant)).toBe("released");
     await flush();
     expect(await provider.release({ ...grant, inDoubt: true })).toBe("absent");
     await flush();
@@ -158,7 +158,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect(state.remainingMs).toBeGreaterThan(45_000);
     expect(JSON.stringify({ ...state, fencingToken: "" })).not.toContain(grant.holderId);
     const incarnation = state.incarnation ?? "";
-    await giveBack(provider, grant);
+    await releaseLock(provider, grant);
     const successor = await take(provider, request("a"));
     expect(await provider.breakLock("a", { incarnation })).toBe(false);
     expect((await provider.inspect("a")).fencingToken).toBe(successor.fencingToken);
@@ -211,7 +211,7 @@ describe.each(drivers)("one server through $name", (driver) => {
   test("only fence counters and tombstones stay, and tombstones expire", async () => {
     const grant = await take(provider, request("a"));
     await provider.renew([grant]);
-    await giveBack(provider, grant);
+    await releaseLock(provider, grant);
     const doubtful = request("b");
     await take(provider, doubtful);
     expect(await provider.release({ ...doubtful, inDoubt: true })).toBe("released");
@@ -244,7 +244,7 @@ describe.each(drivers)("one server through $name", (driver) => {
     expect((await unfenced.renew([grant]))[0]).toMatchObject({ fencingToken: undefined });
     expect(await provider.tryAcquire(request("a"))).toMatchObject({ granted: false });
     expect(await take(unfenced, lockRequest)).toMatchObject({ granted: true });
-    expect(await giveBack(unfenced, grant)).toBe("released");
+    expect(await releaseLock(unfenced, grant)).toBe("released");
     expect(await server.command("KEYS", "*")).toEqual([]);
     await unfenced[Symbol.asyncDispose]();
   });

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { redis } from "../src/index.ts";
 import { ioredis6, slowTestDrivers } from "./drivers.ts";
 import { startRelay } from "./relay.ts";
-import { giveBack, request, take } from "./requests.ts";
+import { releaseLock, request, take } from "./requests.ts";
 
 let server: RedisServer;
 
@@ -45,10 +45,10 @@ test.for([
   const options = { commandTimeoutMs: 30_000, ...(lockPrefix && { lockPrefix }) };
   await using provider = redis({ client: own.client, ...options });
   // Cache the script, so that the first copy is applied.
-  await giveBack(provider, await take(provider, request("resent")));
+  await releaseLock(provider, await take(provider, request("resent")));
   const grant = await take(provider, request("resent"));
   proxy.drop("to-client");
-  const outcome = giveBack(provider, grant);
+  const outcome = releaseLock(provider, grant);
   await until("the first reply is lost", () => proxy.traffic("to-client").lostBytes > 0);
   if (lockPrefix !== undefined) await server.command("HSET", key, "holder", "1");
   await proxy.heal();

@@ -4,7 +4,7 @@ import { type RedisServer, startFaultProxy, startRedis, until } from "@holdfast/
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { redis } from "../src/index.ts";
-import { faultOf, giveBack, request, take } from "./requests.ts";
+import { faultOf, releaseLock, request, take } from "./requests.ts";
 
 describe.each(["ioredis", "redis"] as const)("G-01 with replicas, by %s", (driver) => {
   let master: RedisServer;
@@ -55,7 +55,7 @@ describe.each(["ioredis", "redis"] as const)("G-01 with replicas, by %s", (drive
       const [outcome] = await provider.renew([{ name, holderId, ttlMs }]);
       return outcome?.status === "renewed";
     });
-    expect(await giveBack(patient, held)).toBe("released");
+    expect(await releaseLock(patient, held)).toBe("released");
   });
 
   test("batched read locks are granted only if a replica has them", async () => {

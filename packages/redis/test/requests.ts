@@ -26,7 +26,7 @@ export async function take(
 }
 
 /** Releases a grant. */
-export function giveBack(provider: AnyRedis, grant: Grant): Promise<string> {
+export function releaseLock(provider: AnyRedis, grant: Grant): Promise<string> {
   const { name, holderId, ttlMs, state } = grant;
   return provider.release({
     name,

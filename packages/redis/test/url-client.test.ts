@@ -13,7 +13,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { type RedisDriver, redis } from "../src/index.ts";
 import { startRelay } from "./relay.ts";
-import { faultOf, giveBack, request, take } from "./requests.ts";
+import { faultOf, releaseLock, request, take } from "./requests.ts";
 
 const CANARY = "canary-Pa55:w/rd";
 const drivers: readonly RedisDriver[] = ["ioredis", "redis", "iovalkey"];
@@ -40,7 +40,7 @@ async function cycle(url: string, options: { driver: RedisDriver; tls?: object }
   const provider = redis({ url, ...options });
   const grant = await take(provider, request("a"));
   expect(await provider.inspect("a")).toMatchObject({ held: true });
-  expect(await giveBack(provider, grant)).toBe("released");
+  expect(await releaseLock(provider, grant)).toBe("released");
   await provider[Symbol.asyncDispose]();
 }
 
@@ -51,7 +51,7 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
     const raw = await plain.connect();
     await raw.command("SELECT", 3);
     expect(await raw.command("EXISTS", "holdfast:{a}")).toBe(1);
-    await giveBack(provider, grant);
+    await releaseLock(provider, grant);
     raw.close();
     await provider[Symbol.asyncDispose]();
   });

@@ -11,7 +11,7 @@ import {
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { redis } from "../src/index.ts";
 import { type DriverClient, ioredis6, nodeRedis6, slowTestDrivers } from "./drivers.ts";
-import { type AnyRedis, faultOf, giveBack, request, take } from "./requests.ts";
+import { type AnyRedis, faultOf, releaseLock, request, take } from "./requests.ts";
 
 const KEY = "holdfast:{a}";
 /** The extra delay allowed for a loaded machine. */
@@ -117,7 +117,7 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const [one, two] = [await wait(first), await wait(second)];
     expect((await holder.inspect("a")).waiters).toBe(2);
     await server.command("CONFIG", "RESETSTAT");
-    expect(await giveBack(holder, held)).toBe("released");
+    expect(await releaseLock(holder, held)).toBe("released");
     const grant = await granted(one.response);
     // One message checks that the waiter is still connected, and one announces the grant.
     expect(await calls("publish", "subscribe")).toEqual([2, 0]);
@@ -129,8 +129,8 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     expect(grant.fencingToken).toBeGreaterThan(held.fencingToken as bigint);
     const [renewed] = await first.renew([grant]);
     expect(renewed).toMatchObject({ status: "renewed", validMs: 10_000 });
-    await giveBack(first, grant);
-    await giveBack(second, await granted(two.response));
+    await releaseLock(first, grant);
+    await releaseLock(second, await granted(two.response));
     expect(await server.command("KEYS", `${KEY}*`)).toEqual([]);
   });
 
@@ -233,8 +233,8 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const [evalshaCount, evalCount] = await calls("evalsha", "eval");
     expect(evalshaCount).toBe(1);
     expect(evalCount).toBeLessThanOrEqual(1);
-    for (const grant of held) await giveBack(holder, grant);
-    for (const response of responses) await giveBack(waiter, await granted(response));
+    for (const grant of held) await releaseLock(holder, grant);
+    for (const response of responses) await releaseLock(waiter, await granted(response));
   });
 
   test("a waiter with renew: false is granted its full TTL", async () => {
@@ -242,7 +242,7 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const held = await take(holder, request("a"));
     const { response } = await wait(waiter, { renewable: false });
     const releasedMs = performance.now();
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const grant = await granted(response);
     expect(grant.validMs).toBe(10_000);
     const remainingMs = Number(await server.command("PTTL", KEY));
@@ -254,14 +254,14 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const held = await take(holder, request("a"));
     const { response } = await wait(waiter);
     await server.command("CLIENT", "KILL", "TYPE", "pubsub");
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const grant = await granted(response);
     await until("it listens again", async () => {
       return ((await server.command("PUBSUB", "CHANNELS")) as unknown[]).length === 1;
     });
     const next = await wait(holder);
-    await giveBack(waiter, grant);
-    await giveBack(holder, await granted(next.response));
+    await releaseLock(waiter, grant);
+    await releaseLock(holder, await granted(next.response));
   });
 
   test("a subscriber connection that dies silently is reopened", async () => {
@@ -270,8 +270,8 @@ describe.each(slowTestDrivers)("the queue through $name", (driver) => {
     const handOver = async (): Promise<void> => {
       const held = await take(holder, request("a"));
       const { response } = await wait(waiter);
-      await giveBack(holder, held);
-      await giveBack(waiter, await granted(response));
+      await releaseLock(holder, held);
+      await releaseLock(waiter, await granted(response));
     };
     await handOver();
     const listening = async () =>
@@ -344,7 +344,7 @@ describe("grant messages", () => {
     const held = await take(holder, request("a"));
     const waiting = locks.acquire("a", options);
     await until("it is in the queue", async () => (await holder.inspect("a")).waiters === 1);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     await using lease = await waiting;
     expect(lease.validForMs).toBeGreaterThan(5_000);
     expect(Number(await server.command("PTTL", KEY))).toBeGreaterThan(5_000);
@@ -377,7 +377,7 @@ describe("grant messages", () => {
     await server.command("PUBLISH", channel, `nobody ${2n ** 52n} 3000`);
     await waiter.ping();
     expect(isOver).toBe(false);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const grant = await granted(response);
     expect(grant.fencingToken).toBeGreaterThan(held.fencingToken as bigint);
     expect(String(await server.command("GET", KEY))).toContain(`:${grant.fencingToken}:`);
@@ -394,7 +394,7 @@ describe("grant messages", () => {
     proxy.hold("to-server");
     await until("a heartbeat is in flight", () => proxy.traffic("to-server").waitingBytes > 0);
     const subscriber = duplicate.mock.results[0]?.value as EventEmitter;
-    await Promise.all([once(subscriber, "message"), giveBack(holder, held)]);
+    await Promise.all([once(subscriber, "message"), releaseLock(holder, held)]);
     // The heartbeat would reset the TTL of a lease that its holder had extended in the meantime.
     expect(await Promise.race([response, "pending"])).toBe("pending");
     proxy.deliver("to-server");
@@ -406,7 +406,7 @@ describe("grant messages", () => {
     const held = await take(holder, request("a"));
     const beforeMs = performance.now();
     const { response } = await wait(waiter);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const grant = await granted(response);
     const remainingMs = Number(await server.command("PTTL", KEY));
     const heldUntilMs = performance.now() + remainingMs;
@@ -428,7 +428,7 @@ describe.each([ioredis6, nodeRedis6])("without messages, through $name", (driver
     providers.push(waiter);
     const held = await take(holder, request("a"));
     const { response } = await wait(waiter);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     expect((await granted(response)).validMs).toBe(10_000);
   });
 
@@ -438,7 +438,7 @@ describe.each([ioredis6, nodeRedis6])("without messages, through $name", (driver
     const held = await take(holder, request("a"));
     const { response } = await wait(waiter);
     using stopwatch = new Stopwatch();
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     const grant = await granted(response);
     expect(stopwatch.runningMs).toBeLessThan(1_000 + LATE_MS);
     expect(grant.validMs).toBe(10_000);
@@ -476,7 +476,7 @@ describe("with any kind of holder", () => {
     await ghost[Symbol.asyncDispose]();
     await dead[Symbol.asyncDispose]();
     await untilListening(1);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     using stopwatch = new Stopwatch();
     await granted(response);
     expect(stopwatch.runningMs).toBeLessThan(3_000 + LATE_MS);
@@ -494,7 +494,7 @@ describe("with any kind of holder", () => {
       for (const ghost of ghosts) await ghost[Symbol.asyncDispose]();
       await dead[Symbol.asyncDispose]();
       await untilListening(1);
-      await giveBack(holder, held);
+      await releaseLock(holder, held);
       using stopwatch = new Stopwatch();
       await granted(response);
       const claimMs = Math.min(ttlMs, 3_000);
@@ -519,7 +519,7 @@ describe("with any kind of holder", () => {
     await dead[Symbol.asyncDispose]();
     const diedMs = performance.now();
     await until("they count as dead", () => performance.now() - diedMs > 3_500);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     using stopwatch = new Stopwatch();
     await granted(response);
     expect(stopwatch.runningMs).toBeLessThan(1_000 + LATE_MS);
@@ -529,10 +529,10 @@ describe("with any kind of holder", () => {
     const [fenced, unfenced] = [await provide(), await provide(ioredis6, {}, { fencing: false })];
     const held = await take(unfenced, request("a"));
     const [one, two] = [await wait(fenced), await wait(unfenced)];
-    await giveBack(unfenced, held);
+    await releaseLock(unfenced, held);
     const first = await granted(one.response);
     expect(first.fencingToken).toBeGreaterThan(0n);
-    await giveBack(fenced, first);
+    await releaseLock(fenced, first);
     const second = await granted(two.response);
     expect(second.fencingToken).toBeUndefined();
     expect((await unfenced.renew([second]))[0]).toMatchObject({ fencingToken: undefined });
@@ -555,7 +555,7 @@ describe("with any kind of holder", () => {
     await waiter.ping();
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_200);
     await until("a heartbeat has arrived", async () => (await entry()) !== joined);
-    await giveBack(holder, held);
+    await releaseLock(holder, held);
     expect(await response).toMatchObject({ granted: true });
   });
 
