@@ -72,7 +72,7 @@ export interface Subject {
 
 /**
  * Installs the package for the tests of one file, and returns a function that starts a backend for the
- * enclosing suite. `HOLDFAST_API_PACKAGE=93df301` tests that release instead of the current build.
+ * enclosing suite. `HOLDFAST_API_PACKAGE=0.0.0` tests that release instead of the current build.
  */
 export function usePackage(version = process.env["HOLDFAST_API_PACKAGE"] ?? "current") {
   if (version !== "current" && !isBundledRelease(version)) {
@@ -99,7 +99,7 @@ export function usePackage(version = process.env["HOLDFAST_API_PACKAGE"] ?? "cur
     });
     return {
       api,
-      hasMethods: version !== "93df301" && version !== "17b08522",
+      hasMethods: version !== "0.0.0" && version !== "0.1.0",
       project: cwd,
       selfWaitWarnings,
       get deployment() {

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { testFixtures } from "../../tools/backends/dist/index.js";
+import { trackedFiles } from "../tidy/tracked-files.ts";
 import { type Snippet, snippetsOf } from "./snippet.ts";
 import { SnippetProject } from "./snippet-project.ts";
 import { SnippetServers, serversOf, withServerUrls } from "./snippet-servers.ts";
-import { trackedFiles } from "../tidy/tracked-files.ts";
 
 const PAGE = /^(?:[A-Z]+|docs\/.+|(?:packages|tools|apps|examples)\/[^/]+\/README)\.md$/;
 

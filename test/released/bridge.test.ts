@@ -6,7 +6,7 @@ import { type LockPlace, Participant } from "./participant.ts";
 import { inOrder, violations } from "./turn-log.ts";
 
 /** A move between backends during which some processes run a release and others the current version. */
-const RELEASES = releasesSince("17b08522");
+const RELEASES = releasesSince("0.1.0");
 
 const TURNS_PER_STEP = 5;
 const STEP_MS_MAX = 20_000;
@@ -108,7 +108,7 @@ describe.each(CASES)("beside $release, from $from to $to, with the switch on $st
       expect(await other.ask("release", lock)).toBe("released");
     }
 
-    // The current version has stored the bridge's base by now, also beside a switch of 17b08522.
+    // The current version has stored the bridge's base by now, also beside a switch of 0.1.0.
     if (fenceBase === 0n) return;
     const rolledBack = { ...lock, url: `${lock.url}&fenceBase=${fenceBase}` };
     await expect(current.ask("acquire", rolledBack)).rejects.toThrow(

@@ -21,7 +21,7 @@ beforeAll(async () => {
   server = await startRedis();
   silent = createServer((socket) => socket.on("error", () => {}).destroy());
   await once(silent.listen(0, "127.0.0.1"), "listening");
-  holder = start("5415524", ["run", "busy", ...HOLD]);
+  holder = start("0.0.0-scoped", ["run", "busy", ...HOLD]);
   await holder.prints("ready");
 });
 
@@ -76,7 +76,7 @@ describe("the exit code", () => {
   test.concurrent("is 76 when the lock is broken by the released CLI", async () => {
     const running = start("current", ["run", "lost", "--ttl", "2s", "--grace", "5s", ...HOLD]);
     await running.prints("ready");
-    expect((await run("5415524", ["break", "lost", "--yes"])).code).toBe(0);
+    expect((await run("0.0.0-scoped", ["break", "lost", "--yes"])).code).toBe(0);
     expect((await running.finished()).code).toBe(76);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type Difference, missingEntries, staleTitles } from "./comparison.ts";
 
-const quoting = (entry: string): Difference => ({ from: ["72e5be69"], entry, now: {} });
+const quoting = (entry: string): Difference => ({ from: ["0.2.0"], entry, now: {} });
 
 test("a listed difference is stale if the release observes the same, or no program has its title", () => {
   const listed = { ...quoting(""), now: { changed: [2], same: [1], removed: 1 } };
@@ -12,10 +12,10 @@ test.each([
   ["changelog", "It can share a backend with 0.2.0 during a rolling deployment"],
   ["upgrade steps", "Version 0.3.0 needs no change to stored data"],
 ])("an entry in the %s counts only for earlier releases", (_page, entry) => {
-  expect(missingEntries([quoting(entry)], "72e5be69")).toEqual([]);
-  expect(missingEntries([quoting(entry)], "4ad05b12")).toEqual([entry]);
+  expect(missingEntries([quoting(entry)], "0.2.0")).toEqual([]);
+  expect(missingEntries([quoting(entry)], "0.3.0")).toEqual([entry]);
 });
 
 test.each(["", "Leases are now blue"])("the entry %j is missing", (entry) => {
-  expect(missingEntries([quoting(entry)], "72e5be69")).toEqual([entry]);
+  expect(missingEntries([quoting(entry)], "0.2.0")).toEqual([entry]);
 });

@@ -5,9 +5,9 @@ import { expect, test } from "vitest";
 import { rootFolder } from "../../scripts/workspace.mjs";
 import { BUNDLED_RELEASES, isBundledRelease, type Version } from "./installations.ts";
 
-/** The releases that the current build is compared with, and their versions in the changelog. */
-const COMPARED = { "72e5be69": "0.2.0", "4ad05b12": "0.3.0", "8823e0ba": "0.4.0" } as const;
-type ComparedRelease = keyof typeof COMPARED;
+/** The releases that the current build is compared with. */
+const COMPARED = ["0.2.0", "0.3.0", "0.4.0", "0.5.0"] as const;
+type ComparedRelease = (typeof COMPARED)[number];
 
 /** What programs observed, by title. The values must not depend on timing or chance. */
 export type Observations = Readonly<Record<string, unknown>>;
@@ -29,13 +29,13 @@ export interface Addition extends Omit<Difference, "now"> {
 
 /**
  * Defines a test for each compared release: `observe` must return the same on that release and on the current build,
- * except for `differences`. `HOLDFAST_CANDIDATE=4ad05b12` puts that release in the place of the current build.
+ * except for `differences`. `HOLDFAST_CANDIDATE=0.3.0` puts that release in the place of the current build.
  * `releases` omits a release whose observations depend on chance.
  */
 export function compareWithReleases(
   observe: (version: Version) => Promise<Observations>,
   differences: readonly (Difference | Addition)[],
-  releases = Object.keys(COMPARED) as readonly ComparedRelease[],
+  releases: readonly ComparedRelease[] = COMPARED,
 ): void {
   let candidate: Promise<Observations> | undefined;
   test.each(releases)("the current build differs from %s only as documented", async (release) => {
@@ -73,7 +73,7 @@ export function staleTitles(listed: readonly Difference[], released: Observation
 }
 
 export function missingEntries(listed: readonly Difference[], release: ComparedRelease): string[] {
-  const notes = withSingleSpaces(notesSince(COMPARED[release]));
+  const notes = withSingleSpaces(notesSince(release));
   return listed
     .map(({ entry }) => entry)
     .filter((entry) => entry === "" || !notes.includes(withSingleSpaces(entry)));

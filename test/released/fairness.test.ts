@@ -65,7 +65,7 @@ describe("waiters on a lease table", () => {
     }),
     [
       {
-        from: ["4ad05b12"],
+        from: ["0.3.0"],
         entry:
           "newcomers no longer overtake processes that wait outside the queue, and later readers no longer pass a waiting writer",
         now: {

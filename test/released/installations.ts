@@ -20,23 +20,20 @@ import { adapters, cacheFolder, rootFolder } from "../../scripts/workspace.mjs";
 const TARBALLS = fileURLToPath(new URL("packages", import.meta.url));
 
 /** The releases of the `holdfast` package, oldest first. */
-export const BUNDLED_RELEASES = [
-  "93df301",
-  "17b08522",
-  "72e5be69",
-  "4ad05b12",
-  "8823e0ba",
-] as const;
+export const BUNDLED_RELEASES = ["0.0.0", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"] as const;
 
-/** Released commits, oldest first. 5415524 is a set of `@holdfast/*` packages. */
-export const RELEASES = ["5415524", ...BUNDLED_RELEASES] as const;
+/**
+ * All releases, oldest first. Two builds from git have the version 0.0.0: commit 5415524, a set of `@holdfast/*` packages
+ * that is named 0.0.0-scoped here, and commit 93df301.
+ */
+export const RELEASES = ["0.0.0-scoped", ...BUNDLED_RELEASES] as const;
 export type Release = (typeof RELEASES)[number];
 
-/** `current` is the built workspace. `core-upgraded` is 5415524 with the current core. */
+/** `current` is the built workspace. `core-upgraded` is 0.0.0-scoped with the current core. */
 export const VERSIONS = [...RELEASES, "current", "core-upgraded"] as const;
 export type Version = (typeof VERSIONS)[number];
 
-/** The packages of 5415524, without their scope. */
+/** The packages of 0.0.0-scoped, without their scope. */
 export const SCOPED_PACKAGES = [
   "cli",
   "config",
@@ -104,7 +101,7 @@ function install(version: Version, project: string): void {
     const home = path.join(modules, "@holdfast", name);
     const isCurrent = version === "current" || (version === "core-upgraded" && name === "core");
     if (isCurrent) symlinkSync(path.join(rootFolder, "packages", name), home, "junction");
-    else unpack(`${name}.tgz`, home);
+    else unpack(`0.0.0-scoped/${name}.tgz`, home);
   }
   if (version !== "current") return;
   // A copy, because the package resolves drivers from its real location.

@@ -11,20 +11,17 @@ const installations = new Installations();
 
 afterAll(() => installations.remove());
 
-test.each(releasesSince("17b08522"))(
-  "the examples in the manual of %s compile",
-  async (release) => {
-    const released = installations.packageOf(release, "holdfast");
-    const snippets = readdirSync(released, { recursive: true, encoding: "utf8" })
-      .filter((file) => file.endsWith(".md") && file !== "CHANGELOG.md")
-      .flatMap((file) => snippetsOf(file, readFileSync(path.join(released, file), "utf8")))
-      .filter(({ kind }) => kind === "run" || kind === "fragment")
-      .map(withServerUrls);
-    expect(snippets.length).toBeGreaterThan(50);
+test.each(releasesSince("0.1.0"))("the examples in the manual of %s compile", async (release) => {
+  const released = installations.packageOf(release, "holdfast");
+  const snippets = readdirSync(released, { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".md") && file !== "CHANGELOG.md")
+    .flatMap((file) => snippetsOf(file, readFileSync(path.join(released, file), "utf8")))
+    .filter(({ kind }) => kind === "run" || kind === "fragment")
+    .map(withServerUrls);
+  expect(snippets.length).toBeGreaterThan(50);
 
-    const project = new SnippetProject();
-    onTestFinished(() => project.remove());
-    await project.compile(snippets);
-    expect(snippets.flatMap((snippet) => project.errorsOf(snippet))).toEqual([]);
-  },
-);
+  const project = new SnippetProject();
+  onTestFinished(() => project.remove());
+  await project.compile(snippets);
+  expect(snippets.flatMap((snippet) => project.errorsOf(snippet))).toEqual([]);
+});

@@ -54,13 +54,13 @@ const GRANT = { "toContain an owned grant": "works" };
 
 const IN_EVERY_RUNNER: readonly Difference[] = [
   {
-    from: ["72e5be69"],
+    from: ["0.2.0"],
     entry: "A snapshot of a lease",
     now: { "the fields of a snapshot": ["fencingToken", "name", "validForMs"] },
   },
-  { from: ["72e5be69"], entry: ENTRIES.owned, now: GRANT },
+  { from: ["0.2.0"], entry: ENTRIES.owned, now: GRANT },
   {
-    from: ["4ad05b12"],
+    from: ["0.3.0"],
     entry: ENTRIES.assertions,
     now: ofHolders({ "toStrictEqual a plain signal": "works" }),
   },
@@ -69,7 +69,7 @@ const IN_EVERY_RUNNER: readonly Difference[] = [
 const IN_VITEST: readonly Difference[] = [
   ...IN_EVERY_RUNNER,
   {
-    from: ["4ad05b12"],
+    from: ["0.3.0"],
     entry: ENTRIES.signalMock,
     now: ofHolders({ "spyOn signal.throwIfAborted": 1 }),
   },
@@ -79,7 +79,7 @@ describe("in Jest", () => {
   compareWithReleases(inTestRunner(path.join(modules, "jest/bin/jest.js"), "--runInBand"), [
     ...IN_EVERY_RUNNER,
     {
-      from: ["72e5be69"],
+      from: ["0.2.0"],
       entry: ENTRIES.display,
       // On 0.2.0, Jest threw a TypeError instead of showing the difference.
       now: { "set: toEqual another object, which fails": "throws Error" },
@@ -91,7 +91,7 @@ describe("in Vitest 3", () => {
   compareWithReleases(inTestRunner(path.join(modules, "vitest/vitest.mjs"), "run"), [
     ...IN_VITEST,
     {
-      from: ["4ad05b12"],
+      from: ["0.3.0"],
       entry: ENTRIES.assertions,
       now: {
         ...GRANT,
@@ -117,17 +117,17 @@ describe("with sinon, pino, winston and lodash", () => {
       JSON.parse(await runInProject(installations.folderOf(version), ["with-libraries.cjs"])),
     [
       {
-        from: ["72e5be69"],
+        from: ["0.2.0"],
         entry: ENTRIES.ownMethods,
         now: ofLeases({ "sinon creates a stub instance": "undefined" }),
       },
       {
-        from: ["72e5be69"],
+        from: ["0.2.0"],
         entry: ENTRIES.display,
         now: ofLeases({ "pino logs the token beside a redacted name": true }),
       },
       {
-        from: ["4ad05b12"],
+        from: ["0.3.0"],
         entry: ENTRIES.signalMock,
         now: ofHolders({
           "sinon stubs signal.throwIfAborted": "throws Lost",
@@ -135,7 +135,7 @@ describe("with sinon, pino, winston and lodash", () => {
         }),
       },
       {
-        from: ["4ad05b12"],
+        from: ["0.3.0"],
         entry: ENTRIES.logging,
         now: {
           ...ofHolders({

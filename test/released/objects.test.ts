@@ -9,12 +9,12 @@ const GRANT = { "copy and log an owned grant": [["fencingToken", "validForMs"], 
 
 const DIFFERENCES: readonly Difference[] = [
   {
-    from: ["72e5be69"],
+    from: ["0.2.0"],
     entry: ENTRIES.destructuring,
     now: ofLeases({ "destructure release": "released" }),
   },
   {
-    from: ["72e5be69"],
+    from: ["0.2.0"],
     entry: ENTRIES.ownMethods,
     now: {
       ...ofLeases({
@@ -29,16 +29,16 @@ const DIFFERENCES: readonly Difference[] = [
     },
   },
   {
-    from: ["72e5be69"],
+    from: ["0.2.0"],
     entry: ENTRIES.display,
     now: {
       ...ofLeases({ "list the JSON fields": ["name", "fencingToken", "validForMs"] }),
       "set: list the JSON fields": ["leases"],
     },
   },
-  { from: ["72e5be69"], entry: ENTRIES.owned, now: GRANT },
+  { from: ["0.2.0"], entry: ENTRIES.owned, now: GRANT },
   {
-    from: ["4ad05b12"],
+    from: ["0.3.0"],
     entry: ENTRIES.assertions,
     now: {
       ...GRANT,
@@ -49,12 +49,12 @@ const DIFFERENCES: readonly Difference[] = [
     },
   },
   {
-    from: ["4ad05b12"],
+    from: ["0.3.0"],
     entry: ENTRIES.signalMock,
     now: ofHolders({ "mock signal.throwIfAborted": 1, "read signal.throwIfAborted twice": 1 }),
   },
   {
-    from: ["4ad05b12"],
+    from: ["0.3.0"],
     entry: ENTRIES.logging,
     now: {
       ...ofHolders({ "log an added field": IN_EVERY_LOG }),
@@ -62,11 +62,11 @@ const DIFFERENCES: readonly Difference[] = [
     },
   },
   {
-    from: ["4ad05b12"],
+    from: ["0.3.0"],
     entry: ENTRIES.depth,
     now: ofHolders({ "log below the depth limit": false }),
   },
-  { from: ["4ad05b12"], entry: ENTRIES.adopt, now: { "pass adopt to map": ["a"] } },
+  { from: ["0.3.0"], entry: ENTRIES.adopt, now: { "pass adopt to map": ["a"] } },
 ];
 
 const installations = new Installations();

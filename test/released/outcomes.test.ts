@@ -42,7 +42,7 @@ const SHORT = ["redis", "postgres-table"];
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
 const IDS = isLong ? BACKENDS.filter((id) => id !== "quorum") : SHORT;
 const NEVER_READ_ONLY = ["file", "zookeeper"];
-const VERSIONS: readonly Version[] = ["current", "72e5be69", "4ad05b12", "8823e0ba"];
+const VERSIONS: readonly Version[] = ["current", "0.2.0", "0.3.0", "0.4.0", "0.5.0"];
 
 /** Timeouts that suit a loaded machine, for the backends that have no `commandTimeoutMs`. */
 const URL_OPTIONS: Readonly<Record<string, Record<string, number>>> = {
@@ -71,25 +71,25 @@ const LONG_NAME = "n".repeat(256);
 const UNAVAILABLE = "rejects with BACKEND_UNAVAILABLE";
 
 const ADDITIONS: readonly Addition[] = [
-  { from: ["72e5be69"], entry: ENTRIES.owned, titles: /^owned / },
+  { from: ["0.2.0"], entry: ENTRIES.owned, titles: /^owned / },
   {
-    from: ["72e5be69"],
+    from: ["0.2.0"],
     entry: "`tryWithTransactionLock` runs its callback only if the lock is free",
     titles: /^tryWithTransactionLock/,
   },
 ];
 const LONG_NAMES: Difference = {
-  from: ["72e5be69"],
+  from: ["0.2.0"],
   entry: "A lock name can have up to 4,096 bytes",
   now: { "a name of 256 bytes": "granted" },
 };
 const LONG_SHARED_NAMES: Difference = {
-  from: ["4ad05b12"],
+  from: ["0.3.0"],
   entry: "a name of more than 255 bytes causes a `RangeError` again",
   now: { "a name of 256 bytes": "rejects with RangeError" },
 };
 const STALE_REFUSALS: Difference = {
-  from: ["4ad05b12"],
+  from: ["0.3.0"],
   entry: "a single attempt on a lagging standby or a read-only server rejects again",
   now: Object.fromEntries(
     Object.keys(SINGLE_CALLS)
@@ -215,7 +215,7 @@ describe.each(IDS)("%s", (id) => {
       compareWithReleases(
         observe,
         [],
-        holdMs === TABLE_TURN_MS ? ["72e5be69", "8823e0ba"] : undefined,
+        holdMs === TABLE_TURN_MS ? ["0.2.0", "0.4.0", "0.5.0"] : undefined,
       );
     });
   }

@@ -22,17 +22,17 @@ const bothWays = (release: Version): Pair[] => [
   [release, "current"],
   ["current", release],
 ];
-/** Only `npm run test:all` includes these releases, each of which lies between two that are always tested. */
-const INTERMEDIATE_RELEASES: readonly Version[] = ["17b08522", "4ad05b12"];
-/** 5415524 has only exclusive locks. */
+/** Only `npm run test:all` includes these releases, which lie between two that are always tested. */
+const INTERMEDIATE_RELEASES: readonly Version[] = ["0.1.0", "0.3.0", "0.4.0"];
+/** 0.0.0-scoped has only exclusive locks. */
 const SHARING_RELEASES = BUNDLED_RELEASES.filter(
   (release) =>
     !INTERMEDIATE_RELEASES.includes(release) || process.env["HOLDFAST_LONG_TESTS"] === "1",
 );
 const SHARING_PAIRS = SHARING_RELEASES.flatMap(bothWays);
-/** 4ad05b12 introduced owned locks and long names. */
-const OWNER_PAIRS = releasesSince("4ad05b12").flatMap(bothWays);
-const RELEASE_PAIRS: readonly Pair[] = [...bothWays("5415524"), ...SHARING_PAIRS];
+/** 0.3.0 introduced owned locks and long names. */
+const OWNER_PAIRS = releasesSince("0.3.0").flatMap(bothWays);
+const RELEASE_PAIRS: readonly Pair[] = [...bothWays("0.0.0-scoped"), ...SHARING_PAIRS];
 const PAIRS: readonly Pair[] = [...RELEASE_PAIRS, ["core-upgraded", "current"]];
 
 /** A lock that ends with its session has no ticket. */
@@ -157,7 +157,7 @@ describe.each(BACKENDS)("over %s", (backend) => {
 });
 
 describe.each(SHARERS)("over %s, holders with %j", (backend, share) => {
-  const pairs = pairsOn(backend, [["current", "5415524"], ...SHARING_PAIRS]);
+  const pairs = pairsOn(backend, [["current", "0.0.0-scoped"], ...SHARING_PAIRS]);
 
   test.each(pairs)("of %s and exclusive holders of %s exclude each other", async (...pair) => {
     const [reader, writer] = pair.map(participant) as [Participant, Participant];
@@ -328,7 +328,7 @@ test.each(PREFIXED_BACKENDS)("a prefix on %s is the same in all versions", async
   }
 });
 
-describe.each(releasesSince("17b08522"))("%s and the current version", (release) => {
+describe.each(releasesSince("0.1.0"))("%s and the current version", (release) => {
   test.each(LOCK_PREFIX_BACKENDS)("take turns over %s with lockPrefix", async (backend) => {
     const { url, name } = placeOn(backend, `${release} under lockPrefix`);
     const log = await takeTurns({ url: `${url}&lockPrefix=/jobs/`, name }, [release, "current"]);

@@ -10,7 +10,7 @@ import {
 } from "../../packages/kubernetes/dist/lease-object.js";
 
 /**
- * DynamoDB items and Kubernetes Leases that 72e5be69 wrote, with what that release reads from them. Versions that read
+ * DynamoDB items and Kubernetes Leases that 0.2.0 wrote, with what that release reads from them. Versions that read
  * them differently can both grant a lock, so never update these records: introduce a new format instead.
  */
 interface Recorded {

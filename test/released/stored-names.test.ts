@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { entryId } from "../../packages/core/dist/built-in/lease-table/attempts.js";
 import { createLocks, memory } from "../../packages/core/dist/index.js";
 
-/** Identifiers that 4ad05b12 stored. A version that derives other identifiers would not find that release's locks. */
+/** Identifiers that 0.3.0 stored. A version that derives other identifiers would not find that release's locks. */
 test("a long name is stored as its start and its hash", async () => {
   await using locks = createLocks({ provider: memory() });
   const { name } = await locks.acquire(`x${"é".repeat(200)}`);

@@ -8,7 +8,7 @@ afterAll(() => installations.remove());
 
 test("connectLocks uses its own adapter although a dependency has imported that of 0.2.0", async () => {
   await using server = await startRedis();
-  load(installations, "72e5be69", "holdfast/redis");
+  load(installations, "0.2.0", "holdfast/redis");
   await using locks = await load(installations, "current").connectLocks(server.url);
   // The adapter of 0.2.0 has no owned locks.
   expect(await locks.owned("orders/42", "checkout").tryAcquire()).toBeDefined();

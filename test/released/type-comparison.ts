@@ -24,7 +24,7 @@ interface Entry {
   readonly index: string;
 }
 
-const PACKAGES_IN_17B08522 = [
+const PACKAGES_IN_0_1_0 = [
   ...SCOPED_PACKAGES.filter((name) => name !== "cli"),
   "mongodb",
   "mysql",
@@ -32,25 +32,26 @@ const PACKAGES_IN_17B08522 = [
   "opentelemetry",
   "zookeeper",
 ];
-const PACKAGES_IN_72E5BE69 = [...PACKAGES_IN_17B08522, "dynamodb", "kubernetes"];
+const PACKAGES_IN_0_2_0 = [...PACKAGES_IN_0_1_0, "dynamodb", "kubernetes"];
 
 const ENTRIES: Record<Release, readonly Entry[]> = {
-  "5415524": SCOPED_PACKAGES.map((name) => ({
+  "0.0.0-scoped": SCOPED_PACKAGES.map((name) => ({
     name,
     packageName: `@holdfast/${name}`,
     specifier: `@holdfast/${name}`,
     index: "dist/index.d.ts",
   })),
-  "93df301": SCOPED_PACKAGES.filter((name) => name !== "cli").map((name) =>
+  "0.0.0": SCOPED_PACKAGES.filter((name) => name !== "cli").map((name) =>
     bundledEntry(name, `dist/types/${name}/index.d.ts`),
   ),
-  "17b08522": entriesOf(PACKAGES_IN_17B08522),
-  "72e5be69": entriesOf(PACKAGES_IN_72E5BE69),
-  "4ad05b12": entriesOf(PACKAGES_IN_72E5BE69),
-  "8823e0ba": entriesOf(PACKAGES_IN_72E5BE69),
+  "0.1.0": entriesOf(PACKAGES_IN_0_1_0),
+  "0.2.0": entriesOf(PACKAGES_IN_0_2_0),
+  "0.3.0": entriesOf(PACKAGES_IN_0_2_0),
+  "0.4.0": entriesOf(PACKAGES_IN_0_2_0),
+  "0.5.0": entriesOf(PACKAGES_IN_0_2_0),
 };
 
-/** The entries of these packages and of core's subpaths, in the layout of 17b08522 and later releases. */
+/** The entries of these packages and of core's subpaths, in the layout of 0.1.0 and later releases. */
 function entriesOf(packages: readonly string[]): readonly Entry[] {
   return [
     ...packages.map((name) => bundledEntry(name, `dist/cjs/types/${name}/src/index.d.ts`)),

@@ -55,7 +55,10 @@ const STAND_IN = `declare module "my-provider" {
 
 const installations = new Installations();
 const programs = SCOPED_PACKAGES.flatMap((name) => {
-  const readme = path.join(installations.packageOf("5415524", `@holdfast/${name}`), "README.md");
+  const readme = path.join(
+    installations.packageOf("0.0.0-scoped", `@holdfast/${name}`),
+    "README.md",
+  );
   const blocks = snippetsOf(name, readFileSync(readme, "utf8"));
   // The JavaScript blocks are only fragments.
   const snippets = blocks.filter(({ language }) => language === "ts").map(withServerUrls);
@@ -122,7 +125,7 @@ test.each(
   };
   const [released, current] = await Promise.all([exportsOf(release), exportsOf("current")]);
   expect(released).toContain("holdfast file function");
-  // 17b08522 also exposed a bundler helper, which its declarations do not contain.
+  // 0.1.0 also exposed a bundler helper, which its declarations do not contain.
   const declared = released.filter((line) => !line.includes(" _usingCtx "));
   expect(declared.filter((line) => !current.includes(line))).toEqual([]);
 });

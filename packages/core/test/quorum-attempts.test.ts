@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import { quorum } from "../src/index.ts";
 import { settled } from "./faulty-provider.ts";
-import { at, attempt, releaseOf, granted, holders, testQuorum } from "./quorum-members.ts";
+import { at, attempt, granted, holders, releaseOf, testQuorum } from "./quorum-members.ts";
 
 /** Acquires the lock on one member, as if another client had left it behind. */
 async function heldAt(members: ReturnType<typeof testQuorum>["members"], ...numbers: number[]) {

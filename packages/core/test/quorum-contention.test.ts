@@ -6,9 +6,9 @@ import {
   at,
   attempt,
   type FaultyMember,
-  releaseOf,
   granted,
   holders,
+  releaseOf,
   type TestQuorum,
   testQuorum,
 } from "./quorum-members.ts";

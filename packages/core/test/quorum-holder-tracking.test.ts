@@ -3,8 +3,8 @@ import { type Grant, quorum } from "../src/index.ts";
 import {
   at,
   attempt,
-  releaseOf,
   granted,
+  releaseOf,
   releasesOf,
   type TestQuorum,
   testQuorum,

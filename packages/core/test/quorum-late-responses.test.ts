@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Refusal } from "../src/index.ts";
 import { acquireScene, FREE, HELD, later, raised } from "./acquire-scene.ts";
 import { settled } from "./faulty-provider.ts";
-import { at, attempt, releaseOf, granted, holders, testQuorum } from "./quorum-members.ts";
+import { at, attempt, granted, holders, releaseOf, testQuorum } from "./quorum-members.ts";
 
 const SILENT = (): Promise<never> => new Promise<never>(() => undefined);
 

@@ -5,9 +5,9 @@ import {
   at,
   attempt,
   faultyMember,
-  releaseOf,
   granted,
   holders,
+  releaseOf,
   testQuorum,
 } from "./quorum-members.ts";
 

@@ -9,7 +9,7 @@ import {
   quorum,
 } from "../src/index.ts";
 import { faultyProvider, settled } from "./faulty-provider.ts";
-import { at, attempt, releaseOf, granted, type TestQuorum, testQuorum } from "./quorum-members.ts";
+import { at, attempt, granted, releaseOf, type TestQuorum, testQuorum } from "./quorum-members.ts";
 
 /** Returns the error's structured fields and message. */
 async function told(promise: unknown): Promise<Record<string, unknown>> {

@@ -8,9 +8,9 @@ import {
   attempt,
   type Behaviour,
   type FaultyMember,
-  releaseOf,
   granted,
   holders,
+  releaseOf,
   releasesOf,
   testQuorum,
 } from "./quorum-members.ts";

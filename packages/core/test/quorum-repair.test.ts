@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { createLocks, type LockProvider, quorum } from "../src/index.ts";
-import { at, attempt, releaseOf, granted, holders, testQuorum } from "./quorum-members.ts";
+import { at, attempt, granted, holders, releaseOf, testQuorum } from "./quorum-members.ts";
 
 /** Acquires a lease with the votes of the first two members, while a competitor with a larger token has the third. */
 async function splitWin(isCompetitorGone: boolean, fencing = true) {

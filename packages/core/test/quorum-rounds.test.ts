@@ -14,9 +14,9 @@ import {
   attempt,
   type FaultyMember,
   faultyMember,
-  releaseOf,
   granted,
   holders,
+  releaseOf,
   type TestQuorum,
   testQuorum,
 } from "./quorum-members.ts";

@@ -7,9 +7,9 @@ import {
   attempt,
   type FaultyMember,
   faultyMember,
-  releaseOf,
   granted,
   holders,
+  releaseOf,
   testQuorum,
 } from "./quorum-members.ts";
 

@@ -13,9 +13,9 @@ import {
   attempt,
   type FaultyMember,
   faultyMember,
-  releaseOf,
   granted,
   holders,
+  releaseOf,
   scatter,
 } from "./quorum-members.ts";
 

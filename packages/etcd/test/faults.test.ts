@@ -10,7 +10,7 @@ import { Etcd3 } from "etcd3";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { faultOf, releaseLock, openOn, request, take } from "./requests.ts";
+import { faultOf, openOn, releaseLock, request, take } from "./requests.ts";
 
 const COMMAND_TIMEOUT_MS = 300;
 /** The timeout of tests that wait for a lease to expire. */

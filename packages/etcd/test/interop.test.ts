@@ -4,7 +4,7 @@ import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcd } from "../src/index.ts";
 import { hasProgram } from "./has-program.ts";
-import { releaseLock, openOn, request, take } from "./requests.ts";
+import { openOn, releaseLock, request, take } from "./requests.ts";
 
 const isThere = hasProgram("etcdctl");
 const why = isThere ? "" : " (skipped: no etcdctl, which is in Debian's etcd-client)";

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from "vi
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 import { GatedClient } from "./gated-client.ts";
-import { faultOf, releaseLock, openOn, request, take } from "./requests.ts";
+import { faultOf, openOn, releaseLock, request, take } from "./requests.ts";
 
 const TTL_MS = 4_000;
 /** Long enough that no call in these tests times out. */

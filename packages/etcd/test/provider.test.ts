@@ -4,7 +4,7 @@ import { Etcd3 } from "etcd3";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { faultOf, releaseLock, openOn, request, take } from "./requests.ts";
+import { faultOf, openOn, releaseLock, request, take } from "./requests.ts";
 
 let server: EtcdServer;
 let contents: EtcdContents;

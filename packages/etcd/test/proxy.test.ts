@@ -1,7 +1,7 @@
 import { startEtcd, startEtcdProxy, until } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
 import { EtcdContents } from "./etcd-contents.ts";
-import { releaseLock, openOn, request, take } from "./requests.ts";
+import { openOn, releaseLock, request, take } from "./requests.ts";
 
 test("G-02 G-07 through a proxy, each deletion is reported immediately for the right lock", async () => {
   await using server = await startEtcd();

@@ -3,7 +3,7 @@ import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { releaseLock, openOn, request, take } from "./requests.ts";
+import { openOn, releaseLock, request, take } from "./requests.ts";
 
 let server: EtcdServer;
 

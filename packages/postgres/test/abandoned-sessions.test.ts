@@ -12,8 +12,8 @@ import { advisoryLocks } from "./harness.ts";
 import {
   type AnyPostgres,
   faultOf,
-  releaseLock,
   providerOf,
+  releaseLock,
   request,
   take,
   waiting,

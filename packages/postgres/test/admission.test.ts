@@ -5,7 +5,7 @@ import { Session } from "../src/driver/session.ts";
 import { lockKey } from "../src/protocol/lock-key.ts";
 import { closeGates, gateKey } from "../src/protocol/sql.ts";
 import { advisoryLocks } from "./harness.ts";
-import { releaseLock, providerOf, request, take } from "./requests.ts";
+import { providerOf, releaseLock, request, take } from "./requests.ts";
 
 let server: PostgresServer;
 

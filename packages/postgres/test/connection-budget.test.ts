@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { createLocks } from "@holdfast/core";
 import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { faultOf, releaseLock, providerOf, request, sessionsOn, signal, take } from "./requests.ts";
+import { faultOf, providerOf, releaseLock, request, sessionsOn, signal, take } from "./requests.ts";
 
 let server: PostgresServer;
 

@@ -15,9 +15,9 @@ import { crashRepeatedly } from "./crash-repeatedly.ts";
 import { advisoryLocks } from "./harness.ts";
 import {
   faultOf,
-  releaseLock,
   needsSilentEnded,
   providerOf,
+  releaseLock,
   request,
   sessionsOn,
   signal,

@@ -6,8 +6,8 @@ import { lockKey } from "../src/protocol/lock-key.ts";
 import { advisoryLocks } from "./harness.ts";
 import {
   faultOf,
-  releaseLock,
   providerOf,
+  releaseLock,
   request,
   sessionsOn,
   signal,

@@ -4,9 +4,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import {
   type AnyPostgres,
   faultOf,
-  releaseLock,
   providerOf,
   READER,
+  releaseLock,
   request,
   sessionsOn,
   signal,

@@ -11,10 +11,10 @@ import { lockKey } from "../src/protocol/lock-key.ts";
 import {
   type AnyPostgres,
   faultOf,
-  releaseLock,
   ONE_OF_TWO,
   providerOf,
   READER,
+  releaseLock,
   request,
   take,
   waiting,

@@ -2,7 +2,15 @@ import { type Clock, createLocks, type Grant, systemClock } from "@holdfast/core
 import { type PostgresServer, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
-import { faultOf, releaseLock, providerOf, request, sessionsOn, take, waiting } from "./requests.ts";
+import {
+  faultOf,
+  providerOf,
+  releaseLock,
+  request,
+  sessionsOn,
+  take,
+  waiting,
+} from "./requests.ts";
 
 /** The timeout of tests that run a thousand operations, with room for a loaded machine. */
 const HEAVY_MS_MAX = 30_000;

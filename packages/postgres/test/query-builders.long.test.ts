@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
-import { releaseLock, providerOf, request, take } from "./requests.ts";
+import { providerOf, releaseLock, request, take } from "./requests.ts";
 
 /** Installed in a temporary project, because they are too large to add to every checkout. */
 const PACKAGES = [

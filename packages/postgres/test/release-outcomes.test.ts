@@ -4,7 +4,7 @@ import { type PostgresServer, startFaultProxy, startPostgres, until } from "@hol
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { postgres } from "../src/index.ts";
 import { advisoryLocks } from "./harness.ts";
-import { type AnyPostgres, releaseLock, providerOf, request, take, waiting } from "./requests.ts";
+import { type AnyPostgres, providerOf, releaseLock, request, take, waiting } from "./requests.ts";
 
 let server: PostgresServer;
 

@@ -2,7 +2,7 @@ import { createLocks, type Grant, type Lease, type Locks } from "@holdfast/core"
 import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
-import { releaseLock, providerOf, READER, request, sessionsOn, take } from "./requests.ts";
+import { providerOf, READER, releaseLock, request, sessionsOn, take } from "./requests.ts";
 
 let server: PostgresServer;
 

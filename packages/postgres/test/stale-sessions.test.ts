@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { advisoryLocks } from "./harness.ts";
 import {
   faultOf,
-  releaseLock,
   providerOf,
+  releaseLock,
   request,
   sessionsOn,
   signal,

@@ -14,10 +14,10 @@ import { tryLocks, waitForLock } from "../src/protocol/sql.ts";
 import { advisoryLocks } from "./harness.ts";
 import {
   faultOf,
-  releaseLock,
   ONE_OF_TWO,
   providerOf,
   READER,
+  releaseLock,
   request,
   take,
   waiting,

@@ -3,7 +3,7 @@ import { type PostgresServer, startPostgres, until } from "@holdfast/test-server
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { withTransactionLock } from "../src/index.ts";
 import { advisoryLocks } from "./harness.ts";
-import { faultOf, releaseLock, providerOf, READER, request, take } from "./requests.ts";
+import { faultOf, providerOf, READER, releaseLock, request, take } from "./requests.ts";
 
 let server: PostgresServer;
 

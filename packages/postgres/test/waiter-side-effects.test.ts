@@ -6,11 +6,11 @@ import { advisoryLocks } from "./harness.ts";
 import {
   type AnyPostgres,
   faultOf,
-  releaseLock,
   needsSilentEnded,
   ONE_OF_TWO,
   providerOf,
   READER,
+  releaseLock,
   request,
   take,
   waiting,

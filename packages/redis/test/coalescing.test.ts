@@ -343,7 +343,9 @@ describe.each(drivers)("a server crash during a batch, through $name", (driver) 
     const clock = deferringClock();
     const doomed = redis({ client: client.client, clock, commandTimeoutMs: COMMAND_TIMEOUT_MS });
     await until("it is connected", () => isConnected(doomed));
-    await clock.withoutTimeouts(async () => releaseLock(doomed, await take(doomed, request("warm"))));
+    await clock.withoutTimeouts(async () =>
+      releaseLock(doomed, await take(doomed, request("warm"))),
+    );
     path.hold("to-client");
     const ask = (lockRequest: AcquireRequest) => faultOf(doomed.tryAcquire(lockRequest));
     const sent = Array.from({ length: SINGLES + BATCH_ITEMS }, (_, at) => ask(request(`s-${at}`)));

@@ -8,7 +8,7 @@ import { memoryFixture, usePackage } from "./subject.ts";
 const SEED_COUNT = 5_000;
 const PATIENCE_MS = 3_000;
 
-const subject = usePackage("93df301")(memoryFixture);
+const subject = usePackage("0.0.0")(memoryFixture);
 let violations: string[];
 
 beforeAll(async () => {

@@ -7,7 +7,7 @@ import { usePackage } from "./subject.ts";
 const DURATION_MS = 300_000;
 
 const fixture = fixtureOf("postgres");
-const subject = usePackage("4ad05b12")(fixture);
+const subject = usePackage("0.3.0")(fixture);
 
 test("a crowd finds the races of 0.3.0 on PostgreSQL", { timeout: 2 * DURATION_MS }, async () => {
   const run = runCrowd(subject, fixture, { seed: 1, durationMs: DURATION_MS });
