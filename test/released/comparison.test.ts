@@ -10,7 +10,7 @@ test("a listed difference is stale if the release observes the same, or no progr
 
 test.each([
   ["changelog", "It can share a backend with 0.2.0 during a rolling deployment"],
-  ["upgrade steps", "Version 0.3.0 needs no change to stored data"],
+  ["changelog's upgrade steps", "Version 0.3.0 needs no change to stored data"],
 ])("an entry in the %s counts only for earlier releases", (_page, entry) => {
   expect(missingEntries([quoting(entry)], "0.2.0")).toEqual([]);
   expect(missingEntries([quoting(entry)], "0.3.0")).toEqual([entry]);

@@ -79,15 +79,17 @@ export function missingEntries(listed: readonly Difference[], release: ComparedR
     .filter((entry) => entry === "" || !notes.includes(withSingleSpaces(entry)));
 }
 
-/** What a user who upgrades from `version` reads. Both pages start with their newest section. */
+/** What a user who upgrades from `version` reads. The changelog starts with its newest section. */
 function notesSince(version: string): string {
   const changesets = readdirSync(path.join(rootFolder, ".changeset"))
     .filter((file) => file.endsWith(".md"))
     .map((file) => read(`.changeset/${file}`));
   const [changes] = read("CHANGELOG.md").split(`\n## ${version}\n`);
-  const steps = read("docs/operations/upgrades.md").split(/^## Upgrading /m);
-  const lastStep = steps.findIndex((section) => section.startsWith(`from ${version}\n`));
-  return [...changesets, changes, ...steps.slice(0, lastStep + 1)].join("\n");
+  const steps = read("docs/operations/upgrades.md")
+    .split(/^## Upgrading from /m)
+    .slice(1)
+    .filter((section) => section.localeCompare(version, "en", { numeric: true }) >= 0);
+  return [...changesets, changes, ...steps].join("\n");
 }
 
 function read(file: string): string {
