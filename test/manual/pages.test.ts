@@ -111,9 +111,16 @@ test.each(["docs/internals/testing.md", "CONTRIBUTING.md"])(
   },
 );
 
-test("every file that ARCHITECTURE.md names exists", () => {
-  const named = filesNamedIn("ARCHITECTURE.md");
-  const places = ["", "packages/core/src", "packages/redis", "packages/redis/src"];
+const CORE = "packages/core/src";
+
+test.each([
+  { page: "ARCHITECTURE.md", places: ["", CORE, "packages/redis", "packages/redis/src"] },
+  { page: "docs/internals/engine.md", places: ["", CORE] },
+  { page: "docs/internals/time.md", places: ["", CORE] },
+  { page: "docs/internals/quorum.md", places: [CORE, `${CORE}/built-in/quorum`] },
+  { page: "docs/internals/worker-thread.md", places: [""] },
+])("every file that $page names exists", ({ page, places }) => {
+  const named = filesNamedIn(page);
   const isThere = (file: string) =>
     places.some((place) => existsSync(path.join(rootFolder, place, file)));
   expect(named).not.toEqual([]);

@@ -1,5 +1,5 @@
 /*
- * How the timeouts relate to each other and to the TTL. ARCHITECTURE.md ("Time") gives the reasons.
+ * How the timeouts relate to each other and to the TTL. docs/internals/time.md gives the reasons.
  *
  * | A request is | After                                    | Counted in     | Then                                          |
  * | ------------ | ---------------------------------------- | -------------- | --------------------------------------------- |
