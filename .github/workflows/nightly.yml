@@ -20,8 +20,13 @@ jobs:
         with:
           node-version: 24
       - name: Install the programs that do not run in Testcontainers
-        run: sudo apt-get update && sudo apt-get install -y pgbouncer etcd-client etcd-server redis-server
+        run: sudo apt-get update && sudo apt-get install -y busybox-static pgbouncer etcd-client etcd-server redis-server
       - name: Install micromamba, which provides the Kubernetes API server
         uses: mamba-org/setup-micromamba@v2
+      # The runner's image provides the other local programs of the long tests: PostgreSQL, Chromium and a C compiler.
+      - name: Install MongoDB and ZooKeeper, whose clusters do not run in Testcontainers
+        run: |
+          sudo apt-get install -y libzookeeper-java default-jre-headless
+          micromamba create -qy -p ~/.cache/holdfast/mongodb --override-channels -c conda-forge mongodb
       - run: npm run test:all
       - run: npm run check

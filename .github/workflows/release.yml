@@ -1,32 +1,56 @@
 name: Release
 
-# Publishes the version that is committed on main. See "Releasing" in CONTRIBUTING.md.
+# Tests, publishes and tags the version that is committed on main. See "Releasing" in CONTRIBUTING.md.
 on: workflow_dispatch
 
 permissions:
   contents: read
-  id-token: write
 
 concurrency: release
 
 jobs:
-  publish:
+  # A separate job, because the checks run the latest version of every driver, which must not get the right to publish.
+  test:
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-latest
-    environment: npm
-    timeout-minutes: 45
+    timeout-minutes: 90
+    env:
+      HOLDFAST_SERVERS: docker
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      - run: sudo apt-get update && sudo apt-get install -y pgbouncer
+      - name: Install the programs that do not run in Testcontainers
+        run: sudo apt-get update && sudo apt-get install -y busybox-static pgbouncer etcd-client etcd-server redis-server
+      - name: Install micromamba, which provides the Kubernetes API server
+        uses: mamba-org/setup-micromamba@v2
       - run: npm run check
+      - run: npm test
+      - run: npm run test:ci
+
+  publish:
+    needs: test
+    runs-on: ubuntu-latest
+    environment: npm
+    timeout-minutes: 20
+    permissions:
+      contents: write # for the tag
+      id-token: write # for provenance
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - name: Publish
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: |
           registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
+          npm config set "//${registry#*://}:_authToken" "$NPM_TOKEN"
           npm run release -- "$registry" --provenance
+      - name: Tag
+        run: |
+          version=$(node -p 'require("./package.json").version')
+          git push origin "HEAD:refs/tags/v$version"
