@@ -43,6 +43,7 @@ const commands = {
     servers: async (rest) => (rest.includes("--quick") ? {} : await ensureServers()),
   },
   changeset: { script: "tools/checks/node_modules/@changesets/cli/bin.js" },
+  vendor: { script: RELEASE, args: ["vendor"] },
   tarballs: { script: RELEASE, args: ["pack"], needsBuild: true },
   "release:version": { script: RELEASE, args: ["version"] },
   release: { script: RELEASE, args: ["publish"], needsBuild: true },

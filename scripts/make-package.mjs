@@ -10,7 +10,7 @@ import { pathToFileURL } from "node:url";
 import { writeBundles } from "./package/bundle.mjs";
 import { writeDeclarations } from "./package/declarations.mjs";
 import { combinedLayout, entryFields, hasSchema, scopedLayout } from "./package/layout.mjs";
-import { exampleFiles, writeManual } from "./package/manual.mjs";
+import { manualFiles, writeManual } from "./package/manual.mjs";
 import {
   combinedFolder,
   publishedPackages,
@@ -46,7 +46,7 @@ async function writeCombined() {
   rmSync(combinedFolder, { recursive: true, force: true });
   writeJson(path.join(combinedFolder, "package.json"), manifest);
   await writeDist(combinedLayout(), path.join(combinedFolder, "dist"));
-  writeManual("README.md", combinedFolder, exampleFiles());
+  writeManual("README.md", combinedFolder, manualFiles());
 }
 
 /** @param {string} folder */

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import { relativePath, rootFolder, writeText } from "../workspace.mjs";
+import { readJson, relativePath, rootFolder, writeText } from "../workspace.mjs";
 
 /** A relative Markdown link: label, path and anchor. Calls such as `a[b](c)` do not match. */
 export const LINK = /(?<![\w)\]])\[([^\]]+)\]\((?!\w+:|#)([^)#\s]+)(#[^)]*)?\)/g;
@@ -31,13 +31,32 @@ export function writeManual(readme, folder, extras = []) {
   }
 }
 
-/** The example programs and their index, relative to the root. */
-export function exampleFiles() {
-  const sources = readdirSync(path.join(rootFolder, "examples"))
-    .map((name) => `examples/${name}/src`)
-    .filter((folder) => existsSync(path.join(rootFolder, folder)))
-    .flatMap((folder) =>
-      readdirSync(path.join(rootFolder, folder)).map((file) => `${folder}/${file}`),
-    );
-  return ["examples/README.md", ...sources];
+/**
+ * The pages and examples in `holdfast`, relative to the root. They are read from `files` in the root's manifest, so that
+ * the tarball has the same manual as an installation from git.
+ */
+export function manualFiles() {
+  /** @type {string[]} */
+  const patterns = readJson(path.join(rootFolder, "package.json")).files;
+  /** @param {string} pattern */
+  const filesOf = (pattern) => filesMatching("", pattern.split("/").filter(Boolean));
+  const excluded = patterns
+    .filter((it) => it.startsWith("!"))
+    .flatMap((it) => filesOf(it.slice(1)));
+  const included = patterns.filter((it) => it !== "dist" && !it.startsWith("!")).flatMap(filesOf);
+  return ["README.md", "LICENSE", ...included.filter((file) => !excluded.includes(file))];
+}
+
+/**
+ * @param {string} start A file or folder, relative to the root.
+ * @param {string[]} names The rest of the pattern, in which `*` matches any name. A folder matches all of its files.
+ * @returns {string[]}
+ */
+function filesMatching(start, names) {
+  const absolute = path.join(rootFolder, start);
+  if (!statSync(absolute).isDirectory()) return names.length === 0 ? [start] : [];
+  const [wanted = "*", ...rest] = names;
+  return readdirSync(absolute)
+    .filter((name) => wanted === "*" || name === wanted)
+    .flatMap((name) => filesMatching(path.posix.join(start, name), rest));
 }

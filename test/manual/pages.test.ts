@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
 import { cases } from "../../packages/conformance/dist/index.js";
+import { manualFiles } from "../../scripts/package/manual.mjs";
 import { rootFolder } from "../../scripts/workspace.mjs";
 import { trackedFiles } from "../tidy/tracked-files.ts";
 
@@ -101,6 +102,21 @@ test.each(pages)("$path links to existing files and headings", (page) => {
     return anchor !== undefined && target.endsWith(".md") && !anchorsOf(target).includes(anchor);
   });
   expect(broken).toEqual([]);
+});
+
+test("the pages in the package link only to files in the package", () => {
+  const shipped = manualFiles();
+  const dead = shipped
+    .filter((file) => file.endsWith(".md"))
+    .flatMap((page) =>
+      linksOf(page)
+        .filter(({ target }) => !shipped.includes(target))
+        .map(({ target }) => `${page} links to ${target}`),
+    );
+  expect(shipped).toContain("docs/getting-started/guide.md");
+  expect(dead, "write the path in backticks, or add the page to `files` in package.json").toEqual(
+    [],
+  );
 });
 
 test.each(["docs/internals/testing.md", "CONTRIBUTING.md"])(

@@ -6,6 +6,7 @@ import { consumerProblems, latestDriverProblems } from "./gates/consumers.mjs";
 import { gitInstallProblems } from "./gates/git-install.mjs";
 import { packageProblems } from "./gates/packages.mjs";
 import { simulationProblems } from "./gates/simulation.mjs";
+import { vendorInstallProblems } from "./gates/vendor-install.mjs";
 import { mapConcurrently } from "./map-concurrently.mjs";
 import { packedPackages } from "./release/publish.mjs";
 import { releasePlan } from "./release/version.mjs";
@@ -46,6 +47,10 @@ const gates = {
     what: "the holdfast package installed from git",
     readsBuilds: true,
     passes: async () => reportProblems(await gitInstallProblems(isQuick)),
+  },
+  vendor: {
+    what: "the README's installation, deployed without the clone",
+    passes: async () => reportProblems(await vendorInstallProblems()),
   },
   types: {
     what: "type checking",

@@ -1,14 +1,14 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { ensureServers } from "../../../scripts/ensure-servers.mjs";
-import { LINK } from "../../../scripts/package/manual.mjs";
 import { runProcess } from "../../../scripts/run-process.mjs";
 import { progress } from "../../../scripts/set-up.mjs";
 import { adapters, readJson, rootFolder, writeText } from "../../../scripts/workspace.mjs";
 import { publish } from "../release/publish.mjs";
 import { toolFile } from "../tool.mjs";
+import { deadLinks } from "./contents.mjs";
 import { installNewestNode, installNodes, npmInstall } from "./nodes.mjs";
 import { startRegistry } from "./registry.mjs";
 
@@ -65,7 +65,7 @@ export async function latestDriverProblems() {
  * @param {boolean} isQuick Start only the servers of `npm test`.
  */
 async function projectProblems(projects, nodes, isQuick) {
-  await ensureServers();
+  await ensureServers(isQuick ? "test" : "test:ci");
   const backends = pathToFileURL(path.join(rootFolder, "tools/backends/dist/index.js"));
   const { fixtures, testFixtures } = await import(backends.href);
   const work = mkdtempSync(path.join(tmpdir(), "holdfast-consumers-"));
@@ -179,16 +179,4 @@ async function typeErrors(cwd) {
     if (code !== 0) errors.push(...output.split(/\n(?=\S)/));
   }
   return errors.filter((error) => !FOREIGN_DECLARATION.test(error));
-}
-
-/** @param {string} cwd */
-function deadLinks(cwd) {
-  const modules = path.join(cwd, "node_modules");
-  return readdirSync(modules, { recursive: true, encoding: "utf8" })
-    .filter((file) => /^@?holdfast\b.*\.md$/.test(file))
-    .flatMap((page) =>
-      [...readFileSync(path.join(modules, page), "utf8").matchAll(LINK)]
-        .filter(([, , link = ""]) => !existsSync(path.join(modules, page, "..", link)))
-        .map(([, , link]) => `${page} links to ${link}, which is not in the package`),
-    );
 }

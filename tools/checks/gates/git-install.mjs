@@ -5,8 +5,8 @@ import { pathToFileURL } from "node:url";
 import { ensureServers } from "../../../scripts/ensure-servers.mjs";
 import { runProcess } from "../../../scripts/run-process.mjs";
 import { progress } from "../../../scripts/set-up.mjs";
-import { rootFolder } from "../../../scripts/workspace.mjs";
-import { contentProblems } from "./contents.mjs";
+import { relativePath, rootFolder } from "../../../scripts/workspace.mjs";
+import { contentProblems, deadLinks } from "./contents.mjs";
 import { npmInstall } from "./nodes.mjs";
 
 const RUN_MS_MAX = 60_000;
@@ -90,8 +90,10 @@ export async function gitInstallProblems(isQuick) {
       }
     }
     const installed = path.join(cwd, "node_modules", "holdfast");
-    const files = readdirSync(installed, { recursive: true, encoding: "utf8" });
-    const problems = contentProblems("the installation from git", files);
+    const files = readdirSync(installed, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => relativePath(installed, path.join(entry.parentPath, entry.name)));
+    const problems = [...contentProblems("the installation from git", files), ...deadLinks(cwd)];
     for (const [what, args] of Object.entries(programs)) {
       const options = { cwd, env: { REDIS_URL: server.url }, quiet: true, timeoutMs: RUN_MS_MAX };
       const { code } = await runProcess(process.execPath, [...args], options);

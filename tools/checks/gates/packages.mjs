@@ -30,7 +30,13 @@ function tarballProblems(tarball) {
     encoding: "utf8",
   });
   return [
-    ...contentProblems(title, listing.replaceAll(/^package\//gm, "").split("\n")),
+    ...contentProblems(
+      title,
+      listing
+        .trim()
+        .replaceAll(/^package\//gm, "")
+        .split("\n"),
+    ),
     ...("scripts" in JSON.parse(manifest) ? [`${title} has scripts, which npm warns about`] : []),
   ];
 }

@@ -9,23 +9,41 @@ import {
   rootFolder,
 } from "../../../scripts/workspace.mjs";
 
-/** @type {ReturnType<typeof pack> | undefined} */
+/** @type {ReturnType<typeof packAll> | undefined} */
 let packing;
 
 /** Packs `holdfast` and every `@holdfast/<id>` into `tarballs/`, once per process. */
 export function packedPackages() {
-  packing ??= pack();
+  packing ??= packAll();
   return packing;
 }
 
-async function pack() {
+async function packAll() {
   progress("packing");
   const target = path.join(rootFolder, "tarballs");
   rmSync(target, { recursive: true, force: true });
-  mkdirSync(target);
-  const sources = publishedPackages().map(({ folder }) => folder);
-  const folders = [...sources.map((folder) => path.join(folder, ".package")), combinedFolder];
-  await run(process.execPath, ["scripts/make-package.mjs", ...sources, rootFolder]);
+  return await pack([...publishedPackages().map(({ folder }) => folder), rootFolder], target);
+}
+
+/**
+ * Writes `holdfast.tgz` into a user's project.
+ *
+ * @param {string} project Created if necessary.
+ */
+export async function vendor(project) {
+  for (const { tarball } of await pack([rootFolder], project)) progress(`wrote ${tarball}`);
+}
+
+/**
+ * @param {string[]} sources The folders of workspace packages, or the root for `holdfast`.
+ * @param {string} target The folder for the tarballs.
+ */
+async function pack(sources, target) {
+  mkdirSync(target, { recursive: true });
+  const folders = sources.map((it) =>
+    it === rootFolder ? combinedFolder : path.join(it, ".package"),
+  );
+  await run(process.execPath, ["scripts/make-package.mjs", ...sources]);
   await run("npm", ["pack", ...folders, "--pack-destination", target]);
   return folders.map((folder) => {
     const { name, version } = readJson(path.join(folder, "package.json"));

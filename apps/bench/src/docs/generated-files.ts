@@ -51,7 +51,7 @@ export function generatedFiles(
     }),
     page("README.md", { ...figures, measured: measuredText(withoutNoise) }),
     page("docs/internals/benchmarks.md", {
-      source: sourceText(report, `../benchmarks/${FIGURES_FILE}`),
+      source: sourceText(report, RESULT),
       ...figures,
       ...backendBlocks(backends),
     }),

@@ -25,8 +25,8 @@ function dateText({ startedAt, commit, versions }: Report): string {
   return `Measured on ${startedAt.slice(0, 10)} with ${build}.`;
 }
 
-/** The date, code, hardware and command of a result, with a link to its file. */
-export function sourceText(report: Report, link: string): string {
+/** The date, code, hardware and command of a result, and the path of its file, which the package omits. */
+export function sourceText(report: Report, file: string): string {
   const { machine, versions } = report;
   const software = NAMED.flatMap(([key, name]) =>
     (versions[key] ?? "unknown") === "unknown" ? [] : [`${name} ${versions[key]}`],
@@ -42,7 +42,7 @@ export function sourceText(report: Report, link: string): string {
     ...latencyLines(report),
     ...warningsOf(measured),
     ...(missing.size === 0 ? [] : [`Failed or unavailable: ${[...missing].join(", ")}.`]),
-    `[Full results](${link}). To repeat: \`${repeatCommand(report)}\``,
+    `The full results are in \`${file}\`. To repeat: \`${repeatCommand(report)}\``,
     ...flawsOf(report).map((flaw) => `\n${flawText(flaw)} Treat the affected figures as rough.`),
   ].join("\n");
 }
