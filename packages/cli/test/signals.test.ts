@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { type ConnectedLocks, connectLocks } from "@holdfast/config";
 import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
@@ -144,6 +145,8 @@ describe("a signal", () => {
     run.kill("SIGINT");
     await run.prints("heard");
     expect(await isHeld("twice")).toBe(true);
+    // A signal within a second of the first counts as its copy.
+    await sleep(1_100);
     expect(run.stderr).toBe("");
     run.kill("SIGINT");
     const { code, stderr } = await run.finished();

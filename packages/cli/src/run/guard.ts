@@ -35,8 +35,11 @@ const TERMINAL_SIGNALS: readonly NodeJS.Signals[] = ["SIGINT", "SIGQUIT"];
 /** Signals that a program defines for itself. They would terminate its children, so only the command receives them. */
 const USER_SIGNALS: readonly NodeJS.Signals[] = ["SIGUSR1", "SIGUSR2"];
 const ENDING: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM"];
-/** The second SIGINT or SIGTERM starts the grace period before SIGKILL. */
-const ENDING_COUNT_MAX = 2;
+/**
+ * A second SIGINT or SIGTERM starts the grace period, unless it follows the first this closely. It is then taken for a
+ * copy that npm or an enclosing run has forwarded, because Node.js does not report a signal's sender.
+ */
+const COPY_MS_MAX = 1_000;
 /**
  * How long to wait for the command's exit to be reported once its time is up. After this process has been paused, its
  * timers can run before it learns that the command exited in time, because any of its threads may receive SIGCHLD.
@@ -173,7 +176,8 @@ function relayTo(
   { watchdog, graceMs, groupSignals }: RelayOptions,
 ): (signal: NodeJS.Signals) => void {
   const isInteractive = isatty(0);
-  let endingCount = 0;
+  let firstEndingAtMs: number | undefined;
+  let isInGrace = false;
   const forward = (signal: NodeJS.Signals, isSentToGroup: boolean): void => {
     const isEnding = ENDING.includes(signal);
     const isUserSignal = USER_SIGNALS.includes(signal);
@@ -182,9 +186,11 @@ function relayTo(
     if (needsSearch && watchdog.isListening) watchdog.tell(signal, isSentToGroup);
     else if (!isSentToGroup && isUserSignal) command.sendToLeader(signal);
     else if (!isSentToGroup) command.send(signal);
-    if (isEnding) endingCount += 1;
-    if (endingCount !== ENDING_COUNT_MAX) return;
-    endingCount += 1;
+    if (!isEnding || isInGrace) return;
+    const nowMs = systemClock.monotonicMs();
+    firstEndingAtMs ??= nowMs;
+    if (nowMs - firstEndingAtMs < COPY_MS_MAX) return;
+    isInGrace = true;
     printNotice(`the command will be killed unless it exits within ${graceMs / 1_000} s`);
     startGrace(command, watchdog, graceMs);
   };

@@ -65,15 +65,24 @@ process_table() {
   fi
 }
 
+# A PID 1 that reaps no orphans leaves a group of zombies, which still accepts signals.
+is_zombie_group() {
+  case $1 in -*) ;; *) return 1 ;; esac
+  grep -qs ") [^ZX] [0-9]* \${1#-} " "$proc"/[0-9]*/stat
+  # Any other status means that a member is alive, or that a file could not be read.
+  [ $? = 1 ]
+}
+
 # Arguments: the text in the environment, the known processes, and the watchdogs of the runs to skip.
 look() {
   marked=$(having environ "$1")
   found=$(process_table |
     awk -v target="$target" -v marked="$marked" -v known="$(echo $2)" -v watchdogs="$3" '${DESCENDANTS}')
   status=$?
-  # Once the process or group is gone, its ID can be reused.
-  kill -s 0 -- "$target" || target=
-  [ "$status" = 0 ] || found=$(echo $marked $target)
+  # Once the process or group is gone, its ID can be reused. With "-s 0", dash needs a "--", and BusyBox rejects it.
+  kill -0 "$target" || target=
+  [ "$status" != 0 ] || return 0
+  if is_zombie_group "$target"; then found=$marked; else found=$(echo $marked $target); fi
 }
 
 look_for_all() {

@@ -18,7 +18,7 @@ const KILL_COUNT_MAX = 50;
 export const WATCHDOG_SCRIPT: string = `
 id=$1 farewell=$2 grace=$3 grace_after_death=$4 proc=$5
 # Survive signals sent to a whole session or container, in order to stop the command afterwards.
-trap '' HUP INT QUIT TERM
+trap '' HUP INT QUIT TERM USR1 USR2
 ${PROCESS_SEARCH}
 group_of() {
   if read -r stat <"$proc/$1/stat"; then
