@@ -305,7 +305,7 @@ describe("the handshake with the members", () => {
   });
 });
 
-test("a quorum declares session-based locks only if all its members do", () => {
+test("a quorum declares session-based locks unless most of its members have a TTL", () => {
   const clock = manualClock();
   const member = (endsBy: "session" | "ttl") => {
     const made = faultyMember(clock);
@@ -314,7 +314,9 @@ test("a quorum declares session-based locks only if all its members do", () => {
   const endsBy = (...kinds: readonly ("session" | "ttl")[]): string =>
     quorum(kinds.map(member)).capabilities.endsBy;
   expect(endsBy("session", "session", "session")).toBe("session");
-  expect(endsBy("session", "ttl", "session")).toBe("ttl");
+  expect(endsBy("session", "ttl", "session")).toBe("session");
+  expect(endsBy("session", "ttl", "session", "ttl")).toBe("session");
+  expect(endsBy("ttl", "ttl", "session")).toBe("ttl");
 });
 
 test("a quorum reports losses only if one of its members does", () => {
