@@ -1,18 +1,23 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { type LockProvider, type LockState, manualClock, quorum } from "../src/index.ts";
 import { faultyMember } from "./quorum-members.ts";
 
-/** Creates a quorum whose members report these states for lock `a`. `undefined` is no response. */
-function saying(...states: readonly (Partial<LockState> | undefined)[]): LockProvider {
+type Reported = readonly (Partial<LockState> | undefined)[];
+
+/** Creates members that report these states for lock `a`. `undefined` is no response. */
+function membersReporting(states: Reported): readonly LockProvider[] {
   const clock = manualClock();
-  const members = states.map((state) => ({
+  return states.map((state) => ({
     ...faultyMember(clock),
     inspect: async (name: string): Promise<LockState> => {
       if (state === undefined) throw new Error("down");
       return { name, held: state.incarnation !== undefined, ...state };
     },
   }));
-  return quorum(members, { name: "asked", fencing: false });
+}
+
+function saying(...states: Reported): LockProvider {
+  return quorum(membersReporting(states), { name: "asked", fencing: false });
 }
 
 /** Queries are not votes, so they need no fencing tokens. */
@@ -84,6 +89,40 @@ test("inspect returns a result if the unreachable member could not change it", a
   expect(await saying(free, free, undefined).inspect?.("a")).toMatchObject({ held: false });
   const five = saying(one, free, free, free, undefined);
   expect(await five.inspect?.("a")).toMatchObject({ held: false });
+});
+
+describe("with members that have their own incarnations", () => {
+  function inspect(...states: Reported) {
+    const members = membersReporting(states).map(({ asMember: _, ...member }) => member);
+    return quorum(members, plain).inspect?.("a");
+  }
+
+  test("a lock on a majority is held, and has no incarnation or token", async () => {
+    const first = { ...one, fencingToken: 1n };
+    const second = { ...other, fencingToken: 2n };
+    expect(await inspect(first, second, free)).toStrictEqual({ name: "a", held: true });
+    expect(await inspect(first, second, undefined)).toStrictEqual({ name: "a", held: true });
+  });
+
+  test("an incarnation that a majority reports is kept", async () => {
+    expect(await inspect(other, one, one)).toMatchObject({ incarnation: "one" });
+  });
+
+  test("the description is the majority's", async () => {
+    const state = await inspect(
+      { incarnation: "1", description: "previous" },
+      { incarnation: "2", description: "current" },
+      { incarnation: "3", description: "current" },
+    );
+    expect(state).toMatchObject({ description: "current" });
+  });
+
+  test("a lock on a minority is free, unless a missing response could complete a majority", async () => {
+    expect(await inspect(one, other, free, free, free)).toMatchObject({ held: false });
+    await expect(inspect(one, other, free, free, undefined)).rejects.toMatchObject({
+      code: "NO_QUORUM",
+    });
+  });
 });
 
 test("ping needs a majority, and counts members without ping() as reachable", async () => {
