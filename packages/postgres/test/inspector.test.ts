@@ -1,6 +1,6 @@
 import type { Loss } from "@holdfast/core";
 import { type PostgresServer, startPostgres, until } from "@holdfast/test-servers";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { postgres } from "../src/index.ts";
 import { lockKey } from "../src/protocol/lock-key.ts";
 import { advisoryLocks } from "./harness.ts";
@@ -86,6 +86,38 @@ test("breaking an unresponsive holder requires force, and the side effects are r
   expect(await ended).toBe("57P01");
   await until("both are free", async () => (await advisoryLocks(server)).length === 0);
   expect(await operator.breakLock("silent", force)).toBe(false);
+});
+
+/** Takes a read lock in a session that releases it, without a response, when a `breakLock` request names that session. */
+async function leavingReader(name: string) {
+  const session = await server.connect();
+  const key = lockKey("holdfast:", name);
+  await session.query("SELECT pg_advisory_lock_shared($1::bigint)", [key]);
+  session.on("notification", ({ payload = "" }) => {
+    if (JSON.parse(payload).pid !== Reflect.get(session, "processID")) return;
+    void session.query("SELECT pg_advisory_unlock_shared($1::bigint)", [key]);
+  });
+  await session.query("LISTEN holdfast");
+  onTestFinished(() => session.end());
+  return session;
+}
+
+test.each([false, true])(
+  "breakLock with force: %s resolves false if the holder has just released the lock",
+  async (force) => {
+    await using operator = providerOf(server);
+    const session = await leavingReader("left");
+    expect(await operator.breakLock("left", { incarnation: "any", force })).toBe(false);
+    await expect(session.query("SELECT 1")).resolves.toBeDefined();
+  },
+);
+
+test("breakLock continues with the other readers if the first has just released the lock", async () => {
+  await using operator = providerOf(server);
+  const readers = [await leavingReader("readers"), await leavingReader("readers")];
+  expect(await advisoryLocks(server)).toHaveLength(readers.length);
+  await operator.breakLock("readers", { incarnation: "any" });
+  expect(await advisoryLocks(server)).toEqual([]);
 });
 
 test("a malformed response from a holder is ignored", async () => {
