@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { createLocks, type LockManager, systemClock } from "@holdfast/core";
 import { type Certificate, createCertificate, until } from "@holdfast/test-servers";
-import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { type KubernetesOptions, kubernetes } from "../src/index.ts";
 import { loadDriver } from "../src/kube-config.ts";
@@ -311,3 +311,29 @@ test.each([
   api.onRequest = (_request, response) => response.writeHead(status).end("Try again later.");
   await expect(open().inspect("a")).rejects.toThrow(message);
 });
+
+test.each([
+  { currentContexts: ["a", "b", "c"], selected: "a" },
+  { currentContexts: ["", "b", "c"], selected: "b" },
+])(
+  "of the current contexts $currentContexts in KUBECONFIG, $selected applies, as in kubectl",
+  async ({ currentContexts, selected }) => {
+    const apis = { a: await startApi(first), b: await startApi(first), c: await startApi(first) };
+    const files = Object.entries(apis).map(([name, { cluster }], index) => {
+      const config = {
+        apiVersion: "v1",
+        "current-context": currentContexts[index],
+        clusters: [{ name, cluster }],
+        contexts: [{ name, context: { cluster: name, user: name } }],
+        users: [{ name, user: { token: "t" } }],
+      };
+      return writeFile(name, JSON.stringify(config));
+    });
+    vi.stubEnv("KUBECONFIG", files.join(path.delimiter));
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await using locks = createLocks({ provider: kubernetes({ namespace: "locks" }) });
+    await locks.inspect("a");
+    const used = Object.entries(apis).filter(([, { requestCount }]) => requestCount > 0);
+    expect(used.map(([name]) => name)).toEqual([selected]);
+  },
+);
