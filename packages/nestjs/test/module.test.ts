@@ -94,6 +94,16 @@ describe("decorator options", () => {
     });
   });
 
+  test("of RunOnce are checked without the default atMost, which the job ignores", async () => {
+    const provider = memory();
+    const capabilities = { ...provider.capabilities, sharing: "none" } as const;
+    const locks = createLocks({ provider: Object.assign(provider, { capabilities }), atMost: 3 });
+    const Job = serviceWith(RunOnce("a", { everyMs: 5_000 }));
+    const { service } = await startService(Job, { locks });
+    await service.send();
+    expect(await locks.inspect("a")).toMatchObject({ held: true });
+  });
+
   test("are checked on an inherited method of a request-scoped provider", async () => {
     class Inherited extends serviceWith(RunOnce("a", WEEKLY)) {}
     const providers = [{ provide: Inherited, useClass: Inherited, scope: Scope.REQUEST }];

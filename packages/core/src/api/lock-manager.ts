@@ -111,6 +111,7 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
    *
    * A run does not count if it throws or is interrupted by `close()`. If its process dies, the job can run again after
    * the TTL. On backends whose locks end with the session, the promise resolves only when `everyMs` has passed.
+   * The default `shared` and `atMost` apply only if the call sets `shared`, `atMost` or `units`.
    *
    * @example
    * ```ts
@@ -131,7 +132,8 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
    * this process rejoins the election, retrying through outages and overload. If `work` returns while still the leader, `lead`
    * releases the lock and resolves with its value.
    *
-   * `lead` ignores the default `waitMs`. `options.signal` ends the wait and also aborts the leader's signal.
+   * `lead` ignores the default `waitMs`, and also the default `shared` and `atMost` unless the call sets `shared`,
+   * `atMost` or `units`. `options.signal` ends the wait and also aborts the leader's signal.
    *
    * @example
    * ```ts
