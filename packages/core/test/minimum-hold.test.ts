@@ -69,6 +69,48 @@ test("G-06 the final renewal is retried, and close waits for it", async () => {
   expect([await released, await closing]).toEqual(["released", { inDoubt: [] }]);
 });
 
+describe("once", () => {
+  const everyMs = 50_000;
+  const ran = { ran: true, value: 1 };
+  const warning = (text: string) => [
+    `the minimum hold of lock "a" ${text}`,
+    expect.objectContaining({ code: "HOLDFAST_STAYS_FOR_LOCK" }),
+  ];
+
+  test("warns if the backend does not confirm its hold", async () => {
+    const warn = spyOnWarnings();
+    const provider = faultyProvider();
+    provider.faults.renew = () => Promise.reject(unknownFault());
+    const result = createLocks({ provider }).once("a", () => 1, { everyMs });
+    await provider.clock.advance(20_000);
+    expect(await result).toEqual(ran);
+    expect(warn.mock.calls).toEqual([warning("was not confirmed by the backend")]);
+  });
+
+  test("warns if a session lock is lost during its hold", async () => {
+    const warn = spyOnWarnings();
+    const { clock, locks, other } = twoClients({}, "session");
+    const result = locks.once("a", () => 1, { everyMs });
+    await clock.advance(1_000);
+    await other.breakLock("a", { any: true });
+    expect(await result).toEqual(ran);
+    expect(warn.mock.calls).toEqual([warning("was lost")]);
+  });
+
+  test("does not warn of a confirmed hold, or of a failed release after the hold", async () => {
+    const warn = spyOnWarnings();
+    const provider = faultyProvider();
+    const locks = createLocks({ provider });
+    provider.faults.release = () => Promise.reject(unknownFault());
+    await locks.once("short", () => 1, { everyMs });
+    const long = locks.once("long", () => sleep(provider.clock, everyMs + 1), { everyMs });
+    await provider.clock.advance(2 * everyMs);
+    expect((await long).ran).toBe(true);
+    expect(provider.releases).not.toEqual([]);
+    expect(warn).not.toHaveBeenCalled();
+  });
+});
+
 describe("a delayed renewal", () => {
   const minHoldMs = 500_000;
 
