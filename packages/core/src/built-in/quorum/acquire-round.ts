@@ -5,15 +5,8 @@ import type { Timer } from "../../time/clock.ts";
 import { deadlineMs } from "../../time/deadline.ts";
 import { startPatientTimer } from "../../time/patient-timer.ts";
 import { Ballot, inStates, isUndecided, largestToken, permanentFaults } from "./ballot.ts";
-import {
-  claimOf,
-  forMembers,
-  hasOutdatedTtl,
-  isUnproven,
-  type QuorumHolding,
-  raiseToken,
-  requestVote,
-} from "./quorum-holding.ts";
+import { claimOf, forMembers, raiseToken, requestVote } from "./member-requests.ts";
+import { hasOutdatedTtl, isUnproven, type QuorumHolding } from "./quorum-holding.ts";
 import type { Joined } from "./quorum-member.ts";
 import { memberTimeoutMs } from "./quorum-options.ts";
 import { repairSoon } from "./repair.ts";

@@ -1,12 +1,7 @@
 import type { Claim } from "../../provider/provider.ts";
 import type { Random } from "../../support/random.ts";
-import {
-  isUnproven,
-  newSeats,
-  type QuorumHolding,
-  requestVote,
-  type Seat,
-} from "./quorum-holding.ts";
+import { requestVote } from "./member-requests.ts";
+import { isUnproven, newSeats, type QuorumHolding, type Seat } from "./quorum-holding.ts";
 
 /**
  * Whether it counts toward a loss that this member lacks the lock. A member that never held it counts only once another

@@ -1,18 +1,5 @@
-import { LockError } from "../../api/lock-error.ts";
 import { OpenRenewals } from "../../provider/open-renewals.ts";
-import type {
-  AcquireRequest,
-  Claim,
-  Grant,
-  LockProvider,
-  Refusal,
-  ReleaseOutcome,
-  RenewOutcome,
-  RenewRequest,
-  Reply,
-} from "../../provider/provider.ts";
-import { renewOne } from "../../provider/renew-together.ts";
-import { ChurnMap } from "../../support/churn-map.ts";
+import type { Claim, ReleaseOutcome, RenewOutcome } from "../../provider/provider.ts";
 import type { Timer } from "../../time/clock.ts";
 import type { QuorumMember } from "./quorum-member.ts";
 
@@ -90,24 +77,6 @@ export function hasOutdatedTtl({ renewals }: Seat, { ttlMs }: Claim): boolean {
   return renewals !== undefined && ttlMs !== renewals.latestTtlMs;
 }
 
-/** Copies the fields that identify a holder in every request to a member. */
-export function claimOf({ name, holderId, ttlMs, share }: Claim): Claim {
-  return share ? { name, holderId, ttlMs, share } : { name, holderId, ttlMs };
-}
-
-/**
- * Builds the request for the members. It has no signal, because a release cleans up after an abort.
- * The common case avoids object spread, which would dominate the cost per member.
- */
-export function forMembers(asked: AcquireRequest, proposal?: bigint): AcquireRequest {
-  const { name, holderId, ttlMs, mode, renewable, description, share, allowance } = asked;
-  if (description !== undefined && proposal !== undefined && !share && !allowance) {
-    return { name, holderId, ttlMs, mode, renewable, description, proposal };
-  }
-  const { signal: _, ...request } = asked;
-  return proposal === undefined ? request : { ...request, proposal };
-}
-
 /** The state of one holder's lock across all members. */
 export interface QuorumHolding {
   readonly name: string;
@@ -131,33 +100,6 @@ export interface QuorumHolding {
   release: Promise<ReleaseOutcome> | undefined;
 }
 
-/** A quorum's holdings by holder ID. Holdings that are never released are evicted after expiry. */
-export class QuorumHoldings {
-  readonly #holdings = new ChurnMap<string, QuorumHolding>();
-  #youngest: QuorumHolding | undefined;
-
-  get(holderId: string): QuorumHolding | undefined {
-    return this.#holdings.get(holderId);
-  }
-
-  /** Stores a holding as the newest entry and evicts the oldest entries that have expired. */
-  keep(holding: QuorumHolding, nowMs: number): void {
-    if (holding === this.#youngest) return;
-    this.#youngest = holding;
-    this.#holdings.delete(holding.holderId);
-    this.#holdings.set(holding.holderId, holding);
-    for (const { holderId, endsAtMs } of this.#holdings.values()) {
-      if (endsAtMs > nowMs) return;
-      this.#holdings.delete(holderId);
-    }
-  }
-
-  delete(holderId: string): void {
-    if (this.#youngest?.holderId === holderId) this.#youngest = undefined;
-    this.#holdings.delete(holderId);
-  }
-}
-
 /** Creates one seat per member. Pass `open = 1` if another process may have sent acquire requests with this holder ID. */
 export function newSeats(members: readonly QuorumMember[], open: 0 | 1): readonly Seat[] {
   return members.map((member) => ({
@@ -171,71 +113,4 @@ export function newSeats(members: readonly QuorumMember[], open: 0 | 1): readonl
     isRepairing: false,
     isLost: false,
   }));
-}
-
-/** Sends an acquire request to one member and records its outcome in the seat. */
-export function requestVote(
-  seat: Seat,
-  provider: LockProvider,
-  request: AcquireRequest,
-): Promise<Grant | Refusal> {
-  seat.open += 1;
-  seat.requestCount += 1;
-  const number = seat.requestCount;
-  const answered = (answer: Grant | Refusal): Grant | Refusal => {
-    if (typeof answer?.granted !== "boolean") return faulted(noUsableAnswer());
-    seat.open -= 1;
-    if (answer.granted) {
-      recordGrant(seat, request.share ? undefined : answer.fencingToken);
-      seat.state = answer.state;
-      return answer;
-    }
-    // A late refusal of an earlier request must not overwrite the grant of a later request.
-    if (number !== seat.requestCount) return answer;
-    if (seat.isGranted) seat.wasGranted = true;
-    // A restarted member abstains without looking at the lock, which it may have kept.
-    if (answer.why === "abstaining") return answer;
-    seat.isGranted = false;
-    seat.state = undefined;
-    return answer;
-  };
-  const faulted = (error: unknown): never => {
-    // The request stays open unless the error proves that it was not applied.
-    if (LockError.is(error) && error.outcome === "not-applied") seat.open -= 1;
-    throw error;
-  };
-  const answer = replyOf(() => provider.tryAcquire(request)).then(answered, faulted);
-  seat.answer = answer;
-  return answer;
-}
-
-/** Sends the renewal that raises one member's token, and records it in the seat. */
-export function raiseToken(
-  seat: Seat,
-  request: RenewRequest,
-  settle: (outcome: RenewOutcome) => void,
-): void {
-  const { member, state } = seat;
-  renewalsOf(seat).begin(request.ttlMs);
-  void renewOne(member.voter, state === undefined ? request : { ...request, state }).then(
-    (outcome) => {
-      renewalsOf(seat).end(request.ttlMs, outcome);
-      settle(outcome);
-    },
-  );
-}
-
-/** Converts a synchronous exception into a rejection. */
-function replyOf<Value>(ask: () => Reply<Value>): Promise<Value> {
-  try {
-    return Promise.resolve(ask());
-  } catch (error) {
-    return Promise.reject(error);
-  }
-}
-
-function noUsableAnswer(): LockError {
-  return new LockError("BACKEND_UNAVAILABLE", "the member returned an invalid response", {
-    outcome: "unknown",
-  });
 }

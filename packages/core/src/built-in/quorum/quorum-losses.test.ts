@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { LockProvider, Loss } from "../../provider/provider.ts";
 import { memory } from "../memory/memory-provider.ts";
-import { newSeats, type QuorumHolding, QuorumHoldings } from "./quorum-holding.ts";
+import { QuorumHoldings } from "./holding-registry.ts";
+import { newSeats, type QuorumHolding } from "./quorum-holding.ts";
 import { QuorumLosses } from "./quorum-losses.ts";
 import { QuorumMember } from "./quorum-member.ts";
 import { resolveQuorum } from "./quorum-options.ts";

@@ -1,5 +1,5 @@
 import type { Loss } from "../../provider/provider.ts";
-import type { QuorumHoldings } from "./quorum-holding.ts";
+import type { QuorumHoldings } from "./holding-registry.ts";
 import type { QuorumMember } from "./quorum-member.ts";
 
 /**

@@ -5,8 +5,8 @@ import { renewAt } from "../../provider/renew-together.ts";
 import type { Timer } from "../../time/clock.ts";
 import { startPatientTimer } from "../../time/patient-timer.ts";
 import { checkForOtherHolder, countsTowardLoss } from "./loss-evidence.ts";
+import { claimOf } from "./member-requests.ts";
 import {
-  claimOf,
   isSuperseded,
   type QuorumHolding,
   recordGrant,

@@ -1,6 +1,7 @@
 import type { AcquireRequest, Grant, Refusal } from "../../provider/provider.ts";
 import type { Clock } from "../../time/clock.ts";
-import { hasOutdatedTtl, isSuperseded, requestVote, type Seat } from "./quorum-holding.ts";
+import { requestVote } from "./member-requests.ts";
+import { hasOutdatedTtl, isSuperseded, type Seat } from "./quorum-holding.ts";
 import type { Renewable } from "./renewal-round.ts";
 
 /** The delays before the repairs that follow a split vote. A competitor releases its votes within two round trips. */

@@ -1,7 +1,7 @@
 import type { Claim, Grant } from "../../provider/provider.ts";
 import { renewOne } from "../../provider/renew-together.ts";
+import { claimOf } from "./member-requests.ts";
 import type { MemberTurnQueue } from "./member-turn-queue.ts";
-import { claimOf } from "./quorum-holding.ts";
 import type { QuorumSettings } from "./quorum-options.ts";
 
 /** The longest TTL of a turn, which bounds how long a dead process can delay other waiters. */

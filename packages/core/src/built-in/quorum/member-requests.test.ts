@@ -2,13 +2,8 @@ import { describe, expect, test } from "vitest";
 import { LockError } from "../../api/lock-error.ts";
 import type { AcquireRequest, Grant, LockProvider, Refusal } from "../../provider/provider.ts";
 import { memory } from "../memory/memory-provider.ts";
-import {
-  newSeats,
-  type QuorumHolding,
-  QuorumHoldings,
-  requestVote,
-  type Seat,
-} from "./quorum-holding.ts";
+import { requestVote } from "./member-requests.ts";
+import { newSeats, type Seat } from "./quorum-holding.ts";
 import { QuorumMember } from "./quorum-member.ts";
 import { resolveQuorum } from "./quorum-options.ts";
 
@@ -43,34 +38,6 @@ function answering(...answers: readonly (() => unknown)[]): LockProvider {
   const left = [...answers];
   return { ...memory(), tryAcquire: (async () => left.shift()?.()) as LockProvider["tryAcquire"] };
 }
-
-function holding(holderId: string, endsAtMs: number): QuorumHolding {
-  const isNothing = { isWon: false, isReleased: false, release: undefined };
-  return { name: "a", holderId, seats: [], token: undefined, endsAtMs, ...isNothing };
-}
-
-describe("tracked holders", () => {
-  test("expired entries are evicted on insertion, oldest first", () => {
-    const holdings = new QuorumHoldings();
-    for (const [holderId, endsAtMs] of [
-      ["first", 10],
-      ["second", 20],
-      ["third", 30],
-    ] as const) {
-      holdings.keep(holding(holderId, endsAtMs), 0);
-    }
-    holdings.keep(holding("fourth", 40), 20);
-    const left = ["first", "second", "third", "fourth"].filter((id) => holdings.get(id));
-    expect(left).toEqual(["third", "fourth"]);
-  });
-
-  test("a deleted entry is no longer found", () => {
-    const holdings = new QuorumHoldings();
-    holdings.keep(holding("mine", 10), 0);
-    holdings.delete("mine");
-    expect(holdings.get("mine")).toBeUndefined();
-  });
-});
 
 describe("a holder's state on one member", () => {
   test("a new entry has no state", () => {
