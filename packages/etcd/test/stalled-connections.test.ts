@@ -5,6 +5,7 @@ import { type ServerAddress, startEtcd, until } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type EtcdOptions, etcd } from "../src/index.ts";
+import { EtcdContents } from "./etcd-contents.ts";
 
 const auth = { username: "root", password: "p4ssw0rd" };
 const [plain, secured, encrypted] = await Promise.all([
@@ -145,6 +146,30 @@ test("G-15 the request after a timeout on a dead idle connection uses a new conn
   await expect(provider.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
   await provider.ping();
   expect(gateway.state.acceptedCount).toBe(2);
+});
+
+test("G-14 closing the watch stream after a wait keeps the connection", async () => {
+  const gateway = await startGateway(plain);
+  const contents = new EtcdContents(plain);
+  let skippedMs = 0;
+  const monotonicMs = () => systemClock.monotonicMs() + skippedMs;
+  const timeoutMs = 20_000;
+  const { locks } = open({
+    hosts: `127.0.0.1:${gateway.port}`,
+    commandTimeoutMs: timeoutMs,
+    clock: Object.create(systemClock, { monotonicMs: { value: monotonicMs } }),
+  });
+  await locks.using("connect", () => {});
+  // A connection that has just opened is never replaced.
+  skippedMs = timeoutMs / 2;
+  const held = await open({ hosts: plain.url, commandTimeoutMs: timeoutMs }).locks.acquire("job");
+  const waiting = locks.using("job", () => {});
+  await until("it waits", async () => (await contents.watchers()) > 0);
+  await held.release();
+  await waiting;
+  await until("the idle stream is closed", async () => (await contents.watchers()) === 0);
+  await locks.ping();
+  expect(gateway.state.acceptedCount).toBe(1);
 });
 
 test("G-15 TCP keepalive starts after 30 seconds, before a gateway drops an idle connection", async () => {

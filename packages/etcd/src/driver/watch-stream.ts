@@ -105,7 +105,7 @@ export class WatchStream {
     if (this.#isOver) return;
     this.#isOver = true;
     const stream = this.#stream;
-    if (stream !== undefined) cancelLater(() => stream.cancel());
+    if (stream !== undefined) cancel(stream);
     for (const watcher of this.#watchers.values()) this.#notifyAll(watcher);
   }
 
@@ -160,7 +160,7 @@ export class WatchStream {
     stream.on("error", () => this.end());
     stream.on("end", () => this.end());
     if (this.#isOver) {
-      cancelLater(() => stream.cancel());
+      cancel(stream);
       return;
     }
     stream.on("data", (message) => this.#onResponse(message));
@@ -216,6 +216,14 @@ export class WatchStream {
   #forget(watcher: Watcher, listener: Listener): void {
     if (watcher.listeners.delete(listener)) this.#listenerCount -= 1;
   }
+}
+
+/** The driver reconnects after an error on a writable stream, and cancelling emits one. */
+function cancel(stream: EtcdStream<WatchRequest, WatchResponse>): void {
+  cancelLater(() => {
+    stream.end();
+    stream.cancel();
+  });
 }
 
 function textOf({ key, range_end }: WatchedKeys): string {
