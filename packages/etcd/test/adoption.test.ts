@@ -3,7 +3,15 @@ import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, type TestContext, test } from "vitest";
 import { etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { GatedClient, type Txn } from "./gated-client.ts";
+import {
+  delayNext,
+  GatedClient,
+  isDeletion,
+  isMove,
+  isRead,
+  nextResponse,
+  type Txn,
+} from "./gated-client.ts";
 
 const TTL_MS = 8_000;
 /** Longer than any test, so that a delayed request does not time out. */
@@ -37,40 +45,8 @@ function open(
   return { locks, client };
 }
 
-const isDeletion = ({ success = [] }: Txn) => success.some((op) => op.request_delete_range);
-const isMove = ({ success = [] }: Txn) => success.some((op) => op.request_put?.ignore_value);
-const isRead = ({ success = [] }: Txn) => success.every((op) => op.request_range);
 const isOn = (name: string) => (txn: Txn) => `${txn.compare?.[0]?.key}`.includes(`/${name}/`);
 const leaseOf = ({ success = [] }: Txn) => success[0]?.request_put?.lease ?? "";
-
-/** Delays the next matching request or response. Resolves when it is waiting; `deliver` then lets it complete. */
-function delayNext(
-  client: GatedClient,
-  gate: "beforeTxn" | "onTxn",
-  matches: (txn: Txn) => boolean,
-): Promise<{ readonly txn: Txn; deliver(): Promise<void> }> {
-  return new Promise((onWaiting) => {
-    client[gate] = (txn) => {
-      if (!matches(txn)) return undefined;
-      client[gate] = () => undefined;
-      return new Promise((resume) => {
-        const deliver = async (): Promise<void> => {
-          const answered = gate === "beforeTxn" && nextResponse(client, (each) => each === txn);
-          resume();
-          await answered;
-          await new Promise(setImmediate);
-        };
-        onWaiting({ txn, deliver });
-      });
-    };
-  });
-}
-
-async function nextResponse(client: GatedClient, matches: (txn: Txn) => boolean): Promise<Txn> {
-  const { txn, deliver } = await delayNext(client, "onTxn", matches);
-  await deliver();
-  return txn;
-}
 
 function loseNextResponse(client: GatedClient, matches: (txn: Txn) => boolean): void {
   client.onTxn = (txn) => {

@@ -67,13 +67,6 @@ describe("leases", () => {
     await client.leaseClient.leaseRevoke({ ID });
   });
 
-  test("accept a client-chosen id only once", async () => {
-    await client.leaseClient.leaseGrant({ TTL: "10", ID: "77" });
-    const again = client.leaseClient.leaseGrant({ TTL: "10", ID: "77" });
-    await expect(again).rejects.toThrow(/lease already exists/);
-    await client.leaseClient.leaseRevoke({ ID: "77" });
-  });
-
   test("that do not exist have a TTL of 0 and accept no keys", async () => {
     expect(await keepAlive("404")).toMatchObject({ ID: "404", TTL: "0" });
     await expect(put("404")).rejects.toThrow(/requested lease not found/);

@@ -15,6 +15,8 @@ export class GatedClient implements EtcdClient {
   beforeTxn: Gate<Txn> = open;
   onTxn: Gate<Txn> = open;
   onGrant: Gate<object> = open;
+  /** Wraps a revocation, which is sent when `send` is called. */
+  aroundRevoke = <Response>(send: () => Promise<Response>): Promise<Response> => send();
   /** Runs before a keepalive is sent. */
   onKeepAlive: Gate<undefined> = open;
   /** If true, all watch events are dropped. */
@@ -45,7 +47,8 @@ export class GatedClient implements EtcdClient {
         await this.onGrant(request);
         return answer;
       },
-      leaseRevoke: (request, options) => leaseClient.leaseRevoke(request, options),
+      leaseRevoke: (request, options) =>
+        this.aroundRevoke(() => leaseClient.leaseRevoke(request, options)),
       leaseTimeToLive: (request, options) => leaseClient.leaseTimeToLive(request, options),
       leaseKeepAlive: async (options) => {
         await this.onKeepAlive(undefined);
@@ -71,4 +74,42 @@ export class GatedClient implements EtcdClient {
   close(): void {
     this.#client.close();
   }
+}
+
+export const isDeletion = ({ success = [] }: Txn): boolean =>
+  success.some((op) => op.request_delete_range);
+export const isMove = ({ success = [] }: Txn): boolean =>
+  success.some((op) => op.request_put?.ignore_value);
+export const isRead = ({ success = [] }: Txn): boolean => success.every((op) => op.request_range);
+
+/** Delays the next matching request or response. Resolves when it is waiting; `deliver` then lets it complete. */
+export function delayNext(
+  client: GatedClient,
+  gate: "beforeTxn" | "onTxn",
+  matches: (txn: Txn) => boolean,
+): Promise<{ readonly txn: Txn; deliver(): Promise<void> }> {
+  return new Promise((onWaiting) => {
+    client[gate] = (txn) => {
+      if (!matches(txn)) return undefined;
+      client[gate] = () => undefined;
+      return new Promise((resume) => {
+        const deliver = async (): Promise<void> => {
+          const answered = gate === "beforeTxn" && nextResponse(client, (each) => each === txn);
+          resume();
+          await answered;
+          await new Promise(setImmediate);
+        };
+        onWaiting({ txn, deliver });
+      });
+    };
+  });
+}
+
+export async function nextResponse(
+  client: GatedClient,
+  matches: (txn: Txn) => boolean,
+): Promise<Txn> {
+  const { txn, deliver } = await delayNext(client, "onTxn", matches);
+  await deliver();
+  return txn;
 }

@@ -113,8 +113,6 @@ export class Acquisition {
     try {
       return await this.#target.leases.for(request);
     } catch (error) {
-      const isUnknown = LockError.is(error) && error.outcome === "unknown";
-      if (isUnknown) this.#target.leases.abandon(request);
       throw withOutcome(error, request.name, "not-applied");
     }
   }

@@ -11,6 +11,8 @@ export interface LeasedClaim {
   /** The end of the validity reported to the holder. The key is deleted if it is not renewed by then. */
   validUntilMs: number;
   isHeld: boolean;
+  /** Set before a sweep or a move writes to the key. The write can arrive at any later time, so a read no longer confirms the key. */
+  hasPendingWrite?: boolean;
   /** The route of the latest renewal. */
   renewal?: Route | undefined;
   /** Stops watching the key, if it is being watched. */

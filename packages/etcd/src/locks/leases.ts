@@ -1,9 +1,7 @@
-import { createHash } from "node:crypto";
 import type { Clock } from "@holdfast/core";
 import { type Claim, closedError, type Loss, tombstoneMs } from "@holdfast/core/provider";
 import type { Caller } from "../driver/caller.ts";
 import { keepAliveOnce } from "../driver/keep-alive.ts";
-import { reasonOf } from "../protocol/classify-error.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { readTxn, removeIfOnLeaseTxn } from "../protocol/transactions.ts";
 import { HolderKeys } from "./holder-keys.ts";
@@ -39,6 +37,8 @@ export interface LeaseWanted {
  * lease expires.
  */
 export class Leases {
+  /** The claims that unanswered moves will attach, by the ID of their new lease. */
+  readonly arriving: Map<string, LeasedClaim> = new Map();
   readonly #host: LeasesHost;
   readonly #shared = new Map<number, Lease>();
   readonly #granting = new Map<number, Promise<Lease>>();
@@ -71,12 +71,6 @@ export class Leases {
     const granting = this.#granting.get(classMs) ?? this.#share(classMs);
     this.#granting.set(classMs, granting);
     return await granting;
-  }
-
-  /** Revokes a dedicated lease whose grant had an unknown outcome. */
-  abandon({ holderId, ttlMs, renewable }: LeaseWanted): void {
-    if (renewable && classOf(ttlMs) !== undefined) return;
-    if (!this.#isClosed) this.#revokeId(ownLeaseId(holderId));
   }
 
   /** Returns a lease for the tombstones of other processes' requests. It is never kept alive. */
@@ -267,20 +261,13 @@ export class Leases {
   }
 
   /**
-   * Grants a dedicated lease. Its ID derives from the holder ID, so it can be revoked even if the
-   * response is lost.
+   * Grants a dedicated lease, unless a copy of the request already has one. The server chooses the ID, so that a delayed
+   * revocation cannot end a later lease. If the response is lost, the lease has no keys and expires.
    */
   async #own({ holderId, ttlMs }: LeaseWanted): Promise<Lease> {
-    const id = ownLeaseId(holderId);
     const known = this.#ofHolder.get(holderId);
-    if (known?.id === id && known.ttlMs >= ttlMs) return known;
-    try {
-      return await this.#grant({ ttlMs, isOwn: true, id });
-    } catch (error) {
-      // If the ID exists, its lease belongs to another copy of the request, whose sender may revoke it. Use a new ID.
-      if (reasonOf(error) !== "LEASE_EXISTS") throw error;
-      return await this.#grant({ ttlMs, isOwn: true });
-    }
+    if (known?.isOwn && known.ttlMs >= ttlMs) return known;
+    return await this.#grant({ ttlMs, isOwn: true });
   }
 
   /** `close` waits for pending grants, so that it can revoke them. */
@@ -296,9 +283,8 @@ export class Leases {
     }
   }
 
-  async #request(wanted: GrantWanted): Promise<Lease> {
-    const { ttlMs, isOwn, id = "0" } = wanted;
-    const request = { TTL: String(Math.ceil(ttlMs / SECOND_MS)), ID: id };
+  async #request({ ttlMs, isOwn }: GrantWanted): Promise<Lease> {
+    const request = { TTL: String(Math.ceil(ttlMs / SECOND_MS)), ID: "0" };
     const { response, sentAtMs } = await this.#host.caller.run({
       send: ({ client, options }) => client.leaseClient.leaseGrant(request, options),
     });
@@ -348,6 +334,7 @@ export class Leases {
   async #removeExpired(lease: Lease, claim: LeasedClaim): Promise<void> {
     const { name, holderId, key, createRevision } = claim;
     const { caller } = this.#host;
+    claim.hasPendingWrite = true;
     // A lock that was never released may have been detached and adopted, so its holder ID no longer identifies it.
     if (createRevision === undefined || (lease.isRetired && !claim.isHeld)) {
       const tombstoneLease = lease.isRetired ? lease : undefined;
@@ -364,7 +351,6 @@ export class Leases {
 interface GrantWanted {
   readonly ttlMs: number;
   readonly isOwn: boolean;
-  readonly id?: string;
 }
 
 /** Rounds a TTL up to a power of two seconds. Returns undefined if it is too long for a shared lease. */
@@ -373,10 +359,4 @@ export function classOf(ttlMs: number): number | undefined {
   let classMs = 2 * SECOND_MS;
   while (classMs < ttlMs) classMs *= 2;
   return classMs;
-}
-
-/** Derives a nonzero 63-bit lease ID from a holder ID. */
-function ownLeaseId(holderId: string): string {
-  const digest = createHash("sha256").update(holderId).digest();
-  return String((digest.readBigUInt64BE() >> 1n) | 1n);
 }

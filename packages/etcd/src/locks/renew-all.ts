@@ -146,6 +146,8 @@ async function settle(
   }
   if (lease.hasEnded || ttlMs > lease.ttlMs) return await move(request, { found, ttlMs }, target);
   const current = lease.claims.get(holderId) ?? claim;
+  // The pending write and this move both compare the key's lease, so only one of them can succeed.
+  if (current.hasPendingWrite) return await move(request, { found, ttlMs: lease.ttlMs }, target);
   heldWatch.begin(current, revision);
   const untilMs = lease.provenAtMs + lease.ttlMs;
   if (keepAliveError !== undefined && current.validUntilMs >= untilMs) {
@@ -164,9 +166,18 @@ async function move(
   { caller, leases }: RenewTarget,
 ): Promise<RenewOutcome> {
   const { name, holderId } = request;
+  const { key, create_revision: createRevision } = found;
+  const claim = { name, holderId, key, createRevision, isHeld: true, validUntilMs: 0 };
   const earlier = leases.claimOf(holderId);
+  // If this move is delayed, the key's present lease must not be renewed beyond the end of its new lease. An adoption
+  // sets no mark, because the sender's last renewal would then compete with it.
+  const leaving =
+    leases.of(holderId)?.id === found.lease ? earlier : leases.arriving.get(found.lease);
+  if (leaving !== undefined && !request.isAdoption) leaving.hasPendingWrite = true;
+  let lease: Lease | undefined;
   try {
-    const lease = await leases.forMove(ttlMs);
+    lease = await leases.forMove(ttlMs);
+    leases.arriving.set(lease.id, claim);
     const refreshing = leases.refresh(lease);
     const txn = moveTxn(found, lease);
     const answer = await caller.run({ send: ({ client, options }) => client.kv.txn(txn, options) });
@@ -176,11 +187,12 @@ async function move(
     const isReplaced = (leases.claimOf(holderId) ?? earlier) !== earlier;
     if (isReplaced || lease.hasEnded) return { status: "unknown", cause: movedMeanwhile(name) };
     lease.confirm(answer);
-    const { key, create_revision: createRevision } = found;
-    leases.attach(lease, { name, holderId, key, createRevision, isHeld: true, validUntilMs: 0 });
+    leases.attach(lease, claim);
     return renewed(lease, request, found);
   } catch (cause) {
     return { status: "unknown", cause };
+  } finally {
+    if (lease !== undefined) leases.arriving.delete(lease.id);
   }
 }
 

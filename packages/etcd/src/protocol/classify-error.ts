@@ -57,7 +57,6 @@ const MESSAGES: readonly (readonly [RegExp, ...Classification])[] = [
     "authentication is disabled on the server; remove the user and password from the URL, or the auth option of etcd()",
   ],
   [/requested lease not found/, "passing", "LEASE", "the lease has expired or was revoked"],
-  [/lease already exists/, "permanent", "LEASE_EXISTS", "the lease already exists"],
   [/too many operations/, "permanent", "TXN_OPS", "the server's --max-txn-ops is too small"],
   [
     /request is too large/,
