@@ -1,6 +1,6 @@
 import { LockError, type Timer } from "@holdfast/core";
 import { faultError, sleep, startPatientTimer, untilAborted } from "@holdfast/core/provider";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { CommandRunner } from "../locks/command-runner.ts";
 import type { Masters, Runner } from "../locks/runner.ts";
 import { aborted, type Call, type CommandResponse, type Purpose } from "../locks/sent-command.ts";

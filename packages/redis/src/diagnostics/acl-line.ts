@@ -1,4 +1,4 @@
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 
 const UNKNOWN = "<user>";
 

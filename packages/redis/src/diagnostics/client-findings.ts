@@ -1,5 +1,5 @@
 import type { Finding } from "@holdfast/core/provider";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 
 /** Reports client options that change the keys or let a command run after its caller has timed out. */
 export function clientFindings({ driver, clientOptions }: RedisConnection): readonly Finding[] {

@@ -1,5 +1,5 @@
 import type { Finding } from "@holdfast/core/provider";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { CommandRunner } from "../locks/command-runner.ts";
 import type { Runner } from "../locks/runner.ts";
 import type { CommandResponse } from "../locks/sent-command.ts";

@@ -2,7 +2,7 @@ import type { Clock } from "@holdfast/core";
 import { sleep } from "@holdfast/core/provider";
 import { classifyError, NO_COMMAND } from "../protocol/classify-error.ts";
 import type { ReplyHandlers } from "./ioredis-command.ts";
-import type { RedisConnection } from "./redis-client.ts";
+import type { RedisConnection } from "./redis-connection.ts";
 import type { Subscription, SubscriptionHandlers } from "./subscription.ts";
 
 /** The interval between checks of a server that is loading its data. */

@@ -1,5 +1,5 @@
 import type { RedisFault } from "../protocol/classify-error.ts";
-import type { RedisConnection } from "./redis-client.ts";
+import type { RedisConnection } from "./redis-connection.ts";
 
 /** The server that a client's options point to. */
 interface Endpoint {

@@ -1,6 +1,6 @@
 import type { Finding } from "@holdfast/core/provider";
 import type { OwnClient } from "./own-client.ts";
-import type { RedisConnection } from "./redis-client.ts";
+import type { RedisConnection } from "./redis-connection.ts";
 
 /** Supplies the provider's connection, from a user-supplied client or a URL. */
 export interface ConnectionSource {

@@ -3,15 +3,11 @@ import type { ConnectionOptions } from "node:tls";
 import type { Clock, Random } from "@holdfast/core";
 import { driverError, driverExport, isModuleMissing, loadedDriver } from "@holdfast/core/provider";
 import type { RedisUrlOptions } from "../redis-options.ts";
+import { NODE_REDIS_TOO_OLD } from "./adapt-client.ts";
 import { CheckedConnection, LOADING_POLL_MS } from "./checked-connection.ts";
 import { type OwnClient, type OwnedNodeRedis, ownIoredis, ownNodeRedis } from "./own-client.ts";
 import type { RedisTarget } from "./parse-url.ts";
-import {
-  type IoredisClient,
-  NODE_REDIS_TOO_OLD,
-  type RedisClient,
-  type RedisDriver,
-} from "./redis-client.ts";
+import type { IoredisClient, RedisClient, RedisDriver } from "./redis-client.ts";
 
 /** The driver exports that this package uses. */
 interface IoredisModule {

@@ -1,12 +1,9 @@
 import { certificateFault } from "@holdfast/core/provider";
+import { adaptClient } from "./adapt-client.ts";
 import { endIoredis } from "./client-end.ts";
 import { nodeRedisEnd } from "./node-redis-end.ts";
-import {
-  adaptClient,
-  type IoredisClient,
-  type NodeRedisClient,
-  type RedisConnection,
-} from "./redis-client.ts";
+import type { IoredisClient, NodeRedisClient } from "./redis-client.ts";
+import type { RedisConnection } from "./redis-connection.ts";
 
 /** A client that Holdfast opened and must close. */
 export interface OwnClient {

@@ -1,12 +1,9 @@
+import { adaptClient } from "./adapt-client.ts";
 import { onClientEnd } from "./client-end.ts";
 import type { ConnectionSource } from "./connection-source.ts";
 import { type OwnClient, ownIoredis } from "./own-client.ts";
-import {
-  adaptClient,
-  type IoredisClient,
-  type IoredisSubscriber,
-  type RedisConnection,
-} from "./redis-client.ts";
+import type { IoredisClient, IoredisSubscriber } from "./redis-client.ts";
+import type { RedisConnection } from "./redis-connection.ts";
 import { databaseOf } from "./selected-database.ts";
 
 /** Makes a duplicate of an ioredis client connect once, without reconnecting, queueing or resending. */

@@ -1,7 +1,7 @@
 import type { Finding } from "@holdfast/core/provider";
 import { closedError } from "@holdfast/core/provider";
 import type { ConnectionSource } from "../driver/connection-source.ts";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { RedisSettings } from "../redis-options.ts";
 import { Coalescer } from "./coalescer.ts";
 import { ConnectionWaiter } from "./connection-waiter.ts";

@@ -2,7 +2,7 @@ import { type Clock, LockError } from "@holdfast/core";
 import { closedError, faultError, ReconnectRule, TimeLimit } from "@holdfast/core/provider";
 import { faultAt, firstFaultAt } from "../driver/connection-fault.ts";
 import type { ConnectionSource } from "../driver/connection-source.ts";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import { classifyError, type RedisFault } from "../protocol/classify-error.ts";
 import type { RedisSettings } from "../redis-options.ts";
 import { aborted, type Purpose } from "./sent-command.ts";

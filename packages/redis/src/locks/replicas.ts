@@ -1,5 +1,5 @@
 import type { ReplyHandlers } from "../driver/ioredis-command.ts";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import { classifyError } from "../protocol/classify-error.ts";
 import { isServerTime } from "../protocol/reply.ts";
 import { INSPECT, TAKEN } from "../protocol/scripts.ts";

@@ -1,4 +1,4 @@
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { CommandRunner } from "./command-runner.ts";
 
 /** The masters of a cluster, identified by `host:port`. */

@@ -1,7 +1,7 @@
 import { LockError, systemClock } from "@holdfast/core";
 import { TimeLimit } from "@holdfast/core/provider";
 import { expect, test } from "vitest";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import { textOf } from "../protocol/reply.ts";
 import { SentBatch } from "./sent-batch.ts";
 import { PendingCall, SendContext, SentCommand } from "./sent-command.ts";

@@ -1,7 +1,7 @@
 import type { LockError, Outcome } from "@holdfast/core";
 import { abortedError, faultError, type TimeLimit } from "@holdfast/core/provider";
 import { faultAt } from "../driver/connection-fault.ts";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import { classifyError, type RedisFault } from "../protocol/classify-error.ts";
 import type { Script } from "../protocol/scripts.ts";
 

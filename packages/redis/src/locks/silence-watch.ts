@@ -2,7 +2,7 @@ import type { Clock, Timer } from "@holdfast/core";
 import { SILENCE_MS } from "@holdfast/core/provider";
 import type { ConnectionSource } from "../driver/connection-source.ts";
 import type { OwnClient } from "../driver/own-client.ts";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import { classifyError, NO_COMMAND } from "../protocol/classify-error.ts";
 
 /** Silence is counted in ticks of a plain timer. The event loop reads replies between two ticks, however busy it is. */

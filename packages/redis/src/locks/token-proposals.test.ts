@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { CommandResponse } from "./sent-command.ts";
 import { TokenProposals } from "./token-proposals.ts";
 

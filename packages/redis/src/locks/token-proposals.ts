@@ -1,4 +1,4 @@
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { CommandResponse } from "./sent-command.ts";
 
 /** After this time, the next acquire reads the server's clock again. */

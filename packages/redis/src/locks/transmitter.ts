@@ -2,7 +2,7 @@ import { type Clock, LockError } from "@holdfast/core";
 import { TimeLimit } from "@holdfast/core/provider";
 import type { ConnectionSource } from "../driver/connection-source.ts";
 import { ReplyHandlers } from "../driver/ioredis-command.ts";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import { isFromReplica, isNoScript, isNoScripting } from "../protocol/classify-error.ts";
 import type { RedisSettings } from "../redis-options.ts";
 import { Replicas } from "./replicas.ts";

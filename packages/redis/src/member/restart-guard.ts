@@ -1,7 +1,7 @@
 import { type Clock, LockError } from "@holdfast/core";
 import type { Membership } from "@holdfast/core/provider";
 import { serverInfo } from "../diagnostics/server-info.ts";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { CommandRunner } from "../locks/command-runner.ts";
 import type { CommandResponse } from "../locks/sent-command.ts";
 import type { BatchHeader } from "../protocol/batch-script.ts";

@@ -1,6 +1,6 @@
 import type { Clock, Timer } from "@holdfast/core";
 import { reconnectDelayMs, startPatientTimer } from "@holdfast/core/provider";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { Subscription } from "../driver/subscription.ts";
 
 export interface InboxParts {

@@ -4,7 +4,7 @@ import { isDenied } from "../diagnostics/permission-findings.ts";
 import { serverInfo } from "../diagnostics/server-info.ts";
 import { type ConnectionSource, OpenedClient } from "../driver/connection-source.ts";
 import type { OwnClient } from "../driver/own-client.ts";
-import type { RedisConnection } from "../driver/redis-client.ts";
+import type { RedisConnection } from "../driver/redis-connection.ts";
 import { CommandRunner } from "../locks/command-runner.ts";
 import { listOf, textOf } from "../protocol/reply.ts";
 import type { RedisSettings } from "../redis-options.ts";

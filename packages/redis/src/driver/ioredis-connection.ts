@@ -1,0 +1,89 @@
+import type { Writable } from "node:stream";
+import { DriverConnection } from "./driver-connection.ts";
+import { commandSender, type ReplyHandlers } from "./ioredis-command.ts";
+import { LostReplies } from "./lost-replies.ts";
+import type { IoredisClient, RedisDriver } from "./redis-client.ts";
+import type { RedisConnection } from "./redis-connection.ts";
+import { SelectedDatabase } from "./selected-database.ts";
+import {
+  type Subscription,
+  type SubscriptionHandlers,
+  subscribeByIoredis,
+} from "./subscription.ts";
+
+export class IoredisConnection extends DriverConnection<IoredisClient> implements RedisConnection {
+  readonly driver: RedisDriver = "ioredis";
+  readonly #database: SelectedDatabase;
+  /** Set only if the driver would leave lost commands pending. */
+  readonly #lost: LostReplies | undefined;
+  readonly #sender: ReturnType<typeof commandSender>;
+  readonly #onClose = (): void => this.#lost?.lost();
+
+  constructor(client: IoredisClient) {
+    super(client);
+    this.#database = new SelectedDatabase(client);
+    const { autoResendUnfulfilledCommands, maxRetriesPerRequest } = this.clientOptions;
+    if (autoResendUnfulfilledCommands === false && maxRetriesPerRequest !== 0) {
+      this.#lost = new LostReplies();
+      client.on("close", this.#onClose);
+    }
+    if (this.#lost === undefined) this.#sender = commandSender(client);
+  }
+
+  get isReady(): boolean {
+    return this.client.status === "ready" && this.#database.isKnown(this.epoch);
+  }
+
+  get mayUseWrongDatabase(): boolean {
+    return !this.#database.isFirst;
+  }
+
+  get isEnded(): boolean {
+    return this.client.status === "end";
+  }
+
+  send(command: string[]): Promise<unknown> {
+    const reply = this.client.call(...(command as [string, ...string[]]));
+    return this.#lost === undefined ? reply : this.#lost.watch(reply);
+  }
+
+  override sendWith(command: string[], handlers: ReplyHandlers): void {
+    if (this.#sender === undefined) super.sendWith(command, handlers);
+    else this.#sender(command, handlers);
+  }
+
+  cork(): void {
+    const { stream } = this.client as { readonly stream?: Writable };
+    if (stream?.writableCorked !== 0) return;
+    stream.cork();
+    // Fake timers can replace `nextTick` and `queueMicrotask`, but not promises.
+    void Promise.resolve().then(() => stream.uncork());
+  }
+
+  subscribe(channels: readonly string[], handlers: SubscriptionHandlers): Subscription {
+    return this.track(subscribeByIoredis(this.client, channels, handlers));
+  }
+
+  override onceReady(done: (error?: unknown) => void): () => void {
+    let isWanted = true;
+    let stop = (): void => {};
+    const finish = (error?: unknown): void => {
+      if (isWanted) done(error);
+    };
+    const select = (): void => this.#database.select(this.epoch, finish);
+    if (this.client.status === "ready") select();
+    else stop = super.onceReady((error) => (error === undefined ? select() : finish(error)));
+    // A `lazyConnect` client expects its first command to trigger the connection.
+    if (this.client.status === "wait") this.client.connect().catch(() => {});
+    return () => {
+      isWanted = false;
+      stop();
+    };
+  }
+
+  override detach(): boolean {
+    const isLast = super.detach();
+    if (isLast) this.client.off("close", this.#onClose);
+    return isLast;
+  }
+}
