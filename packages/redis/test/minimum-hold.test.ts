@@ -1,4 +1,4 @@
-import { createLocks, manualClock } from "@holdfast/core";
+import { createLocks, manualClock, type RenewRequest } from "@holdfast/core";
 import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { type NodeRedisClient, redis } from "../src/index.ts";
@@ -50,6 +50,23 @@ describe.each([
       },
     };
   }
+
+  test("shortens the lock if a wrapper merges its renewal with that of another lease", async () => {
+    const provider = redis({ url: server.url });
+    const renew = provider.renew.bind(provider);
+    const earlier: RenewRequest[] = [];
+    vi.spyOn(provider, "renew").mockImplementation(async (requests) => {
+      earlier.push(...requests);
+      return (await renew([...earlier])).slice(-requests.length);
+    });
+    await using locks = createLocks({ provider });
+    const long = { ...share, ttlMs: 10 * TTL_MS };
+    await using neighbor = await locks.acquire(`${kind} neighbor`, long);
+    await neighbor.renew();
+    await locks.using(`${kind} merged`, () => {}, { ...long, minHoldMs: TTL_MS });
+    expect((await locks.inspect(`${kind} merged`)).remainingMs).toBeLessThanOrEqual(TTL_MS);
+    expect((await locks.inspect(neighbor.name)).remainingMs).toBeGreaterThan(TTL_MS);
+  });
 
   test("survives a late adoption", async () => {
     await using scene = await setUp("adopted");

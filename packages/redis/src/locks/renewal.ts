@@ -28,7 +28,22 @@ export function renewAll(
   target: RenewTarget,
 ): Promise<readonly RenewOutcome[]> {
   const countMax = Math.min(RENEW_ITEMS_MAX, target.runner.namesMax);
-  return renewTogether(requests, countMax, (batch) => renewBatch(batch, target));
+  return renewInBatches(requests, countMax, (batch) => renewBatch(batch, target));
+}
+
+/**
+ * Like `renewTogether`, but final renewals get batches of their own, because one call of a script either may shorten
+ * every lock or none. Core sends them separately, but a wrapper of the provider can merge them with others.
+ */
+export function renewInBatches(
+  requests: readonly RenewRequest[],
+  countMax: number,
+  renew: Renew,
+): Promise<readonly RenewOutcome[]> {
+  const inBatches: Renew = (some) => renewTogether(some, countMax, renew);
+  if (!requests.some(({ isFinal }) => isFinal)) return inBatches(requests);
+  // The final renewals go last, so that an earlier renewal of the same lock does not extend its hold.
+  return renewApart(requests, ({ isFinal }) => !isFinal, [inBatches, inBatches]);
 }
 
 /** Renews one batch. If any request raises its token, the others pass 0, which leaves their tokens unchanged. */
@@ -89,12 +104,20 @@ export async function renewByMode(
   requests: readonly RenewRequest[],
   { shared, exclusive }: { readonly shared: Renew; readonly exclusive: Renew },
 ): Promise<readonly RenewOutcome[]> {
-  const claims = requests.filter(({ share }) => share !== undefined);
-  if (claims.length === 0) return await exclusive(requests);
-  const others = requests.filter(({ share }) => share === undefined);
-  const byMode = await Promise.all([shared(claims), exclusive(others)]);
-  const [ofShared, ofExclusive] = byMode.map((outcomes) => outcomes.values());
-  return requests.map(
-    ({ share }) => (share ? ofShared : ofExclusive)?.next().value as RenewOutcome,
-  );
+  const isShared = ({ share }: RenewRequest): boolean => share !== undefined;
+  if (!requests.some(isShared)) return await exclusive(requests);
+  return await renewApart(requests, isShared, [shared, exclusive]);
+}
+
+/** Renews two groups of requests concurrently, and returns the outcomes in request order. */
+async function renewApart(
+  requests: readonly RenewRequest[],
+  isFirst: (request: RenewRequest) => boolean,
+  [renewFirst, renewSecond]: readonly [Renew, Renew],
+): Promise<readonly RenewOutcome[]> {
+  const first = requests.filter(isFirst);
+  const second = requests.filter((request) => !isFirst(request));
+  const groups = await Promise.all([renewFirst(first), renewSecond(second)]);
+  const [ofFirst, ofSecond] = groups.map((outcomes) => outcomes.values());
+  return requests.map((each) => (isFirst(each) ? ofFirst : ofSecond)?.next().value as RenewOutcome);
 }

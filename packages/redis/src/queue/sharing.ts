@@ -8,13 +8,12 @@ import {
   type ReleaseRequest,
   type RenewOutcome,
   type RenewRequest,
-  renewTogether,
   type Share,
   tombstoneMs,
 } from "@holdfast/core/provider";
 import { doubtfulRefusal, RedisGrant, refusalOf, tombstoned, valueTail } from "../locks/grant.ts";
 import { releaseReply } from "../locks/release-reply.ts";
-import { markIfResent } from "../locks/renewal.ts";
+import { markIfResent, renewInBatches } from "../locks/renewal.ts";
 import type { Runner } from "../locks/runner.ts";
 import {
   detailsKey,
@@ -98,7 +97,7 @@ export class Sharing {
   }
 
   renew(requests: readonly RenewRequest[]): Promise<readonly RenewOutcome[]> {
-    return renewTogether(requests, Math.min(RENEW_ITEMS_MAX, this.#runner.namesMax), (batch) =>
+    return renewInBatches(requests, Math.min(RENEW_ITEMS_MAX, this.#runner.namesMax), (batch) =>
       this.#beat(batch as readonly SharedClaim[]),
     );
   }
