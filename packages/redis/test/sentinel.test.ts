@@ -7,10 +7,11 @@ import {
   startRedisSentinels,
   until,
 } from "@holdfast/test-servers";
+import { Redis } from "ioredis";
 import { createSentinel as createSentinel6 } from "redis";
 import { createSentinel as createSentinel5 } from "redis5";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { redis } from "../src/index.ts";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { type IoredisClient, redis } from "../src/index.ts";
 import { faultOf, request, take } from "./requests.ts";
 import { outliveFailovers, sentinelUrl } from "./sentinel-scene.ts";
 
@@ -126,6 +127,19 @@ describe.runIf(isLocal)(`locks on the master that the sentinels report${note}`, 
     await until("it has connected", async () => {
       return String(await master.command("CLIENT", "LIST", "TYPE", "normal")).includes(" db=7 ");
     });
+  });
+
+  test("are recognized by doctor if INFO has Valkey's name for the mode", async () => {
+    const [sentinel] = watched.sentinels;
+    const client: IoredisClient = new Redis(`redis://${sentinel?.host}:${sentinel?.port}`);
+    onTestFinished(() => client.disconnect());
+    const call = client.call.bind(client);
+    client.call = async (command, ...operands) => {
+      const reply = await call(command, ...operands);
+      return command === "INFO" ? String(reply).replace("redis_mode:", "server_mode:") : reply;
+    };
+    await using provider = redis({ client });
+    expect(JSON.stringify(await provider.doctor())).toContain("the server is a sentinel");
   });
 
   test("G-07 survive failovers when connected by URL", async () => {

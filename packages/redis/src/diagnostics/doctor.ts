@@ -100,8 +100,10 @@ async function serverFindings(
       },
     ];
   }
+  // Valkey renamed the field.
+  const mode = info.get("redis_mode") ?? info.get("server_mode");
   return [
-    ...(info.get("redis_mode") === "sentinel" ? [SENTINEL] : []),
+    ...(mode === "sentinel" ? [SENTINEL] : []),
     ...versionFindings(info.get("redis_version")),
     ...evictionFindings(info),
     ...(await replicationFindings(info, runner, settings.replicas)),
