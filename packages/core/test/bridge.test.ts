@@ -122,6 +122,39 @@ test.each(["to", "switchStore"] as const)(
   },
 );
 
+/** A process that has set the token switch. Its switch store fails after that. */
+async function switchedProcess(fenceBase: bigint) {
+  const switchStore = faultyProvider();
+  const { clock } = switchStore;
+  const from = memory({ clock });
+  const provider = bridge({ id: "move", from, to: memory({ clock }), switchStore });
+  await provider.switchTokens();
+  const fail = () => Promise.reject(refused());
+  Object.assign(switchStore, { inspect: fail, ping: fail });
+  return { clock, from, locks: createLocks({ provider, fenceBase }) };
+}
+
+test("a process that has read the token switch does not need the switch store to acquire", async () => {
+  const { clock, from, locks } = await switchedProcess(0n);
+  await createLocks({ provider: from }).acquire("busy");
+  const results: unknown[] = [];
+  for (const name of ["busy", "free"]) {
+    const result = settled(locks.tryUsing(name, () => undefined).then(({ ran }) => ran));
+    await clock.advance(1_000);
+    results.push(await result);
+  }
+  expect(results).toEqual([{ value: false }, { value: true }]);
+});
+
+test("G-15 a process that must still check its fenceBase takes the old lock once while the switch store is down", async () => {
+  const { clock, from, locks } = await switchedProcess(2n ** 70n);
+  const attempts = vi.spyOn(from, "tryAcquire");
+  const waiting = settled(locks.acquire("a"));
+  await clock.advance(20_000);
+  expect((await waiting).error?.code).toBe("BACKEND_UNAVAILABLE");
+  expect(attempts).toHaveBeenCalledOnce();
+});
+
 test("G-15 a new backend that fails only writes does not keep the old lock held between retries", async () => {
   const { clock, faulty, from, processes } = failingFleet("to");
   const fail = () => sleep(clock, 10).then(() => Promise.reject(refused()));

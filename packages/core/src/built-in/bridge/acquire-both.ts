@@ -77,16 +77,16 @@ export async function acquireBoth(
 /** Acquires the lock on the old backend. Rejects instead if the other backends turn out to be unavailable. */
 async function acquireOld(
   { from, reachability }: Sides,
-  { name }: AcquireRequest,
+  request: AcquireRequest,
   { acquireOn, mayWait }: Method,
 ): Promise<Grant | Refusal> {
   if (reachability.isInDoubt) {
-    await reachability.check(name);
+    await reachability.check(request);
     return await acquireOn(from);
   }
   const response = await acquireOn(from);
   // The holder may be an acquire that is failing on the new backend. A wait makes a single attempt before it queues.
-  if (!mayWait && !response.granted && response.why === "held") await reachability.check(name);
+  if (!mayWait && !response.granted && response.why === "held") await reachability.check(request);
   return response;
 }
 

@@ -74,7 +74,9 @@ class Bridge implements BridgeProvider {
     this.#all = [...new Set([from, to, store])];
     const isFenced = this.#both.every(({ capabilities }) => capabilities.fencing === "monotonic");
     const tokenSwitch = isFenced ? new TokenSwitch({ from, to, store }, id) : undefined;
-    const reachability = new Reachability(this.#all.slice(1));
+    const reachability = new Reachability((request) =>
+      tokenSwitch?.needsStore(request) ? this.#all.slice(1) : [to],
+    );
     this.#sides = { from, to, tokenSwitch, reachability };
     this.clock = from.clock ?? systemClock;
     this.capabilities = commonCapabilities(from.capabilities, to.capabilities);

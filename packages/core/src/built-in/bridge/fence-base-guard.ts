@@ -26,10 +26,16 @@ export class FenceBaseGuard {
     return storeRecord(this.#store, this.name, `bridge fenceBase v1, ${fenceBase ?? "unknown"}`);
   }
 
+  /** True if {@link check} has to read the stored base. */
+  needsStore(fenceBase: bigint, offset: bigint): boolean {
+    const added = composeToken(offset, 0, 0n);
+    return added !== 0n && fenceBase >= added && fenceBase !== this.#acceptedBase;
+  }
+
   /** Rejects with `CONFIG_INVALID` if `fenceBase` includes the switch's offset. */
   async check(fenceBase: bigint, offset: bigint, lockName?: string): Promise<void> {
+    if (!this.needsStore(fenceBase, offset)) return;
     const added = composeToken(offset, 0, 0n);
-    if (added === 0n || fenceBase < added || fenceBase === this.#acceptedBase) return;
     const state = await this.#store.inspect?.(this.name);
     // A switch that an earlier version stored has no record.
     const stored = RECORD.exec(state?.description ?? "")?.[1];

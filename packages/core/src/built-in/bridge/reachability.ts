@@ -1,9 +1,12 @@
 import { LockError } from "../../api/lock-error.ts";
 import { isTransient } from "../../engine/waiting/repeats.ts";
-import type { LockProvider } from "../../provider/provider.ts";
+import type { AcquireRequest, LockProvider } from "../../provider/provider.ts";
+
+type ProvidersOf = (request: AcquireRequest) => readonly LockProvider[];
 
 /**
- * Checks the backends that an acquire reaches only after the old one: the new backend and the switch store.
+ * Checks the backends that an acquire reaches only after the old one: the new backend and, while the acquire still
+ * reads it, the switch store.
  *
  * An acquire holds the old backend's lock while it fails on them. Other processes would take that lock for a holder,
  * and so for the end of the outage.
@@ -11,25 +14,26 @@ import type { LockProvider } from "../../provider/provider.ts";
 export class Reachability {
   /** True after a transient fault, until {@link check} succeeds. */
   isInDoubt = false;
-  readonly #providers: readonly LockProvider[];
+  readonly #providersOf: ProvidersOf;
   #pending: Promise<LockError | undefined> | undefined;
 
-  constructor(providers: readonly LockProvider[]) {
-    this.#providers = providers;
+  constructor(providersOf: ProvidersOf) {
+    this.#providersOf = providersOf;
   }
 
   /** Rejects if a backend is unavailable. Concurrent calls share one request per backend. */
-  async check(lockName: string): Promise<void> {
-    this.#pending ??= this.#findFault();
+  async check(request: AcquireRequest): Promise<void> {
+    this.#pending ??= this.#findFault(this.#providersOf(request));
     const fault = await this.#pending;
     if (fault === undefined) return;
     const { code, message, cause, votes } = fault;
+    const lockName = request.name;
     throw new LockError(code, message, { lockName, cause, votes, outcome: "not-applied" });
   }
 
   /** A permanent error is a response, and concerns locks only if an acquire receives it too. */
-  async #findFault(): Promise<LockError | undefined> {
-    const results = await Promise.allSettled(this.#providers.map(async (side) => side.ping?.()));
+  async #findFault(providers: readonly LockProvider[]): Promise<LockError | undefined> {
+    const results = await Promise.allSettled(providers.map(async (side) => side.ping?.()));
     const fault = results
       .map((result): unknown => result.status === "rejected" && result.reason)
       .find((reason): reason is LockError => LockError.is(reason) && isTransient(reason));

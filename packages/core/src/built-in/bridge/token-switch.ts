@@ -63,6 +63,11 @@ export class TokenSwitch {
     return this.#offset;
   }
 
+  /** True if {@link choose} has to read from the store for this request. */
+  needsStore({ fenceBase = 0n }: AcquireRequest): boolean {
+    return this.#offset === undefined || this.#guard.needsStore(fenceBase, this.#offset);
+  }
+
   /** Chooses the token of a lock that is held on both backends. */
   async choose(
     { name: lockName, fenceBase = 0n }: AcquireRequest,
