@@ -1,54 +1,7 @@
 import { expect, test } from "vitest";
 import { createLocks } from "../src/index.ts";
-import {
-  applyWrite,
-  leaseTable,
-  type RowWrite,
-  type StoreConnection,
-  type StoredRow,
-} from "../src/lease-table.ts";
 import { DatedService } from "./dated-service.ts";
-
-/** A table whose writes are read back, as on MySQL, so that other clients can write in between. */
-class ReadBackTable {
-  readonly #time = new DatedService();
-  readonly clock = this.#time.clock;
-  readonly run = this.#time.run.bind(this.#time);
-  readonly rows = new Map<string, StoredRow>();
-  #nowUs = 1e15;
-
-  open({ afterWrite = async () => {}, rows = this.rows } = {}) {
-    const connection: StoreConnection = {
-      isOpen: true,
-      write: async (writes: readonly RowWrite[]) => {
-        this.#nowUs += 1_000;
-        for (const write of writes)
-          this.rows.set(write.name, applyWrite(this.rows.get(write.name), write, this.#nowUs));
-        await afterWrite();
-        return [];
-      },
-      read: async (names) => {
-        this.#nowUs += 1_000;
-        return names.flatMap((name) => {
-          const row = rows.get(name);
-          return row ? [{ name, format: row.format, body: row.body, nowUs: this.#nowUs }] : [];
-        });
-      },
-      scan: async () => [],
-      remove: async () => undefined,
-      doctor: async () => [],
-      close: () => undefined,
-      destroy: () => undefined,
-    };
-    const classify = () => ({ kind: "permanent", reason: "TEST", text: "failed" }) as const;
-    const store = { name: "table", schema: "", isPooled: false, readsBack: true, classify };
-    const provider = leaseTable(
-      { ...store, connect: async () => connection },
-      { clock: this.clock },
-    );
-    return createLocks({ provider });
-  }
-}
+import { ReadBackTable } from "./read-back-table.ts";
 
 test.each([
   ["follows", 1],

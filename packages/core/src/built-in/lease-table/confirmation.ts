@@ -1,6 +1,6 @@
 /*
  * The requests of one owner overlap, so the last state of a row does not show what one of them did: a later operation may
- * have renewed or released the same lease.
+ * have renewed or released the same lease. The same holds for an adoption and the last renewal of the ticket's sender.
  */
 import { staleReadError } from "./errors.ts";
 import type { Receipt } from "./request-queue.ts";
@@ -9,7 +9,7 @@ import type { Holder, Ledger } from "./rules.ts";
 /** The second write normally decides. Further writes follow only if the owner also releases the lock meanwhile. */
 const WRITE_COUNT_MAX = 8;
 
-/** An acquire or renewal of an owner. */
+/** An acquire or renewal of an owner, or an adoption. */
 interface OwnedWrite {
   readonly backend: string;
   readonly operation: { readonly id: string; readonly us: number };

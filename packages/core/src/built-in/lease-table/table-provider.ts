@@ -234,7 +234,9 @@ class TableProvider implements FencedProvider {
     const slackMs = isRoutine ? this.clock.monotonicMs() - receipt.sentAtMs : 0;
     if (this.#times.needsRepeat(receipt, { id, ttlMs, isFinal: final }, slackMs))
       receipt = await write();
-    const lease = request.isOwned
+    // The sender's last renewal can follow an adoption, as an owner's requests can follow each other.
+    const mayOverlap = request.isOwned || request.isAdoption;
+    const lease = mayOverlap
       ? await ownedLease(receipt, {
           backend: this.name,
           operation,
