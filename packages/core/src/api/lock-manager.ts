@@ -55,7 +55,7 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
    * await using lease = await locks.adopt(JSON.parse(message.ticket), { renew: true });
    * ```
    * @throws {LockError} `LEASE_LOST` if the lock has ended, `UNSUPPORTED` if the backend cannot transfer locks, or
-   * `BACKEND_UNAVAILABLE`, after which the ticket can be used again.
+   * `BACKEND_UNAVAILABLE` or `BACKEND_REJECTED`, after which the ticket can be used again.
    */
   adopt(ticket: Ticket, options?: AdoptOptions): Promise<ManagedLease<Token>>;
 

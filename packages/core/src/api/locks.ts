@@ -110,7 +110,7 @@ export interface Locks<Token extends bigint | undefined = bigint | undefined>
    * await using lease = await locks.adopt(JSON.parse(message.ticket));
    * ```
    * @throws {LockError} `LEASE_LOST` if the lock has ended, `UNSUPPORTED` if the backend cannot transfer locks, or
-   * `BACKEND_UNAVAILABLE`, after which the ticket can be used again.
+   * `BACKEND_UNAVAILABLE` or `BACKEND_REJECTED`, after which the ticket can be used again.
    */
   adopt(ticket: Ticket): Promise<Lease<Token>>;
 

@@ -161,7 +161,7 @@ export class Acquirer {
 
   /**
    * Takes over a detached lock by renewing it. Rejects with `LEASE_LOST` if the lock has ended, or with
-   * `BACKEND_UNAVAILABLE`, after which the ticket is still usable.
+   * `BACKEND_UNAVAILABLE` or `BACKEND_REJECTED`, after which the ticket is still usable.
    */
   async adopt(ticket: Ticket): Promise<Holding> {
     const { provider, elapsed } = this.#settings;
@@ -342,13 +342,12 @@ function notAdopted(
     const message = `lock ${lock} cannot be adopted because its lease has ended: ${outcome.why}`;
     return new LockError("LEASE_LOST", message, { lockName, why: outcome.why });
   }
-  return new LockError(
-    "BACKEND_UNAVAILABLE",
-    `lock ${lock} was not adopted: the backend did not respond; retry with the same ticket`,
-    {
-      lockName,
-      outcome: "unknown",
-      cause: LockError.is(outcome.cause) ? outcome.cause : undefined,
-    },
-  );
+  const cause = LockError.is(outcome.cause) ? outcome.cause : undefined;
+  // The outcome is unknown even after a rejection, because the other backend of a bridge may have renewed the lock.
+  const details = { lockName, outcome: "unknown", cause } as const;
+  if (cause?.code === "BACKEND_REJECTED") {
+    return new LockError(cause.code, `lock ${lock} was not adopted: ${cause.message}`, details);
+  }
+  const message = `lock ${lock} was not adopted: the backend did not respond; retry with the same ticket`;
+  return new LockError("BACKEND_UNAVAILABLE", message, details);
 }
