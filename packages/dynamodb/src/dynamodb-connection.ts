@@ -8,7 +8,7 @@ import type {
 } from "@holdfast/core/lease-table";
 import type { CheckedOptions } from "./dynamodb-options.ts";
 import { Items } from "./items.ts";
-import { classifyError, RequestError } from "./request-error.ts";
+import { classifyError, RequestError, UNRECOGNIZED_CLIENT } from "./request-error.ts";
 import type { Requests } from "./requests.ts";
 import type { SpareConnection } from "./spare-connection.ts";
 import {
@@ -122,9 +122,10 @@ export class DynamodbConnection implements ItemConnection {
     try {
       return await result;
     } catch (error) {
-      const { kind, isBusy = false, retryAfterMs } = classifyError(error);
-      // A new client resolves its credentials again.
-      if (kind === "permanent") this.isOpen = false;
+      const { kind, reason, isBusy = false, retryAfterMs } = classifyError(error);
+      // A new client resolves its credentials again. The user's client is not replaced.
+      const mayBeRotated = reason === UNRECOGNIZED_CLIENT && this.#options.client === undefined;
+      if (kind === "permanent" || mayBeRotated) this.isOpen = false;
       // Core honors a delay that the server requested.
       return { name, error, isBusy: isBusy && retryAfterMs === undefined };
     }

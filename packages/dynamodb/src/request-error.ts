@@ -5,6 +5,7 @@ import type { Operation } from "./dynamodb-client.ts";
 export const NOT_FOUND = "ResourceNotFoundException";
 export const CONDITION_FAILED = "ConditionalCheckFailedException";
 export const ITEM_TOO_LARGE = "ITEM_TOO_LARGE";
+export const UNRECOGNIZED_CLIENT = "UnrecognizedClientException";
 
 const THROTTLED = /^(ProvisionedThroughputExceeded|Throttling|RequestLimitExceeded|LimitExceeded)/;
 const BAD_CREDENTIALS = /^(UnrecognizedClient|InvalidSignature|MissingAuthentication|Incomplete)/;

@@ -88,11 +88,13 @@ export class Requests {
       step: "deserialize",
       priority: "low",
     });
+    const wasAccepted = this.#credentials.isAccepted;
     try {
       const output = await this.#client.send(command, { abortSignal: this.#controller.signal });
+      this.#credentials.onAccepted();
       return { ...(output as Output), dateMs: exchange.dateMs };
     } catch (error) {
-      const fault = this.#credentials.faultOf(error) ?? faultOf(error, operation);
+      const fault = this.#credentials.faultOf(error, wasAccepted) ?? faultOf(error, operation);
       if (fault.reason === NOT_FOUND) throw this.missingTableError();
       this.#credentials.onFault(fault);
       throw new RequestError({ ...(exchange.doubt ?? fault), retryAfterMs: exchange.retryAfterMs });

@@ -1,9 +1,11 @@
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
-import { createLocks } from "@holdfast/core";
+import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
+import { createLocks, type LockManager } from "@holdfast/core";
 import { startDynalite, startFaultProxy } from "@holdfast/test-servers";
-import { afterAll, afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type DynamodbOptions, dynamodb } from "../src/index.ts";
 
 const server = await startDynalite();
@@ -19,6 +21,36 @@ function open(options: DynamodbOptions = {}) {
   const locks = createLocks({ provider });
   onTestFinished(async () => void (await locks.close()));
   return locks;
+}
+
+/** Starts a proxy that accepts only the access key `validKey`, because dynalite accepts every key. */
+async function startGate() {
+  const state = { validKey: "first", rejectsNext: false };
+  const gate = createServer((incoming, response) => {
+    const { method, headers } = incoming;
+    if (state.rejectsNext || !headers.authorization?.includes(`Credential=${state.validKey}/`)) {
+      state.rejectsNext = false;
+      incoming.resume();
+      response.writeHead(400).end(JSON.stringify({ __type: "UnrecognizedClientException" }));
+      return;
+    }
+    const forwarded = request({ ...server.address, method, headers, agent: false }, (upstream) => {
+      upstream.pipe(response.writeHead(Number(upstream.statusCode), upstream.headers));
+    });
+    incoming.pipe(forwarded.on("error", () => response.destroy()));
+  });
+  await once(gate.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void gate.close());
+  const endpoint = `http://127.0.0.1:${(gate.address() as AddressInfo).port}`;
+  return Object.assign(state, { endpoint });
+}
+
+/** Runs calls on different locks at once. Returns the distinct results, of which each is `ran` or an error code. */
+async function resultsOf(locks: LockManager, callCount: number): Promise<unknown[]> {
+  const calls = Array.from({ length: callCount }, () =>
+    locks.using(randomUUID(), () => "ran").catch(({ code }) => code),
+  );
+  return [...new Set(await Promise.all(calls))];
 }
 
 test("an election waits for the container's credential service", async () => {
@@ -68,7 +100,7 @@ test("a replaced connection keeps the cached credentials until DynamoDB rejects 
 
   const body = { __type: "com.amazon.coral.service#UnrecognizedClientException" };
   await server.behave({ replies: { "*": { status: 400, body, count: 1 } } });
-  await expect(locks.inspect("cached")).rejects.toMatchObject({ code: "BACKEND_REJECTED" });
+  await expect(locks.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
   await locks.using("cached", () => undefined);
   expect(credentials).toHaveBeenCalledTimes(2);
 });
@@ -92,4 +124,51 @@ test("an election without any source of credentials fails at once", async () => 
     code: "BACKEND_REJECTED",
     message: expect.stringContaining("found no credentials"),
   });
+});
+
+describe.each(["its own", "a supplied"])("with %s client", (kind) => {
+  const credentials = { accessKeyId: "first", secretAccessKey: "dummy" };
+
+  function openAt({ endpoint }: { readonly endpoint: string }) {
+    if (kind === "its own") return open({ endpoint, credentials });
+    const client = new DynamoDBClient({ endpoint, region, credentials });
+    onTestFinished(() => client.destroy());
+    return open({ endpoint: undefined, region: undefined, client });
+  }
+
+  test("an election continues each time that working credentials are rejected once", async () => {
+    const gate = await startGate();
+    const locks = openAt(gate);
+    expect(await resultsOf(locks, 1)).toEqual(["ran"]);
+    for (let round = 0; round < 2; round += 1) {
+      gate.rejectsNext = true;
+      expect(await locks.lead(randomUUID(), () => "elected")).toBe("elected");
+      expect(gate.rejectsNext).toBe(false);
+    }
+  });
+
+  test.each([1, 40])("revoked keys reject %i concurrent calls permanently", async (callCount) => {
+    const gate = await startGate();
+    const locks = openAt(gate);
+    expect(await resultsOf(locks, 1)).toEqual(["ran"]);
+    gate.validKey = "second";
+    expect(await resultsOf(locks, callCount)).toEqual(["BACKEND_REJECTED"]);
+    await expect(locks.inspect("revoked")).rejects.toMatchObject({ code: "BACKEND_REJECTED" });
+  });
+
+  test("keys that have never worked are rejected permanently at the first request", async () => {
+    const gate = await startGate();
+    gate.validKey = "second";
+    await expect(openAt(gate).ping()).rejects.toMatchObject({ code: "BACKEND_REJECTED" });
+  });
+});
+
+test.each([1, 40])("%i concurrent calls succeed after the keys were rotated", async (callCount) => {
+  const gate = await startGate();
+  // The SDK caches credentials that have no expiration.
+  const credentials = async () => ({ accessKeyId: gate.validKey, secretAccessKey: "dummy" });
+  const locks = open({ endpoint: gate.endpoint, credentials });
+  expect(await resultsOf(locks, 1)).toEqual(["ran"]);
+  gate.validKey = "second";
+  expect(await resultsOf(locks, callCount)).toEqual(["ran"]);
 });
