@@ -10,7 +10,7 @@ import { Installations, type Version } from "./installations.ts";
 import { outcomeOf, withOwnAdapters } from "./outcome-calls.ts";
 
 /** Compares the calls of each version, with default options, on servers that work but do not respond at once. */
-const RELEASES: readonly Version[] = ["0.3.0", "0.4.0"];
+const RELEASES: readonly Version[] = ["0.3.0", "0.4.0", "0.5.0"];
 const VERSIONS = [candidateVersion(), ...RELEASES];
 
 /** The default timeout of a request. Redlock's is `memberTimeoutMs`. */
@@ -28,8 +28,6 @@ const DELAY_SHARE = 0.65;
 const SLOW_LIMITS: Readonly<Record<string, readonly string[]>> = {
   // A listing omits an advisory lock whose holder does not supply the name in time.
   postgres: ["list"],
-  // The driver reconnects after an idle watch stream is cancelled, and the handshake shares the next request's timeout.
-  etcd: ["adopt", "list"],
 };
 /**
  * On Kubernetes, a write that conflicts needs further requests within the same timeout. Whether a wait gets past
