@@ -87,7 +87,6 @@ export type {
   Membership,
   /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */
   TurnQueue,
-  /** @deprecated Import from `holdfast/provider` or `@holdfast/core/provider`. */
   Vote,
 } from "./provider/membership.ts";
 export type {

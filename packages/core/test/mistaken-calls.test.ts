@@ -1,4 +1,4 @@
-import { EventEmitter } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { describe, expect, test } from "vitest";
 import { createLocks, memory } from "../src/index.ts";
 
@@ -55,4 +55,25 @@ test("a call after close() names the LockManager", async () => {
   const locks = createLocks({ provider: memory() });
   await locks.close();
   await expect(locks.acquire("a")).rejects.toThrow("this LockManager has been closed");
+});
+
+test("the error of close() distinguishes interrupted work from a call that never started", async () => {
+  const locks = createLocks({ provider: memory() });
+  const progress = new EventEmitter();
+  const started = once(progress, "started");
+  const running = locks.using("a", async ({ signal }) => {
+    progress.emit("started");
+    await once(signal, "abort");
+    signal.throwIfAborted();
+  });
+  await started;
+  const errors = Promise.all(
+    [running, locks.using("a", work)].map((each) => each.catch((error) => error)),
+  );
+  await locks.close();
+  const closed = { code: "PROVIDER_CLOSED", outcome: "not-applied", why: "closed", lockName: "a" };
+  expect(await errors).toMatchObject([
+    { ...closed, message: expect.stringMatching(/was interrupted.*side effects/) },
+    { ...closed, message: "this LockManager has been closed" },
+  ]);
 });

@@ -6,7 +6,10 @@ import { type ArgumentsHost, Catch, type ExceptionFilter, Logger } from "@nestjs
 const CONFLICT = { statusCode: 409, message: "Conflict" };
 const UNAVAILABLE = { statusCode: 503, message: "Service Unavailable" };
 
-/** Errors of calls that did not get their lock. After `LEASE_LOST`, the work has run and a retry may not be safe. */
+/**
+ * Errors of calls that did not get their lock, although `PROVIDER_CLOSED` can also come from work that a shutdown
+ * interrupted. After `LEASE_LOST`, the work has run and a retry may not be safe.
+ */
 const RESPONSES = new Map<LockErrorCode, typeof CONFLICT>([
   ["WAIT_TIMEOUT", CONFLICT],
   ["BACKEND_UNAVAILABLE", UNAVAILABLE],

@@ -120,13 +120,16 @@ const KNOWN = [
   "random",
 ];
 
+const POOL_ADVICE =
+  "advisory locks need their own connections; set url or connection, or pass the pool to postgresTable({ pool })";
+
 /** Validates the options without connecting. Throws a `TypeError` or `RangeError`. */
 export function postgresSettings(options: PostgresOptions): PostgresSettings {
   if ("pool" in Object(options)) {
-    throw new TypeError(
-      'unknown option "pool" in postgres(options): advisory locks need their own connections; ' +
-        "set url or connection, or pass the pool to postgresTable({ pool })",
-    );
+    throw new TypeError(`unknown option "pool" in postgres(options): ${POOL_ADVICE}`);
+  }
+  if ("totalCount" in Object(options)) {
+    throw new TypeError(`postgres(options) does not take a pool: ${POOL_ADVICE}`);
   }
   checkKeys(options, "postgres(options)", KNOWN);
   const { prefix = DEFAULT_PREFIX, fencing = true, flushEachToken = true } = options;

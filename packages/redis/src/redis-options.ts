@@ -129,7 +129,7 @@ const KNOWN: readonly string[] = [
 export function redisSettings(options: RedisOptions): RedisSettings {
   checkKeys(options, "redis(options)", KNOWN);
   if ((options.client === undefined) === (options.url === undefined)) {
-    throw new TypeError("redis() requires exactly one of client and url");
+    throw new TypeError("redis() requires exactly one of client and url, as in redis({ client })");
   }
   if (options.client !== undefined && ("driver" in options || "tls" in options)) {
     throw new TypeError("driver and tls apply only with url; configure TLS on the client instead");

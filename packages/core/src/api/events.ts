@@ -7,6 +7,7 @@ import type { LockErrorCode, Outcome } from "./lock-error.ts";
 export interface CallFields {
   /** The same in all events of one call and its lease, and unique within the process. */
   readonly leaseId?: number;
+  /** The kind of lock that the call requested. `shared` is a read lock. */
   readonly mode?: "exclusive" | "shared" | "semaphore";
 }
 
@@ -18,37 +19,51 @@ interface Origin {
 
 /** Fields common to all events. Durations are in milliseconds. No event contains a holder ID. */
 export interface LockEvent extends CallFields {
+  /** The name of the lock. */
   readonly name: string;
+  /** The name of the provider, such as `redis`. */
   readonly provider: string;
 }
 
 /** An acquire request to the backend has completed or failed. */
 export interface AttemptEvent extends LockEvent {
+  /** `no-quorum`: too few members responded. `abstaining`: a restarted member is not voting yet. `fault`: see `code`. */
   readonly answer: "granted" | "held" | "no-quorum" | "abstaining" | "fault";
+  /** The error code, if the request failed. */
   readonly code?: LockErrorCode;
+  /** Whether a failed request took effect on the backend. */
   readonly outcome?: Outcome;
+  /** The duration of the request, in milliseconds. */
   readonly tookMs: number;
 }
 
 /** The outcome of a call that acquires a lock. Every valid call publishes exactly one. */
 export interface WaitEvent extends LockEvent {
+  /** The time from the start of the call to this outcome, in milliseconds. */
   readonly waitedMs: number;
   /** `held`: a single attempt found the lock held. `reentered`: the call used an outer lease. `failed`: see `code`. */
   readonly result?: "granted" | "reentered" | "held" | "failed";
+  /** The error code, if the call failed. */
   readonly code?: LockErrorCode;
 }
 
-/** A lease has begun. A `localIndex` above 0 means that the lock was handed off or adopted. */
+/** A lease has begun. */
 export interface GrantedEvent extends LockEvent {
+  /** The token of the lease. Undefined if the provider has no fencing tokens. */
   readonly fencingToken: bigint | undefined;
+  /** The effective TTL, in milliseconds. */
   readonly ttlMs: number;
+  /** How long the holder may rely on the lock without a renewal, in milliseconds. */
   readonly validForMs: number;
+  /** Above 0 if the lock was handed off within the process or adopted. */
   readonly localIndex: number;
 }
 
-/** A renewal has completed. With `status: "unknown"`, the previous deadline still applies. */
+/** A renewal has completed. */
 export interface RenewedEvent extends LockEvent {
+  /** With `unknown`, there was no usable response and the previous deadline still applies. */
   readonly status: "renewed" | "lost" | "unknown";
+  /** How much longer the holder may rely on the lock, in milliseconds. */
   readonly validForMs: number;
   /** True if the worker thread of `blockedMsMax` sent the renewal. The event is published after the block. */
   readonly byThread?: true;
@@ -62,17 +77,21 @@ export interface LeaseEndEvent extends LockEvent {
 
 /** A holder lost its lease. */
 export interface LostEvent extends LeaseEndEvent {
+  /** `expired`, `max-hold`, or a reason from the backend. */
   readonly why: string;
 }
 
-/** A lease was released. `handedOn` is true if the lock passed to a waiter in this process without a request. */
+/** A lease was released. */
 export interface ReleasedEvent extends LeaseEndEvent {
+  /** `absent` if the lock had already ended, and `unknown` if the backend did not confirm the release. */
   readonly outcome: ReleaseOutcome;
+  /** True if the lock passed to a waiter in this process without a request. */
   readonly handedOn: boolean;
 }
 
 /** The cleanup of an acquire or release with an unknown outcome has started or ended. */
 export interface InDoubtEvent extends LockEvent {
+  /** With `given-up`, the lock is left to expire. */
   readonly state: "opened" | "settled" | "given-up";
 }
 

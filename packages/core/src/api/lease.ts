@@ -58,7 +58,7 @@ export interface Lease<Token extends bigint | undefined = bigint | undefined>
   detach(): Ticket;
 }
 
-/** A {@link Lease} from a `LockManager`. */
+/** A lease from a `LockManager`. Unlike the basic {@link Lease}, it has `extend`. */
 export interface ManagedLease<Token extends bigint | undefined = bigint | undefined>
   extends Lease<Token> {
   /**

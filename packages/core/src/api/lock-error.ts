@@ -54,7 +54,7 @@ export class LockError extends Error {
   readonly code: LockErrorCode;
   /** The name of the lock, if the operation had one. */
   declare readonly lockName: string | undefined;
-  /** Whether the failed request took effect on the backend. */
+  /** Whether the failed request took effect on the backend. It does not indicate whether a callback ran. */
   readonly outcome: Outcome;
   /** Why a lease ended: `expired`, `max-hold`, `closed`, `released`, `detached`, or a reason from the backend. */
   declare readonly why: string | undefined;

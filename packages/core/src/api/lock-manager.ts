@@ -2,8 +2,13 @@ import type { Finding } from "../provider/provider.ts";
 import type { Lease, ManagedLease, Ticket } from "./lease.ts";
 import type { LeaseSet } from "./lease-set.ts";
 import type { ListedLock, ListOptions } from "./listing.ts";
-import type { Locks } from "./locks.ts";
-import type { AcquireOptions, TryAcquireOptions, UsingOptions } from "./locks-options.ts";
+import type { CloseOptions, CloseReport, Locks } from "./locks.ts";
+import type {
+  AcquireOptions,
+  OrUndefined,
+  TryAcquireOptions,
+  UsingOptions,
+} from "./locks-options.ts";
 import type { OwnedLock } from "./owned-lock.ts";
 import type {
   OnceOptions,
@@ -46,6 +51,10 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
     work: (lease: ManagedLease<Token>) => Result | PromiseLike<Result>,
     options?: UsingOptions,
   ): Promise<Result>;
+
+  // No call selects the second overload. `Parameters` and mocking libraries do.
+  close(options?: OrUndefined<CloseOptions>): Promise<CloseReport>;
+  close(options?: CloseOptions): Promise<CloseReport>;
 
   /**
    * Takes over a lease that was detached in this or another process.
@@ -128,9 +137,11 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
   ): Promise<OnceResult<Result>>;
 
   /**
-   * Waits to become the leader, then runs `work`. If the lease is lost, its signal aborts, and once `work` has settled
-   * this process rejoins the election, retrying through outages and overload. If `work` returns while still the leader, `lead`
-   * releases the lock and resolves with its value.
+   * Waits to become the leader, then runs `work`. Leadership ends when `work` returns: `lead` releases the lock without
+   * aborting the signal, and resolves with the value. So `work` must stop what it has started before it returns.
+   *
+   * If the lease is lost, its signal aborts, and once `work` has settled this process rejoins the election, retrying
+   * through outages and overload.
    *
    * `lead` ignores the default `waitMs`, and also the default `shared` and `atMost` unless the call sets `shared`,
    * `atMost` or `units`. `options.signal` ends the wait and also aborts the leader's signal.

@@ -2,6 +2,12 @@ import type { LockProvider } from "../provider/provider.ts";
 import type { Random } from "../support/random.ts";
 import type { Clock } from "../time/clock.ts";
 
+/**
+ * Accepts `undefined` for every option under `exactOptionalPropertyTypes`. Only parameters use this type, because
+ * programs that read an exported options type rely on it to exclude `undefined`.
+ */
+export type OrUndefined<Options> = { [Key in keyof Options]?: Options[Key] | undefined };
+
 /** Resource limits of one `Locks`. A new call that would exceed a limit rejects with `LIMIT_EXCEEDED`. */
 export interface Limits {
   /** Maximum number of calls waiting for one name, in any mode. Default: 100,000. */
@@ -21,7 +27,7 @@ export interface Limits {
 export interface ShareOptions {
   /** Acquires a shared (read) lock, which excludes only exclusive (write) locks. Default: `false`. */
   readonly shared?: boolean | undefined;
-  /** Capacity of the semaphore: 1 to 10,000 permits. `Infinity` is the same as `shared: true`. Default: 1 (exclusive). */
+  /** Capacity of the semaphore: 1 to 10,000 permits. `Infinity` sets no limit, like `shared: true`. Default: 1 (exclusive). */
   readonly atMost?: number | undefined;
   /** Number of permits to take, up to `atMost` and at most 1,000. Default: 1. */
   readonly units?: number | undefined;
@@ -100,7 +106,10 @@ export interface LocksOptions<Provider extends LockProvider = LockProvider> exte
 export interface TryAcquireOptions extends ShareOptions {
   /** How long a lock lasts without renewal, and so after its holder crashes, in milliseconds. Default: 10,000. */
   readonly ttlMs?: number | undefined;
-  /** Cancels the call with `ABORTED`. It has no effect once the lock is acquired. Default: none. */
+  /**
+   * Cancels the call with `ABORTED` until it has the lock or its callback starts. After that, it affects only `lead`,
+   * where it aborts the leader's signal. Default: none.
+   */
   readonly signal?: AbortSignal | undefined;
   /** Renews leases in the background. Default: `true`. */
   readonly renew?: boolean | undefined;

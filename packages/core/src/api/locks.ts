@@ -56,7 +56,8 @@ export interface Locks<Token extends bigint | undefined = bigint | undefined>
    * await using lease = await locks.tryAcquire("cache/refresh");
    * if (lease) await refreshCache();
    * ```
-   * @throws {LockError} As `acquire` does, except for `WAIT_TIMEOUT`. Backend errors are not retried.
+   * @throws {LockError} As `acquire` does, except for `WAIT_TIMEOUT`. After a transient backend error, the request is
+   * repeated at most twice.
    */
   tryAcquire(name: string, options?: TryAcquireOptions): Promise<Lease<Token> | undefined>;
 
@@ -69,7 +70,8 @@ export interface Locks<Token extends bigint | undefined = bigint | undefined>
    * const receipt = await locks.using("orders/42", ({ signal }) => charge(42, signal));
    * ```
    * @throws {LockError} As `acquire` does, and `LEASE_LOST` if the lock is lost before `work` settles; `error.result`
-   * then has the value of `work`. Errors from `work` are rethrown.
+   * then has the value of `work`. Errors from `work` are rethrown, including the `PROVIDER_CLOSED` with which `close()`
+   * aborts its signal.
    */
   using<Result>(
     name: string,
@@ -115,7 +117,7 @@ export interface Locks<Token extends bigint | undefined = bigint | undefined>
   adopt(ticket: Ticket): Promise<Lease<Token>>;
 
   /**
-   * Checks that the backend is reachable.
+   * Checks that the backend is reachable. It does not check the permissions that locks need.
    *
    * @example
    * ```ts

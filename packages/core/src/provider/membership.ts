@@ -49,10 +49,13 @@ export interface QuorumMembership {
   asMember?(membership: Membership): Promise<Member>;
 }
 
-/** One member's vote. `member` is the member's name and contains no credentials. */
+/** One member's vote, as listed in `LockError.votes`. */
 export interface Vote {
+  /** The member's name, which contains no credentials. */
   readonly member: string;
+  /** `abstaining`: a restarted member is not voting yet. `unknown`: there was no usable response. */
   readonly answer: "granted" | "held" | "abstaining" | "unknown";
+  /** The token that the member issued with its grant. */
   readonly fencingToken?: bigint;
   /** A human-readable reason why the vote is missing or does not count. */
   readonly why?: string;

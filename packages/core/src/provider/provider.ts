@@ -190,6 +190,7 @@ export type ReleaseOutcome = "released" | "absent" | "unknown";
 
 /** The features and limits of a provider. The conformance suite verifies them and uses them to skip cases. */
 export interface Capabilities {
+  /** `monotonic` if every lease has a fencing token. With `none`, `fencingToken` is undefined. */
   readonly fencing: "none" | "monotonic";
   /** What frees the lock of a crashed holder: the TTL, or the end of the holder's session. */
   readonly endsBy: "ttl" | "session";
@@ -200,7 +201,9 @@ export interface Capabilities {
   readonly waiting: "poll" | "notify" | "queue";
   /** True if waiters are served in FIFO order across processes. */
   readonly fair: boolean;
+  /** The shortest TTL in milliseconds. Core rounds a shorter TTL up to it. */
   readonly ttlMsMin: number;
+  /** The longest TTL in milliseconds. */
   readonly ttlMsMax: number;
   /** The provider option that raises `ttlMsMax`, such as `ttlMsMax of redis()`. Core names it in range errors. */
   readonly ttlMsMaxOption?: string;
@@ -210,9 +213,11 @@ export interface Capabilities {
   readonly transferable: boolean;
   /** True if the provider supports `locks.owned`, as {@link Claim.isOwned} describes. Default: `false`. */
   readonly ownable?: boolean;
+  /** `process` if the locks exclude only callers in this process, and `network` if they exclude other processes too. */
   readonly scope: "process" | "network";
   /** `none` is only for `noop`, which grants everything. Core then bypasses its local queue. */
   readonly exclusion: "exclusive" | "none";
+  /** Always `["exclusive"]`. `sharing` describes read locks and semaphores. */
   readonly modes: readonly LockMode[];
   /** `any`: supports read locks. `counted`: also supports semaphores. Default: `none`, exclusive locks only. */
   readonly sharing?: "none" | "any" | "counted";
@@ -269,10 +274,13 @@ export interface LockHolder {
  * of the oldest current holder.
  */
 export interface LockState {
+  /** The name of the lock. */
   readonly name: string;
   /** Set in a listing if the lock's name cannot be determined. `name` is then the hash that the backend stores. */
   readonly isHashed?: true;
+  /** True if the lock has a holder, in any mode. */
   readonly held: boolean;
+  /** The fencing token of the current grant. Absent if the lock is free or has no token. */
   readonly fencingToken?: bigint;
   /** An opaque identifier of the current grant, for `breakLock`. It is not a secret. */
   readonly incarnation?: string;
@@ -287,6 +295,7 @@ export interface LockState {
   readonly waiters?: number;
   /** The number of callers waiting in the `Locks` instance that made the query. Set by core, and absent if zero. */
   readonly localWaiters?: number;
+  /** The holder's `description`, by default its host name and process ID. */
   readonly description?: string;
   /** The database that was queried, on servers where each database has separate locks. */
   readonly database?: string;
@@ -298,8 +307,11 @@ export interface LockState {
 
 /** An unsafe or questionable backend setting, and how to fix it. */
 export interface Finding {
+  /** `error` for a setting that must be corrected, and `warning` for a risk that may be acceptable. */
   readonly severity: "error" | "warning";
+  /** The setting and its consequence. */
   readonly what: string;
+  /** How to correct the setting. */
   readonly remedy: string;
 }
 

@@ -144,13 +144,38 @@ export function checkObject(value: unknown, parameter: string): void {
  */
 export function checkKeys(value: unknown, parameter: string, known: readonly string[]): void {
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw new TypeError(
-      `${parameter} must be an object, not ${typeName(value)}; valid options: ${known.join(", ")}`,
-    );
+    const advice = sourceAdvice(value, known) ?? `valid options: ${known.join(", ")}`;
+    throw new TypeError(`${parameter} must be an object, not ${typeName(value)}; ${advice}`);
   }
   for (const key of Object.keys(value)) {
-    if (!known.includes(key)) throw unknownOptionError(key, parameter, { known });
+    if (known.includes(key)) continue;
+    const advice = sourceAdvice(value, known);
+    if (advice === undefined) throw unknownOptionError(key, parameter, { known });
+    throw new TypeError(`${parameter} takes options, not a driver's object; ${advice}`);
   }
+}
+
+/** Names the option for a client, pool or URL that was passed in the place of an adapter's options. */
+function sourceAdvice(value: unknown, known: readonly string[]): string | undefined {
+  const option = sourceOptions(value, known).find((name) => known.includes(name));
+  return option && `pass it as { ${option} }`;
+}
+
+function sourceOptions(value: unknown, known: readonly string[]): readonly string[] {
+  if (typeof value === "string") return ["url", "urls", "hosts"];
+  if (Array.isArray(value)) return typeof value[0] === "string" ? ["urls", "hosts"] : ["clients"];
+  if (!isInstance(value)) return [];
+  // Options can be an instance too, and a driver's object can have a field with the name of an option.
+  const keys = Object.keys(value);
+  const knownCount = keys.filter((key) => known.includes(key)).length;
+  return knownCount < keys.length / 2 ? ["client", "pool"] : [];
+}
+
+/** True for an object of a class. The prototype is not compared, because test runners have their own `Object`. */
+export function isInstance(value: unknown): value is object {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
+  const prototype = Object.getPrototypeOf(value);
+  return prototype !== null && Object.getPrototypeOf(prototype) !== null;
 }
 
 interface ValidOptions {

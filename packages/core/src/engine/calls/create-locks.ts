@@ -13,6 +13,7 @@ import type {
   AcquireOptions,
   BreakOptions,
   LocksOptions,
+  OrUndefined,
   TryAcquireOptions,
   UsingOptions,
 } from "../../api/locks-options.ts";
@@ -327,9 +328,12 @@ function runWith<Options extends object, Result>(
 
 const ORIGINAL_ACQUIRE = ProviderLocks.prototype.acquire;
 
+type OptionsArgument<Provider extends LockProvider> = Pick<LocksOptions<Provider>, "provider"> &
+  OrUndefined<Omit<LocksOptions, "provider">>;
+
 /** Creates a {@link LockManager} whose leases always have a fencing token. See the general overload. */
 export function createLocks<Provider extends LockProvider>(
-  options: LocksOptions<Provider> & { readonly requireFencing: true },
+  options: OptionsArgument<Provider> & { readonly requireFencing: true },
 ): LockManager<bigint>;
 /**
  * Creates a {@link LockManager} on a provider. Connections open on first use.
@@ -343,12 +347,12 @@ export function createLocks<Provider extends LockProvider>(
  * @throws {LockError} `UNSUPPORTED` if `requireFencing` is set and the provider has no fencing tokens.
  */
 export function createLocks<Provider extends LockProvider>(
-  options: LocksOptions<Provider>,
+  options: OptionsArgument<Provider>,
 ): LockManager<TokenOf<Provider>>;
 /** No call selects this overload. `ReturnType` and mocking libraries do, so a mock needs to implement only `Locks`. */
 export function createLocks<Provider extends LockProvider>(
   options: LocksOptions<Provider>,
 ): Locks<TokenOf<Provider>>;
-export function createLocks(options: LocksOptions): LockManager {
-  return new ProviderLocks(resolveLocksOptions(options));
+export function createLocks(options: OptionsArgument<LockProvider>): LockManager {
+  return new ProviderLocks(resolveLocksOptions(options as LocksOptions));
 }

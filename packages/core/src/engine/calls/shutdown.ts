@@ -2,7 +2,7 @@ import type { CloseOptions, CloseReport } from "../../api/locks.ts";
 import type { LockProvider } from "../../provider/provider.ts";
 import { checkKeys, checkNumber } from "../../support/validation.ts";
 import { waitAtMost } from "../../time/waits.ts";
-import { closedError } from "../waiting/closed-error.ts";
+import { closedError, interruptedError } from "../waiting/closed-error.ts";
 import type { NameQueue } from "../waiting/name-queue.ts";
 import type { NameQueues } from "../waiting/name-queues.ts";
 
@@ -51,7 +51,7 @@ export async function shutDown(
   const endsAtMs = clock.monotonicMs() + timeoutMs;
   const leftMs = (): number => Math.max(0, endsAtMs - clock.monotonicMs());
   minimumHold.close();
-  for (const { held, name } of queues) held.interrupt(() => closedError(name));
+  for (const { held, name } of queues) held.interrupt(() => interruptedError(name));
   if (timeoutMs > 0 && inUse().length > 0) await waitForLeases(timeoutMs / 2);
 
   const interrupted = namesOf(inUse());

@@ -1,4 +1,4 @@
-import { checkObject, show, unknownOptionError } from "../../support/validation.ts";
+import { checkObject, isInstance, show, unknownOptionError } from "../../support/validation.ts";
 
 /* Checks that recognize the common mistakes in a call, and name the correct call. */
 
@@ -53,11 +53,4 @@ export function checkCallKeys(options: object, known: readonly string[]): void {
     if (known.includes(key)) continue;
     throw unknownOptionError(key, "options", { known, restricted: METHOD_KEYS });
   }
-}
-
-/** True for an object of a class. The prototype is not compared, because test runners have their own `Object`. */
-function isInstance(value: unknown): boolean {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
-  const prototype = Object.getPrototypeOf(value);
-  return prototype !== null && Object.getPrototypeOf(prototype) !== null;
 }
