@@ -26,12 +26,14 @@ const pages = readdirSync(path.join(rootFolder, FOLDER))
   .filter((file) => file !== "transaction-locks.md")
   .map((file) => `${FOLDER}/${file}`);
 
-/** Each page has one complete program, followed by its output. */
-const programs = pages.map((page) => ({
-  page,
-  source: snippetsOf(page, read(page)).find(({ language }) => language === "js")?.text ?? "",
-  output: /^```text\n([^`]*)/m.exec(read(page))?.[1],
-}));
+/** Each page has one complete program, followed by its output. The leader's needs a queue, so `test/frameworks` runs it. */
+const programs = pages
+  .filter((page) => !page.endsWith("/leader-election.md"))
+  .map((page) => ({
+    page,
+    source: snippetsOf(page, read(page)).find(({ language }) => language === "js")?.text ?? "",
+    output: /^```text\n([^`]*)/m.exec(read(page))?.[1],
+  }));
 
 /** Calls in inline code, such as `locks.once(name, work, { everyMs: 50_000 })`. */
 const CALL = /(?<=`)[\w.]+\(names?, work(?:, \{(?: \w+: (?:true|[\d_]+),?)+ \})?\)(?=`)/g;

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { rootFolder } from "../../scripts/workspace.mjs";
 import { startPostgres, startRedis } from "../../tools/test-servers/dist/index.js";
 
+const GUIDE = readFileSync(path.join(rootFolder, "docs/getting-started/guide.md"), "utf8");
 const PAGE = readFileSync(path.join(rootFolder, "docs/concepts/fencing-tokens.md"), "utf8");
 /** The tokens include adjacent values that are equal as doubles, and one with more digits. */
 const LARGEST = 10_000_000_000_000_000n;
@@ -40,29 +41,27 @@ async function race(write: (client: number, token: bigint) => Promise<boolean>):
 }
 
 test("G-04 the documented SQL statement rejects stale writes", async () => {
-  const [, statement] = /```sql\n(UPDATE [^\n]+)/.exec(PAGE) ?? [];
-  const [, column] = /column of type `([^`]+)`/.exec(PAGE) ?? [];
-  if (!statement || !column) throw new Error("the page has no statement, or no column");
+  const [alter, read, statement] = /```sql\n([^`]+)/.exec(GUIDE)?.[1]?.split(";") ?? [];
+  if (!statement) throw new Error("the guide does not have three statements");
   const { Client } = driver("postgres", "pg");
   const clients = Array.from({ length: CLIENT_COUNT }, () => new Client(postgresUrl));
   await Promise.all(clients.map((client) => client.connect()));
   await clients[0].query("CREATE TABLE orders (id int PRIMARY KEY, status text)");
   await clients[0].query("INSERT INTO orders VALUES (42, '')");
   // Rows that predate the token column must be writable too.
-  await clients[0].query(`ALTER TABLE orders ADD token ${column}`);
+  await clients[0].query(alter);
   const taken = await race(async (at, token) => {
-    const { rowCount } = await clients[at].query(statement, [`by ${token}`, String(token), 42]);
+    const { rowCount } = await clients[at].query(statement, [String(token), 42, `by ${token}`]);
     return rowCount === 1;
   });
   expect(taken).toContain(LARGEST);
   const { rows } = await clients[0].query("SELECT status, token FROM orders");
   expect(rows).toEqual([{ status: `by ${LARGEST}`, token: String(LARGEST) }]);
-  const late = await clients[0].query(statement, ["late", String(LARGEST - 1n), 42]);
+  const late = await clients[0].query(statement, [String(LARGEST - 1n), 42, "late"]);
   expect(late.rowCount).toBe(0);
-  const [read] = /UPDATE [^`]+ RETURNING status/.exec(PAGE.slice(PAGE.indexOf("## Read"))) ?? [];
   const next = await clients[0].query(read, [String(LARGEST + 1n), 42]);
   expect(next.rows).toEqual([{ status: `by ${LARGEST}` }]);
-  const afterRead = await clients[0].query(statement, ["late", String(LARGEST), 42]);
+  const afterRead = await clients[0].query(statement, [String(LARGEST), 42, "late"]);
   expect(afterRead.rowCount).toBe(0);
   await Promise.all(clients.map((client) => client.end()));
 });

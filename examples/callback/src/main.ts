@@ -8,14 +8,14 @@
  *   second finds order 42 charged
  *   the second token is larger: true
  */
-import { createLocks, type Lease, memory } from "@holdfast/core";
+import { createLocks, type ManagedLease, memory } from "@holdfast/core";
 
 await using locks = createLocks({ provider: memory(), ttlMs: 10_000 });
 
 const charged = new Set<string>();
 const tokens: bigint[] = [];
 
-async function charge(who: string, lease: Lease<bigint>): Promise<void> {
+async function charge(who: string, lease: ManagedLease<bigint>): Promise<void> {
   tokens.push(lease.fencingToken);
   if (charged.has(lease.name)) {
     console.log(`${who} finds order 42 charged`);

@@ -1,5 +1,5 @@
 import { EventEmitter, once } from "node:events";
-import { createLocks, type Lease, LockError } from "@holdfast/core";
+import { createLocks, LockError, type ManagedLease } from "@holdfast/core";
 import { etcd } from "@holdfast/etcd";
 import type { Settings } from "./settings.ts";
 
@@ -41,7 +41,7 @@ export class Node extends EventEmitter {
     this.#shutdown.abort();
   }
 
-  async #serveTerm({ fencingToken, signal }: Lease<bigint>): Promise<void> {
+  async #serveTerm({ fencingToken, signal }: ManagedLease<bigint>): Promise<void> {
     this.#fencingToken = fencingToken;
     console.log(`node ${this.#name} leads`);
     this.emit("elected");

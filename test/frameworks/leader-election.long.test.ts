@@ -1,0 +1,66 @@
+import { expect, test } from "vitest";
+import { eventually, STEP_MS_MAX, useApplication } from "./application.ts";
+
+const { run, start } = useApplication(
+  ["docs/lock-types/leader-election.md"],
+  ["ioredis@5", "bullmq@5"],
+);
+
+const JOB_COUNT = 30;
+
+/** Runs `code` beside the replicas, with `locks` and their `queue`, and returns its output. */
+async function operate(code: string): Promise<string> {
+  const module = `import { Queue } from "bullmq";
+    import { connectLocks } from "holdfast";
+    const locks = await connectLocks();
+    const queue = new Queue("orders", { connection: { url: process.env.REDIS_URL } });
+    await queue.waitUntilReady();
+    ${code}
+    await Promise.all([queue.close(), locks.close()]);`;
+  return (await run(["--input-type=module", "--eval", module])).trim();
+}
+
+type Replica = ReturnType<typeof start>;
+
+function countLines(replica: Replica, prefix: string): number {
+  return replica
+    .output()
+    .split("\n")
+    .filter((line) => line.startsWith(prefix)).length;
+}
+
+/** Waits until the followers are queued, adds jobs, and returns the only replica that consumed them. */
+async function findConsumer(replicas: readonly Replica[]): Promise<Replica> {
+  const state = `const { waiters } = await locks.inspect("orders/consumer");
+    console.log(waiters + " waiting, " + (await queue.getWorkersCount()) + " consuming");`;
+  await eventually(async () =>
+    expect(await operate(state)).toBe(`${replicas.length - 1} waiting, 1 consuming`),
+  );
+  const before = new Map(replicas.map((replica) => [replica, countLines(replica, "job")]));
+  const consumed = (replica: Replica) => countLines(replica, "job") - (before.get(replica) ?? 0);
+  await operate(`await queue.addBulk(Array(${JOB_COUNT}).fill({ name: "order", data: {} }));`);
+  return await eventually(() => {
+    const consumers = replicas.filter((replica) => consumed(replica) > 0);
+    expect(consumers.map(consumed)).toEqual([JOB_COUNT]);
+    return consumers[0] as Replica;
+  });
+}
+
+test("one of three replicas consumes the queue, also after a lost lock and a shutdown", {
+  timeout: STEP_MS_MAX,
+}, async () => {
+  const replicas = Array.from({ length: 3 }, () => start(["consumer.mjs"]));
+  const first = await findConsumer(replicas);
+
+  await operate('await locks.breakLock("orders/consumer", { any: true });');
+  await eventually(() => expect(countLines(first, "stepped down")).toBe(1));
+  const second = await findConsumer(replicas);
+
+  expect(await second.stop()).toBe(0);
+  expect(second.output()).toMatch(/stepped down\n$/);
+  const remaining = replicas.filter((replica) => replica !== second);
+  const third = await findConsumer(remaining);
+
+  expect(await remaining.find((replica) => replica !== third)?.stop()).toBe(0);
+  expect(await third.stop()).toBe(0);
+});
