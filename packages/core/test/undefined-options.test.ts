@@ -1,16 +1,10 @@
 import { expect, expectTypeOf, test } from "vitest";
-import {
-  type CloseOptions,
-  createLocks,
-  type LockManager,
-  type LocksOptions,
-  memory,
-} from "../src/index.ts";
+import { createLocks, type LockManager, type LocksOptions, memory } from "../src/index.ts";
 
 // The type check of this file runs with `exactOptionalPropertyTypes`.
 
-test("createLocks and close use the default for an undefined option", async () => {
-  const locks = createLocks({
+test("createLocks uses the default for an undefined option", async () => {
+  await using locks = createLocks({
     provider: memory(),
     ttlMs: undefined,
     renew: undefined,
@@ -19,15 +13,13 @@ test("createLocks and close use the default for an undefined option", async () =
   });
   expectTypeOf(locks).toEqualTypeOf<LockManager<bigint>>();
   expect(await locks.using("a", (lease) => lease.ttlMs)).toBe(10_000);
-  expect(await locks.close({ timeoutMs: undefined })).toEqual({ inDoubt: [] });
 });
 
 test("a program can still spread the options over its own defaults", () => {
   type CreateOptions = Parameters<typeof createLocks>[0];
   type CloseArgument = Parameters<LockManager["close"]>[0];
   const ttlOf = (options: LocksOptions | CreateOptions) => ({ ttlMs: 1, ...options }).ttlMs;
-  const timeoutOf = (options: CloseOptions | CloseArgument) =>
-    ({ timeoutMs: 1, ...options }).timeoutMs;
+  const timeoutOf = (options: CloseArgument) => ({ timeoutMs: 1, ...options }).timeoutMs;
   expectTypeOf(ttlOf).returns.toEqualTypeOf<number>();
   expectTypeOf(timeoutOf).returns.toEqualTypeOf<number>();
 });

@@ -2,13 +2,8 @@ import type { Finding } from "../provider/provider.ts";
 import type { Lease, ManagedLease, Ticket } from "./lease.ts";
 import type { LeaseSet } from "./lease-set.ts";
 import type { ListedLock, ListOptions } from "./listing.ts";
-import type { CloseOptions, CloseReport, Locks } from "./locks.ts";
-import type {
-  AcquireOptions,
-  OrUndefined,
-  TryAcquireOptions,
-  UsingOptions,
-} from "./locks-options.ts";
+import type { Locks } from "./locks.ts";
+import type { AcquireOptions, TryAcquireOptions, UsingOptions } from "./locks-options.ts";
 import type { OwnedLock } from "./owned-lock.ts";
 import type {
   OnceOptions,
@@ -51,10 +46,6 @@ export interface LockManager<Token extends bigint | undefined = bigint | undefin
     work: (lease: ManagedLease<Token>) => Result | PromiseLike<Result>,
     options?: UsingOptions,
   ): Promise<Result>;
-
-  // No call selects the second overload. `Parameters` and mocking libraries do.
-  close(options?: OrUndefined<CloseOptions>): Promise<CloseReport>;
-  close(options?: CloseOptions): Promise<CloseReport>;
 
   /**
    * Takes over a lease that was detached in this or another process.

@@ -2,12 +2,6 @@ import type { LockProvider } from "../provider/provider.ts";
 import type { Random } from "../support/random.ts";
 import type { Clock } from "../time/clock.ts";
 
-/**
- * Accepts `undefined` for every option under `exactOptionalPropertyTypes`. Only parameters use this type, because
- * programs that read an exported options type rely on it to exclude `undefined`.
- */
-export type OrUndefined<Options> = { [Key in keyof Options]?: Options[Key] | undefined };
-
 /** Resource limits of one `Locks`. A new call that would exceed a limit rejects with `LIMIT_EXCEEDED`. */
 export interface Limits {
   /** Maximum number of calls waiting for one name, in any mode. Default: 100,000. */

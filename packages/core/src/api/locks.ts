@@ -14,6 +14,7 @@ export interface CloseOptions {
    * lease has been released. Default: 0.
    */
   readonly drainMs?: number | undefined;
+  // Adding `| undefined` would break wrappers that read this type under `exactOptionalPropertyTypes`.
   /**
    * Time limit for the rest of the shutdown, in milliseconds. Aborted callbacks keep their locks for at most half of
    * it. Default: 5,000.

@@ -13,7 +13,6 @@ import type {
   AcquireOptions,
   BreakOptions,
   LocksOptions,
-  OrUndefined,
   TryAcquireOptions,
   UsingOptions,
 } from "../../api/locks-options.ts";
@@ -328,6 +327,12 @@ function runWith<Options extends object, Result>(
 
 const ORIGINAL_ACQUIRE = ProviderLocks.prototype.acquire;
 
+type OrUndefined<Options> = { [Key in keyof Options]?: Options[Key] | undefined };
+
+/**
+ * Accepts `undefined` for every option under `exactOptionalPropertyTypes`. `LocksOptions` itself cannot, because programs
+ * that read it rely on it to exclude `undefined`.
+ */
 type OptionsArgument<Provider extends LockProvider> = Pick<LocksOptions<Provider>, "provider"> &
   OrUndefined<Omit<LocksOptions, "provider">>;
 
