@@ -56,6 +56,8 @@ export interface HistoryEvent {
   readonly token?: string;
   /** On the `invoke` of an acquire: the requested TTL. Without it, checkers never assume that the lock expired. */
   readonly ttlMs?: number;
+  /** On the `invoke` of an acquire: its timeout. Omitted for a single attempt, and for a wait without a timeout. */
+  readonly waitMs?: number;
   /** On the `invoke` of an acquire: the time from the grant for which the lock stays held, even if released earlier. */
   readonly minHoldMs?: number;
   /** On the `invoke` of a shared acquire: the number of permits to take. Omitted for an exclusive lock. */

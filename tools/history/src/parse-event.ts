@@ -29,6 +29,7 @@ const optional: Readonly<Record<string, FieldRule>> = {
   token: (value) =>
     typeof value === "string" && /^\d+$/.test(value) ? undefined : "a string of decimal digits",
   ttlMs: duration,
+  waitMs: duration,
   minHoldMs: duration,
   units: count,
   atMost: count,

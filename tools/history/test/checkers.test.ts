@@ -275,7 +275,7 @@ describe("a free lock", () => {
 
   test("may time out only until a new client's first response, and within the recovery time", () => {
     const bounds = { availableMs: 1, settleMs: 100 };
-    const first = (end: string) => `0 a acquire invoke ttl=100\n ${end}`;
+    const first = (end: string) => `0 a acquire invoke ttl=100 wait=99\n ${end}`;
     const timesOut = "acquire unknown detail=BACKEND_UNAVAILABLE";
     expect(failedCheckers(first(`99 a ${timesOut}`), bounds)).toEqual([]);
     for (const end of [
@@ -288,9 +288,20 @@ describe("a free lock", () => {
     const second = `${A_HOLDS}
       2 a release invoke
       3 a release ok
-      40 a:second acquire invoke ttl=100
+      40 a:second acquire invoke ttl=100 wait=10
       50 a:second ${timesOut}`;
     expect(failedCheckers(second, bounds)).toEqual(["availability"]);
+  });
+
+  test.each([
+    ["at its waitMs", "wait=50", []],
+    ["a millisecond before its waitMs, as a timer can", "wait=51", []],
+    ["before its waitMs", "wait=60", ["availability"]],
+    ["without a waitMs", "", ["availability"]],
+  ])("is excused for a new client only by a timeout: failure %s", (_when, wait, expected) => {
+    const failed = `0 a acquire invoke ttl=100 ${wait}
+      50 a acquire unknown detail=BACKEND_UNAVAILABLE`;
+    expect(failedCheckers(failed, { availableMs: 1, settleMs: 100 })).toEqual(expected);
   });
 });
 

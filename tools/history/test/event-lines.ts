@@ -36,6 +36,7 @@ function eventOf(line: string): HistoryEvent {
     ...(most === undefined ? {} : { atMost: Number(most) }),
     ...(until === undefined ? {} : { validUntilNs: Number(until) * 1e6 }),
     ...(value === undefined ? {} : { value: Number(value) }),
+    ...(given.has("wait") ? { waitMs: Number(given.get("wait")) } : {}),
     ...(given.has("set") ? { setSize: Number(given.get("set")) } : {}),
     ...(detail === undefined ? {} : { detail }),
   };

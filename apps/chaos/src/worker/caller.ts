@@ -72,6 +72,7 @@ export class Caller {
     const request: AcquireRequest = { name, ttlMs, waitMs, kind, ...defaults };
     const tracked = await this.#recordAcquire(ids, {
       ttlMs,
+      waitMs,
       kind,
       call: () => this.#client.acquire(request),
     });
@@ -213,7 +214,8 @@ export class Caller {
       const { ttlMs, method, waitMs, renew, kind } = request;
       const isKept = renew && this.#subject.isRenewed;
       const detail = `${method}, ${waitMs === undefined ? "no timeout" : `${waitMs} ms`}${isKept ? "" : `, ${NOT_RENEWED}`}`;
-      return await send(request, { ttlMs, kind, detail });
+      const timeout = method === "try" || waitMs === undefined ? {} : { waitMs };
+      return await send(request, { ttlMs, kind, detail, ...timeout });
     } finally {
       if (controller !== undefined) pending.delete(controller);
     }
@@ -324,6 +326,7 @@ export class Caller {
 
 interface AcquireCall {
   readonly ttlMs: number;
+  readonly waitMs?: number;
   readonly kind: Kind;
   readonly detail?: string;
   readonly setSize?: number;

@@ -9,10 +9,13 @@ import { type Interval, merged } from "../interval.ts";
 import { possessionsOf } from "../possession.ts";
 import type { Violation } from "../violation.ts";
 
+/** Node.js rounds the start of a timer down to a millisecond, so a timeout can appear this much too short. */
+const TIMER_EARLY_MS_MAX = 2;
+
 /**
  * Reports an acquire that failed although the lock was certainly free from `availableMs` before it began until it
- * ended, with no fault or pause in that time. Aborted acquires are ignored, and so are acquires that time out
- * while a new client connects.
+ * ended, with no fault or pause in that time. Aborted acquires are ignored, and so are acquires that reach their
+ * `waitMs` while a new client connects.
  */
 export function checkAvailability(
   history: readonly HistoryEvent[],
@@ -33,7 +36,8 @@ export function checkAvailability(
       const requested = hold.requested as HistoryEvent;
       const completed = hold.completed as HistoryEvent;
       const interval = { startNs: requested.atNs - availableMs * 1e6, endNs: completed.atNs };
-      if (isConnecting(completed) || isTaken(taken, interval, hold)) return [];
+      if (isConnecting(completed) && hasReachedWaitMs(requested, completed)) return [];
+      if (isTaken(taken, interval, hold)) return [];
       return [violation(hold, requested, completed)];
     });
   });
@@ -54,6 +58,11 @@ function connectedTimesOf(
     times.set(client, Math.min(latestNs, times.get(client) ?? latestNs));
   }
   return times;
+}
+
+function hasReachedWaitMs(requested: HistoryEvent, completed: HistoryEvent): boolean {
+  const { waitMs = Number.POSITIVE_INFINITY } = requested;
+  return completed.atNs - requested.atNs >= (waitMs - TIMER_EARLY_MS_MAX) * 1e6;
 }
 
 function wasRefused({ requested, completed }: Hold): boolean {
