@@ -156,14 +156,20 @@ test("a permanent fault rejects every waiter immediately, and a transient fault 
 test("no response for unavailableMs rejects with BACKEND_UNAVAILABLE and the last cause", async () => {
   const provider = faultyProvider();
   const locks = createLocks({ provider, unavailableMs: 400 });
+  const causes: Error[] = [];
   provider.faults.acquire = async () => {
-    throw refusedConnection();
+    const cause = new Error(`failure ${causes.length + 1}`);
+    causes.push(cause);
+    throw new LockError("BACKEND_UNAVAILABLE", "connection refused", { cause });
   };
   const waiting = settled(locks.acquire("a"));
   await provider.clock.advance(399);
   expect(provider.acquires.length).toBeLessThan(40);
   await provider.clock.advance(400);
-  expect((await waiting).error?.code).toBe("BACKEND_UNAVAILABLE");
+  const { error } = await waiting;
+  expect(error?.code).toBe("BACKEND_UNAVAILABLE");
+  expect(causes.length).toBeGreaterThan(1);
+  expect(error?.cause).toBe(causes.at(-1));
 });
 
 test("tryAcquire rejects on a fault instead of reporting the lock as held", async () => {

@@ -11,6 +11,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 import { faultOf, openOn, releaseLock, request, take } from "./requests.ts";
+import { shortTimerClock } from "./short-timer-clock.ts";
 
 const COMMAND_TIMEOUT_MS = 300;
 /** The timeout of tests that wait for a lease to expire. */
@@ -21,6 +22,12 @@ let contents: EtcdContents;
 let proxy: FaultProxy;
 let provider: EtcdProvider;
 let direct: EtcdProvider;
+
+/** Opens a provider on the proxy whose waiters cannot make up for a missed wake-up by polling. */
+function openWithoutPolls(): EtcdProvider {
+  const hosts = `${proxy.host}:${proxy.port}`;
+  return etcd({ hosts, commandTimeoutMs: 10_000, clock: shortTimerClock() });
+}
 
 beforeEach(async () => {
   server = await startEtcd();
@@ -207,7 +214,7 @@ test("G-06 an acquire that arrives after its release was confirmed takes no lock
 });
 
 test("G-07 a disconnected watcher misses no wake-up", async () => {
-  await using patient = openOn(proxy, 10_000);
+  await using patient = openWithoutPolls();
   const held = request("a");
   await take(direct, held);
   const asked = { ...request("a", { ttlMs: 60_000 }), signal: new AbortController().signal };
@@ -235,7 +242,7 @@ test("G-07 a waiter polls if its watcher delivers no events", async () => {
 });
 
 test("G-07 compaction during a wait loses no wake-up", async () => {
-  await using patient = openOn(proxy, 10_000);
+  await using patient = openWithoutPolls();
   const held = request("a");
   await take(direct, held);
   const asked = { ...request("a", { ttlMs: 60_000 }), signal: new AbortController().signal };

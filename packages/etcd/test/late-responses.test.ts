@@ -5,6 +5,7 @@ import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 import { GatedClient } from "./gated-client.ts";
 import { faultOf, openOn, releaseLock, request, take } from "./requests.ts";
+import { shortTimerClock } from "./short-timer-clock.ts";
 
 const TTL_MS = 4_000;
 /** Long enough that no call in these tests times out. */
@@ -148,16 +149,20 @@ test("G-09 a lease that is granted while the provider closes is revoked", async 
 });
 
 test("G-07 without watch events, each waiter is granted within a third of its TTL, and events resume", async () => {
+  const clock = shortTimerClock();
+  await using waiter = etcd({ client, clock, commandTimeoutMs: COMMAND_TIMEOUT_MS });
   for (const isDeaf of [true, false]) {
+    // The first round permits a poll after a third of the TTL, and the second round permits none.
+    clock.delayMsMax = isDeaf ? TTL_MS / 3 : TTL_MS / 4;
     const held = request("a");
     await take(direct, held);
     const asked = { ...request("a", { ttlMs: TTL_MS }), signal: new AbortController().signal };
-    const waiting = provider.enqueue(asked);
+    const waiting = waiter.enqueue(asked);
     await until("it waits", async () => (await contents.watchers()) === 1);
     client.isDeaf = isDeaf;
     expect(await releaseLock(direct, held)).toBe("released");
     await waiting;
-    expect(await releaseLock(provider, asked)).toBe("released");
+    expect(await releaseLock(waiter, asked)).toBe("released");
     await until("its watcher is gone", async () => (await contents.watchers()) === 0);
   }
 });

@@ -1,12 +1,14 @@
 import { startEtcd, startEtcdProxy, until } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
+import { etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { openOn, releaseLock, request, take } from "./requests.ts";
+import { releaseLock, request, take } from "./requests.ts";
+import { shortTimerClock } from "./short-timer-clock.ts";
 
 test("G-02 G-07 through a proxy, each deletion is reported immediately for the right lock", async () => {
   await using server = await startEtcd();
   await using proxy = await startEtcdProxy(server);
-  await using provider = openOn(proxy);
+  await using provider = etcd({ hosts: `${proxy.host}:${proxy.port}`, clock: shortTimerClock() });
   const lost: string[] = [];
   provider.onLoss(({ name }) => lost.push(name));
   const held = ["a", "b", "c"].map((name) => request(name, { ttlMs: 64_000 }));
@@ -16,7 +18,7 @@ test("G-02 G-07 through a proxy, each deletion is reported immediately for the r
   // The proxy adds one watcher of its own.
   await until("all are watched", async () => (await contents.watchers()) > held.length);
   for (const each of held) {
-    // With this TTL, the waiter's first poll comes only after 21 s.
+    // With this TTL and clock, the waiter never polls.
     const next = request(each.name, { ttlMs: 64_000 });
     const granted = provider.enqueue({ ...next, signal: new AbortController().signal });
     await until("it waits", async () => (await provider.inspect(each.name)).waiters === 1);

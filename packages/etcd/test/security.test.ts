@@ -1,12 +1,19 @@
 import { once } from "node:events";
 import { createServer } from "node:tls";
 import { type AcquireRequest, createLocks, type Grant } from "@holdfast/core";
-import { createCertificate, type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
+import {
+  createCertificate,
+  type EtcdServer,
+  Stopwatch,
+  startEtcd,
+  until,
+} from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
 import { describe, expect, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 import { faultOf, findingsOf, releaseLock, request, take } from "./requests.ts";
+import { shortTimerClock } from "./short-timer-clock.ts";
 
 const PASSWORD = "p4ssw0rd";
 
@@ -46,18 +53,21 @@ describe("a certificate error is reported immediately", async () => {
     await using server = await startEtcd({ tls: true });
     const trust = trustOf(server);
     const { ca } = trust;
+    const timeouts = { commandTimeoutMs: 60_000, connectTimeoutMs: 60_000 };
+    using stopwatch = new Stopwatch();
     for (const [tls, words] of [
       [{ ca }, "tls.cert"],
       [{ ca, cert, key }, "tls.cert"],
       [{ ...trust, ca: cert }, "tls.ca"],
     ] as const) {
-      await using provider = etcd({ hosts: server.url, tls });
+      await using provider = etcd({ hosts: server.url, tls, ...timeouts });
       expect(await faultOf(provider.tryAcquire(request("a")))).toMatchObject({
         code: "BACKEND_REJECTED",
         outcome: "not-applied",
         message: expect.stringContaining(words),
       });
     }
+    expect(stopwatch.runningMs).toBeLessThan(15_000);
   });
 
   test("for a certificate that the driver cannot read", async () => {
@@ -176,7 +186,7 @@ describe("users", () => {
       const auth = { username: "app", password: PASSWORD };
       const client = new Etcd3({ hosts: server.url, auth });
       const access = way === "client" ? { client } : { hosts: server.url, auth };
-      await using provider = etcd({ ...access, prefix: "locks" });
+      await using provider = etcd({ ...access, prefix: "locks", clock: shortTimerClock() });
       const contents = new EtcdContents(server);
       const [first, last] = await holdAndWait(provider, "a");
       await until("one is watched", async () => (await contents.watchers()) === 1);
@@ -206,7 +216,7 @@ interface Waiter {
   readonly granted: Promise<Grant>;
 }
 
-/** Starts a holder and a waiter. The waiter polls so rarely that only a watch event can wake it in time. */
+/** Starts a holder and a waiter. With `shortTimerClock`, only a watch event can wake the waiter. */
 async function holdAndWait(
   provider: EtcdProvider,
   name: string,

@@ -110,11 +110,14 @@ describe("loss", () => {
 
   test("G-02 is reported immediately when another session's process crashes", async () => {
     await using provider = providerOf(server);
-    await take(provider, request("a"));
+    await take(provider, request("a", { ttlMs: 60_000 }));
     const told = new Promise<Loss>((resolve) => void provider.onLoss(resolve));
     const other = await server.connect();
     await signal(server, Number(Reflect.get(other, "processID")), "KILL").catch(() => undefined);
+    using stopwatch = new Stopwatch();
     expect((await told).name).toBe("a");
+    // Otherwise, only a keepalive statement would detect the loss, after at least 10 s.
+    expect(stopwatch.runningMs).toBeLessThan(5_000);
     await until("the server is back", async () => {
       return (await server.query("SELECT 1").catch(() => [])).length === 1;
     });

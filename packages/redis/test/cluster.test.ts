@@ -3,6 +3,7 @@ import { createLocks, systemRandom } from "@holdfast/core";
 import {
   ensureServers,
   type RedisCluster,
+  Stopwatch,
   skipNote,
   startFaultProxy,
   startRedisCluster,
@@ -126,9 +127,13 @@ describe.runIf(isLocal)(`locks on a Redis Cluster${note}`, () => {
     const seeds = [hung, first].map((node) => `${node?.host}:${node?.port}`).join(",");
     const options = { url: `redis+cluster://${seeds}`, random, connectTimeoutMs: 60_000 };
     await using provider = redis(options);
+    using stopwatch = new Stopwatch();
     await releaseLock(provider, await take(provider, request("early")));
+    const { runningMs } = stopwatch;
     await hung?.resume();
     await cluster.agreed();
+    // Waiting for the hung node would take `connectTimeoutMs`.
+    expect(runningMs).toBeLessThan(15_000);
   });
 
   test("doctor checks every node, and reports a user who cannot list the nodes", async () => {

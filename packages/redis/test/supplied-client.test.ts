@@ -130,7 +130,12 @@ test("commands that ioredis discards on disconnect are not waited for", async ()
   const error = faultOf(lost);
   await until("the reply was lost", () => proxy.traffic("to-client").lostBytes > 0);
   await proxy.heal();
-  expect(await error).toMatchObject({ code: "BACKEND_UNAVAILABLE", outcome: "unknown" });
+  expect(await error).toMatchObject({
+    code: "BACKEND_UNAVAILABLE",
+    outcome: "unknown",
+    // The command timeout has the same code and outcome.
+    message: expect.stringContaining("closed before the reply arrived"),
+  });
   client.disconnect();
 });
 

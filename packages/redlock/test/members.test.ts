@@ -1,5 +1,5 @@
 import type { Vote } from "@holdfast/core";
-import { startFaultProxy, until } from "@holdfast/test-servers";
+import { Stopwatch, startFaultProxy, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest";
 import { faultOf, request, take } from "./requests.ts";
 import { driverTimersGone, PATIENT, Servers } from "./servers.ts";
@@ -93,7 +93,11 @@ describe("an unavailable majority", () => {
     const waiting = locks.acquire("a", { waitMs: 50_000 });
     await faultOf(locks.tryAcquire("b"));
     for (const index of [1, 2]) await servers.at(index).restart({ keepData: false });
-    await (await waiting).release();
+    using stopwatch = new Stopwatch();
+    const lease = await waiting;
+    // The documented recovery time. A client normally reconnects within a second.
+    expect(stopwatch.runningMs).toBeLessThan(15_000);
+    await lease.release();
   });
 });
 

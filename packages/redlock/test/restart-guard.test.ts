@@ -2,7 +2,7 @@ import type { Lease } from "@holdfast/core";
 import { findServer, serverKinds, startFaultProxy, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest";
 import { faultOf } from "./requests.ts";
-import { driverTimersGone, Servers } from "./servers.ts";
+import { driverTimersGone, PATIENT, Servers } from "./servers.ts";
 
 const found = await findServer(serverKinds.redis);
 /** The maximum TTL of these quorums. It must outlast a restart, which can take seconds for a container. */
@@ -134,12 +134,9 @@ describe("servers that were just started", () => {
   }, 60_000);
 
   test("vote immediately if the guard is disabled", async () => {
-    const provider = servers.provider({ ...guarded, restartGuardMs: 0 });
+    // With this maximum TTL, a guard would outlast the test.
+    const provider = servers.provider({ ...PATIENT, ttlMsMax: 600_000, restartGuardMs: 0 });
     const locks = servers.locks({ provider, ...patient });
-    await until("it votes", async () => {
-      const lease = await locks.tryAcquire("a");
-      await lease?.release();
-      return lease !== undefined;
-    });
+    expect(await locks.using("a", () => "granted", { waitMs: 0 })).toBe("granted");
   });
 });
