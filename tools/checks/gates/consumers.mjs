@@ -16,6 +16,9 @@ const RUN_MS_MAX = 60_000;
 /** The declarations of drivers and of Node do not compile under these options. */
 const FOREIGN_DECLARATION = /^node_modules\/(?!@?holdfast\/)/;
 
+/** @type {Promise<unknown> | undefined} */
+let everyServer;
+
 /**
  * @typedef {object} Project
  * @property {boolean} isCombined
@@ -65,7 +68,7 @@ export async function latestDriverProblems() {
  * @param {boolean} isQuick Start only the servers of `npm test`.
  */
 async function projectProblems(projects, nodes, isQuick) {
-  await ensureServers(isQuick ? "test" : "test:ci");
+  await (isQuick ? ensureServers() : ensureEveryServer());
   const backends = pathToFileURL(path.join(rootFolder, "tools/backends/dist/index.js"));
   const { fixtures, testFixtures } = await import(backends.href);
   const work = mkdtempSync(path.join(tmpdir(), "holdfast-consumers-"));
@@ -95,6 +98,12 @@ async function projectProblems(projects, nodes, isQuick) {
     for (const deployment of deployments.values()) await deployment[Symbol.asyncDispose]();
     rmSync(work, { recursive: true, force: true, maxRetries: 3 });
   }
+}
+
+/** Runs once per process, because two concurrent checks would otherwise install into the same folders. */
+function ensureEveryServer() {
+  everyServer ??= ensureServers("test:ci");
+  return everyServer;
 }
 
 /**
