@@ -97,6 +97,14 @@ describe("once", () => {
     expect(warn.mock.calls).toEqual([warning("was lost")]);
   });
 
+  test("does not warn if the job detaches its lease", async () => {
+    const warn = spyOnWarnings();
+    const { locks, other } = twoClients();
+    await locks.once("a", (lease) => lease.detach(), { everyMs });
+    expect((await other.inspect("a")).held).toBe(true);
+    expect(warn).not.toHaveBeenCalled();
+  });
+
   test("does not warn of a confirmed hold, or of a failed release after the hold", async () => {
     const warn = spyOnWarnings();
     const provider = faultyProvider();

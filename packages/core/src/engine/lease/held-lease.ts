@@ -121,6 +121,10 @@ export class HeldLease implements ManagedLease {
     return this.#state === "released" || this.#state === "detached";
   }
 
+  get isDetached(): boolean {
+    return this.#state === "detached";
+  }
+
   get hasCallback(): boolean {
     return this.#callback !== undefined;
   }
