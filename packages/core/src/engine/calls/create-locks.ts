@@ -327,18 +327,9 @@ function runWith<Options extends object, Result>(
 
 const ORIGINAL_ACQUIRE = ProviderLocks.prototype.acquire;
 
-type OrUndefined<Options> = { [Key in keyof Options]?: Options[Key] | undefined };
-
-/**
- * Accepts `undefined` for every option under `exactOptionalPropertyTypes`. `LocksOptions` itself cannot, because programs
- * that read it rely on it to exclude `undefined`.
- */
-type OptionsArgument<Provider extends LockProvider> = Pick<LocksOptions<Provider>, "provider"> &
-  OrUndefined<Omit<LocksOptions, "provider">>;
-
 /** Creates a {@link LockManager} whose leases always have a fencing token. See the general overload. */
 export function createLocks<Provider extends LockProvider>(
-  options: OptionsArgument<Provider> & { readonly requireFencing: true },
+  options: LocksOptions<Provider> & { readonly requireFencing: true },
 ): LockManager<bigint>;
 /**
  * Creates a {@link LockManager} on a provider. Connections open on first use.
@@ -352,12 +343,12 @@ export function createLocks<Provider extends LockProvider>(
  * @throws {LockError} `UNSUPPORTED` if `requireFencing` is set and the provider has no fencing tokens.
  */
 export function createLocks<Provider extends LockProvider>(
-  options: OptionsArgument<Provider>,
+  options: LocksOptions<Provider>,
 ): LockManager<TokenOf<Provider>>;
 /** No call selects this overload. `ReturnType` and mocking libraries do, so a mock needs to implement only `Locks`. */
 export function createLocks<Provider extends LockProvider>(
   options: LocksOptions<Provider>,
 ): Locks<TokenOf<Provider>>;
-export function createLocks(options: OptionsArgument<LockProvider>): LockManager {
-  return new ProviderLocks(resolveLocksOptions(options as LocksOptions));
+export function createLocks(options: LocksOptions): LockManager {
+  return new ProviderLocks(resolveLocksOptions(options));
 }
