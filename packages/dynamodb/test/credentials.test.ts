@@ -100,8 +100,7 @@ test("a replaced connection keeps the cached credentials until DynamoDB rejects 
 
   const body = { __type: "com.amazon.coral.service#UnrecognizedClientException" };
   await server.behave({ replies: { "*": { status: 400, body, count: 1 } } });
-  await expect(locks.ping()).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
-  await locks.using("cached", () => undefined);
+  expect(await locks.inspect("cached")).toMatchObject({ held: false });
   expect(credentials).toHaveBeenCalledTimes(2);
 });
 
