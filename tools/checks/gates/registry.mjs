@@ -11,17 +11,20 @@ const VERDACCIO = "verdaccio@6.8.0";
 const START_MS_MAX = 60_000;
 
 /**
+ * Shared, because two concurrent checks would otherwise install into the same folder.
+ *
+ * @type {Promise<string> | undefined}
+ */
+let installing;
+
+/**
  * Starts an empty Verdaccio on loopback. It has no uplink, so nothing leaves the machine.
  *
  * @param {string} folder For its configuration and storage.
  */
 export async function startRegistry(folder) {
-  const home = path.join(cacheFolder, VERDACCIO);
-  const program = path.join(home, "node_modules", "verdaccio", "bin", "verdaccio");
-  if (!existsSync(program)) {
-    writeJson(path.join(home, "package.json"), { private: true });
-    await npmInstall([VERDACCIO], home);
-  }
+  installing ??= installVerdaccio();
+  const program = await installing;
   const listen = `127.0.0.1:${await freePort()}`;
   const config = path.join(folder, "verdaccio.yaml");
   const packages = { "**": { access: "$all", publish: "$all" } };
@@ -37,6 +40,16 @@ export async function startRegistry(folder) {
     flags: [`--//${listen}/:_authToken=anonymous`, `--cache=${path.join(folder, "cache")}`],
     stop: () => child.kill(),
   };
+}
+
+async function installVerdaccio() {
+  const home = path.join(cacheFolder, VERDACCIO);
+  const program = path.join(home, "node_modules", "verdaccio", "bin", "verdaccio");
+  if (!existsSync(program)) {
+    writeJson(path.join(home, "package.json"), { private: true });
+    await npmInstall([VERDACCIO], home);
+  }
+  return program;
 }
 
 /** A loopback port that was free a moment ago. */
