@@ -4,6 +4,9 @@ import { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connectLocks } from "holdfast";
 
+/** @typedef {Pick<import("holdfast").Lease, "name" | "fencingToken" | "validForMs"> & { signal?: AbortSignal }} Held */
+
+/** @type {{ id: string, url: string, ttlMs: number, blocks?: [number, number], proxyPorts: Record<number, number> }} */
 const { id, url, ttlMs, blocks, proxyPorts } = JSON.parse(process.argv[2] ?? "");
 
 const CALLER_COUNT = 10;
@@ -15,9 +18,11 @@ const waitMs = 3 * ttlMs;
 
 /** Milliseconds on a monotonic clock that all processes of this machine share. */
 const nowMs = () => Number(process.hrtime.bigint()) / 1e6;
-const pick = (list) => list[Math.floor(Math.random() * list.length)];
-/** A random duration between two fractions of the TTL. */
+/** @type {<Item>(list: readonly Item[]) => Item} */
+const pick = (list) => /** @type {never} */ (list[Math.floor(Math.random() * list.length)]);
+/** @type {(low: number, high: number) => number} A random duration between two fractions of the TTL. */
 const randomMs = (low, high) => ttlMs * (low + Math.random() * (high - low));
+/** @param {import("./member.ts").Report} message */
 const report = (message) => process.send?.(message);
 
 /** Sends every connection through this process's proxies, also to the addresses that a driver learns from its servers. */
@@ -27,12 +32,18 @@ function redirectConnections() {
     // `net.connect` passes its arguments as one array.
     const [target, ...others] = Array.isArray(first) ? first : [first, ...rest];
     const port = proxyPorts[target.port ?? target];
-    if (port === undefined) return connect.call(this, first, ...rest);
-    return connect.call(this, typeof target === "object" ? { ...target, port } : port, ...others);
+    if (port === undefined) return Reflect.apply(connect, this, [first, ...rest]);
+    const proxy = typeof target === "object" ? { ...target, port } : port;
+    return Reflect.apply(connect, this, [proxy, ...others]);
   };
 }
 
-/** Works under a lease for a while, and reports the stay. `step` may resolve with another lease on the same lock. */
+/**
+ * Works under a lease for a while, and reports the stay.
+ * @param {Held} first
+ * @param {string} call
+ * @param {() => Promise<Held>} step Runs first, and may resolve with another lease on the same lock.
+ */
 async function work(first, call, step = async () => first) {
   const fromMs = nowMs();
   let validUntilMs = fromMs + first.validForMs;
@@ -50,17 +61,18 @@ async function work(first, call, step = async () => first) {
       await sleep(OBSERVE_INTERVAL_MS);
     }
   } finally {
-    const [by, isShared, token] = [
-      `${call} in ${id}`,
-      call === "read",
-      `${first.fencingToken ?? ""}`,
-    ];
+    const [by, isShared] = [`${call} in ${id}`, call === "read"];
+    const token = `${first.fencingToken ?? ""}`;
     const untilMs = Math.min(nowMs(), validUntilMs);
     report({ stay: { name: first.name, by, isShared, token, fromMs, untilMs } });
   }
 }
 
-/** Gives the result of an owner's call the members of a lease that `work` reads. */
+/**
+ * Gives the result of an owner's call the members of a lease that `work` reads.
+ * @param {string} name
+ * @param {Omit<Held, "name">} result
+ */
 function asLease(name, { fencingToken, validForMs }) {
   const untilMs = nowMs() + validForMs;
   return {
@@ -72,6 +84,7 @@ function asLease(name, { fencingToken, validForMs }) {
   };
 }
 
+/** @satisfies {Record<string, (name: string) => Promise<unknown>>} */
 const CALLS = {
   using: (name) => locks.using(name, (lease) => work(lease, "using"), { waitMs }),
   tryUsing: (name) => locks.tryUsing(name, (lease) => work(lease, "tryUsing")),
@@ -79,6 +92,7 @@ const CALLS = {
   unrenewed: (name) =>
     locks.using(name, (lease) => work(lease, "unrenewed"), { waitMs, renew: false }),
   extend(name) {
+    /** @param {import("holdfast").ManagedLease} lease */
     const extended = (lease) => lease.extend(2 * ttlMs).then(() => lease);
     return locks.using(name, (lease) => work(lease, "extend", () => extended(lease)), { waitMs });
   },
@@ -102,6 +116,7 @@ const CALLS = {
 
 async function keepCalling() {
   const { sharing = "none", endsBy, transferable, ownable } = locks.capabilities;
+  /** @type {(keyof typeof CALLS)[]} */
   const mix = ["using", "using", "using", "tryUsing", "tryUsing", "unrenewed"];
   if (sharing !== "none") mix.push("read");
   if (endsBy === "ttl") mix.push("extend");
