@@ -9,7 +9,7 @@ import type { Stay } from "./stays.ts";
 
 export const TTL_MS = 2_000;
 const CHANGE_INTERVAL_MS = 50;
-const PROGRAM = "member-program.mjs";
+const PROGRAM = new URL("member-program.mjs", import.meta.url);
 
 /** The least and the greatest duration, as fractions of the TTL. */
 type Range = readonly [number, number];
@@ -49,8 +49,8 @@ export class Member implements AsyncDisposable {
   #timer: NodeJS.Timeout | undefined;
 
   static async open({ deployment, project }: Subject, options: MemberOptions): Promise<Member> {
-    const program = path.join(project, PROGRAM);
-    if (!existsSync(program)) copyFileSync(new URL(PROGRAM, import.meta.url), program);
+    const program = path.join(project, "member-program.mjs");
+    if (!existsSync(program)) copyFileSync(PROGRAM, program);
     const proxies = new Map<number, FaultProxy>();
     for (const { address } of deployment.servers) {
       proxies.set(address.port, await startFaultProxy({ target: address }));
