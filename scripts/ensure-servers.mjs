@@ -6,8 +6,8 @@ import { rootFolder } from "./workspace.mjs";
 /** Programs that tests use directly, in addition to those of the backend fixtures. */
 const TEST_PROGRAMS = {
   test: ["pgbouncer"],
-  "test:ci": ["pgbouncer"],
-  "test:all": ["pgbouncer", "chromium"],
+  "test:ci": ["pgbouncer", "busybox", "tini"],
+  "test:all": ["pgbouncer", "busybox", "tini", "chromium"],
 };
 
 /**

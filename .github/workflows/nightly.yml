@@ -20,7 +20,7 @@ jobs:
         with:
           node-version: 24
       - name: Install the programs that do not run in Testcontainers
-        run: sudo apt-get update && sudo apt-get install -y busybox-static pgbouncer etcd-client etcd-server redis-server
+        run: sudo apt-get update && sudo apt-get install -y busybox-static tini pgbouncer etcd-client etcd-server redis-server
       - name: Install micromamba, which provides the Kubernetes API server
         uses: mamba-org/setup-micromamba@v2
       # The runner's image provides the other local programs of the long tests: PostgreSQL, Chromium and a C compiler.

@@ -1,19 +1,22 @@
 import { browserKind } from "./browser.ts";
+import { busyboxKind, tiniKind } from "./container-programs.ts";
 import { etcdKind } from "./etcd-plan.ts";
 import { pgBouncerKind } from "./pgbouncer-plan.ts";
 import { postgresKind } from "./postgres-plan.ts";
 import type { ProgramKind } from "./program-kind.ts";
 import { redisKind } from "./redis-plan.ts";
 
-/** The programs that `ensureServers` accepts by name. The browser is included because it is installed the same way. */
+/** The programs that `ensureServers` accepts by name. Those that are not servers are installed the same way. */
 export const serverKinds: Readonly<
-  Record<"redis" | "postgres" | "etcd" | "pgbouncer" | "chromium", ProgramKind>
+  Record<"redis" | "postgres" | "etcd" | "pgbouncer" | "chromium" | "busybox" | "tini", ProgramKind>
 > = {
   redis: redisKind,
   postgres: postgresKind,
   etcd: etcdKind,
   pgbouncer: pgBouncerKind,
   chromium: browserKind,
+  busybox: busyboxKind,
+  tini: tiniKind,
 };
 
 export type ServerKindName = keyof typeof serverKinds;
