@@ -19,7 +19,7 @@ afterAll(() => {
   rmSync(root, { recursive: true });
 });
 
-/** The observations that may differ, each with the words of the command-line reference that name the difference. */
+/** The observations that may differ, each with the words of the documentation that name the difference. */
 const DOCUMENTED = {
   "variable HOLDFAST_LOCK_NAME": "`HOLDFAST_LOCK_NAME`",
   "variable HOLDFAST_FENCING_TOKEN": "`HOLDFAST_FENCING_TOKEN`",
@@ -201,8 +201,10 @@ describe.runIf(hasFlock)(`holdfast run and flock${skipNote(hasFlock, "flock")}`,
   });
 });
 
-test("the command-line reference names every accepted difference from flock", () => {
-  const page = readFileSync(new URL("../../../docs/reference/cli.md", import.meta.url), "utf8");
-  const text = page.replaceAll(/\s+/g, " ");
+test("the documentation names every accepted difference from flock", () => {
+  const text = ["reference/cli.md", "internals/running-commands.md"]
+    .map((page) => readFileSync(new URL(`../../../docs/${page}`, import.meta.url), "utf8"))
+    .join("")
+    .replaceAll(/\s+/g, " ");
   expect(Object.values(DOCUMENTED).filter((words) => !text.includes(words))).toEqual([]);
 });
