@@ -17,6 +17,8 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
   readonly input?: string;
+  /** A command that executes the program, which follows as its arguments. Default: none. */
+  readonly launcher?: readonly string[];
 }
 
 export interface Finished {
@@ -40,7 +42,8 @@ export class Holdfast {
     const url = options.url === undefined ? {} : { HOLDFAST_URL: options.url };
     const env: NodeJS.ProcessEnv = { ...inherited, ...url, ...options.env };
     env["PATH"] = `${BIN}${path.delimiter}${env["PATH"]}`;
-    this.child = spawn(program, args, { env, cwd: options.cwd, timeout: RUN_MS_MAX });
+    const [file = program, ...rest] = [...(options.launcher ?? []), program, ...args];
+    this.child = spawn(file, rest, { env, cwd: options.cwd, timeout: RUN_MS_MAX });
     this.child.stdin?.on("error", () => {});
     if (options.input !== undefined) this.child.stdin?.end(options.input);
     this.child.stdout?.on("data", (part) => {

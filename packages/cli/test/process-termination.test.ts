@@ -3,11 +3,18 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { type ConnectedLocks, connectLocks } from "@holdfast/config";
 import { systemRandom } from "@holdfast/core";
-import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
+import { processTree, type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { leftoverProcesses } from "../../../scripts/leftover-processes.mjs";
 import { Watchdog } from "../src/run/watchdog.ts";
 import { Holdfast, inTerminal, isAlive, MAIN, type RunOptions, start } from "./holdfast.ts";
+import {
+  CONTAINER_NOTE,
+  canContain,
+  containerWithout,
+  describeInShells,
+  shellLauncher,
+} from "./shells.ts";
 
 /** Long enough for a busy machine. */
 const WAIT_MS_MAX = 20_000;
@@ -39,6 +46,8 @@ beforeEach(() => {
 
 afterEach(async () => {
   await leftoverProcesses(runId);
+  // The suite of the next shell uses the same names.
+  for await (const { name } of locks.list()) await locks.breakLock(name, { any: true });
 });
 
 /** Returns the process ID that the command printed after `word`. */
@@ -53,7 +62,7 @@ async function hasEnded(pid: number): Promise<void> {
 }
 
 function options(): RunOptions {
-  return { url, env: { HOLDFAST_RUN_ID: runId } };
+  return { url, env: { HOLDFAST_RUN_ID: runId }, launcher: shellLauncher() };
 }
 
 function runScript(name: string, script: string, flags: readonly string[] = []): Holdfast {
@@ -62,7 +71,7 @@ function runScript(name: string, script: string, flags: readonly string[] = []):
 
 const WORKER = `sh -c 'echo worker $$; exec sleep 60 ${QUIET}'`;
 
-describe("a descendant in a separate process group is terminated", () => {
+describeInShells("a descendant in a separate process group is terminated", () => {
   test.each<[string, (run: Holdfast, name: string) => unknown, number | null]>([
     ["when the lock is lost", (_run, name) => locks.breakLock(name, { any: true }), 76],
     ["when holdfast is told to end", (run) => run.kill("SIGTERM"), 143],
@@ -79,7 +88,9 @@ describe("a descendant in a separate process group is terminated", () => {
 
   test("after the grace period, even if it ignores the signal and forks", async () => {
     const restless = `trap "" TERM; echo worker $$; while :; do new-session sleep 60 ${QUIET} & sleep 0.05; done`;
-    const run = runScript("restless", `new-session sh -c '${restless}'`, ["--grace", "200ms"]);
+    // Some shells replace themselves with their last command, which would make the worker the command.
+    const script = `new-session sh -c '${restless}'; echo never`;
+    const run = runScript("restless", script, ["--grace", "200ms"]);
     const worker = await pidOf(run, "worker");
     run.kill("SIGTERM");
     expect((await run.finished()).code).toBe(143);
@@ -88,43 +99,64 @@ describe("a descendant in a separate process group is terminated", () => {
   });
 });
 
-test("cleanup processes that a command starts can finish", async () => {
-  const tidy = "new-session sh -c 'sleep 0.5; echo tidy'";
-  const script = `trap "${tidy}; exit 3" TERM; new-group ${WORKER}`;
-  const run = runScript("tidy", script);
-  await pidOf(run, "worker");
-  run.kill("SIGTERM");
-  expect(await run.finished()).toMatchObject({ code: 3, stdout: expect.stringMatching(/tidy\n$/) });
-});
+describeInShells("without a terminal", () => {
+  test("cleanup processes that a command starts can finish", async () => {
+    const tidy = "new-session sh -c 'sleep 0.5; echo tidy'";
+    const script = `trap "${tidy}; exit 3" TERM; new-group ${WORKER}`;
+    const run = runScript("tidy", script);
+    await pidOf(run, "worker");
+    run.kill("SIGTERM");
+    expect(await run.finished()).toMatchObject({
+      code: 3,
+      stdout: expect.stringMatching(/tidy\n$/),
+    });
+  });
 
-test("descendants are terminated if the signal reaches holdfast after it has ended the command", async () => {
-  const late = "while kill -0 $$; do :; done; kill $PPID; exec sleep 60";
-  const run = runScript("late", `(${late}) ${QUIET} & echo worker $!; kill $$`);
-  const worker = await pidOf(run, "worker");
-  expect((await run.finished()).code).toBe(143);
-  expect(isAlive(worker)).toBe(false);
-});
+  test("descendants are terminated if the signal reaches holdfast after it has ended the command", async () => {
+    const late = "while kill -0 $$; do :; done; kill $PPID; exec sleep 60";
+    const run = runScript("late", `(${late}) ${QUIET} & echo worker $!; kill $$`);
+    const worker = await pidOf(run, "worker");
+    expect((await run.finished()).code).toBe(143);
+    expect(isAlive(worker)).toBe(false);
+  });
 
-test("a daemon keeps running after the command exits normally", async () => {
-  const run = runScript("daemon", `new-session ${WORKER} & sleep 0.1; kill -0 $!`);
-  const daemon = await pidOf(run, "worker");
-  expect((await run.finished()).code).toBe(0);
-  // By the time this run ends, the first run's watchdog has received its last instruction.
-  const next = runScript("daemon", "exit 0");
-  expect((await next.finished()).code).toBe(0);
-  expect(isAlive(daemon)).toBe(true);
-  process.kill(daemon, "SIGKILL");
-});
+  test("a daemon keeps running after the command exits normally", async () => {
+    const run = runScript("daemon", `new-session ${WORKER} & sleep 0.1; kill -0 $!`);
+    const daemon = await pidOf(run, "worker");
+    expect((await run.finished()).code).toBe(0);
+    // By the time this run ends, the first run's watchdog has received its last instruction.
+    const next = runScript("daemon", "exit 0");
+    expect((await next.finished()).code).toBe(0);
+    expect(isAlive(daemon)).toBe(true);
+    process.kill(daemon, "SIGKILL");
+  });
 
-test("a nested run forwards a signal to its command only once", async () => {
-  const count = `let count = 0; process.on("SIGTERM", () => {
+  test("a nested run forwards a signal to its command only once", async () => {
+    const count = `let count = 0; process.on("SIGTERM", () => {
     count += 1; globalThis.setTimeout(() => { console.log("count=" + count); process.exit(0); }, 500); });
     console.log("worker", process.pid); globalThis.setTimeout(() => {}, 60000);`;
-  const inner = [process.execPath, MAIN, "run", "inner", "--", process.execPath, "-e", count];
-  const run = start(["run", "outer", "--", ...inner], options());
-  await pidOf(run, "worker");
-  run.kill("SIGTERM");
-  expect((await run.finished()).stdout).toContain("count=1\n");
+    const inner = [process.execPath, MAIN, "run", "inner", "--", process.execPath, "-e", count];
+    const run = start(["run", "outer", "--", ...inner], options());
+    await pidOf(run, "worker");
+    run.kill("SIGTERM");
+    expect((await run.finished()).stdout).toContain("count=1\n");
+  });
+
+  test.runIf(canContain)(
+    `as PID 1 without awk, holdfast waits for a child's cleanup, but not for its zombie${CONTAINER_NOTE}`,
+    async () => {
+      const child = `trap "sleep 0.5; echo tidy; exit" TERM; echo ready; while :; do sleep 0.1; done`;
+      const script = `env -i PATH="$PATH" sh -c '${child}' & wait`;
+      const launcher = [...shellLauncher(), ...containerWithout(["awk"])];
+      const args = ["run", "container", "--grace", "1h", "--", "sh", "-c", script];
+      const runtime = start(args, { ...options(), launcher });
+      await runtime.prints("ready");
+      const [, holdfast] = processTree(runtime.pid);
+      process.kill(holdfast as number, "SIGTERM");
+      await hasEnded(runtime.pid);
+      expect(await runtime.finished()).toMatchObject({ code: 143, stdout: "ready\ntidy\n" });
+    },
+  );
 });
 
 describe("if process environments are unreadable, descendants are found by parent pid", () => {
@@ -154,7 +186,7 @@ describe("if process environments are unreadable, descendants are found by paren
   });
 });
 
-describe("at a terminal, where the command shares holdfast's process group", () => {
+describeInShells("at a terminal, where the command shares holdfast's process group", () => {
   test.each(["SIGTERM", "SIGKILL"] as const)(
     "%s terminates the command and its descendants, and no other process",
     async (signal) => {
@@ -163,7 +195,7 @@ describe("at a terminal, where the command shares holdfast's process group", () 
       const guard = `sh -c 'echo guard $$; exec "$NODE" "$MAIN" run tty -- sh -c "$INNER"'`;
       const env = { ...options().env, INNER: inner, NODE: process.execPath, MAIN };
       const line = `${neighbour} & ${guard}; echo over; read -r line`;
-      const terminal = inTerminal(line, { url, env });
+      const terminal = inTerminal(line, { ...options(), env });
       const pids = [await pidOf(terminal, "inner"), await pidOf(terminal, "neighbour")];
       process.kill(await pidOf(terminal, "guard"), signal);
       await terminal.prints("over");
@@ -176,7 +208,7 @@ describe("at a terminal, where the command shares holdfast's process group", () 
   );
 });
 
-describe("at a terminal with piped input", () => {
+describeInShells("at a terminal with piped input", () => {
   /** Prints each signal, and exits at SIGUSR2. */
   const LISTENER = `for (const signal of ["SIGINT", "SIGQUIT", "SIGTERM", "SIGHUP"]) process.on(signal, () => console.log(signal));
     process.on("SIGUSR2", () => globalThis.setTimeout(() => process.exit(0), 500));
@@ -187,7 +219,7 @@ describe("at a terminal with piped input", () => {
     const guard = `sh -c 'echo guard $$ >&2; exec "$NODE" "$MAIN" run piped ${flags} -- ${command}'`;
     const env = { ...options().env, LISTENER, NODE: process.execPath, MAIN, NO_COLOR: "1" };
     const line = `stty noflsh; trap : HUP INT QUIT TERM; echo group $$; echo data | ${guard}`;
-    const terminal = inTerminal(line, { url, env });
+    const terminal = inTerminal(line, { ...options(), env });
     const worker = await pidOf(terminal, "worker");
     const countOf = async (signal: string) => {
       await terminal.prints(signal);
@@ -236,40 +268,42 @@ describe("at a terminal with piped input", () => {
   });
 });
 
-test.each([
-  ["a terminal", ""],
-  ["a pipe", "echo data |"],
-])(
-  "at a terminal, a descendant with a cleared environment ends before the release if the input is %s",
-  async (_input, pipe) => {
-    const stubborn = `sh -c 'trap "" TERM; echo worker $$; exec sleep 60 ${QUIET}'; true`;
-    const run = `"$NODE" "$MAIN" run clean --max-runtime 1s --grace 0s -- env -i PATH="$PATH" sh -c "$INNER"`;
-    const env = { ...options().env, INNER: stubborn, NODE: process.execPath, MAIN };
-    const terminal = inTerminal(`${pipe} ${run}; echo "code $?"; read -r line`, { url, env });
-    const worker = await pidOf(terminal, "worker");
-    await terminal.prints("code 124");
-    expect(isAlive(worker)).toBe(false);
-    terminal.child.stdin?.write("\n");
-    await terminal.finished();
-  },
-);
+describeInShells("a process that ignores the signal", () => {
+  test.each([
+    ["a terminal", ""],
+    ["a pipe", "echo data |"],
+  ])(
+    "ends before the release at a terminal, even with a cleared environment, if the input is %s",
+    async (_input, pipe) => {
+      const stubborn = `sh -c 'trap "" TERM; echo worker $$; exec sleep 60 ${QUIET}'; true`;
+      const run = `"$NODE" "$MAIN" run clean --max-runtime 1s --grace 0s -- env -i PATH="$PATH" sh -c "$INNER"`;
+      const env = { ...options().env, INNER: stubborn, NODE: process.execPath, MAIN };
+      const terminal = inTerminal(`${pipe} ${run}; echo "code $?"; read -r line`, {
+        ...options(),
+        env,
+      });
+      const worker = await pidOf(terminal, "worker");
+      await terminal.prints("code 124");
+      expect(isAlive(worker)).toBe(false);
+      terminal.child.stdin?.write("\n");
+      await terminal.finished();
+    },
+  );
 
-test.each([
-  ["while the command runs", []],
-  ["during the grace period", ["--max-runtime", "1s"]],
-])(
-  "if holdfast is killed %s, a command that ignores the signal ends before the lock expires",
-  async (_when, flags) => {
+  test.each([
+    ["while the command runs", []],
+    ["during the grace period", ["--max-runtime", "1s"]],
+  ])("ends before the lock expires if holdfast is killed %s", async (_when, flags) => {
     const script = `trap "" TERM; echo worker $$; exec sleep 60 ${QUIET}`;
     const run = runScript("slow", script, ["--ttl", "4s", "--grace", "1m", ...flags]);
     const worker = await pidOf(run, "worker");
     if (flags.length > 0) await run.prints("stopping it");
     run.kill("SIGKILL");
     await locks.using("slow", () => expect(isAlive(worker)).toBe(false));
-  },
-);
+  });
+});
 
-describe("Ctrl-C", () => {
+describeInShells("Ctrl-C", () => {
   test("ends a shell loop around holdfast", async () => {
     // `read` is a builtin. A child that the shell forks just after Ctrl-C would miss the signal.
     const run = `'${process.execPath}' '${MAIN}' run loop -- sh -c 'echo begun; read -r line'`;

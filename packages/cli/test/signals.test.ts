@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ConnectedLocks, connectLocks } from "@holdfast/config";
-import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { processTree, type RedisServer, startRedis, until } from "@holdfast/test-servers";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { type Holdfast, holdfast, isAlive, start } from "./holdfast.ts";
+import { describeInShells, shellLauncher } from "./shells.ts";
 
 /** Long enough for a busy machine. */
 const WAIT_MS_MAX = 20_000;
@@ -22,18 +23,24 @@ afterAll(async () => {
   await server?.stop();
 });
 
+function signalIfAlive(target: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(target, signal);
+  } catch {
+    // The process, or every process in the group, has already exited.
+  }
+}
+
 /** Process groups to clean up, because a killed shell can leave children behind. */
 const groups = new Set<number>();
 
-afterEach(() => {
+afterEach(async () => {
   for (const pid of groups) {
     groups.delete(pid);
-    try {
-      process.kill(-pid, "SIGKILL");
-    } catch {
-      // Every process in the group has already exited.
-    }
+    signalIfAlive(-pid, "SIGKILL");
   }
+  // The suite of the next shell uses the same names.
+  for await (const { name } of locks.list()) await locks.breakLock(name, { any: true });
 });
 
 interface Script {
@@ -49,7 +56,7 @@ async function running(
   { trap = ":", script, flags = [] }: Script,
 ): Promise<{ readonly run: Holdfast; readonly pid: number }> {
   const command = ["--", "sh", "-c", `${trap}; echo "begun $$"; ${script}`];
-  const run = start(["run", name, ...flags, ...command], { url });
+  const run = start(["run", name, ...flags, ...command], { url, launcher: shellLauncher() });
   await run.prints("begun");
   const pid = Number(/begun (\d+)/.exec(run.stdout)?.[1]);
   groups.add(pid);
@@ -73,7 +80,7 @@ async function becomesFree(name: string, ttlMs: number): Promise<void> {
   await until(`${name} is free`, async () => !(await isHeld(name)), ttlMs + 10_000);
 }
 
-describe("a signal", () => {
+describeInShells("a signal", () => {
   test.each(["SIGTERM", "SIGHUP", "SIGINT", "SIGUSR2"] as const)(
     "%s is forwarded to the command",
     async (signal) => {
@@ -154,9 +161,43 @@ describe("a signal", () => {
     expect(stderr).toContain("will be killed unless it exits within 0.3 s");
     expect(await isHeld("twice")).toBe(false);
   });
+
+  test("that directly follows the first is forwarded, but does not start the grace period", async () => {
+    const { run } = await running("copy", {
+      trap: "trap 'echo got INT' INT; trap 'echo got TERM' TERM; trap 'exit 7' USR2",
+      script: `while :; do ${SLEEP}; done`,
+      flags: ["--grace", "0s"],
+    });
+    // Two signals of the same kind could merge.
+    run.kill("SIGINT");
+    run.kill("SIGTERM");
+    await run.prints("got INT");
+    await run.prints("got TERM");
+    run.kill("SIGUSR2");
+    const { code, stderr } = await run.finished();
+    expect(stderr).not.toContain("will be killed");
+    expect(code).toBe(7);
+  });
+
+  test.each(["SIGUSR1", "SIGUSR2"] as const)(
+    "%s to every process of a service does not end the watchdog",
+    async (signal) => {
+      const { run, pid } = await running(`all/${signal}`, {
+        trap: "trap '' USR1 USR2; trap 'echo told' TERM",
+        script: `while :; do ${SLEEP}; done`,
+        flags: ["--grace", "0s"],
+      });
+      // The watchdog forwards this signal, so it has started.
+      run.kill("SIGTERM");
+      await run.prints("told");
+      for (const each of processTree(run.pid)) signalIfAlive(each, signal);
+      run.kill("SIGKILL");
+      await until("the command has ended", () => !isAlive(pid), WAIT_MS_MAX);
+    },
+  );
 });
 
-describe("a lease that is lost", () => {
+describeInShells("a lease that is lost", () => {
   /** Deletes the lock on the server. The next renewal detects the loss. */
   const lose = (name: string) => locks.breakLock(name, { any: true });
 
@@ -207,7 +248,7 @@ describe("a lease that is lost", () => {
   });
 });
 
-describe("--max-runtime", () => {
+describeInShells("--max-runtime", () => {
   test("stops a hung command, releases the lock despite --min-hold, and exits with 124", async () => {
     const { run } = await running("hung", {
       trap: "trap 'echo told; exit 0' TERM",
@@ -258,7 +299,7 @@ describe("--max-runtime", () => {
   });
 });
 
-describe("SIGKILL", () => {
+describeInShells("SIGKILL", () => {
   test("of the command is reported in the exit code, and the lock is released immediately", async () => {
     const { run, pid } = await running("command", { script: SLEEP, flags: ["--ttl", "60s"] });
     process.kill(pid, "SIGKILL");
