@@ -29,7 +29,7 @@ const RUN: CommandSpec = {
   notes: `The lock is renewed while the command runs and released when it exits. The command receives
 HOLDFAST_LOCK_NAME and HOLDFAST_FENCING_TOKEN in its environment. If the lock is lost, the command
 and its descendants are stopped. Signals are forwarded, SIGUSR1 and SIGUSR2 to the command only.
-After a second SIGINT or SIGTERM, the command is killed when the grace period ends.
+A second SIGINT or SIGTERM, at least 1s later, kills the command after the grace period.
 
 Exits with the command's exit code (128 + the signal number if a signal ended it), or:
    75  the lock is held, or the wait timed out     64  invalid usage or configuration
