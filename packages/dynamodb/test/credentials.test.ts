@@ -17,7 +17,8 @@ afterAll(() => server.stop());
 function open(options: DynamodbOptions = {}) {
   vi.stubEnv("AWS_ACCESS_KEY_ID", undefined);
   vi.stubEnv("AWS_SECRET_ACCESS_KEY", undefined);
-  const provider = dynamodb({ endpoint, region, createTable: true, ...options });
+  const location = options.client === undefined ? { endpoint, region } : {};
+  const provider = dynamodb({ ...location, createTable: true, ...options });
   const locks = createLocks({ provider });
   onTestFinished(async () => void (await locks.close()));
   return locks;
@@ -132,7 +133,7 @@ describe.each(["its own", "a supplied"])("with %s client", (kind) => {
     if (kind === "its own") return open({ endpoint, credentials });
     const client = new DynamoDBClient({ endpoint, region, credentials });
     onTestFinished(() => client.destroy());
-    return open({ endpoint: undefined, region: undefined, client });
+    return open({ client });
   }
 
   test("an election continues each time that working credentials are rejected once", async () => {
