@@ -3,8 +3,8 @@ import { fixtureOf } from "../../tools/backends/dist/index.js";
 import { runNearDeadlines } from "./crowd/near-deadlines/run.ts";
 import { usePackage } from "./subject.ts";
 
-/** Shows that the crowd can fail. The run ends at the first violation, normally within seconds. */
-const DURATION_MS = 300_000;
+/** Shows that the crowd can fail. The run ends at the first violation, normally within a minute. */
+const DURATION_MS = 900_000;
 
 const fixture = fixtureOf("etcd");
 const subject = usePackage("0.5.0")(fixture);

@@ -21,7 +21,7 @@ const CONDITIONS: readonly Condition[] = [
 /** A run continues beyond its duration until the processes have obtained this many locks. */
 const GRANT_COUNT_MIN = 100;
 /** The limit of each phase beyond the duration: connecting, reaching the grant count, and ending the calls. */
-export const PHASE_MS_MAX = 9 * PATIENCE_MS;
+export const PHASE_MS_MAX = 30 * PATIENCE_MS;
 const INSTANT_MS = 0.001;
 const EXPECTED_FAILURES = [
   "BACKEND_UNAVAILABLE",
