@@ -1,4 +1,4 @@
-import { testNearDeadlines } from "./crowd/near-deadlines/suite.ts";
+import { testNearDeadlines } from "./near-deadlines/suite.ts";
 import { selectedBackends } from "./subject.ts";
 
 // On etcd, locks share server leases, so the renewal of one lock cleans up after others.

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fixtureOf } from "../../tools/backends/dist/index.js";
-import { runNearDeadlines } from "./crowd/near-deadlines/run.ts";
+import { runNearDeadlines } from "./near-deadlines/run.ts";
 import { usePackage } from "./subject.ts";
 
 /** Shows that the crowd can fail. The run ends at the first violation, normally within a minute. */

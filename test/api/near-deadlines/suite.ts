@@ -1,5 +1,5 @@
 import { describe, test } from "vitest";
-import { type Fixture, usePackage } from "../../subject.ts";
+import { type Fixture, usePackage } from "../subject.ts";
 import { PHASE_MS_MAX, runNearDeadlines } from "./run.ts";
 
 const { HOLDFAST_API_SECONDS } = process.env;

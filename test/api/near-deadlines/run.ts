@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Lease, LockManager } from "../../../../packages/core/dist/index.js";
-import { withOptions } from "../../../../tools/backends/dist/index.js";
-import { until } from "../../../../tools/test-servers/dist/index.js";
-import { type Fixture, PATIENCE_MS, type Subject } from "../../subject.ts";
-import { hasServer } from "../crowd.ts";
+import type { Lease, LockManager } from "../../../packages/core/dist/index.js";
+import { withOptions } from "../../../tools/backends/dist/index.js";
+import { until } from "../../../tools/test-servers/dist/index.js";
+import { hasServer } from "../crowd/crowd.ts";
+import { type Fixture, PATIENCE_MS, type Subject } from "../subject.ts";
 import { type Condition, Member, type Report, TTL_MS } from "./member.ts";
 import { Stays } from "./stays.ts";
 
