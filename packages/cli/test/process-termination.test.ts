@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { type ConnectedLocks, connectLocks } from "@holdfast/config";
+import { type ConnectedLockManager, connectLocks } from "@holdfast/config";
 import { systemRandom } from "@holdfast/core";
 import { processTree, type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
@@ -23,7 +23,7 @@ const QUIET = ">/dev/null 2>&1";
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-endings-"));
 let server: RedisServer;
 let url: string;
-let locks: ConnectedLocks;
+let locks: ConnectedLockManager;
 
 beforeAll(async () => {
   server = await startRedis();

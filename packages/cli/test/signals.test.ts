@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type ConnectedLocks, connectLocks } from "@holdfast/config";
+import { type ConnectedLockManager, connectLocks } from "@holdfast/config";
 import { processTree, type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { type Holdfast, holdfast, isAlive, start } from "./holdfast.ts";
@@ -10,7 +10,7 @@ const WAIT_MS_MAX = 20_000;
 const PATIENCE = "commandTimeoutMs=10000&unavailableMs=20000";
 let server: RedisServer;
 let url: string;
-let locks: ConnectedLocks;
+let locks: ConnectedLockManager;
 
 beforeAll(async () => {
   server = await startRedis();
