@@ -97,6 +97,12 @@ const STALE_REFUSALS: Difference = {
       .map((title) => [`${title} on a held lock`, UNAVAILABLE]),
   ),
 };
+const REJECTED_ADOPTION: Difference = {
+  from: ["0.2.0", "0.3.0", "0.4.0", "0.5.0"],
+  entry:
+    "`adopt` rejects with `BACKEND_REJECTED` and the backend's reason after a permanent failure",
+  now: { adopt: "rejects with BACKEND_REJECTED" },
+};
 
 async function observeNames(locks: LockManager): Promise<Observations> {
   return {
@@ -307,7 +313,7 @@ describe.each(IDS)("%s", (id) => {
       });
       compareWithReleases(
         (version) => observeAll(version, holderCalls(version), outage.url),
-        [...ADDITIONS, ...staleRefusals],
+        [...ADDITIONS, ...staleRefusals, ...(id === "etcd" ? [REJECTED_ADOPTION] : [])],
       );
     });
   }

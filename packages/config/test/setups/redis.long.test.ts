@@ -254,7 +254,8 @@ describe.each(["ioredis", "redis"] as const)("advice about permissions with %s",
     await locks.using(name, () => undefined, { shared: true });
   };
 
-  test.each(RULES)(
+  // `resetchannels` grants no permission.
+  test.each(RULES.filter((rule) => rule !== "resetchannels"))(
     "without %s, the rule that the error or doctor names is enough",
     async (rule) => {
       const rules = RULES.filter((each) => each !== rule);
