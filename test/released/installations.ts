@@ -20,7 +20,15 @@ import { adapters, cacheFolder, rootFolder } from "../../scripts/workspace.mjs";
 const TARBALLS = fileURLToPath(new URL("packages", import.meta.url));
 
 /** The releases of the `holdfast` package, oldest first. */
-export const BUNDLED_RELEASES = ["0.0.0", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"] as const;
+export const BUNDLED_RELEASES = [
+  "0.0.0",
+  "0.1.0",
+  "0.2.0",
+  "0.3.0",
+  "0.4.0",
+  "0.5.0",
+  "0.6.0",
+] as const;
 
 /**
  * All releases, oldest first. Two builds from git have the version 0.0.0: commit 5415524, a set of `@holdfast/*` packages
