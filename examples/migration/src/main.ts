@@ -24,6 +24,7 @@ if (url === undefined) {
 }
 
 const pool = new pg.Pool({ connectionString: url });
+pool.on("error", console.error);
 const prices = new Prices(pool);
 const hostA = createLocks({ provider: postgres({ url, applicationName: "host A" }) });
 const hostB = createLocks({ provider: postgres({ url, applicationName: "host B" }) });
