@@ -45,6 +45,8 @@ test.each([
   ["using", [["a", "b"], work], "use usingAll"],
   ["using", [["a"], 5_000, work], "use usingAll"],
   ["acquire", [["a", "b"]], "acquireAll"],
+  ["using", ["a", work, { timeout: 5_000 }], "did you mean waitMs?"],
+  ["acquire", ["a", { retryCount: 3 }], "did you mean waitMs?"],
   ["acquire", ["a", 5_000], "{ ttlMs }"],
   ["acquire", ["a", { reentrant: true }], "reentrant (only for calls with a callback)"],
 ])("%s(%j) rejects with advice", async (method, args, advice) => {

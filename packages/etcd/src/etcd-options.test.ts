@@ -42,6 +42,7 @@ test.each([
 });
 
 test.each([
+  ["the url option of other adapters", { url: "b" }, /"url".+did you mean hosts/],
   ["an unknown option", { host: "b" }, /^TypeError: .*unknown option.+did you mean hosts/],
   ["an empty prefix", { prefix: "" }, "RangeError: prefix must be a string of 1 to 128 bytes"],
   ["a prefix with a trailing slash", { prefix: "a/" }, BAD_PREFIX],

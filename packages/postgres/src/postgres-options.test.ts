@@ -12,6 +12,7 @@ test.each([
   ["an unknown option", { url, size: 3 }, /unknown option "size"/],
   ["a pool", { pool: new pg.Pool() }, /set url or connection, or .* postgresTable\(\{ pool \}\)/],
   ["the driver's name for the URL", { connectionString: url }, /did you mean url\?/],
+  ["the scheme of the table", { url: "postgres+table://127.0.0.1" }, /use postgresTable\(\)/],
   ["another scheme", { url: "mysql://127.0.0.1" }, /must begin with postgres/],
   ["a port that is none", { url: "postgres://user:secret@a:99999/db" }, /not a valid URL/],
   ["a host that is none", { url: "postgres://user:secret@[::a/db" }, /not a valid URL/],

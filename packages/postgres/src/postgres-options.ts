@@ -186,7 +186,9 @@ function connectionOf(options: PostgresOptions, prefix: string): object {
     return { host, port, user, password, database, ssl, enableChannelBinding, sslnegotiation };
   }
   if (typeof url !== "string" || !/^postgres(ql)?:\/\//.test(url)) {
-    throw new TypeError("url must begin with postgres:// or postgresql://");
+    const isTable = typeof url === "string" && /^postgres(ql)?\+table:/.test(url);
+    const advice = isTable ? "; for postgres+table://, use postgresTable()" : "";
+    throw new TypeError(`url must begin with postgres:// or postgresql://${advice}`);
   }
   const parsed = parseUrl(url);
   if (parsed === undefined) {

@@ -178,6 +178,13 @@ export function isInstance(value: unknown): value is object {
   return prototype !== null && Object.getPrototypeOf(prototype) !== null;
 }
 
+/** For some options, the names that drivers, other adapters or other lock libraries use for the same purpose. */
+const FOREIGN_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
+  ["url", ["connectionString", "uri"]],
+  ["hosts", ["url"]],
+  ["waitMs", ["timeout", "retryCount"]],
+]);
+
 interface ValidOptions {
   readonly known: readonly string[];
   /** Options that only some of the callers accept, each with a description of those callers. */
@@ -189,9 +196,8 @@ export function unknownOptionError(
   parameter: string,
   { known, restricted = {} }: ValidOptions,
 ): TypeError {
-  // Drivers use these names for what every adapter calls `url`.
-  const isUrl = ["connectionString", "uri"].includes(key) && known.includes("url");
-  const nearest = isUrl ? "url" : nearestWord(key, [...known, ...Object.keys(restricted)]);
+  const equivalent = known.find((name) => FOREIGN_NAMES.get(name)?.includes(key));
+  const nearest = equivalent ?? nearestWord(key, [...known, ...Object.keys(restricted)]);
   const hint = nearest === undefined || nearest === key ? "" : ` (did you mean ${nearest}?)`;
   const others = Object.entries(restricted).map(([name, where]) => `${name} (only for ${where})`);
   const valid = [...known, ...others].join(", ");
