@@ -9,7 +9,7 @@ test("a listed difference is stale if the release observes the same, or no progr
 });
 
 test.each([
-  ["changelog", "It can share a backend with 0.2.0 during a rolling deployment"],
+  ["changelog", "A lease starts with at least half of its TTL"],
   ["changelog's upgrade steps", "Version 0.3.0 needs no change to stored data"],
 ])("an entry in the %s counts only for earlier releases", (_page, entry) => {
   expect(missingEntries([quoting(entry)], "0.2.0")).toEqual([]);
