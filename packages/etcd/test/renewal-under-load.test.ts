@@ -1,11 +1,13 @@
 import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, type TestContext, test } from "vitest";
 import { etcd } from "../src/index.ts";
-import { delayNext, GatedClient, isRead } from "./gated-client.ts";
+import { delayNext, GatedClient, isMove, isRead } from "./gated-client.ts";
 import { request, take } from "./requests.ts";
 
 /** Longer than any test, so that no lock expires and no delayed request times out. */
 const LONG_MS = 60_000;
+const IN_FLIGHT_MAX = 256;
+const BURST_COUNT = IN_FLIGHT_MAX + 20;
 
 let server: EtcdServer;
 
@@ -46,4 +48,33 @@ test("a renewal succeeds although later keepalives are answered before its read"
   });
   await read.deliver();
   expect(await renewal).toMatchObject([{ status: "renewed" }]);
+});
+
+test.for([
+  ["a renewal", {}],
+  ["an extension", { ttlMs: 2 * LONG_MS }],
+  ["an adoption", { isAdoption: true }],
+  ["a minimum hold", { isFinal: true }],
+] as const)("%s overtakes the acquires that wait in the process", async ([, fields], context) => {
+  const { client, provider, held } = await openHolder(context);
+  const unanswered: (() => void)[] = [];
+  let sentCount = 0;
+  const failOldest = () => unanswered.shift()?.();
+  client.beforeTxn = (txn) => {
+    if (isRead(txn) || isMove(txn)) return undefined;
+    sentCount += 1;
+    // Frees one slot whenever acquires have taken all of them again.
+    if (sentCount > IN_FLIGHT_MAX) setImmediate(failOldest);
+    return new Promise((_, reject) =>
+      unanswered.push(() => reject(new Error("too many requests"))),
+    );
+  };
+  for (let index = 0; index < BURST_COUNT; index += 1) {
+    provider.tryAcquire(request(`burst/${index}`, { ttlMs: LONG_MS })).catch(() => undefined);
+  }
+  await until("every slot is taken", () => sentCount === IN_FLIGHT_MAX);
+  const renewal = provider.renew([{ ...held, ...fields }]);
+  failOldest();
+  expect(await renewal).toMatchObject([{ status: "renewed" }]);
+  expect(sentCount).toBeLessThan(BURST_COUNT);
 });
