@@ -86,7 +86,9 @@ async function test(suite, rest) {
  */
 async function serversFor(app, rest) {
   const file = path.join(rootFolder, "apps", app, "dist", "cli", "needed-servers.js");
-  const { neededServers } = await import(pathToFileURL(file).href);
+  const { neededServers, planWarning } = await import(pathToFileURL(file).href);
+  const warning = planWarning?.(rest);
+  if (warning !== undefined) progress(warning);
   return await ensureServers(neededServers(rest));
 }
 

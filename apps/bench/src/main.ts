@@ -18,7 +18,7 @@ async function main(args: readonly string[]): Promise<number> {
       return 0;
     case "overview": {
       const { overview } = await import("./cli/overview.ts");
-      return overview();
+      return overview(commandLine.request);
     }
     case "compare": {
       const { comparisonPart } = await import("./report/comparison-part.ts");
@@ -27,7 +27,7 @@ async function main(args: readonly string[]): Promise<number> {
       return 0;
     }
     case "page": {
-      const { publishPage } = await import("./cli/run-command.ts");
+      const { publishPage } = await import("./cli/output.ts");
       await publishPage(commandLine.report, commandLine.html);
       process.stdout.write(`Page written to ${commandLine.html}\n`);
       return 0;

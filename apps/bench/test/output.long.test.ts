@@ -70,3 +70,19 @@ test(
   },
   RUN_MS_MAX,
 );
+
+test(
+  "--overview runs the requested rounds, and writes the JSON and the page",
+  async () => {
+    const page = join(folder, "overview.html");
+    const flags = ["--overview", "--rounds", "1"];
+    const bench = new BenchProcess([...flags, "--json", "-", "--html", page], {
+      HOLDFAST_SERVERS: "none",
+    });
+    expect(await bench.exitCode(), bench.stderr).toBe(0);
+    expect(JSON.parse(bench.stdout)).toMatchObject({ complete: true, flags });
+    expect(bench.stderr).toContain("Use --overview --rounds 3 or more.");
+    expect(await readFile(page, "utf8")).toContain("Backends side by side");
+  },
+  RUN_MS_MAX,
+);

@@ -18,7 +18,7 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 /** Measures `strategies` on the server at `url`. */
-async function measuredOn(url: string, strategies: string): Promise<Report> {
+async function measuredOn(url: string, strategies: string, scenarios = "local"): Promise<Report> {
   const file = join(folder, "given.json");
   const bench = new BenchProcess([
     "--url",
@@ -26,7 +26,7 @@ async function measuredOn(url: string, strategies: string): Promise<Report> {
     "--strategies",
     strategies,
     "--scenarios",
-    "local",
+    scenarios,
     "--seconds",
     "0.05",
     "--rounds",
@@ -47,14 +47,15 @@ test(
     const url = new URL(server.url);
     url.password = PASSWORD;
     const report = await measuredOn(url.href, "raw-pg,advisory-lock,pg-mutex-lock,raw-ioredis");
-    expect(report.results.map(({ strategy }) => strategy).sort()).toEqual([
-      "advisory-lock",
-      "pg-mutex-lock",
-      "raw-pg",
-    ]);
+    expect(report.results.map(({ strategy }) => strategy)).toEqual(["raw-pg"]);
     expect(report.notMeasured).toMatchObject([
       { strategy: "raw-ioredis", why: "no redis server was given with --url" },
+      { strategy: "advisory-lock", why: expect.stringContaining("the server's connections") },
+      { strategy: "pg-mutex-lock", why: expect.stringContaining("TLS") },
     ]);
+    const holding = await measuredOn(url.href, "postgres,raw-pg", "holding");
+    expect(holding.results).toEqual([]);
+    expect(holding.notMeasured[0]?.why).toContain("can fill the lock table");
     expect(report.versions["postgres"]).toBe(await server.version());
     const left = `SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace
       UNION ALL SELECT locktype FROM pg_locks WHERE locktype = 'advisory'`;
@@ -69,7 +70,7 @@ test(
     await using server = await startEtcd();
     const base64 = (text: string): string => Buffer.from(text).toString("base64");
     await server.ask("/v3/kv/put", { key: base64("bench:0"), value: base64("theirs") });
-    const report = await measuredOn(server.url, "raw-etcd3,etcd3-lock");
+    const report = await measuredOn(server.url.replace("http", "etcd"), "raw-etcd3,etcd3-lock");
     expect(report.results).toHaveLength(2);
     expect(report.versions["etcd"]).toBe(await server.version());
     expect(report.givenServers?.failures).toEqual([]);

@@ -128,3 +128,16 @@ test("an authentication failure is reported without the password", async () => {
   expect(bench.stderr).toMatch(/^bench: cannot use redis:\/\/127\.0\.0\.1:\d+: WRONGPASS/);
   expect(bench.stderr).not.toContain("wr0ng-one");
 });
+
+test(
+  "a run in which every measurement fails exits with 1",
+  async () => {
+    await server.command("ACL", "SETUSER", "reader", "on", ">pw", "~*", "+@all", "-set");
+    const url = `redis://reader:pw@${server.host}:${server.port}`;
+    const selection = ["--scenarios", "uncontended", "--strategies", "raw-ioredis"];
+    const bench = new BenchProcess(["--url", url, ...selection, ...short]);
+    expect(await bench.exitCode()).toBe(1);
+    expect(bench.stdout).toMatch(/NOPERM.*\d+ measurements failed/s);
+  },
+  RUN_MS_MAX,
+);

@@ -29,8 +29,25 @@ function idsOf(items: readonly { readonly id: string }[]): readonly string[] {
 
 describe("accepted command lines", () => {
   test("no flags select the overview", () => {
-    expect(parseCommandLine([])).toEqual({ command: "overview" });
-    expect(parseCommandLine(["--"])).toEqual({ command: "overview" });
+    const overview = { command: "overview", request: { flags: ["--overview"] } };
+    expect(parseCommandLine([])).toEqual(overview);
+    expect(parseCommandLine(["--"])).toEqual(overview);
+  });
+
+  test("--overview takes the output flags and --rounds", () => {
+    const html = join(folder, "overview.html");
+    expect(parseCommandLine(["--overview", "--rounds=3", "--json=-", "--html", html])).toEqual({
+      command: "overview",
+      request: { rounds: 3, json: "-", html, flags: ["--overview", "--rounds", "3"] },
+    });
+  });
+
+  test("a backend's id selects Holdfast's default strategy on it", () => {
+    expect(idsOf(parseRun("--strategies", "redis,etcd").strategies)).toEqual([
+      "redis-ioredis",
+      "etcd",
+    ]);
+    expect(parseRun("--strategies", idsOf(strategies).join()).strategies).toEqual(strategies);
   });
 
   test("--full measures everything except peers, with each scenario's default duration", () => {
@@ -227,6 +244,7 @@ describe("invalid command lines", () => {
     [["--rounds", "1.5"], /--rounds takes a whole number from 1 to 1000, not "1\.5"/],
     [["--rounds=-1"], /--rounds takes a whole number/],
     [["--rounds", "2", "--rounds", "3"], /not "2,3"/],
+    [["--overview", "--peers"], /--overview runs a fixed plan, .*remove --peers/],
     [["--counts"], /--counts needs --gate/],
     [["--quick", "--gate"], /--gate and --quick cannot be combined/],
     [["--html", "-"], /--html takes the path of one file to write/],

@@ -14,7 +14,8 @@ import { publishingItemsOf } from "../publish/publishing-plan.ts";
 import type { Report } from "../report/report.ts";
 import type { Scenario } from "../scenario.ts";
 import { scenarios } from "../scenarios.ts";
-import { readIds, readLatency, readList, readOutput } from "./flag-values.ts";
+import { readIds, readLatency, readList, readOutput, readStrategies } from "./flag-values.ts";
+import type { OverviewRequest } from "./overview.ts";
 import { QUICK_ROUNDS, QUICK_SECONDS, quickScenarios, quickStrategies } from "./quick.ts";
 import type { RunRequest } from "./run-command.ts";
 import { readServerUrls, refuseMisplacedUrl, type ServerUrl } from "./server-url.ts";
@@ -22,14 +23,14 @@ import { readServerUrls, refuseMisplacedUrl, type ServerUrl } from "./server-url
 export type CommandLine =
   | { readonly command: "help" }
   | { readonly command: "list" }
-  | { readonly command: "overview" }
+  | { readonly command: "overview"; readonly request: OverviewRequest }
   | { readonly command: "compare"; readonly before: Report; readonly after: Report }
   | { readonly command: "page"; readonly report: Report; readonly html: string }
   | { readonly command: "run"; readonly request: RunRequest };
 
 const SECONDS_MIN = 0.01;
 const SECONDS_MAX = 600;
-const ROUNDS_MAX = 1_000;
+const ROUNDS_RANGE = { min: 1, max: 1_000, isWhole: true };
 /** Fewer rounds could all miss an intermittent problem. */
 const GATING_ROUNDS_MIN = 5;
 /** Counts need no warm code, so the slices of `--counts` are short. */
@@ -39,6 +40,7 @@ const FLAGS = {
   strategies: "<ids>",
   peers: undefined,
   scenarios: "<ids>",
+  overview: undefined,
   quick: undefined,
   full: undefined,
   publish: undefined,
@@ -63,12 +65,14 @@ type Flags = FlagValues<keyof typeof FLAGS>;
 export function parseCommandLine(args: readonly string[]): CommandLine {
   refuseMisplacedUrl(args);
   const flags = readFlags(args, FLAGS);
-  if (Object.keys(flags).length === 0) return { command: "overview" };
   if (flags.help === true) return { command: "help" };
   if (flags.list === true) return { command: "list" };
   if (flags.from !== undefined) return parseFrom(flags);
   const [before, after] = readReports("compare", flags.compare);
   if (before !== undefined && after !== undefined) return parseCompare(flags, { before, after });
+  if (flags.overview === true || Object.keys(flags).length === 0) {
+    return { command: "overview", request: readOverview(flags, before) };
+  }
   return { command: "run", request: readRequest(flags, before) };
 }
 
@@ -77,6 +81,23 @@ export function parseRun(args: readonly string[]): RunRequest {
   const commandLine = parseCommandLine(args);
   if (commandLine.command === "run") return commandLine.request;
   throw new UsageError("choose something to measure");
+}
+
+function readOverview(flags: Flags, compareWith: Report | undefined): OverviewRequest {
+  const { overview: _overview, compare: _file, rounds, json, html, ...others } = flags;
+  const [other] = Object.keys(others);
+  if (other !== undefined) {
+    throw new UsageError(
+      `--overview runs a fixed plan, and takes only --rounds, --json, --html and --compare; remove --${other}`,
+    );
+  }
+  return {
+    rounds: readNumber("rounds", rounds, ROUNDS_RANGE),
+    json: readOutput("json", json),
+    html: readOutputFile("html", html),
+    flags: repeatFlags({ overview: true, ...flags }),
+    compareWith,
+  };
 }
 
 function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest {
@@ -112,7 +133,7 @@ function readEffort(
   selected: readonly Scenario[],
 ): Pick<RunRequest, "seconds" | "rounds"> {
   const seconds = readNumber("seconds", flags.seconds, { min: SECONDS_MIN, max: SECONDS_MAX });
-  const rounds = readNumber("rounds", flags.rounds, { min: 1, max: ROUNDS_MAX, isWhole: true });
+  const rounds = readNumber("rounds", flags.rounds, ROUNDS_RANGE);
   if (flags.counts === true && flags.gate !== true) throw new UsageError("--counts needs --gate");
   if (flags.quick === true) {
     if (flags.gate === true) {
@@ -169,7 +190,7 @@ function chosenStrategies({
   quick,
   publish,
 }: Flags): readonly Strategy[] {
-  const named = readIds("strategies", input, strategies);
+  const named = readStrategies(input);
   if (named === undefined) {
     const known = quick === true ? quickStrategies(strategies) : strategies;
     return known.filter(({ isPeer }) => peers === true || publish === true || isPeer !== true);

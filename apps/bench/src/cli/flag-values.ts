@@ -1,3 +1,6 @@
+import { fixtures } from "@holdfast/backends";
+import { strategies, strategiesOf } from "@holdfast/backends/bench/strategies";
+import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { readOutputFile, UsageError } from "@holdfast/command-line";
 import { nearestWord } from "@holdfast/config";
 
@@ -38,6 +41,16 @@ export function readIds<Item extends { readonly id: string }>(
     throw new UsageError(`--${flag} has the unknown value "${id}"${hint} ${ids.join(", ")}`);
   }
   return known.filter(({ id }) => wanted.includes(id));
+}
+
+/** Reads `--strategies`. A backend's id, such as `redis`, selects Holdfast's default strategy on that backend. */
+export function readStrategies(input: unknown): readonly Strategy[] | undefined {
+  if (input === undefined) return undefined;
+  const ids = readList(input).map((id) => {
+    const fixture = fixtures.find((one) => one.id === id);
+    return (fixture && strategiesOf(fixture)[0]?.id) ?? id;
+  });
+  return readIds("strategies", ids, strategies);
 }
 
 /** Splits the comma-separated values of all occurrences of a flag. */

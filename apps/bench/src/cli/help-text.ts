@@ -13,6 +13,7 @@ Selection
   --strategies a,b   strategies to measure (default: Holdfast and the raw drivers; see --list)
   --peers            include other libraries that use the selected backends
   --scenarios a,b    scenarios to run (default: all; see --list)
+  --overview         run the same plan as without flags; takes --rounds, --json, --html and --compare
   --full             run every scenario at its default length
   --quick            run three short rounds of the main scenarios and strategies
   --publish          run the plan behind the manual's figures: every backend and other libraries,
@@ -24,7 +25,8 @@ Servers
   --latency TIME     add this time, such as 2ms, to every round trip between a client and a server,
                      also with --url. Strategies without a server are skipped (default: none)
   --url URL          use your own server; repeat the flag for each server. The benchmark prefixes
-                     its keys, removes them afterwards, and never kills or pauses your servers
+                     its keys, removes them afterwards, and never kills or pauses your servers.
+                     npm prints its arguments, so use npm run -s bench if a URL has a password
   --destructive      run scenarios that kill or pause servers (the default; not allowed with --url)
 
 Output
@@ -42,8 +44,8 @@ Output
 Without --url, servers are started with Docker or from local programs. Backends without a server
 are skipped; HOLDFAST_SERVERS=none skips them all. Ctrl-C stops a run and prints partial results.
 
-Exit codes: 0 success; 1 --gate failed, or --publish refused the run; 64 invalid flags; 69 a --url
-server is unreachable, or the benchmark's keys could not be removed from it.
+Exit codes: 0 success; 1 every measurement failed, --gate failed, or --publish refused the run;
+64 invalid flags; 69 a --url server is unreachable, or the benchmark's keys could not be removed.
 `;
 
 const ABILITIES = Object.keys(NO_ABILITIES) as readonly (keyof Abilities)[];

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { neededServers } from "./needed-servers.ts";
+import { neededServers, planWarning } from "./needed-servers.ts";
 
 test.each([
   [[], expect.arrayContaining(["redis", "postgres", "etcd"])],
@@ -14,4 +14,15 @@ test.each([
   [["--rounds", "many"], []],
 ])("the arguments %j need the servers %j", (args, kinds) => {
   expect(neededServers(args)).toEqual(kinds);
+});
+
+test.each(["--html r.html", "--rounds 3"])(
+  "%s warns of a long plan and names --overview",
+  (args) => {
+    expect(planWarning(args.split(" "))).toMatch(/at least \d+ min\. .* use --overview/);
+  },
+);
+
+test.each(["--overview", "--quick", "--publish", "--rounds many"])("%s has no warning", (args) => {
+  expect(planWarning(args.split(" "))).toBeUndefined();
 });

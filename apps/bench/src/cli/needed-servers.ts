@@ -1,10 +1,12 @@
 import { backendOf, mainStrategyIds } from "@holdfast/backends/bench/strategies";
 import { UsageError } from "@holdfast/command-line";
-import { serverUsers } from "../method/plan.ts";
-
-import { parseCommandLine } from "./command-line.ts";
+import { serverUsers, sliceSeconds } from "../method/plan.ts";
+import { durationText } from "../report/duration-text.ts";
+import { parseCommandLine, parseRun } from "./command-line.ts";
 import { overviewPlan } from "./overview-plan.ts";
 import { itemsOf } from "./run-command.ts";
+
+const LONG_PLAN_SECONDS_MIN = 600;
 
 /** The server programs to install for a run with these arguments. Empty if the arguments are invalid. */
 export function neededServers(args: readonly string[]): readonly string[] {
@@ -12,6 +14,23 @@ export function neededServers(args: readonly string[]): readonly string[] {
     (strategy) => backendOf(strategy)?.bench?.programs ?? backendOf(strategy)?.programs ?? [],
   );
   return [...new Set(programs.map(({ name }) => name))];
+}
+
+/** Returns a warning if the arguments select a long plan. `npm run bench` prints it before it installs any server. */
+export function planWarning(args: readonly string[]): string | undefined {
+  try {
+    const request = parseRun(args);
+    const seconds = sliceSeconds({ ...request, items: itemsOf(request) });
+    if (request.gate || request.isPublishing || seconds < LONG_PLAN_SECONDS_MIN) return undefined;
+    const shorter =
+      request.urls.length > 0
+        ? "--quick or --scenarios"
+        : "--overview, which takes two minutes and accepts --html, --json and --rounds";
+    return `with every server available, this plan takes at least ${durationText(seconds)}. For a short run, press Ctrl-C and use ${shorter}`;
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
 }
 
 function itemsFor(args: readonly string[]) {

@@ -1,39 +1,63 @@
 import { Interruption } from "@holdfast/command-line";
+import { compareReports } from "../compare/compare-reports.ts";
 import type { Gap } from "../method/outcome.ts";
 import { withTimeLimit } from "../method/time-budget.ts";
+import { comparisonPart } from "../report/comparison-part.ts";
 import { createProgress } from "../report/progress.ts";
+import type { Report } from "../report/report.ts";
 import { gapParts, latencyLines, warningsOf } from "../report/report-parts.ts";
 import { partText } from "../report/report-text.ts";
 import { sideBySide } from "../report/side-by-side.ts";
 import { sideBySidePart } from "../report/side-by-side-tables.ts";
 import { measure } from "./measure.ts";
+import { publish } from "./output.ts";
 import { OVERVIEW_MS_MAX, overviewPlan } from "./overview-plan.ts";
+import { exitCodeOf, type RunRequest } from "./run-command.ts";
+
+export type OverviewRequest = Pick<
+  RunRequest,
+  "rounds" | "json" | "html" | "flags" | "compareWith"
+>;
 
 /** Measures every available backend and prints them side by side. Returns the exit code. */
-export async function overview(): Promise<number> {
+export async function overview(request: OverviewRequest): Promise<number> {
+  const { rounds, flags, compareWith } = request;
   using interruption = new Interruption();
   const progress = await createProgress(process.stderr);
-  progress.log(
-    "comparing the backends, on loopback and with latency; this takes up to two minutes",
-  );
-  const signal = withTimeLimit(interruption.signal, OVERVIEW_MS_MAX, (text) => progress.log(text));
-  const found = await measure(overviewPlan, [], { signal, progress, onPart() {} }).finally(() =>
+  // A time limit would drop the rounds that the user asked for.
+  const isLimited = rounds === undefined;
+  const duration = isLimited
+    ? "this takes up to two minutes"
+    : "--rounds lifts the limit of two minutes";
+  progress.log(`comparing the backends, on loopback and with latency; ${duration}`);
+  const plan = isLimited ? overviewPlan : { ...overviewPlan, rounds, budgetSeconds: Infinity };
+  const signal = isLimited
+    ? withTimeLimit(interruption.signal, OVERVIEW_MS_MAX, (text) => progress.log(text))
+    : interruption.signal;
+  const found = await measure(plan, [], { signal, progress, onPart() {} }).finally(() =>
     progress.stop(),
   );
-  const report = { ...found, notForGating: false };
+  const report = { ...found, notForGating: false, flags };
+  const comparison = compareWith && compareReports({ before: compareWith, after: report });
+  await publish({ ...report, ...(comparison && { comparison }) }, request, overviewText);
+  return interruption.exitCode ?? exitCodeOf(report);
+}
+
+function overviewText(report: Report): string {
+  const { results, notMeasured, comparison } = report;
   const backends = sideBySide(report);
-  const failures = found.notMeasured.filter(({ kind }) => kind === "failed");
+  const failures = notMeasured.filter(({ kind }) => kind === "failed");
   const lines = [
     ...(backends === undefined ? [] : [partText(sideBySidePart(backends))]),
-    ...(found.results.some(({ params }) => "latencyMs" in params) ? latencyLines(report) : []),
+    ...(results.some(({ params }) => "latencyMs" in params) ? latencyLines(report) : []),
+    ...(comparison === undefined ? [] : [partText(comparisonPart(comparison))]),
     ...gapParts(failures).map(partText),
-    ...absentLines(found.notMeasured),
+    ...absentLines(notMeasured),
     ...warningsOf(report),
     "More: npm run bench -- --quick --peers (other libraries), --full, --help",
     "To choose a backend, read docs/backends/comparison.md",
   ];
-  process.stdout.write(`\n${lines.join("\n")}\n`);
-  return interruption.exitCode ?? 0;
+  return `\n${lines.join("\n")}\n`;
 }
 
 /** Each missing server was already logged. The suggested command installs it, or explains why it cannot. */

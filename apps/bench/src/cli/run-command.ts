@@ -1,4 +1,3 @@
-import { writeFileSync } from "node:fs";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { Interruption } from "@holdfast/command-line";
 import { compareReports } from "../compare/compare-reports.ts";
@@ -15,17 +14,14 @@ import {
 import { flawsOf, flawText, nodeFlaws } from "../publish/refusal.ts";
 import { createProgress } from "../report/progress.ts";
 import type { Report } from "../report/report.ts";
-import { reportJson } from "../report/report-json.ts";
-import { reportText } from "../report/report-text.ts";
-import { supportsSparklines } from "../report/sparkline.ts";
 import type { Scenario } from "../scenario.ts";
 import { UnreachableError } from "../server/given-servers.ts";
-import { STDOUT } from "./flag-values.ts";
 import { type Measured, measure, type RunControl } from "./measure.ts";
+import { type OutputFiles, publish, writeJson } from "./output.ts";
 import type { ServerUrl } from "./server-url.ts";
 
 /** The options of a run. */
-export interface RunRequest {
+export interface RunRequest extends OutputFiles {
   readonly strategies: readonly Strategy[];
   readonly scenarios: readonly Scenario[];
   /** `seconds` and `rounds` override the scenarios' defaults. */
@@ -43,17 +39,13 @@ export interface RunRequest {
   readonly urls: readonly ServerUrl[];
   /** Marks the result as too short to be conclusive. */
   readonly quick: boolean;
-  /** The path of the JSON result, or `-` for standard output. */
-  readonly json: string | undefined;
-  /** The path of the HTML report. */
-  readonly html: string | undefined;
   /** The flags that repeat this run, without passwords or output files. */
   readonly flags: readonly string[];
   /** An older result to compare the new one with. */
   readonly compareWith: Report | undefined;
 }
 
-/** A target was missed, no target was measured, or `--publish` refused the run. */
+/** Every measurement failed, a target was missed, no target was measured, or `--publish` refused the run. */
 const FAILURE_EXIT_CODE = 1;
 /** A user's server is unreachable, or the run's keys could not be removed. EX_UNAVAILABLE in sysexits.h. */
 const UNAVAILABLE_EXIT_CODE = 69;
@@ -107,11 +99,7 @@ export async function runCommand(request: RunRequest): Promise<number> {
   } finally {
     progress.stop();
   }
-  publish(report, request.json);
-  if (request.html !== undefined) {
-    await publishPage(report, request.html);
-    console.error(`Page written to ${request.html}`);
-  }
+  await publish(report, request);
   return interruption.exitCode ?? exitCodeOf(report);
 }
 
@@ -125,12 +113,13 @@ export function itemsOf(request: RunRequest): readonly PlanItem[] {
   return items.map((item) => withLatency(item, latencyMs));
 }
 
-export function exitCodeOf({ gates: judged, givenServers, refused, flags = [] }: Report): number {
+export function exitCodeOf(report: Report): number {
+  const { gates: judged, givenServers, refused, flags = [], results, notMeasured } = report;
   if (judged !== undefined && hasGateFailed(judged)) return FAILURE_EXIT_CODE;
   if (refused !== undefined && !isRehearsal(flags)) return FAILURE_EXIT_CODE;
-  return givenServers === undefined || givenServers.failures.length === 0
-    ? 0
-    : UNAVAILABLE_EXIT_CODE;
+  if (givenServers !== undefined && givenServers.failures.length > 0) return UNAVAILABLE_EXIT_CODE;
+  const hasFailed = results.length === 0 && notMeasured.some(({ kind }) => kind === "failed");
+  return hasFailed ? FAILURE_EXIT_CODE : 0;
 }
 
 /** Whether the flags of a publishing run narrow or shorten its plan. */
@@ -158,26 +147,4 @@ export function withVerdicts(measured: Measured, request: RunRequest): Report {
       comparison: compareReports({ before: compareWith, after: report }),
     }),
   };
-}
-
-function writeJson(report: Report, json: string | undefined): void {
-  if (json !== undefined && json !== STDOUT) writeFileSync(json, reportJson(report));
-}
-
-/** Writes the JSON and prints the tables. The tables go to stderr if the JSON goes to stdout. */
-function publish(report: Report, json: string | undefined): void {
-  try {
-    writeJson(report, json);
-  } finally {
-    const tables = json === STDOUT ? process.stderr : process.stdout;
-    tables.write(reportText(report, supportsSparklines(tables)));
-  }
-  if (json === STDOUT) process.stdout.write(reportJson(report));
-  else if (json !== undefined) process.stdout.write(`Results written to ${json}\n`);
-}
-
-/** Writes the HTML report. File system errors are thrown. */
-export async function publishPage(report: Report, html: string): Promise<void> {
-  const { reportPage } = await import("../page/report-page.ts");
-  writeFileSync(html, reportPage(report));
 }

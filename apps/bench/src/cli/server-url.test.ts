@@ -12,6 +12,21 @@ test("each --url is one server, shown without its password and its path", () => 
 });
 
 test.each([
+  ["etcd://a,b,c", ["http://a:2379"]],
+  ["etcds://[::1]:12379", ["https://[::1]:12379"]],
+  ["redlock://u:p,w@a:1,b/2", ["redis://u:p,w@a:1/2", "redis://u:p,w@b/2"]],
+  [
+    ["redis://b", "redlock://a,b,c"],
+    ["redis://b", "redis://a", "redis://c"],
+  ],
+  ["REDISS://u:Pw@a", ["rediss://u:Pw@a"]],
+])("the drivers receive %j as %j", (input, urls) => {
+  expect(readServerUrls(input).map(({ url }) => url)).toEqual(urls);
+});
+
+test.each([
+  ["etcd://u:secret@a,b", /takes no credentials for etcd/],
+  ["redlock://u:secret@a,b,c?prefix=x", /without options; remove them from URL 1/],
   [true, /--url takes redis:\/\/host:port, .*; value 1 is not a URL/],
   ["secret", /value 1 is not a URL/],
   [["redis://one", "mongo://u:secret@two"], /URL 2 begins with mongo:\/\//],

@@ -19,12 +19,22 @@ const BACKENDS: Readonly<Record<string, string>> = Object.fromEntries(
 
 const EXPECTED = `--url takes ${Object.keys(BACKENDS)
   .map((scheme) => `${scheme}//host:port`)
-  .join(", ")}`;
+  .join(", ")}, etcd://a,b,c, redlock://a,b,c`;
+
+/** A Holdfast URL that lists its hosts: scheme, credentials, hosts, path and options. */
+const HOST_LIST = /^(redlock|etcds?):\/\/([^/?#]*@)?([^@/?#]+)(\/\d*)?(\?.*)?$/i;
+const ETCD_PORT = 2379;
 
 /** Parses all `--url` flags. A {@link UsageError} never echoes the value, which may contain a password. */
 export function readServerUrls(input: unknown): readonly ServerUrl[] {
   if (input === undefined) return [];
-  const servers = [input].flat().map((one, index) => readOne(one, index + 1));
+  const values: readonly unknown[] = [input].flat();
+  const servers = values.flatMap((value, index) =>
+    driverUrlsOf(value, index + 1)
+      // A member of a quorum may also be given as a single server.
+      .filter((url) => url === value || !values.includes(url))
+      .map((url) => readOne(url, index + 1)),
+  );
   const known = new Set<string>();
   for (const { shown } of servers) {
     if (known.has(shown)) throw new UsageError(`--url names ${shown} twice`);
@@ -39,6 +49,24 @@ export function refuseMisplacedUrl(args: readonly string[]): void {
     arg.startsWith("--url=") || (args[at - 1] === "--url" && !arg.startsWith("-"));
   const index = args.findIndex((arg, at) => arg.includes("://") && !isUrlValue(arg, at));
   if (index !== -1) throw new UsageError(`argument ${index + 1} is a URL; put --url before it`);
+}
+
+/** Converts Holdfast's URLs for Redlock and etcd to those that the drivers and other libraries take. */
+function driverUrlsOf(input: unknown, position: number): readonly unknown[] {
+  const match = HOST_LIST.exec(String(input));
+  if (match === null) return [input];
+  const [, scheme = "", credentials = "", list = "", path = "", options] = match;
+  if (options !== undefined) {
+    throw new UsageError(
+      `--url: the scenarios take ${scheme}:// without options; remove them from URL ${position}`,
+    );
+  }
+  const hosts = list.split(",");
+  if (/^redlock$/i.test(scheme)) return hosts.map((host) => `redis://${credentials}${host}${path}`);
+  // Every strategy connects to one member of an etcd cluster.
+  const [host = ""] = hosts;
+  const port = /:\d+$/.test(host) ? "" : `:${ETCD_PORT}`;
+  return [`${scheme.replace(/^etcd/i, "http")}://${credentials}${host}${port}`];
 }
 
 function readOne(input: unknown, position: number): ServerUrl {
@@ -60,7 +88,8 @@ function readOne(input: unknown, position: number): ServerUrl {
       `--url: the credentials in URL ${position} contain an invalid escape; write % as %25`,
     );
   }
-  return { backend, url: input, shown: `${protocol}//${host}` };
+  // ioredis and etcd3 enable TLS only for a scheme in lower case.
+  return { backend, url: input.replace(/^[^:]+:/, protocol), shown: `${protocol}//${host}` };
 }
 
 /** Returns the functions with which a fixture reaches a user's server. */

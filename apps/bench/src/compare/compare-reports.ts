@@ -1,4 +1,5 @@
 import type { Result } from "../method/outcome.ts";
+import { isFault } from "../report/faults.ts";
 import type { Machine } from "../report/machine.ts";
 import { metricOf } from "../report/metric-of.ts";
 import type { Change, Comparison, Figure, Report } from "../report/report.ts";
@@ -59,7 +60,8 @@ export function compareReports(pair: ReportPair): Comparison {
   };
 }
 
-function isChanged({ before, after, scenario, dividedBy }: Change): boolean {
+function isChanged({ before, after, scenario, metric, dividedBy }: Change): boolean {
+  if (isFault(metric) && (before.max === 0) !== (after.max === 0)) return true;
   if (after.min <= before.max && after.max >= before.min) return false;
   if (dividedBy !== undefined || defaultSeconds(scenario) === 0) return true;
   const [low, high] = [before.median, after.median].map(Math.abs).toSorted((a, b) => a - b);

@@ -81,7 +81,7 @@ export function backendChart(panel: Panel, labels: SideBySide["labels"]): Markup
             fontSize: FONT_SIZE,
             ...style,
           }),
-          text([one === "loopback" ? "● loopback" : `○ ${labels[one].replace(" latency", "")}`], {
+          text([`${one === "loopback" ? "●" : "○"} ${labels[one].replace(" latency", "")}`], {
             frameAnchor: "top-right",
             dy: -14,
             ...style,

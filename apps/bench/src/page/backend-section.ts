@@ -4,6 +4,7 @@ import {
   figureTable,
   lackNotes,
   SIDE_BY_SIDE_TITLE,
+  serverNotes,
   traitNotes,
   traitTable,
   warmUpNotes,
@@ -23,7 +24,7 @@ export function backendSection(comparison: SideBySide): Markup {
     (panel) =>
       html`<figure><figcaption>${panel.title} <small>${panel.about}</small></figcaption>${backendChart(panel, labels)}</figure>`,
   )}</div>
-${notes(warmUpNotes(comparison))}
+${notes([...serverNotes(comparison), ...warmUpNotes(comparison)])}
 <h3>What else differs</h3>
 ${tableOf(traitTable(comparison))}
 ${notes([...traitNotes(comparison), ...lackNotes(comparison)])}

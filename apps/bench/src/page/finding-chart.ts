@@ -104,5 +104,6 @@ export function labelOf({ family, strategy }: Candidate, group: readonly Candida
 
 /** Formats a figure and its problem, if any. A lower bound (≥) already implies starvation. */
 export function valueText({ figure, problem }: Candidate): string {
-  return problem === "" || figure.startsWith("≥") ? figure : `${figure} · ${problem}`;
+  const isImplied = figure.startsWith("≥") && !/overlapped|failed/.test(problem);
+  return problem === "" || isImplied ? figure : `${figure} · ${problem}`;
 }

@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
+import { compareReports } from "../compare/compare-reports.ts";
 import type { Result } from "../method/outcome.ts";
 import { spreadOf } from "../method/spread.ts";
 import { findingsOf } from "../report/findings.ts";
@@ -211,4 +212,59 @@ test("a chart with several Holdfast strategies names Holdfast in each label", ()
     "Holdfast (redis-ioredis)",
     "Holdfast (redis-thread)",
   ]);
+});
+
+/** The report as HTML and for a terminal. */
+function views(measured: Report): readonly string[] {
+  return [reportPage(measured), stripVTControlCharacters(reportText(measured, false))];
+}
+
+function contended(faults: Result["metrics"]): Report {
+  const metrics = { switchesPerSecond: spread(700), ...faults };
+  return report([result({ strategy: "etcd", scenario: "contended", metrics })]);
+}
+
+test("the faults of a single round appear in the table, the summary and a warning", () => {
+  const once = (count: number) => spreadOf([0, count, 0, 0, 0]);
+  for (const view of views(
+    contended({ overlaps: once(457), failures: once(3), starved: once(2) }),
+  )) {
+    expect(view).toMatch(/(<td>|│ +)up to 457 (<small>|│)/);
+    expect(view).toContain("up to 457 overlapped, up to 3 failed, up to 2 starved.");
+    expect(view).toContain("Mutual exclusion failed: holders overlapped in etcd (contended).");
+  }
+});
+
+test("a comparison reports overlaps of a single round, and states that it ignores absolute times", () => {
+  const after = contended({ overlaps: spread(0, 0, 457) });
+  const comparison = compareReports({ before: contended({ overlaps: spread(0) }), after });
+  for (const view of views({ ...after, comparison })) {
+    expect(view).toContain("1 of 1 ratios and counts changed");
+    expect(view).toContain("Absolute times and rates are not compared");
+  }
+});
+
+test("a report counts failed measurements, but not skipped ones", () => {
+  const key = { strategy: "etcd", scenario: "local", variant: "v", why: "a reason" };
+  const notMeasured = (["failed", "absent", "failed"] as const).map((kind) => ({ ...key, kind }));
+  for (const view of views(report([], { notMeasured })))
+    expect(view).toContain("2 measurements failed");
+});
+
+test("a user's servers are named, and the repeating command has no usable URL", () => {
+  const urls = ["redis://cache:6379", "postgres://db"];
+  const measured = report(
+    ["redis-ioredis", "postgres"].map((id) => ({ ...cycle(id, 900), variant: "1 caller" })),
+    {
+      givenServers: { urls, namePrefix: "run:", keysRemoved: 0, failures: [] },
+      flags: urls.flatMap((url) => ["--url", url]),
+    },
+  );
+  for (const view of views(measured)) {
+    expect(view).not.toContain("loopback");
+    expect(view).toContain("Servers: redis://cache:6379, postgres://db.");
+  }
+  expect(reportText(measured, false)).toContain(
+    "npm run -s bench -- --url '<your URL for redis at cache:6379>' --url '<your URL for postgres at db>'",
+  );
 });

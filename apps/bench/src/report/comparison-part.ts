@@ -24,6 +24,7 @@ export function comparisonPart({ changes, comparedCount, differences }: Comparis
     content: [
       ...(changes.length === 0 ? [] : [table]),
       count,
+      "Absolute times and rates are not compared, because they depend on the machine. A change that affects all strategies equally does not appear here.",
       ...differences.map((text): StyledText => ({ text: `Differs: ${text}`, tone: "doubt" })),
     ],
   };

@@ -1,6 +1,7 @@
 import type { Result } from "../method/outcome.ts";
 import type { Spread } from "../method/spread.ts";
-import { unitOf } from "./format-number.ts";
+import { worstRound } from "./faults.ts";
+import { medianText, unitOf } from "./format-number.ts";
 import { metricOf } from "./metric-of.ts";
 
 /**
@@ -15,6 +16,7 @@ export function figureText(
   const metric = result && metricOf(result.scenario, metricId);
   const spread = result?.metrics[metricId];
   if (result === undefined || metric === undefined || spread === undefined) return "–";
+  if (worstRound(metricId, spread) !== undefined) return medianText(metric, result.metrics);
   const { kind, openIn = "" } = metric;
   const spreads = [spread, ...beside.flatMap(({ metrics }) => metrics[metricId] ?? [])];
   const lastPlace = Math.max(...spreads.map(lastPlaceOf));

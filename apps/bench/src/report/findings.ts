@@ -19,7 +19,7 @@ export interface Candidate {
   readonly figure: string;
   /** The range across rounds. */
   readonly range: string;
-  /** Describes starvation or failed acquires. Empty if there were none. */
+  /** Describes overlaps, starvation and failed acquires. Empty if there were none. */
   readonly problem: string;
 }
 
@@ -124,16 +124,25 @@ export function isTooShort(metrics: Result["metrics"]): boolean {
   return metrics["tooShort"]?.min === 1;
 }
 
-/** Describes callers that never acquired the lock during a slice, or else failed acquires. */
-function problemOf({ metrics, params }: Result): string {
+/** Describes the faults of any round. */
+function problemOf(result: Result): string {
+  const { metrics } = result;
+  const counts = Object.entries({ overlaps: "overlapped", failures: "failed" })
+    .filter(([id]) => (metrics[id]?.max ?? 0) > 0)
+    .map(([id, title]) => `${medianText({ id, title, kind: "count" }, metrics)} ${title}`);
+  const { min = 100, median = 100 } = metrics["succeededPercent"] ?? {};
+  const failed = min < 100 && `${min < median ? "up to " : ""}${Math.ceil(100 - min)} % failed`;
+  return [...counts, failed, starvationOf(result)].filter(Boolean).join(", ");
+}
+
+/** Describes callers that never acquired the lock during a slice. */
+function starvationOf({ metrics, params }: Result): string {
   if (isTooShort(metrics)) return "slice too short";
-  const starved = metrics["starved"]?.median ?? 0;
+  const { median = 0, max = 0 } = metrics["starved"] ?? {};
   const { processes = 1, contenders = 0 } = params;
   const all = contenders === 0 ? "" : ` of ${processes * contenders}`;
-  const about = Number.isInteger(starved) ? "" : "about ";
-  if (starved > 0) return `${about}${Math.round(starved)}${all} starved`;
-  const failed = 100 - (metrics["succeededPercent"]?.median ?? 100);
-  return failed > 0 ? `${Math.ceil(failed)} % failed` : "";
+  if (median === 0) return max === 0 ? "" : `up to ${max}${all} starved`;
+  return `${Number.isInteger(median) ? "" : "about "}${Math.round(median)}${all} starved`;
 }
 
 /** Returns a sentence for each of the two candidates, the better result first, and one about their difference. */

@@ -1,6 +1,7 @@
 import type { Spread } from "../method/spread.ts";
 import type { Spreads } from "../method/summary.ts";
 import type { Metric, MetricKind } from "../scenario.ts";
+import { worstRound } from "./faults.ts";
 
 const SUFFIX: Readonly<Partial<Record<MetricKind, string>>> = {
   us: " µs",
@@ -30,11 +31,13 @@ export function spreadText(spread: Spread, kind: MetricKind): string {
   return `${formatNumber(spread.median, kind)}${range && ` (${range})`}`;
 }
 
-/** Formats the median of a metric, with "≥" if it is only a lower bound. */
+/** Formats the median of a metric, with "≥" if it is only a lower bound. A fault shows its worst round instead. */
 export function medianText({ id, kind, openIn = "" }: Metric, spreads: Spreads): string {
-  const median = spreads[id]?.median;
-  if (median === undefined) return "–";
-  return `${(spreads[openIn]?.max ?? 0) > 0 ? "≥ " : ""}${formatNumber(median, kind)}`;
+  const spread = spreads[id];
+  if (spread === undefined) return "–";
+  const worst = worstRound(id, spread);
+  if (worst !== undefined) return `${worst.prefix}${formatNumber(worst.value, kind)}`;
+  return `${(spreads[openIn]?.max ?? 0) > 0 ? "≥ " : ""}${formatNumber(spread.median, kind)}`;
 }
 
 function digits(value: number, kind: MetricKind): string {

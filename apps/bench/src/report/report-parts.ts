@@ -46,13 +46,15 @@ export function gapParts(gaps: readonly Gap[]): readonly Part[] {
 
 /** Returns warnings about the reliability of the results. */
 export function warningsOf(report: Report): readonly string[] {
-  const { notForGating, watched, complete, results, machine } = report;
+  const { notForGating, watched, complete, results, machine, flags } = report;
+  const moreRounds = flags?.includes("--overview") ? "--overview --rounds 3" : "--rounds 3";
   const rounds = results.flatMap(({ metrics }) => Object.values(metrics).map((one) => one.rounds));
   return [
     ...(results.length === 0 ? ["Nothing was measured."] : []),
+    ...faultWarnings(report),
     ...(notForGating ? ["Quick run: small differences are not significant."] : []),
     ...(Math.max(...rounds) === 1
-      ? ["A single round cannot estimate noise. Use --rounds 3 or more."]
+      ? [`A single round cannot estimate noise. Use ${moreRounds} or more.`]
       : []),
     ...(results.some(({ metrics }) => isTooShort(metrics))
       ? [
@@ -67,6 +69,23 @@ export function warningsOf(report: Report): readonly string[] {
     ...(watched ? ["Live lock monitoring was enabled, and all figures include its overhead."] : []),
     ...(complete ? [] : ["Interrupted: only finished rounds are shown."]),
     ...(report.refused ?? []).map((reason) => `Not publishable. ${reason}`),
+  ];
+}
+
+function faultWarnings({ results, notMeasured }: Report): readonly string[] {
+  const overlapped = new Set(
+    results
+      .filter(({ metrics }) => (metrics["overlaps"]?.max ?? 0) > 0)
+      .map(({ strategy, scenario }) => `${strategy} (${scenario})`),
+  );
+  const failedCount = notMeasured.filter(({ kind }) => kind === "failed").length;
+  return [
+    ...(overlapped.size > 0
+      ? [`Mutual exclusion failed: holders overlapped in ${[...overlapped].join(", ")}.`]
+      : []),
+    ...(failedCount > 0
+      ? [`${counted(failedCount, "measurement")} failed; see “Not measured”.`]
+      : []),
   ];
 }
 

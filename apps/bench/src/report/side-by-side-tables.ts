@@ -72,6 +72,11 @@ export function lackNotes({ backends }: SideBySide): readonly string[] {
   return [...notes, ...(isComplete ? [rest] : []), ...reach];
 }
 
+/** Names the user's servers, if any. */
+export function serverNotes({ givenUrls }: SideBySide): readonly string[] {
+  return givenUrls.length === 0 ? [] : [`Servers: ${givenUrls.join(", ")}.`];
+}
+
 /** Names the backends whose free-lock time was measured before the warm-up had reached its count. */
 export function warmUpNotes({ panels }: SideBySide): readonly string[] {
   const titles = (panels.find(({ workload }) => workload === oneCaller)?.readings ?? [])
@@ -90,6 +95,7 @@ export function sideBySidePart(comparison: SideBySide): Part {
     title: SIDE_BY_SIDE_TITLE,
     content: [
       figureTable(comparison),
+      ...serverNotes(comparison),
       ...comparison.panels.map(({ title, about }) => quiet(`${title}: ${about}.`)),
       ...warmUpNotes(comparison).map(quiet),
       traitTable(comparison),

@@ -48,6 +48,8 @@ export interface SideBySide {
   readonly recovery: Panel | undefined;
   /** Names the two series, such as "loopback" and "2 ms latency". */
   readonly labels: Readonly<Record<"loopback" | "delayed", string>>;
+  /** The user's servers. Empty if the run started its own. */
+  readonly givenUrls: readonly string[];
 }
 
 const MEASURES: readonly Measure[] = [
@@ -107,7 +109,9 @@ const BACKENDS: readonly Backend[] = [
 ];
 
 /** Arranges a run's results by backend. Undefined if fewer than two backends have any of the figures. */
-export function sideBySide(report: Pick<Report, "results" | "latency">): SideBySide | undefined {
+export function sideBySide(
+  report: Pick<Report, "results" | "latency" | "givenServers">,
+): SideBySide | undefined {
   const delay = `${report.latency?.requestedMs} ms latency`;
   const readingOf = ({ workload, metric }: Measure, backend: Backend): Reading => {
     const { scenario, variant } = workload;
@@ -132,7 +136,8 @@ export function sideBySide(report: Pick<Report, "results" | "latency">): SideByS
     backends,
     panels: MEASURES.flatMap((measure) => panelOf(measure) ?? []),
     recovery: panelOf(RECOVERY),
-    labels: { loopback: "loopback", delayed: delay },
+    labels: { loopback: report.givenServers ? "direct" : "loopback", delayed: delay },
+    givenUrls: report.givenServers?.urls ?? [],
   };
 }
 

@@ -58,7 +58,7 @@ export class GivenServers extends Servers {
   }
 
   override missing(strategy: Strategy, scenario?: Scenario): string | undefined {
-    const { backend, writesStrayKeys } = strategy;
+    const { backend } = strategy;
     if (scenario?.destructive === true) {
       return "this scenario kills or pauses servers, so it does not run with --url";
     }
@@ -69,9 +69,8 @@ export class GivenServers extends Servers {
     if (given < needed) {
       return `needs ${needed} ${backend} servers, but --url names ${given}`;
     }
-    return writesStrayKeys === true
-      ? "writes keys without the benchmark's prefix, so it does not run with --url"
-      : undefined;
+    const hazard = strategy.hazard ?? (scenario && userServerOf(backend).hazards?.[scenario.id]);
+    return hazard && `${hazard}, so it does not run with --url`;
   }
 
   override targetOf(strategy: Strategy): Target {

@@ -56,6 +56,8 @@ export interface UserServer {
   readonly defaultPort: number;
   /** Set if the strategies cannot use credentials in the URL. */
   readonly rejectsCredentials?: boolean;
+  /** How a scenario, by its id, can harm the server. Such a scenario never runs on it. */
+  readonly hazards?: Readonly<Record<string, string>>;
   /** Connects once and returns the server's version. Rejects if the server is unusable. */
   versionOf(url: string): Promise<string>;
   /** Removes every key that contains `part` and returns how many there were. */

@@ -56,8 +56,8 @@ export interface Strategy {
   readonly waits: boolean;
   /** Whether a worker thread opens its connections, which `--latency` cannot delay. */
   readonly connectsFromThread?: boolean;
-  /** Whether it writes keys that do not contain the lock name, which the cleanup would miss. */
-  readonly writesStrayKeys?: boolean;
+  /** How it can harm a user's server, as a clause that follows its id. Such a strategy never runs with `--url`. */
+  readonly hazard?: string;
   /** Whether it supports {@link AcquireOptions.share}. With `"readers"`, it has read locks but no semaphores. */
   readonly shares?: boolean | "readers";
   /** Whether its client has {@link LockClient.acquireAll}. */

@@ -24,6 +24,7 @@ export const advisoryLock: Strategy = {
   },
   comparedWith: ["raw-pg"],
   waits: true,
+  hazard: "opens a connection for each caller, which can use up the server's connections",
   packageName: "advisory-lock",
   async open(target): Promise<LockClient<Unlock>> {
     const { default: advisory } = requirePackage("advisory-lock") as typeof AdvisoryLock;

@@ -123,6 +123,7 @@ loss · session terminated
   userServer: {
     schemes: ["postgres", "postgresql"],
     defaultPort: 5432,
+    hazards: { holding: "can fill the lock table that all databases of the server share" },
     async versionOf(url) {
       const { default: pg } = await import("pg");
       const client = new pg.Client({

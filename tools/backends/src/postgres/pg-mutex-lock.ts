@@ -22,6 +22,7 @@ export const pgMutexLock: Strategy = {
   },
   comparedWith: ["raw-pg"],
   waits: true,
+  hazard: "ignores the URL's TLS settings and can send the password unencrypted",
   packageName: "pg-mutex-lock",
   open,
 };

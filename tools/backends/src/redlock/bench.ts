@@ -69,8 +69,19 @@ function optionsOf({ urls, namePrefix = "" }: Target) {
 }
 
 function cliUrl(target: Target): string {
-  const hosts = target.urls.map((url) => url.replace(/^\w+:\/\//, ""));
-  return withOptions(`redlock://${hosts.join()}`, optionsOf(target));
+  const hosts = target.urls.map((url) => new URL(url).host);
+  const [shared, ...others] = new Set(
+    target.urls.map((url) => {
+      const { protocol, username, password, pathname } = new URL(url);
+      if (protocol !== "redis:") throw new Error("a redlock:// URL cannot enable TLS");
+      const credentials = username || password ? `${username}:${password}@` : "";
+      return `redlock://${credentials}${hosts.join()}${pathname}`;
+    }),
+  );
+  if (shared === undefined || others.length > 0) {
+    throw new Error("a redlock:// URL needs the same credentials and database on every server");
+  }
+  return withOptions(shared, optionsOf(target));
 }
 
 async function connectIoredis(target: Target) {

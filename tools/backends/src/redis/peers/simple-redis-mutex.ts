@@ -38,7 +38,7 @@ function strategy(id: string, how: string, pollingInterval: number): Strategy {
     },
     comparedWith: ["raw-node-redis"],
     waits: true,
-    writesStrayKeys: true,
+    hazard: "writes keys without the benchmark's prefix",
     packageName: "simple-redis-mutex",
     open: (target) => open(target, pollingInterval),
   };
