@@ -8,7 +8,7 @@ export interface ConnectOptions extends LocksSettings {
   readonly backend?: string | undefined;
   /** The key of `environments` that selects the backend. Default: `HOLDFAST_ENV`, then `NODE_ENV`. */
   readonly environment?: string | undefined;
-  /** Maps custom URL schemes to package names, in addition to the configuration's `schemes`. Default: none. */
+  /** Maps custom URL schemes to package names or to paths relative to `cwd`, in addition to the configuration's `schemes`. Default: none. */
   readonly schemes?: Readonly<Record<string, string>> | undefined;
   /**
    * Path of the configuration file, relative to `cwd`. It takes precedence over `HOLDFAST_URL`, and cannot be combined with

@@ -100,7 +100,7 @@ export class Connection {
     const { given, configPath, folder } = await (configFile === undefined
       ? findSource(input, { env, cwd })
       : namedSource(configFile, { input, cwd, optionPath: at.at("configFile") }));
-    const plan = planConfig(given, { configPath, env, baseFolder: folder, schemes });
+    const plan = planConfig(given, { configPath, env, baseFolder: folder, schemes, cwd });
     const { backend, environment } = others;
     const name = chooseBackend(plan, { backend, environment, env });
     const context = { folder, schemes: plan.schemes, env, clock, random };

@@ -14,11 +14,14 @@ export interface BackendRequest {
 }
 
 /**
- * The `holdfastBackend` export that makes a third-party package configurable by URL. Register the
- * package with `schemes: { mine: "holdfast-mine" }`.
+ * The `holdfastBackend` export that makes a third-party backend configurable by URL. Register its
+ * package or file with `schemes: { mine: "holdfast-mine" }` or `schemes: { mine: "./mine.js" }`.
  */
 export interface HoldfastBackend {
-  /** A JSON Schema for each backend-specific option. */
+  /**
+   * A schema for each backend-specific option, in a subset of JSON Schema. Numbers need `minimum` and `maximum`.
+   * `default` and `required` have no effect, so apply them in `create`.
+   */
   readonly options: Properties;
   /** Creates the provider, which should connect on first use. A TypeError or RangeError becomes CONFIG_INVALID. */
   create(request: BackendRequest): LockProvider;

@@ -11,7 +11,10 @@ export interface HoldfastConfig {
   readonly backends: Readonly<Record<string, string | BackendOptions>>;
   /** Maps each environment to a backend name. Default: none, which selects the only backend. */
   readonly environments?: Readonly<Record<string, string>> | undefined;
-  /** Maps custom URL schemes to packages that export `holdfastBackend`. Default: none. */
+  /**
+   * Maps custom URL schemes to modules that export `holdfastBackend`: a package name, or a path such as `./mine.js`,
+   * relative to the configuration file. Default: none.
+   */
   readonly schemes?: Readonly<Record<string, string>> | undefined;
 }
 

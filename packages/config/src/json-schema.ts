@@ -43,7 +43,7 @@ export function configJsonSchema(): object {
       },
       schemes: {
         type: "object",
-        description: "Maps custom URL schemes to the packages that implement them.",
+        description: "Maps custom URL schemes to package names, or to paths relative to this file.",
         additionalProperties: { type: "string" },
       },
     },

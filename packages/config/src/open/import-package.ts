@@ -48,6 +48,11 @@ async function checkBundledDriver(
   });
 }
 
+/** True if `importPackage` can find the package. */
+export function hasPackage(name: string, folder: string): boolean {
+  return findPackage(name, folder) !== undefined;
+}
+
 interface Found {
   /** The folders from which the adapter's driver is resolved. */
   readonly seenFrom: readonly string[];

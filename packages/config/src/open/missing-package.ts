@@ -28,7 +28,7 @@ export function ownFolder(): string | undefined {
 }
 
 /** Unless it was bundled, this code is one or two folders below its package's manifest. */
-function isBundled(): boolean {
+export function isBundled(): boolean {
   const folder = ownFolder();
   if (folder === undefined) return true;
   return !["..", "../.."].some((up) => OWN_NAMES.includes(packageNameIn(path.join(folder, up))));

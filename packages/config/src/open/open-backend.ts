@@ -1,9 +1,9 @@
 import { type Clock, LockError, type LockProvider, type Random } from "@holdfast/core";
-import type { HoldfastBackend } from "../holdfast-backend.ts";
 import { LOCKS_FIELDS } from "../locks-fields.ts";
 import type { BackendPlan } from "../plan/backend-plan.ts";
 import { readOptions } from "../plan/read-options.ts";
 import type { Environment } from "../variables.ts";
+import { importBackend } from "./import-backend.ts";
 import { importPackage } from "./import-package.ts";
 
 /** The context shared by all backends of a configuration. */
@@ -52,7 +52,7 @@ function assertNotOverridden(
   if (override === undefined || override === kind?.packageName) return;
   throw configPath.error(
     `uses the built-in scheme ${scheme}, which schemes cannot assign to ${override}. Remove that entry to keep ` +
-      "the current locks, or stop every process that uses them and give the package its own scheme",
+      "the current locks, or stop every process that uses them and give the backend its own scheme",
   );
 }
 
@@ -62,17 +62,12 @@ function driversOf({ kind, options }: BackendPlan): readonly string[] {
   return typeof driver === "string" ? [driver] : (kind?.drivers ?? []);
 }
 
-/** Loads a third-party backend through its package's `holdfastBackend` export. */
+/** Loads a third-party backend through its `holdfastBackend` export. */
 async function loadForeign(plan: BackendPlan, context: OpenContext): Promise<ProviderMaker> {
   const { scheme, configPath, url, unchecked } = plan;
   const { folder, schemes, env, clock, random } = context;
-  const name = schemes.get(scheme) ?? "";
-  const exports = await importPackage({ name }, folder, configPath);
-  const backend = exports["holdfastBackend"] as Partial<HoldfastBackend> | undefined;
-  const { options: fields, create } = backend ?? {};
-  if (typeof create !== "function" || typeof fields !== "object") {
-    throw configPath.error(`needs ${name} to export holdfastBackend with options and create`);
-  }
+  const backend = await importBackend(schemes.get(scheme) ?? "", folder, configPath);
+  const fields = backend.options;
   const known = [...Object.keys(fields), ...Object.keys(LOCKS_FIELDS)];
   for (const [key, option] of unchecked) {
     if (!known.includes(key)) throw option.configPath.isNot(`an option of ${scheme}`, key, known);
@@ -80,7 +75,7 @@ async function loadForeign(plan: BackendPlan, context: OpenContext): Promise<Pro
   const options = readOptions(fields, unchecked, env);
   return () => {
     try {
-      return create.call(backend, { url, options, clock, random });
+      return backend.create({ url, options, clock, random });
     } catch (error) {
       throw asConfigError(plan, error);
     }

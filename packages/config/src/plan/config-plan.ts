@@ -1,3 +1,4 @@
+import path from "node:path";
 import { ConfigError } from "../config-error.ts";
 import type { ConfigPath } from "../config-path.ts";
 import { formatNames } from "../format-value.ts";
@@ -14,13 +15,15 @@ export interface ConfigPlan {
   /** Backends by name. A backend that lacks an environment variable maps to its deferred error. */
   readonly backends: ReadonlyMap<string, BackendPlan | ConfigError>;
   readonly environments: ReadonlyMap<string, string>;
-  /** Maps third-party schemes to package names. */
+  /** Maps third-party schemes to package names or absolute paths. */
   readonly schemes: ReadonlyMap<string, string>;
 }
 
 interface ConfigContext extends Pick<PlanContext, "configPath" | "env" | "baseFolder"> {
   /** The `schemes` option of the call. */
   readonly schemes?: unknown;
+  /** The folder at which the relative paths in that option start. Default: `baseFolder`. */
+  readonly cwd?: string;
 }
 
 /** The name of the backend if the input is a single URL or options object. */
@@ -30,12 +33,13 @@ const KEYS = ["$schema", "defaults", "backends", "environments", "schemes"];
 const DEFAULTS = { type: "object", properties: LOCKS_FIELDS, additionalProperties: false } as const;
 const BACKEND_COUNT_MAX = 256;
 const SCHEME = /^[a-z][a-z0-9+.-]{0,31}$/;
+const RELATIVE_PATH = /^\.\.?[/\\]/;
 const PACKAGE = /^(?:@[a-z0-9~-][\w.~-]*\/)?[a-z0-9~-][\w.~-]*$/;
 
 /** Validates a URL, the options of one backend, or a complete configuration. */
 export function planConfig(
   given: unknown,
-  { configPath, env, baseFolder, schemes = {} }: ConfigContext,
+  { configPath, env, baseFolder, schemes = {}, cwd = baseFolder }: ConfigContext,
 ): ConfigPlan {
   const isWhole = typeof given === "object" && given !== null && !Object.hasOwn(given, "url");
   const config = isWhole ? given : { backends: { [ONLY_NAME]: given } };
@@ -46,8 +50,8 @@ export function planConfig(
     if (!KEYS.includes(key)) throw configPath.at(key).isNot("a configuration key", key, KEYS);
   }
   const foreign = new Map([
-    ...readSchemes(parts.get("schemes"), configPath.at("schemes")),
-    ...readSchemes(schemes, configPath.at("schemes")),
+    ...readSchemes(parts.get("schemes"), configPath.at("schemes"), baseFolder),
+    ...readSchemes(schemes, configPath.at("schemes"), cwd),
   ]);
   const where = configPath.at("backends");
   const backends = new Map<string, BackendPlan | ConfigError>();
@@ -116,11 +120,15 @@ function readEnvironments(
   );
 }
 
-function readSchemes(given: unknown, configPath: ConfigPath): ReadonlyMap<string, string> {
+function readSchemes(
+  given: unknown,
+  configPath: ConfigPath,
+  folder: string,
+): ReadonlyMap<string, string> {
   const entries = recordEntries(
     given ?? {},
     configPath,
-    "an object with a package's name for each scheme",
+    "an object with a package's name or a path for each scheme",
   );
   return new Map(
     entries.map(([scheme, name]) => {
@@ -129,8 +137,10 @@ function readSchemes(given: unknown, configPath: ConfigPath): ReadonlyMap<string
         throw configPath.error(
           "has a key that is not a valid URL scheme; use lower-case letters without a colon",
         );
+      if (typeof name === "string" && (RELATIVE_PATH.test(name) || path.isAbsolute(name)))
+        return [scheme, path.resolve(folder, name)];
       if (typeof name !== "string" || !PACKAGE.test(name))
-        throw where.invalid(name, "the name of a package");
+        throw where.invalid(name, "the name of a package, or a path that starts with ./, ../ or /");
       return [scheme, name];
     }),
   );

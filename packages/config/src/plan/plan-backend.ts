@@ -118,7 +118,9 @@ function unknownScheme(scheme: string, configPath: ConfigPath, foreign: readonly
   const known = [...BUILT_IN_SCHEMES, ...foreign];
   const nearest = nearestWord(scheme, known);
   return configPath.error(
-    `has an unknown scheme; expected one of ${formatNames(known)}${nearest === undefined ? "" : `; did you mean ${nearest}?`}`,
+    `has an unknown scheme; expected one of ${formatNames(known)}${nearest === undefined ? "." : `; did you mean ${nearest}?`} ` +
+      "For a third-party backend, add it to backends and schemes of the configuration file, " +
+      "which is not read if the URL comes from HOLDFAST_URL, --url or an argument",
   );
 }
 

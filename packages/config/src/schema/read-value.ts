@@ -44,6 +44,9 @@ function readNumber(schema: NumberSchema, value: unknown, { configPath }: ReadCo
   const hasType = schema.type === "integer" ? Number.isInteger(value) : typeof value === "number";
   const number = hasType ? (value as number) : Number.NaN;
   if (number >= schema.minimum && number <= schema.maximum) return number;
+  // A third-party backend in JavaScript can omit them.
+  if (schema.minimum === undefined || schema.maximum === undefined)
+    throw configPath.error("has no range; add minimum and maximum in holdfastBackend.options");
   throw configPath.invalid(value, acceptedBy(schema));
 }
 
