@@ -117,6 +117,21 @@ describe.concurrent("G-01 an adopted lock survives", () => {
     await expectToHold(adopted, locks);
   });
 
+  test("the sender's retry of an extension whose response was lost", async (context) => {
+    const [{ locks, client }, adopter] = [open(context), open(context)];
+    const lease = await locks.acquire("a", { ttlMs: 60_000, renew: false });
+    loseNextResponse(client, isMove);
+    await expect(lease.extend(120_000)).rejects.toMatchObject(UNAVAILABLE);
+    await expect(lease.renew()).rejects.toMatchObject(UNAVAILABLE);
+    const delayed = delayNext(client, "beforeTxn", isRead);
+    const retry = expect(lease.renew()).rejects.toMatchObject({ code: "LEASE_LOST" });
+    const read = await delayed;
+    const adopted = await adopter.locks.adopt(lease.detach());
+    await read.deliver();
+    await retry;
+    await expectToHold(adopted, locks);
+  });
+
   test("the late response to an extension by the same process", async (context) => {
     const [{ locks, client }, other] = [open(context), open(context)];
     const lease = await locks.acquire("a", { ttlMs: 60_000 });
