@@ -4,11 +4,6 @@ import { parseCommandLine } from "./cli/command-line.ts";
 import { helpText } from "./cli/help-text.ts";
 
 async function main(args: readonly string[]): Promise<number> {
-  const ownArgs = args[0] === "--" ? args.slice(1) : args;
-  if (ownArgs[0] === "models") {
-    const { modelsCommand } = await import("./models/models-command.ts");
-    return modelsCommand(ownArgs.slice(1));
-  }
   const commandLine = parseCommandLine(args);
   if (commandLine.command === "help") {
     process.stdout.write(helpText);

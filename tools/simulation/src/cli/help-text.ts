@@ -3,7 +3,6 @@ import { topologies } from "../run/topology.ts";
 export const helpText: string = `Runs Holdfast in virtual time with injected faults, and checks its guarantees.
 
 Usage: npm run sim -- [flags]
-       npm run sim -- models [--deep] [case ...]   check the protocol models exhaustively
 
   --seeds n        number of seeds to run (default: 1,000; with --seed alone: 1)
   --seed s         first seed; the others are consecutive (default: random)
