@@ -851,6 +851,9 @@ importers:
       '@holdfast/core':
         specifier: workspace:*
         version: link:../../packages/core
+      '@holdfast/etcd':
+        specifier: workspace:*
+        version: link:../../packages/etcd
       '@holdfast/history':
         specifier: workspace:*
         version: link:../history
@@ -864,6 +867,9 @@ importers:
       '@holdfast/test-servers':
         specifier: workspace:*
         version: link:../test-servers
+      etcd3:
+        specifier: 'catalog:'
+        version: 1.1.2
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2

@@ -39,7 +39,7 @@ const libraries = publishedPackages().map(({ id, path: home, manifest }) => {
 const allowances: Readonly<Record<string, Allowance>> = {
   ...Object.fromEntries(libraries),
   "tools/command-line": { ours: ["config"], foreign: true },
-  "tools/simulation": { ours: ["core", "redis", "history", "command-line"], foreign: true },
+  "tools/simulation": { ours: ["core", "etcd", "redis", "history", "command-line"], foreign: true },
   "tools/backends": { ours: "any", foreign: true },
   "tools/history": { ours: [], foreign: false },
   "tools/toolchain": { ours: [], foreign: true },

@@ -42,6 +42,8 @@ describe("the command line", () => {
     ["--topology", "paper"],
     ["--workload", "idle"],
     ["--workload", "split-votes", "--topology", "memory"],
+    ["--workload", "etcd-quota", "--topology", "redis"],
+    ["--workload", "random", "--topology", "etcd"],
     ["--trace"],
     ["--trace", "--seed", "1", "--seeds", "2"],
     ["--json", "/does/not/exist/file"],

@@ -2,10 +2,10 @@ import { execFile } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { describe, expect, test } from "vitest";
-import { runSeed } from "../src/run/run-seed.ts";
-import { type Choice, EVENTS_MIN } from "../src/run/scenario.ts";
-import { topologies } from "../src/run/topology.ts";
+import { beforeEach, describe, expect, test } from "vitest";
+import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
+import { allTopologies } from "../src/run/topology.ts";
+import { type AnyChoice, simulate } from "../src/simulate.ts";
 import regressionSeeds from "./regression-seeds.json" with { type: "json" };
 
 const run = promisify(execFile);
@@ -15,23 +15,25 @@ const FRESH_COUNT = isLong ? 50 : 8;
 const FRESH_SEED_MAX = 1_000_000_000;
 const freshSeed = randomInt(FRESH_SEED_MAX);
 
+beforeEach(() => silenceWarning("HOLDFAST_STAYS_FOR_LOCK"));
+
 describe("a seed gives the same trace", () => {
-  test.each(topologies)("twice in one process, with %s", async (topology) => {
-    const first = await runSeed(7, { topology });
-    await runSeed(8, { topology });
-    const second = await runSeed(7, { topology });
+  test.each(allTopologies)("twice in one process, with %s", async (topology) => {
+    const first = await simulate(7, { topology });
+    await simulate(8, { topology });
+    const second = await simulate(7, { topology });
     expect(second.traceHash).toBe(first.traceHash);
     expect(second.eventCount).toBe(first.eventCount);
   });
 
-  test.each(isLong ? topologies : topologies.slice(-1))(
+  test.each(isLong ? allTopologies : allTopologies.slice(-2))(
     "in separate processes, with %s",
     async (topology) => {
       // This uses a new process, because `using` takes more microtasks once any test in the worker has used reentrancy.
       const program = `
-      import { runSeed } from "${new URL("../dist/run/run-seed.js", import.meta.url)}";
-      await runSeed(8, { topology: "${topology}" });
-      console.log("trace hash", (await runSeed(7, { topology: "${topology}" })).traceHash);`;
+      import { simulate } from "${new URL("../dist/simulate.js", import.meta.url)}";
+      await simulate(8, { topology: "${topology}" });
+      console.log("trace hash", (await simulate(7, { topology: "${topology}" })).traceHash);`;
       const afterAnother = await run(process.execPath, ["--input-type=module", "-e", program]);
       const words = ["--seed", "7", "--topology", topology, "--trace"];
       const { stdout } = await run(process.execPath, [MAIN, ...words], { maxBuffer: 2 ** 26 });
@@ -41,7 +43,7 @@ describe("a seed gives the same trace", () => {
   );
 
   test("and a different seed gives a different trace", async () => {
-    const [one, other] = [await runSeed(7), await runSeed(8)];
+    const [one, other] = [await simulate(7), await simulate(8)];
     expect(other.traceHash).not.toBe(one.traceHash);
   });
 });
@@ -49,9 +51,8 @@ describe("a seed gives the same trace", () => {
 describe("no invariant is violated", () => {
   test(`in ${FRESH_COUNT} random seeds, starting at ${freshSeed}`, async () => {
     for (let seed = freshSeed; seed < freshSeed + FRESH_COUNT; seed += 1) {
-      const { violations, eventCount } = await runSeed(seed);
+      const { violations } = await simulate(seed);
       expect(violations, `npm run sim -- --seed ${seed} --trace`).toEqual([]);
-      expect(eventCount).toBeGreaterThanOrEqual(EVENTS_MIN);
     }
   }, 300_000);
 
@@ -62,7 +63,7 @@ describe("no invariant is violated", () => {
       workload = "random",
       found,
     } of regressionSeeds as readonly RegressionSeed[]) {
-      const { violations } = await runSeed(seed, { topology, workload });
+      const { violations } = await simulate(seed, { topology, workload });
       const flags = `--seed ${seed} --workload ${workload}${topology ? ` --topology ${topology}` : ""}`;
       expect(violations, `${found}: npm run sim -- ${flags} --trace`).toEqual([]);
     }
@@ -70,7 +71,7 @@ describe("no invariant is violated", () => {
 });
 
 /** The default workload is `random`. */
-interface RegressionSeed extends Choice {
+interface RegressionSeed extends AnyChoice {
   readonly seed: number;
   /** The defect that the seed exposed. */
   readonly found: string;

@@ -1,8 +1,8 @@
 import { availableParallelism } from "node:os";
 import { readFlags, readNumber, readOutputFile, UsageError } from "@holdfast/command-line";
-import type { Choice } from "../run/scenario.ts";
-import { topologies } from "../run/topology.ts";
-import { SPLIT_VOTE_TOPOLOGIES, workloads } from "../run/workload.ts";
+import { allTopologies } from "../run/topology.ts";
+import { allWorkloads, topologiesOf } from "../run/workload.ts";
+import type { AnyChoice } from "../simulate.ts";
 
 /** The seeds to run, and how to run them. */
 export interface Selection {
@@ -11,7 +11,7 @@ export interface Selection {
   /** Undefined runs as many seeds as `minutes` allows. */
   readonly seedCount: number | undefined;
   readonly minutes: number | undefined;
-  readonly choice: Choice;
+  readonly choice: AnyChoice;
   readonly jobs: number;
   readonly isTraced: boolean;
   readonly jsonFile: string | undefined;
@@ -50,8 +50,8 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
   const minutes = readNumber("minutes", flags.minutes, { min: MINUTES_MIN, max: MINUTES_MAX });
   const jobs = readNumber("jobs", flags.jobs, { min: 1, max: JOBS_MAX, isWhole: true });
   const isTraced = flags.trace === true;
-  const topology = readOneOf("topology", flags.topology, topologies);
-  const workload = readOneOf("workload", flags.workload, workloads);
+  const topology = readOneOf("topology", flags.topology, allTopologies);
+  const workload = readOneOf("workload", flags.workload, allWorkloads);
   const seedsDefault = firstSeed === undefined ? SEEDS_DEFAULT : 1;
   const selection: Selection = {
     firstSeed,
@@ -73,8 +73,8 @@ function checkConflicts(selection: Selection): void {
     throw new UsageError("--seeds and --minutes cannot be combined");
   }
   const { topology, workload } = selection.choice;
-  if (workload === "split-votes" && topology && !SPLIT_VOTE_TOPOLOGIES.includes(topology)) {
-    throw new UsageError(`--workload split-votes needs ${SPLIT_VOTE_TOPOLOGIES.join(" or ")}`);
+  if (workload && topology && !topologiesOf(workload).includes(topology)) {
+    throw new UsageError(`--workload ${workload} needs ${topologiesOf(workload).join(" or ")}`);
   }
   if (isTraced && firstSeed === undefined) throw new UsageError("--trace needs --seed");
   if (isTraced && seedCount !== 1) throw new UsageError("--trace shows one seed");

@@ -2,8 +2,7 @@ import { randomInt } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { Interruption } from "@holdfast/command-line";
 import { createProgress, type Progress } from "@holdfast/command-line/progress";
-import { runSeed } from "../run/run-seed.ts";
-import type { Choice } from "../run/scenario.ts";
+import { type AnyChoice, simulate } from "../simulate.ts";
 import type { Selection } from "./command-line.ts";
 import type { Chunk, FailedSeed } from "./seed-message.ts";
 import { runPool } from "./seed-pool.ts";
@@ -32,7 +31,7 @@ export async function runCommand(selection: Selection): Promise<number> {
 async function runTraced({ firstSeed, choice }: Selection, tally: Tally): Promise<void> {
   const seed = firstSeed ?? 0;
   const print = (line: string): void => void process.stdout.write(`${line}\n`);
-  const { scenario, violations, eventCount, traceHash } = await runSeed(seed, { ...choice, print });
+  const { scenario, violations, eventCount, traceHash } = await simulate(seed, choice, print);
   print(`trace hash ${traceHash}`);
   const failed = violations.length === 0 ? [] : [{ seed, topology: scenario.topology, violations }];
   tally.add({ chunk: { firstSeed: seed, seedCount: 1, choice }, eventCount, failed });
@@ -84,7 +83,7 @@ function show(progress: Progress, tally: Tally, text: string): void {
 }
 
 /** Formats the violations of one seed, with the command that reproduces them. */
-function report({ seed, topology, violations }: FailedSeed, choice: Choice): string {
+function report({ seed, topology, violations }: FailedSeed, choice: AnyChoice): string {
   const found = violations.map(
     ({ rule, message, atMs }) => `  ${rule} at ${atMs.toFixed(3)} ms: ${message}`,
   );

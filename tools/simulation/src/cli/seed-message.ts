@@ -1,17 +1,17 @@
 import type { SeedViolation } from "../run/observer.ts";
-import type { Choice } from "../run/scenario.ts";
-import type { Topology } from "../run/topology.ts";
+import type { AnyTopology } from "../run/topology.ts";
+import type { AnyChoice } from "../simulate.ts";
 
 /** Consecutive seeds for one thread. */
 export interface Chunk {
   readonly firstSeed: number;
   readonly seedCount: number;
-  readonly choice: Choice;
+  readonly choice: AnyChoice;
 }
 
 export interface FailedSeed {
   readonly seed: number;
-  readonly topology: Topology;
+  readonly topology: AnyTopology;
   readonly violations: readonly SeedViolation[];
 }
 

@@ -1,5 +1,5 @@
 import { parentPort } from "node:worker_threads";
-import { runSeed } from "../run/run-seed.ts";
+import { simulate } from "../simulate.ts";
 import type { Chunk, ChunkResult, FailedSeed } from "./seed-message.ts";
 
 /** A run creates so many errors that capturing their stack traces would dominate its time. */
@@ -12,7 +12,7 @@ async function runChunk(chunk: Chunk): Promise<void> {
   const failed: FailedSeed[] = [];
   let eventCount = 0;
   for (let seed = firstSeed; seed < firstSeed + seedCount; seed += 1) {
-    const result = await runSeed(seed, choice);
+    const result = await simulate(seed, choice);
     eventCount += result.eventCount;
     if (result.violations.length === 0) continue;
     failed.push({ seed, topology: result.scenario.topology, violations: result.violations });

@@ -21,6 +21,9 @@ const GUARD_SHARE = 0.05;
 /** An upper bound on the duration of a run. */
 const RUN_MS_MAX = 1_000_000;
 
+/** The clock of a client whose server has an exact clock. */
+export const FULL_DRIFT_CLOCK: ClockLimits = { drift: APART_MAX, wallMs: HOUR_MS };
+
 /** A client's wall clock can be arbitrarily wrong. */
 export function clientClock({ memberCount }: Scenario): ClockLimits {
   return { drift: memberCount > 1 ? APART_MAX : APART_MAX / 2, wallMs: HOUR_MS };

@@ -24,6 +24,7 @@ export interface SeedViolation {
    * - `using`, `release`, `error`, `unhandled`, `stuck`: every call settles once, with an allowed result.
    * - `progress`: every lock can be acquired after all faults have ended.
    * - `leftover`: no timer or key remains after all clients have closed.
+   * - `token`, `lost`: on etcd, fencing tokens rise, and no renewed lease is lost in a run without faults.
    * - `storm`, `events`: the run has neither too many nor too few events.
    */
   readonly rule: string;

@@ -7,12 +7,13 @@ import { Client } from "./client.ts";
 import { clientClock, drawClock } from "./clock-traits.ts";
 import { Faults, SERVER_BACK_MS_MAX } from "./faults.ts";
 import { MemoryBackend } from "./memory-backend.ts";
-import { Observer, type SeedViolation } from "./observer.ts";
+import { Observer } from "./observer.ts";
 import { RedisBackend } from "./redis-backend.ts";
 import { RemoteBackend } from "./remote-backend.ts";
 import { Resource } from "./resource.ts";
 import type { Run, Sabotage } from "./run.ts";
-import { type Choice, drawScenario, EVENTS_MIN, type Scenario } from "./scenario.ts";
+import { type Choice, drawScenario, EVENTS_MIN } from "./scenario.ts";
+import { describeError, type SeedResult } from "./seed-result.ts";
 import { startSplitVotes } from "./split-votes.ts";
 import type { TrackedLease } from "./tracked-lease.ts";
 import { Worker } from "./worker.ts";
@@ -21,14 +22,6 @@ export interface SeedOptions extends Choice {
   readonly sabotage?: (() => Sabotage) | undefined;
   /** Receives each line of the trace as it is produced. */
   readonly print?: ((line: string) => void) | undefined;
-}
-
-export interface SeedResult {
-  readonly seed: number;
-  readonly scenario: Scenario;
-  readonly eventCount: number;
-  readonly traceHash: string;
-  readonly violations: readonly SeedViolation[];
 }
 
 /** The virtual time after which the fault phase ends, even if it produced too few events. */
@@ -330,8 +323,4 @@ function backendOf(parts: BackendParts): Backend {
   const { topology } = parts.scenario;
   if (topology === "memory") return new MemoryBackend(parts);
   return topology.includes("redis") ? new RedisBackend(parts) : new RemoteBackend(parts);
-}
-
-function describeError(error: unknown): string {
-  return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

@@ -10,3 +10,8 @@ export const topologies = [
 ] as const;
 
 export type Topology = (typeof topologies)[number];
+
+/** etcd has its own workloads, faults and checks, in `etcd-run`. */
+export type AnyTopology = Topology | "etcd";
+
+export const allTopologies: readonly AnyTopology[] = [...topologies, "etcd"];

@@ -2,6 +2,7 @@ import { RandomStream } from "@holdfast/command-line/random-stream";
 import { Host } from "./host.ts";
 import type { ClockTraits } from "./host-clock.ts";
 import { type DelayTraits, Link } from "./link.ts";
+import { NS_PER_MS } from "./nanoseconds.ts";
 import { type RunOptions, Scheduler } from "./scheduler.ts";
 import { Trace } from "./trace.ts";
 
@@ -25,6 +26,10 @@ export class World {
 
   get nowNs(): number {
     return this.scheduler.nowNs;
+  }
+
+  get nowMs(): number {
+    return this.scheduler.nowNs / NS_PER_MS;
   }
 
   /** Returns an independent random stream for a subsystem. */
