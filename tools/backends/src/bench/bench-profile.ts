@@ -33,6 +33,19 @@ export interface BenchProfile<Started extends HasServers = HasServers> {
   endHolders?(server: Started["servers"][number], onSend: () => void): Promise<void>;
   /** Enables `--url`. */
   readonly userServer?: UserServer;
+  readonly workload?: WorkloadProfile;
+}
+
+/** How `--workload` uses a backend. A user's backend gets the profile of the fixture whose id is its provider's name. */
+export interface WorkloadProfile {
+  /** Whether it is measured without `--strategies`. */
+  readonly isDefault?: boolean;
+  /** Other libraries that only the workload measures. */
+  readonly peers?: readonly Strategy[];
+  /** A clause on what remains on a user's server after all locks are released. */
+  readonly remains: string;
+  /** The default key prefix, if it has a permanent key that all names share. */
+  readonly sharedKeyPrefix?: string;
 }
 
 /** What a user needs to know, besides the figures, to choose a backend. */

@@ -13,6 +13,12 @@ export const strategies: readonly Strategy[] = [
   ...fixtures.flatMap(strategiesOf),
 ].toSorted((a, b) => Number(isServerPeer(a)) - Number(isServerPeer(b)));
 
+/** The strategies, and the other libraries that only `--workload` measures. */
+export const workloadStrategies: readonly Strategy[] = [
+  ...strategies,
+  ...fixtures.flatMap(({ bench }) => bench?.workload?.peers ?? []),
+];
+
 /** The id of one Holdfast strategy for every backend. */
 export const backendStrategyIds: readonly string[] = [
   memory.id,

@@ -126,6 +126,9 @@ export interface LockClient<Holding = unknown> {
 /** The default TTL, long enough that no measured lease needs a renewal. */
 export const LEASE_TTL_MS = 10_000;
 
+/** The tuned retry delay of the libraries that only `--workload` measures, where a name has few waiters. */
+export const WORKLOAD_PAUSE_MS = 5;
+
 /** Returns the URL of the first server. */
 export function requireUrl(target: Target): string {
   const [url] = target.urls;

@@ -1,7 +1,13 @@
 import type { Lock } from "@verrou/core";
-import { contentionTargets } from "./bench-profile.ts";
+import { contentionTargets, type WorkloadProfile } from "./bench-profile.ts";
 import { holdfastStrategy, urlOf } from "./holdfast-strategy.ts";
-import { type LockClient, NO_ABILITIES, requireUrl, type Strategy } from "./strategy.ts";
+import {
+  type LockClient,
+  NO_ABILITIES,
+  requireUrl,
+  type Strategy,
+  WORKLOAD_PAUSE_MS,
+} from "./strategy.ts";
 import { verrouClient } from "./verrou-client.ts";
 
 /** A backend that stores leases in a database table. */
@@ -41,6 +47,18 @@ export function tableStrategies(backend: TableBackend): readonly Strategy[] {
   ];
 }
 
+/** The workload's profile of a lease table. It adds verrou with a tuned retry delay. */
+export function tableWorkload(
+  backend: Pick<TableBackend, "id" | "title" | "knexClient">,
+): WorkloadProfile {
+  const { knexClient } = backend;
+  return {
+    peers: knexClient === undefined ? [] : [verrou(backend, knexClient, WORKLOAD_PAUSE_MS)],
+    remains:
+      "the lease table remains, with an idle row for each name until an active client deletes it",
+  };
+}
+
 export function tableTargets(id: string): string {
   return `
 uncontended · 1 caller
@@ -61,10 +79,15 @@ polling · ttl 2 s
   takeoverMs              at most 5000   ${id}`;
 }
 
-function verrou({ id, title }: TableBackend, client: string): Strategy {
+function verrou(
+  { id, title }: Pick<TableBackend, "id" | "title">,
+  client: string,
+  pauseMs?: number,
+): Strategy {
+  const isTuned = pauseMs !== undefined;
   return {
-    id: `verrou-${id}`,
-    about: `package @verrou/core 0.5 on its Knex store in ${title}`,
+    id: `verrou-${id}${isTuned ? "-tuned" : ""}`,
+    about: `package @verrou/core 0.5 on its Knex store in ${title}${isTuned ? ", tuned" : ""}`,
     backend: id,
     isPeer: true,
     packageName: "@verrou/core",
@@ -76,7 +99,8 @@ function verrou({ id, title }: TableBackend, client: string): Strategy {
       const { LockFactory } = await import("@verrou/core");
       const { knexStore } = await import("@verrou/core/drivers/knex");
       const connection = knex({ client, connection: requireUrl(target).replace("+table", "") });
-      const locks = new LockFactory(knexStore({ connection }).factory());
+      const settings = isTuned ? { retry: { delay: pauseMs } } : {};
+      const locks = new LockFactory(knexStore({ connection }).factory(), settings);
       return verrouClient(locks, () => connection.destroy());
     },
   };

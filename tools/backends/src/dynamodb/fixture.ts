@@ -46,6 +46,9 @@ export const fixture: BackendFixture<Deployment<DynaliteServer>> = {
       }),
     ],
     packages: ["@aws-sdk/client-dynamodb"],
+    workload: {
+      remains: "an idle item for each name remains until the table's Time to Live deletes it",
+    },
     traits: {
       title: "DynamoDB (dynalite)",
       failoverRisk: "no, unless server clocks differ",

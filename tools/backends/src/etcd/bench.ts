@@ -26,6 +26,7 @@ export const etcdBench: BenchProfile<Deployment<EtcdServer>> = {
     rawEtcd3,
     ...etcd3Lock,
   ],
+  workload: { isDefault: true, remains: "no key remains" },
   traits: { failoverRisk: "no, unless a leader is paused", url: "etcd://A,B,C" },
   packages: ["etcd3"],
   targets: `

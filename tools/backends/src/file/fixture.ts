@@ -51,6 +51,7 @@ export const fixture: BackendFixture<FileDeployment> = {
       ...properLockfile,
       flock,
     ],
+    workload: { remains: "the folder remains, and can contain a small subfolder for each name" },
     traits: {
       lacks: ["FIFO order"],
       reach: "one host",

@@ -27,6 +27,10 @@ export const fixture: BackendFixture<KubernetesDeployment> = {
       }),
     ],
     packages: ["@kubernetes/client-node"],
+    workload: {
+      remains:
+        "an idle Lease for each name remains until an active client deletes it after retentionMs",
+    },
     traits: { failoverRisk: "no, unless server clocks differ", url: "kubernetes://NAMESPACE" },
     targets: serviceTargets(id, 2.1),
     calls: async (server) =>

@@ -37,6 +37,10 @@ export const fixture: BackendFixture<MongodbDeployment> = {
       packageName: "@holdfast/mongodb",
       openRaw,
     }),
+    workload: {
+      remains:
+        "the collection remains, with an idle document for each name until an active client deletes it",
+    },
     traits: { failoverRisk: "no", url: "mongodb://HOST/DATABASE" },
     packages: ["mongodb"],
     targets: tableTargets(id),

@@ -7,6 +7,7 @@ import type { Deployment } from "../fixture.ts";
 import { deploymentOf } from "../fixture.ts";
 import { advisoryLock } from "./advisory-lock.ts";
 import { pgMutexLock } from "./pg-mutex-lock.ts";
+import { pgPool } from "./pg-pool.ts";
 import { rawPg } from "./raw-pg.ts";
 
 const CONNECT_MS_MAX = 5_000;
@@ -84,6 +85,7 @@ export const postgresBench: BenchProfile<Deployment<PostgresServer>> = {
     advisoryLock,
     pgMutexLock,
   ],
+  workload: { isDefault: true, peers: [pgPool], remains: "nothing remains" },
   traits: {
     lacks: ["owned locks", "extend", "detach", "FIFO order"],
     failoverRisk: "yes",

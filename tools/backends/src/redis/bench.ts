@@ -11,6 +11,11 @@ const PASS_COUNT_MAX = 3;
 
 export const redisBench: BenchProfile<Deployment<RedisServer>> = {
   strategies: redisStrategies,
+  workload: {
+    isDefault: true,
+    remains: "the token counter remains; on Cluster, each name's counter expires after 10 minutes",
+    sharedKeyPrefix: "holdfast:",
+  },
   traits: { failoverRisk: "yes", url: "redis://HOST" },
   packages: ["@holdfast/redis", "@holdfast/redlock", "ioredis", "redis"],
   targets: `

@@ -3,6 +3,8 @@ import { type BenchProfile, contentionTargets } from "../bench/bench-profile.ts"
 import { holdfastStrategy } from "../bench/holdfast-strategy.ts";
 import type { Target } from "../bench/strategy.ts";
 import { withOptions } from "../connect.ts";
+import { nodeRedlock5OnThree } from "../redis/peers/node-redlock-5.ts";
+import { redisSemaphoreOnThree } from "../redis/peers/redis-semaphore.ts";
 import { rawQuorum, rawQuorum5 } from "./raw-quorum.ts";
 import { rawQuorum5NodeRedis } from "./raw-quorum-node-redis.ts";
 
@@ -45,6 +47,11 @@ export const redlockBench: BenchProfile = {
     }),
     rawQuorum5NodeRedis,
   ],
+  workload: {
+    isDefault: true,
+    peers: [...nodeRedlock5OnThree, ...redisSemaphoreOnThree],
+    remains: "the quorum's settings and any token counters expire, by default after 10 minutes",
+  },
   traits: {
     title: "Redlock",
     lacks: ["semaphores", "owned locks", "FIFO order"],

@@ -44,6 +44,10 @@ export const fixture: BackendFixture<ZookeeperDeployment> = {
       }),
       rawZookeeper,
     ],
+    workload: {
+      remains:
+        "the prefix node can remain, and the server removes the names' empty container nodes",
+    },
     traits: {
       lacks: ["owned locks", "extend", "detach"],
       failoverRisk: "no",

@@ -8,7 +8,7 @@ export interface IoredisPeer<Settings> {
   /** The package and its version, for `--list`. */
   readonly about: string;
   readonly packageName?: string;
-  readonly servers: 1 | 5;
+  readonly servers: 1 | 3 | 5;
   readonly abilities: Omit<Abilities, "quorum">;
   readonly shares?: boolean;
   readonly acquiresSets?: boolean;

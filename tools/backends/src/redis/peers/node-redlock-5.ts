@@ -7,6 +7,7 @@ import {
   LEASE_TTL_MS,
   type LockClient,
   type Strategy,
+  WORKLOAD_PAUSE_MS,
 } from "../../bench/strategy.ts";
 import { unlessLost } from "../../bench/unless-lost.ts";
 import { type IoredisPeer, ioredisPeer } from "./ioredis-peer.ts";
@@ -74,6 +75,13 @@ export const nodeRedlock5: readonly Strategy[] = [
   }),
   ...ioredisPeer<RedlockSettings>({ ...peer, id: "node-redlock-5-x5", servers: 5, pauseMs: 80 }),
 ];
+
+export const nodeRedlock5OnThree: readonly Strategy[] = ioredisPeer<RedlockSettings>({
+  ...peer,
+  id: "node-redlock-5-x3",
+  servers: 3,
+  pauseMs: WORKLOAD_PAUSE_MS,
+});
 
 async function open(
   clients: readonly Redis[],

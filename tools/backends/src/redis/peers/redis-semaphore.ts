@@ -5,6 +5,7 @@ import {
   LEASE_TTL_MS,
   type LockClient,
   type Strategy,
+  WORKLOAD_PAUSE_MS,
 } from "../../bench/strategy.ts";
 import { type IoredisPeer, ioredisPeer } from "./ioredis-peer.ts";
 
@@ -53,6 +54,13 @@ export const redisSemaphore: readonly Strategy[] = [
   }),
   ...ioredisPeer<SemaphoreSettings>({ ...peer, id: "redis-semaphore-x5", servers: 5, pauseMs: 10 }),
 ];
+
+export const redisSemaphoreOnThree: readonly Strategy[] = ioredisPeer<SemaphoreSettings>({
+  ...peer,
+  id: "redis-semaphore-x3",
+  servers: 3,
+  pauseMs: WORKLOAD_PAUSE_MS,
+});
 
 async function open(
   clients: readonly Redis[],
