@@ -32,6 +32,10 @@ async function main(args: readonly string[]): Promise<number> {
       process.stdout.write(`Page written to ${commandLine.html}\n`);
       return 0;
     }
+    case "workload": {
+      const { workloadCommand } = await import("./workload/workload-command.ts");
+      return workloadCommand(commandLine.request);
+    }
     case "run": {
       const { runCommand } = await import("./cli/run-command.ts");
       return runCommand(commandLine.request);

@@ -15,6 +15,15 @@ const NODE_FLAGS = [
   "--single-threaded",
 ];
 
+/** What an agent process runs. */
+interface Program {
+  /** The arguments of Node.js. */
+  readonly args: readonly string[];
+  readonly output: "inherit" | "ignore";
+}
+
+const SCENARIO_PROGRAM: Program = { args: [...NODE_FLAGS, AGENT_FILE], output: "inherit" };
+
 /** A request to an agent. An agent handles one request at a time. */
 export type AgentRequest =
   | {
@@ -42,9 +51,12 @@ export class Agent {
   readonly #exited: Promise<void>;
   #settle: (response: { readonly value?: unknown; readonly error?: string }) => void = () => {};
 
-  constructor(onLocks: (locks: readonly LockSight[]) => void) {
-    this.#child = spawn(process.execPath, [...NODE_FLAGS, AGENT_FILE], {
-      stdio: ["ignore", "inherit", "inherit", "ipc"],
+  constructor(
+    onLocks: (locks: readonly LockSight[]) => void,
+    { args, output }: Program = SCENARIO_PROGRAM,
+  ) {
+    this.#child = spawn(process.execPath, args, {
+      stdio: ["ignore", output, output, "ipc"],
       serialization: "advanced",
     });
     this.#child.on("message", (message: AgentMessage) => {

@@ -262,7 +262,7 @@ describe("invalid command lines", () => {
       ["--url", "redis://u:pw@one", "--destructive"],
       /--destructive kills and stops servers, .*remove --url/,
     ],
-    [["--url", "mongo://one"], /--url takes redis:\/\/host:port/],
+    [["--url", "mongo://one", "--scenarios", "handoff"], /--url takes redis:\/\/host:port/],
     [["--json"], /--json takes the path of one file/],
     [["--json", join(tmpdir(), "no", "such", "folder.json")], /its folder does not exist/],
     [["--json", tmpdir()], /is a folder/],

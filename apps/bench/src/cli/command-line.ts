@@ -14,7 +14,24 @@ import { publishingItemsOf } from "../publish/publishing-plan.ts";
 import type { Report } from "../report/report.ts";
 import type { Scenario } from "../scenario.ts";
 import { scenarios } from "../scenarios.ts";
-import { readIds, readLatency, readList, readOutput, readStrategies } from "./flag-values.ts";
+import { readWorkloadResult } from "../workload/read-workload-result.ts";
+import {
+  readWorkloadRequest,
+  typedPath,
+  WORKLOAD_FLAGS,
+  type WorkloadRequest,
+} from "../workload/workload-request.ts";
+import {
+  argumentsOf,
+  ROUNDS_RANGE,
+  readIds,
+  readLatency,
+  readList,
+  readOutput,
+  readStrategies,
+  SECONDS_RANGE,
+} from "./flag-values.ts";
+import type { SavedResult } from "./output.ts";
 import type { OverviewRequest } from "./overview.ts";
 import { QUICK_ROUNDS, QUICK_SECONDS, quickScenarios, quickStrategies } from "./quick.ts";
 import type { RunRequest } from "./run-command.ts";
@@ -25,12 +42,10 @@ export type CommandLine =
   | { readonly command: "list" }
   | { readonly command: "overview"; readonly request: OverviewRequest }
   | { readonly command: "compare"; readonly before: Report; readonly after: Report }
-  | { readonly command: "page"; readonly report: Report; readonly html: string }
+  | { readonly command: "page"; readonly report: SavedResult; readonly html: string }
+  | { readonly command: "workload"; readonly request: WorkloadRequest }
   | { readonly command: "run"; readonly request: RunRequest };
 
-const SECONDS_MIN = 0.01;
-const SECONDS_MAX = 600;
-const ROUNDS_RANGE = { min: 1, max: 1_000, isWhole: true };
 /** Fewer rounds could all miss an intermittent problem. */
 const GATING_ROUNDS_MIN = 5;
 /** Counts need no warm code, so the slices of `--counts` are short. */
@@ -55,6 +70,7 @@ const FLAGS = {
   html: "<file>",
   from: "<file>",
   compare: "<files>",
+  ...WORKLOAD_FLAGS,
   list: undefined,
   help: undefined,
 } as const;
@@ -68,6 +84,8 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
   if (flags.help === true) return { command: "help" };
   if (flags.list === true) return { command: "list" };
   if (flags.from !== undefined) return parseFrom(flags);
+  const workload = readWorkloadRequest(flags);
+  if (workload !== undefined) return { command: "workload", request: workload };
   const [before, after] = readReports("compare", flags.compare);
   if (before !== undefined && after !== undefined) return parseCompare(flags, { before, after });
   if (flags.overview === true || Object.keys(flags).length === 0) {
@@ -132,7 +150,7 @@ function readEffort(
   flags: Flags,
   selected: readonly Scenario[],
 ): Pick<RunRequest, "seconds" | "rounds"> {
-  const seconds = readNumber("seconds", flags.seconds, { min: SECONDS_MIN, max: SECONDS_MAX });
+  const seconds = readNumber("seconds", flags.seconds, SECONDS_RANGE);
   const rounds = readNumber("rounds", flags.rounds, ROUNDS_RANGE);
   if (flags.counts === true && flags.gate !== true) throw new UsageError("--counts needs --gate");
   if (flags.quick === true) {
@@ -203,9 +221,7 @@ function chosenStrategies({
 /** Returns the flags that repeat this run, without output files, `--compare` or URL passwords. */
 function repeatFlags({ json, html, compare, url, ...measured }: Flags): readonly string[] {
   const urls = readServerUrls(url).map(({ shown }) => shown);
-  return Object.entries({ ...measured, url: urls }).flatMap(([flag, values]) =>
-    [values].flat().flatMap((value) => [`--${flag}`, ...(value === true ? [] : [String(value)])]),
-  );
+  return argumentsOf({ ...measured, url: urls });
 }
 
 /** Rejects a gate run with too few rounds, or with slices shorter than the scenarios' defaults. */
@@ -251,14 +267,15 @@ function parseCompare(
 
 /** Parses `--from`, which renders a saved result without running the benchmark. */
 function parseFrom({ from, html: input, ...others }: Flags): CommandLine {
-  const html = readOutputFile("html", input);
+  const workload = readWorkloadResult(String(typedPath(from)));
+  const html = readOutputFile("html", workload === undefined ? input : typedPath(input));
   const [other] = Object.keys(others);
   if (html === undefined || other !== undefined) {
     throw new UsageError(
       `--from converts a saved result and does not run the benchmark; ${html === undefined ? "add --html FILE" : `remove --${other}`}`,
     );
   }
-  const [report, second] = readReports("from", from);
+  const [report, second] = workload === undefined ? readReports("from", from) : [workload];
   if (report === undefined || second !== undefined) {
     throw new UsageError("--from takes one result file written by --json");
   }
@@ -272,6 +289,9 @@ function readReports(flag: "compare" | "from", input: unknown): readonly Report[
     throw new UsageError("--compare takes one or two result files: old.json or old.json,new.json");
   }
   return files.map((file) => {
+    if (flag === "compare" && readWorkloadResult(String(typedPath(file))) !== undefined) {
+      throw new UsageError(`--compare takes results of the scenarios, but ${file} is a workload's`);
+    }
     try {
       return readReport(resolve(file));
     } catch (error) {

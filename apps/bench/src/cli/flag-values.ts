@@ -7,6 +7,9 @@ import { nearestWord } from "@holdfast/config";
 /** The path that stands for standard output. */
 export const STDOUT = "-";
 
+export const SECONDS_RANGE = { min: 0.01, max: 600 } as const;
+export const ROUNDS_RANGE = { min: 1, max: 1_000, isWhole: true } as const;
+
 const LATENCY_MS_MIN = 0.1;
 /** Above this, scenarios with a TTL of one or two seconds cannot keep their leases. */
 const LATENCY_MS_MAX = 100;
@@ -44,13 +47,16 @@ export function readIds<Item extends { readonly id: string }>(
 }
 
 /** Reads `--strategies`. A backend's id, such as `redis`, selects Holdfast's default strategy on that backend. */
-export function readStrategies(input: unknown): readonly Strategy[] | undefined {
+export function readStrategies(
+  input: unknown,
+  known: readonly Strategy[] = strategies,
+): readonly Strategy[] | undefined {
   if (input === undefined) return undefined;
   const ids = readList(input).map((id) => {
     const fixture = fixtures.find((one) => one.id === id);
     return (fixture && strategiesOf(fixture)[0]?.id) ?? id;
   });
-  return readIds("strategies", ids, strategies);
+  return readIds("strategies", ids, known);
 }
 
 /** Splits the comma-separated values of all occurrences of a flag. */
@@ -60,6 +66,13 @@ export function readList(input: unknown): readonly string[] {
     .flatMap((list) => (typeof list === "boolean" ? [] : String(list).split(",")))
     .map((word) => word.trim())
     .filter((word) => word !== "");
+}
+
+/** Converts parsed flags back to arguments. */
+export function argumentsOf(flags: Readonly<Record<string, unknown>>): readonly string[] {
+  return Object.entries(flags).flatMap(([flag, values]) =>
+    [values].flat().flatMap((value) => [`--${flag}`, ...(value === true ? [] : [String(value)])]),
+  );
 }
 
 /** Returns the absolute path of an output file, or {@link STDOUT}. */

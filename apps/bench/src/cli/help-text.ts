@@ -6,8 +6,23 @@ import type { Scenario } from "../scenario.ts";
 
 export const helpText = `Compares Holdfast with other lock libraries, using the raw drivers as a baseline.
 
-Usage: npm run bench             all backends side by side, in up to two minutes
-       npm run bench -- [flags]  the full benchmark, unless flags narrow it
+Usage: npm run bench                all backends side by side, in up to two minutes
+       npm run bench -- --workload  the wait for a lock under a service's load, in about two minutes
+       npm run bench -- [flags]     the full benchmark, unless flags narrow it
+
+Workload (each flag implies --workload)
+  --workload         send requests at random times, and compare each backend with an ideal lock. Also
+                     takes --strategies, --peers, --seconds, --rounds, --latency, --json, --html, and
+                     --url with any Holdfast URL. A backend gets at most 1,000,000 requests
+  --processes n      client processes, up to 64 (default: 4)
+  --rate n           requests per second of all processes, up to 50,000 (default: 100)
+  --hold TIME        time under the lock, up to 60s (default: 20ms)
+  --names n          distinct lock names (default: 200)
+  --hot n            how many of the names are hot; 0 spreads the requests evenly (default: 3)
+  --hot-percent n    the hot names' share of the requests (default: 60)
+  --p99 TIME         target for the 99th percentile of the wait (default: none)
+  --config FILE      measure backends of this Holdfast configuration file; needs --backend
+  --backend a,b      the names of those backends
 
 Selection
   --strategies a,b   strategies to measure (default: Holdfast and the raw drivers; see --list)
@@ -44,8 +59,9 @@ Output
 Without --url, servers are started with Docker or from local programs. Backends without a server
 are skipped; HOLDFAST_SERVERS=none skips them all. Ctrl-C stops a run and prints partial results.
 
-Exit codes: 0 success; 1 every measurement failed, --gate failed, or --publish refused the run;
-64 invalid flags; 69 a --url server is unreachable, or the benchmark's keys could not be removed.
+Exit codes: 0 success; 1 every measurement failed, the workload had overlaps, no backend met --p99,
+--gate failed, or --publish refused the run; 64 invalid flags, or a load that no lock can serve;
+69 one of your servers is unreachable, or the benchmark's keys could not be removed.
 `;
 
 const ABILITIES = Object.keys(NO_ABILITIES) as readonly (keyof Abilities)[];

@@ -2,6 +2,7 @@ import { backendOf, mainStrategyIds } from "@holdfast/backends/bench/strategies"
 import { UsageError } from "@holdfast/command-line";
 import { serverUsers, sliceSeconds } from "../method/plan.ts";
 import { durationText } from "../report/duration-text.ts";
+import { startedStrategies } from "../workload/workload-request.ts";
 import { parseCommandLine, parseRun } from "./command-line.ts";
 import { overviewPlan } from "./overview-plan.ts";
 import { itemsOf } from "./run-command.ts";
@@ -10,7 +11,7 @@ const LONG_PLAN_SECONDS_MIN = 600;
 
 /** The server programs to install for a run with these arguments. Empty if the arguments are invalid. */
 export function neededServers(args: readonly string[]): readonly string[] {
-  const programs = serverUsers(itemsFor(args)).flatMap(
+  const programs = serverUsersFor(args).flatMap(
     (strategy) => backendOf(strategy)?.bench?.programs ?? backendOf(strategy)?.programs ?? [],
   );
   return [...new Set(programs.map(({ name }) => name))];
@@ -33,18 +34,16 @@ export function planWarning(args: readonly string[]): string | undefined {
   }
 }
 
-function itemsFor(args: readonly string[]) {
+function serverUsersFor(args: readonly string[]) {
   try {
     const commandLine = parseCommandLine(args);
+    if (commandLine.command === "workload") return startedStrategies(commandLine.request);
     if (commandLine.command === "overview") {
       // The overview measures the other backends only if their servers are already available.
-      return overviewPlan.items.map((item) => ({
-        ...item,
-        strategies: item.strategies.filter(({ id }) => mainStrategyIds.includes(id)),
-      }));
+      return serverUsers(overviewPlan.items).filter(({ id }) => mainStrategyIds.includes(id));
     }
     if (commandLine.command !== "run" || commandLine.request.urls.length > 0) return [];
-    return itemsOf(commandLine.request);
+    return serverUsers(itemsOf(commandLine.request));
   } catch (error) {
     if (error instanceof UsageError) return [];
     throw error;

@@ -1,9 +1,11 @@
 import { writeFileSync } from "node:fs";
 import type { Report } from "../report/report.ts";
 import { reportJson } from "../report/report-json.ts";
-import { reportText } from "../report/report-text.ts";
 import { supportsSparklines } from "../report/sparkline.ts";
+import type { WorkloadResult } from "../workload/workload-result.ts";
 import { STDOUT } from "./flag-values.ts";
+
+export type SavedResult = Report | WorkloadResult;
 
 /** Where a run saves its result. */
 export interface OutputFiles {
@@ -14,15 +16,15 @@ export interface OutputFiles {
 }
 
 /** Writes the JSON if it goes to a file. */
-export function writeJson(report: Report, json: string | undefined): void {
+export function writeJson(report: SavedResult, json: string | undefined): void {
   if (json !== undefined && json !== STDOUT) writeFileSync(json, reportJson(report));
 }
 
 /** Writes the files and prints the tables. The tables go to stderr if the JSON goes to stdout. */
-export async function publish(
-  report: Report,
+export async function publish<Result extends SavedResult>(
+  report: Result,
   { json, html }: OutputFiles,
-  textOf: typeof reportText = reportText,
+  textOf: (report: Result, sparklines: boolean) => string,
 ): Promise<void> {
   try {
     writeJson(report, json);
@@ -38,7 +40,11 @@ export async function publish(
 }
 
 /** Writes the HTML report. File system errors are thrown. */
-export async function publishPage(report: Report, html: string): Promise<void> {
+export async function publishPage(report: SavedResult, html: string): Promise<void> {
+  if ("kind" in report) {
+    const { workloadPage } = await import("../page/workload-page.ts");
+    return writeFileSync(html, workloadPage(report));
+  }
   const { reportPage } = await import("../page/report-page.ts");
   writeFileSync(html, reportPage(report));
 }

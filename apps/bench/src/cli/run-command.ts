@@ -14,8 +14,9 @@ import {
 import { flawsOf, flawText, nodeFlaws } from "../publish/refusal.ts";
 import { createProgress } from "../report/progress.ts";
 import type { Report } from "../report/report.ts";
+import { reportText } from "../report/report-text.ts";
 import type { Scenario } from "../scenario.ts";
-import { UnreachableError } from "../server/given-servers.ts";
+import { UNAVAILABLE_EXIT_CODE, UnreachableError } from "../server/given-servers.ts";
 import { type Measured, measure, type RunControl } from "./measure.ts";
 import { type OutputFiles, publish, writeJson } from "./output.ts";
 import type { ServerUrl } from "./server-url.ts";
@@ -47,8 +48,6 @@ export interface RunRequest extends OutputFiles {
 
 /** Every measurement failed, a target was missed, no target was measured, or `--publish` refused the run. */
 const FAILURE_EXIT_CODE = 1;
-/** A user's server is unreachable, or the run's keys could not be removed. EX_UNAVAILABLE in sysexits.h. */
-const UNAVAILABLE_EXIT_CODE = 69;
 
 interface Control extends Omit<RunControl, "onPart"> {
   /** Saves partial results, so that finished variants survive a crash. */
@@ -99,7 +98,7 @@ export async function runCommand(request: RunRequest): Promise<number> {
   } finally {
     progress.stop();
   }
-  await publish(report, request);
+  await publish(report, request, reportText);
   return interruption.exitCode ?? exitCodeOf(report);
 }
 

@@ -11,7 +11,7 @@ const { connect } = Socket.prototype;
  * Cluster and MongoDB drivers discover addresses, and TLS verifies host names. A connection without a route fails, so
  * that no driver is measured without the latency. Without `routes`, connections are direct again.
  */
-export function routeConnections(routes: Routes | undefined): void {
+export function routeConnections(routes: Routes | undefined, onRouted?: () => void): void {
   if (routes === undefined) {
     Socket.prototype.connect = connect;
     return;
@@ -28,6 +28,7 @@ export function routeConnections(routes: Routes | undefined): void {
         `--latency cannot delay the connection to ${address}, which is not a server of this run; name the server's own host and port in --url`,
       );
     }
+    onRouted?.();
     const listener = args.find((arg) => typeof arg === "function");
     return Reflect.apply(connect, this, [{ ...options, host: "127.0.0.1", port }, listener]);
   };

@@ -9,6 +9,9 @@ import type { Scenario } from "../scenario.ts";
 import { redacted } from "./redaction.ts";
 import { Servers } from "./servers.ts";
 
+/** A user's server is unreachable, or the run's keys could not be removed. EX_UNAVAILABLE in sysexits.h. */
+export const UNAVAILABLE_EXIT_CODE = 69;
+
 /** A user's server is unreachable. The message does not contain its password. */
 export class UnreachableError extends Error {
   override readonly name = "UnreachableError";

@@ -40,7 +40,7 @@ export interface WorkloadRow extends RowLabel, Waits {
   /** The p99 of the time from a scheduled arrival until the client sent the request. */
   readonly lagP99Ms: number;
   /** Why the row supports no conclusion. */
-  readonly inconclusive?: "few-requests" | "client-lag";
+  readonly inconclusive?: "few-requests" | "short-slices" | "client-lag";
   /** Absent without a target. False for a row that is inconclusive or has overlaps. */
   readonly meetsTarget?: boolean;
 }
@@ -65,13 +65,16 @@ export interface WorkloadResult {
   readonly startedAt: string;
   readonly machine: Machine;
   readonly versions: Versions;
-  /** The flags that repeat the run, with placeholders for URLs. */
+  /** The measured commit. Absent outside a git clone. */
+  readonly commit?: string;
+  /** The flags that repeat the run, with only the scheme of each URL. */
   readonly flags: readonly string[];
   /** False if the run was interrupted. */
   readonly complete: boolean;
   readonly settings: WorkloadSettings;
   /** The length of a slice. */
   readonly seconds: number;
+  /** The complete rounds. */
   readonly rounds: number;
   readonly waitMsMax: number;
   readonly latency?: AddedLatency;

@@ -49,6 +49,12 @@ export function readWorkloadSettings(flags: Flags): WorkloadSettings {
     ...skewOf(names, read("hot"), read("hot-percent")),
     ...(p99Ms !== undefined && { p99Ms }),
   };
+  const isPaceGiven = (flags.rate ?? flags.hold) !== undefined;
+  if (!isPaceGiven && names < WORKLOAD_DEFAULTS.hot) {
+    // The default rate would saturate so few names, so the busiest gets the load of a default hot name.
+    const scale = utilizationOf(WORKLOAD_DEFAULTS) / utilizationOf(settings);
+    return { ...settings, rate: Math.round(settings.rate * scale) };
+  }
   checkServable(settings);
   return settings;
 }

@@ -1,0 +1,63 @@
+import { fixtures } from "@holdfast/backends";
+import {
+  backendOf,
+  serverCountOf,
+  strategiesOf,
+  workloadStrategies,
+} from "@holdfast/backends/bench/strategies";
+import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
+import type { ClientSource } from "./open-client.ts";
+import type { RowLabel } from "./workload-result.ts";
+
+/** A backend or another library that gets a row. */
+export interface Candidate {
+  readonly label: RowLabel;
+  readonly source: ClientSource;
+  /** Whether its locks exclude only the callers of one process. */
+  readonly isInProcess: boolean;
+  /** Whether `--latency` knows the addresses of its servers. */
+  readonly hasAddresses: boolean;
+  /** Why it cannot be measured. */
+  readonly missing: string | undefined;
+}
+
+export const defaultStrategies: readonly Strategy[] = fixtures
+  .filter(({ bench }) => bench?.workload?.isDefault)
+  .flatMap((fixture) => strategiesOf(fixture).slice(0, 1));
+
+/** With `hasPeers`, follows each strategy with the other libraries that use the same servers. */
+export function withPeers(strategies: readonly Strategy[], hasPeers: boolean): readonly Strategy[] {
+  const peers = workloadStrategies.filter(({ isPeer }) => hasPeers && isPeer);
+  const peersOf = (strategy: Strategy) => peers.filter((peer) => sharesServers(peer, strategy));
+  return [...new Set(strategies.flatMap((strategy) => [strategy, ...peersOf(strategy)]))];
+}
+
+/** The strategy that represents Holdfast on these servers. */
+export function holdfastOn(servers: Pick<Strategy, "backend" | "servers">): Strategy | undefined {
+  return workloadStrategies.find((other) => !other.isPeer && sharesServers(other, servers));
+}
+
+export function strategyCandidate(
+  strategy: Strategy,
+  target: Target,
+  missing: string | undefined,
+): Candidate {
+  const { id: strategyId, about, isPeer = false } = strategy;
+  const group = rowIdOf((isPeer && holdfastOn(strategy)) || strategy);
+  return {
+    label: { id: rowIdOf(strategy), about, isPeer, group },
+    source: { strategyId, target },
+    isInProcess: backendOf(strategy) === undefined,
+    hasAddresses: serverCountOf(strategy) > 0,
+    missing,
+  };
+}
+
+function sharesServers(one: Strategy, other: Pick<Strategy, "backend" | "servers">): boolean {
+  return one.backend === other.backend && (one.servers ?? 1) === (other.servers ?? 1);
+}
+
+/** The strategy that represents a backend is named after the backend. */
+function rowIdOf({ id }: Strategy): string {
+  return fixtures.find((fixture) => strategiesOf(fixture)[0]?.id === id)?.id ?? id;
+}

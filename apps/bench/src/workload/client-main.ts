@@ -1,0 +1,104 @@
+import pTimeout from "p-timeout";
+import type { AgentMessage, AgentRequest } from "../agent/agent.ts";
+import { type Routes, routeConnections } from "../network/routing.ts";
+import type { Call } from "./arrivals.ts";
+import { errorText } from "./error-text.ts";
+import {
+  type BackendFacts,
+  type ClientSource,
+  openClient,
+  readFacts,
+  type UserSource,
+  type WorkloadClient,
+} from "./open-client.ts";
+import { type Schedule, serveArrivals } from "./serve-arrivals.ts";
+
+/** One process of the simulated service. A user's configuration and providers run only here. */
+
+export interface Served {
+  readonly calls: readonly Call[];
+  readonly firstError: string | undefined;
+}
+
+export interface ClientSteps {
+  describe(source: UserSource): Promise<BackendFacts>;
+  /** Resolves with whether the client connected through `routes`. */
+  open(how: {
+    readonly source: ClientSource;
+    readonly routes: Routes | undefined;
+    readonly namePrefix: string;
+  }): Promise<boolean>;
+  /** Separate from `serve`, so that the transfer of a long schedule does not delay its first requests. */
+  load(schedule: Schedule): Promise<void>;
+  serve(startUs: number): Promise<Served>;
+  close(nothing: undefined): Promise<boolean>;
+}
+
+/** Longer than the timeout of `locks.close()`. */
+const CLOSE_MS_MAX = 6_000;
+
+const closing = new AbortController();
+let urls: readonly string[] = [];
+let client: WorkloadClient | undefined;
+let schedule: Schedule | undefined;
+let latestRequest: AgentRequest | undefined;
+
+const steps: ClientSteps = {
+  describe(source) {
+    urls = urlsOf(source);
+    return readFacts(source);
+  },
+  async open({ source, routes, namePrefix }) {
+    let isRouted = false;
+    urls = urlsOf(source);
+    routeConnections(routes, () => {
+      isRouted = true;
+    });
+    client = await openClient(source);
+    closing.signal.throwIfAborted();
+    await client.check(`${namePrefix}check-${process.pid}`);
+    return isRouted;
+  },
+  async load(next) {
+    schedule = next;
+  },
+  async serve(startUs) {
+    if (client === undefined || schedule === undefined) throw new Error("the client is not ready");
+    let firstError: string | undefined;
+    const onError = (error: unknown): void => {
+      firstError ??= errorText(error, urls);
+    };
+    const control = { startUs, signal: closing.signal, onError };
+    const calls = await serveArrivals(client.usingLock, schedule, control);
+    return { calls, firstError };
+  },
+  async close() {
+    closing.abort();
+    return client === undefined || (await pTimeout(client.close(), { milliseconds: CLOSE_MS_MAX }));
+  },
+};
+
+/** An uncaught error fails every further step except `close`, which can still release the locks. */
+const crash = new Promise<never>((_, reject) => process.on("uncaughtException", reject));
+crash.catch(() => {});
+
+/** Signals can reach the whole process group, but the parent decides when clients stop. */
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => {});
+process.on("disconnect", () => void steps.close(undefined).finally(() => process.exit(0)));
+process.on("message", (request: AgentRequest & { kind: "work" }) => {
+  latestRequest = request;
+  const respond = (message: AgentMessage): void => {
+    // The parent would take the response to an interrupted step for that of `close`.
+    if (request === latestRequest && process.connected) process.send?.(message);
+  };
+  const result = steps[request.step as keyof ClientSteps](request.argument as never);
+  Promise.race(request.step === "close" ? [result] : [crash, result]).then(
+    (value) => respond({ value }),
+    (error: unknown) => respond({ error: errorText(error, urls) }),
+  );
+});
+
+function urlsOf(source: ClientSource): readonly string[] {
+  if ("target" in source) return source.target.urls;
+  return "url" in source ? [source.url] : [];
+}

@@ -1,0 +1,78 @@
+import type { Target } from "@holdfast/backends/bench/strategy";
+import type { UsingLock } from "./serve-arrivals.ts";
+
+/** The arguments of `connectProvider`. Either the URL or the file is set, so `HOLDFAST_URL` is never read. */
+export type UserSource =
+  | { readonly cwd: string; readonly url: string }
+  | { readonly cwd: string; readonly configFile: string; readonly backend: string };
+
+/** What a client process connects to. It may contain a password, so it is sent only through IPC. */
+export type ClientSource = UserSource | { readonly strategyId: string; readonly target: Target };
+
+export interface WorkloadClient {
+  readonly usingLock: UsingLock;
+  /** Takes and releases a free lock, and rejects with the reason if the backend is unusable. */
+  check(name: string): Promise<unknown>;
+  /** Resolves with false if a lock may still be held. */
+  close(): Promise<boolean>;
+}
+
+/** What the configuration reveals about a backend. It has no secrets. */
+export interface BackendFacts {
+  readonly providerName: string;
+  readonly location: string;
+  readonly servers: readonly string[];
+  readonly isInProcess: boolean;
+}
+
+const CHECK_MS_MAX = 15_000;
+
+/** Validates a user's backend without contacting it. */
+export async function readFacts(source: UserSource): Promise<BackendFacts> {
+  const { provider, location = "", servers = [] } = await connect(source);
+  await provider[Symbol.asyncDispose]();
+  const isInProcess = provider.capabilities.scope === "process";
+  return { providerName: provider.name, location, servers, isInProcess };
+}
+
+export function openClient(source: ClientSource): Promise<WorkloadClient> {
+  return "strategyId" in source
+    ? openStrategy(source.strategyId, source.target)
+    : openUserBackend(source);
+}
+
+async function openUserBackend(source: UserSource): Promise<WorkloadClient> {
+  const { createLocks } = await import("@holdfast/core");
+  const { unlessLost } = await import("@holdfast/backends/bench/unless-lost");
+  const locks = createLocks((await connect(source)).options);
+  return {
+    usingLock: (name, work) => locks.using(name, ({ signal }) => unlessLost(signal, work)),
+    check: (name) => locks.using(name, () => {}, { waitMs: CHECK_MS_MAX }),
+    close: async () => (await locks.close()).inDoubt.length === 0,
+  };
+}
+
+async function connect(source: UserSource) {
+  const { connectProvider } = await import("@holdfast/config");
+  // Configuration modules and drivers read certificates and `.env` files from the working directory.
+  process.chdir(source.cwd);
+  return "url" in source ? connectProvider(source.url) : connectProvider(undefined, source);
+}
+
+async function openStrategy(id: string, target: Target): Promise<WorkloadClient> {
+  const { workloadStrategies } = await import("@holdfast/backends/bench/strategies");
+  const strategy = workloadStrategies.find((candidate) => candidate.id === id);
+  if (strategy === undefined) throw new Error(`no strategy ${id}`);
+  const client = await strategy.open(target);
+  const usingLock: UsingLock = async (name, work) => {
+    if (client.using !== undefined) return await client.using(name, work);
+    const holding = await client.acquire(name);
+    await work();
+    await client.release(name, holding);
+  };
+  return {
+    usingLock,
+    check: (name) => usingLock(name, async () => {}),
+    close: () => client.close().then(() => true),
+  };
+}

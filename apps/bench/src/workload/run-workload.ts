@@ -1,0 +1,117 @@
+import { freemem } from "node:os";
+import { workloadStrategies } from "@holdfast/backends/bench/strategies";
+import { counted } from "@holdfast/command-line";
+import { currentCommit } from "../publish/publishable.ts";
+import { durationText } from "../report/duration-text.ts";
+import { describeMachine } from "../report/machine.ts";
+import { describeVersions } from "../report/versions.ts";
+import { arrivalsOf } from "./arrivals.ts";
+import type { Candidate } from "./candidate.ts";
+import { conclusionOf } from "./conclusion.ts";
+import { loadedSeconds, type ServiceOptions } from "./service.ts";
+import type { WorkloadRequest } from "./workload-request.ts";
+import type { Cleanup, WorkloadResult } from "./workload-result.ts";
+import { type SliceProgress, WorkloadRounds } from "./workload-rounds.ts";
+import { PERCENTILES } from "./workload-rows.ts";
+import { WorkloadServers } from "./workload-servers.ts";
+
+/** The memory of a client process, with a margin. */
+const PROCESS_BYTES = 100 * 2 ** 20;
+/** These always fit. macOS reports little free memory, because it does not count its caches. */
+const KEPT_PROCESS_COUNT_MIN = 20;
+
+export interface WorkloadControl {
+  readonly signal: AbortSignal;
+  readonly progress: { log(text: string): void; onSlice(progress: SliceProgress): void };
+  /** Called with the partial result after each round. */
+  readonly onPart?: (soFar: WorkloadResult) => void;
+}
+
+/**
+ * Runs the workload, stops everything that it started, and cleans the user's servers. An abort yields the rounds that
+ * were complete. Throws a `UsageError` or an `UnreachableError` if a user's backend is invalid or unusable.
+ */
+export async function runWorkload(
+  request: WorkloadRequest,
+  control: WorkloadControl,
+): Promise<WorkloadResult> {
+  const servers = new WorkloadServers();
+  try {
+    return await measureOn(servers, request, control);
+  } finally {
+    await servers.stop().catch((error: unknown) => {
+      control.progress.log(`could not stop a server: ${String(error)}`);
+    });
+  }
+}
+
+async function measureOn(
+  servers: WorkloadServers,
+  request: WorkloadRequest,
+  { signal, progress, onPart }: WorkloadControl,
+): Promise<WorkloadResult> {
+  const { settings, effort, flags } = request;
+  const machine = { ...describeMachine(undefined), serverPinned: null };
+  const commit = currentCommit();
+  const candidates = await servers.open(request, (text) => progress.log(text));
+  const usable = candidates.filter(({ missing }) => missing === undefined);
+  const options: ServiceOptions = {
+    settings,
+    effort,
+    rounds: Array.from({ length: effort.rounds }, (_, round) =>
+      arrivalsOf(settings, effort.seconds, round),
+    ),
+    namePrefix: servers.namePrefix,
+    routes: servers.relay?.routes,
+    keepsProcesses: fitInMemory(usable.length * settings.processes),
+    signal,
+  };
+  if (usable.length > 0) progress.log(planText(usable.length, options));
+  const head = {
+    kind: "workload",
+    startedAt: new Date().toISOString(),
+    machine,
+    versions: describeVersions(servers.versions, usable.flatMap(strategiesOf)),
+    ...(commit && { commit }),
+    flags,
+    settings,
+    ...effort,
+    ...(servers.relay && { latency: servers.relay.latency }),
+    percentiles: PERCENTILES,
+  } as const;
+  const rounds = new WorkloadRounds(candidates, options);
+  const resultOf = (complete: boolean): WorkloadResult => {
+    const result = { ...head, complete, ...rounds.figures() };
+    return { ...result, conclusion: conclusionOf(result) };
+  };
+  let cleanup: Cleanup | undefined;
+  try {
+    await rounds.run({
+      onSlice: (slice) => progress.onSlice(slice),
+      onRound: () => onPart?.(resultOf(false)),
+    });
+  } finally {
+    cleanup = await servers.clean(rounds.doubtfulIds);
+  }
+  return { ...resultOf(!signal.aborted), ...(cleanup && { cleanup }) };
+}
+
+function planText(rowCount: number, options: ServiceOptions): string {
+  const { settings, effort } = options;
+  const seconds = loadedSeconds(options);
+  const requestCount =
+    Math.round(settings.rate * seconds) + settings.processes * (effort.rounds + 1);
+  return (
+    `measuring takes at least ${durationText(rowCount * seconds)}: each backend gets about ` +
+    `${counted(requestCount, "lock request")}, in ${counted(effort.rounds, "round")} of ${effort.seconds} s`
+  );
+}
+
+function fitInMemory(processCount: number): boolean {
+  const bytes = Math.min(freemem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+  return processCount <= Math.max(KEPT_PROCESS_COUNT_MIN, bytes / PROCESS_BYTES);
+}
+
+function strategiesOf({ source }: Candidate) {
+  return workloadStrategies.filter(({ id }) => "strategyId" in source && id === source.strategyId);
+}

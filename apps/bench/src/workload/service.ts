@@ -1,0 +1,135 @@
+import { hostUs } from "../host-clock.ts";
+import type { Routes } from "../network/routing.ts";
+import type { Probe, Sample } from "../scenario.ts";
+import { type Arrival, arrivalsOf, type Call } from "./arrivals.ts";
+import type { Candidate } from "./candidate.ts";
+import { ClientProcess } from "./client-process.ts";
+import { overlapsOf, type Slice, sliceOf } from "./slice-figures.ts";
+import type { Load } from "./workload-rows.ts";
+
+/** New processes run the load unmeasured for this long, to compile their code. */
+const WARM_UP_SECONDS = 2;
+/** Before a later slice, this reopens the connections that were closed as idle while other candidates ran. */
+const LEAD_IN_SECONDS = 0.3;
+const WARM_UP_HOLD_MS_MAX = 20;
+const WARM_UP_SEED = -1;
+/** The time in which every process receives the start of a slice. */
+const START_DELAY_US = 30_000;
+const OPEN_MS_PER_PROCESS = 10_000;
+
+export interface ServiceOptions extends Load {
+  readonly namePrefix: string;
+  readonly routes: Routes | undefined;
+  /** False if the processes of all candidates do not fit into memory together. */
+  readonly keepsProcesses: boolean;
+  readonly signal: AbortSignal;
+}
+
+/** The time for which one candidate receives requests, including the unmeasured ones. */
+export function loadedSeconds({ effort, keepsProcesses }: ServiceOptions): number {
+  const { seconds, rounds } = effort;
+  const laterSeconds = warmUpSeconds(seconds, !keepsProcesses);
+  return seconds * rounds + warmUpSeconds(seconds, true) + laterSeconds * (rounds - 1);
+}
+
+function warmUpSeconds(sliceSeconds: number, isCold: boolean): number {
+  return Math.min(sliceSeconds, isCold ? WARM_UP_SECONDS : LEAD_IN_SECONDS);
+}
+
+/** The client processes of one candidate, and what they have recorded. */
+export class Service implements Probe {
+  readonly candidate: Candidate;
+  readonly processes: number;
+  readonly slices: Slice[] = [];
+  /** Includes the unmeasured requests. */
+  overlaps = 0;
+  firstError: string | undefined;
+  /** Whether a client ended without confirming its releases. */
+  isInDoubt = false;
+  readonly #options: ServiceOptions;
+  #clients: ClientProcess[] = [];
+  #stopped: Promise<unknown> = Promise.resolve();
+  #startCount = 0;
+  #isCold = true;
+  #hasBacklog = false;
+
+  constructor(candidate: Candidate, options: ServiceOptions) {
+    this.candidate = candidate;
+    this.processes = candidate.isInProcess ? 1 : options.settings.processes;
+    this.#options = options;
+  }
+
+  /** Starts the processes, each of which takes one lock. Resolves with whether they connect through the routes. */
+  async start(): Promise<boolean> {
+    const { routes, signal } = this.#options;
+    signal.throwIfAborted();
+    this.#startCount += 1;
+    this.#isCold = true;
+    this.#hasBacklog = false;
+    this.#clients = Array.from({ length: this.processes }, () => new ClientProcess());
+    const how = { source: this.candidate.source, routes, namePrefix: this.#namePrefix };
+    const openMs = OPEN_MS_PER_PROCESS * this.processes;
+    return (await this.#inEach((client) => client.run("open", how, openMs))).every(Boolean);
+  }
+
+  async prepare(seconds: number): Promise<void> {
+    const { settings } = this.#options;
+    if (this.#clients.length === 0) await this.start();
+    // Contention opens the connections that only waiters use.
+    const burst = this.#clients.map((_, process) => ({ dueMs: 0, name: -1, process }));
+    const arrivals = arrivalsOf(settings, warmUpSeconds(seconds, this.#isCold), WARM_UP_SEED);
+    await this.#serve([...burst, ...arrivals], Math.min(settings.holdMs, WARM_UP_HOLD_MS_MAX));
+    this.#isCold = false;
+  }
+
+  async measure(): Promise<Sample> {
+    const { rounds, settings, keepsProcesses } = this.#options;
+    this.slices.push(sliceOf(await this.#serve(rounds[this.slices.length] ?? [], settings.holdMs)));
+    // Requests that are still waiting would load the machine during the next candidate's slice.
+    if (this.#hasBacklog || !keepsProcesses) await this.stop();
+    return {};
+  }
+
+  /** Releases the locks and ends the processes. A running slice rejects. */
+  async stop(): Promise<void> {
+    const stops = this.#clients.splice(0).map(async (client) => {
+      if (!(await client.stop())) this.isInDoubt = true;
+    });
+    this.#stopped = Promise.all([this.#stopped, ...stops]);
+    await this.#stopped;
+  }
+
+  /** New processes use new names, because the locks of another library can outlive its processes. */
+  get #namePrefix(): string {
+    return `${this.#options.namePrefix}${this.#startCount}-`;
+  }
+
+  async #serve(arrivals: readonly Arrival[], holdMs: number): Promise<readonly Call[]> {
+    const { seconds, waitMsMax } = this.#options.effort;
+    await this.#inEach((client, index) => {
+      const own = arrivals.filter(({ process }) => process % this.processes === index);
+      return client.run("load", { arrivals: own, namePrefix: this.#namePrefix, holdMs, waitMsMax });
+    });
+    const startUs = hostUs() + START_DELAY_US;
+    const sliceMsMax = seconds * 1000 + 2 * waitMsMax + holdMs;
+    const responses = await this.#inEach((client) => client.run("serve", startUs, sliceMsMax));
+    const calls = responses.flatMap((response) => response.calls);
+    this.overlaps += overlapsOf(calls);
+    this.firstError ??= responses.find(({ firstError }) => firstError)?.firstError;
+    this.#hasBacklog ||= calls.some(({ outcome }) => outcome === "unfinished");
+    return calls;
+  }
+
+  /** Stops all processes if one fails. */
+  async #inEach<Value>(
+    step: (client: ClientProcess, index: number) => Promise<Value>,
+  ): Promise<readonly Value[]> {
+    try {
+      this.#options.signal.throwIfAborted();
+      return await Promise.all(this.#clients.map(step));
+    } catch (error) {
+      await this.stop();
+      throw error;
+    }
+  }
+}

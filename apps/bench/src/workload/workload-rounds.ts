@@ -1,0 +1,118 @@
+import { messageOf, type Participant, runRounds } from "../method/rounds.ts";
+import { UnreachableError } from "../server/given-servers.ts";
+import type { Candidate } from "./candidate.ts";
+import { Service, type ServiceOptions } from "./service.ts";
+import type { WorkloadResult } from "./workload-result.ts";
+import { idealOf, rowOf } from "./workload-rows.ts";
+
+export interface SliceProgress {
+  /** The row that is being started or measured. */
+  readonly id: string;
+  readonly done: number;
+  readonly total: number;
+}
+
+interface Listener {
+  onSlice(progress: SliceProgress): void;
+  onRound(): void;
+}
+
+type Entry = Participant & { readonly probe: Service };
+
+/** Measures the candidates in interleaved rounds. */
+export class WorkloadRounds {
+  readonly #entries: readonly Entry[];
+  readonly #options: ServiceOptions;
+
+  constructor(candidates: readonly Candidate[], options: ServiceOptions) {
+    this.#options = options;
+    this.#entries = candidates.map((candidate, index) => ({
+      strategyId: candidate.label.id,
+      probe: new Service(candidate, { ...options, namePrefix: `${options.namePrefix}${index}-` }),
+      samples: [],
+      failure: candidate.missing,
+    }));
+  }
+
+  /** Ends all processes before it returns. Throws an {@link UnreachableError} if a user's backend grants no lock. */
+  async run({ onSlice, onRound }: Listener): Promise<void> {
+    const { effort, signal } = this.#options;
+    const total = this.#active.length * effort.rounds;
+    let [done, reportedRounds] = [0, 0];
+    const listener = {
+      onSlice: (id: string) => onSlice({ id, done, total }),
+      onSample: () => {
+        done += 1;
+        if (this.#roundCount > reportedRounds) onRound();
+        reportedRounds = this.#roundCount;
+      },
+    };
+    const stop = () => Promise.all(this.#entries.map(({ probe }) => probe.stop()));
+    signal.addEventListener("abort", stop);
+    try {
+      for (const entry of this.#active) {
+        listener.onSlice(entry.strategyId);
+        await this.#start(entry);
+      }
+      await runRounds(this.#entries, { ...effort, signal, listener });
+    } finally {
+      signal.removeEventListener("abort", stop);
+      await stop();
+    }
+  }
+
+  /** The rows on which a release was not confirmed. */
+  get doubtfulIds(): readonly string[] {
+    return this.#entries.flatMap(({ probe, strategyId }) => (probe.isInDoubt ? strategyId : []));
+  }
+
+  /** Covers only complete rounds, so that all rows have the same arrivals. An overlap is always reported. */
+  figures(): Pick<WorkloadResult, "rounds" | "rows" | "ideal" | "notMeasured"> {
+    const rounds = this.#roundCount;
+    const load = { ...this.#options, rounds: this.#options.rounds.slice(0, rounds) };
+    const hasRow = ({ probe }: Entry) =>
+      (rounds > 0 && probe.slices.length > 0) || probe.overlaps > 0;
+    const recordings = this.#entries.filter(hasRow).map(({ probe, failure }) => ({
+      label: probe.candidate.label,
+      processes: probe.processes,
+      slices: probe.slices.slice(0, rounds),
+      overlaps: probe.overlaps,
+      firstError: probe.firstError ?? failure,
+    }));
+    const ideal = idealOf(recordings, load);
+    return {
+      rounds,
+      rows: recordings.map((recording) => rowOf(recording, load)),
+      ...(ideal && { ideal }),
+      notMeasured: this.#entries
+        .filter((entry) => !hasRow(entry))
+        .map(({ strategyId: id, failure }) => ({ id, why: failure ?? "no round was completed" })),
+    };
+  }
+
+  get #active(): readonly Entry[] {
+    return this.#entries.filter(({ failure }) => failure === undefined);
+  }
+
+  get #roundCount(): number {
+    const counts = this.#active.map(({ probe }) => probe.slices.length);
+    return Math.min(this.#options.effort.rounds, ...counts);
+  }
+
+  async #start(entry: Entry): Promise<void> {
+    const { routes, keepsProcesses, signal } = this.#options;
+    const { label, source } = entry.probe.candidate;
+    try {
+      const isRouted = await entry.probe.start();
+      if (routes !== undefined && !isRouted) {
+        entry.failure = "--latency cannot delay the connections of a worker thread";
+      }
+    } catch (error) {
+      if (signal.aborted) return;
+      entry.failure = messageOf(error);
+      if ("strategyId" in source) return;
+      throw new UnreachableError(`cannot use ${label.id} (${label.about}): ${entry.failure}`);
+    }
+    if (!keepsProcesses || entry.failure !== undefined) await entry.probe.stop();
+  }
+}

@@ -1,0 +1,102 @@
+import type { Arrival } from "./arrivals.ts";
+import { idealWaitsMs, type Slice, sliceOf } from "./slice-figures.ts";
+import { HOLDS_PER_SLICE_MIN, REQUEST_COUNT_MIN, type WorkloadEffort } from "./workload-effort.ts";
+import type { IdealRow, RowLabel, WaitMs, Waits, WorkloadRow } from "./workload-result.ts";
+import type { WorkloadSettings } from "./workload-settings.ts";
+
+export const PERCENTILES: readonly number[] = [
+  0, 10, 20, 30, 40, 50, 60, 70, 75, 80, 85, 90, 92, 94, 95, 96, 97, 98, 98.5, 99, 99.3, 99.5, 99.7,
+  99.8, 99.9,
+];
+
+/** Timers and garbage collection cause this much lag in any service. */
+const ORDINARY_LAG_MS_MAX = 5;
+const LAG_FRACTION_MAX = 0.5;
+
+/** What was recorded for one candidate. */
+export interface Recording {
+  readonly label: RowLabel;
+  readonly processes: number;
+  readonly slices: readonly Slice[];
+  readonly overlaps: number;
+  readonly firstError: string | undefined;
+}
+
+/** What every candidate was given. */
+export interface Load {
+  readonly settings: WorkloadSettings;
+  readonly effort: WorkloadEffort;
+  /** The arrivals of each round. */
+  readonly rounds: readonly (readonly Arrival[])[];
+}
+
+/** If a candidate dropped out, the requests of its remaining rounds count as failed. */
+export function rowOf(recording: Recording, load: Load): WorkloadRow {
+  const { label, processes, overlaps, firstError } = recording;
+  const slices = load.rounds.map(
+    (arrivals, round) =>
+      recording.slices[round] ?? sliceOf(arrivals.map((one) => ({ ...one, outcome: "failed" }))),
+  );
+  const waitsMs = slices.flatMap((slice) => slice.waitsMs);
+  const row = {
+    ...label,
+    processes,
+    requests: waitsMs.length,
+    failures: waitsMs.filter((waitMs) => !Number.isFinite(waitMs)).length,
+    unfinished: slices.reduce((sum, { unfinished }) => sum + unfinished, 0),
+    ...(firstError !== undefined && { firstError }),
+    overlaps,
+    ...waitsOf(waitsMs),
+    roundP99Ms: slices.map((slice) => waitsOf(slice.waitsMs).p99Ms),
+    lagP99Ms: waitsOf(slices.flatMap(({ lagsMs }) => lagsMs)).p99Ms ?? 0,
+  };
+  const inconclusive = doubtOf(row, load);
+  const isSound = inconclusive === undefined && overlaps === 0;
+  return {
+    ...row,
+    ...(inconclusive && { inconclusive }),
+    ...verdictOf(isSound ? row.p99Ms : null, load),
+  };
+}
+
+/** Timers overshoot, so the ideal lock gets the measured holds of the candidate with the shortest ones. */
+export function idealOf(recordings: readonly Recording[], load: Load): IdealRow | undefined {
+  const [shortest] = recordings
+    .flatMap(({ label, slices }) => {
+      const holdsMs = slices.flatMap((slice) => slice.holdsMs).filter(Number.isFinite);
+      const meanMs = holdsMs.reduce((sum, holdMs) => sum + holdMs, 0) / holdsMs.length;
+      return holdsMs.length === 0 ? [] : { label, slices, meanMs };
+    })
+    .sort((a, b) => a.meanMs - b.meanMs);
+  if (shortest === undefined) return undefined;
+  const { label, slices, meanMs } = shortest;
+  const waitsMs = load.rounds.flatMap((arrivals, round) => {
+    const holdsMs = arrivals.map((_, index) => slices[round]?.holdsMs[index] || meanMs);
+    return idealWaitsMs(arrivals, holdsMs);
+  });
+  const waits = waitsOf(waitsMs);
+  return { holdsOf: label.id, ...waits, ...verdictOf(waits.p99Ms, load) };
+}
+
+function verdictOf(p99Ms: WaitMs, { settings }: Load): { readonly meetsTarget?: boolean } {
+  if (settings.p99Ms === undefined) return {};
+  return { meetsTarget: p99Ms !== null && p99Ms <= settings.p99Ms };
+}
+
+function doubtOf(row: WorkloadRow, { settings, effort }: Load): WorkloadRow["inconclusive"] {
+  if (row.requests < REQUEST_COUNT_MIN) return "few-requests";
+  if (effort.seconds * 1000 < HOLDS_PER_SLICE_MIN * settings.holdMs) return "short-slices";
+  const lagMsMax = LAG_FRACTION_MAX * (row.p99Ms ?? effort.waitMsMax);
+  return row.lagP99Ms > Math.max(ORDINARY_LAG_MS_MAX, lagMsMax) ? "client-lag" : undefined;
+}
+
+/** Nearest-rank percentiles, rounded to microseconds. */
+function waitsOf(waitsMs: readonly number[]): Waits {
+  const sorted = Float64Array.from(waitsMs).sort();
+  const at = (percentile: number): WaitMs => {
+    const rank = Math.ceil((sorted.length * percentile) / 100);
+    const waitMs = sorted[Math.max(rank - 1, 0)] ?? Number.NaN;
+    return Number.isFinite(waitMs) ? Math.round(waitMs * 1000) / 1000 : null;
+  };
+  return { p50Ms: at(50), p99Ms: at(99), curveMs: PERCENTILES.map(at) };
+}

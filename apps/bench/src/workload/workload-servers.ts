@@ -1,0 +1,103 @@
+import { randomBytes } from "node:crypto";
+import { fixtureOf } from "@holdfast/backends";
+import { serverCountOf, strategiesOf } from "@holdfast/backends/bench/strategies";
+import type { Strategy } from "@holdfast/backends/bench/strategy";
+import type { ServerAddress } from "@holdfast/test-servers";
+import { messageOf } from "../method/rounds.ts";
+import { CorePinning } from "../server/core-pinning.ts";
+import { UnreachableError } from "../server/given-servers.ts";
+import { Servers } from "../server/servers.ts";
+import { type Candidate, strategyCandidate, withPeers } from "./candidate.ts";
+import { describeUserBackends } from "./user-backends.ts";
+import { UserServer } from "./user-server.ts";
+import { startedStrategies, type WorkloadRequest } from "./workload-request.ts";
+import type { Cleanup } from "./workload-result.ts";
+
+/** A service's processes and servers do not share one core. */
+const UNPINNED = new CorePinning(undefined);
+
+type Log = (text: string) => void;
+
+/** The servers of a workload: those that the run starts, and the user's. */
+export class WorkloadServers extends Servers {
+  readonly namePrefix: string = `holdfast-bench-${randomBytes(6).toString("hex")}:`;
+  #given: readonly UserServer[] = [];
+
+  /** Starts or reaches the request's servers, and returns what can run on them. */
+  async open(request: WorkloadRequest, log: Log): Promise<readonly Candidate[]> {
+    const { strategies, sources, hasPeers, latencyMs } = request;
+    const candidates = [
+      ...(await this.#reachGiven(request, log)),
+      ...(await this.#startFor(startedStrategies(request), log)),
+    ];
+    const isDefault = strategies === undefined && sources.length === 0;
+    if (isDefault && candidates.every(({ missing }) => missing !== undefined)) {
+      log("using file locks, which need no server");
+      const files = strategiesOf(fixtureOf("file")).slice(0, 1);
+      candidates.push(...(await this.#startFor(withPeers(files, hasPeers), log)));
+    }
+    if (latencyMs === undefined) return withUniqueIds(candidates);
+    await this.addLatency(latencyMs, UNPINNED).catch((error: unknown) => {
+      throw new UnreachableError(`cannot add the latency: ${messageOf(error)}`);
+    });
+    return withUniqueIds(candidates).map((one) =>
+      one.hasAddresses ? one : { ...one, missing: "--latency needs a server with a host and port" },
+    );
+  }
+
+  /** Cleans the user's servers. `doubtful` has the ids of those on which a release was not confirmed. */
+  async clean(doubtful: readonly string[]): Promise<Cleanup | undefined> {
+    if (this.#given.length === 0) return undefined;
+    const notes: string[] = [];
+    const failures: string[] = [];
+    for (const server of this.#given) {
+      const { id, isInProcess } = server.backend;
+      try {
+        const outcome = await server.clean();
+        if (isInProcess || !doubtful.includes(id))
+          notes.push(`${id}: no lock is held; ${outcome}.`);
+        else failures.push(`${id}: a lock of this run may stay held until its TTL ends.`);
+      } catch (error) {
+        failures.push(`${id}: ${messageOf(error)}`);
+      }
+    }
+    return { namePrefix: this.namePrefix, notes, failures };
+  }
+
+  protected override addresses(): readonly ServerAddress[] {
+    return [...super.addresses(), ...this.#given.flatMap(({ addresses }) => addresses)];
+  }
+
+  async #startFor(strategies: readonly Strategy[], log: Log): Promise<readonly Candidate[]> {
+    await this.start(strategies, UNPINNED, log);
+    return strategies.map((one) => strategyCandidate(one, this.targetOf(one), this.missing(one)));
+  }
+
+  async #reachGiven(request: WorkloadRequest, log: Log): Promise<readonly Candidate[]> {
+    const { sources, strategies = [], hasPeers } = request;
+    if (sources.length === 0) return [];
+    const backends = await describeUserBackends(sources);
+    for (const { id, about } of backends) log(`${id} is ${about}`);
+    log(`lock names of this run start with ${this.namePrefix}`);
+    this.#given = await Promise.all(backends.map((one) => UserServer.reach(one, this.namePrefix)));
+    const isGiven = (strategy: Strategy) =>
+      this.#given.some((server) => server.supports(strategy)) ||
+      backends.some(({ providerName }) => providerName === strategy.id);
+    const unfit = strategies.filter((one) => serverCountOf(one) > 0 && !isGiven(one));
+    return [
+      ...this.#given.flatMap((server) => server.candidates(strategies, hasPeers)),
+      ...unfit.map((one) =>
+        strategyCandidate(one, { urls: [] }, "no --url without options names its servers"),
+      ),
+    ];
+  }
+}
+
+/** Numbers a strategy that runs on several of the user's servers, or that has the name of a user's backend. */
+function withUniqueIds(candidates: readonly Candidate[]): readonly Candidate[] {
+  return candidates.map(({ label, ...rest }, index) => {
+    const earlier = candidates.slice(0, index).filter((other) => other.label.id === label.id);
+    const id = earlier.length === 0 ? label.id : `${label.id} #${earlier.length + 1}`;
+    return { ...rest, label: { ...label, id } };
+  });
+}
