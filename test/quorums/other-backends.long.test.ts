@@ -67,7 +67,7 @@ function harnessOf(name: string, members: readonly Member[]): Harness {
   };
   return {
     name,
-    revision: 3,
+    revision: 4,
     open: ({ answerMs } = {}) =>
       answerMs === undefined ? open(urlsAt("proxy")) : open(urlsAt("server", answerMs), answerMs),
     faults: {

@@ -17,6 +17,8 @@ export interface Facts {
   readonly capabilities: Capabilities;
   /** The optional members that the provider has. */
   readonly members: ReadonlySet<OptionalMember>;
+  /** Whether the provider has `list`. Default: false. */
+  readonly list?: boolean;
   /** The faults that the harness can cause. */
   readonly faults: ReadonlySet<keyof HarnessFaults>;
   /** Whether the harness has a module for opening clients in child processes. */
@@ -46,11 +48,12 @@ export function readFacts(provider: LockProvider, harness: Harness): Facts {
   return {
     capabilities: provider.capabilities,
     members: new Set(OPTIONAL_MEMBERS.filter((member) => provider[member] !== undefined)),
+    list: provider.list !== undefined,
     faults: new Set(
       (Object.keys(faults) as (keyof HarnessFaults)[]).filter((key) => faults[key] !== undefined),
     ),
     revision: harness.revision ?? 1,
-    batchesRenewals: harness.batchesRenewals ?? true,
+    batchesRenewals: harness.batchesRenewals ?? !provider.capabilities.renewsSeparately,
     child: harness.child !== undefined,
     leftovers: harness.leftovers !== undefined,
   };

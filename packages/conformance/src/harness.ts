@@ -13,9 +13,9 @@ export interface Harness {
 
   /**
    * The revision of the provider contract to check. Cases of later revisions are skipped, so upgrading
-   * the suite adds no requirements until you raise this number. Use 3 for a new provider. Default: 1.
+   * the suite adds no requirements until you raise this number. Use 4 for a new provider. Default: 1.
    */
-  readonly revision?: 1 | 2 | 3;
+  readonly revision?: 1 | 2 | 3 | 4;
 
   /**
    * Opens a new client of the same backend that shares no state with earlier clients, as if it were
@@ -36,7 +36,10 @@ export interface Harness {
   /** The documented time in milliseconds by which any lock that is not released can outlast its TTL. Default: 0. */
   readonly expiryDelayMs?: number;
 
-  /** False if the backend takes one request per renewal, which skips the case with a thousand leases. Default: true. */
+  /**
+   * False if the backend takes one request per renewal, which skips the case with a thousand leases. Default: true,
+   * unless the provider declares `renewsSeparately`.
+   */
   readonly batchesRenewals?: boolean;
 
   /**

@@ -49,5 +49,6 @@ export function revision(required: number): Need {
     declared >= required ? undefined : `harness declares revision: ${declared}`;
 }
 
+export const listing: Need = ({ list }) => (list ? undefined : "has no list");
 export const fencing: Need = capability("fencing", "monotonic");
 export const expiry: Need = capability("endsBy", "ttl");

@@ -1,3 +1,4 @@
+import { systemClock } from "@holdfast/core";
 import { CaseContext } from "./case-context.ts";
 import { cases } from "./cases/index.ts";
 import { ConcurrentCases, canRunConcurrently } from "./concurrent-cases.ts";
@@ -5,6 +6,9 @@ import { type ConformanceCase, caseTitle, skipReason } from "./conformance-case.
 import { type Facts, readFacts } from "./facts.ts";
 import type { Harness } from "./harness.ts";
 import type { Runner } from "./runner.ts";
+
+/** Longer than any case. A case that hangs stops keeping the process alive after this time. */
+const KEEP_ALIVE_MS_MAX = 300_000;
 
 /** Options for {@link runConformance}. */
 export interface ConformanceOptions {
@@ -100,6 +104,16 @@ export async function runCase(
 }
 
 async function runIn(context: CaseContext, conformanceCase: ConformanceCase): Promise<void> {
+  // The timers of a lease do not keep the process alive, and a backend may have no socket that does.
+  const keepAlive = systemClock.setTimer(KEEP_ALIVE_MS_MAX, () => undefined);
+  try {
+    await runAndClose(context, conformanceCase);
+  } finally {
+    keepAlive.cancel();
+  }
+}
+
+async function runAndClose(context: CaseContext, conformanceCase: ConformanceCase): Promise<void> {
   await context.begin();
   try {
     await conformanceCase.run(context);

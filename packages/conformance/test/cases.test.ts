@@ -10,6 +10,7 @@ import {
   runConformance,
   shareProvider,
 } from "../src/index.ts";
+import { Table, tableProvider } from "./table-provider.ts";
 
 test("every case has a unique id, a title and an invariant", () => {
   assert.equal(new Set(cases.map(({ id }) => id)).size, cases.length);
@@ -72,4 +73,12 @@ test("the parts cover each case exactly once", () => {
   assert.deepEqual(new Set(parts.flat()), new Set(cases));
   assert.equal(parts.flat().length, cases.length);
   for (const each of parts) assert.ok(each.length > cases.length / 5, `${each.length} cases`);
+});
+
+test("renewal-batched is skipped for a provider that declares renewsSeparately", async () => {
+  const provider = tableProvider(new Table());
+  const capabilities = { ...provider.capabilities, renewsSeparately: true };
+  const facts = await factsOf({ name: "table", open: async () => ({ ...provider, capabilities }) });
+  const skip = cases.find(({ id }) => id === "renewal-batched")?.skip;
+  assert.equal(skip?.(facts), "declares renewsSeparately: true");
 });

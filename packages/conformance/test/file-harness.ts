@@ -13,7 +13,7 @@ export function fileHarness(): Harness & { urlOf(): string } {
   };
   return {
     name: "file",
-    revision: 3,
+    revision: 4,
     open: async () => file({ folder }),
     urlOf: () => pathToFileURL(folder).href,
     faults: { forget: removeAll, deleteOutside: removeAll },

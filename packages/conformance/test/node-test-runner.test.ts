@@ -14,12 +14,20 @@ const PROGRAM = `
   });
 `;
 
-test("the built suite runs under node:test", { timeout: 120_000 }, async () => {
+test("the built suite runs under node:test, on a backend without a socket", {
+  timeout: 120_000,
+}, async () => {
   const { stdout } = await promisify(execFile)(
     process.execPath,
-    ["--test-reporter=tap", "--test-name-pattern=G-05", "--input-type=module", "-e", PROGRAM],
+    [
+      "--test-reporter=tap",
+      "--test-name-pattern=G-05|outage-lost",
+      "--input-type=module",
+      "-e",
+      PROGRAM,
+    ],
     { cwd: new URL("..", import.meta.url), maxBuffer: 2 ** 24 },
   );
-  assert.match(stdout, /# fail 0/);
+  assert.match(stdout, /# fail 0\n# cancelled 0/);
   assert.match(stdout, /ok \d+ - G-05 release-foreign: .*\n/);
 });

@@ -20,7 +20,6 @@ export async function startHarness(): Promise<Harness> {
   return await tableHarness({
     name: "dynamodb",
     expiryDelayMs: EXPIRY_DELAY_MS,
-    batchesRenewals: false,
     server,
     address: server.address,
     observer: dynamodb({ client, createTable: true }),

@@ -22,7 +22,6 @@ await runConformance({
   harness: await tableHarness({
     name: "kubernetes",
     expiryDelayMs: 2_000,
-    batchesRenewals: false,
     server: api,
     address: api.address,
     observer: kubernetes({ ...direct, commandTimeoutMs: 10_000 }),

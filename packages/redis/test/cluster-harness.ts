@@ -66,7 +66,7 @@ export async function clusterHarness(
       };
       return provider;
     },
-    revision: 2,
+    revision: 4,
     faults: {
       hang: () => nodesDo((node) => node.pause()),
       resume: () => nodesDo((node) => node.resume()),

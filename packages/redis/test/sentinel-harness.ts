@@ -39,7 +39,7 @@ export async function sentinelHarness(): Promise<Omit<Harness, "name">> {
       };
       return provider;
     },
-    revision: 3,
+    revision: 4,
     faults: {
       hang: () => master.pause(),
       resume: () => master.resume(),

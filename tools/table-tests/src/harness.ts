@@ -15,7 +15,7 @@ const HISTORY_BOUNDS = {
 };
 
 /** The parts of a conformance harness that differ between stores. */
-export interface HarnessParts extends Pick<Harness, "name" | "expiryDelayMs" | "batchesRenewals"> {
+export interface HarnessParts extends Pick<Harness, "name" | "expiryDelayMs"> {
   readonly address: ServerAddress;
   readonly server: { pause(): Promise<void>; resume(): Promise<void> };
   /** Creates the table and lists the remaining locks. The harness closes it. */
@@ -36,7 +36,7 @@ export async function tableHarness(parts: HarnessParts): Promise<Harness> {
   await observerLocks.using("create-table", () => undefined);
   return {
     ...declared,
-    revision: 3,
+    revision: 4,
     open: async ({ answerMs } = {}) =>
       answerMs === undefined ? open(proxy) : open(address, { commandTimeoutMs: answerMs }),
     faults: {

@@ -13,6 +13,7 @@ import { grantCases } from "./grants.ts";
 import { handOverCases } from "./hand-over.ts";
 import { inspectCases } from "./inspect.ts";
 import { limitCases } from "./limits.ts";
+import { listCases } from "./list.ts";
 import { localQueueCases } from "./local-queue.ts";
 import { lossCases } from "./loss.ts";
 import { memberCases } from "./members.ts";
@@ -28,6 +29,7 @@ import { renewalCases } from "./renewal.ts";
 import { renewalCallCases } from "./renewal-calls.ts";
 import { sharingCases } from "./sharing.ts";
 import { sharingCallCases } from "./sharing-calls.ts";
+import { takeoverCases } from "./takeover.ts";
 import { unknownOutcomeCases } from "./unknown-outcomes.ts";
 import { usingCases } from "./using.ts";
 import { waitingCases } from "./waiting.ts";
@@ -36,6 +38,7 @@ import { waitingCases } from "./waiting.ts";
 export const cases: readonly ConformanceCase[] = [
   ...grantCases,
   ...exclusionCases,
+  ...takeoverCases,
   ...fencingCases,
   ...renewalCallCases,
   ...releaseCallCases,
@@ -43,6 +46,7 @@ export const cases: readonly ConformanceCase[] = [
   ...sharingCallCases,
   ...nameCases,
   ...inspectCases,
+  ...listCases,
   ...memberCases,
   ...limitCases,
   ...renewalCases,

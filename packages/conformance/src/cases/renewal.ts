@@ -181,8 +181,12 @@ export const renewalCases: readonly ConformanceCase[] = [
     id: "renewal-batched",
     invariants: ["G-12", "G-03"],
     title: "a thousand leases are renewed in at most ten calls a period",
-    skip: ({ batchesRenewals = true }) =>
-      batchesRenewals ? undefined : "harness declares batchesRenewals: false",
+    skip({ batchesRenewals = true, capabilities }) {
+      if (batchesRenewals) return undefined;
+      return capabilities.renewsSeparately
+        ? "declares renewsSeparately: true"
+        : "harness declares batchesRenewals: false";
+    },
     runsAlone: true,
     async run(context) {
       const probe = await context.probe();
