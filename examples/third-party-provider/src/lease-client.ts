@@ -6,6 +6,7 @@ interface Claim {
   readonly name: string;
   readonly holderId: string;
   readonly ttlMs: number;
+  readonly isFinal?: boolean;
 }
 
 /** Unlimited connections would overflow the service's listen backlog. */

@@ -18,6 +18,8 @@ interface LeaseRequest {
   readonly name: string;
   readonly holderId: string;
   readonly ttlMs: number;
+  /** Only a final renewal may shorten a lease, because any other request can arrive late. */
+  readonly isFinal?: boolean;
   readonly inDoubt?: boolean;
 }
 
@@ -91,14 +93,16 @@ export class LeaseService {
       const endsAtMs = performance.now() + ttlMs;
       this.#rows.set(name, { holderId, token: this.#lastToken, endsAtMs });
     } else if (present.holderId === holderId) {
-      present.endsAtMs = performance.now() + ttlMs;
+      present.endsAtMs = Math.max(present.endsAtMs, performance.now() + ttlMs);
     }
     return this.#row(name);
   }
 
-  #renew({ name, holderId, ttlMs }: LeaseRequest): Row | undefined {
+  #renew({ name, holderId, ttlMs, isFinal }: LeaseRequest): Row | undefined {
     const present = this.#present(name);
-    if (present?.holderId === holderId) present.endsAtMs = performance.now() + ttlMs;
+    if (present?.holderId === holderId) {
+      present.endsAtMs = Math.max(isFinal ? 0 : present.endsAtMs, performance.now() + ttlMs);
+    }
     return this.#row(name);
   }
 

@@ -1,5 +1,5 @@
 /**
- * Uses a custom provider (`lease-table.ts`) with a simulated third-party service
+ * Uses a custom provider (`http-provider.ts`) with a simulated third-party service
  * (`lease-service.ts`). The example's test runs the conformance suite against the provider.
  *
  * Prints:
@@ -8,15 +8,15 @@
  *   second holds orders/42, with a larger token: true
  */
 import { createLocks } from "@holdfast/core";
+import { httpProvider } from "./http-provider.ts";
 import { LeaseService } from "./lease-service.ts";
-import { leaseTable } from "./lease-table.ts";
 
 const service = new LeaseService();
 const { host, port } = await service.listen();
 const url = `http://${host}:${port}`;
 
-const first = createLocks({ provider: leaseTable(url) });
-const second = createLocks({ provider: leaseTable(url) });
+const first = createLocks({ provider: httpProvider(url) });
+const second = createLocks({ provider: httpProvider(url) });
 
 const lease = await first.acquire("orders/42");
 console.log(`first holds ${lease.name}`);

@@ -1,4 +1,4 @@
-import { leaseTable } from "../dist/lease-table.js";
+import { httpProvider } from "../dist/http-provider.js";
 
 /** Opens a provider in each child process that the suite starts. */
-export const open = async () => leaseTable(process.env["LEASE_SERVICE_URL"] ?? "");
+export const open = async () => httpProvider(process.env["LEASE_SERVICE_URL"] ?? "");

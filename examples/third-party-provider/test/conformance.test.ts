@@ -1,7 +1,7 @@
 import { part, runConformance, startFaultProxy } from "@holdfast/conformance";
 import { afterAll, describe, test } from "vitest";
+import { httpProvider } from "../src/http-provider.ts";
 import { LeaseService } from "../src/lease-service.ts";
-import { leaseTable } from "../src/lease-table.ts";
 
 const service = new LeaseService();
 const proxy = await startFaultProxy({ target: await service.listen() });
@@ -14,12 +14,12 @@ await runConformance({
   ...(process.env["HOLDFAST_LONG_TESTS"] === "1" ? {} : { choose: part(1, 4) }),
   harness: {
     name: "the example of a third party",
-    open: async () => leaseTable(url),
+    open: async () => httpProvider(url),
     child: {
       module: new URL("./child.mjs", import.meta.url).href,
       env: { LEASE_SERVICE_URL: url },
     },
-    revision: 2,
+    revision: 4,
     faults: {
       hang: async () => proxy.hold("to-server"),
       resume: async () => proxy.deliver("to-server"),

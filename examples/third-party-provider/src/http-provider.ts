@@ -16,10 +16,10 @@ const CAPABILITIES = {
 } as const satisfies Capabilities;
 
 /** Creates a provider for the lease service at `url`. */
-export function leaseTable(url: string): FencedProvider {
+export function httpProvider(url: string): FencedProvider {
   const client = new LeaseClient(url);
   return {
-    name: "lease-table",
+    name: "lease-service",
     capabilities: CAPABILITIES,
     async tryAcquire({ name, holderId, ttlMs, mode, signal }) {
       if (mode !== "exclusive") throw new LockError("UNSUPPORTED", `unsupported mode ${mode}`);
