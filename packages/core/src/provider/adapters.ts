@@ -25,6 +25,8 @@ export function offerAdapter(packageName: string, exports: Exports): void {
 /**
  * Returns what a package registered with `offerAdapter`, if it has been imported.
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * const isImported = offeredAdapter("@holdfast/redis") !== undefined;

@@ -31,6 +31,8 @@ export function driverExport<Export>(namespace: unknown, name: string): Export {
 /**
  * Whether an import failed because a package is not installed.
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * if (!isModuleMissing(importError)) throw importError;
@@ -63,6 +65,8 @@ let driverLoader: ((name: string) => object | undefined) | undefined;
 /**
  * Sets the function behind {@link loadedDriver} for this process. The command line uses it to load drivers with `require`.
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * setDriverLoader((name) => (name === "pg" ? pgModule : undefined));
@@ -74,6 +78,8 @@ export function setDriverLoader(loader: (name: string) => object | undefined): v
 
 /**
  * Returns a driver from the loader that {@link setDriverLoader} set, or undefined if the adapter must import the driver.
+ *
+ * Not for new code: this helper is exported for Holdfast's own packages.
  *
  * @example
  * ```ts

@@ -8,6 +8,8 @@ const WORD_LENGTH_MAX = 64;
 /**
  * Returns the entry of `known` that is most similar to `word`, or undefined if none is close.
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * nearestWord("prefx", ["url", "prefix"]); // "prefix"

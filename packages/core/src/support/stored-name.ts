@@ -9,6 +9,8 @@ const CERTAINLY_SHORT_LENGTH = STORED_NAME_BYTES_MAX / 3;
  * Returns the name under which core passes a lock to its provider. A name of up to 255 bytes is unchanged. A longer name
  * becomes its first 200 bytes, `~`, and its SHA-256 hash. The result identifies the same lock as the name itself.
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * storedName("orders/42"); // "orders/42"

@@ -260,6 +260,8 @@ const LOCK_PREFIX_BYTES_MAX = 128;
 /**
  * Throws a `TypeError` or `RangeError` unless a provider's `lockPrefix` option is valid. It may be empty.
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * if (options.lockPrefix !== undefined) checkLockPrefix(options.lockPrefix);

@@ -13,6 +13,8 @@ export interface SafetyAllowance {
  *
  * The drift formula comes from Redlock (https://redis.io/docs/latest/develop/use/patterns/distributed-locks/).
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * deadlineMs(0, { validMs: 10_000, ttlMs: 10_000 }); // 9_798

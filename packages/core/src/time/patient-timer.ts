@@ -9,6 +9,8 @@ import { SLICE_COUNTS } from "./timeouts.ts";
  * A block of any length counts as about 1/32 of `delayMs` at most, so the timer also fires on a loop that is always
  * blocked. Responses that arrived during a block are read first.
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * const timer = startPatientTimer(clock, 2_000, () => socket.destroy());

@@ -10,7 +10,11 @@
  * the first response counts. `reconnect-rule.ts` chooses the timeout of a request that has to connect.
  */
 
-/** The timing that core's renewals share with those of a standby. */
+/**
+ * The timing that core's renewals share with those of a standby.
+ *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ */
 export const RENEWAL_TIMING: {
   /** How early a renewal may be sent to join a batch, as a fraction of the TTL. */
   readonly earlyFraction: number;
@@ -68,6 +72,8 @@ export function reconnectDelayMs(failingForMs: number): number {
  * How long a connection of a quorum's member may be silent before the member checks whether a new one is served, if it
  * can do so without disturbing a slow server. The delays of a single attempt's repeats outlast this, so that its last
  * request uses the new connection even if a quorum's votes end sooner.
+ *
+ * Not for new code: this helper is exported for Holdfast's own packages.
  */
 export const SILENCE_MS = 250;
 

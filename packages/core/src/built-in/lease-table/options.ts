@@ -69,7 +69,11 @@ export function serverTimeoutMs(
   return timeouts.commandTimeoutMs + Math.floor(timeouts.connectTimeoutMs / 2);
 }
 
-/** Throws a `TypeError` or `RangeError` unless `value` can name a table. The store must still quote it. */
+/**
+ * Throws a `TypeError` or `RangeError` unless `value` can name a table. The store must still quote it.
+ *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ */
 export function checkIdentifier(value: unknown, parameter: string): asserts value is string {
   checkWellFormedText(value, parameter, { bytesMin: 1, bytesMax: IDENTIFIER_BYTES_MAX });
 }
@@ -77,6 +81,8 @@ export function checkIdentifier(value: unknown, parameter: string): asserts valu
 /**
  * Moves the named string parameters from the query of `options.url` into the options, so that a URL selects the same
  * locks in an adapter as in `connectLocks`.
+ *
+ * Not for new code: this helper is exported for Holdfast's own packages.
  *
  * @throws `TypeError` if the URL and the options disagree.
  */

@@ -87,7 +87,11 @@ export function rowWrite(name: string, seen: View, note: Omit<Note, "stamp">): R
   };
 }
 
-/** The body after a write to a row that was free, or unchanged since the client saw it. */
+/**
+ * The body after a write to a row that was free, or unchanged since the client saw it.
+ *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ */
 export function appendedBody(write: RowWrite, stamp: number, row: "free" | "unchanged"): string {
   return `${row === "free" ? "" : write.snapshot}${write.note}${stamp};`;
 }

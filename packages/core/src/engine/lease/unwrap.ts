@@ -42,6 +42,8 @@ export function reportToUnwrap(lease: CoreLease): boolean {
 /**
  * Makes the release of `lease` ignore its `minHoldMs`. For job runners whose job was interrupted.
  *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
  * @example
  * ```ts
  * if (wasInterrupted) cancelMinHold(lease);
