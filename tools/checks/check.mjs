@@ -6,6 +6,7 @@ import { consumerProblems, latestDriverProblems } from "./gates/consumers.mjs";
 import { gitInstallProblems } from "./gates/git-install.mjs";
 import { packageProblems } from "./gates/packages.mjs";
 import { simulationProblems } from "./gates/simulation.mjs";
+import { sqliteExampleProblems } from "./gates/sqlite-example.mjs";
 import { vendorInstallProblems } from "./gates/vendor-install.mjs";
 import { mapConcurrently } from "./map-concurrently.mjs";
 import { packedPackages } from "./release/publish.mjs";
@@ -51,6 +52,12 @@ const gates = {
   vendor: {
     what: "the README's installation, deployed without the clone",
     passes: async () => reportProblems(await vendorInstallProblems()),
+  },
+  sqlite: {
+    what: "the SQLite example and its guide, on the newest Node",
+    readsBuilds: true,
+    readsTarballs: true,
+    passes: async () => reportProblems(await sqliteExampleProblems()),
   },
   types: {
     what: "type checking",

@@ -1,0 +1,100 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { runProcess } from "../../../scripts/run-process.mjs";
+import { rootFolder, writeJson } from "../../../scripts/workspace.mjs";
+import { packedPackages } from "../release/publish.mjs";
+import { toolFile } from "../tool.mjs";
+import { installNewestNode, installNodes, npmInstall } from "./nodes.mjs";
+
+const GUIDE = "docs/guides/writing-a-backend.md";
+const STEP_MS_MAX = 300_000;
+/** The initials of case ids. The cases mostly wait, so these parts run at the same time. */
+const PARTS = ["a-k", "l-q", "r-z"];
+const TSCONFIG = {
+  extends: path.join(rootFolder, "tsconfig.base.json"),
+  compilerOptions: { noEmit: true, checkJs: true, isolatedDeclarations: false },
+  include: ["backend"],
+};
+
+/** @typedef {{ cwd: string, node: import("./nodes.mjs").Node }} Project */
+
+/**
+ * Follows the guide in an empty project. The example is no workspace package, because the oldest supported Node and
+ * its types lack `node:sqlite`.
+ *
+ * @returns {Promise<string[]>} The problems found.
+ */
+export async function sqliteExampleProblems() {
+  const { tarball } =
+    (await packedPackages()).find(({ spec }) => spec.startsWith("holdfast@")) ?? {};
+  if (tarball === undefined) return ["the holdfast package was not packed"];
+  const node = await installNewestNode();
+  const cwd = mkdtempSync(path.join(tmpdir(), "holdfast-sqlite-"));
+  const project = { cwd, node };
+  try {
+    writeJson(path.join(cwd, "package.json"), { private: true });
+    writeJson(path.join(cwd, "tsconfig.json"), TSCONFIG);
+    await npmInstall([tarball, "@types/node@22"], cwd, node);
+    return [
+      ...(await commandProblems(project, blockInGuide("cp "))),
+      ...(await commandProblems(project, `"${toolFile("tsc")}"`)),
+      ...(await suiteProblems(project)),
+      ...(await configurationProblems(project)),
+    ];
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
+}
+
+/** @param {Project} project */
+async function suiteProblems(project) {
+  const [oldest = project.node] = await installNodes(true);
+  const command = blockInGuide("node --test").replace("--test", "--test --test-reporter=tap");
+  const runs = PARTS.map((initials) => {
+    const part = command.replace("--test", `--test --test-name-pattern='G-.. [${initials}]'`);
+    return commandProblems(project, part, { prints: /^# pass \d{2,}$/m });
+  });
+  const skip = commandProblems({ ...project, node: oldest }, command, {
+    prints: /SKIP needs Node/,
+  });
+  return (await Promise.all([...runs, skip])).flat();
+}
+
+/** @param {Project} project */
+async function configurationProblems(project) {
+  const outcomes = [
+    { folder: `//${project.cwd}`, prints: /^locked$/m },
+    { folder: ".", prints: /expected an absolute path/, fails: true },
+  ];
+  const problems = [];
+  for (const { folder, ...expected } of outcomes) {
+    const config = blockInGuide("{").replace("///var/tmp", folder);
+    writeFileSync(path.join(project.cwd, "holdfast.config.json"), config);
+    problems.push(...(await commandProblems(project, blockInGuide("npx holdfast"), expected)));
+  }
+  return problems;
+}
+
+/** @param {string} start */
+function blockInGuide(start) {
+  const blocks = readFileSync(path.join(rootFolder, GUIDE), "utf8").split(/^```.*\n/m);
+  const block = blocks.find((each) => each.startsWith(start));
+  if (block === undefined) throw new Error(`${GUIDE} has no block that starts with ${start}`);
+  return block.trim();
+}
+
+/**
+ * @param {Project} project
+ * @param {string} command
+ * @param {{ prints?: RegExp, fails?: boolean }} [expected]
+ */
+async function commandProblems({ cwd, node }, command, { prints = /^/, fails = false } = {}) {
+  const PATH = path.dirname(node.program) + path.delimiter + process.env["PATH"];
+  const options = { cwd, env: { PATH, HOLDFAST_URL: "" }, capture: true, timeoutMs: STEP_MS_MAX };
+  const { code, output } = await runProcess("sh", ["-c", `exec ${command}`], options);
+  if ((code !== 0) === fails && prints.test(output)) return [];
+  return [
+    `${output}\nNode ${node.version}: unexpected output or exit code (${code}) of ${command}`,
+  ];
+}
