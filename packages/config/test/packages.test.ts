@@ -157,6 +157,23 @@ describe("a missing package", () => {
     },
   );
 
+  test("of a third party is reported in a bundle with offerAdapter, which supplies it", async () => {
+    const folder = bareConfig();
+    // Code outside a package of Holdfast counts as bundled.
+    const manifest = JSON.stringify({ name: "app", type: "module", main: "dist/index.js" });
+    writeFileSync(path.join(folder, "node_modules/@holdfast/config/package.json"), manifest);
+    const program = `${COUNTING}${CONNECT}import { offerAdapter } from "@holdfast/core/provider";
+const connect = (mine) => connectLocks("mine:", { schemes: { mine } });
+await connect("mine").catch(say);
+await connect("./mine.js").catch(say);
+offerAdapter("mine", { holdfastBackend });
+console.log(await (await connect("mine")).using("a", () => "used"));`;
+    const [byName, byPath, used] = (await runIn(folder, program)).split("\n");
+    expect(byName).toContain('call offerAdapter("mine", { holdfastBackend })');
+    expect(byPath).toContain("deploy it, or bundle it with offerAdapter");
+    expect(used).toBe("used");
+  });
+
   test("does not affect other backends", async () => {
     const program = `${CONNECT}
 const locks = await connectLocks({ backends: { here: "memory:", there: "etcd://a" } }, { backend: "here" });
