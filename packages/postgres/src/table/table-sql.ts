@@ -21,14 +21,15 @@ export const WRITE_PARAMETERS: readonly (readonly [field: keyof RowWrite, type: 
 ];
 
 /**
- * Selects the running statements that begin like one of `$1` and are older than `$2` milliseconds. The server truncates
- * their text. A statement that waits for its dead client does not show that the table is blocked.
+ * Selects the running statements that contain the start of one of `$1` and are older than `$2` milliseconds. The server
+ * truncates their text, and a tracer may put a comment before it. A statement that waits for its dead client does not
+ * show that the table is blocked.
  */
 export const RUNNING_SQL: string = `SELECT 1 AS found
   FROM pg_stat_get_activity(nullif(${asLoginOf("pg_backend_pid()")}, pg_backend_pid())) a
     JOIN pg_database d ON d.oid = a.datid, unnest($1::text::text[]) AS text
   WHERE d.datname = current_database() AND a.state = 'active' AND a.wait_event_type IS DISTINCT FROM 'Client'
-  AND starts_with(a.query, left(text, 300))
+  AND strpos(a.query, left(text, 300)) > 0
   AND a.query_start < statement_timestamp() - $2::text::float8 * interval '1 millisecond'`;
 
 const NOW = "(date_part('epoch', statement_timestamp()) * 1000000)::bigint";

@@ -5,6 +5,7 @@ import {
   locksOn,
   testBehavior,
   testPool,
+  whileBlocked,
 } from "@holdfast/table-tests";
 import { startFaultProxy } from "@holdfast/test-servers";
 import pg from "pg";
@@ -100,6 +101,22 @@ test("G-15 a running provider locks again after its role is dropped and recreate
   await server.query(`DROP OWNED BY recreated; DROP USER recreated; ${create}`);
   await expect(locks.tryAcquire("recreated")).rejects.toMatchObject({ code: "BACKEND_REJECTED" });
   expect(await locks.tryAcquire("recreated")).toBeDefined();
+});
+
+test("G-14 blocked statements do not accumulate if a tracer puts a comment before each", async () => {
+  const pool = new pg.Pool({ connectionString: url });
+  onTestFinished(() => pool.end());
+  pool.on("connect", (client) => {
+    const query = client.query.bind(client);
+    Object.assign(client, {
+      query: (config: pg.QueryConfig) =>
+        query({ ...config, text: `/*app='shop'*/ ${config.text}` }),
+    });
+  });
+  const locks = locksOn(postgresTable({ pool, commandTimeoutMs: 100, connectTimeoutMs: 300 }));
+  const counts: number[] = [];
+  await whileBlocked(subject, locks, async () => counts.push(await subject.blockedCount()));
+  expect([1, 2]).toContain(Math.max(...counts));
 });
 
 test("G-14 a handshake that never ends does not stay in the pool", async () => {
