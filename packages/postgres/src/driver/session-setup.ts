@@ -1,6 +1,7 @@
 import type { LockError } from "@holdfast/core";
 import { faultError } from "@holdfast/core/provider";
 import { IS_NEON, sessionSettings } from "../protocol/session-settings.ts";
+import { isFatal } from "../protocol/severity.ts";
 import { asLoginOf, type Minting, STARTED_AT } from "../protocol/sql.ts";
 import type { PlainStatement } from "../protocol/statement.ts";
 import { describeProblem, SHARED_SESSIONS, unsuitable } from "../protocol/unsuitable-server.ts";
@@ -169,9 +170,9 @@ function refuseUnsupported(version: string): void {
 
 /** Rejects with a specific error if setup failed because of an incompatible server, and otherwise with `error`. */
 async function refuse(client: PostgresClient, error: unknown): Promise<never> {
-  const { message = "", severity } = error as Record<string, string | undefined>;
+  const { message = "" } = error as Record<string, string | undefined>;
   // The connection is closing, and its end would be reported before another query fails.
-  if (severity === "FATAL") throw error;
+  if (isFatal(error)) throw error;
   if (/wal_level/.test(message)) {
     throw unsuitable({
       what: "fencing tokens need the WAL position, which this server exposes only when logical replication is enabled",

@@ -1,3 +1,4 @@
+import { isStatementError } from "../protocol/severity.ts";
 import { LEAD_BYTES } from "../protocol/sql.ts";
 import type { PlainStatement } from "../protocol/statement.ts";
 import type { PostgresClient } from "./postgres-client.ts";
@@ -49,7 +50,7 @@ async function lowerBound(client: PostgresClient, text: string): Promise<number>
     return Number((await queryValue(client, text)) ?? 0);
   } catch (error) {
     // Managed servers may restrict or lack either source.
-    if ((error as { readonly severity?: unknown }).severity === "ERROR") return 0;
+    if (isStatementError(error)) return 0;
     throw error;
   }
 }

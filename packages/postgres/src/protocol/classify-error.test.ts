@@ -64,3 +64,12 @@ test.each([
 ])("an unexplained error includes its cause: %s", (error, cause) => {
   expect(classifyError(error).text).toContain(cause);
 });
+
+test.each([
+  ["25P03", "ВАЖНО", false],
+  ["57P03", "FATALE", false],
+  ["42501", "FEHLER", true],
+  ["3D000", "ERROR", true],
+])("after SQLSTATE %s with severity %s, the session is open: %s", (code, severity, isOpen) => {
+  expect(classifyError(reply(code, severity)).isAnswer).toBe(isOpen);
+});

@@ -6,6 +6,7 @@ import {
   redactedMessage,
   withAddress,
 } from "@holdfast/core/provider";
+import { isFatal } from "./severity.ts";
 import { describeProblem, SHARED_SESSIONS } from "./unsuitable-server.ts";
 
 /** A classified error from PostgreSQL or the driver. */
@@ -102,19 +103,19 @@ export function classifyError(error: unknown, failure = "the connection failed")
   if (typeof code !== "string" || typeof severity !== "string" || !SQLSTATE.test(code)) {
     return connectionFault(error, code, failure);
   }
-  if (code === NOT_PERMITTED) return privilegeFault(error, severity);
+  if (code === NOT_PERMITTED) return privilegeFault(error);
   const isUnknownTenant = code === "XX000" && NO_TENANT.test(redactedMessage(error));
   const [kind, meaning, ours] = MEANINGS[isUnknownTenant ? "28000" : code] ?? meaningOfClass(code);
   // The server's message can name users and hosts, so it is added only if the code does not explain the error.
   const isGeneric = MEANINGS[code] === undefined || (code === "XX000" && !isUnknownTenant);
   const text = isGeneric ? `${meaning}: ${redactedMessage(error)}` : meaning;
   const isEnd = SESSION_OVER.has(code);
-  const isAnswer = !isEnd && severity !== "FATAL" && severity !== "PANIC";
+  const isAnswer = !isEnd && !isFatal(error);
   return { kind, reason: code, text, code: ours, isAnswer, isEnd };
 }
 
-function privilegeFault(error: unknown, severity: string): PostgresFault {
-  const isAnswer = severity !== "FATAL";
+function privilegeFault(error: unknown): PostgresFault {
+  const isAnswer = !isFatal(error);
   const text = isAnswer
     ? `the role lacks a required privilege (${redactedMessage(error)}); grant it, and run holdfast doctor to find others`
     : "the role may not connect; grant it CONNECT on the database, and remove any setting in options that it may not change";

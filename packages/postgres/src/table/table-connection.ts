@@ -1,5 +1,6 @@
 import type { Row, RowKey, RowWrite, StoreConnection } from "@holdfast/core/lease-table";
 import type { Finding } from "@holdfast/core/provider";
+import { isStatementError } from "../protocol/severity.ts";
 import { doctorSql, tableFindings } from "./table-doctor.ts";
 import { codedError, type TableSession, type TextRow } from "./table-session.ts";
 import { IS_PUBLISHED, SHAPE_SQL, shapeDefect } from "./table-shape.ts";
@@ -98,7 +99,7 @@ export class TableConnection implements StoreConnection {
       return (await this.#session.query(RUNNING_SQL, values)).length > 0;
     } catch (error) {
       // The role may be denied access to the view.
-      if (Object(error).severity === "ERROR") return false;
+      if (isStatementError(error)) return false;
       throw error;
     }
   }

@@ -1,6 +1,7 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
 import { classifyError, NOT_PERMITTED, type PostgresFault } from "../protocol/classify-error.ts";
 import { classifyLibraryError } from "../protocol/library-error.ts";
+import { isFatal } from "../protocol/severity.ts";
 
 const IN_TRANSACTION = {
   kind: "passing",
@@ -68,7 +69,7 @@ export function classifyQueryError(error: unknown): StoreFault {
 function tableFault(error: unknown, classify: (error: unknown) => PostgresFault): StoreFault {
   const reason = String(Object(error).code);
   // An error that refuses the connection is not about the table.
-  const isRefusal = reason === NOT_PERMITTED && Object(error).severity === "FATAL";
+  const isRefusal = reason === NOT_PERMITTED && isFatal(error);
   const known = isRefusal ? undefined : FAULTS[reason];
   if (known !== undefined) return { ...known, reason };
   const fault = classify(error);
