@@ -76,6 +76,11 @@ describe("a password appears in no error", () => {
     ["of one of several hosts", `etcd://u:${ENCODED}@a,b/path`],
     ["of redlock", `redlock://:${ENCODED}@a,a`],
     ["of a member", `quorum:?member=redis://:${ENCODED}@a&member=redis://:${ENCODED}@a`],
+    ["of a member, with & and =", "quorum:?member=redis://:Z&cAn4ry=@a&member=redis://b"],
+    ["of a member, with several &", "quorum:?member=redis://:Z@z&cAn4ry=1&x=2@a"],
+    ["of a member, with & and %", "quorum:?member=redis://:Z&cAn4ry=%@a"],
+    ["of a member, with & and a query", "quorum:?member=redis://:Z&cAn4ry@a?db=1"],
+    ["of a bridge, with & and =", "bridge:?id=a&from=memory:&to=postgres://u:Z&cAn4ry=x@a/db"],
     ["of a member in an object", { url: "quorum:", member: [`redis://:${ENCODED}@a:b`] }],
     ["of one URL of redlock", { url: "redlock:", urls: [`redis://:${CANARY}@a/x`] }],
     ["in a variable of a URL", "redis://:${PW}@a/x"],
@@ -105,6 +110,18 @@ describe("a password appears in no error", () => {
     writeFileSync(path.join(cwd, file), text);
     expectNoCanary(await refused(undefined, { cwd }));
   });
+});
+
+test("a misspelled option between members with passwords is still named", async () => {
+  const url = "quorum:?member=redis://:pw@a&tlMs=5&member=redis://:pw@b";
+  expect(await refused(url)).toContain("did you mean ttlMs?");
+});
+
+test("an option after a member may contain an @", async () => {
+  const url = "quorum:?member=redis://a&member=redis://b&member=redis://c&description=me@host";
+  const connected = await connectProvider(url, { env: {} });
+  await connected.provider[Symbol.asyncDispose]();
+  expect(connected.servers).toHaveLength(3);
 });
 
 test("a correct or wrong password appears in no event, log or inspect output", async () => {

@@ -74,7 +74,7 @@ function planned(
   const addresses = kind?.addressesOf(base, configPath) ?? [];
   const { url, rest } = urlOf(base, queryOptions(split, configPath), { kind, env });
   const given = translated(merged(inObject, rest), kind);
-  if (kind !== undefined) checkKeys(kind, given);
+  if (kind !== undefined) checkKeys(kind, given, { secretKeys: split.secretKeys, configPath });
   const own = kind === undefined ? {} : readOptions(kind.fields, given, env);
   return {
     kind,
@@ -145,9 +145,19 @@ function merged(
   return new Map([...inObject, ...inQuery]);
 }
 
-function checkKeys(kind: BackendKind, given: ReadonlyMap<string, GivenOption>): void {
+function checkKeys(
+  kind: BackendKind,
+  given: ReadonlyMap<string, GivenOption>,
+  url: Pick<SplitUrl, "secretKeys"> & { readonly configPath: ConfigPath },
+): void {
   const known = [...new Set([...Object.keys(kind.fields), ...Object.keys(LOCKS_FIELDS)])];
   for (const [key, { configPath }] of given) {
-    if (!known.includes(key)) throw configPath.isNot(`an option of ${kind.name}`, key, known);
+    if (known.includes(key)) continue;
+    if (url.secretKeys.has(key)) {
+      throw url.configPath.error(
+        "has an unknown option, or an & in a nested URL's password; percent-encode each nested URL",
+      );
+    }
+    throw configPath.isNot(`an option of ${kind.name}`, key, known);
   }
 }

@@ -9,6 +9,8 @@ export interface SplitUrl {
   readonly base: string;
   /** The values of each parameter, in order. */
   readonly query: ReadonlyMap<string, readonly string[]>;
+  /** The parameter names that may be part of a nested URL's unencoded password. Errors must not quote them. */
+  readonly secretKeys: ReadonlySet<string>;
 }
 
 const LENGTH_MAX = 8_192;
@@ -18,6 +20,8 @@ const ACCEPTED = "a URL such as redis://host:6379 or memory:";
 const QUERY_ALONE = /^[a-z][a-z0-9+.-]*:(?:\/\/)?$/i;
 /** Parameters in which hosted services print an unencoded @. Elsewhere, it suggests a ? in a password. */
 const FREE_TEXT = /(?:^|&)(?:app(?:lication)?_?name|user|password)=[^&]*/gi;
+/** Matches from the start of a nested URL to the last @ before the next nested URL. */
+const NESTED_LOGIN = /:\/\/(?:(?!:\/\/).)*@/g;
 
 /** Splits a URL. Rejects syntax that a URL parser would ignore or misinterpret. */
 export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
@@ -42,10 +46,21 @@ export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
   if (query.replace(FREE_TEXT, "").includes("@") && !QUERY_ALONE.test(base)) {
     throw configPath.error("has an @ in its query; in a password, write ? as %3F and @ as %40");
   }
-  return { scheme, base, query: queryOf(query, configPath) };
+  const secretKeys = new Set(QUERY_ALONE.test(base) ? keysInLogins(query, configPath) : []);
+  return { scheme, base, query: queryOf(query, secretKeys, configPath), secretKeys };
 }
 
-function queryOf(text: string, configPath: ConfigPath): ReadonlyMap<string, readonly string[]> {
+function keysInLogins(query: string, configPath: ConfigPath): readonly string[] {
+  return (query.match(NESTED_LOGIN) ?? [])
+    .flatMap((login) => login.match(/(?<=&)[^&=]*/g) ?? [])
+    .map((name) => decoded(name, configPath));
+}
+
+function queryOf(
+  text: string,
+  secretKeys: ReadonlySet<string>,
+  configPath: ConfigPath,
+): ReadonlyMap<string, readonly string[]> {
   const query = new Map<string, readonly string[]>();
   for (const part of text === "" ? [] : text.split("&")) {
     const [, name = "", value] = /^([^=]*)=?(.*)$/s.exec(part) ?? [];
@@ -53,10 +68,8 @@ function queryOf(text: string, configPath: ConfigPath): ReadonlyMap<string, read
     if (key === "" || !part.includes("=")) {
       throw configPath.error("has an invalid query; expected ?option=value&option=value");
     }
-    query.set(key, [
-      ...(query.get(key) ?? []),
-      decoded(value ?? "", configPath.at(formatKey(key))),
-    ]);
+    const valuePath = secretKeys.has(key) ? configPath : configPath.at(formatKey(key));
+    query.set(key, [...(query.get(key) ?? []), decoded(value ?? "", valuePath)]);
   }
   return query;
 }
