@@ -4,8 +4,14 @@ import { promisify } from "node:util";
 import { type RedisServer, startRedis } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-/** Measured with Node 20: 530 through ioredis, 330 through node-redis. There, reading `signal` adds about 2,000. */
-const BYTES_MAX = 1_000;
+/**
+ * Measured with Node 20: 280 through ioredis, 330 through node-redis. There, reading `signal` adds about 2,000.
+ * With Node 24 and later, the command objects of ioredis raise its figure to between 1,500 and 1,800.
+ */
+const BYTES_MAX = {
+  ioredis: Number.parseInt(process.versions.node, 10) >= 24 ? 2_500 : 1_000,
+  redis: 1_000,
+};
 
 let server: RedisServer;
 
@@ -14,13 +20,13 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-test.for(["ioredis", "redis"])(
+test.for(["ioredis", "redis"] as const)(
   "many callers promote little memory to the old generation: %s",
   async (driver) => {
     const program = fileURLToPath(new URL("gc-promotion-child.mjs", import.meta.url));
     const env = { ...process.env, OLD_URL: server.url, OLD_DRIVER: driver };
     const { stdout } = await promisify(execFile)(process.execPath, [program], { env });
     expect(Number(stdout)).toBeGreaterThan(0);
-    expect(Number(stdout)).toBeLessThan(BYTES_MAX);
+    expect(Number(stdout)).toBeLessThan(BYTES_MAX[driver]);
   },
 );

@@ -1,7 +1,6 @@
 import type { Clock } from "@holdfast/core";
 import { sleep } from "@holdfast/core/provider";
 import { classifyError, NO_COMMAND } from "../protocol/classify-error.ts";
-import type { ReplyHandlers } from "./ioredis-command.ts";
 import type { RedisConnection } from "./redis-connection.ts";
 import type { Subscription, SubscriptionHandlers } from "./subscription.ts";
 
@@ -52,10 +51,6 @@ export class CheckedConnection implements RedisConnection {
 
   send(command: string[]): Promise<unknown> {
     return this.#inner.send(command);
-  }
-
-  sendWith(command: string[], handlers: ReplyHandlers): void {
-    this.#inner.sendWith(command, handlers);
   }
 
   subscribe(channels: readonly string[], handlers: SubscriptionHandlers): Subscription {

@@ -1,4 +1,3 @@
-import type { ReplyHandlers } from "./ioredis-command.ts";
 import type { RedisClient } from "./redis-client.ts";
 import type { RedisConnection } from "./redis-connection.ts";
 import type { Subscription } from "./subscription.ts";
@@ -42,12 +41,6 @@ export abstract class DriverConnection<Client extends RedisClient> {
     for (const subscription of this.#subscriptions) subscription.close();
     this.#subscriptions.clear();
   };
-
-  abstract send(command: string[]): Promise<unknown>;
-
-  sendWith(command: string[], { succeed, fail }: ReplyHandlers): void {
-    this.send(command).then(succeed, fail);
-  }
 
   protected track(subscription: Subscription): Subscription {
     const open = this.#subscriptions.add(subscription);

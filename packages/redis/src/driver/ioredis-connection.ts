@@ -1,6 +1,5 @@
 import type { Writable } from "node:stream";
 import { DriverConnection } from "./driver-connection.ts";
-import { commandSender, type ReplyHandlers } from "./ioredis-command.ts";
 import { LostReplies } from "./lost-replies.ts";
 import type { IoredisClient, RedisDriver } from "./redis-client.ts";
 import type { RedisConnection } from "./redis-connection.ts";
@@ -16,7 +15,6 @@ export class IoredisConnection extends DriverConnection<IoredisClient> implement
   readonly #database: SelectedDatabase;
   /** Set only if the driver would leave lost commands pending. */
   readonly #lost: LostReplies | undefined;
-  readonly #sender: ReturnType<typeof commandSender>;
   readonly #onClose = (): void => this.#lost?.lost();
 
   constructor(client: IoredisClient) {
@@ -27,7 +25,6 @@ export class IoredisConnection extends DriverConnection<IoredisClient> implement
       this.#lost = new LostReplies();
       client.on("close", this.#onClose);
     }
-    if (this.#lost === undefined) this.#sender = commandSender(client);
   }
 
   get isReady(): boolean {
@@ -45,11 +42,6 @@ export class IoredisConnection extends DriverConnection<IoredisClient> implement
   send(command: string[]): Promise<unknown> {
     const reply = this.client.call(...(command as [string, ...string[]]));
     return this.#lost === undefined ? reply : this.#lost.watch(reply);
-  }
-
-  override sendWith(command: string[], handlers: ReplyHandlers): void {
-    if (this.#sender === undefined) super.sendWith(command, handlers);
-    else this.#sender(command, handlers);
   }
 
   cork(): void {

@@ -1,4 +1,3 @@
-import type { ReplyHandlers } from "./ioredis-command.ts";
 import type { RedisDriver } from "./redis-client.ts";
 import type { Subscription, SubscriptionHandlers } from "./subscription.ts";
 
@@ -21,8 +20,6 @@ export interface RedisConnection {
   /** The options that the client was created with. */
   readonly clientOptions: Readonly<Record<string, unknown>>;
   send(command: string[]): Promise<unknown>;
-  /** Like `send`, but with callbacks, which avoids a promise where the driver allows it. */
-  sendWith(command: string[], handlers: ReplyHandlers): void;
   /**
    * Holds back writes until the microtasks that are already queued have run, so that concurrent callers share one
    * system call. Use it only on a connection that Holdfast owns. node-redis combines writes by itself.

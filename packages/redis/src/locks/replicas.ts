@@ -1,4 +1,3 @@
-import type { ReplyHandlers } from "../driver/ioredis-command.ts";
 import type { RedisConnection } from "../driver/redis-connection.ts";
 import { classifyError } from "../protocol/classify-error.ts";
 import { isServerTime } from "../protocol/reply.ts";
@@ -30,16 +29,12 @@ export class Replicas {
   /**
    * Sends a command. A reply that grants or renews a lock is delivered only after WAIT succeeds.
    */
-  send(connection: RedisConnection, command: string[], handlers: ReplyHandlers): void {
-    if (this.#count === 0 || !mayGrant(command)) {
-      connection.sendWith(command, handlers);
-      return;
-    }
+  send(connection: RedisConnection, command: string[]): Promise<unknown> {
+    if (this.#count === 0 || !mayGrant(command)) return connection.send(command);
     const isInText = connection.clientOptions["stringNumbers"] === true;
-    connection
+    return connection
       .send(command)
-      .then((reply) => (isGrant(reply, isInText) ? this.#acknowledged(connection, reply) : reply))
-      .then(handlers.succeed, handlers.fail);
+      .then((reply) => (isGrant(reply, isInText) ? this.#acknowledged(connection, reply) : reply));
   }
 
   /** The master has already granted the lock, so any failure here has an unknown outcome. */

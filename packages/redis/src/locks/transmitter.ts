@@ -1,7 +1,6 @@
 import { type Clock, LockError } from "@holdfast/core";
 import { TimeLimit } from "@holdfast/core/provider";
 import type { ConnectionSource } from "../driver/connection-source.ts";
-import { ReplyHandlers } from "../driver/ioredis-command.ts";
 import type { RedisConnection } from "../driver/redis-connection.ts";
 import { isFromReplica, isNoScript, isNoScripting } from "../protocol/classify-error.ts";
 import type { RedisSettings } from "../redis-options.ts";
@@ -122,11 +121,11 @@ export class Transmitter {
       this.#watch.replied(number);
       number = this.#watch.sent(connection, isOverdue);
       if (isAsking) connection.send(ASKING).catch(() => {});
-      this.#replicas.send(connection, ["eval", script.text, ...command.slice(2)], handlers);
+      const inFull = ["eval", script.text, ...command.slice(2)];
+      this.#replicas.send(connection, inFull).then(succeed, fail);
     };
-    const handlers = new ReplyHandlers(succeed, fail);
     if (isAsking) connection.send(ASKING).catch(() => {});
-    this.#replicas.send(connection, command, handlers);
+    this.#replicas.send(connection, command).then(succeed, fail);
   }
 
   #abandonAll(): void {
