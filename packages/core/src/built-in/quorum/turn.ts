@@ -6,6 +6,8 @@ import type { QuorumSettings } from "./quorum-options.ts";
 
 /** The longest TTL of a turn, which bounds how long a dead process can delay other waiters. */
 export const TURN_MS_MAX = 3_000;
+/** The interval at which a waiter that polls the lead also checks the other members. */
+const RECHECK_MS = 3_000;
 
 /**
  * A waiter's right to make the next attempt, granted by the lead member. A turn expires, so that a
@@ -15,11 +17,14 @@ export const TURN_MS_MAX = 3_000;
 export class Turn {
   /** True if the turn was granted without waiting. */
   readonly isAtOnce: boolean;
+  /** True if the next attempt must ask every member, because the lead may have missed a release. */
+  needsAllVotes = false;
   readonly #turnQueue: MemberTurnQueue;
   readonly #settings: Pick<QuorumSettings, "elapsed">;
   readonly #claim: Claim;
   readonly #grantedAtMs: number;
   #endsAtMs: number;
+  #recheckAtAgeMs = RECHECK_MS;
 
   constructor(turnQueue: MemberTurnQueue, settings: Pick<QuorumSettings, "elapsed">, grant: Grant) {
     const { sentAtMs, validMs, isAtOnce = false } = grant;
@@ -47,6 +52,15 @@ export class Turn {
   /** Renews the turn in the background once a third of its TTL has passed. */
   keep(): void {
     if (this.#leftMs <= this.#claim.ttlMs - this.keepEveryMs) void this.#renew();
+  }
+
+  /** Runs `check` in the background, at most once per {@link RECHECK_MS}. A true result sets `needsAllVotes`. */
+  recheck(check: () => Promise<boolean>): void {
+    if (this.ageMs < this.#recheckAtAgeMs) return;
+    this.#recheckAtAgeMs = this.ageMs + RECHECK_MS;
+    void check().then((mayBeFree) => {
+      this.needsAllVotes ||= mayBeFree;
+    });
   }
 
   /** Passes the turn to the next waiter. */
