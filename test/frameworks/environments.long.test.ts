@@ -104,13 +104,13 @@ describe("core plus an adapter", { timeout: STEP_MS_MAX }, () => {
   test("distinguishes an adapter that is not installed from one that is not bundled", async () => {
     const production = { NODE_ENV: "production", LOCKS_URL: "etcd://127.0.0.1:1" };
     expect(await failure(["report.cjs"], production)).toContain(
-      "@holdfast/etcd is not installed: npm install @holdfast/etcd\n",
+      "@holdfast/etcd is not installed: install it from the same source and in the same version as @holdfast/core\n",
     );
     const options = { entryPoints: ["report.cjs"], bundle: true, platform: "node" };
     const build = JSON.stringify({ ...options, outfile: "out/report.cjs" });
     await run(["-e", `require("esbuild").buildSync(${build})`]);
     expect(await failure(["out/report.cjs"], production)).toContain(
-      'is not in this bundle: npm install @holdfast/etcd, add import "@holdfast/etcd" next to connectLocks',
+      'is not in this bundle: install it from the same source and in the same version as @holdfast/core, add import "@holdfast/etcd" next to connectLocks',
     );
   });
 });

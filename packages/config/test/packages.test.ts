@@ -124,11 +124,11 @@ const say = (error) => console.log(error.code, error.message);
 
 describe("a missing package", () => {
   test.each(["redis", "redlock", "postgres", "etcd"])(
-    "is reported with its install command: %s",
+    "is reported with the source to install it from: %s",
     async (name) => {
       const program = `${CONNECT}await connectLocks("${name}://a").catch(say);`;
       expect(await runIn(bareConfig(), program)).toBe(
-        `CONFIG_INVALID url: the package @holdfast/${name} is not installed: npm install @holdfast/${name}\n`,
+        `CONFIG_INVALID url: the package @holdfast/${name} is not installed: install it from the same source and in the same version as @holdfast/core\n`,
       );
     },
   );
@@ -174,6 +174,15 @@ console.log(await (await connect("mine")).using("a", () => "used"));`;
     expect(used).toBe("used");
   });
 
+  test("is not advised from the registry when an adapter imports holdfast", async () => {
+    const folder = bareConfig();
+    addPackage(folder, "@holdfast/etcd", { text: 'import "holdfast";', exports: "./index.js" });
+    const program = `${CONNECT}await connectLocks("etcd://a").catch(say);`;
+    expect(await runIn(folder, program)).toContain(
+      "the package holdfast is not installed: install it from the same source",
+    );
+  });
+
   test("does not affect other backends", async () => {
     const program = `${CONNECT}
 const locks = await connectLocks({ backends: { here: "memory:", there: "etcd://a" } }, { backend: "here" });
@@ -182,7 +191,7 @@ try { locks.backend("there"); } catch (error) { say(error); }
 await locks.close();`;
     const [used, missing] = (await runIn(bareConfig(), program)).split("\n");
     expect(used).toBe("used");
-    expect(missing).toMatch(/^CONFIG_INVALID .*npm install @holdfast\/etcd$/);
+    expect(missing).toMatch(/^CONFIG_INVALID .*@holdfast\/etcd is not installed: /);
   });
 });
 

@@ -8,14 +8,21 @@ const OWN_NAMES: readonly unknown[] = ["holdfast", "@holdfast/config"];
 /** The error for a package that cannot be found. In a bundle, installing it may not be enough. */
 export function missingPackage(name: string, configPath: ConfigPath): Error {
   if (!isBundled()) {
-    return configPath.missing(`the package ${name} is not installed: npm install ${name}`);
+    return configPath.missing(`the package ${name} is not installed: ${installAdvice(name)}`);
   }
   const remedy = name.startsWith("@holdfast/")
     ? `add import "${name}" next to connectLocks, and rebuild`
     : "then rebuild, or deploy it in node_modules beside the bundle";
   return configPath.missing(
-    `the package ${name} is not in this bundle: npm install ${name}, ${remedy}`,
+    `the package ${name} is not in this bundle: ${installAdvice(name)}, ${remedy}`,
   );
+}
+
+/** Holdfast may have come from a tarball, and the registry's package would then be another version, or someone else's. */
+function installAdvice(name: string): string {
+  if (!/^@?holdfast(?:\/|$)/.test(name)) return `npm install ${name}`;
+  const installed = name.startsWith("@holdfast/core") ? "holdfast" : "@holdfast/core";
+  return `install it from the same source and in the same version as ${installed}`;
 }
 
 /** The folder of the running code, if it is known. */
