@@ -10,7 +10,7 @@ import { pathToFileURL } from "node:url";
 import { writeBundles } from "./package/bundle.mjs";
 import { writeDeclarations } from "./package/declarations.mjs";
 import { combinedLayout, entryFields, hasSchema, scopedLayout } from "./package/layout.mjs";
-import { manualFiles, writeManual } from "./package/manual.mjs";
+import { writePages } from "./package/manual.mjs";
 import {
   combinedFolder,
   publishedPackages,
@@ -46,7 +46,7 @@ async function writeCombined() {
   rmSync(combinedFolder, { recursive: true, force: true });
   writeJson(path.join(combinedFolder, "package.json"), manifest);
   await writeDist(combinedLayout(), path.join(combinedFolder, "dist"));
-  writeManual("README.md", combinedFolder, manualFiles());
+  writePages("README.md", combinedFolder, { hasManual: true });
 }
 
 /** @param {string} folder */
@@ -70,5 +70,5 @@ async function writeScoped(folder) {
     repository: readJson(path.join(rootFolder, "package.json")).repository,
   });
   await writeDist(layout, path.join(target, "dist"));
-  writeManual(`${member.path}/README.md`, target);
+  writePages(`${member.path}/README.md`, target, { hasManual: member.id === "core" });
 }

@@ -4,28 +4,28 @@ import { readJson, relativePath, rootFolder, writeText } from "../workspace.mjs"
 
 /** A relative Markdown link: label, path and anchor. Calls such as `a[b](c)` do not match. */
 export const LINK = /(?<![\w)\]])\[([^\]]+)\]\((?!\w+:|#)([^)#\s]+)(#[^)]*)?\)/g;
-const MANUAL = /^docs\/(?!internals\/).*\.(?:md|svg)$|^(?:CHANGELOG\.md|SECURITY\.md|LICENSE)$/;
 
 /**
- * Copies a package's README, the license, the changelog and every page of the user's manual that is reachable from
- * them. A link to any other file becomes plain text with that file's path.
+ * Copies a package's README and the license, and optionally the manual. A link to a file that is not copied becomes
+ * plain text with that file's location.
  *
  * @param {string} readme Relative to the root.
  * @param {string} folder The package being assembled.
- * @param {readonly string[]} [extras] Further files to copy, relative to the root.
+ * @param {{ hasManual: boolean }} options
  */
-export function writeManual(readme, folder, extras = []) {
+export function writePages(readme, folder, { hasManual }) {
   /** @param {string} page */
   const copyOf = (page) => path.join(folder, page === readme ? "README.md" : page);
-  const pages = new Set([readme, "CHANGELOG.md", "LICENSE", ...extras]);
+  const manual = manualFiles().filter((page) => page !== "README.md");
+  const pages = new Set([readme, "LICENSE", ...(hasManual ? manual : [])]);
   for (const page of pages) {
     const text = readFileSync(path.join(rootFolder, page), "utf8");
     const relinked = text.replaceAll(LINK, (...[, label, link, anchor = ""]) => {
       const target = path.posix.join(path.posix.dirname(page), link);
-      if (!pages.has(target) && !MANUAL.test(target))
-        return `${label} (\`${target}\` in the repository)`;
-      pages.add(target);
-      return `[${label}](${relativePath(path.dirname(copyOf(page)), copyOf(target))}${anchor})`;
+      if (pages.has(target))
+        return `[${label}](${relativePath(path.dirname(copyOf(page)), copyOf(target))}${anchor})`;
+      const home = manual.includes(target) ? "`@holdfast/core`" : "the repository";
+      return `${label} (\`${target}\` in ${home})`;
     });
     writeText(copyOf(page), relinked);
   }
