@@ -18,7 +18,7 @@ function planFor(bump: string, summary = "A change.") {
   return releasePlan(folder);
 }
 
-test.each(["patch", "minor"])(
+test.each(["patch", "minor", "major"])(
   "a %s change bumps all published packages to one version, and no others",
   async (type) => {
     const { releases } = await planFor(`"@holdfast/core": ${type}`);
