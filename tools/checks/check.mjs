@@ -50,7 +50,8 @@ const gates = {
     passes: async () => reportProblems(await gitInstallProblems(isQuick)),
   },
   vendor: {
-    what: "the README's installation, deployed without the clone",
+    what: "holdfast, and core plus adapters, deployed without the clone",
+    readsBuilds: true,
     passes: async () => reportProblems(await vendorInstallProblems()),
   },
   sqlite: {

@@ -1,13 +1,18 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { runProcess } from "../../../scripts/run-process.mjs";
 import { rootFolder } from "../../../scripts/workspace.mjs";
 import { INSTALLATION_PAGES } from "../release/installation-pages.mjs";
+import { runStep } from "../tool.mjs";
 import { deadLinks } from "./contents.mjs";
+import {
+  adapterProblems,
+  installAdapters,
+  installWithoutCore,
+  startRecordingRegistry,
+} from "./vendored-adapters.mjs";
 
-const STEP_MS_MAX = 600_000;
-const COMMANDS = /^npm run vendor .*\n.*$/m;
+const COMMANDS = /^npm run vendor .*\nnpm install .*\/holdfast\.tgz.*$/m;
 
 const PROGRAM = `import { connectLocks } from "holdfast";
 const locks = await connectLocks("memory:");
@@ -17,8 +22,9 @@ await locks.close();
 `;
 
 /**
- * Runs the documented installation in a clone of the last commit. It then deploys the project: it copies the project
- * without `node_modules`, deletes the original and the clone, runs `npm ci` with an empty cache, and takes a lock.
+ * Installs `holdfast` into one project and the separate packages into another, from a clone of the last commit. It then
+ * deploys both: it copies them without `node_modules`, deletes the originals and the clone, runs `npm ci` with an empty
+ * cache, and takes locks.
  *
  * @returns {Promise<string[]>} The problems found.
  */
@@ -26,18 +32,32 @@ export async function vendorInstallProblems() {
   const work = mkdtempSync(path.join(tmpdir(), "holdfast-vendor-"));
   const laptop = path.join(work, "laptop");
   const clone = path.join(laptop, "holdfast");
-  const deployed = path.join(work, "deployed");
+  const combined = path.join(work, "combined");
+  const separate = path.join(work, "separate");
+  const registry = await startRecordingRegistry();
   try {
-    await run(["git", "clone", "--quiet", rootFolder, clone], work);
-    const output = await run(["sh", "-ec", commandsIn(clone)], clone);
+    await runStep(["git", "clone", "--quiet", rootFolder, clone]);
+    const output = await runStep(["sh", "-ec", commandsIn(clone)], { cwd: clone });
+    await installAdapters(clone, path.join(laptop, "other app"), registry.url);
     const filter = (/** @type {string} */ file) => path.basename(file) !== "node_modules";
-    cpSync(path.join(laptop, "my-app"), deployed, { recursive: true, filter });
+    cpSync(path.join(laptop, "my-app"), combined, { recursive: true, filter });
+    cpSync(path.join(laptop, "other app"), separate, { recursive: true, filter });
     rmSync(laptop, { recursive: true });
-    await run(["npm", "ci", "--offline", `--cache=${path.join(work, "cache")}`], deployed);
-    writeFileSync(path.join(deployed, "app.mjs"), PROGRAM);
-    await run([process.execPath, "app.mjs"], deployed);
-    return [...(output.match(/^npm warn .*/gm) ?? []), ...deadLinks(deployed)];
+    const emptyCache = `--cache=${path.join(work, "cache")}`;
+    await runStep(["npm", "ci", "--offline", emptyCache], { cwd: combined });
+    writeFileSync(path.join(combined, "app.mjs"), PROGRAM);
+    await runStep([process.execPath, "app.mjs"], { cwd: combined });
+    await runStep(["npm", "ci", emptyCache], { cwd: separate });
+    const requests = [...registry.requests];
+    await installWithoutCore(separate, path.join(work, "without-core"));
+    return [
+      ...(output.match(/^npm warn .*/gm) ?? []),
+      ...deadLinks(combined),
+      ...(await adapterProblems(separate)),
+      ...requests.map((url) => `npm requested ${url} from the registry`),
+    ];
   } finally {
+    registry.stop();
     rmSync(work, { recursive: true, force: true });
   }
 }
@@ -55,15 +75,4 @@ function commandsIn(clone) {
   if (commands === undefined)
     throw new Error(`npm run vendor is not in ${INSTALLATION_PAGES.join(" or ")}`);
   return commands;
-}
-
-/**
- * @param {[string, ...string[]]} command
- * @param {string} cwd
- */
-async function run([program, ...args], cwd) {
-  const options = { cwd, quiet: true, timeoutMs: STEP_MS_MAX };
-  const { code, output } = await runProcess(program, args, options);
-  if (code !== 0) throw new Error(`${program} ${args.join(" ")} failed; see above`);
-  return output;
 }

@@ -1,28 +1,19 @@
 /** `npm run vendor`, `npm run tarballs`, `npm run release:version` and `npm run release`. */
-import path from "node:path";
 import { progress } from "../../../scripts/set-up.mjs";
 import { checkInstallationPages } from "./installation-pages.mjs";
-import { packedPackages, publish, vendor } from "./publish.mjs";
+import { packedPackages, publish } from "./publish.mjs";
+import { vendor } from "./vendor.mjs";
 import { applyChangesets, releasePlan } from "./version.mjs";
 
 const [step, ...args] = process.argv.slice(2);
 try {
-  if (step === "vendor") await vendor(projectFolder(args));
+  if (step === "vendor") await vendor(args);
   if (step === "pack") for (const { tarball } of await packedPackages()) progress(tarball);
   if (step === "version") await applyChangesets();
   if (step === "publish") await release(args);
 } catch (error) {
   progress(error instanceof Error ? error.message : String(error));
   process.exitCode = 1;
-}
-
-/** @param {string[]} args */
-function projectFolder([folder, ...others]) {
-  if (!folder || folder.startsWith("-") || others.length > 0) {
-    throw new Error("usage: npm run vendor -- PROJECT_FOLDER");
-  }
-  // npm runs scripts in the root, and stores the user's working directory in INIT_CWD.
-  return path.resolve(process.env["INIT_CWD"] ?? "", folder);
 }
 
 /** @param {string[]} args */
