@@ -11,6 +11,7 @@ import { rootFolder } from "./workspace.mjs";
 
 const INTERRUPTED = 130;
 
+const CHECK = "tools/checks/check.mjs";
 const RELEASE = "tools/checks/release/release.mjs";
 
 /**
@@ -36,7 +37,9 @@ const commands = {
   chaos: { script: "apps/chaos/dist/main.js", servers: (rest) => serversFor("chaos", rest) },
   sim: { script: "tools/simulation/dist/main.js" },
   history: { script: "tools/history/dist/cli.js" },
-  check: { script: "tools/checks/check.mjs" },
+  check: { script: CHECK },
+  typecheck: { script: CHECK, args: ["types"] },
+  lint: { script: "node_modules/@biomejs/biome/bin/biome", args: ["check"] },
   red: {
     script: "tools/checks/red/red.mjs",
     needsBuild: true,
@@ -59,6 +62,7 @@ export async function runCommand(name, rest) {
     // Before `install`, which rejects the outdated lockfile that `sync` repairs.
     if (name === "sync") return await sync();
     await install();
+    if (name === "build") return await build().then(() => 0);
     if (isTestSuite(name)) return await test(name, rest);
     return await runScript(name ?? "", rest);
   } catch (error) {

@@ -1,11 +1,13 @@
-import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import {
+  beginInstallation,
+  discardStaleRecords,
+  finishInstallation,
+  isInstalled,
+} from "./installation-state.mjs";
 import { runProcess } from "./run-process.mjs";
 import { StepFailure } from "./step-failure.mjs";
-import { cacheFolder, readJson, rootFolder } from "./workspace.mjs";
-
-const stampFile = path.join(cacheFolder, "installed");
+import { readJson, rootFolder } from "./workspace.mjs";
 
 /** @param {string} line */
 export function progress(line) {
@@ -26,13 +28,16 @@ export function runPnpm(pnpmArguments, options = {}) {
   });
 }
 
-/** Installs the dependencies, unless the lockfile is unchanged since the last installation. */
+/** Installs the dependencies, unless the last installation is current and intact. */
 export async function install() {
-  const wanted = lockfileDigest();
-  if (existsSync(stampFile) && readFileSync(stampFile, "utf8") === wanted) return;
+  if (isInstalled()) return;
   progress("installing dependencies; the first run takes a minute or two");
-  const { code, interrupted } = await runPnpm(["install", "--frozen-lockfile"], { quiet: true });
-  if (code !== 0) {
+  beginInstallation();
+  discardStaleRecords();
+  // pnpm cannot prompt here before it replaces a `node_modules` that was installed with other settings.
+  const flags = ["--frozen-lockfile", "--config.confirmModulesPurge=false"];
+  const { code, interrupted } = await runPnpm(["install", ...flags], { quiet: true });
+  if (code !== 0 || interrupted) {
     throw new StepFailure(
       code,
       interrupted,
@@ -41,8 +46,7 @@ export async function install() {
         "npm's registry can be reached (`npm ping`).",
     );
   }
-  mkdirSync(cacheFolder, { recursive: true });
-  writeFileSync(stampFile, wanted);
+  finishInstallation();
 }
 
 /**
@@ -61,12 +65,4 @@ export async function build(onlyPackage) {
 export function runTurbo(tasks) {
   const flags = ["--output-logs=errors-only", "--no-color"];
   return runPnpm(["exec", "turbo", "run", ...tasks, ...flags], { quiet: true });
-}
-
-function lockfileDigest() {
-  const hash = createHash("sha256");
-  for (const file of ["pnpm-lock.yaml", "pnpm-workspace.yaml"]) {
-    hash.update(readFileSync(path.join(rootFolder, file)));
-  }
-  return hash.digest("hex");
 }

@@ -2,6 +2,7 @@ import { build, progress, runTurbo } from "../../scripts/set-up.mjs";
 import { StepFailure, USAGE_EXIT_CODE } from "../../scripts/step-failure.mjs";
 import { outdatedFiles } from "../../scripts/sync.mjs";
 import { apiProblems } from "./gates/api.mjs";
+import { cloneProblems } from "./gates/clone.mjs";
 import { consumerProblems, latestDriverProblems } from "./gates/consumers.mjs";
 import { gitInstallProblems } from "./gates/git-install.mjs";
 import { packageProblems } from "./gates/packages.mjs";
@@ -44,6 +45,11 @@ const gates = {
     readsTarballs: true,
     passes: async () => reportProblems(await latestDriverProblems()),
   },
+  clone: {
+    what: "a clone after npm install, pnpm install and a killed installation",
+    isFullOnly: true,
+    passes: async () => reportProblems(await cloneProblems()),
+  },
   git: {
     what: "the holdfast package installed from git",
     readsBuilds: true,
@@ -63,7 +69,7 @@ const gates = {
   types: {
     what: "type checking",
     readsBuilds: true,
-    passes: () => taskPasses("typecheck"),
+    passes: () => taskPasses("typecheck:built"),
   },
   pkg: {
     what: "the packed tarballs",
