@@ -11,7 +11,7 @@ permissions:
 jobs:
   all:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 180
     env:
       HOLDFAST_SERVERS: docker
     steps:
@@ -30,3 +30,17 @@ jobs:
           micromamba create -qy -p ~/.cache/holdfast/mongodb --override-channels -c conda-forge mongodb
       - run: npm run test:all
       - run: npm run check
+
+  newest-node:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    env:
+      HOLDFAST_SERVERS: docker
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: latest
+      - name: Install the programs that do not run in Testcontainers
+        run: sudo apt-get update && sudo apt-get install -y pgbouncer etcd-client etcd-server redis-server
+      - run: npm test
