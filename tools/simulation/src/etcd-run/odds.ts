@@ -1,5 +1,5 @@
 import type { RandomStream } from "@holdfast/command-line/random-stream";
-import type { Call, EtcdScenario, Fault } from "./scenario.ts";
+import type { Call, EtcdScenario, Fault, Target } from "./scenario.ts";
 
 /** Decides when the calls and faults of a scenario occur. */
 export class Odds {
@@ -26,8 +26,9 @@ export class Odds {
   }
 
   /** A seed disturbs a few kinds of message often and spares the others, so that leases live long enough to meet a race. */
-  rateOf(message: string): number {
-    const { faultRate } = this.#scenario;
+  rateOf(message: Target): number {
+    const { faultRate, targets } = this.#scenario;
+    if (targets) return targets[message] ?? this.#rate(message, [0, 0, faultRate]);
     return this.#rate(message, [
       0,
       0,

@@ -1,4 +1,6 @@
+import type { Kind } from "../etcd/messages.ts";
 import { ETCD_WORKLOADS, type EtcdWorkload } from "../run/workload.ts";
+import type { Direction } from "../world/link.ts";
 import type { World } from "../world/world.ts";
 
 /** What workers do besides `acquire` and `release`. `uncontended` uses a new name, and `transfer` is `detach` and `adopt`. */
@@ -46,6 +48,9 @@ const FAULTS = [
 export type Call = (typeof CALLS)[number];
 export type Fault = (typeof FAULTS)[number];
 
+/** A kind of call, which can be reset, or its messages in one direction. */
+export type Target = Kind | `${Kind | "watch"} ${Direction}`;
+
 /** The parameters of a run on etcd, all derived from the seed. */
 export interface EtcdScenario {
   readonly topology: "etcd";
@@ -54,6 +59,8 @@ export interface EtcdScenario {
   readonly faults: readonly Fault[];
   /** The base probability that a fault affects a message. */
   readonly faultRate: number;
+  /** Fixed probabilities for the messages at which the workload is directed. Other messages are then rarely affected. */
+  readonly targets?: Readonly<Partial<Record<Target, number>>> | undefined;
   readonly ttlMs: number;
   /** The longest time for a request that needs a majority. Keepalives need only the leader. */
   readonly commitMs: number;
@@ -70,8 +77,13 @@ interface Mix<Item> {
   readonly sometimes?: readonly Item[];
 }
 
+interface Profile extends Pick<EtcdScenario, "targets"> {
+  readonly calls: Mix<Call>;
+  readonly faults: Mix<Fault>;
+}
+
 /** A race needs several particular calls and faults, which a uniform choice rarely combines. */
-const MIXES: Readonly<Record<EtcdWorkload, { calls: Mix<Call>; faults: Mix<Fault> }>> = {
+const PROFILES: Readonly<Record<EtcdWorkload, Profile>> = {
   "etcd-mixed": { calls: { sometimes: CALLS }, faults: { sometimes: FAULTS } },
   "etcd-healthy": { calls: { sometimes: CALLS }, faults: {} },
   "etcd-deadlines": {
@@ -81,13 +93,15 @@ const MIXES: Readonly<Record<EtcdWorkload, { calls: Mix<Call>; faults: Mix<Fault
   "etcd-adoptions": {
     calls: { always: ["uncontended", "transfer"], sometimes: ["close"] },
     faults: { always: ["reorder", "withhold"], sometimes: ["slow", "pause", "elect"] },
+    targets: { "leaseGrant toServer": 0.5, "move toClient": 0.6, "delete toServer": 1 },
   },
   "etcd-extensions": {
     calls: {
       always: ["uncontended", "transfer", "extend", "renew"],
       sometimes: ["unrenewed", "once", "close"],
     },
-    faults: { always: ["reorder", "withhold"], sometimes: ["late", "reset", "pause"] },
+    faults: { always: ["reorder", "withhold", "reset"], sometimes: ["late", "pause"] },
+    targets: { move: 0.7, "move toServer": 0.5, "read toServer": 0.3 },
   },
   "etcd-quota": { calls: { sometimes: CALLS }, faults: { always: ["full"] } },
 };
@@ -119,9 +133,10 @@ export function drawEtcdScenario(world: World, wanted: EtcdWorkload | undefined)
   return {
     topology: "etcd",
     workload,
-    calls: draw(MIXES[workload].calls),
-    faults: draw(MIXES[workload].faults),
+    calls: draw(PROFILES[workload].calls),
+    faults: draw(PROFILES[workload].faults),
     faultRate: random.pick([0.03, 0.1, 0.25]),
+    targets: PROFILES[workload].targets,
     ttlMs,
     commitMs,
     steadyEveryMs: isHealthy ? commitMs * random.pick([0.4, 1, 4]) : undefined,
