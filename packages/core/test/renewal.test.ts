@@ -288,3 +288,15 @@ test("G-03 a grant shorter than the TTL is renewed to the full TTL after a third
   await clock.advance(999);
   expect(provider.renewals).toHaveLength(1);
 });
+
+test("G-01 a renewal for longer than the TTL allows for drift over its whole validity", async () => {
+  const { provider, locks, clock } = setUp();
+  const lease = await locks.acquire("a");
+  const validMs = 100 * TTL_MS;
+  provider.faults.renew = async () => [
+    { status: "renewed", sentAtMs: clock.monotonicMs(), validMs, fencingToken: undefined },
+  ];
+  await lease.renew();
+  expect(lease.validForMs).toBeGreaterThan(validMs * 0.98);
+  expect(lease.validForMs).toBeLessThan(validMs * 0.99);
+});

@@ -26,7 +26,9 @@ export function deadlineMs(
   allowance: SafetyAllowance = {},
 ): number {
   const countedMs = Math.min(validMs, ttlMs);
-  const driftMs = allowance.driftMs ?? countedMs * 0.01 + 2;
+  // Clocks drift for the whole validity, which exceeds the TTL if the lock is on a longer session or etcd lease.
+  const driftingMs = Number.isFinite(validMs) ? validMs : ttlMs;
+  const driftMs = allowance.driftMs ?? driftingMs * 0.01 + 2;
   const marginMs = allowance.marginMs ?? Math.max(5, countedMs * 0.01);
   return sentAtMs + validMs - driftMs - marginMs;
 }
