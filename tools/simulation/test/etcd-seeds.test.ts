@@ -7,7 +7,7 @@ const RUNS = [
   ["G-01 G-04 locks are exclusive and tokens rise under all faults", "etcd-mixed", 60],
   ["G-01 a lease near its deadline keeps its key", "etcd-deadlines", 120],
   ["G-01 an adopted lease keeps its key", "etcd-adoptions", 100],
-  ["G-01 an extended lease keeps its key", "etcd-extensions", 60],
+  ["G-01 an extended lease keeps its key", "etcd-extensions", 140],
   ["G-03 no lease is lost while every response arrives in time", "etcd-healthy", 40],
   ["G-06 no key remains after the database was full", "etcd-quota", 40],
 ] as const;
