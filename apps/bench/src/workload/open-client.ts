@@ -44,7 +44,9 @@ export function openClient(source: ClientSource): Promise<WorkloadClient> {
 async function openUserBackend(source: UserSource): Promise<WorkloadClient> {
   const { createLocks } = await import("@holdfast/core");
   const { unlessLost } = await import("@holdfast/backends/bench/unless-lost");
-  const locks = createLocks((await connect(source)).options);
+  const { provider, options } = await connect(source);
+  // A project's own provider may use the system clock of the project's copy of Holdfast.
+  const locks = createLocks({ ...options, ...(provider.clock && { clock: provider.clock }) });
   return {
     usingLock: (name, work) => locks.using(name, ({ signal }) => unlessLost(signal, work)),
     check: (name) => locks.using(name, () => {}, { waitMs: CHECK_MS_MAX }),

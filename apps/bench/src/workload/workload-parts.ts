@@ -105,7 +105,7 @@ function warningsOf(result: WorkloadResult): readonly string[] {
 
 function failureTexts(row: WorkloadRow, waitMsMax: number): readonly string[] {
   const { id, failures, unfinished, firstError } = row;
-  const overload = `${id} could not keep up: ${counted(unfinished, "request")} waited more than ${waitText(waitMsMax)}.`;
+  const overload = `${id} could not keep up, or was unavailable: ${counted(unfinished, "request")} waited more than ${waitText(waitMsMax)}.`;
   const errors = `${id}: ${counted(failures - unfinished, "request")} failed. First error: ${firstError}`;
   return [...(unfinished > 0 ? [overload] : []), ...(failures > unfinished ? [errors] : [])];
 }

@@ -1,0 +1,151 @@
+import { describe, expect, test } from "vitest";
+import { hostUs } from "../host-clock.ts";
+import { type Arrival, arrivalsOf, type Call } from "./arrivals.ts";
+import { conclusionOf } from "./conclusion.ts";
+import { serveArrivals, type UsingLock } from "./serve-arrivals.ts";
+import { idealWaitsMs, overlapsOf, sliceOf } from "./slice-figures.ts";
+import { idealOf, type Load, type Recording, rowOf } from "./workload-rows.ts";
+import { WORKLOAD_DEFAULTS } from "./workload-settings.ts";
+
+const at = (dueMs: number, name = 0): Arrival => ({ dueMs, name, process: 0 });
+/** 500 requests for different names, within 50 ms. */
+const ROUND = Array.from({ length: 500 }, (_, index) => at(index / 10, index));
+
+function served(arrival: Arrival, waitMs: number, holdMs = 20): Call {
+  const grantedMs = arrival.dueMs + waitMs;
+  return { ...arrival, grantedMs, endedMs: grantedMs + holdMs, outcome: "served" };
+}
+
+function recorded(id: string, ...rounds: (readonly Call[])[]): Recording {
+  const label = { id, about: "", isPeer: false, group: id };
+  return { label, processes: 1, slices: rounds.map(sliceOf), overlaps: 0, firstError: undefined };
+}
+
+/** A candidate on which all requests of a round have the same wait. */
+function waiting(id: string, ...waitsMs: number[]): Recording {
+  return recorded(id, ...waitsMs.map((waitMs) => ROUND.map((one) => served(one, waitMs))));
+}
+
+function loadOf(rounds: Load["rounds"], p99Ms?: number): Load {
+  const settings = { ...WORKLOAD_DEFAULTS, ...(p99Ms && { p99Ms }) };
+  return { settings, effort: { seconds: 4, rounds: rounds.length, waitMsMax: 5_000 }, rounds };
+}
+
+function serve(usingLock: UsingLock, waitMsMax: number): Promise<readonly Call[]> {
+  const control = { startUs: hostUs(), signal: new AbortController().signal, onError() {} };
+  return serveArrivals(
+    usingLock,
+    { arrivals: ROUND, namePrefix: "", holdMs: 0, waitMsMax },
+    control,
+  );
+}
+
+test("arrivals are a seeded Poisson process with the given rate and skew", () => {
+  const arrivals = arrivalsOf(WORKLOAD_DEFAULTS, 100, 1);
+  const shareOf = (isIn: (one: Arrival, index: number) => boolean) =>
+    arrivals.filter(isIn).length / 10_000;
+  expect(shareOf(() => true)).toBeCloseTo(1, 1);
+  expect(shareOf(({ name }) => name < 3)).toBeCloseTo(0.6, 1);
+  expect(shareOf(({ process }) => process === 3)).toBeCloseTo(0.25, 1);
+  const longGaps = shareOf(({ dueMs }, index) => dueMs - (arrivals[index - 1]?.dueMs ?? 0) > 10);
+  expect(longGaps).toBeCloseTo(1 / Math.E, 1);
+  expect(new Set(arrivals.map(({ name }) => name)).size).toBe(200);
+  expect(arrivalsOf(WORKLOAD_DEFAULTS, 1, 1)[9]).toEqual(arrivals[9]);
+  expect(arrivalsOf(WORKLOAD_DEFAULTS, 1, 2)[9]).not.toEqual(arrivals[9]);
+});
+
+describe("the ideal lock", () => {
+  test("matches a schedule worked out on paper", () => {
+    // Name 0 is held 0–20, 20–45, 45–55 and 70–90. Name 1 is held 6–36 and 36–56.
+    const arrivals = [at(0), at(5), at(6, 1), at(10), at(35, 1), at(70)];
+    expect(idealWaitsMs(arrivals, [20, 25, 30, 10, 20, 20])).toEqual([0, 15, 0, 35, 1, 0]);
+  });
+
+  test("uses the shortest measured holds, and starts each round with empty queues", () => {
+    const round = [at(0), at(1)];
+    const holding = (id: string, holdMs: number) => {
+      const calls = round.map((one) => served(one, 0, holdMs));
+      return recorded(id, calls, calls);
+    };
+    const ideal = idealOf([holding("long", 30), holding("short", 22)], loadOf([round, round]));
+    expect(ideal).toMatchObject({ holdsOf: "short", p50Ms: 0, p99Ms: 21 });
+  });
+});
+
+describe("a row", () => {
+  test("has a higher p99 if the client stalls, although only one call is slow", async () => {
+    const calls = await serve((name, work) => {
+      if (name === "0") Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
+      return work();
+    }, 60_000);
+    const row = rowOf(recorded("stalled", calls), loadOf([ROUND], 60_000));
+    expect(row.p99Ms).toBeGreaterThan(250);
+    expect(row).toMatchObject({ failures: 0, inconclusive: "client-lag", meetsTarget: false });
+  });
+
+  test("counts the requests that a backend never grants as unfinished", async () => {
+    const calls = await serve(() => new Promise(() => {}), 20);
+    const row = rowOf(recorded("hung", calls), loadOf([ROUND], 10));
+    expect(row).toMatchObject({ unfinished: 500, failures: 500, p50Ms: null, meetsTarget: false });
+  });
+
+  test("takes its percentiles over all requests, so one slow round shows", () => {
+    const row = rowOf(waiting("a", 1, 90, 1), loadOf([ROUND, ROUND, ROUND]));
+    expect(row).toMatchObject({ p50Ms: 1, p99Ms: 90, roundP99Ms: [1, 90, 1] });
+  });
+
+  test.each([
+    [5, true],
+    [6, false],
+  ])("with %i failures in 500 requests meets the target: %s", (failures, meetsTarget) => {
+    const calls = ROUND.map(
+      (one): Call => (one.name < failures ? { ...one, outcome: "failed" } : served(one, 1)),
+    );
+    expect(rowOf(recorded("a", calls), loadOf([ROUND], 10))).toMatchObject({
+      failures,
+      meetsTarget,
+    });
+  });
+
+  test("counts every grant within another hold of the same name as an overlap", () => {
+    const later = [at(10), at(50), at(50, 1), at(100)].map((one) => served(one, 0));
+    expect(overlapsOf([...later, served(at(0), 0, 100)])).toBe(2);
+  });
+});
+
+describe("the conclusion", () => {
+  const [fast, near, slow] = [waiting("a", 10, 20), waiting("b", 15, 30), waiting("c", 40, 50)];
+  const two = [ROUND, ROUND];
+  const oneName = two.map((round) => round.map(({ dueMs }) => at(dueMs)));
+  const brief = { ...loadOf(two), effort: { seconds: 0.1, rounds: 2, waitMsMax: 5_000 } };
+
+  test.for<[RegExp, number, Recording[], Load]>([
+    [/^a is fastest, with a p99 wait of 20.0 ms\.$/, 0, [slow, fast], loadOf(two)],
+    [/^a and b are level/, 0, [slow, near, fast], loadOf(two)],
+    [/one round cannot rank/, 0, [slow, fast], loadOf([ROUND])],
+    [/^a and b meet the p99 target of 30 ms\.$/, 0, [slow, near, fast], loadOf(two, 30)],
+    [/^No backend meets .* although an ideal lock/, 1, [fast], loadOf(two, 5)],
+    [/only a shorter hold or more names/, 1, [fast], loadOf(oneName, 5)],
+    [/^No backend meets/, 1, [waiting("crashed", 1)], loadOf(two, 30)],
+    [
+      /inconclusive.*--seconds or --rounds/,
+      1,
+      [recorded("a", [served(at(0), 1)])],
+      loadOf([[at(0)]], 30),
+    ],
+    [/inconclusive.*20 holds/, 0, [fast], brief],
+    [
+      /^Two requests held the same lock at once on c /,
+      1,
+      [fast, { ...slow, overlaps: 1 }],
+      loadOf(two, 99),
+    ],
+    [/^Nothing was measured, because every request failed/, 1, [recorded("a")], loadOf(two)],
+    [/^Nothing was measured/, 1, [], loadOf(two)],
+  ])("%s has the exit code %i", ([text, exitCode, recordings, load]) => {
+    const rows = recordings.map((recording) => rowOf(recording, load));
+    const ideal = idealOf(recordings, load);
+    const conclusion = conclusionOf({ settings: load.settings, rows, ...(ideal && { ideal }) });
+    expect(conclusion).toMatchObject({ text: expect.stringMatching(text), exitCode });
+  });
+});
