@@ -164,6 +164,26 @@ test.concurrent("G-02 a holder takes its key back after an extension whose respo
   await expectToHold(lease, other.locks);
 });
 
+test.concurrent.for([
+  ["response", "onTxn"],
+  ["request", "beforeTxn"],
+] as const)(
+  "G-03 one renewal takes the key back after the %s of a retried move was lost",
+  async ([, gate], context) => {
+    const [{ locks, client }, other] = [open(context), open(context)];
+    const lease = await locks.acquire("a", { ttlMs: 60_000, renew: false });
+    loseNextResponse(client, isMove);
+    await expect(lease.extend(120_000)).rejects.toMatchObject(UNAVAILABLE);
+    await expect(lease.renew()).rejects.toMatchObject(UNAVAILABLE);
+    client[gate] = (txn) =>
+      isMove(txn) ? Promise.reject(new Error("14 UNAVAILABLE: Connection dropped")) : undefined;
+    await expect(lease.renew()).rejects.toMatchObject(UNAVAILABLE);
+    client[gate] = () => undefined;
+    await lease.renew();
+    await expectToHold(lease, other.locks);
+  },
+);
+
 test.concurrent("G-01 a lock survives the revocation of a shared lease after lost responses", async (context) => {
   const [{ locks, client }, other] = [open(context), open(context)];
   const options = { ttlMs: 60_000 };
