@@ -13,6 +13,8 @@ export const DOUBTS: Readonly<Record<NonNullable<WorkloadRow["inconclusive"]>, s
   "short-slices": `a slice must last at least ${HOLDS_PER_SLICE_MIN} holds for queues to form; raise --seconds`,
   "client-lag":
     "the clients' own lag is more than half of the p99; lower --rate, or use a machine with more idle cores",
+  "growing-queue":
+    "the waits were still growing when the rounds ended, so a lasting load may miss the target; raise --seconds",
 };
 
 /** States in one sentence what the rows support. */
@@ -66,6 +68,9 @@ function verdictOf({ rows, ideal }: Figures, targetMs: number): Conclusion {
     const text = `${idsOf(meeting)} ${meeting.length === 1 ? "meets" : "meet"} ${target}`;
     return { kind: "met", text, exitCode: 0 };
   }
+  if (rows.some(({ p99Ms }) => p99Ms !== null && p99Ms <= targetMs)) {
+    return { kind: "inconclusive", text: `No backend is shown to meet ${target}`, exitCode: 1 };
+  }
   const idealText = `an ideal lock (${waitText(ideal?.p99Ms ?? null)})`;
   const text = ideal?.meetsTarget
     ? `No backend meets ${target}, although ${idealText} would`
@@ -74,6 +79,12 @@ function verdictOf({ rows, ideal }: Figures, targetMs: number): Conclusion {
 }
 
 function fastestOf(rows: readonly WorkloadRow[]): Conclusion {
+  // The same client lag is a larger part of a lower p99, so the fastest row is the first to be inconclusive.
+  const [leader] = byP99(rows);
+  if (leader?.inconclusive) {
+    const text = `${leader.id} leads with a p99 wait of ${waitText(leader.p99Ms)}`;
+    return { kind: "inconclusive", text, exitCode: 0 };
+  }
   const [best, ...others] = ranked(rows);
   if (best === undefined) {
     const text = "No backend has a p99 wait, because more than 1% of the requests failed";
@@ -97,7 +108,9 @@ function fastestOf(rows: readonly WorkloadRow[]): Conclusion {
 
 /** The conclusive rows that have a p99, fastest first. */
 function ranked(rows: readonly WorkloadRow[]): readonly WorkloadRow[] {
-  return rows
-    .filter(({ inconclusive, p99Ms }) => inconclusive === undefined && p99Ms !== null)
-    .sort((a, b) => (a.p99Ms ?? 0) - (b.p99Ms ?? 0));
+  return byP99(rows).filter(({ inconclusive }) => inconclusive === undefined);
+}
+
+function byP99(rows: readonly WorkloadRow[]): readonly WorkloadRow[] {
+  return rows.filter(({ p99Ms }) => p99Ms !== null).sort((a, b) => (a.p99Ms ?? 0) - (b.p99Ms ?? 0));
 }

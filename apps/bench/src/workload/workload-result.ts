@@ -40,7 +40,7 @@ export interface WorkloadRow extends RowLabel, Waits {
   /** The p99 of the time from a scheduled arrival until the client sent the request. */
   readonly lagP99Ms: number;
   /** Why the row supports no conclusion. */
-  readonly inconclusive?: "few-requests" | "short-slices" | "client-lag";
+  readonly inconclusive?: "few-requests" | "short-slices" | "client-lag" | "growing-queue";
   /** Absent without a target. False for a row that is inconclusive or has overlaps. */
   readonly meetsTarget?: boolean;
 }

@@ -107,6 +107,22 @@ describe("a row", () => {
     });
   });
 
+  // A hot name gets a request every 50 ms, so its queue has no bound if each takes longer.
+  test.each([
+    { turnMs: 40, p99Ms: 5_000, inconclusive: undefined, meetsTarget: true },
+    { turnMs: 60, p99Ms: 5_000, inconclusive: "growing-queue", meetsTarget: false },
+    { turnMs: 60, p99Ms: 100, inconclusive: undefined, meetsTarget: false },
+  ])("with $turnMs ms per request meets a target of $p99Ms ms: $meetsTarget", (expected) => {
+    const rounds = [0, 1, 2, 3, 4].map((seed) => arrivalsOf(WORKLOAD_DEFAULTS, 4, seed));
+    const calls = rounds.map((arrivals) => {
+      const waitsMs = idealWaitsMs(arrivals, Array(arrivals.length).fill(expected.turnMs));
+      return arrivals.map((one, index) => served(one, waitsMs[index] ?? 0));
+    });
+    const row = rowOf(recorded("a", ...calls), loadOf(rounds, expected.p99Ms));
+    expect(row.inconclusive).toBe(expected.inconclusive);
+    expect(row.meetsTarget).toBe(expected.meetsTarget);
+  });
+
   test("counts every grant within another hold of the same name as an overlap", () => {
     const later = [at(10), at(50), at(50, 1), at(100)].map((one) => served(one, 0));
     expect(overlapsOf([...later, served(at(0), 0, 100)])).toBe(2);
@@ -117,11 +133,25 @@ describe("the conclusion", () => {
   const [fast, near, slow] = [waiting("a", 10, 20), waiting("b", 15, 30), waiting("c", 40, 50)];
   const two = [ROUND, ROUND];
   const oneName = two.map((round) => round.map(({ dueMs }) => at(dueMs)));
+  const late = ROUND.map((one) => ({ ...served(one, 8), sentMs: one.dueMs + 7 }));
+  const lagging = recorded("d", late, late);
   const brief = { ...loadOf(two), effort: { seconds: 0.1, rounds: 2, waitMsMax: 5_000 } };
 
   test.for<[RegExp, number, Recording[], Load]>([
     [/^a is fastest, with a p99 wait of 20.0 ms\.$/, 0, [slow, fast], loadOf(two)],
     [/^a and b are level/, 0, [slow, near, fast], loadOf(two)],
+    [
+      /^d leads with a p99 wait of 8.00 ms; .*inconclusive for d/,
+      0,
+      [slow, fast, lagging],
+      loadOf(two),
+    ],
+    [
+      /^No backend is shown to meet .* of 9 ms; .*inconclusive for d/,
+      1,
+      [fast, lagging],
+      loadOf(two, 9),
+    ],
     [/one round cannot rank/, 0, [slow, fast], loadOf([ROUND])],
     [/^a and b meet the p99 target of 30 ms\.$/, 0, [slow, near, fast], loadOf(two, 30)],
     [/^No backend meets .* although an ideal lock/, 1, [fast], loadOf(two, 5)],

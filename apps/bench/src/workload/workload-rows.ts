@@ -12,6 +12,9 @@ export const PERCENTILES: readonly number[] = [
 /** Timers and garbage collection cause this much lag in any service. */
 const ORDINARY_LAG_MS_MAX = 5;
 const LAG_FRACTION_MAX = 0.5;
+/** A stable queue also grows at first, but rarely by this many holds and this fraction of a slice. */
+const GROWTH_HOLDS_MAX = 10;
+const GROWTH_FRACTION_MAX = 0.02;
 
 /** What was recorded for one candidate. */
 export interface Recording {
@@ -50,7 +53,7 @@ export function rowOf(recording: Recording, load: Load): WorkloadRow {
     roundP99Ms: slices.map((slice) => waitsOf(slice.waitsMs).p99Ms),
     lagP99Ms: waitsOf(slices.flatMap(({ lagsMs }) => lagsMs)).p99Ms ?? 0,
   };
-  const inconclusive = doubtOf(row, load);
+  const inconclusive = doubtOf(row, slices, load);
   const isSound = inconclusive === undefined && overlaps === 0;
   return {
     ...row,
@@ -83,11 +86,38 @@ function verdictOf(p99Ms: WaitMs, { settings }: Load): { readonly meetsTarget?: 
   return { meetsTarget: p99Ms !== null && p99Ms <= settings.p99Ms };
 }
 
-function doubtOf(row: WorkloadRow, { settings, effort }: Load): WorkloadRow["inconclusive"] {
+function doubtOf(
+  row: WorkloadRow,
+  slices: readonly Slice[],
+  load: Load,
+): WorkloadRow["inconclusive"] {
+  const { settings, effort } = load;
   if (row.requests < REQUEST_COUNT_MIN) return "few-requests";
   if (effort.seconds * 1000 < HOLDS_PER_SLICE_MIN * settings.holdMs) return "short-slices";
   const lagMsMax = LAG_FRACTION_MAX * (row.p99Ms ?? effort.waitMsMax);
-  return row.lagP99Ms > Math.max(ORDINARY_LAG_MS_MAX, lagMsMax) ? "client-lag" : undefined;
+  if (row.lagP99Ms > Math.max(ORDINARY_LAG_MS_MAX, lagMsMax)) return "client-lag";
+  const { meetsTarget } = verdictOf(row.p99Ms, load);
+  return meetsTarget && hasGrowingQueue(slices, load) ? "growing-queue" : undefined;
+}
+
+/**
+ * On a saturated backend, only the end of the slice bounds the p99. Compares the median waits of the slices' first and
+ * last thirds, separately for the hot names, which may get too few of the requests to move the overall median.
+ */
+function hasGrowingQueue(slices: readonly Slice[], { settings, effort, rounds }: Load): boolean {
+  const sliceMs = effort.seconds * 1000;
+  const growthMsMax = Math.max(GROWTH_HOLDS_MAX * settings.holdMs, GROWTH_FRACTION_MAX * sliceMs);
+  const medianMs = (isHot: boolean, third: number): number => {
+    const waitsMs = rounds.flatMap((arrivals, round) =>
+      arrivals.flatMap(({ name, dueMs }, index) => {
+        const isInGroup = isHot ? name < settings.hot : name >= settings.hot;
+        const isInThird = Math.floor((3 * dueMs) / sliceMs) === third;
+        return isInGroup && isInThird ? (slices[round]?.waitsMs[index] ?? []) : [];
+      }),
+    );
+    return waitsOf(waitsMs).p50Ms ?? 0;
+  };
+  return [true, false].some((isHot) => medianMs(isHot, 2) - medianMs(isHot, 0) > growthMsMax);
 }
 
 /** Nearest-rank percentiles, rounded to microseconds. */
