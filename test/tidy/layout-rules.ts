@@ -39,10 +39,11 @@ export function layerProblems(file: TrackedFile): string[] {
 }
 
 const REGISTRATIONS = ["packages/config/src/kinds/kind-table.ts", "tools/backends/src/index.ts"];
-/** These list other libraries and shared server launchers. A new backend needs no entry in them. */
+/** These list other libraries, shared server launchers and a sample project. A new backend needs no entry in them. */
 const OTHER_LISTS = [
   "apps/bench/src/publish/publishing-plan.ts",
   "apps/chaos/src/subjects/peers.ts",
+  "tools/checks/gates/vendored-adapters.mjs",
   "tools/test-servers/src/index.ts",
   "tools/test-servers/src/server-kinds.ts",
 ];
