@@ -36,6 +36,6 @@ test("the workload runs on an etcd with a password, as a user who is limited to 
   await (await admin.user("root").create("other")).addRole("root");
   await admin.auth.authEnable();
   admin.close();
-  const output = await expectServed(`etcd://app:plum-42@${new URL(server.url).host}?prefix=locks/`);
+  const output = await expectServed(`etcd://app:plum-42@${new URL(server.url).host}?prefix=locks`);
   expect(output).not.toContain("plum-42");
 });
