@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
+import { silenceWarning, spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import {
   type AcquireRequest,
   type Grant,
@@ -315,7 +315,9 @@ test("a quorum declares session-based locks unless most of its members have a TT
     quorum(kinds.map(member)).capabilities.endsBy;
   expect(endsBy("session", "session", "session")).toBe("session");
   expect(endsBy("session", "ttl", "session")).toBe("session");
+  const warn = spyOnWarnings();
   expect(endsBy("session", "ttl", "session", "ttl")).toBe("session");
+  expect(warn.mock.calls.map(([, options]) => options?.code)).toEqual(["HOLDFAST_QUORUM_SIZE"]);
   expect(endsBy("ttl", "ttl", "session")).toBe("ttl");
 });
 

@@ -184,6 +184,20 @@ describe("a member's marker", () => {
   });
 });
 
+describe("a vote that the server rejects", () => {
+  test("fails with the server's error instead of abstaining", async () => {
+    const { provider } = await join();
+    await server.command("ACL", "SETUSER", "default", "resetkeys", "~holdfast:member");
+    await expect(provider.tryAcquire(request("a"))).rejects.toThrow("NOPERM");
+  });
+
+  test("is repeated if the server has only lost its scripts", async () => {
+    const { provider } = await join();
+    await server.command("SCRIPT", "FLUSH");
+    expect(await provider.tryAcquire(request("a"))).toMatchObject({ granted: true });
+  });
+});
+
 describe("a member's identity", () => {
   test("two clients of one server have one identity; two servers have two", async () => {
     const [first, second] = [await join(), await join()];

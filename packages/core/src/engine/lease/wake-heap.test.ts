@@ -19,14 +19,20 @@ test("items are returned in time order after any moves and removals", async () =
       const heap = new WakeHeap<Wakeable>();
       const items = starts.map((wakeAtMs) => ({ wakeAtMs, heapIndex: -1 }));
       for (const item of items) heap.place(item);
+      const expected = new Set(items);
       for (const [index, moveMs] of moves.entries()) {
         const item = items[index % Math.max(1, items.length)];
         if (item === undefined) break;
-        if (index % 3 === 0) heap.remove(item);
-        item.wakeAtMs = moveMs;
-        if (index % 3 !== 0) heap.place(item);
+        if (index % 3 === 0) {
+          heap.remove(item);
+          expected.delete(item);
+        } else {
+          item.wakeAtMs = moveMs;
+          heap.place(item);
+          expected.add(item);
+        }
       }
-      const kept = items.filter((item) => item.heapIndex >= 0).map((item) => item.wakeAtMs);
+      const kept = Array.from(expected, (item) => item.wakeAtMs);
       expect(drain(heap)).toEqual(kept.toSorted((a, b) => a - b));
     }),
   );
