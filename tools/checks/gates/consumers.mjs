@@ -9,6 +9,7 @@ import { adapters, readJson, rootFolder, writeText } from "../../../scripts/work
 import { publish } from "../release/publish.mjs";
 import { toolFile } from "../tool.mjs";
 import { deadLinks } from "./contents.mjs";
+import { driverBehaviorProblems } from "./driver-behavior.mjs";
 import { installNewestNode, installNodes, npmInstall } from "./nodes.mjs";
 import { startRegistry } from "./registry.mjs";
 
@@ -25,6 +26,7 @@ let everyServer;
  * @property {string[]} ids
  * @property {string[]} drivers
  * @property {import("./nodes.mjs").Node} [installer] The Node that runs npm.
+ * @property {(cwd: string) => Promise<string[]>} [moreProblems] Further checks of the installed project.
  */
 
 const BODY = `(async () => {
@@ -59,7 +61,10 @@ export async function latestDriverProblems() {
   const installer = await installNewestNode();
   const ids = adapters().map(({ id }) => id);
   const drivers = adapters().flatMap((it) => it.drivers.map((name) => `${name}@latest`));
-  return projectProblems([{ isCombined: true, ids, drivers, installer }], [installer], false);
+  /** @param {string} cwd */
+  const moreProblems = (cwd) => driverBehaviorProblems(cwd, installer);
+  const project = { isCombined: true, ids, drivers, installer, moreProblems };
+  return projectProblems([project], [installer], false);
 }
 
 /**
@@ -88,6 +93,7 @@ async function projectProblems(projects, nodes, isQuick) {
       const urls = project.ids.flatMap((id) => deployments.get(id)?.url ?? []);
       const failed = [...deadLinks(cwd), ...(await typeErrors(cwd))];
       for (const node of nodes) failed.push(...(await failedPrograms(cwd, node, urls)));
+      if (project.moreProblems) failed.push(...(await project.moreProblems(cwd)));
       const title = `${project.isCombined ? "holdfast" : "@holdfast/*"} with ${project.drivers}`;
       progress(`${title}: ${urls.length} backends, ${failed.length} problems`);
       problems.push(...failed.map((what) => `${title}: ${what}`));

@@ -6,6 +6,8 @@ import { cacheFolder, readJson } from "../../../scripts/workspace.mjs";
 
 /** The supported major versions of Node. */
 const NODE_MAJORS = [20, 22, 24];
+/** The newest release line, on which the latest drivers are checked. */
+const NODE_MAJOR_NEWEST = 26;
 const INSTALL_MS_MAX = 240_000;
 
 /** @typedef {{ version: string, program: string }} Node */
@@ -31,7 +33,7 @@ export async function installNodes(isQuick) {
 }
 
 export function installNewestNode() {
-  return installOnce(Math.max(...NODE_MAJORS));
+  return installOnce(NODE_MAJOR_NEWEST);
 }
 
 /** @param {number} major */
