@@ -24,7 +24,7 @@ export async function workloadCommand(request: WorkloadRequest): Promise<number>
   return interruption.exitCode ?? workloadExitCode(result);
 }
 
-export function workloadExitCode({ conclusion, cleanup }: WorkloadResult): number {
+function workloadExitCode({ conclusion, cleanup }: WorkloadResult): number {
   return conclusion.exitCode || (cleanup?.failures.length ? UNAVAILABLE_EXIT_CODE : 0);
 }
 

@@ -24,7 +24,7 @@ export const WORKLOAD_DEFAULTS: WorkloadSettings = {
 };
 
 /** The range of each flag. Times are in milliseconds. */
-export const WORKLOAD_RANGES = {
+const WORKLOAD_RANGES = {
   processes: { min: 1, max: 64, isWhole: true },
   rate: { min: 0.1, max: 50_000 },
   hold: { min: 0, max: 60_000 },
