@@ -103,7 +103,7 @@ function planText(rowCount: number, options: ServiceOptions): string {
     Math.round(settings.rate * seconds) + settings.processes * (effort.rounds + 1);
   return (
     `measuring takes at least ${durationText(rowCount * seconds)}: each backend gets about ` +
-    `${counted(requestCount, "lock request")}, in ${counted(effort.rounds, "round")} of ${effort.seconds} s`
+    `${counted(requestCount, "lock request")}, in a warm-up and ${counted(effort.rounds, "round")} of ${effort.seconds} s`
   );
 }
 
