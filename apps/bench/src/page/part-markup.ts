@@ -14,7 +14,7 @@ export function foldOf({ title, about, content }: Part): Markup {
   return html`<details><summary>${title}</summary>${about && html`<p>${about}</p>`}${content.map(markupOf)}</details>`;
 }
 
-function markupOf(one: Table | StyledText | string): Markup {
+export function markupOf(one: Table | StyledText | string): Markup {
   return typeof one === "object" && "rows" in one ? tableOf(one) : html`<p>${textOf(one)}</p>`;
 }
 

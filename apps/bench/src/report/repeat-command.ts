@@ -1,7 +1,7 @@
 import type { Report } from "./report.ts";
 
 /** Returns the command that repeats a run. */
-export function repeatCommand({ flags = [] }: Report): string {
+export function repeatCommand({ flags = [] }: Pick<Report, "flags">): string {
   // A result without flags dates from when the full run was the default.
   const known = flags.length === 0 ? ["--full"] : flags;
   const words = known.map((word, at) => (known[at - 1] === "--url" ? placeholderOf(word) : word));

@@ -1,6 +1,7 @@
 import { counted } from "@holdfast/command-line";
 import type { Gap } from "../method/outcome.ts";
 import { scenarios } from "../scenarios.ts";
+import type { WorkloadResult } from "../workload/workload-result.ts";
 import { byReason } from "./by-reason.ts";
 import { comparisonPart } from "./comparison-part.ts";
 import { figureParts } from "./figure-parts.ts";
@@ -109,14 +110,15 @@ function givenLines({ givenServers }: Report): readonly (StyledText | string)[] 
   ];
 }
 
-function machineLines(report: Report): readonly string[] {
+/** The hardware, the software and the command of a run. */
+export function machineLines(report: Report | WorkloadResult): readonly string[] {
   const { machine, versions } = report;
   const { pinnedCore, serverPinned } = machine;
   const who = serverPinned === true ? "Clients and servers" : "Clients";
+  // The workload is never pinned.
+  const caveat = "kind" in report ? "" : " (no taskset): expect more noise";
   const pinning =
-    pinnedCore === null
-      ? "Not pinned to a core (no taskset): expect more noise"
-      : `${who} pinned to core ${pinnedCore}`;
+    pinnedCore === null ? `Not pinned to a core${caveat}` : `${who} pinned to core ${pinnedCore}`;
   const software = Object.entries(versions).map(([name, version]) => `${name} ${version}`);
   return [
     `${machine.cpu}, ${counted(machine.cores, "core")}, ${machine.memoryGib} GiB, ${machine.os}`,

@@ -1,0 +1,22 @@
+import { paletteStyle } from "./wait-lines.ts";
+
+/** Styles for a workload's result, in addition to those of the summary cards. */
+export const workloadStyle: string = `
+${paletteStyle}
+.conclusion p { max-width: none; font-size: 1.1rem; font-weight: 600; overflow-wrap: anywhere; }
+.waits { margin: 16px 0; padding: 14px 16px 8px; border: 1px solid var(--line); border-radius: 10px; }
+.waits figcaption { margin-bottom: 8px; font-weight: 600; overflow-wrap: anywhere; }
+.waits figcaption small { display: block; }
+.waits .wide { max-width: 1080px; }
+.waits .narrow { display: none; }
+.workload table { width: 100%; max-width: 760px; }
+@media (max-width: 760px) {
+  .waits { padding: 10px 6px 4px; }
+  .waits .wide { display: none; }
+  .waits .narrow { display: block; }
+  .workload table { font-size: .72rem; }
+  .workload thead th { font-weight: 400; }
+  .workload th, .workload td { padding: 5px 3px; }
+  .workload tbody th { min-width: 76px; white-space: normal; overflow-wrap: anywhere; }
+}
+`;
