@@ -1,6 +1,8 @@
 import { html, Markup } from "@holdfast/command-line/markup";
 import { backendChart, CHART_WIDTH, chartHeight } from "../page/backend-chart.ts";
 import { findingChart, labelOf, valueText } from "../page/finding-chart.ts";
+import { waitChart } from "../page/wait-chart.ts";
+import { paletteStyle } from "../page/wait-lines.ts";
 import { HEADLINE } from "../publish/headline.ts";
 import { contention } from "../publish/workloads.ts";
 import { figureText } from "../report/figure-text.ts";
@@ -8,11 +10,18 @@ import { bestOfEach, findingsOf } from "../report/findings.ts";
 import type { Report } from "../report/report.ts";
 import type { SideBySide } from "../report/side-by-side.ts";
 import { contentionTopic } from "../report/topics.ts";
+import type { WorkloadResult } from "../workload/workload-result.ts";
+import { headlineRows, libraryOf } from "./workload-blocks.ts";
 
 /** A standalone SVG must define its own colours and background. */
 const STYLE = html`<style>${new Markup(`
 .chart { --paper: #fff; --ink: #1b1f24; --quiet: #57606a; --line: #d5dae0; --own: #0b57d0; --peer: #b35900; --delayed: #116329; background: var(--paper); }
 @media (prefers-color-scheme: dark) { .chart { --paper: #14171c; --ink: #e6e9ee; --quiet: #a3acb8; --line: #39424e; --own: #7fb0ff; --peer: #f0a35e; --delayed: #6fcf8a; } }
+`)}</style>`;
+const WAIT_STYLE = html`<style>${new Markup(`
+${paletteStyle}
+.chart { --bad: #b3261e; }
+@media (prefers-color-scheme: dark) { .chart { --bad: #ff9089; } }
 `)}</style>`;
 const COLUMN_COUNT = 2;
 const PANEL_MARGIN = 14;
@@ -36,6 +45,12 @@ export function contentionChart(report: Report): string {
   const name = `New holders per second with 64 callers competing for one lock on Redis. ${values.join(", ")}.`;
   const svg = findingChart(name, [{ ...finding, candidates }], "wide").toString();
   return `${svg.replace(">", `>${STYLE}`)}\n`;
+}
+
+/** Draws the workload on one Redis server, with both settings of each other library. */
+export function workloadChart(result: WorkloadResult): string {
+  const svg = waitChart(result, { rows: headlineRows(result), layout: "wide", labelOf: libraryOf });
+  return `${svg.toString().replace(">", `>${STYLE}${WAIT_STYLE}`)}\n`;
 }
 
 /** Arranges the charts of the backend comparison in one image. */

@@ -1,4 +1,5 @@
 import { fixtures } from "@holdfast/backends";
+import type { SavedResult } from "../cli/output.ts";
 import { flawsOf, flawText } from "../publish/refusal.ts";
 import { repeatCommand } from "../report/repeat-command.ts";
 import type { Report } from "../report/report.ts";
@@ -19,26 +20,30 @@ export function measuredText(report: Report): string {
   return `${dateText(report)}\n${warning}`;
 }
 
-function dateText({ startedAt, commit, versions }: Report): string {
+export function dateText({ startedAt, commit, versions }: SavedResult): string {
   if (startedAt === undefined) throw new Error("a published result must have a startedAt date");
   const build = `Holdfast ${versions["@holdfast/core"]}${commit ? ` (commit \`${commit}\`)` : ""}`;
   return `Measured on ${startedAt.slice(0, 10)} with ${build}.`;
 }
 
-/** The date, code, hardware and command of a result, and the path of its file, which the package omits. */
-export function sourceText(report: Report, file: string): string {
-  const { machine, versions } = report;
+/** The hardware, and the versions of Node.js and the servers. */
+export function setupText({ machine, versions }: SavedResult): string {
   const software = NAMED.flatMap(([key, name]) =>
     (versions[key] ?? "unknown") === "unknown" ? [] : [`${name} ${versions[key]}`],
   );
+  const pinned = machine.pinnedCore === null ? "" : ", clients and servers pinned to one core";
+  return `${machine.cores} cores of ${machine.cpu}${pinned}, ${machine.os.replace(/ \(linux .*/, "")}, ${software.join(", ")}.`;
+}
+
+/** The date, code, hardware and command of a result, and the path of its file, which the package omits. */
+export function sourceText(report: Report, file: string): string {
   const missing = new Set(
     report.notMeasured.map(({ strategy, scenario }) => `${strategy} (${scenario})`),
   );
-  const pinned = machine.pinnedCore === null ? "" : ", clients and servers pinned to one core";
   const { refused: _, ...measured } = report;
   return [
     dateText(report),
-    `${machine.cores} cores of ${machine.cpu}${pinned}, ${machine.os.replace(/ \(linux .*/, "")}, ${software.join(", ")}.`,
+    setupText(report),
     ...latencyLines(report),
     ...warningsOf(measured),
     ...(missing.size === 0 ? [] : [`Failed or unavailable: ${[...missing].join(", ")}.`]),
