@@ -10,11 +10,12 @@ interface View {
 }
 
 const token = new URLSearchParams(location.search).get("token") ?? "";
-const form = element("choices") as HTMLFormElement;
+const scenarioForm = element("choices") as HTMLFormElement;
+const workloadForm = element("workload") as HTMLFormElement;
 const start = element("start") as HTMLButtonElement;
+const startScenarios = element("start-scenarios") as HTMLButtonElement;
 const stop = element("stop") as HTMLButtonElement;
 let resultsVersion: string | undefined;
-let choiceCount = 0;
 
 function element(id: string): HTMLElement {
   const found = document.getElementById(id);
@@ -67,10 +68,14 @@ async function refresh(): Promise<void> {
   show("result", fresh.getElementById("result")?.innerHTML ?? "");
 }
 
+function allowStart(isAllowed: boolean): void {
+  for (const button of [start, startScenarios]) button.disabled = !isAllowed;
+}
+
 function applyView(view: View): void {
   const hadFocus = document.activeElement === (view.isRunning ? start : stop);
   element("connection").textContent = "";
-  start.disabled = view.isRunning;
+  allowStart(!view.isRunning);
   stop.hidden = !view.isRunning;
   if (hadFocus) (view.isRunning ? stop : start).focus();
   show("live", view.live);
@@ -80,8 +85,15 @@ function applyView(view: View): void {
   resultsVersion = view.resultsVersion;
 }
 
-function selection(): object {
-  const data = new FormData(form);
+function workloadSelection(): object {
+  const values = Array.from(workloadForm.querySelectorAll("input"))
+    .filter(({ value }) => value !== "")
+    .map((input) => [input.name, input.type === "checkbox" ? input.checked : input.valueAsNumber]);
+  return { workload: Object.fromEntries(values) };
+}
+
+function scenarioSelection(): object {
+  const data = new FormData(scenarioForm);
   const numberOf = (name: string): number | null => Number(data.get(name)) || null;
   const latencyMs = numberOf("latency");
   return {
@@ -94,35 +106,48 @@ function selection(): object {
   };
 }
 
-/** Shows the estimated duration of the latest selection, or its validation error. */
-async function showDuration(): Promise<void> {
-  choiceCount += 1;
-  const count = choiceCount;
-  const text = await send("/api/length", selection()).catch(({ message }: Error) => message);
-  if (count === choiceCount) element("length").textContent = text;
+/** Makes a form start a run, and show the duration of its latest selection, or the validation error, in `status`. */
+function connect(form: HTMLFormElement, selection: () => object, status: HTMLElement): void {
+  let choiceCount = 0;
+  const showDuration = async (): Promise<void> => {
+    choiceCount += 1;
+    const count = choiceCount;
+    const response = await send("/api/length", selection()).catch((error: Error) => error);
+    if (count !== choiceCount) return;
+    status.textContent = response instanceof Error ? response.message : response;
+    status.classList.toggle("invalid", response instanceof Error);
+  };
+  form.addEventListener("input", () => {
+    element("problem").textContent = "";
+    void showDuration();
+  });
+  // The reset event fires before the form's values are reset.
+  form.addEventListener("reset", () => setTimeout(showDuration));
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    // The focused element may be inside the form, which is about to be collapsed.
+    start.focus();
+    void attempt(async () => {
+      await send("/api/run", selection());
+      // Collapse the form and deselect any older result, so that the new result is shown.
+      element("choose").removeAttribute("open");
+      history.replaceState(null, "", `/?token=${token}`);
+    });
+  });
+  void showDuration();
 }
 
-form.addEventListener("submit", (event) => {
-  event.preventDefault();
-  // The focused element may be inside the form, which is about to be collapsed.
-  start.focus();
-  void attempt(async () => {
-    await send("/api/run", selection());
-    // Collapse the form and deselect any older result, so that the new result is shown.
-    element("choose").removeAttribute("open");
-    history.replaceState(null, "", `/?token=${token}`);
-  });
-});
-form.addEventListener("click", ({ target }) => {
+connect(workloadForm, workloadSelection, element("workload-length"));
+connect(scenarioForm, scenarioSelection, element("length"));
+scenarioForm.addEventListener("click", ({ target }) => {
   if (!(target instanceof HTMLButtonElement) || target.type !== "button") return;
-  for (const box of form.querySelectorAll<HTMLInputElement>("input[value][type=checkbox]")) {
+  for (const box of scenarioForm.querySelectorAll<HTMLInputElement>(
+    "input[value][type=checkbox]",
+  )) {
     box.checked = target.value === "all";
   }
-  void showDuration();
+  scenarioForm.dispatchEvent(new Event("input"));
 });
-form.addEventListener("input", () => void showDuration());
-// The reset event fires before the form's values are reset.
-form.addEventListener("reset", () => setTimeout(showDuration));
 stop.addEventListener("click", () => void attempt(async () => void (await send("/api/stop", {}))));
 element("result").addEventListener("change", ({ target }) => {
   void attempt(async () => {
@@ -137,7 +162,7 @@ element("result").addEventListener("change", ({ target }) => {
 const stream = new EventSource(`/api/events?token=${encodeURIComponent(token)}`);
 stream.addEventListener("view", ({ data }) => applyView(JSON.parse(data) as View));
 stream.addEventListener("error", () => {
-  start.disabled = true;
+  allowStart(false);
   // Force a refresh after reconnecting, because a new server may have different results.
   resultsVersion = "";
   element("connection").textContent =

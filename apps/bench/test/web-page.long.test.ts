@@ -1,18 +1,16 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
-import axe from "axe-core";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { Report } from "../src/report/report.ts";
-import { openBrowser } from "./browser.ts";
+import { expectAccessible, openBrowser } from "./browser.ts";
 import { firstFigure } from "./published.ts";
 import { WebProcess } from "./web-process.ts";
 
 /** A generous timeout for a busy machine. */
 const WAIT_MS_MAX = 60_000;
 const TEST_MS_MAX = 2 * WAIT_MS_MAX;
-const NARROW = { width: 390, height: 844 };
 
 /** The shortest useful run: two in-process locks and one variant. */
 const SHORT = { scenarios: ["local"], rounds: "2", seconds: "0.02" };
@@ -60,7 +58,11 @@ async function openPage(): Promise<Page> {
 }
 
 function startOf(on: Page): Locator {
-  return on.getByRole("button", { name: "Measure on this machine" });
+  return on.getByRole("button", { name: "Measure this workload" });
+}
+
+function scenarioStartOf(on: Page): Locator {
+  return on.getByRole("button", { name: "Run the scenarios" });
 }
 
 /** Waits until the run's status contains the text. */
@@ -79,10 +81,10 @@ async function run(
   for (const id of ["memory", "async-mutex", ...scenarios]) {
     await on.locator(`input[value="${id}"]`).check();
   }
-  await on.getByRole("spinbutton", { name: "Rounds" }).fill(rounds);
-  await on.getByRole("spinbutton", { name: "Seconds per slice" }).fill(seconds);
+  await fold.getByRole("spinbutton", { name: "Rounds" }).fill(rounds);
+  await fold.getByRole("spinbutton", { name: "Seconds per slice" }).fill(seconds);
   await on.getByLabel("Monitor locks").setChecked(watch);
-  await startOf(on).click();
+  await scenarioStartOf(on).click();
 }
 
 /** Clicks a download link and returns the path of the file. */
@@ -108,16 +110,16 @@ test("the page shows the published result before any local run", async () => {
 
 test("the estimated duration follows the selection", async () => {
   const shows = (text: RegExp) => page.locator("#length", { hasText: text }).waitFor();
+  await page.locator("#choose summary").click();
   await shows(/^takes \d+ min or more$/);
   const usual = await page.locator("#length").textContent();
-  await page.locator("#choose summary").click();
   await page.getByRole("button", { name: "Select none" }).click();
   await shows(/^choose at least one strategy$/);
   await page.locator('input[value="memory"]').check();
   await shows(/^choose at least one scenario$/);
   await page.locator('input[value="local"]').check();
   await shows(/^takes \d+ s or more$/);
-  await page.getByLabel("Added latency").fill("2");
+  await page.locator("#choose").getByLabel("Added latency").fill("2");
   await shows(/^--latency applies to none/);
   await page.locator('input[value="redis-ioredis"]').check();
   await shows(/^takes \d+ s or more$/);
@@ -243,17 +245,18 @@ describe("accessibility", () => {
       };
       const focus = (): Promise<string> =>
         keyboardPage.evaluate("document.activeElement.textContent");
-      await press("Tab", 2);
-      expect(await focus()).toBe("Choose what to measure");
+      // Tab past the workload's seven fields, its options and its button.
+      await press("Tab", 10);
+      expect(await focus()).toMatch(/^Scenarios/);
       await press("Enter");
-      await press("Tab", 3);
+      await press("Tab", 4);
       expect(await focus()).toBe("Select none");
       await press("Enter");
       // Tab past the duration and latency fields to the first scenario.
       await press("Tab", 5);
       await press("Space");
-      await press("Shift+Tab", 9);
-      expect(await focus()).toBe("Measure on this machine");
+      await press("Shift+Tab", 8);
+      expect(await focus()).toBe("Run the scenarios");
       await press("Enter");
       await keyboardPage.getByRole("alert").filter({ hasText: "at least one strategy" }).waitFor();
       await keyboardPage.locator('input[value="memory"]').focus();
@@ -261,7 +264,7 @@ describe("accessibility", () => {
       await keyboardPage.getByRole("spinbutton", { name: "Rounds" }).focus();
       await press("ControlOrMeta+A");
       await keyboardPage.keyboard.type("1000");
-      await startOf(keyboardPage).focus();
+      await scenarioStartOf(keyboardPage).focus();
       await press("Enter");
       await phase(keyboardPage, "Measuring");
       // The start button is now disabled, so the focus moves to the stop button.
@@ -282,24 +285,7 @@ describe("accessibility", () => {
         .click();
       await page.locator("summary", { hasText: /^local · 1 process/ }).waitFor();
       for (const fold of await page.locator("summary").all()) await fold.click();
-      const windows = [page.viewportSize() ?? NARROW, NARROW];
-      for (const viewport of windows) {
-        for (const colorScheme of ["light", "dark"] as const) {
-          await page.setViewportSize(viewport);
-          await page.emulateMedia({ colorScheme });
-          await page.evaluate(axe.source);
-          const violations = await page.evaluate(async () => {
-            const { axe: inPage } = globalThis as unknown as { axe: typeof axe };
-            return (await inPage.run()).violations.map(({ id, nodes }) => ({
-              id,
-              where: nodes.map(({ html }) => html),
-            }));
-          });
-          expect(violations, `${viewport.width} px, ${colorScheme}`).toEqual([]);
-          const width = await page.evaluate("document.documentElement.scrollWidth");
-          expect(width).toBeLessThanOrEqual(viewport.width);
-        }
-      }
+      await expectAccessible(page);
     },
     TEST_MS_MAX,
   );

@@ -130,6 +130,8 @@ describe("the API", () => {
     [{ ...SELECTION, scenarios: ["local", 7] }, '--scenarios has the unknown value "7"'],
     [{ ...SELECTION, rounds: 0 }, "--rounds takes a whole number from 1 to 1000"],
     [{ ...SELECTION, seconds: {} }, "--seconds takes a number"],
+    [{ workload: { rate: "fast" } }, "--rate takes a number"],
+    [{ workload: { processes: 65 } }, "--processes takes a whole number from 1 to 64"],
     [null, "choose something to measure"],
   ])("rejects the invalid selection %j", async (body, why) => {
     const response = await sendAsPage("/api/run", { method: "POST", body });

@@ -2,6 +2,7 @@ import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { findingChart } from "../page/finding-chart.ts";
 import { tableOf } from "../page/part-markup.ts";
+import { backendsFigure } from "../page/workload-body.ts";
 import { findingsOf } from "../report/findings.ts";
 import { variantLabel } from "../report/labels.ts";
 import { topics } from "../report/topics.ts";
@@ -18,15 +19,25 @@ const HEAD = ["name", "strategy", "holder", "token", "time left", "waiting", "se
 
 /** Renders the status of the current or most recent run. */
 export function livePart(run: RunView): Markup {
-  const { phase, now, why, log, locks, variantsBegun, variantCount } = run;
+  const { phase, now, why, log, locks, workload, variantCount } = run;
   const isOn = isRunning(run);
-  const place = isOn && now !== undefined ? `${now.scenario}, ${variantLabel(now.variant)}` : why;
-  const part = now && variantsBegun - 1 + Math.max(0, now.begun - 1) / now.slices;
-  return html`<p id="phase" role="status">${[PHASES[phase], place].filter(Boolean).join(": ")}</p>
-${isOn ? html`<progress max="${variantCount}" value="${part ?? 0}" aria-label="Progress"></progress>` : undefined}
+  const { place, part } = positionOf(run);
+  return html`<p id="phase" role="status">${[PHASES[phase], isOn ? place : why].filter(Boolean).join(": ")}</p>
+${isOn ? html`<progress max="${variantCount}" value="${part}" aria-label="Progress"></progress>` : undefined}
 ${isOn && now !== undefined ? soFar(now) : undefined}
+${isOn && workload !== undefined ? backendsFigure(workload) : undefined}
 ${isOn && locks !== undefined ? lockTable(locks) : undefined}
 ${isOn || phase === "failed" ? html`<ul class="log">${log.map((line) => html`<li>${line}</li>`)}</ul>` : undefined}`;
+}
+
+/** What is being measured, and how many variants are done. The workload counts as one variant. */
+function positionOf({ now, slice, variantsBegun }: RunView): { place?: string; part: number } {
+  if (slice !== undefined) return { place: slice.id, part: slice.done / slice.total };
+  if (now === undefined) return { part: 0 };
+  return {
+    place: `${now.scenario}, ${variantLabel(now.variant)}`,
+    part: variantsBegun - 1 + Math.max(0, now.begun - 1) / now.slices,
+  };
 }
 
 /** Renders a chart of the rounds completed so far. */

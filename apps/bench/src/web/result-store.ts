@@ -2,13 +2,19 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { SavedResult } from "../cli/output.ts";
 import { ReportError, readReport } from "../compare/read-report.ts";
 import { FIGURES_FILE } from "../docs/figures-file.ts";
-import type { Report } from "../report/report.ts";
+import { readWorkloadResult } from "../workload/read-workload-result.ts";
 
 export interface StoredResult {
   readonly id: string;
-  readonly report: Report;
+  readonly report: SavedResult;
+}
+
+/** A finished workload without figures still explains why it has none. */
+export function isWorthShowing({ report }: StoredResult): boolean {
+  return "kind" in report ? report.complete || report.rows.length > 0 : report.results.length > 0;
 }
 
 /** Older results stay in the folder but are not listed. */
@@ -54,9 +60,10 @@ export class ResultStore {
   }
 
   /** Returns the result with this id, or undefined if there is none. Throws a `ReportError` if it is invalid. */
-  reportOf(id: string): Report | undefined {
+  reportOf(id: string): SavedResult | undefined {
     if (id === PUBLISHED_ID) return readReport(PUBLISHED_FILE);
     const file = join(this.#folder, `${id}.json`);
-    return RESULT_FILE.test(`${id}.json`) && existsSync(file) ? readReport(file) : undefined;
+    if (!RESULT_FILE.test(`${id}.json`) || !existsSync(file)) return undefined;
+    return readWorkloadResult(file) ?? readReport(file);
   }
 }

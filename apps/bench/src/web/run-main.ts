@@ -1,15 +1,18 @@
 import { renameSync, writeFileSync } from "node:fs";
+import { json } from "node:stream/consumers";
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
-import { parseRun } from "../cli/command-line.ts";
-import { runBenchmark } from "../cli/run-command.ts";
+import type { SavedResult } from "../cli/output.ts";
+import { type RunRequest, runBenchmark } from "../cli/run-command.ts";
 import { messageOf } from "../method/rounds.ts";
 import { summarise } from "../method/summary.ts";
 import type { Progress } from "../report/progress.ts";
-import type { Report } from "../report/report.ts";
 import { reportJson } from "../report/report-json.ts";
 import type { Metric, Sample } from "../scenario.ts";
 import { redacted } from "../server/redaction.ts";
-import type { RunView, VariantView } from "./run-view.ts";
+import { runWorkload } from "../workload/run-workload.ts";
+import type { WorkloadRequest } from "../workload/workload-request.ts";
+import type { RunOrder, RunView, VariantView } from "./run-view.ts";
+import { jobOf } from "./selection.ts";
 
 /**
  * The child process for a run started from the web page. It measures the same as `npm run bench` with the same flags,
@@ -19,12 +22,11 @@ import type { RunView, VariantView } from "./run-view.ts";
 /** The number of log lines that the page shows. */
 const LOG_LINES_MAX = 20;
 
-const [file = "", watch, ...flags] = process.argv.slice(2);
-const isWatched = watch === "watched";
 const stop = new AbortController();
 for (const end of ["message", "disconnect", "SIGTERM"]) process.on(end, () => stop.abort());
 /** Ctrl-C reaches the whole process group, but the server decides when the run stops. */
 process.on("SIGINT", () => {});
+const { file, flags, isWatched } = (await json(process.stdin)) as RunOrder;
 
 let log: readonly string[] = [];
 let variantsBegun = 0;
@@ -72,16 +74,26 @@ function sendChange(change: Partial<RunView>): void {
 }
 
 /** Writes atomically, so that a concurrent reader or a crash never sees a partial file. */
-function write(report: Report): void {
+function write(report: SavedResult): void {
   writeFileSync(`${file}.unfinished`, reportJson(report));
   renameSync(`${file}.unfinished`, file);
   written += 1;
   sendChange({ written });
 }
 
-const request = parseRun(flags);
-const { scenarios, seconds, rounds, urls } = request;
-try {
+function measureWorkload(request: WorkloadRequest): Promise<SavedResult> {
+  return runWorkload(request, {
+    signal: stop.signal,
+    progress: { log: progress.log, onSlice: (slice) => sendChange({ slice }) },
+    onPart(workload) {
+      write(workload);
+      sendChange({ workload });
+    },
+  });
+}
+
+function measureScenarios(request: RunRequest): Promise<SavedResult> {
+  const { scenarios, seconds, rounds } = request;
   const isShort = scenarios.some(
     ({ secondsDefault, roundsDefault }) =>
       (seconds ?? secondsDefault) < secondsDefault || (rounds ?? roundsDefault) < roundsDefault,
@@ -92,17 +104,18 @@ try {
     write,
     ...(isWatched && { onLocks: (locks: readonly LockSight[]) => sendChange({ locks }) }),
   };
-  const report = await runBenchmark({ ...request, quick: isWatched || isShort }, control);
+  return runBenchmark({ ...request, quick: isWatched || isShort }, control);
+}
+
+const { command, request } = jobOf(flags);
+try {
+  const report = await (command === "run" ? measureScenarios(request) : measureWorkload(request));
   write(report);
   sendChange({ phase: report.complete ? "finished" : "stopped" });
 } catch (error) {
-  sendChange({
-    phase: "failed",
-    why: redacted(
-      messageOf(error),
-      urls.map(({ url }) => url),
-    ),
-  });
+  // The workload's errors have no secrets.
+  const urls = command === "run" ? request.urls.map(({ url }) => url) : [];
+  sendChange({ phase: "failed", why: redacted(messageOf(error), urls) });
   process.exitCode = 1;
 } finally {
   if (process.connected) process.disconnect();

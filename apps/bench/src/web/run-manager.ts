@@ -1,52 +1,49 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { EventEmitter } from "node:events";
 import { fileURLToPath } from "node:url";
-import { UsageError } from "@holdfast/command-line";
-import { parseRun } from "../cli/command-line.ts";
 import { itemsOf } from "../cli/run-command.ts";
-import { estimateText } from "./estimate-text.ts";
 import type { ResultStore } from "./result-store.ts";
-import { isRunning, type RunView } from "./run-view.ts";
+import { isRunning, type RunOrder, type RunView } from "./run-view.ts";
+import { estimateText, flagsOf, jobOf, type Selection } from "./selection.ts";
 
 const RUN_FILE = fileURLToPath(new URL("./run-main.js", import.meta.url));
 /** The time that a stopping run has to shut down its servers and save its results. */
 const STOP_MS_MAX = 12_000;
-/** The flags that the page can set, each with the noun used in error messages. */
-const FLAGS = {
-  strategies: "strategy",
-  scenarios: "scenario",
-  seconds: "second",
-  rounds: "round",
-  latency: "latency",
-};
 
 /** Runs one benchmark at a time for the web page, and emits `change` whenever its state changes. */
 export class RunManager extends EventEmitter<{ change: [] }> {
   /** The current or most recent run. */
   run: RunView | undefined;
   readonly #store: ResultStore;
-  readonly #urls: readonly string[];
+  readonly #sourceFlags: readonly string[];
   #child: ChildProcess | undefined;
   #ended: Promise<void> | undefined;
 
-  /** `urls` are the user's servers. If it is empty, each run starts its own. */
-  constructor(store: ResultStore, urls: readonly string[]) {
+  /** `sourceFlags` name the user's backends. Without any, each run starts its own servers. */
+  constructor(store: ResultStore, sourceFlags: readonly string[]) {
     super();
     // Each open page adds a listener.
     this.setMaxListeners(0);
     this.#store = store;
-    this.#urls = urls;
+    this.#sourceFlags = sourceFlags;
+  }
+
+  /** Returns the estimated duration of a selection as text. Throws a `UsageError` if the selection is invalid. */
+  lengthOf(selection: Selection): string {
+    return estimateText(jobOf([...flagsOf(selection), ...this.#sourceFlags]));
   }
 
   /** Starts a run with the page's selection. Throws a `UsageError` if the selection is invalid. */
-  start(selection: Readonly<Record<string, unknown>>): void {
-    const flags = [...flagsOf(selection), ...this.#urls.map((url) => `--url=${url}`)];
-    const variantCount = itemsOf(parseRun(flags)).length;
+  start(selection: Selection): void {
+    const flags = [...flagsOf(selection), ...this.#sourceFlags];
+    const { command, request } = jobOf(flags);
+    const variantCount = command === "run" ? itemsOf(request).length : 1;
     const { id, file } = this.#store.newResult();
     const isWatched = selection["watch"] === true;
-    const child = fork(RUN_FILE, [file, isWatched ? "watched" : "", ...flags], {
-      stdio: ["ignore", "ignore", "inherit", "ipc"],
-    });
+    const child = fork(RUN_FILE, { stdio: ["pipe", "ignore", "inherit", "ipc"] });
+    // Other users of the machine could read a password in the arguments.
+    const order: RunOrder = { file, flags, isWatched };
+    child.stdin?.on("error", () => {}).end(JSON.stringify(order));
     this.#child = child;
     this.run = {
       id,
@@ -87,19 +84,4 @@ export class RunManager extends EventEmitter<{ change: [] }> {
     this.run = { ...this.run, ...change, ...(isStopped && { phase: "stopped" }) };
     this.emit("change");
   }
-}
-
-/** Returns the estimated duration of a selection as text. Throws a `UsageError` if the selection is invalid. */
-export function lengthOf(selection: Readonly<Record<string, unknown>>): string {
-  const request = parseRun(flagsOf(selection));
-  return estimateText({ ...request, items: itemsOf(request) });
-}
-
-/** Converts the page's selection to command-line flags. */
-function flagsOf(selection: Readonly<Record<string, unknown>>): readonly string[] {
-  return Object.entries(FLAGS).flatMap(([flag, noun]) => {
-    const value = selection[flag] ?? undefined;
-    if (`${value}` === "") throw new UsageError(`choose at least one ${noun}`);
-    return value === undefined ? [] : [`--${flag}=${value}`];
-  });
 }

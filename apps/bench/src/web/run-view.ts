@@ -1,5 +1,16 @@
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import type { Result } from "../method/outcome.ts";
+import type { WorkloadResult } from "../workload/workload-result.ts";
+import type { SliceProgress } from "../workload/workload-rounds.ts";
+
+/** What the process of a run reads from its standard input. */
+export interface RunOrder {
+  /** The path of the result. */
+  readonly file: string;
+  readonly flags: readonly string[];
+  /** Enables lock monitoring. */
+  readonly isWatched: boolean;
+}
 
 /** The state of a run that the page displays. */
 export interface RunView {
@@ -11,6 +22,10 @@ export interface RunView {
   readonly variantCount: number;
   /** The variant that is being measured; absent before the first. */
   readonly now?: VariantView;
+  /** The workload's current slice. */
+  readonly slice?: SliceProgress;
+  /** The workload's result after its latest round. */
+  readonly workload?: WorkloadResult;
   /** The most recent log lines, oldest first. */
   readonly log: readonly string[];
   /** Present if lock monitoring is enabled. */

@@ -10,17 +10,19 @@ import { parseReport, ReportError } from "../compare/read-report.ts";
 import { findingStyle } from "../page/finding-style.ts";
 import { sectionOf } from "../page/part-markup.ts";
 import { reportPage } from "../page/report-page.ts";
+import { workloadPage } from "../page/workload-page.ts";
+import { workloadStyle } from "../page/workload-style.ts";
 import { comparisonPart } from "../report/comparison-part.ts";
 import type { Report } from "../report/report.ts";
 import { reportJson } from "../report/report-json.ts";
 import type { Guard } from "./guard.ts";
 import { livePart } from "./live-part.ts";
-import type { ResultStore } from "./result-store.ts";
-import { lengthOf, type RunManager } from "./run-manager.ts";
+import { isWorthShowing, type ResultStore } from "./result-store.ts";
+import type { RunManager } from "./run-manager.ts";
 import { isRunning } from "./run-view.ts";
-import { webPage } from "./web-page.ts";
+import { type WebView, webPage } from "./web-page.ts";
 
-export interface WebParts {
+export interface WebParts extends Pick<WebView, "backends"> {
   readonly guard: Guard;
   readonly manager: RunManager;
   readonly store: ResultStore;
@@ -47,7 +49,7 @@ const HEADERS: Readonly<Record<string, string>> = {
 };
 
 /** Creates the HTTP routes. Every request passes through the guard. */
-export function webApp({ guard, manager, store }: WebParts): Hono {
+export function webApp({ guard, manager, store, backends }: WebParts): Hono {
   const app = new Hono();
   app.use(async (context, next) => {
     for (const [name, value] of Object.entries(HEADERS)) context.header(name, value);
@@ -76,16 +78,20 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
     // Default to the newest result that has figures.
     const shown =
       results.find(({ id }) => id === result) ??
-      results.find(({ id, report }) => report.results.length > 0 && id !== unfinishedId);
+      results.find((one) => isWorthShowing(one) && one.id !== unfinishedId);
     return shown === undefined
       ? context.notFound()
-      : context.html(webPage({ token, shown, results }));
+      : context.html(webPage({ token, shown, results, backends }));
   });
   app.get("/assets/page.js", (context) =>
     context.body(built("page.js"), 200, typed("text/javascript")),
   );
   app.get("/assets/page.css", (context) =>
-    context.body(pageStyle + findingStyle + built("page.css"), 200, typed("text/css")),
+    context.body(
+      pageStyle + findingStyle + workloadStyle + built("page.css"),
+      200,
+      typed("text/css"),
+    ),
   );
   /** Downloads a result as JSON or HTML. */
   app.get("/api/results/:file", (context) => {
@@ -95,7 +101,7 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
     const [text, type] =
       kind === "json"
         ? [reportJson(report), "application/json"]
-        : [reportPage(report), "text/html"];
+        : ["kind" in report ? workloadPage(report) : reportPage(report), "text/html"];
     return context.body(text, 200, { ...typed(type), "Content-Disposition": "attachment" });
   });
   app.get("/api/events", (context) => streamSSE(context, (stream) => streamViews(manager, stream)));
@@ -107,7 +113,7 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
     manager.start(await bodyOf(context));
     return context.json(manager.run, 201);
   });
-  app.post("/api/length", async (context) => context.text(lengthOf(await bodyOf(context))));
+  app.post("/api/length", async (context) => context.text(manager.lengthOf(await bodyOf(context))));
   app.post("/api/stop", async (context) => {
     await manager.stop();
     return context.json(manager.run);
@@ -119,6 +125,7 @@ export function webApp({ guard, manager, store }: WebParts): Hono {
     const known = (wanted: unknown): Report => {
       const report = store.reportOf(String(wanted));
       if (report === undefined) throw new ReportError("this result no longer exists");
+      if ("kind" in report) throw new ReportError("only results of the scenarios can be compared");
       return report;
     };
     const older = text === undefined ? known(id) : parseReport(String(text), String(name));

@@ -11,7 +11,8 @@ test("the default is a free port on loopback", () => {
     host: "127.0.0.1",
     token: undefined,
     folder: resolve(".holdfast/bench-web"),
-    urls: [],
+    sources: [],
+    sourceFlags: [],
   });
 });
 
@@ -21,7 +22,7 @@ test("--host is accepted with a user-supplied token", () => {
     port: 8080,
     host: "0.0.0.0",
     token: TOKEN.HOLDFAST_BENCH_TOKEN,
-    urls: ["redis://one", "redis://two"],
+    sourceFlags: ["--url", "redis://one", "--url", "redis://two"],
   });
 });
 
@@ -38,7 +39,9 @@ test.each([
   [["--port", "65536"], {}, /--port takes/],
   [["--prot", "1"], {}, /unknown flag --prot; did you mean --port\?/],
   [["stray"], {}, /unexpected argument "stray"; flags are/],
-  [["--url", "mongo://u:secret@one"], {}, /URL 1 begins with mongo/],
+  [["--url", "secret"], {}, /value 1 is not a URL/],
+  [["redis://u:secret@one"], {}, /argument 1 is a URL; put --url before it/],
+  [["--backend", "staging"], {}, /--backend needs --config/],
 ])("%j is rejected without echoing secrets", (args, env, message) => {
   expect(() => readWebFlags(args, env)).toThrow(UsageError);
   expect(() => readWebFlags(args, env)).toThrow(message);

@@ -1,6 +1,9 @@
 import { resolve } from "node:path";
 import { readFlags, readNumber, UsageError } from "@holdfast/command-line";
-import { readServerUrls } from "../cli/server-url.ts";
+import { argumentsOf } from "../cli/flag-values.ts";
+import { refuseMisplacedUrl } from "../cli/server-url.ts";
+import type { UserSource } from "../workload/open-client.ts";
+import { readUserSources } from "../workload/user-backends.ts";
 
 /** The options of the web server. */
 export interface WebRequest {
@@ -11,13 +14,17 @@ export interface WebRequest {
   readonly token: string | undefined;
   /** The absolute path of the results folder. */
   readonly folder: string;
-  /** The user's servers, validated. If empty, each run starts its own. */
-  readonly urls: readonly string[];
+  /** The user's backends. If empty, each run starts its own servers. */
+  readonly sources: readonly UserSource[];
+  /** The flags that name `sources`. They can contain passwords. */
+  readonly sourceFlags: readonly string[];
 }
 
 const FLAGS = {
   port: "<n>",
   url: "<url>",
+  config: "<file>",
+  backend: "<names>",
   results: "<folder>",
   host: "<address>",
   help: undefined,
@@ -35,7 +42,10 @@ export const webHelpText: string = `Serves a web page that shows benchmark resul
 Usage: npm run bench:web -- [flags]
 
   --port N        port to listen on (default: any free port)
-  --url URL       use your own server; repeat the flag for each server
+  --url URL       use your own server; repeat the flag for each server. npm prints its arguments,
+                  so use --config or npm run -s bench:web if a URL has a password
+  --config FILE   run the workload on backends of this Holdfast configuration
+  --backend a,b   the backends of --config to use
   --results DIR   folder for saved results (default: ${FOLDER})
   --host ADDRESS  address to listen on (default: ${LOOPBACK}); requires ${TOKEN_VARIABLE}
                   to be set to a token of at least ${TOKEN_LENGTH_MIN} characters
@@ -50,7 +60,8 @@ export function readWebFlags(
   args: readonly string[],
   env: Readonly<NodeJS.ProcessEnv>,
 ): WebRequest | undefined {
-  const { help, host, port, results, url } = readFlags(args, FLAGS);
+  refuseMisplacedUrl(args);
+  const { help, host, port, results, ...backends } = readFlags(args, FLAGS);
   if (help === true) return undefined;
   const token = readToken(env[TOKEN_VARIABLE]);
   if (host !== undefined && token === undefined) {
@@ -63,7 +74,8 @@ export function readWebFlags(
     host: String(host ?? LOOPBACK),
     token,
     folder: resolve(String(results ?? FOLDER)),
-    urls: readServerUrls(url).map((server) => server.url),
+    sources: readUserSources(backends),
+    sourceFlags: argumentsOf(backends),
   };
 }
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { once } from "node:events";
-import { Interruption, runProgram } from "@holdfast/command-line";
+import { Interruption, runProgram, UsageError } from "@holdfast/command-line";
 import { readWebFlags, type WebRequest, webHelpText } from "./web-flags.ts";
 
 /** Serves the page until Ctrl-C. */
@@ -26,6 +26,7 @@ async function serve(request: WebRequest): Promise<number> {
     if (!signal.aborted) await once(signal, "abort");
     console.log("Shutting down.");
   } catch (error) {
+    if (error instanceof UsageError) throw error;
     console.error(`bench:web: ${(error as Error).message}`);
     return 1;
   }

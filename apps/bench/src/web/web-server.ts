@@ -5,6 +5,7 @@ import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { createAdaptorServer } from "@hono/node-server";
+import { describeUserBackends } from "../workload/user-backends.ts";
 import { Guard } from "./guard.ts";
 import { ResultStore } from "./result-store.ts";
 import { RunManager } from "./run-manager.ts";
@@ -20,15 +21,16 @@ interface WebServer extends AsyncDisposable {
   readonly isResumed: boolean;
 }
 
-/** Starts the server. Rejects with the system error if the port, address or folder is unusable. */
+/** Starts the server. Rejects with a `UsageError` for an invalid backend, and with the system error if the port, address or folder is unusable. */
 export async function startServer(request: WebRequest): Promise<WebServer> {
-  const { port, host, folder, urls } = request;
+  const { port, host, folder, sources, sourceFlags } = request;
+  const backends = await describeUserBackends(sources);
   const store = new ResultStore(folder);
   const sessionFile = join(folder, "session.json");
   const left = sessionIn(sessionFile);
   const token = request.token ?? left.token ?? randomBytes(TOKEN_BYTES).toString("base64url");
-  const manager = new RunManager(store, urls);
-  const app = webApp({ guard: new Guard(token, host), manager, store });
+  const manager = new RunManager(store, sourceFlags);
+  const app = webApp({ guard: new Guard(token, host), manager, store, backends });
   const server = createAdaptorServer({ fetch: app.fetch }) as Server;
   const preferredPort = port ?? left.port ?? 0;
   await listen(server, preferredPort, host).catch((error: unknown) => {

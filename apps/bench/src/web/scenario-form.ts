@@ -1,0 +1,49 @@
+import { strategies } from "@holdfast/backends/bench/strategies";
+import { html, type Markup } from "@holdfast/command-line/markup";
+import { QUICK_ROUNDS, quickStrategies } from "../cli/quick.ts";
+import { groupOf } from "../report/backend-group.ts";
+import { familyOf } from "../report/family.ts";
+import { scenarios } from "../scenarios.ts";
+
+/** The default selection. It omits raw drivers, which are baselines rather than usable locks. */
+const usualStrategies = quickStrategies(strategies).filter(({ id }) => familyOf(id) !== "raw");
+const usualScenarios = scenarios.filter(({ variants }) => variants.some(({ quick }) => quick));
+const usualIds = new Set([...usualStrategies, ...usualScenarios].map(({ id }) => id));
+
+/** Renders the folded form for the scenarios. */
+export function scenarioForm(): Markup {
+  const groups = new Set(strategies.map(({ id }) => groupOf(id)?.title ?? ""));
+  return html`<details id="choose"><summary>Scenarios: free locks, contention, crashes and more</summary>
+<form id="choices">
+<p class="row"><button id="start-scenarios" class="start">Run the scenarios</button> <small id="length" role="status"></small></p>
+<p class="row"><button type="reset">Defaults</button> <button type="button" value="all">Select all</button> <button type="button" value="">Select none</button></p>
+<fieldset><legend>Duration</legend>
+<label>Rounds <input type="number" name="rounds" min="1" max="1000" value="${QUICK_ROUNDS}"></label>
+<label>Seconds per slice <input type="number" name="seconds" min="0.01" max="600" step="any"></label>
+<small>Leave empty to use each scenario’s default.</small>
+<label><input type="checkbox" name="watch"> <span>Monitor locks <small>Shows holders, waiters and tokens during the run. The overhead distorts the results.</small></span></label>
+</fieldset>
+<fieldset><legend>Network</legend>
+<label>Added latency (ms) <input type="number" name="latency" min="0" max="100" step="any"></label>
+<small>Added to every round trip between a client and a server. Strategies without a server are skipped.</small>
+</fieldset>
+${boxes("Scenarios", "scenarios", scenarios)}
+${[...groups].map((title) =>
+  boxes(
+    title,
+    "strategies",
+    strategies.filter(({ id }) => groupOf(id)?.title === title),
+  ),
+)}</form></details>`;
+}
+
+function boxes(
+  title: string,
+  name: string,
+  items: readonly { readonly id: string; readonly about: string }[],
+): Markup {
+  return html`<fieldset><legend>${title}</legend>${items.map(
+    ({ id, about }) =>
+      html`<label><input type="checkbox" name="${name}" value="${id}"${usualIds.has(id) ? html` checked` : undefined}> <span>${id} <small>${about}</small></span></label>`,
+  )}</fieldset>`;
+}

@@ -1,0 +1,49 @@
+import { UsageError } from "@holdfast/command-line";
+import { type CommandLine, parseCommandLine } from "../cli/command-line.ts";
+import { itemsOf } from "../cli/run-command.ts";
+import { sliceSeconds } from "../method/plan.ts";
+import { durationText } from "../report/duration-text.ts";
+import { startedStrategies } from "../workload/workload-request.ts";
+import { workloadFlags } from "./workload-form.ts";
+
+/** The unchecked values of a form: the workload's in `workload`, or else those of the scenarios. */
+export type Selection = Readonly<Record<string, unknown>>;
+
+type Job = Extract<CommandLine, { readonly command: "run" | "workload" }>;
+
+/** The flags that the form of the scenarios can set, each with the noun used in error messages. */
+const FLAGS = {
+  strategies: "strategy",
+  scenarios: "scenario",
+  seconds: "second",
+  rounds: "round",
+  latency: "latency",
+};
+
+/** Converts the page's selection to command-line flags. */
+export function flagsOf(selection: Selection): readonly string[] {
+  if (selection["workload"] !== undefined) return workloadFlags(Object(selection["workload"]));
+  return Object.entries(FLAGS).flatMap(([flag, noun]) => {
+    const value = selection[flag] ?? undefined;
+    if (`${value}` === "") throw new UsageError(`choose at least one ${noun}`);
+    return value === undefined ? [] : [`--${flag}=${value}`];
+  });
+}
+
+/** Throws a `UsageError` unless the flags describe a run of the workload or of the scenarios. */
+export function jobOf(flags: readonly string[]): Job {
+  const job = parseCommandLine(flags);
+  if (job.command === "run" || job.command === "workload") return job;
+  throw new UsageError("choose something to measure");
+}
+
+/** Formats the estimated duration that is shown beside a start button. */
+export function estimateText(job: Job): string {
+  return `takes ${durationText(secondsOf(job))} or more`;
+}
+
+function secondsOf({ command, request }: Job): number {
+  if (command === "run") return sliceSeconds({ ...request, items: itemsOf(request) });
+  const rowCount = request.sources.length + startedStrategies(request).length;
+  return rowCount * request.effort.rounds * request.effort.seconds;
+}
