@@ -185,11 +185,7 @@ function connectionOf(options: PostgresOptions, prefix: string): object {
     const { enableChannelBinding, sslnegotiation } = connection as Record<string, unknown>;
     return { host, port, user, password, database, ssl, enableChannelBinding, sslnegotiation };
   }
-  if (typeof url !== "string" || !/^postgres(ql)?:\/\//.test(url)) {
-    const isTable = typeof url === "string" && /^postgres(ql)?\+table:/.test(url);
-    const advice = isTable ? "; for postgres+table://, use postgresTable()" : "";
-    throw new TypeError(`url must begin with postgres:// or postgresql://${advice}`);
-  }
+  checkScheme(url);
   const parsed = parseUrl(url);
   if (parsed === undefined) {
     throw new TypeError(
@@ -198,4 +194,12 @@ function connectionOf(options: PostgresOptions, prefix: string): object {
   }
   checkUrlParameters(parsed, prefix);
   return urlSettings(url, (options as PostgresUrlOptions).tls);
+}
+
+function checkScheme(url: unknown): asserts url is string {
+  const text = typeof url === "string" ? url : "";
+  if (/^postgres(ql)?:\/\//.test(text)) return;
+  const isTable = /^postgres(ql)?\+table:/.test(text);
+  const advice = isTable ? "; for postgres+table://, use postgresTable()" : "";
+  throw new TypeError(`url must begin with postgres:// or postgresql://${advice}`);
 }
