@@ -42,7 +42,7 @@ export function loadText(settings: WorkloadSettings): string {
   );
 }
 
-export function workloadTable({ rows, ideal, settings }: WorkloadResult): Table {
+function workloadTable({ rows, ideal, settings }: WorkloadResult): Table {
   const target = settings.p99Ms === undefined ? [] : ["target"];
   return {
     name: "Wait for a lock, by backend",
