@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { beforeEach, describe, expect, test } from "vitest";
 import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
+import { EVENTS_MIN } from "../src/run/scenario.ts";
 import { allTopologies } from "../src/run/topology.ts";
 import { type AnyChoice, simulate } from "../src/simulate.ts";
 import regressionSeeds from "./regression-seeds.json" with { type: "json" };
@@ -51,8 +52,10 @@ describe("a seed gives the same trace", () => {
 describe("no invariant is violated", () => {
   test(`in ${FRESH_COUNT} random seeds, starting at ${freshSeed}`, async () => {
     for (let seed = freshSeed; seed < freshSeed + FRESH_COUNT; seed += 1) {
-      const { violations } = await simulate(seed);
+      const { violations, eventCount, scenario } = await simulate(seed);
       expect(violations, `npm run sim -- --seed ${seed} --trace`).toEqual([]);
+      // A run on etcd has a fixed duration instead, and checks its own progress.
+      if (scenario.topology !== "etcd") expect(eventCount).toBeGreaterThanOrEqual(EVENTS_MIN);
     }
   }, 300_000);
 

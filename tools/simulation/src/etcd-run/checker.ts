@@ -42,6 +42,10 @@ export class Checker {
     this.#cluster = cluster;
   }
 
+  get hasSeenClaim(): boolean {
+    return this.#highest.size > 0;
+  }
+
   violate(rule: string, message: string): void {
     if (this.violations.length > 0) return;
     this.#world.trace.add("VIOLATION", `${rule}: ${message.split("\n")[0]}`);
@@ -50,7 +54,7 @@ export class Checker {
 
   add(claim: Claim): void {
     const { name, host, token } = claim;
-    const createRevision = String(token / TOKENS_PER_REVISION);
+    const createRevision = createRevisionOf(token);
     const label = `${name}@${createRevision} of ${host.name}`;
     const tracked = { claim, label, createRevision, untilMs: Number.POSITIVE_INFINITY };
     if (!this.#isValid(tracked)) return;
@@ -112,6 +116,10 @@ export class Checker {
     if (leftMs <= 0) this.#tracked.delete(tracked);
     return leftMs > 0;
   }
+}
+
+export function createRevisionOf(token: bigint): string {
+  return String(token / TOKENS_PER_REVISION);
 }
 
 function isSameOwner(one: Claim, other: Claim): boolean {

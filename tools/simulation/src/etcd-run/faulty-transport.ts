@@ -51,9 +51,12 @@ export class FaultyTransport implements Transport {
     const kind = kindOf(request);
     world.trace.add(name, `sends ${sent.label}: ${describeRequest(request)}`);
     knownLeftovers.sent(sent);
+    const inTimeUntilMs = world.nowMs + IN_TIME_MS_MAX;
     const deliver = (result: Result): void =>
       this.#deliver(() => {
         world.trace.add(name, `receives ${sent.label}${result instanceof Error ? ": error" : ""}`);
+        const isConfirmed = !(result instanceof Error) && world.nowMs < inTimeUntilMs;
+        if (isConfirmed) knownLeftovers.confirmed(sent);
         respond(result);
       });
     const isOut = this.#isOut(request);

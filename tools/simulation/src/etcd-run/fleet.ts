@@ -1,15 +1,16 @@
 import type { Lease } from "@holdfast/core";
+import type { KeyValue } from "../etcd/messages.ts";
 import { Calls } from "./calls.ts";
+import { createRevisionOf } from "./checker.ts";
 import { Client, EXCLUSIVE } from "./client.ts";
 import type { EtcdRun } from "./run.ts";
-
-/** Starts the names of the locks that are held until their process closes. */
-export const LONG_LIVED = "leader-";
 
 /** The processes of a run and their workers. */
 export class Fleet {
   readonly #run: EtcdRun;
   readonly #clients: Client[];
+  /** By the index of their process. */
+  readonly #longLived = new Map<number, Lease<bigint>>();
   #pendingCount = 0;
 
   constructor(run: EtcdRun) {
@@ -36,6 +37,14 @@ export class Fleet {
     if (scenario.steadyEveryMs !== undefined) this.#callSteadily(scenario.steadyEveryMs);
   }
 
+  /** True for the key of a lease that its process keeps until it closes. */
+  isHeldUntilClose({ create_revision }: KeyValue): boolean {
+    return [...this.#longLived.values()].some(
+      ({ fencingToken, signal }) =>
+        !signal.aborted && createRevisionOf(fencingToken) === create_revision,
+    );
+  }
+
   pick(): Client {
     return this.#run.random.pick(this.#clients);
   }
@@ -54,13 +63,14 @@ export class Fleet {
 
   /** A long-lived lock keeps its shared etcd lease alive, and with it every key that was forgotten there. */
   #holdLongLived(index: number): void {
-    let lease: Lease<bigint> | undefined;
     this.#repeat(index, async (client) => {
       await client.idle();
-      if (lease?.signal.aborted === false) return;
-      const name = LONG_LIVED + client.uniqueName();
-      lease = await client.call(`tryAcquire ${name}`, () => client.locks.tryAcquire(name));
-      if (lease !== undefined) client.track(lease, EXCLUSIVE);
+      if (this.#longLived.get(index)?.signal.aborted === false) return;
+      const name = `leader-${client.uniqueName()}`;
+      const lease = await client.call(`tryAcquire ${name}`, () => client.locks.tryAcquire(name));
+      if (lease === undefined) return;
+      this.#longLived.set(index, lease);
+      client.track(lease, EXCLUSIVE);
     });
   }
 

@@ -25,7 +25,9 @@ function isExempt(...steps: Step[]): boolean {
   const known = new KnownLeftovers();
   for (const step of steps) {
     known.sent(REQUESTS[step === "lost tombstone" ? "tombstone" : step]);
-    if (step !== "lost tombstone") known.executed(REQUESTS[step], DONE);
+    if (step === "lost tombstone") continue;
+    known.executed(REQUESTS[step], DONE);
+    known.confirmed(REQUESTS[step]);
   }
   return known.has({ create_revision: "7" });
 }
@@ -36,6 +38,7 @@ test("a key is exempt if its acquire arrives after a failed tombstone and the sw
 
 test.for<{ steps: Step[] }>([
   { steps: ["sweep", "acquire"] },
+  { steps: ["lost tombstone", "sweep", "acquire", "tombstone"] },
   { steps: ["tombstone", "lost tombstone", "sweep", "acquire"] },
   { steps: ["lost tombstone", "acquire", "sweep"] },
   { steps: ["sweep", "lost tombstone", "acquire"] },

@@ -19,10 +19,11 @@ export class KnownLeftovers {
   /** The tombstones that were sent but not stored, by holder ID. */
   readonly #failed = new Map<string, Tombstone>();
   readonly #stored = new Set<string>();
-  readonly #createRevisions = new Set<string>();
+  /** The exempt keys, by holder ID. */
+  readonly #createRevisions = new Map<string, string>();
 
   has({ create_revision }: Pick<KeyValue, "create_revision">): boolean {
-    return this.#createRevisions.has(create_revision);
+    return [...this.#createRevisions.values()].includes(create_revision);
   }
 
   sent({ sender, request }: Sent): void {
@@ -31,6 +32,11 @@ export class KnownLeftovers {
     if (this.#failed.has(holderId) || this.#stored.has(holderId)) return;
     const range = String(request.body.success?.[1]?.request_range?.key);
     this.#failed.set(holderId, { sender, range, isSwept: false });
+  }
+
+  /** Records a success that reached its sender in time. Such a tombstone was only delayed, and reveals the key. */
+  confirmed({ request }: Sent): void {
+    if (kindOf(request) === "tombstone") this.#createRevisions.delete(holderOf(request));
   }
 
   executed({ sender, request }: Sent, result: Result): void {
@@ -49,7 +55,7 @@ export class KnownLeftovers {
       result.succeeded &&
       this.#failed.get(holderOf(request))?.isSwept
     ) {
-      this.#createRevisions.add(result.header.revision);
+      this.#createRevisions.set(holderOf(request), result.header.revision);
     }
   }
 }

@@ -5,7 +5,7 @@ import { nsOf } from "../world/nanoseconds.ts";
 import { World } from "../world/world.ts";
 import { Checker } from "./checker.ts";
 import { Cluster } from "./cluster.ts";
-import { Fleet, LONG_LIVED } from "./fleet.ts";
+import { Fleet } from "./fleet.ts";
 import { KnownLeftovers } from "./known-leftovers.ts";
 import { Odds } from "./odds.ts";
 import type { EtcdRun } from "./run.ts";
@@ -37,7 +37,10 @@ export async function runEtcdSeed(seed: number, options: EtcdSeedOptions): Promi
     fleet.start();
     await disturb(run, fleet);
     await finish(run, fleet);
-    await checkLeftovers(run);
+    if (scenario.faults.length === 0 && !checker.hasSeenClaim) {
+      checker.violate("progress", "a healthy cluster granted no lock");
+    }
+    await checkLeftovers(run, fleet);
     fleet.close();
     await finish(run, fleet);
   } finally {
@@ -95,11 +98,11 @@ async function finish(run: EtcdRun, fleet: Fleet): Promise<void> {
 }
 
 /** Runs while the processes are open, because closing revokes their leases and would hide a forgotten key. */
-async function checkLeftovers(run: EtcdRun): Promise<void> {
+async function checkLeftovers(run: EtcdRun, fleet: Fleet): Promise<void> {
   const { cluster, checker, knownLeftovers } = run;
   // A tombstone has an empty value, and must last as long as its lease.
   const isLeft = (kv: KeyValue): boolean =>
-    kv.value.length > 0 && !kv.key.includes(LONG_LIVED) && !knownLeftovers.has(kv);
+    kv.value.length > 0 && !fleet.isHeldUntilClose(kv) && !knownLeftovers.has(kv);
   for (let count = 0; count < EXPIRY_TTLS_MAX && cluster.etcd.keys.all.some(isLeft); count += 1) {
     await advance(run, 1);
   }
