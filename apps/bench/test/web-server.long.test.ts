@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { request } from "node:http";
@@ -144,6 +145,17 @@ describe("the API", () => {
     const response = await sendAsPage("/api/compare", { method: "POST", body });
     expect(response.status).toBe(400);
     expect(response.body).toContain("mine.json is not a benchmark result");
+  });
+
+  test("refuses a run whose body arrives after another run has started", async () => {
+    const headers = { authorization: `Bearer ${token}`, origin, expect: "100-continue" };
+    const slow = request(`${origin}/api/run`, { method: "POST", headers });
+    await once(slow, "continue");
+    expect((await sendAsPage("/api/run", { method: "POST", body: SELECTION })).status).toBe(201);
+    const [response] = await once(slow.end(JSON.stringify(SELECTION)), "response");
+    response.resume();
+    await sendAsPage("/api/stop", { method: "POST" });
+    expect(response.statusCode).toBe(409);
   });
 
   test(

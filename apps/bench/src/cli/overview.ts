@@ -55,7 +55,7 @@ function overviewText(report: Report): string {
     ...absentLines(notMeasured),
     ...warningsOf(report),
     "More: npm run bench -- --quick --peers (other libraries), --full, --help",
-    "To choose a backend, read docs/backends/comparison.md",
+    "To choose a backend, run --workload and read docs/backends/comparison.md",
   ];
   return `\n${lines.join("\n")}\n`;
 }

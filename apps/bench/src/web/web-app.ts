@@ -106,11 +106,12 @@ export function webApp({ guard, manager, store, backends }: WebParts): Hono {
   });
   app.get("/api/events", (context) => streamSSE(context, (stream) => streamViews(manager, stream)));
   app.post("/api/run", async (context) => {
+    const selection = await bodyOf(context);
     // Concurrent runs would distort each other's results.
     if (isRunning(manager.run)) {
       return context.json({ why: "a run is in progress; stop it or wait for it to finish" }, 409);
     }
-    manager.start(await bodyOf(context));
+    manager.start(selection);
     return context.json(manager.run, 201);
   });
   app.post("/api/length", async (context) => context.text(manager.lengthOf(await bodyOf(context))));
