@@ -20,7 +20,7 @@ if (urls.length !== 3) {
   process.exit(2);
 }
 
-const clients = urls.map((url) => new Redis(url));
+const clients = urls.map((url) => new Redis(url).on("error", console.error));
 const [, second, third] = clients;
 // The restart guard is disabled only because these servers may have just started. For ten minutes,
 // the servers then reject clients with a different guard, so the example uses its own prefix.
