@@ -75,7 +75,6 @@ class Holds {
   readonly #call: Call;
   #lease: Lease | undefined;
   #detachedUntilMs = 0;
-  #isAdopting = false;
 
   constructor(call: Call) {
     this.#call = call;
@@ -88,13 +87,10 @@ class Holds {
   enter(lease: Lease): void {
     const call = this.#call;
     this.#lease = lease;
-    this.#isAdopting = false;
     call.enter(lease, () => {
       if (this.#lease !== undefined) {
         return this.#lease === lease && (lease.validForMs > 0 || call.isInMinimumHold);
       }
-      // A client that closes during an adoption releases the lock.
-      if (this.#isAdopting && call.client.isClosing) return false;
       return performance.now() < this.#detachedUntilMs;
     });
   }
@@ -114,8 +110,14 @@ class Holds {
     const staysLocal = !sender.isClosing && random.chance(0.4);
     call.client = staysLocal ? sender : random.pick(scene.clients.all);
     call.log(`adopts on ${call.client.id}`);
-    this.#isAdopting = true;
-    const lease = await call.client.locks.adopt(ticket);
+    let lease = await unless("PROVIDER_CLOSED", call.client.locks.adopt(ticket));
+    if (lease === undefined) {
+      call.require(call.client.isClosing, "adoption", "was refused by an open client");
+      // A failed adoption leaves the lock held, so the ticket must still work.
+      call.client = random.pick(scene.clients.lasting);
+      call.log(`adopts again on ${call.client.id}`);
+      lease = await call.client.locks.adopt(ticket);
+    }
     this.enter(lease);
     return lease;
   }
