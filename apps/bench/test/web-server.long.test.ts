@@ -148,11 +148,17 @@ describe("the API", () => {
   });
 
   test("refuses a run whose body arrives after another run has started", async () => {
-    const headers = { authorization: `Bearer ${token}`, origin, expect: "100-continue" };
+    const body = JSON.stringify(SELECTION);
+    const headers = {
+      authorization: `Bearer ${token}`,
+      origin,
+      expect: "100-continue",
+      "content-length": body.length,
+    };
     const slow = request(`${origin}/api/run`, { method: "POST", headers });
     await once(slow, "continue");
     expect((await sendAsPage("/api/run", { method: "POST", body: SELECTION })).status).toBe(201);
-    const [response] = await once(slow.end(JSON.stringify(SELECTION)), "response");
+    const [response] = await once(slow.end(body), "response");
     response.resume();
     await sendAsPage("/api/stop", { method: "POST" });
     expect(response.statusCode).toBe(409);
