@@ -78,7 +78,7 @@ interface Tarball {
 
 /**
  * The size of the tarball that npm would make, and the gzipped size of the code and type declarations that an
- * application uses. The latter omits documentation, and the CommonJS copy of a package with two builds.
+ * application uses. The latter omits documentation with its examples, and the CommonJS copy of a package with two builds.
  */
 async function sizesOf(folder: string): Promise<Record<"packedKib" | "codeKib", number>> {
   // Through a shell, because npm is a batch file on Windows.
@@ -87,6 +87,7 @@ async function sizesOf(folder: string): Promise<Record<"packedKib" | "codeKib", 
   const [tarball] = JSON.parse(stdout) as readonly Tarball[];
   if (tarball === undefined) throw new Error(`npm pack returned no result for ${folder}`);
   const code = tarball.files
+    .filter((file) => !file.path.startsWith("examples/"))
     .filter((file) => /\.[cm]?[jt]s$/.test(file.path) && !/^dist\/cjs\/.*\.js$/.test(file.path))
     .map((file) => readFileSync(path.join(folder, file.path)));
   return { packedKib: tarball.size / 1024, codeKib: gzipSync(Buffer.concat(code)).length / 1024 };
