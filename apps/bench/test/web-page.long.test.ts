@@ -99,7 +99,9 @@ async function stop(on: Page): Promise<void> {
   await phase(on, "Stopped");
 }
 
-test("the page shows the published result before any local run", async () => {
+test("the page shows the published results before any local run", async () => {
+  await page.getByRole("figure", { name: "Libraries on redis" }).waitFor();
+  await page.getByRole("link", { name: /\d+ strategies/ }).click();
   const summary = page.getByRole("article").first();
   await summary.getByText(`Holdfast: ${firstFigure}`).waitFor();
   await summary.getByRole("img", { name: `Holdfast: ${firstFigure}` }).waitFor();
@@ -141,8 +143,8 @@ test(
     await phase(page, "Measuring");
     expect(await startOf(page).isDisabled()).toBe(true);
     await stop(page);
-    // No round finished, so the published result is still shown.
-    await page.getByText(`Holdfast: ${firstFigure}`).first().waitFor();
+    // No round finished, so the published workload is shown.
+    await page.getByRole("figure", { name: "Libraries on redis" }).waitFor();
   },
   TEST_MS_MAX,
 );

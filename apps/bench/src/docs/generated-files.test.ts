@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { WORKLOAD_DEFAULTS } from "../workload/workload-settings.ts";
 import { withBlocks } from "./generated-blocks.ts";
 import { generatedFiles } from "./generated-files.ts";
 
@@ -16,6 +17,14 @@ test.each(generatedFiles())(
 
 test("the committed result is not from a quick run", () => {
   expect(JSON.parse(committed("docs/benchmarks/published.json")).notForGating).toBe(false);
+});
+
+test("the README and the benchmarks page show the default workload", () => {
+  const { settings } = JSON.parse(committed("docs/benchmarks/workload.json"));
+  expect(settings).toEqual(WORKLOAD_DEFAULTS);
+  expect(committed("README.md")).toContain("<!-- bench:workloadHeadline -->");
+  expect(committed("README.md")).toContain("](docs/workload.svg)");
+  expect(committed("docs/internals/benchmarks.md")).toContain("<!-- bench:workloadBackends -->");
 });
 
 test("the README's figures need no warning", () => {

@@ -4,15 +4,19 @@ import { readReport } from "../compare/read-report.ts";
 import { isOnlyNoisy } from "../publish/refusal.ts";
 import type { Report } from "../report/report.ts";
 import { sideBySide } from "../report/side-by-side.ts";
+import { readWorkloadResult } from "../workload/read-workload-result.ts";
+import type { WorkloadResult } from "../workload/workload-result.ts";
 import { backendBlocks } from "./backend-blocks.ts";
-import { backendsChart, contentionChart } from "./charts.ts";
+import { backendsChart, contentionChart, workloadChart } from "./charts.ts";
 import { figureBlocks } from "./figure-blocks.ts";
-import { FIGURES_FILE } from "./figures-file.ts";
+import { FIGURES_FILE, WORKLOAD_FILE } from "./figures-file.ts";
 import { withBlocks } from "./generated-blocks.ts";
 import { measuredText, sourceText } from "./source-text.ts";
+import { checkPublishable, workloadBlocks } from "./workload-blocks.ts";
 
 const ROOT: URL = new URL("../../../../", import.meta.url);
 const RESULT = `docs/benchmarks/${FIGURES_FILE}`;
+const WORKLOAD = `docs/benchmarks/${WORKLOAD_FILE}`;
 
 /** A path from the repository root, and its expected contents. */
 export interface GeneratedFile {
@@ -20,7 +24,7 @@ export interface GeneratedFile {
   readonly text: string;
 }
 
-/** The charts and the pages that are generated from the committed result. Throws if it has a flaw other than noise. */
+/** The charts and the pages that are generated from the committed results. Throws if either has a flaw other than noise. */
 export function generatedFiles(
   report: Report = readReport(fileURLToPath(new URL(RESULT, ROOT))),
 ): readonly GeneratedFile[] {
@@ -29,7 +33,8 @@ export function generatedFiles(
       `--publish refused ${RESULT}. ${report.refused.join(" ")} Restore the file with git, or repeat the run on an idle machine.`,
     );
   }
-  const figures = figureBlocks(report);
+  const workloadResult = publishedWorkload();
+  const figures = { ...figureBlocks(report), ...workloadBlocks(workloadResult, WORKLOAD) };
   const backends = sideBySide(report);
   if (backends === undefined) throw new Error(`${RESULT} must have results for several backends`);
   const page = (path: string, blocks: Readonly<Record<string, string>>): GeneratedFile => ({
@@ -43,6 +48,7 @@ export function generatedFiles(
     backends.panels.map(({ workload }) => workload.scenario.id),
   );
   return [
+    { path: "docs/workload.svg", text: workloadChart(workloadResult) },
     { path: "docs/crowd.svg", text: contentionChart(report) },
     { path: "docs/backends/side-by-side.svg", text: backendsChart(backends) },
     page("docs/backends/comparison.md", {
@@ -56,6 +62,15 @@ export function generatedFiles(
       ...backendBlocks(backends),
     }),
   ];
+}
+
+function publishedWorkload(): WorkloadResult {
+  const result = readWorkloadResult(fileURLToPath(new URL(WORKLOAD, ROOT)));
+  if (result === undefined) {
+    throw new Error(`${WORKLOAD} is missing or invalid; write it with --workload --peers --json`);
+  }
+  checkPublishable(result, WORKLOAD);
+  return result;
 }
 
 /** A page's warning applies only to the scenarios that it shows. */

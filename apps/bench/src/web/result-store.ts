@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { SavedResult } from "../cli/output.ts";
 import { ReportError, readReport } from "../compare/read-report.ts";
-import { FIGURES_FILE } from "../docs/figures-file.ts";
+import { FIGURES_FILE, WORKLOAD_FILE } from "../docs/figures-file.ts";
 import { readWorkloadResult } from "../workload/read-workload-result.ts";
 
 export interface StoredResult {
@@ -21,10 +21,12 @@ export function isWorthShowing({ report }: StoredResult): boolean {
 const LISTED_COUNT_MAX = 50;
 const RESULT_FILE = /^\d{8}T\d{6}Z-[0-9a-f]{8}\.json$/;
 const RANDOM_BYTES = 4;
-/** The id of the published result, which the page shows until there is a local result. */
-export const PUBLISHED_ID: string = FIGURES_FILE.replace(".json", "");
+/** The ids of the published results. The page shows the first until there is a local result. */
+export const PUBLISHED_IDS: readonly string[] = [WORKLOAD_FILE, FIGURES_FILE].map((file) =>
+  file.replace(".json", ""),
+);
 const ROOT = new URL("../../../../", import.meta.url);
-const PUBLISHED_FILE = fileURLToPath(new URL(`docs/benchmarks/${FIGURES_FILE}`, ROOT));
+const PUBLISHED_FOLDER = fileURLToPath(new URL("docs/benchmarks", ROOT));
 
 /** Stores the result of each run as a file in a folder. */
 export class ResultStore {
@@ -43,12 +45,12 @@ export class ResultStore {
     return { id, file: join(this.#folder, `${id}.json`) };
   }
 
-  /** Lists the results, newest first, followed by the published result. Invalid files are skipped. */
+  /** Lists the results, newest first, followed by the published results. Invalid files are skipped. */
   list(): readonly StoredResult[] {
     const files = readdirSync(this.#folder).filter((file) => RESULT_FILE.test(file));
     const newest = files.toSorted().toReversed().slice(0, LISTED_COUNT_MAX);
     const ids = newest.map((file) => file.replace(".json", ""));
-    return [...ids, PUBLISHED_ID].flatMap((id) => {
+    return [...ids, ...PUBLISHED_IDS].flatMap((id) => {
       try {
         const report = this.reportOf(id);
         return report === undefined ? [] : [{ id, report }];
@@ -61,9 +63,9 @@ export class ResultStore {
 
   /** Returns the result with this id, or undefined if there is none. Throws a `ReportError` if it is invalid. */
   reportOf(id: string): SavedResult | undefined {
-    if (id === PUBLISHED_ID) return readReport(PUBLISHED_FILE);
-    const file = join(this.#folder, `${id}.json`);
-    if (!RESULT_FILE.test(`${id}.json`) || !existsSync(file)) return undefined;
+    const isPublished = PUBLISHED_IDS.includes(id);
+    const file = join(isPublished ? PUBLISHED_FOLDER : this.#folder, `${id}.json`);
+    if (!(isPublished || RESULT_FILE.test(`${id}.json`)) || !existsSync(file)) return undefined;
     return readWorkloadResult(file) ?? readReport(file);
   }
 }

@@ -5,7 +5,7 @@ import { reportBody } from "../page/report-body.ts";
 import { workloadBody } from "../page/workload-body.ts";
 import type { Report } from "../report/report.ts";
 import type { RowLabel, WorkloadResult } from "../workload/workload-result.ts";
-import { isWorthShowing, PUBLISHED_ID, type StoredResult } from "./result-store.ts";
+import { isWorthShowing, PUBLISHED_IDS, type StoredResult } from "./result-store.ts";
 import { scenarioForm } from "./scenario-form.ts";
 import { workloadForm } from "./workload-form.ts";
 
@@ -70,7 +70,7 @@ function resultPart({ token, shown, results }: WebView): Markup {
   const others = results.filter((one) => one.id !== id && isWorthShowing(one));
   const file = (kind: string): Markup =>
     html`<a href="/api/results/${id}.${kind}?token=${token}" download="holdfast-bench-${id}.${kind}">Download ${kind.toUpperCase()}</a>`;
-  return html`<p id="shown" data-id="${id}">Measured ${timeOf(report)} on ${counted(report.machine.cores, "core")} of ${report.machine.cpu}${id === PUBLISHED_ID ? ", and published with Holdfast" : undefined}.</p>
+  return html`<p id="shown" data-id="${id}">Measured ${timeOf(report)} on ${counted(report.machine.cores, "core")} of ${report.machine.cpu}${PUBLISHED_IDS.includes(id) ? ", and published with Holdfast" : undefined}.</p>
 ${"kind" in report ? workloadBody(report) : reportBody(report)}
 <section aria-labelledby="results"><h2 id="results">Results</h2>
 <p class="row">This result: ${file("json")} ${file("html")}</p>
