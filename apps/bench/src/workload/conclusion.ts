@@ -6,6 +6,8 @@ import type { Conclusion, WaitMs, WorkloadResult, WorkloadRow } from "./workload
 type Figures = Pick<WorkloadResult, "settings" | "rows" | "ideal">;
 
 const LIST = new Intl.ListFormat("en-GB");
+/** One of two equal backends wins this many rounds in a row in 1 of 16 runs. */
+const PAIRED_ROUNDS_MIN = 5;
 
 /** Why a row is inconclusive, and what would help. */
 export const DOUBTS: Readonly<Record<NonNullable<WorkloadRow["inconclusive"]>, string>> = {
@@ -95,15 +97,25 @@ function fastestOf(rows: readonly WorkloadRow[]): Conclusion {
     const text = `${best.id} leads with ${p99}, but one round cannot rank backends; raise --rounds`;
     return { kind: "inconclusive", text, exitCode: 0 };
   }
-  const roundsOf = (row: WorkloadRow) => row.roundP99Ms.map((ms) => ms ?? Number.POSITIVE_INFINITY);
-  const level = others.filter((row) => Math.min(...roundsOf(row)) <= Math.max(...roundsOf(best)));
+  const level = others.filter((row) => isLevel(row, best));
   const last = level.at(-1);
   const isAlone = rows.every((row) => row === best || row.inconclusive);
   const text =
     last === undefined
       ? `${best.id} ${isAlone ? "has" : "is fastest, with"} ${p99}`
-      : `${idsOf([best, ...level])} are level, with ${p99} to ${waitText(last.p99Ms)}, because the ranges of their rounds overlap`;
+      : `${idsOf([best, ...level])} are level, with ${p99} to ${waitText(last.p99Ms)}, because their rounds show no clear difference`;
   return { kind: "fastest", text, exitCode: 0 };
+}
+
+/** A round's p99 depends more on its arrivals than on the backend, so enough rounds are compared in pairs. */
+function isLevel(row: WorkloadRow, best: WorkloadRow): boolean {
+  const [rowMs, bestMs] = [roundsOf(row), roundsOf(best)];
+  if (rowMs.length < PAIRED_ROUNDS_MIN) return Math.min(...rowMs) <= Math.max(...bestMs);
+  return rowMs.some((ms, round) => ms <= (bestMs[round] ?? 0));
+}
+
+function roundsOf({ roundP99Ms }: WorkloadRow): readonly number[] {
+  return roundP99Ms.map((ms) => ms ?? Number.POSITIVE_INFINITY);
 }
 
 /** The conclusive rows that have a p99, fastest first. */

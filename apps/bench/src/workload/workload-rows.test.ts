@@ -141,6 +141,16 @@ describe("the conclusion", () => {
     [/^a is fastest, with a p99 wait of 20.0 ms\.$/, 0, [slow, fast], loadOf(two)],
     [/^a and b are level/, 0, [slow, near, fast], loadOf(two)],
     [
+      /^a and winner-of-one are level/,
+      0,
+      [
+        waiting("a", 40, 50, 80, 40, 60),
+        waiting("winner-of-one", 39, 55, 85, 45, 65),
+        waiting("loser-of-all", 70, 90, 120, 70, 100),
+      ],
+      loadOf([...two, ...two, ROUND]),
+    ],
+    [
       /^d leads with a p99 wait of 8.00 ms; .*inconclusive for d/,
       0,
       [slow, fast, lagging],
