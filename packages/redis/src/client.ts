@@ -14,6 +14,7 @@ export type { RedisProvider } from "./redis-provider.ts";
  * ```ts
  * const { Redis } = await import("ioredis");
  * const client = new Redis("redis://localhost:6379");
+ * client.on("error", console.error);
  * const locks = createLocks({ provider: redis({ client }) });
  * await locks.using("orders/42", (lease) => console.log(lease.fencingToken));
  * await locks.close();
