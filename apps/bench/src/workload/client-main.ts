@@ -88,7 +88,7 @@ process.on("disconnect", () => void steps.close(undefined).finally(() => process
 process.on("message", (request: AgentRequest & { kind: "work" }) => {
   latestRequest = request;
   const respond = (message: AgentMessage): void => {
-    // The parent would take the response to an interrupted step for that of `close`.
+    // An interrupted step sends no response, because the parent would mistake it for the response to `close`.
     if (request === latestRequest && process.connected) process.send?.(message);
   };
   const result = steps[request.step as keyof ClientSteps](request.argument as never);

@@ -76,7 +76,7 @@ export class UserServer {
     return [own, ...others];
   }
 
-  /** Removes what it can of the run's data, and describes the outcome. Call it after the clients have stopped. */
+  /** Deletes the run's data where the backend allows it, and returns a summary. Call it after the clients have stopped. */
   async clean(): Promise<string> {
     let keyCount = 0;
     for (const { backend, url, shown } of this.#driverUrls) {

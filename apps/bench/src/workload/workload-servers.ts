@@ -23,7 +23,7 @@ export class WorkloadServers extends Servers {
   readonly namePrefix: string = `holdfast-bench-${randomBytes(6).toString("hex")}:`;
   #given: readonly UserServer[] = [];
 
-  /** Starts or reaches the request's servers, and returns what can run on them. */
+  /** Starts or connects to the requested servers, and returns the candidates to measure. */
   async open(request: WorkloadRequest, log: Log): Promise<readonly Candidate[]> {
     const { strategies, sources, hasPeers, latencyMs } = request;
     const candidates = [
