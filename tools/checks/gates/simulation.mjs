@@ -1,11 +1,19 @@
 import path from "node:path";
-import { runProcess } from "../../../scripts/run-process.mjs";
+import { pathToFileURL } from "node:url";
 import { rootFolder } from "../../../scripts/workspace.mjs";
+import { runStep } from "../tool.mjs";
 import { installNodes } from "./nodes.mjs";
 
-const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
+const SEED_COUNT = 20;
 const RUN_MS_MAX = 120_000;
-const main = path.join(rootFolder, "tools", "simulation", "dist", "main.js");
+const simulator = pathToFileURL(path.join(rootFolder, "tools/simulation/dist/simulate.js"));
+/** One process runs every seed, because loading and compiling the simulator takes longer than a seed. */
+const PRINT_HASHES = `import { simulate } from ${JSON.stringify(simulator)};
+for (let seed = 1; seed <= ${SEED_COUNT}; seed += 1) {
+  const { violations, traceHash } = await simulate(seed);
+  if (violations.length > 0) throw new Error("seed " + seed + ": " + JSON.stringify(violations));
+  console.log("trace hash " + traceHash);
+}`;
 
 /**
  * Checks that the same seeds produce identical traces on every supported Node version.
@@ -16,29 +24,22 @@ export async function simulationProblems(isQuick) {
   /** @type {Map<string, string[]>} */
   const nodesByHashes = new Map();
   for (const { version, program } of await installNodes(isQuick)) {
-    const hashes = [];
-    for (const seed of SEEDS) hashes.push(await traceHash(program, seed));
-    const key = hashes.join(" ");
+    const key = (await traceHashes(program)).join(" ");
     nodesByHashes.set(key, [...(nodesByHashes.get(key) ?? []), version]);
   }
   if (nodesByHashes.size === 1) return [];
   return [...nodesByHashes].map(
     ([hashes, versions]) =>
-      `Node ${versions.join(", ")}: the traces of seeds 1 to 20 are ${hashes}`,
+      `Node ${versions.join(", ")}: the traces of seeds 1 to ${SEED_COUNT} are ${hashes}`,
   );
 }
 
-/**
- * @param {string} program
- * @param {number} seed
- */
-async function traceHash(program, seed) {
-  const args = [main, "--seed", String(seed), "--trace"];
-  const { code, output } = await runProcess(program, args, {
-    capture: true,
-    timeoutMs: RUN_MS_MAX,
-  });
-  const hash = /^trace hash (\w+)$/m.exec(output)?.[1];
-  if (code !== 0 || hash === undefined) throw new Error(`${program}, seed ${seed}: no trace hash`);
-  return hash;
+/** @param {string} program */
+async function traceHashes(program) {
+  const args = ["--input-type=module", "--eval", PRINT_HASHES];
+  const output = await runStep([program, ...args], { timeoutMs: RUN_MS_MAX });
+  const hashes = output.match(/(?<=^trace hash )[\da-f]+$/gm) ?? [];
+  if (hashes.length !== SEED_COUNT)
+    throw new Error(`${program} printed ${hashes.length} of ${SEED_COUNT} trace hashes`);
+  return hashes;
 }
