@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Locks } from "@holdfast/core";
+import { type Clock, type Locks, systemClock } from "@holdfast/core";
 import {
   type FaultProxy,
   type ServerAddress,
@@ -12,6 +12,10 @@ import type { TableSubject } from "./subject.ts";
 
 const BLOCKED_MS = 2_000;
 const REQUEST = { ttlMs: 60_000, mode: "exclusive", renewable: true } as const;
+const CLOCK_WITHOUT_TIMERS: Clock = {
+  ...systemClock,
+  setTimer: () => ({ cancel: () => undefined }),
+};
 
 /** Keeps requesting locks while writes are blocked, and calls `sample` after each failure. */
 export async function whileBlocked(
@@ -92,7 +96,8 @@ export function testClockStep(subject: TableSubject): void {
     await locks.using(name, () => undefined);
     await subject.advanceStamp(name, 3_600_000_000);
     const lease = await locks.acquire(name);
-    const dying = open();
+    // These waiters never refresh their entries. A refresh that reached the server after the release would take the lock.
+    const dying = subject.open(subject.urlOf(subject.address), { clock: CLOCK_WITHOUT_TIMERS });
     const waits = ["first", "second"].map((holderId) =>
       dying.enqueue({ ...REQUEST, name, holderId, signal: new AbortController().signal }),
     );
