@@ -1,4 +1,4 @@
-import { nearestWord } from "@holdfast/core/provider";
+import { nearestOption, nearestWord } from "@holdfast/core/provider";
 import { ConfigError } from "./config-error.ts";
 import { formatKey, formatNames, formatValue } from "./format-value.ts";
 import type { Secrets } from "./secrets.ts";
@@ -41,7 +41,7 @@ export class ConfigPath {
 
   /** The error for a path whose last segment, `key`, is not recognized. */
   isNot(what: string, key: string, known: readonly string[]): ConfigError {
-    const nearest = nearestWord(key, known);
+    const nearest = nearestOption(key, known);
     const hint = nearest === undefined ? "" : `; did you mean ${nearest}?`;
     return this.error(`is not ${what}; expected one of ${formatNames(known)}${hint}`);
   }

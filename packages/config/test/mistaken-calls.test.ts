@@ -41,6 +41,19 @@ test("connectLocks suggests its own options for a misspelling", async () => {
   await expect(connecting).rejects.toThrow("did you mean environment?");
 });
 
+test.each(
+  ["timeout", "retryCount"].flatMap((key) => [
+    { key, place: "its options", config: "memory:", options: { [key]: 3 } },
+    { key, place: "a URL", config: `memory:?${key}=3`, options: {} },
+    { key, place: "a backend", config: { url: "memory:", [key]: 3 }, options: {} },
+  ]),
+)("connectLocks suggests waitMs for $key in $place", async ({ config, options }) => {
+  await expect(connectLocks(config, options)).rejects.toMatchObject({
+    code: "CONFIG_INVALID",
+    message: expect.stringContaining("did you mean waitMs?"),
+  });
+});
+
 test.each([
   [{ prefix: "shop:" }, "connectLocks({ url, prefix })"],
   [{ table: "locks" }, "connectLocks({ url, table })"],

@@ -46,6 +46,7 @@ export { sharedState } from "./provider/shared-state.ts";
 export type { Standby, StandbyReport, StandbySchedule } from "./provider/standby.ts";
 export { Tombstones, tombstoneMs } from "./provider/tombstones.ts";
 export { ChurnMap } from "./support/churn-map.ts";
+export { nearestOption } from "./support/nearest-option.ts";
 export { nearestWord } from "./support/nearest-word.ts";
 export { storedName } from "./support/stored-name.ts";
 export {

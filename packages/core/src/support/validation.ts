@@ -3,7 +3,7 @@
  * names the parameter and the accepted values. It never quotes a string that could be a URL or a password.
  */
 
-import { nearestWord } from "./nearest-word.ts";
+import { nearestOption } from "./nearest-option.ts";
 
 const NAME_BYTES_MAX = 4_096;
 /** Longer names are shortened; see `stored-name.ts`. */
@@ -178,13 +178,6 @@ export function isInstance(value: unknown): value is object {
   return prototype !== null && Object.getPrototypeOf(prototype) !== null;
 }
 
-/** For some options, the names that drivers, other adapters or other lock libraries use for the same purpose. */
-const FOREIGN_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
-  ["url", ["connectionString", "uri"]],
-  ["hosts", ["url"]],
-  ["waitMs", ["timeout", "retryCount"]],
-]);
-
 interface ValidOptions {
   readonly known: readonly string[];
   /** Options that only some of the callers accept, each with a description of those callers. */
@@ -196,8 +189,7 @@ export function unknownOptionError(
   parameter: string,
   { known, restricted = {} }: ValidOptions,
 ): TypeError {
-  const equivalent = known.find((name) => FOREIGN_NAMES.get(name)?.includes(key));
-  const nearest = equivalent ?? nearestWord(key, [...known, ...Object.keys(restricted)]);
+  const nearest = nearestOption(key, [...known, ...Object.keys(restricted)]);
   const hint = nearest === undefined || nearest === key ? "" : ` (did you mean ${nearest}?)`;
   const others = Object.entries(restricted).map(([name, where]) => `${name} (only for ${where})`);
   const valid = [...known, ...others].join(", ");
