@@ -77,13 +77,14 @@ export const LOCKS_FIELDS = {
     type: "number",
     minimum: 0,
     maximum: 31_536_000_000,
-    description: "Allowance for clock drift, in milliseconds. Default: 1% of the TTL plus 2.",
+    description: "Allowance for clock drift, in milliseconds. Default: 1% of the validity plus 2.",
   },
   marginMs: {
     type: "number",
     minimum: 0,
     maximum: 31_536_000_000,
-    description: "Allowance for late timers, in milliseconds. Default: 1% of the TTL, at least 5.",
+    description:
+      "Allowance for late timers, in milliseconds. Default: 1% of the validity, at least 5.",
   },
   localHandoffMax: {
     type: "integer",
