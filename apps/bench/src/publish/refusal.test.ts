@@ -88,7 +88,7 @@ test.each<[string, Report]>([
 test("--publish refuses a noisy run, whose other rows can be published only if it has no other flaw", () => {
   const judged = withVerdicts(withNoisy("p50Us"), parseRun(["--publish"]));
   expect(judged.refused).toEqual([
-    "This run failed its noise check: raw-ioredis ÷ itself was 1.20 (0.98–2.21) in “free lock”.",
+    "This run failed its noise check: the ratio between two measurements of raw-ioredis was 1.20 (0.98–2.21) in “free lock”.",
   ]);
   expect([exitCodeOf(judged), isOnlyNoisy(judged)]).toEqual([1, true]);
   const unfinished = withVerdicts({ ...judged, complete: false }, parseRun(["--publish"]));
@@ -116,6 +116,8 @@ test("the pages that show a noisy row have a warning, and the benchmarks page re
   const blocks = pages.at(-1)?.text.split("<!-- bench:") ?? [];
   expect(blocks.filter((block) => block.includes("failed its noise check"))).toEqual([
     expect.stringMatching(/^source .*in “free lock”/s),
-    expect.stringMatching(/^oneCaller .*raw-ioredis ÷ itself was 1\.20 \(0\.98–2\.21\)/s),
+    expect.stringMatching(
+      /^oneCaller .*the ratio between two measurements of raw-ioredis was 1\.20 \(0\.98–2\.21\)/s,
+    ),
   ]);
 });

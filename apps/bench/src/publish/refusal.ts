@@ -73,7 +73,7 @@ export function noiseIn(
       .filter(([id]) => metrics.includes(id) && tooNoisy.includes(id))
       .map(
         ([, ratio]) =>
-          `${strategy} ÷ itself was ${spreadText(ratio, "ratio")} in “${workload.label}”`,
+          `the ratio between two measurements of ${strategy} was ${spreadText(ratio, "ratio")} in “${workload.label}”`,
       ),
   );
 }

@@ -116,7 +116,7 @@ function noiseOf(metrics: readonly Metric[], { strategy, ratios, tooNoisy }: Con
   const figures = metrics.flatMap(({ id, title }) =>
     ratios[id] === undefined ? [] : [`${flatTitle(title)} ${spreadText(ratios[id], "ratio")}`],
   );
-  const text = `noise: ${strategy} ÷ itself: ${figures.join(" · ")}`;
+  const text = `noise: ratio between two measurements of ${strategy}: ${figures.join(" · ")}`;
   if (tooNoisy.length === 0) return { text, tone: "quiet" };
   const noisy = metrics.filter(({ id }) => tooNoisy.includes(id));
   const titles = noisy.map(({ title }) => flatTitle(title)).join(", ");
