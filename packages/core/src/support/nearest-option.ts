@@ -8,7 +8,7 @@ const FOREIGN_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 /**
- * Returns the entry of `known` that has the purpose of the unknown option `key`, or else a similar spelling, if any.
+ * Suggests an entry of `known` for the unknown option `key`: its equivalent, or else the nearest spelling.
  *
  * Not for new code: this helper is exported for Holdfast's own packages.
  *
