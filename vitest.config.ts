@@ -18,8 +18,13 @@ const ONLINE = [
   "test/{frameworks/*,released/objects}.long.test.ts",
   "packages/postgres/test/query-builders.long.test.ts",
 ];
-/** Leases of 3 seconds must survive a failure here, which leaves no time for other files. */
-const ALONE = ["test/outages/failures.long.test.ts"];
+/** These files run last, one at a time, because the load of other files makes their leases expire. */
+const ALONE = [
+  // Leases of 3 seconds must survive a failure.
+  "test/outages/failures.long.test.ts",
+  // Over 100 clients share one event loop. On a saturated machine, one iteration can take two seconds.
+  "test/api/documented-examples.long.test.ts",
+];
 const OUTAGES = ["test/outages/*.test.ts"];
 /** Node 20 parses these certificates at startup, which adds about 50 ms to every process that a test starts. */
 const OFFLINE_ENV = { NODE_EXTRA_CA_CERTS: "" };
@@ -47,18 +52,18 @@ const repository = [
   {
     name: "integration",
     include: ["test/**/*.test.ts", ...testsIn("test")],
-    exclude: [...LONG, ...ONLINE, ...OUTAGES, ...unit],
+    exclude: [...LONG, ...ONLINE, ...OUTAGES, ...ALONE, ...unit],
     env: OFFLINE_ENV,
   },
   { name: "unit", include: unit, exclude: LONG, env: OFFLINE_ENV },
-  {
-    name: "alone",
-    include: ALONE,
+  ...ALONE.map((file, index) => ({
+    name: `alone-${index + 1}`,
+    include: [file],
     exclude: LONG,
     env: OFFLINE_ENV,
     maxConcurrency: 20,
-    sequence: { groupOrder: 1 },
-  },
+    sequence: { groupOrder: index + 1 },
+  })),
 ];
 
 const quick = [
