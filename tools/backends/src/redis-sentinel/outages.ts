@@ -32,6 +32,9 @@ export const sentinelOutages: OutageProfile<
 /** The old master restarts empty, and loses the locks of every client that a sentinel still sends to it. */
 async function agreedSuccessor(group: RedisSentinels, leader: RedisServer): Promise<void> {
   const { port } = await group.successorOf(leader);
+  // A sentinel can take a second to connect to the new master, which is longer than the group's `down-after-milliseconds`.
+  // It would then start further failovers, and the outage would outlast this function.
+  await disableFailover(group);
   await until("every sentinel reports the new master", async () => {
     const addresses = await onSentinels(group, "GET-MASTER-ADDR-BY-NAME");
     return addresses.every((address) => String(address).endsWith(`,${port}`));
