@@ -6,7 +6,7 @@ import { rootFolder } from "../../scripts/workspace.mjs";
 import { BUNDLED_RELEASES, isBundledRelease, type Version } from "./installations.ts";
 
 /** The releases that the current build is compared with. */
-const COMPARED = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"] as const;
+const COMPARED = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "1.0.0"] as const;
 type ComparedRelease = (typeof COMPARED)[number];
 
 /** What programs observed, by title. The values must not depend on timing or chance. */

@@ -28,6 +28,7 @@ export const BUNDLED_RELEASES = [
   "0.4.0",
   "0.5.0",
   "0.6.0",
+  "1.0.0",
 ] as const;
 
 /**

@@ -50,6 +50,7 @@ const ENTRIES: Record<Release, readonly Entry[]> = {
   "0.4.0": entriesOf(PACKAGES_IN_0_2_0),
   "0.5.0": entriesOf(PACKAGES_IN_0_2_0),
   "0.6.0": entriesOf(PACKAGES_IN_0_2_0),
+  "1.0.0": entriesOf(PACKAGES_IN_0_2_0),
 };
 
 /** The entries of these packages and of core's subpaths, in the layout of 0.1.0 and later releases. */
