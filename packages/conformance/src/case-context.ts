@@ -15,6 +15,7 @@ import {
 import { CaseHistory } from "./case-history.ts";
 import type { Facts } from "./facts.ts";
 import type { Harness, OpenOptions } from "./harness.ts";
+import { historyProblems } from "./history-problems.ts";
 import { assertNoLeftovers, storedData } from "./leftovers.ts";
 import { ProbeProvider } from "./probe-provider.ts";
 import { eventually } from "./waits.ts";
@@ -153,15 +154,9 @@ export class CaseContext {
   /** Closes all clients, checks the recorded history, and checks that no lock data was left behind. */
   async finish(): Promise<void> {
     await this.close();
-    await this.#checkHistory();
-    await assertNoLeftovers(this.harness, this.#isOwn);
-  }
-
-  async #checkHistory(): Promise<void> {
-    const events = await this.history.events();
-    await this.history.close();
-    const problems = events.length === 0 ? [] : (this.harness.checkHistory?.(events) ?? []);
+    const problems = await historyProblems(this.history, this.harness);
     assert.ok(problems.length === 0, problems.join("\n"));
+    await assertNoLeftovers(this.harness, this.#isOwn);
   }
 
   /** Closes all resources in reverse order of opening. */

@@ -17,6 +17,8 @@ export class ConcurrentCases {
   readonly #facts: Facts;
   readonly #harness: Harness;
   readonly #waiting: (() => void)[] = [];
+  /** A case that failed has not released its locks, which is no fault of the provider. */
+  readonly #failed: ConcurrentContext[] = [];
   #freeCount: number;
   #before: Promise<readonly string[]> | undefined;
 
@@ -32,8 +34,12 @@ export class ConcurrentCases {
     await this.#before;
     if (this.#freeCount > 0) this.#freeCount -= 1;
     else await new Promise<void>((resolve) => void this.#waiting.push(resolve));
+    const context = new ConcurrentContext(this.#facts, this.#harness);
     try {
-      await run(new ConcurrentContext(this.#facts, this.#harness));
+      await run(context);
+    } catch (error) {
+      this.#failed.push(context);
+      throw error;
     } finally {
       const next = this.#waiting.shift();
       if (next === undefined) this.#freeCount += 1;
@@ -44,7 +50,10 @@ export class ConcurrentCases {
   /** Checks the lock data that no case could recognize as its own, such as hashed names. */
   async finish(): Promise<void> {
     const before = new Set(await (this.#before ?? storedData(this.#harness)));
-    await assertNoLeftovers(this.#harness, (entry) => !before.has(entry));
+    await assertNoLeftovers(
+      this.#harness,
+      (entry) => !before.has(entry) && !this.#failed.some((context) => context.owns(entry)),
+    );
   }
 }
 
@@ -62,7 +71,11 @@ class ConcurrentContext extends CaseContext {
     return super.ttl(Math.max(ttlMs, TTL_MS_MIN));
   }
 
+  owns(entry: string): boolean {
+    return this.#ids.some((id) => entry.includes(id));
+  }
+
   protected override async ownData(): Promise<(entry: string) => boolean> {
-    return (entry) => this.#ids.some((id) => entry.includes(id));
+    return (entry) => this.owns(entry);
   }
 }

@@ -50,8 +50,8 @@ export interface Harness {
   leftovers?(): Promise<readonly string[]>;
 
   /**
-   * Checks the events of a multi-process case, given in chronological order. Returns a description
-   * of each problem; any problem fails the case. Default: no check.
+   * Checks the events of a multi-process case, given in chronological order, also if the case has failed.
+   * Returns a description of each problem; any problem fails the case. Default: no check.
    */
   checkHistory?(history: readonly WitnessEvent[]): readonly string[];
 

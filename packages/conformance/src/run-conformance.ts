@@ -1,3 +1,4 @@
+import { AssertionError } from "node:assert";
 import { systemClock } from "@holdfast/core";
 import { CaseContext } from "./case-context.ts";
 import { cases } from "./cases/index.ts";
@@ -5,6 +6,7 @@ import { ConcurrentCases, canRunConcurrently } from "./concurrent-cases.ts";
 import { type ConformanceCase, caseTitle, skipReason } from "./conformance-case.ts";
 import { type Facts, readFacts } from "./facts.ts";
 import type { Harness } from "./harness.ts";
+import { historyProblems } from "./history-problems.ts";
 import type { Runner } from "./runner.ts";
 
 /** Longer than any case. A case that hangs stops keeping the process alive after this time. */
@@ -120,8 +122,13 @@ async function runAndClose(context: CaseContext, conformanceCase: ConformanceCas
   } catch (error) {
     // Report the failure of the case, not the cleanup errors that follow from it.
     await context.close().catch(() => undefined);
-    await context.history.close();
-    throw error;
+    // An error that looks like bad timing must not hide two holders.
+    const problems = await historyProblems(context.history, context.harness).catch(() => []);
+    if (problems.length === 0) throw error;
+    const message = [error instanceof Error ? error.message : String(error), ...problems].join(
+      "\n",
+    );
+    throw Object.assign(new AssertionError({ message }), { cause: error });
   }
   await context.finish();
 }

@@ -89,6 +89,27 @@ test.concurrent.for([
   await expect(expected?.body()).rejects.toThrow("G-09: left on the backend");
 });
 
+test("G-09 the locks of a case that failed do not fail the group", async () => {
+  const table = tableHarness();
+  const leaked: string[] = [];
+  const open = async () => {
+    const provider = await table.open();
+    provider.release = async ({ name }) => {
+      leaked.push(name);
+      throw new Error("timed out");
+    };
+    return provider;
+  };
+  const { concurrent, serial } = await register({
+    harness: { ...table, open, leftovers: async () => [...leaked] },
+    concurrency: 2,
+    choose: only("release-frees"),
+  });
+  await expect(concurrent[0]?.body()).rejects.toThrow("timed out");
+  expect(leaked).not.toEqual([]);
+  await expect(serial[0]?.body()).resolves.toBeUndefined();
+});
+
 test("the option is rejected if it is invalid, or if the runner cannot provide it", async () => {
   const harness = { name: "memory", open: async () => memory() };
   await expect(register({ harness, concurrency: 0 })).rejects.toThrow(RangeError);

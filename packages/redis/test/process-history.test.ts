@@ -75,3 +75,18 @@ test("a case with an invalid history fails with the checker's findings", async (
   const wrong = runWith("process-terminated-holder", () => ["two holders"]);
   await expect(wrong).rejects.toThrow("two holders");
 });
+
+test.each([
+  { problems: ["two holders"], message: /^the lease expired\ntwo holders$/ },
+  { problems: [], message: /^the lease expired$/ },
+])("a case that fails also reports its history's problems: $problems", async (expected) => {
+  const [first] = cases;
+  if (first === undefined) throw new Error("there is no case");
+  const run: typeof first.run = async (context) => {
+    await context.history.witness.acquire(await context.locks(), context.name(), {});
+    throw new Error("the lease expired");
+  };
+  const checking = { ...harness, checkHistory: () => expected.problems };
+  const failing = runCase({ ...first, run }, await factsOf(harness), checking);
+  await expect(failing).rejects.toThrow(expected.message);
+});

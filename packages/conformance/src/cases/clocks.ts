@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { assertRising } from "../assert-rising.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { needs, processes, revision } from "../needs.ts";
 import { LockProcess } from "../processes/child-process.ts";
@@ -31,7 +32,7 @@ export const clockCases: readonly ConformanceCase[] = [
         waitMs: WAIT_MS,
       });
       if (earlier.fencingToken !== undefined) {
-        assert.ok((lease.fencingToken ?? 0n) > BigInt(earlier.fencingToken), "the token fell");
+        assertRising([BigInt(earlier.fencingToken), lease.fencingToken ?? 0n]);
       }
       await context.history.witness.release(lease);
     },

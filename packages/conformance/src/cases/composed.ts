@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { acquireAll, type Lease, lead, usingAll } from "@holdfast/core";
+import { assertRising } from "../assert-rising.ts";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { Gate } from "../gate.ts";
@@ -90,7 +91,7 @@ export const composedCases: readonly ConformanceCase[] = [
       const result = await settlesWithin(2 * TURN_BOUND_MS, "the leader's second term", leading);
       assert.equal(result, "resigned");
       const [first, second] = terms.map(({ fencingToken }) => fencingToken);
-      if (first !== undefined) assert.ok((second ?? 0n) > first, "a larger token");
+      if (first !== undefined) assertRising([first, second ?? 0n]);
       await context.becomesFree(other, terms[0]?.name ?? "", 1_000);
     },
   },

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Lease, LockProvider, Locks } from "@holdfast/core";
+import { assertRising } from "../assert-rising.ts";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { expiryMs } from "../expiry.ts";
@@ -13,15 +14,6 @@ async function cycle(context: CaseContext, provider: LockProvider, name: string)
   assert.equal(await context.release(provider, request), "released");
   assert.equal(typeof fencingToken, "bigint");
   return fencingToken as bigint;
-}
-
-function assertRising(tokens: readonly bigint[]): void {
-  for (const [index, token] of tokens.entries()) {
-    const previous = tokens[index - 1];
-    if (previous !== undefined) {
-      assert.ok(token > previous, `token ${token} after ${previous}, at holder ${index}`);
-    }
-  }
 }
 
 function tokenOf(lease: Lease): bigint {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Ticket } from "@holdfast/core";
+import { assertRising } from "../assert-rising.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { expiryMs } from "../expiry.ts";
 import { capability, expiry, needs } from "../needs.ts";
@@ -31,7 +32,7 @@ export const handOverCases: readonly ConformanceCase[] = [
       const adopted = await adopter.adopt(ticket);
       assert.equal(adopted.name, lease.name);
       if (lease.fencingToken !== undefined) {
-        assert.ok((adopted.fencingToken ?? 0n) > lease.fencingToken, "a larger token");
+        assertRising([lease.fencingToken, adopted.fencingToken ?? 0n]);
       }
       await pause(2 * adopted.ttlMs);
       adopted.assertValid();

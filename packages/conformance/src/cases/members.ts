@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { LockProvider, Member, Membership } from "@holdfast/core";
+import { assertRising } from "../assert-rising.ts";
 import type { CaseContext, RawRequest } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { fencing, member, needs } from "../needs.ts";
@@ -67,7 +68,7 @@ export const memberCases: readonly ConformanceCase[] = [
       await context.release(provider, request);
       const next = context.request(name, { ttlMs: TTL_MS * 10 });
       const nextToken = await memberGrant(provider, next);
-      assert.ok(nextToken > raised, "later tokens must exceed raiseFenceTo");
+      assertRising([raised, nextToken]);
       await context.release(provider, next);
     },
   },

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { LockManager, LockProvider } from "@holdfast/core";
+import { assertRising } from "../assert-rising.ts";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { expiryMs } from "../expiry.ts";
@@ -53,8 +54,7 @@ export const ownerCases: readonly ConformanceCase[] = [
       await lease.release();
       const again = await waiting;
       if (fencingToken !== undefined) {
-        assert.ok((lease.fencingToken ?? 0n) > fencingToken, "a larger token for the lease");
-        assert.ok((again.fencingToken ?? 0n) > (lease.fencingToken ?? 0n), "and for the owner");
+        assertRising([fencingToken, lease.fencingToken ?? 0n, again.fencingToken ?? 0n]);
       }
       assert.equal(await first.owned(name, "a").release(), "released");
     },

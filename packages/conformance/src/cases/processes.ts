@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { once } from "@holdfast/core";
+import { assertRising } from "../assert-rising.ts";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { capability, expiry, fencing, needs, processes, revision } from "../needs.ts";
@@ -58,7 +59,7 @@ export const processCases: readonly ConformanceCase[] = [
       const boundMs = ttlMs + crashBoundMs(context);
       const lease = await settlesWithin(boundMs, "the grant after the kill", waiting);
       if (held.fencingToken !== undefined) {
-        assert.ok((lease.fencingToken ?? 0n) > BigInt(held.fencingToken));
+        assertRising([BigInt(held.fencingToken), lease.fencingToken ?? 0n]);
       }
       await witness.release(lease);
     },
@@ -103,11 +104,7 @@ export const processCases: readonly ConformanceCase[] = [
         const { isAborted, why } = await holder.ask({ do: "check" });
         return isAborted && why === "LEASE_LOST";
       });
-      const highest = lease.fencingToken ?? 0n;
-      assert.ok(
-        BigInt(stale.fencingToken ?? "0") < highest,
-        "the paused holder's token is not below the next token",
-      );
+      assertRising([BigInt(stale.fencingToken ?? "0"), lease.fencingToken ?? 0n]);
       lease.assertValid();
       assert.equal(await witness.release(lease), "released");
     },
