@@ -5,6 +5,7 @@ import { FileOrder } from "./test/support/file-order.ts";
 import { LoadLimiter } from "./test/support/load-limiter.ts";
 import { memoryFolder } from "./test/support/memory-folder.ts";
 import { ProgressReporter } from "./test/support/progress-reporter.ts";
+import { QUICK } from "./test/support/quick-files.ts";
 import { SummaryReporter } from "./test/support/summary-reporter.ts";
 
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
@@ -33,8 +34,6 @@ const folders = workspacePackages().map(({ folder }) => relativePath(rootFolder,
 const testsIn = (part: string) => folders.map((folder) => `${folder}/${part}/**/*.test.ts`);
 const unit = [...testsIn("src"), "packages/core/test/**/*.test.ts"];
 
-/** The files of `npm test`: the unit tests of `packages`, and every file that is named quick. */
-const QUICK = ["packages/{*/src,core/test}/**/*.test.ts", "**/*.quick.test.ts"];
 const quickFiles = process.env["HOLDFAST_QUICK_FILES"];
 
 /** Each project starts new workers and transforms its modules again, so packages share projects. */
@@ -107,13 +106,15 @@ export default defineConfig({
       "seeded-jitter.ts",
       "abandoned-leases.ts",
     ].map((file) => path.join(rootFolder, "test", "support", file)),
-    testTimeout: hasLongFiles ? 180_000 : 60_000,
-    hookTimeout: hasLongFiles ? 300_000 : 120_000,
+    /** Only a hang reaches these limits. A test that computes for seconds takes ten times as long on a shared machine. */
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
     /** A poll waits for a condition, so only a failing test waits this long. */
     expect: { poll: { timeout: 20_000 } },
     teardownTimeout: 10_000,
     passWithNoTests: true,
-    runner: path.join(rootFolder, "test", "support", "no-server-runner.ts"),
+    runner: path.join(rootFolder, "test", "support", "runner.ts"),
+    provide: { repeatsAfterPause: !hasLongFiles },
     reporters: [new ProgressReporter(), new SummaryReporter()],
   },
 });

@@ -1,6 +1,13 @@
 /** The type of an annotation that describes a check which a passing test has waived. */
 export const EXCUSED = "excused";
 
+/** A try of a test that failed while its process was paused. */
+export interface PausedTry {
+  readonly pauseMs: number;
+  /** The message of the try's first error. */
+  readonly error: string;
+}
+
 export interface TestOutcome {
   readonly file: string;
   /** The titles of the enclosing suites and of the test, outermost first. */
@@ -12,6 +19,8 @@ export interface TestOutcome {
   readonly error?: string | undefined;
   /** The messages of its `EXCUSED` annotations. */
   readonly excused?: readonly string[];
+  /** The tries after which the test was repeated. */
+  readonly pausedTries?: readonly PausedTry[] | undefined;
 }
 
 /** The conformance results of one provider. */
@@ -35,6 +44,8 @@ export interface RunSummary {
   readonly unexplained: readonly TestOutcome[];
   /** One line for each check that a test has waived. */
   readonly excused: readonly string[];
+  /** Tests that ran again after a pause, whatever their result. */
+  readonly repeated: readonly TestOutcome[];
 }
 
 const CONFORMANCE_TITLE = /^conformance: (.+)$/;
@@ -57,6 +68,7 @@ export function summarize(tests: readonly TestOutcome[], otherFailures: number):
     excused: tests.flatMap(({ titles, excused = [] }) =>
       excused.map((message) => `${titles.at(-1)}: ${message}`),
     ),
+    repeated: tests.filter(({ pausedTries }) => pausedTries !== undefined),
   };
 }
 

@@ -6,10 +6,11 @@ import { EXCUSED, type RunSummary, summarize, type TestOutcome } from "./run-sum
 const NO_SERVER = "not run: no server";
 /** Further tests are only counted, so that a long list does not push the result off the screen. */
 const LISTED_MAX = 40;
+const ERROR_LENGTH_MAX = 300;
 
 /**
- * Prints the conformance results per provider, the tests that lacked a server, the excused checks, and the totals as the
- * last line. With `CI=true`, a test that did not run or was skipped without a reason counts as a failure.
+ * Prints the conformance results per provider, the tests that lacked a server, the excused checks, the repeated tests,
+ * and the totals as the last line. With `CI=true`, a test that did not run or was skipped without a reason counts as a failure.
  */
 export class SummaryReporter implements Reporter {
   #vitest: Vitest | undefined;
@@ -78,6 +79,7 @@ function toTestEnd(test: TestCase): TestOutcome {
     note: result.state === "skipped" ? (result.note ?? suiteNote ?? reasonOf(titles)) : undefined,
     error: result.errors?.[0]?.message,
     excused: test.annotations().flatMap(({ type, message }) => (type === EXCUSED ? [message] : [])),
+    pausedTries: test.meta().pausedTries,
   };
 }
 
@@ -130,7 +132,23 @@ function summaryLines(summary: RunSummary, isFiltered: boolean): string[] {
       ...summary.excused.map((line) => `  ${line}`),
     );
   }
+  if (summary.repeated.length > 0) {
+    lines.push(
+      `REPEATED: ${summary.repeated.length} tests failed while their process was paused, and ran again.`,
+      ...summary.repeated.flatMap(repetitionLines),
+    );
+  }
   return lines;
+}
+
+function repetitionLines({ file, titles, state, pausedTries = [] }: TestOutcome): string[] {
+  return [
+    `  ${file}: ${titles.join(" > ")}: ${state}`,
+    ...pausedTries.map(({ pauseMs, error }, index) => {
+      const oneLine = error.replaceAll(/\s+/g, " ").trim().slice(0, ERROR_LENGTH_MAX);
+      return `    try ${index + 1}, paused for ${pauseMs} ms: ${oneLine}`;
+    }),
+  ];
 }
 
 function listed(tests: readonly TestOutcome[]): string[] {

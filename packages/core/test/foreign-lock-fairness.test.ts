@@ -41,7 +41,6 @@ test.for([
   [4, 50],
 ] as const)(
   "%i processes per side with turns of %i ms each get at least a tenth of the grants",
-  { timeout: 60_000 },
   async ([count, workMs]) => {
     const { clock, foreign, open } = mixedFleet();
     const turns = { own: 0, foreign: 0 };

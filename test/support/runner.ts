@@ -1,9 +1,20 @@
 import { type RunnerTask, type RunnerTestCase, type RunnerTestSuite, TestRunner } from "vitest";
+import { relativePath, rootFolder } from "../../scripts/workspace.mjs";
+import { isQuickFile } from "./quick-files.ts";
+import { Repetition } from "./repetition.ts";
+import type { PausedTry } from "./run-summary.ts";
 
 declare module "vitest" {
   interface TaskMeta {
     /** Why a test, or the tests of a suite, did not run. */
     notRun?: string;
+    /** The failed tries after which a test was repeated. */
+    pausedTries?: readonly PausedTry[];
+  }
+
+  interface ProvidedContext {
+    /** False in `test:ci` and `test:all`, which repeat no test. */
+    repeatsAfterPause?: boolean;
   }
 }
 
@@ -12,9 +23,11 @@ const NO_SERVER = /^NO (?<kind>[A-Z]+(?: SERVER)?):/;
 
 /**
  * Marks tests that need an unavailable server as "not run" instead of failed. The reporter lists them. With `CI=true`,
- * a missing server stops the run before any test starts.
+ * a missing server stops the run before any test starts. In `npm test`, repeats a test that failed during a pause.
  */
-export default class NoServerRunner extends TestRunner {
+export default class Runner extends TestRunner {
+  readonly #repetitions = new WeakMap<RunnerTask, Repetition>();
+
   /** Handles a file that tried to start a server at import time. */
   override async onBeforeRunSuite(suite: RunnerTestSuite): Promise<void> {
     const kind = missingServer(suite);
@@ -29,6 +42,24 @@ export default class NoServerRunner extends TestRunner {
     const kind = missingServer(suite);
     if (kind !== undefined) markNotRun(suite, kind);
     await super.onAfterRunSuite(suite);
+  }
+
+  override async onBeforeRunTask(test: RunnerTestCase): Promise<void> {
+    const isQuick = isQuickFile(relativePath(rootFolder, test.file.filepath));
+    if (isQuick && this.injectValue("repeatsAfterPause") === true) {
+      this.#repetitions.set(test, new Repetition(test));
+    }
+    await super.onBeforeRunTask(test);
+  }
+
+  override onBeforeTryTask(test: RunnerTask): void {
+    this.#repetitions.get(test)?.startTry();
+    super.onBeforeTryTask(test);
+  }
+
+  /** Vitest does not call `onAfterRunTask` for a test that skips itself, so a try must end here. */
+  onAfterRetryTask(test: RunnerTask): void {
+    this.#repetitions.get(test)?.endTry();
   }
 
   override onAfterRunTask(test: RunnerTestCase): void {
