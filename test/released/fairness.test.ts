@@ -1,7 +1,10 @@
 import { afterAll, describe } from "vitest";
 import type { LockManager } from "../../packages/core/dist/index.js";
-import { DatedService, type TableModule } from "../../packages/core/test/dated-service.ts";
-import { fractions } from "../../packages/core/test/fractions.ts";
+import {
+  DatedService,
+  type TableModule,
+} from "../../packages/core/test/lease-table/dated-service.ts";
+import { fractions } from "../../packages/core/test/support/fractions.ts";
 import { compareWithReleases } from "./comparison.ts";
 import { Installations, type Version } from "./installations.ts";
 import { load } from "./outcome-calls.ts";

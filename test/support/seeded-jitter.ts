@@ -1,5 +1,5 @@
 import { beforeEach } from "vitest";
-import { fractions } from "../../packages/core/test/fractions.ts";
+import { fractions } from "../../packages/core/test/support/fractions.ts";
 
 const { random } = Math;
 

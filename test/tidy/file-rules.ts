@@ -7,7 +7,6 @@ const ABOUT_RULES = /^test\/tidy(?:\/|\.test\.ts$)/;
 
 const REMARKS: Readonly<Record<string, RegExp>> = {
   "a machine-specific path": /(?<![\w.~-])\/(?:root|home|Users)\/[\w.-]+/,
-  "a folder outside of the repository": /(?:\.\.\/){4,}\w/,
   "a personal note": /\b(?:TODO|FIXME|XXX|HACK|WIP)\b/,
 };
 
@@ -18,10 +17,17 @@ export function nameProblems({ path }: TrackedFile): string[] {
     : [];
 }
 
+/** Matches a relative path that climbs above the root. Shorter ones can describe a user's folders. */
+function outsidePattern(path: string): RegExp {
+  const stepCount = Math.max(4, path.split("/").length);
+  return new RegExp(String.raw`(?:\.\./){${stepCount},}\w`);
+}
+
 /** Reports machine-specific paths and personal notes. */
 export function remarkProblems({ path, text }: TrackedFile): string[] {
   if (ABOUT_RULES.test(path) || path === "pnpm-lock.yaml") return [];
-  return Object.entries(REMARKS).flatMap(([what, pattern]) => {
+  const remarks = { ...REMARKS, "a folder outside of the repository": outsidePattern(path) };
+  return Object.entries(remarks).flatMap(([what, pattern]) => {
     const found = pattern.exec(text)?.[0];
     return found === undefined ? [] : [`${path}: ${what}: ${found}`];
   });

@@ -125,6 +125,13 @@ describe("the file rules", () => {
   );
 
   test.each([
+    ["../../../../test/a.ts", 0],
+    ["../../../../../elsewhere/a.ts", 1],
+  ])("%s has %i problems in a file that is four folders deep", (text, count) => {
+    expect(remarkProblems({ path: "packages/core/test/lease/a.ts", text })).toHaveLength(count);
+  });
+
+  test.each([
     "// @ts-ignore",
     "// @ts-expect-error",
     "// biome-ignore lint/suspicious/noConsole",

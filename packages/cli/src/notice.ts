@@ -1,6 +1,6 @@
 import { styleText } from "node:util";
+import { redactArguments } from "./command-line/redact-arguments.ts";
 import { textLines } from "./print.ts";
-import { redactArguments } from "./redact-arguments.ts";
 
 let programArgs: readonly string[] = [];
 

@@ -1,4 +1,8 @@
-import { type FindServerOptions, findServer, type ServerAvailability } from "./find-server.ts";
+import {
+  type FindServerOptions,
+  findServer,
+  type ServerAvailability,
+} from "./harness/find-server.ts";
 import { type ServerKindName, serverKinds } from "./server-kinds.ts";
 
 /**

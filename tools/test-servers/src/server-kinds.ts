@@ -1,10 +1,10 @@
-import { browserKind } from "./browser.ts";
-import { busyboxKind, tiniKind } from "./container-programs.ts";
-import { etcdKind } from "./etcd-plan.ts";
-import { pgBouncerKind } from "./pgbouncer-plan.ts";
-import { postgresKind } from "./postgres-plan.ts";
-import type { ProgramKind } from "./program-kind.ts";
-import { redisKind } from "./redis-plan.ts";
+import { etcdKind } from "./etcd/plan.ts";
+import { browserKind } from "./harness/browser.ts";
+import { busyboxKind, tiniKind } from "./harness/container-programs.ts";
+import type { ProgramKind } from "./harness/program-kind.ts";
+import { pgBouncerKind } from "./pgbouncer/plan.ts";
+import { postgresKind } from "./postgres/plan.ts";
+import { redisKind } from "./redis/plan.ts";
 
 /** The programs that `ensureServers` accepts by name. Those that are not servers are installed the same way. */
 export const serverKinds: Readonly<

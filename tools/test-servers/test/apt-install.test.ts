@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { aptInstall } from "../src/apt-install.ts";
+import { aptInstall } from "../src/harness/apt-install.ts";
 
 /** Runs the service steps of a debhelper postinst, with recording helpers as the system's. */
 const APT_GET = `#!/bin/sh

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { createServer } from "node:net";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { requestEtcd } from "../src/etcd-request.ts";
+import { requestEtcd } from "../src/etcd/request.ts";
 import {
   type EtcdServer,
   startEtcd,

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
-import { freePort } from "../src/free-port.ts";
-import { forwardPort } from "../src/port-forwarder.ts";
+import { freePort } from "../src/harness/free-port.ts";
+import { forwardPort } from "../src/harness/port-forwarder.ts";
 
 const host = "127.0.0.1";
 

@@ -6,8 +6,8 @@ import { createConnection } from "node:net";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { describe, expect, test } from "vitest";
+import { serverDataRoot } from "../src/harness/server-folder.ts";
 import { until } from "../src/index.ts";
-import { serverDataRoot } from "../src/server-folder.ts";
 import { etcdSource, postgresSource, redisSource } from "./sources.ts";
 
 const PACKAGE_URL = new URL("../dist/index.js", import.meta.url).href;

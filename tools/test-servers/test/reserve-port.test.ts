@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { freePort } from "../src/free-port.ts";
-import { reservePort } from "../src/reserve-port.ts";
+import { freePort } from "../src/harness/free-port.ts";
+import { reservePort } from "../src/harness/reserve-port.ts";
 
-const MODULE = new URL("../dist/reserve-port.js", import.meta.url).href;
+const MODULE = new URL("../dist/harness/reserve-port.js", import.meta.url).href;
 const folder = mkdtempSync(join(tmpdir(), "holdfast-ports-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { promisify } from "node:util";
 import { afterEach, expect, test, vi } from "vitest";
-import { findServer } from "../src/find-server.ts";
+import { findServer } from "../src/harness/find-server.ts";
 import { ensureServers, Stopwatch, startRedis } from "../src/index.ts";
-import { redisKind } from "../src/redis-plan.ts";
+import { redisKind } from "../src/redis/plan.ts";
 import { redisSource } from "./sources.ts";
 
 afterEach(() => {

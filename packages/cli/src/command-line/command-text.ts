@@ -1,7 +1,7 @@
-import { redactArguments } from "../redact-arguments.ts";
 import { COMMANDS } from "./command-specs.ts";
 import { BACKEND_FLAGS } from "./common-flags.ts";
 import type { CommandLine } from "./parse-command-line.ts";
+import { redactArguments } from "./redact-arguments.ts";
 import { shellWord } from "./shell-word.ts";
 
 /** Matches a URL without credentials or a query, either of which can contain a password. */

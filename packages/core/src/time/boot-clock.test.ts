@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from "vitest";
-import { modelPlatform } from "../../test/modelled-platform.ts";
+import { modelPlatform } from "../../test/file/modelled-platform.ts";
 import { BootClock } from "./boot-clock.ts";
 import { manualClock } from "./manual-clock.ts";
 

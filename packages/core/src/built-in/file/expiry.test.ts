@@ -2,7 +2,7 @@ import fs, { statSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { expect, test, vi } from "vitest";
-import { applySpies, temporaryFolder } from "../../../test/modelled-platform.ts";
+import { applySpies, temporaryFolder } from "../../../test/file/modelled-platform.ts";
 import { systemClock } from "../../time/clock.ts";
 import { Expiry } from "./expiry.ts";
 import { formatRecord, type LockRecord, parseRecord } from "./lock-record.ts";

@@ -1,6 +1,6 @@
 import fs, { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { applySpies, temporaryFolder } from "../../../test/modelled-platform.ts";
+import { applySpies, temporaryFolder } from "../../../test/file/modelled-platform.ts";
 import { createLocks, file, manualClock } from "../../index.ts";
 import { systemClock } from "../../time/clock.ts";
 import { admits } from "./admission.ts";

@@ -1,7 +1,11 @@
 import fs, { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import { applySpies, modelPlatform, temporaryFolder } from "../../../test/modelled-platform.ts";
+import {
+  applySpies,
+  modelPlatform,
+  temporaryFolder,
+} from "../../../test/file/modelled-platform.ts";
 import { manualClock } from "../../time/manual-clock.ts";
 import { RecordStore } from "./record-store.ts";
 

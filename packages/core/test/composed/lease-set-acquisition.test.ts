@@ -1,0 +1,228 @@
+import { describe, expect, test } from "vitest";
+import {
+  type AcquireOptions,
+  acquireAll,
+  createLocks,
+  type Locks,
+  usingAll,
+} from "../../src/index.ts";
+import { forwardSets } from "../../src/provider.ts";
+import { faultyProvider, settled, unknownFault } from "../support/faulty-provider.ts";
+
+const ROUND_TRIP_MS = 10;
+
+/** A backend that applies each request one round trip after it was sent. `others` reaches it without a delay. */
+function distantBackend() {
+  const provider = faultyProvider();
+  const { clock, faults, inner } = provider;
+  const delayed = async <Value>(real: () => Value, delayMs = ROUND_TRIP_MS): Promise<Value> => {
+    await new Promise<void>((resolve) => clock.setTimer(delayMs, resolve));
+    return real();
+  };
+  faults.acquire = (_, real) => delayed(real);
+  faults.release = (_, real) => delayed(real);
+  const others = createLocks({ provider: inner });
+  return {
+    provider,
+    clock,
+    delayed,
+    others,
+    locks: createLocks({ provider }),
+    requested: () => provider.acquires.map(({ name }) => name),
+    async heldOf(names: readonly string[]): Promise<string[]> {
+      const states = await Promise.all(names.map((name) => others.inspect(name)));
+      return states.filter(({ held }) => held).map(({ name }) => name);
+    },
+    async roundTripsOf(call: Promise<unknown>): Promise<number> {
+      const startMs = clock.monotonicMs();
+      const endMs = call.then(() => clock.monotonicMs());
+      await clock.advance(1_000);
+      return ((await endMs) - startMs) / ROUND_TRIP_MS;
+    },
+  };
+}
+
+const seats = (length: number) => Array.from({ length }, (_, index) => `seat/${index}`);
+
+describe("a set of free names", () => {
+  test.each<[number, AcquireOptions, number]>([
+    [20, {}, 1],
+    [20, { waitMs: 5_000 }, 1],
+    [20, { shared: true }, 1],
+    [20, { atMost: 3 }, 1],
+    [130, {}, 3],
+    [20, { waitMs: 0 }, 20],
+    [20, { minHoldMs: 5_000 }, 20],
+  ])("%i names with %j take %i round trips", async (count, options, expected) => {
+    const { locks, roundTripsOf, requested } = distantBackend();
+    const set = locks.acquireAll(seats(count), options);
+    expect(await roundTripsOf(set)).toBe(expected);
+    expect(requested()).toHaveLength(count);
+    expect(await roundTripsOf((await set).release())).toBeLessThanOrEqual(1);
+  });
+
+  test.each([{ waitMs: 0 }, { minHoldMs: 5_000 }])(
+    "is sequential with the default %j",
+    async (defaults) => {
+      const { provider, roundTripsOf } = distantBackend();
+      expect(await roundTripsOf(acquireAll(createLocks({ provider, ...defaults }), seats(5)))).toBe(
+        5,
+      );
+    },
+  );
+
+  test("is acquired name by name through a wrapper, which sees every name", async () => {
+    const { locks, roundTripsOf, requested } = distantBackend();
+    const acquire: Locks["acquire"] = (name, options) => locks.acquire(`app/${name}`, options);
+    expect(await roundTripsOf(acquireAll({ acquire }, ["b", "a", "c"]))).toBe(3);
+    expect(requested()).toEqual(["app/a", "app/b", "app/c"]);
+  });
+
+  test("takes one round trip through a wrapper registered with forwardSets()", async () => {
+    const { locks, roundTripsOf } = distantBackend();
+    const wrapper = { acquire: locks.acquire.bind(locks) };
+    forwardSets(wrapper, wrapper.acquire, locks);
+    expect(await roundTripsOf(acquireAll(wrapper, seats(20)))).toBe(1);
+  });
+
+  test("may be larger than limits.waitersMax", async () => {
+    const { provider, roundTripsOf } = distantBackend();
+    const locks = createLocks({ provider, limits: { waitersMax: 3 } });
+    expect(await roundTripsOf(acquireAll(locks, seats(5)))).toBe(3);
+  });
+});
+
+describe("a set with a conflict", () => {
+  const names = ["a", "b", "c", "d"];
+  const wrappers: Record<string, (locks: Locks) => Locks["acquire"]> = {
+    "forwards the call": (locks) => (name, options) => locks.acquire(name, options),
+    "drops the options": (locks) => (name) => locks.acquire(name),
+    "is asynchronous": (locks) => (name, options) =>
+      Promise.resolve().then(() => locks.acquire(name, options)),
+    "retries errors": (locks) => (name, options) =>
+      locks.acquire(name, options).catch(() => locks.acquire(name, options)),
+    "first takes a read lock on a parent": (locks) => async (name, options) => {
+      await locks.acquire("parent", { ...options, shared: true });
+      return await locks.acquire(name, options);
+    },
+    "sets minHoldMs on one name": (locks) => (name, options) =>
+      locks.acquire(name, { ...options, ...(name === "c" && { minHoldMs: 60_000 }) }),
+  };
+
+  const routes: [string, (locks: Locks) => Pick<Locks, "acquire">][] = [
+    ["directly", (locks) => locks],
+    ...Object.entries(wrappers).map(([title, wrap]): (typeof routes)[number] => [
+      `through a wrapper that ${title}`,
+      (locks) => ({ acquire: wrap(locks) }),
+    ]),
+  ];
+
+  describe.each(routes)("acquired %s", (_, route) => {
+    test.each(names)("G-07 holds no later name while it waits for %s", async (taken) => {
+      const { locks, others, clock, heldOf } = distantBackend();
+      const lease = await others.acquire(taken);
+      const set = acquireAll(route(locks), names);
+      await clock.advance(1_000);
+      expect(await heldOf(names)).toEqual(names.filter((name) => name <= taken));
+      await lease.release();
+      await clock.advance(2_000);
+      expect((await set).leases.map(({ name }) => name)).toEqual(names);
+      expect(await heldOf(names)).toEqual(names);
+    });
+  });
+
+  test("releases the later names before it continues, and requests them concurrently only once", async () => {
+    const { locks, others, clock, provider, delayed, requested } = distantBackend();
+    provider.faults.release = (_, real) => delayed(real, 100);
+    await others.acquire("b");
+    void settled(acquireAll(locks, names));
+    await clock.advance(105);
+    expect(requested()).toEqual(names);
+    await clock.advance(1_000);
+    expect(new Set(requested().slice(names.length))).toEqual(new Set(["b"]));
+  });
+
+  test("rejects with ABORTED if the signal aborts while it releases the later names", async () => {
+    const { locks, others, clock, heldOf } = distantBackend();
+    await others.acquire("b");
+    const controller = new AbortController();
+    clock.setTimer(1.5 * ROUND_TRIP_MS, () => controller.abort("shutdown"));
+    const call = settled(acquireAll(locks, names, { signal: controller.signal }));
+    await clock.advance(100);
+    expect((await call).error).toMatchObject({ code: "ABORTED", cause: "shutdown" });
+    expect(await heldOf(names)).toEqual(["b"]);
+  });
+
+  test("does not report a refused attempt to a wrapper that handles errors", async () => {
+    const { locks, others, clock } = distantBackend();
+    const lease = await others.acquire("b");
+    const errors: unknown[] = [];
+    const acquire: Locks["acquire"] = (name, options) =>
+      locks.acquire(name, options).catch((error: unknown) => {
+        errors.push(error);
+        throw error;
+      });
+    const set = acquireAll({ acquire }, names);
+    await clock.advance(100);
+    await lease.release();
+    await clock.advance(2_000);
+    await set;
+    expect(errors).toEqual([]);
+  });
+
+  test("keeps its position among the local waiters of its first name", async () => {
+    const { locks, others, clock } = distantBackend();
+    const lease = await others.acquire("a");
+    const order: number[] = [];
+    const calls = [1, 2, 3].map((id) => usingAll(locks, names, () => order.push(id)));
+    await clock.advance(100);
+    await lease.release();
+    await clock.advance(3_000);
+    await Promise.all(calls);
+    expect(order).toEqual([1, 2, 3]);
+  });
+
+  test.each(["a", "c"])("recovers from a lost response for %s", async (unlucky) => {
+    const { locks, clock, provider, delayed, heldOf } = distantBackend();
+    let isLost = false;
+    provider.faults.acquire = async ({ name }, real) => {
+      const response = await delayed(real);
+      if (name !== unlucky || isLost) return response;
+      isLost = true;
+      throw unknownFault();
+    };
+    const call = usingAll(locks, names, () => heldOf(names));
+    await clock.advance(2_000);
+    expect(await call).toEqual(names);
+    expect(await heldOf(names)).toEqual([]);
+  });
+
+  describe.each(["a", "c"])("if the response for %s is late", (slow) => {
+    test.each([
+      ["BACKEND_UNAVAILABLE", 200],
+      ["ABORTED", 9_000],
+    ])("G-09 rejects with %s on time and leaves no lock behind", async (code, waitMs) => {
+      const { locks, clock, provider, delayed, heldOf } = distantBackend();
+      provider.faults.acquire = ({ name }, real) => {
+        const response = real();
+        return delayed(() => response, name === slow ? 2_000 : ROUND_TRIP_MS);
+      };
+      const controller = new AbortController();
+      clock.setTimer(300, () => controller.abort());
+      const call = settled(acquireAll(locks, names, { waitMs, signal: controller.signal }));
+      await clock.advance(400);
+      expect((await call).error).toMatchObject({ code, lockName: slow, outcome: "unknown" });
+      await clock.advance(2_000);
+      expect(await heldOf(names)).toEqual([]);
+    });
+  });
+});
+
+test("a nested usingAll re-enters all locks even if the outer callback returns immediately", async () => {
+  const provider = faultyProvider();
+  const locks = createLocks({ provider });
+  const reentrant = { reentrant: true };
+  const startNested = () => [usingAll(locks, seats(20), () => undefined, reentrant)];
+  await Promise.all(await usingAll(locks, seats(20), startNested, reentrant));
+  expect(provider.acquires).toHaveLength(20);
+});

@@ -1,0 +1,81 @@
+import { EventEmitter, once } from "node:events";
+import { describe, expect, test } from "vitest";
+import { createLocks, memory } from "../../src/index.ts";
+
+const work = () => {};
+
+/** Calls a method as untyped JavaScript would. */
+function call(method: string, ...args: unknown[]): Promise<unknown> {
+  const locks = createLocks({ provider: memory() });
+  return Reflect.apply(Reflect.get(locks, method), locks, args);
+}
+
+describe("createLocks names the correct call", () => {
+  const client = new EventEmitter();
+
+  test.each([
+    ["a provider as the options", memory(), "createLocks({ provider: memory() })"],
+    ["a client as the options", client, "createLocks({ provider: redis({ client }) })"],
+    ["a client as the provider", { provider: client }, "provider: redis({ client })"],
+    ["a URL as the provider", { provider: "memory:" }, "use connectLocks"],
+    ["a promise as the provider", { provider: Promise.resolve(memory()) }, "await it"],
+    ["a misspelled option", { provider: memory(), watiMs: 1 }, "did you mean waitMs?"],
+  ])("for %s", (_mistake, options, advice) => {
+    expect(() => createLocks(options as never)).toThrow(TypeError);
+    expect(() => createLocks(options as never)).toThrow(advice);
+  });
+});
+
+describe.each(["using", "tryUsing", "usingAll", "once", "lead"])("%s", (method) => {
+  const name = method === "usingAll" ? ["a"] : "a";
+
+  test("explains its signature if the TTL comes before the callback", async () => {
+    await expect(call(method, name, 5_000, work)).rejects.toThrow("(name, work, options)");
+  });
+
+  test("suggests reentrant for a misspelling of it", async () => {
+    const options = { reentrent: true, ...(method === "once" && { everyMs: 60_000 }) };
+    await expect(call(method, name, work, options)).rejects.toThrow(
+      /did you mean reentrant\?.*valid options: .*reentrant/,
+    );
+  });
+});
+
+test.each([
+  ["using", [["a", "b"], work], "use usingAll"],
+  ["using", [["a"], 5_000, work], "use usingAll"],
+  ["acquire", [["a", "b"]], "acquireAll"],
+  ["using", ["a", work, { timeout: 5_000 }], "did you mean waitMs?"],
+  ["acquire", ["a", { retryCount: 3 }], "did you mean waitMs?"],
+  ["acquire", ["a", 5_000], "{ ttlMs }"],
+  ["acquire", ["a", { reentrant: true }], "reentrant (only for calls with a callback)"],
+])("%s(%j) rejects with advice", async (method, args, advice) => {
+  await expect(call(method, ...args)).rejects.toThrow(advice);
+});
+
+test("a call after close() names the LockManager", async () => {
+  const locks = createLocks({ provider: memory() });
+  await locks.close();
+  await expect(locks.acquire("a")).rejects.toThrow("this LockManager has been closed");
+});
+
+test("the error of close() distinguishes interrupted work from a call that never started", async () => {
+  const locks = createLocks({ provider: memory() });
+  const progress = new EventEmitter();
+  const started = once(progress, "started");
+  const running = locks.using("a", async ({ signal }) => {
+    progress.emit("started");
+    await once(signal, "abort");
+    signal.throwIfAborted();
+  });
+  await started;
+  const errors = Promise.all(
+    [running, locks.using("a", work)].map((each) => each.catch((error) => error)),
+  );
+  await locks.close();
+  const closed = { code: "PROVIDER_CLOSED", outcome: "not-applied", why: "closed", lockName: "a" };
+  expect(await errors).toMatchObject([
+    { ...closed, message: expect.stringMatching(/was interrupted.*side effects/) },
+    { ...closed, message: "this LockManager has been closed" },
+  ]);
+});

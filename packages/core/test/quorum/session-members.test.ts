@@ -1,0 +1,33 @@
+import { expect, test, vi } from "vitest";
+import { createLocks, type LockProvider, manualClock, memory, quorum } from "../../src/index.ts";
+
+/** A quorum over memory backends that declare these lifetimes. */
+function mixedQuorum(...kinds: readonly ("session" | "ttl")[]) {
+  const clock = manualClock();
+  const members = kinds.map((endsBy): LockProvider => {
+    const member = memory({ clock });
+    return Object.assign(member, { capabilities: { ...member.capabilities, endsBy } });
+  });
+  return { clock, members, locks: createLocks({ provider: quorum(members, { fencing: false }) }) };
+}
+
+test("once waits for its hold and then releases it if most members have sessions", async () => {
+  const { clock, members, locks } = mixedQuorum("session", "ttl", "session");
+  const releases = members.map((member) => vi.spyOn(member, "release"));
+  const startedAtMs = clock.monotonicMs();
+  const tookMs = locks
+    .once("a", () => undefined, { everyMs: 30_000 })
+    .then(() => clock.monotonicMs() - startedAtMs);
+  await clock.advance(31_000);
+  expect(await tookMs).toBe(30_000);
+  for (const release of releases) expect(release).toHaveBeenCalledOnce();
+});
+
+test("G-09 a lost lock is released on a session member that still has it", async () => {
+  const { clock, members, locks } = mixedQuorum("ttl", "ttl", "session");
+  const lease = await locks.acquire("a");
+  for (const member of members.slice(0, 2)) await member.breakLock?.("a", { incarnation: "any" });
+  await clock.advance(100);
+  expect(lease.signal.aborted).toBe(true);
+  expect(await members[2]?.inspect?.("a")).toMatchObject({ held: false });
+});

@@ -1,0 +1,54 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { createLocks, quorum } from "../../src/index.ts";
+import { settled } from "../support/faulty-provider.ts";
+import { at, attempt, granted, holders, scatter, testQuorum } from "./members.ts";
+
+test.each([
+  [3, "up"],
+  [3, "down"],
+  [3, "silent"],
+  [5, "up"],
+  [5, "down"],
+] as const)(
+  "exactly one of five simultaneous callers wins, with %i members of which the first is %s",
+  async (memberCount, behaviour) => {
+    const delays = fc.infiniteStream(fc.integer({ min: 0, max: 20 }));
+    const property = fc.asyncProperty(delays, fc.nat(), async (stream, job) => {
+      const { clock, members } = testQuorum(memberCount);
+      at(members, 0).behave(behaviour);
+      for (const member of members) scatter(member, clock, () => stream.next().value);
+      const calls = Array.from({ length: 5 }, () =>
+        settled(createLocks({ provider: quorum(members) }).tryAcquire(`job/${job}`)),
+      );
+      await clock.advance(2_000);
+      const results = await Promise.all(calls);
+      expect(results.flatMap(({ error }) => error ?? [])).toEqual([]);
+      expect(results.filter(({ value }) => value !== undefined)).toHaveLength(1);
+    });
+    await fc.assert(property, { seed: 1, numRuns: 40 });
+  },
+);
+
+test("if crashed clients hold two of three members, the caller fails with NO_QUORUM only when it wins the tie-breaking member", async () => {
+  const results: unknown[] = [];
+  for (const freeIndex of [0, 1, 2]) {
+    const { clock, members, provider } = testQuorum(3);
+    for (const [index, { inner }] of members.entries()) {
+      if (index !== freeIndex) await granted(inner.tryAcquire(attempt(`crashed-${index}`)));
+    }
+    const call = settled(createLocks({ provider }).tryAcquire("a"));
+    await clock.advance(3_000);
+    results.push((await call).error?.code ?? "held");
+    expect(await holders(members)).not.toContain(freeIndex + 1);
+  }
+  expect(results.toSorted()).toEqual(["NO_QUORUM", "held", "held"]);
+});
+
+test.each([0, 1, 2])("a lock held on all members but %i is refused without delay", async (free) => {
+  const { members, provider } = testQuorum(3);
+  for (const { inner } of members.toSpliced(free, 1)) {
+    await granted(inner.tryAcquire(attempt("holder")));
+  }
+  expect(await createLocks({ provider }).tryAcquire("a")).toBeUndefined();
+});

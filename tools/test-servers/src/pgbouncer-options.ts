@@ -1,8 +1,0 @@
-import type { LaunchedServer } from "./launched-server.ts";
-
-export interface PgBouncerOptions {
-  /** The PostgreSQL server to connect to. */
-  readonly server: Pick<LaunchedServer, "peerAddress">;
-  /** PgBouncer's `pool_mode`. */
-  readonly poolMode: "session" | "transaction";
-}

@@ -1,0 +1,8 @@
+import type { LaunchedServer } from "../harness/launched-server.ts";
+
+export interface PgBouncerOptions {
+  /** The PostgreSQL server to connect to. */
+  readonly server: Pick<LaunchedServer, "peerAddress">;
+  /** PgBouncer's `pool_mode`. */
+  readonly poolMode: "session" | "transaction";
+}
