@@ -32,7 +32,7 @@ const commands = {
     onlyPackage: "@holdfast/example-balance",
   },
   bench: { script: "apps/bench/dist/main.js", servers: (rest) => serversFor("bench", rest) },
-  "bench:readme": { script: "apps/bench/dist/docs/write-docs.js" },
+  "bench:readme": { script: "apps/bench/dist/publish/write-docs.js" },
   "bench:web": { script: "apps/bench/dist/web/web-main.js", servers: () => ensureServers() },
   chaos: { script: "apps/chaos/dist/main.js", servers: (rest) => serversFor("chaos", rest) },
   sim: { script: "tools/simulation/dist/main.js" },

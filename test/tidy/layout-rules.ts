@@ -17,25 +17,42 @@ const CORE_LAYERS = [
   ["built-in"],
 ];
 const ADAPTER_LAYERS = [["protocol"], ["driver"], ["locks"], ["queue"], ["diagnostics"]];
+const BENCH_LAYERS = [
+  ["harness"],
+  ["scenarios", "workload"],
+  ["report"],
+  ["publish"],
+  ["cli"],
+  ["web"],
+];
+/** The benchmark's two ways to measure share a layer, but may not import each other. */
+const INDEPENDENT = ["scenarios", "workload"];
 const ADAPTERS = adapters();
 const TEST = /(?:^|\/)test\/|\.test\.ts$/;
 
 /** Imports, including type imports, that point from a lower folder to a higher one. */
 export function layerProblems(file: TrackedFile): string[] {
   const [group, id] = file.path.split("/");
-  const hasLayers = id === "core" || ADAPTERS.some((adapter) => adapter.id === id);
-  if (group !== "packages" || !hasLayers || TEST.test(file.path)) return [];
-  const layers = id === "core" ? CORE_LAYERS : ADAPTER_LAYERS;
+  const home = `${group}/${id}`;
+  const layers = TEST.test(file.path) ? [] : layersOf(home);
   const folderOf = (target: string): string | undefined =>
-    layers.flat().find((folder) => target.startsWith(`packages/${id}/src/${folder}/`));
+    layers.flat().find((folder) => target.startsWith(`${home}/src/${folder}/`));
   const layerOf = (target: string): number =>
     layers.findIndex((folders) => folders.includes(folderOf(target) ?? ""));
   const own = layerOf(file.path);
   if (own < 0) return [];
+  const isIndependent = (target: string): boolean =>
+    INDEPENDENT.includes(folderOf(target) ?? "") && folderOf(target) !== folderOf(file.path);
   return [...withoutComments(file.text).matchAll(/\b(?:from|import)[\s(]*"(\.[^"]+)"/g)]
     .map(([, specifier = ""]) => path.posix.join(file.path, "..", specifier))
-    .filter((target) => layerOf(target) > own)
+    .filter((target) => layerOf(target) > own || (layerOf(target) === own && isIndependent(target)))
     .map((target) => `${file.path}: ${folderOf(file.path)}/ may not import ${target}`);
+}
+
+function layersOf(home: string): readonly (readonly string[])[] {
+  if (home === "packages/core") return CORE_LAYERS;
+  if (home === "apps/bench") return BENCH_LAYERS;
+  return ADAPTERS.some(({ id }) => home === `packages/${id}`) ? ADAPTER_LAYERS : [];
 }
 
 const REGISTRATIONS = ["packages/config/src/kinds/kind-table.ts", "tools/backends/src/index.ts"];

@@ -47,6 +47,10 @@ describe("the layout rules", () => {
     ["packages/etcd/src/protocol/a.ts", "../locks/b.ts", 1],
     ["packages/core/src/engine/waiting/a.ts", "../lease/b.ts", 0],
     ["packages/etcd/src/etcd-provider.ts", "./queue/b.ts", 0],
+    ["apps/bench/src/harness/rounds/a.ts", "../../report/b.ts", 1],
+    ["apps/bench/src/workload/a.ts", "../scenarios/b.ts", 1],
+    ["apps/bench/src/scenarios/a.ts", "../workload/b.ts", 1],
+    ["apps/bench/src/report/a.ts", "../workload/b.ts", 0],
   ])("%s importing %s has %i problems", (path, target, count) => {
     expect(layerProblems({ path, text: `import type { B } from "${target}";` })).toHaveLength(
       count,

@@ -3,8 +3,8 @@ import { strategies } from "@holdfast/backends/bench/strategies";
 import { runProgram } from "@holdfast/command-line";
 import { parseCommandLine } from "./cli/command-line.ts";
 import { helpText, listText } from "./cli/help-text.ts";
-import { compareReports } from "./compare/compare-reports.ts";
-import { scenarios } from "./scenarios.ts";
+import { compareReports } from "./report/compare/compare-reports.ts";
+import { scenarios } from "./scenarios/all.ts";
 
 /** Imports each command's modules lazily, so that `--help` and `--list` start quickly. */
 async function main(args: readonly string[]): Promise<number> {
@@ -21,8 +21,8 @@ async function main(args: readonly string[]): Promise<number> {
       return overview(commandLine.request);
     }
     case "compare": {
-      const { comparisonPart } = await import("./report/comparison-part.ts");
-      const { partText } = await import("./report/report-text.ts");
+      const { comparisonPart } = await import("./report/sections/comparison-part.ts");
+      const { partText } = await import("./report/terminal/report-text.ts");
       process.stdout.write(`${partText(comparisonPart(compareReports(commandLine)))}\n`);
       return 0;
     }
@@ -33,7 +33,7 @@ async function main(args: readonly string[]): Promise<number> {
       return 0;
     }
     case "workload": {
-      const { workloadCommand } = await import("./workload/workload-command.ts");
+      const { workloadCommand } = await import("./cli/workload-command.ts");
       return workloadCommand(commandLine.request);
     }
     case "run": {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Probe } from "../src/scenario.ts";
+import type { Probe } from "../src/harness/scenario.ts";
 
 const HOLDING_MS_MAX = 180_000;
 const TTL_MS = 3_000;
@@ -21,14 +21,14 @@ async function sampled(...strategyIds: readonly string[]) {
   )) as typeof import("../src/scenarios/holding.ts");
   const { strategies } = await import("@holdfast/backends/bench/strategies");
   const { AgentHost } = (await import(
-    built("agent/agent-host.js")
-  )) as typeof import("../src/agent/agent-host.ts");
+    built("scenarios/run/agent-host.js")
+  )) as typeof import("../src/scenarios/run/agent-host.ts");
   const { Servers } = (await import(
-    built("server/servers.js")
-  )) as typeof import("../src/server/servers.ts");
+    built("harness/servers/servers.js")
+  )) as typeof import("../src/harness/servers/servers.ts");
   const { CorePinning } = (await import(
-    built("server/core-pinning.js")
-  )) as typeof import("../src/server/core-pinning.ts");
+    built("harness/machine/core-pinning.js")
+  )) as typeof import("../src/harness/machine/core-pinning.ts");
 
   const chosen = strategies.filter(({ id }) => strategyIds.includes(id));
   const pinning = CorePinning.find();

@@ -3,8 +3,8 @@ import { promisify } from "node:util";
 import { backendStrategyIds, serverCountOf, strategies } from "@holdfast/backends/bench/strategies";
 import { startRedis } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
-import { compareReports } from "../src/compare/compare-reports.ts";
-import type { Report } from "../src/report/report.ts";
+import { compareReports } from "../src/report/compare/compare-reports.ts";
+import type { Report } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 import { measured, medianIn, RUN_MS_MAX } from "./measured.ts";
 
@@ -70,7 +70,7 @@ test("a connection without a route fails instead of bypassing the relay", async 
   await using server = await startRedis();
   const program = `
     import { connect } from "node:net";
-    import { routeConnections } from "${new URL("../dist/network/routing.js", import.meta.url)}";
+    import { routeConnections } from "${new URL("../dist/harness/latency/routing.js", import.meta.url)}";
     routeConnections({});
     connect(${server.address.port}, "${server.address.host}").end();`;
   const run = promisify(execFile)(process.execPath, ["--input-type=module", "-e", program]);

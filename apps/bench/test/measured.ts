@@ -2,8 +2,8 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Result } from "../src/method/outcome.ts";
-import type { Report } from "../src/report/report.ts";
+import type { Result } from "../src/harness/figures/outcome.ts";
+import type { Report } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 /** Matches the message for a missing server. A test that throws it counts as not run. */

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
-import { readReport } from "../src/compare/read-report.ts";
-import { formatNumber } from "../src/report/format-number.ts";
-import type { Report } from "../src/report/report.ts";
+import { formatNumber } from "../src/harness/figures/format-number.ts";
+import { readReport } from "../src/report/json/read-report.ts";
+import type { Report } from "../src/scenarios/run/scenario-result.ts";
 
 export const published: Report = readReport(
   fileURLToPath(new URL("../../../docs/benchmarks/published.json", import.meta.url)),

@@ -3,10 +3,10 @@ import type { LockClient, Strategy } from "@holdfast/backends/bench/strategy";
 import { RespClient, until } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { usingOf } from "../src/scenarios/parts/lock-steps.ts";
-import { CorePinning } from "../src/server/core-pinning.ts";
-import type { ServerUnderTest } from "../src/server/server-under-test.ts";
-import { Servers } from "../src/server/servers.ts";
+import { CorePinning } from "../src/harness/machine/core-pinning.ts";
+import type { ServerUnderTest } from "../src/harness/servers/server-under-test.ts";
+import { Servers } from "../src/harness/servers/servers.ts";
+import { usingOf } from "../src/scenarios/shared/lock-steps.ts";
 
 const START_MS_MAX = 180_000;
 /** Long enough for every library to renew in time, even on a busy machine. */

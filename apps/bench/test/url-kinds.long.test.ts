@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startEtcd, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Report } from "../src/report/report.ts";
+import type { Report } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 const RUN_MS_MAX = 180_000;

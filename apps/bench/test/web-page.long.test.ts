@@ -3,7 +3,7 @@ import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import type { Report } from "../src/report/report.ts";
+import type { Report } from "../src/scenarios/run/scenario-result.ts";
 import { expectAccessible, openBrowser } from "./browser.ts";
 import { firstFigure } from "./published.ts";
 import { WebProcess } from "./web-process.ts";

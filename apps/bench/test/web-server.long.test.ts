@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Report } from "../src/report/report.ts";
+import type { Report } from "../src/scenarios/run/scenario-result.ts";
 import type { RunView } from "../src/web/run-view.ts";
 import { WebProcess } from "./web-process.ts";
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { strategies } from "@holdfast/backends/bench/strategies";
 import { UsageError } from "@holdfast/command-line";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { scenarios } from "../scenarios.ts";
+import { scenarios } from "../scenarios/all.ts";
 import { parseRun as parse, parseCommandLine } from "./command-line.ts";
 import type { RunRequest } from "./run-command.ts";
 

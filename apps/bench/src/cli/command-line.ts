@@ -8,19 +8,26 @@ import {
   readOutputFile,
   UsageError,
 } from "@holdfast/command-line";
-import { ReportError, readReport } from "../compare/read-report.ts";
-import { planItems, serverUsers, withLatency } from "../method/plan.ts";
-import { publishingItemsOf } from "../publish/publishing-plan.ts";
-import type { Report } from "../report/report.ts";
-import type { Scenario } from "../scenario.ts";
-import { scenarios } from "../scenarios.ts";
-import { readWorkloadResult } from "../workload/read-workload-result.ts";
+import { planItems, serverUsers, withLatency } from "../harness/rounds/plan.ts";
+import type { Scenario } from "../harness/scenario.ts";
 import {
-  readWorkloadRequest,
-  typedPath,
-  WORKLOAD_FLAGS,
-  type WorkloadRequest,
-} from "../workload/workload-request.ts";
+  readServerUrls,
+  refuseMisplacedUrl,
+  type ServerUrl,
+} from "../harness/servers/server-url.ts";
+import { publishingItemsOf } from "../publish/publishing-plan.ts";
+import type { SavedResult } from "../report/json/read-report.ts";
+import { ReportError, readReport } from "../report/json/read-report.ts";
+import { readWorkloadResult } from "../report/json/read-workload-result.ts";
+import { scenarios } from "../scenarios/all.ts";
+import {
+  QUICK_ROUNDS,
+  QUICK_SECONDS,
+  quickScenarios,
+  quickStrategies,
+} from "../scenarios/plans/quick.ts";
+import type { Report } from "../scenarios/run/scenario-result.ts";
+import type { WorkloadRequest } from "../workload/workload-request.ts";
 import {
   argumentsOf,
   ROUNDS_RANGE,
@@ -31,11 +38,9 @@ import {
   readStrategies,
   SECONDS_RANGE,
 } from "./flag-values.ts";
-import type { SavedResult } from "./output.ts";
 import type { OverviewRequest } from "./overview.ts";
-import { QUICK_ROUNDS, QUICK_SECONDS, quickScenarios, quickStrategies } from "./quick.ts";
 import type { RunRequest } from "./run-command.ts";
-import { readServerUrls, refuseMisplacedUrl, type ServerUrl } from "./server-url.ts";
+import { readWorkloadRequest, typedPath, WORKLOAD_FLAGS } from "./workload-flags.ts";
 
 export type CommandLine =
   | { readonly command: "help" }

@@ -1,8 +1,8 @@
 import { type Abilities, NO_ABILITIES, type Strategy } from "@holdfast/backends/bench/strategy";
 import { columns } from "@holdfast/command-line";
-import { planItems, sliceSeconds } from "../method/plan.ts";
-import { durationText } from "../report/duration-text.ts";
-import type { Scenario } from "../scenario.ts";
+import { durationText } from "../harness/figures/duration-text.ts";
+import { planItems, sliceSeconds } from "../harness/rounds/plan.ts";
+import type { Scenario } from "../harness/scenario.ts";
 
 export const helpText = `Compares Holdfast with other lock libraries, using the raw drivers as a baseline.
 

@@ -1,10 +1,10 @@
 import { backendOf, mainStrategyIds } from "@holdfast/backends/bench/strategies";
 import { UsageError } from "@holdfast/command-line";
-import { serverUsers, sliceSeconds } from "../method/plan.ts";
-import { durationText } from "../report/duration-text.ts";
+import { durationText } from "../harness/figures/duration-text.ts";
+import { serverUsers, sliceSeconds } from "../harness/rounds/plan.ts";
+import { overviewPlan } from "../scenarios/plans/overview-plan.ts";
 import { startedStrategies } from "../workload/workload-request.ts";
 import { parseCommandLine, parseRun } from "./command-line.ts";
-import { overviewPlan } from "./overview-plan.ts";
 import { itemsOf } from "./run-command.ts";
 
 const LONG_PLAN_SECONDS_MIN = 600;

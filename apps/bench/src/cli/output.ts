@@ -1,19 +1,9 @@
 import { writeFileSync } from "node:fs";
-import type { Report } from "../report/report.ts";
-import { reportJson } from "../report/report-json.ts";
-import { supportsSparklines } from "../report/sparkline.ts";
-import type { WorkloadResult } from "../workload/workload-result.ts";
+import type { OutputFiles } from "../harness/output-files.ts";
+import type { SavedResult } from "../report/json/read-report.ts";
+import { reportJson } from "../report/json/report-json.ts";
+import { supportsSparklines } from "../report/sections/sparkline.ts";
 import { STDOUT } from "./flag-values.ts";
-
-export type SavedResult = Report | WorkloadResult;
-
-/** Where a run saves its result. */
-export interface OutputFiles {
-  /** The path of the JSON result, or `-` for standard output. */
-  readonly json: string | undefined;
-  /** The path of the HTML report. */
-  readonly html: string | undefined;
-}
 
 /** Writes the JSON if it goes to a file. */
 export function writeJson(report: SavedResult, json: string | undefined): void {
@@ -42,9 +32,9 @@ export async function publish<Result extends SavedResult>(
 /** Writes the HTML report. File system errors are thrown. */
 export async function publishPage(report: SavedResult, html: string): Promise<void> {
   if ("kind" in report) {
-    const { workloadPage } = await import("../page/workload-page.ts");
+    const { workloadPage } = await import("../report/html/workload-page.ts");
     return writeFileSync(html, workloadPage(report));
   }
-  const { reportPage } = await import("../page/report-page.ts");
+  const { reportPage } = await import("../report/html/report-page.ts");
   writeFileSync(html, reportPage(report));
 }

@@ -1,17 +1,17 @@
 import { Interruption } from "@holdfast/command-line";
-import { compareReports } from "../compare/compare-reports.ts";
-import type { Gap } from "../method/outcome.ts";
-import { withTimeLimit } from "../method/time-budget.ts";
-import { comparisonPart } from "../report/comparison-part.ts";
-import { createProgress } from "../report/progress.ts";
-import type { Report } from "../report/report.ts";
-import { gapParts, latencyLines, warningsOf } from "../report/report-parts.ts";
-import { partText } from "../report/report-text.ts";
-import { sideBySide } from "../report/side-by-side.ts";
-import { sideBySidePart } from "../report/side-by-side-tables.ts";
-import { measure } from "./measure.ts";
+import type { Gap } from "../harness/figures/outcome.ts";
+import { withTimeLimit } from "../harness/rounds/time-budget.ts";
+import { compareReports } from "../report/compare/compare-reports.ts";
+import { comparisonPart } from "../report/sections/comparison-part.ts";
+import { gapParts, latencyLines, warningsOf } from "../report/sections/report-parts.ts";
+import { sideBySide } from "../report/sections/side-by-side.ts";
+import { sideBySidePart } from "../report/sections/side-by-side-tables.ts";
+import { createProgress } from "../report/terminal/progress.ts";
+import { partText } from "../report/terminal/report-text.ts";
+import { OVERVIEW_MS_MAX, overviewPlan } from "../scenarios/plans/overview-plan.ts";
+import { measure } from "../scenarios/run/measure.ts";
+import type { Report } from "../scenarios/run/scenario-result.ts";
 import { publish } from "./output.ts";
-import { OVERVIEW_MS_MAX, overviewPlan } from "./overview-plan.ts";
 import { exitCodeOf, type RunRequest } from "./run-command.ts";
 
 export type OverviewRequest = Pick<

@@ -1,25 +1,27 @@
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { Interruption } from "@holdfast/command-line";
-import { compareReports } from "../compare/compare-reports.ts";
-import { gatePlanItems, judge, judgeCounts } from "../gates/judge.ts";
-import { hasGateFailed } from "../gates/judgement.ts";
-import { type PlanItem, planItems, withLatency } from "../method/plan.ts";
-import { withTimeLimit } from "../method/time-budget.ts";
-import { currentCommit, publishable } from "../publish/publishable.ts";
+import { currentCommit } from "../harness/machine/versions.ts";
+import type { OutputFiles } from "../harness/output-files.ts";
+import { type PlanItem, planItems, withLatency } from "../harness/rounds/plan.ts";
+import { withTimeLimit } from "../harness/rounds/time-budget.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { UNAVAILABLE_EXIT_CODE, UnreachableError } from "../harness/servers/given-servers.ts";
+import type { ServerUrl } from "../harness/servers/server-url.ts";
+import { publishable } from "../publish/publishable.ts";
 import {
   PUBLISHING_BUDGET_SECONDS,
   PUBLISHING_MS_MAX,
   publishingItemsOf,
 } from "../publish/publishing-plan.ts";
 import { flawsOf, flawText, nodeFlaws } from "../publish/refusal.ts";
-import { createProgress } from "../report/progress.ts";
-import type { Report } from "../report/report.ts";
-import { reportText } from "../report/report-text.ts";
-import type { Scenario } from "../scenario.ts";
-import { UNAVAILABLE_EXIT_CODE, UnreachableError } from "../server/given-servers.ts";
-import { type Measured, measure, type RunControl } from "./measure.ts";
-import { type OutputFiles, publish, writeJson } from "./output.ts";
-import type { ServerUrl } from "./server-url.ts";
+import { compareReports } from "../report/compare/compare-reports.ts";
+import { createProgress } from "../report/terminal/progress.ts";
+import { reportText } from "../report/terminal/report-text.ts";
+import { gatePlanItems, judge, judgeCounts } from "../scenarios/gates/judge.ts";
+import { hasGateFailed } from "../scenarios/gates/judgement.ts";
+import { type Measured, measure, type RunControl } from "../scenarios/run/measure.ts";
+import type { Report } from "../scenarios/run/scenario-result.ts";
+import { publish, writeJson } from "./output.ts";
 
 /** The options of a run. */
 export interface RunRequest extends OutputFiles {

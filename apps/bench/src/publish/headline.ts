@@ -1,3 +1,4 @@
+import { HEADLINE_PEERS } from "../report/sections/family.ts";
 import {
   contention,
   distant,
@@ -5,17 +6,10 @@ import {
   oneCaller,
   onePerProcess,
   type Workload,
-} from "./workloads.ts";
+} from "../scenarios/plans/named-variants.ts";
 
 /** The strategy that the README shows. */
 export const HEADLINE = "redis-ioredis";
-
-/** The libraries beside it. Each has a second strategy, `ID-tuned`, for contended locks. */
-export const HEADLINE_PEERS: readonly { readonly id: string; readonly title: string }[] = [
-  { id: "node-redlock-5", title: "redlock 5" },
-  { id: "redis-semaphore", title: "redis-semaphore" },
-  { id: "verrou", title: "verrou" },
-];
 
 /** A row of the README's table. */
 export interface HeadlineRow {

@@ -1,6 +1,5 @@
-import { spawnSync } from "node:child_process";
 import { hostname } from "node:os";
-import type { Report } from "../report/report.ts";
+import type { Report } from "../scenarios/run/scenario-result.ts";
 
 const ABSOLUTE_PATH = /(?:file:\/\/|\b[A-Z]:|(?<![\w/]))(?:[\\/][^\s\\/'",)]+){2,}/g;
 
@@ -13,13 +12,4 @@ export function publishable(report: Report): Report {
 export function redact(message: string): string {
   const host = new RegExp(`\\b${hostname().replaceAll(/\W/g, "\\$&")}\\b`, "g");
   return message.replaceAll(ABSOLUTE_PATH, "PATH").replaceAll(host, "HOST");
-}
-
-/** The commit of this checkout, with `-dirty` if files were changed. Undefined without git. */
-export function currentCommit(): string | undefined {
-  const { status, stdout } = spawnSync("git", ["describe", "--always", "--dirty", "--exclude=*"], {
-    cwd: new URL(".", import.meta.url),
-    encoding: "utf8",
-  });
-  return status === 0 ? stdout.trim() : undefined;
 }

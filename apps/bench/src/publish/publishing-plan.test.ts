@@ -3,13 +3,13 @@ import { strategies } from "@holdfast/backends/bench/strategies";
 import { expect, test } from "vitest";
 import { published } from "../../test/published.ts";
 import { parseRun } from "../cli/command-line.ts";
-import { figureBlocks } from "../docs/figure-blocks.ts";
-import { sliceSeconds } from "../method/plan.ts";
-import { groupOf } from "../report/backend-group.ts";
+import { sliceSeconds } from "../harness/rounds/plan.ts";
+import { groupOf } from "../report/sections/backend-group.ts";
+import { isOf } from "../scenarios/plans/named-variants.ts";
+import { figureBlocks } from "./figure-blocks.ts";
 import { HEADLINE_ROWS } from "./headline.ts";
 import { redact } from "./publishable.ts";
 import { publishingItems as items, PUBLISHING_BUDGET_SECONDS } from "./publishing-plan.ts";
-import { isOf } from "./workloads.ts";
 
 /** The published results that the plan measures again. */
 const kept = published.results.filter((result) =>

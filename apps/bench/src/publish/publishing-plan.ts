@@ -1,10 +1,9 @@
 import { backendStrategyIds, strategies } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
-import { type Effort, type PlanItem, paramsOf } from "../method/plan.ts";
-import { groupOf } from "../report/backend-group.ts";
-import type { Scenario } from "../scenario.ts";
-import { HEADLINE, HEADLINE_PEERS } from "./headline.ts";
-import { ROUNDS_MIN } from "./refusal.ts";
+import { type Effort, type PlanItem, paramsOf } from "../harness/rounds/plan.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { groupOf } from "../report/sections/backend-group.ts";
+import { HEADLINE_PEERS } from "../report/sections/family.ts";
 import {
   command,
   contention,
@@ -21,7 +20,9 @@ import {
   readersAndWriters,
   severalNames,
   type Workload,
-} from "./workloads.ts";
+} from "../scenarios/plans/named-variants.ts";
+import { HEADLINE } from "./headline.ts";
+import { ROUNDS_MIN } from "./refusal.ts";
 
 type Strategies = readonly Strategy[];
 

@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { published } from "../../test/published.ts";
 import { parseRun } from "../cli/command-line.ts";
 import { exitCodeOf, withVerdicts } from "../cli/run-command.ts";
-import { generatedFiles } from "../docs/generated-files.ts";
-import { measuredText } from "../docs/source-text.ts";
-import type { Control, Result } from "../method/outcome.ts";
-import { spreadOf } from "../method/spread.ts";
-import type { Report } from "../report/report.ts";
+import type { Control, Result } from "../harness/figures/outcome.ts";
+import { spreadOf } from "../harness/figures/spread.ts";
+import type { Report } from "../scenarios/run/scenario-result.ts";
+import { generatedFiles } from "./generated-files.ts";
 import { HEADLINE_ROWS } from "./headline.ts";
 import { isOnlyNoisy } from "./refusal.ts";
+import { measuredText } from "./source-text.ts";
 
 const keyed = HEADLINE_ROWS.map(({ workload: { scenario, variant }, strategyIds }) => ({
   key: { scenario: scenario.id, variant: variant.title },

@@ -1,8 +1,8 @@
-import { spreadText } from "../report/format-number.ts";
-import type { Report } from "../report/report.ts";
-import { warmCycleCountOf } from "../scenarios/parts/warm-up.ts";
+import { spreadText } from "../harness/figures/format-number.ts";
+import { isOf } from "../scenarios/plans/named-variants.ts";
+import type { Report } from "../scenarios/run/scenario-result.ts";
+import { warmCycleCountOf } from "../scenarios/shared/warm-up.ts";
 import { HEADLINE_ROWS, type HeadlineRow } from "./headline.ts";
-import { isOf } from "./workloads.ts";
 
 /** Two equal libraries have the same winner in all of seven rounds once in 64 comparisons. */
 export const ROUNDS_MIN = 7;

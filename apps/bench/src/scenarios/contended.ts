@@ -1,10 +1,10 @@
 import type { Strategy } from "@holdfast/backends/bench/strategy";
-import type { Fleet } from "../agent/fleet.ts";
-import { hostUs } from "../host-clock.ts";
-import type { Params, Probe, Scenario, Stage, Variant } from "../scenario.ts";
-import { type ContenderReply, contend } from "./parts/contend.ts";
-import { contention } from "./parts/contention.ts";
-import { LEAD_IN_SECONDS, warmUpCycles, warmUpFleet } from "./parts/warm-up.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
+import type { Fleet } from "../harness/processes/fleet.ts";
+import type { Params, Probe, Scenario, Stage, Variant } from "../harness/scenario.ts";
+import { type ContenderReply, contend } from "./shared/contend.ts";
+import { contention } from "./shared/contention.ts";
+import { LEAD_IN_SECONDS, warmUpCycles, warmUpFleet } from "./shared/warm-up.ts";
 
 /** Measures the throughput, fairness and wait times of one heavily contended lock. */
 export const contended: Scenario = {

@@ -1,10 +1,10 @@
 import { setTimeout as sleepMs } from "node:timers/promises";
 import pTimeout from "p-timeout";
-import type { Fleet } from "../agent/fleet.ts";
-import { hostUs } from "../host-clock.ts";
-import type { Scenario } from "../scenario.ts";
-import { releaseHeld, take } from "./parts/lock-steps.ts";
-import { warmUpCycles, warmUpFleet } from "./parts/warm-up.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
+import type { Fleet } from "../harness/processes/fleet.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { releaseHeld, take } from "./shared/lock-steps.ts";
+import { warmUpCycles, warmUpFleet } from "./shared/warm-up.ts";
 
 /** The maximum wait for a killed holder's lock, in TTLs. */
 const TTL_COUNT_MAX = 8;

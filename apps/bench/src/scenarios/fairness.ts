@@ -1,5 +1,5 @@
 import type { Strategy } from "@holdfast/backends/bench/strategy";
-import type { Params, Scenario, Variant } from "../scenario.ts";
+import type { Params, Scenario, Variant } from "../harness/scenario.ts";
 import { contended } from "./contended.ts";
 
 const CONTENTION: Params = { processes: 4, contenders: 16, holdMs: 1 };

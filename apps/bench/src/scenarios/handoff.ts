@@ -1,10 +1,10 @@
 import { setTimeout as sleepMs } from "node:timers/promises";
-import type { Fleet } from "../agent/fleet.ts";
-import { hostUs } from "../host-clock.ts";
-import type { Scenario } from "../scenario.ts";
-import { Latencies } from "./parts/latencies.ts";
-import { releaseHeld, take } from "./parts/lock-steps.ts";
-import { warmUpCycles, warmUpFleet } from "./parts/warm-up.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
+import type { Fleet } from "../harness/processes/fleet.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { Latencies } from "./shared/latencies.ts";
+import { releaseHeld, take } from "./shared/lock-steps.ts";
+import { warmUpCycles, warmUpFleet } from "./shared/warm-up.ts";
 
 /** How long the idle queue is observed to count its background commands. */
 const QUIET_MS = 1_000;

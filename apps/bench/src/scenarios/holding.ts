@@ -3,7 +3,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
-import type { Scenario } from "../scenario.ts";
+import type { Scenario } from "../harness/scenario.ts";
 
 /** The TTL at which a slice has its nominal length. Slices grow with the TTL, to cover as many renewals. */
 const TTL_MS_BASE = 3_000;

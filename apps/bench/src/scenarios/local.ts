@@ -1,8 +1,8 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
-import { jainIndex } from "../method/jain-index.ts";
-import type { Scenario } from "../scenario.ts";
-import { LEAD_IN_SECONDS } from "./parts/warm-up.ts";
+import { jainIndex } from "../harness/figures/jain-index.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { LEAD_IN_SECONDS } from "./shared/warm-up.ts";
 
 /** How long the queue may take to drain after the slice ends. */
 const DRAIN_MS_MAX = 3_000;

@@ -1,9 +1,9 @@
 import { backendOf } from "@holdfast/backends/bench/strategies";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
-import { hostUs } from "../host-clock.ts";
-import { medianOf } from "../method/spread.ts";
-import type { Scenario } from "../scenario.ts";
-import { acquireWithRetry, type WaitRequest } from "./parts/lock-steps.ts";
+import { medianOf } from "../harness/figures/spread.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { acquireWithRetry, type WaitRequest } from "./shared/lock-steps.ts";
 
 /** The maximum wait for a grant or a loss notification. */
 const STEP_MS_MAX = 20_000;

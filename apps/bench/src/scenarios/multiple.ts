@@ -1,7 +1,7 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
-import type { Scenario } from "../scenario.ts";
-import { newName } from "./parts/lock-steps.ts";
-import { type Turn, turnProbe } from "./parts/turn-probe.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { newName } from "./shared/lock-steps.ts";
+import { type Turn, turnProbe } from "./shared/turn-probe.ts";
 
 /** The cost of locking several new names in one call. */
 export const multiple: Scenario = {

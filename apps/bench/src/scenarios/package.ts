@@ -4,8 +4,8 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { gzipSync } from "node:zlib";
-import { findPackage } from "../report/versions.ts";
-import type { Scenario } from "../scenario.ts";
+import { findPackage } from "../harness/machine/versions.ts";
+import type { Scenario } from "../harness/scenario.ts";
 
 /** Measures a package's size, dependencies and import time. */
 export const packageScenario: Scenario = {

@@ -1,12 +1,12 @@
 import { setTimeout as sleepMs } from "node:timers/promises";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
-import { hostUs } from "../host-clock.ts";
-import type { PauseTimeline } from "../method/details.ts";
-import { routeDirectly } from "../network/routing.ts";
-import type { Scenario } from "../scenario.ts";
-import { acquireWithRetry, type WaitRequest } from "./parts/lock-steps.ts";
-import { openStore, type StoreValues } from "./parts/store.ts";
+import type { PauseTimeline } from "../harness/figures/details.ts";
+import { routeDirectly } from "../harness/latency/routing.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { acquireWithRetry, type WaitRequest } from "./shared/lock-steps.ts";
+import { openStore, type StoreValues } from "./shared/store.ts";
 
 /**
  * The maximum wait for a paused holder's lock, in TTLs. Some libraries retry only every 10 s, and a session-based lock

@@ -1,10 +1,10 @@
 import { setTimeout as sleepMs } from "node:timers/promises";
-import type { Fleet } from "../agent/fleet.ts";
-import { hostUs } from "../host-clock.ts";
-import type { Scenario } from "../scenario.ts";
-import type { ServerMeter } from "../server/server-meter.ts";
-import { releaseHeld, take } from "./parts/lock-steps.ts";
-import { warmUpCycles } from "./parts/warm-up.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
+import type { Fleet } from "../harness/processes/fleet.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import type { ServerMeter } from "../harness/servers/server-meter.ts";
+import { releaseHeld, take } from "./shared/lock-steps.ts";
+import { warmUpCycles } from "./shared/warm-up.ts";
 
 /** A waiter polls less often as the lock stays with one holder, and has reached its longest interval by this time. */
 const SETTLE_MS = 4_000;

@@ -1,4 +1,4 @@
-import type { Scenario } from "../scenario.ts";
+import type { Scenario } from "../harness/scenario.ts";
 import { contended } from "./contended.ts";
 import { semaphore } from "./semaphore.ts";
 

@@ -1,7 +1,7 @@
-import type { Scenario } from "../scenario.ts";
+import type { Scenario } from "../harness/scenario.ts";
 import { contended, openContended } from "./contended.ts";
-import { contend } from "./parts/contend.ts";
-import { warmUpCycles } from "./parts/warm-up.ts";
+import { contend } from "./shared/contend.ts";
+import { warmUpCycles } from "./shared/warm-up.ts";
 
 /** Measures a contended semaphore with 8 permits. */
 export const semaphore: Scenario = {

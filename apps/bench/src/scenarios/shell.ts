@@ -14,8 +14,8 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { adaptersFolder } from "@holdfast/backends";
-import type { Scenario } from "../scenario.ts";
-import { endedChildrenUs } from "../server/process-cpu.ts";
+import { endedChildrenUs } from "../harness/machine/process-cpu.ts";
+import type { Scenario } from "../harness/scenario.ts";
 
 /** Several runs are averaged, because the OS counts CPU time in coarse ticks. */
 const RUN_COUNT = 5;

@@ -1,10 +1,10 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
-import { medianOf } from "../method/spread.ts";
-import type { Scenario } from "../scenario.ts";
-import { otherThreadsCpuUs } from "../server/process-cpu.ts";
-import { cycleOf, newName } from "./parts/lock-steps.ts";
-import { type Round, turnProbe } from "./parts/turn-probe.ts";
-import { warmCycleCountOf, warmUpCycles, warmUpFleet } from "./parts/warm-up.ts";
+import { medianOf } from "../harness/figures/spread.ts";
+import { otherThreadsCpuUs } from "../harness/machine/process-cpu.ts";
+import type { Scenario } from "../harness/scenario.ts";
+import { cycleOf, newName } from "./shared/lock-steps.ts";
+import { type Round, turnProbe } from "./shared/turn-probe.ts";
+import { warmCycleCountOf, warmUpCycles, warmUpFleet } from "./shared/warm-up.ts";
 
 /** The percentiles that are stored in the result's details. */
 const LATENCY_PERCENTS: readonly number[] = [1, 5, 10, 25, 50, 75, 90, 95, 99, 99.9, 100];

@@ -1,11 +1,11 @@
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { html, type Markup } from "@holdfast/command-line/markup";
-import { findingChart } from "../page/finding-chart.ts";
-import { tableOf } from "../page/part-markup.ts";
-import { backendsFigure } from "../page/workload-body.ts";
-import { findingsOf } from "../report/findings.ts";
-import { variantLabel } from "../report/labels.ts";
-import { topics } from "../report/topics.ts";
+import { findingChart } from "../report/html/finding-chart.ts";
+import { tableOf } from "../report/html/part-markup.ts";
+import { backendsFigure } from "../report/html/workload-body.ts";
+import { findingsOf } from "../report/sections/findings.ts";
+import { topics } from "../report/sections/topics.ts";
+import { variantLabel } from "../scenarios/plans/labels.ts";
 import { isRunning, type RunView, type VariantView } from "./run-view.ts";
 
 const PHASES: Readonly<Record<RunView["phase"], string>> = {

@@ -2,10 +2,10 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { SavedResult } from "../cli/output.ts";
-import { ReportError, readReport } from "../compare/read-report.ts";
-import { FIGURES_FILE, WORKLOAD_FILE } from "../docs/figures-file.ts";
-import { readWorkloadResult } from "../workload/read-workload-result.ts";
+import { FIGURES_FILE, WORKLOAD_FILE } from "../publish/figures-file.ts";
+import type { SavedResult } from "../report/json/read-report.ts";
+import { ReportError, readReport } from "../report/json/read-report.ts";
+import { readWorkloadResult } from "../report/json/read-workload-result.ts";
 
 export interface StoredResult {
   readonly id: string;

@@ -1,5 +1,5 @@
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
-import type { Result } from "../method/outcome.ts";
+import type { Result } from "../harness/figures/outcome.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
 import type { SliceProgress } from "../workload/workload-rounds.ts";
 

@@ -1,9 +1,9 @@
 import { strategies } from "@holdfast/backends/bench/strategies";
 import { html, type Markup } from "@holdfast/command-line/markup";
-import { QUICK_ROUNDS, quickStrategies } from "../cli/quick.ts";
-import { groupOf } from "../report/backend-group.ts";
-import { familyOf } from "../report/family.ts";
-import { scenarios } from "../scenarios.ts";
+import { groupOf } from "../report/sections/backend-group.ts";
+import { familyOf } from "../report/sections/family.ts";
+import { scenarios } from "../scenarios/all.ts";
+import { QUICK_ROUNDS, quickStrategies } from "../scenarios/plans/quick.ts";
 
 /** The default selection. It omits raw drivers, which are baselines rather than usable locks. */
 const usualStrategies = quickStrategies(strategies).filter(({ id }) => familyOf(id) !== "raw");

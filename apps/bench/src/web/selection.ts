@@ -1,8 +1,8 @@
 import { UsageError } from "@holdfast/command-line";
 import { type CommandLine, parseCommandLine } from "../cli/command-line.ts";
 import { itemsOf } from "../cli/run-command.ts";
-import { sliceSeconds } from "../method/plan.ts";
-import { durationText } from "../report/duration-text.ts";
+import { durationText } from "../harness/figures/duration-text.ts";
+import { sliceSeconds } from "../harness/rounds/plan.ts";
 import { startedStrategies } from "../workload/workload-request.ts";
 import { workloadFlags } from "./workload-form.ts";
 

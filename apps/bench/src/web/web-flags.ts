@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
 import { readFlags, readNumber, UsageError } from "@holdfast/command-line";
+import { readUserSources } from "../cli/backend-flags.ts";
 import { argumentsOf } from "../cli/flag-values.ts";
-import { refuseMisplacedUrl } from "../cli/server-url.ts";
+import { refuseMisplacedUrl } from "../harness/servers/server-url.ts";
 import type { UserSource } from "../workload/open-client.ts";
-import { readUserSources } from "../workload/user-backends.ts";
 
 /** The options of the web server. */
 export interface WebRequest {

@@ -1,9 +1,9 @@
 import { counted } from "@holdfast/command-line";
 import { html, type Markup } from "@holdfast/command-line/markup";
-import type { SavedResult } from "../cli/output.ts";
-import { reportBody } from "../page/report-body.ts";
-import { workloadBody } from "../page/workload-body.ts";
-import type { Report } from "../report/report.ts";
+import { reportBody } from "../report/html/report-body.ts";
+import { workloadBody } from "../report/html/workload-body.ts";
+import type { SavedResult } from "../report/json/read-report.ts";
+import type { Report } from "../scenarios/run/scenario-result.ts";
 import type { RowLabel, WorkloadResult } from "../workload/workload-result.ts";
 import { isWorthShowing, PUBLISHED_IDS, type StoredResult } from "./result-store.ts";
 import { scenarioForm } from "./scenario-form.ts";

@@ -1,8 +1,8 @@
 import pTimeout from "p-timeout";
-import type { AgentMessage, AgentRequest } from "../agent/agent.ts";
-import { type Routes, routeConnections } from "../network/routing.ts";
+import { type Routes, routeConnections } from "../harness/latency/routing.ts";
+import type { AgentMessage, AgentRequest } from "../harness/processes/agent.ts";
+import { errorText } from "../harness/servers/error-text.ts";
 import type { Call } from "./arrivals.ts";
-import { errorText } from "./error-text.ts";
 import {
   type BackendFacts,
   type ClientSource,

@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { Agent } from "../agent/agent.ts";
+import { Agent } from "../harness/processes/agent.ts";
 import type { ClientSteps } from "./client-main.ts";
 
 const CLIENT_FILE = fileURLToPath(new URL("./client-main.js", import.meta.url));

@@ -1,5 +1,5 @@
 import { counted } from "@holdfast/command-line";
-import { formatNumber } from "../report/format-number.ts";
+import { formatNumber } from "../harness/figures/format-number.ts";
 import { HOLDS_PER_SLICE_MIN, REQUEST_COUNT_MIN } from "./workload-effort.ts";
 import type { Conclusion, WaitMs, WorkloadResult, WorkloadRow } from "./workload-result.ts";
 

@@ -1,10 +1,9 @@
 import { freemem } from "node:os";
 import { workloadStrategies } from "@holdfast/backends/bench/strategies";
 import { counted } from "@holdfast/command-line";
-import { currentCommit } from "../publish/publishable.ts";
-import { durationText } from "../report/duration-text.ts";
-import { describeMachine } from "../report/machine.ts";
-import { describeVersions } from "../report/versions.ts";
+import { durationText } from "../harness/figures/duration-text.ts";
+import { describeMachine } from "../harness/machine/machine.ts";
+import { currentCommit, describeVersions } from "../harness/machine/versions.ts";
 import { arrivalsOf } from "./arrivals.ts";
 import type { Candidate } from "./candidate.ts";
 import { conclusionOf } from "./conclusion.ts";

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn, setTimeout as sleepMs } from "node:timers/promises";
 import pTimeout from "p-timeout";
-import { hostUs } from "../host-clock.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Arrival, Call } from "./arrivals.ts";
 
 /** A client that is behind its schedule handles responses after this many requests. */

@@ -1,6 +1,6 @@
-import { hostUs } from "../host-clock.ts";
-import type { Routes } from "../network/routing.ts";
-import type { Probe, Sample } from "../scenario.ts";
+import type { Routes } from "../harness/latency/routing.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
+import type { Probe, Sample } from "../harness/scenario.ts";
 import { type Arrival, arrivalsOf, type Call } from "./arrivals.ts";
 import type { Candidate } from "./candidate.ts";
 import { ClientProcess } from "./client-process.ts";

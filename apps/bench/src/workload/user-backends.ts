@@ -1,9 +1,7 @@
-import path from "node:path";
 import { UsageError } from "@holdfast/command-line";
-import { readList } from "../cli/flag-values.ts";
-import { messageOf } from "../method/rounds.ts";
+import { messageOf } from "../harness/rounds/rounds.ts";
+import { printable } from "../harness/servers/error-text.ts";
 import { ClientProcess } from "./client-process.ts";
-import { printable } from "./error-text.ts";
 import type { BackendFacts, UserSource } from "./open-client.ts";
 
 /** A backend that the command line names. `id` and `about` have no secrets. */
@@ -13,44 +11,10 @@ export interface UserBackend extends BackendFacts {
   readonly source: UserSource;
 }
 
-type Flags = Readonly<Partial<Record<"url" | "config" | "backend", unknown>>>;
-
 /** No configuration has this backend, so the error lists those that it has. */
-const UNNAMED = "\0";
+export const UNNAMED = "\0";
 /** Loading a driver can take this long on a busy machine. */
 const LOAD_MS = 30_000;
-
-/** The folder in which the user typed the command. npm runs its scripts in the clone instead. */
-export function typedFolder(): string {
-  const { INIT_CWD: folder, npm_lifecycle_event: script } = process.env;
-  return (script?.startsWith("bench") && folder) || process.cwd();
-}
-
-/** Reads `--url`, `--config` and `--backend`. A {@link UsageError} never echoes a URL. */
-export function readUserSources({ url = [], config, backend }: Flags): readonly UserSource[] {
-  const urls = [url].flat().map((value, index, all) => {
-    if (typeof value !== "string" || !value.includes(":")) {
-      throw new UsageError(`--url takes the URL of a backend; value ${index + 1} is not a URL`);
-    }
-    if (all.indexOf(value) < index) throw new UsageError(`--url has URL ${index + 1} twice`);
-    return { cwd: typedFolder(), url: holdfastUrlOf(value) };
-  });
-  if (config === undefined) {
-    if (backend === undefined) return urls;
-    throw new UsageError(
-      "--backend needs --config; --strategies selects the benchmark's own servers",
-    );
-  }
-  if (typeof config !== "string") throw new UsageError("--config takes the path of one file");
-  const configFile = path.resolve(typedFolder(), config);
-  const names = [...new Set(readList(backend ?? []))];
-  const configured = (names.length === 0 ? [UNNAMED] : names).map((name) => ({
-    cwd: path.dirname(configFile),
-    configFile,
-    backend: name,
-  }));
-  return [...urls, ...configured];
-}
 
 /** Validates and names the backends without contacting them. Throws a {@link UsageError}. */
 export async function describeUserBackends(
@@ -88,10 +52,4 @@ function problemOf(source: UserSource, position: number, message: string): strin
 
 export function schemeOf(url: string): string {
   return /[a-z][a-z\d+.-]*(?=:)/i.exec(url)?.[0].toLowerCase() ?? "url";
-}
-
-/** The scenarios accept the HTTP address of an etcd server. */
-function holdfastUrlOf(url: string): string {
-  const [, tls, host, port] = /^http(s?):\/\/([^/]+?)(:\d+)?\/?$/.exec(url) ?? [];
-  return host === undefined ? url : `etcd${tls}://${host}${port ?? ":443"}`;
 }

@@ -4,9 +4,9 @@ import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { counted } from "@holdfast/command-line";
 import type { ServerAddress } from "@holdfast/test-servers";
 import pTimeout from "p-timeout";
-import { readServerUrls, type ServerUrl, userServerOf } from "../cli/server-url.ts";
+import { errorText } from "../harness/servers/error-text.ts";
+import { readServerUrls, type ServerUrl, userServerOf } from "../harness/servers/server-url.ts";
 import { type Candidate, holdfastOn, strategyCandidate, withPeers } from "./candidate.ts";
-import { errorText } from "./error-text.ts";
 import type { UserSource } from "./open-client.ts";
 import type { UserBackend } from "./user-backends.ts";
 

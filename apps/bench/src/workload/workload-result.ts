@@ -1,6 +1,6 @@
-import type { AddedLatency } from "../network/relay.ts";
-import type { Machine } from "../report/machine.ts";
-import type { Versions } from "../report/versions.ts";
+import type { AddedLatency } from "../harness/latency/relay.ts";
+import type { Machine } from "../harness/machine/machine.ts";
+import type { Versions } from "../harness/machine/versions.ts";
 import type { WorkloadSettings } from "./workload-settings.ts";
 
 /** The time from a request's scheduled arrival to its grant. Null if the request failed, which ranks above every time. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { hostUs } from "../host-clock.ts";
+import { hostUs } from "../harness/machine/host-clock.ts";
 import { type Arrival, arrivalsOf, type Call } from "./arrivals.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { serveArrivals, type UsingLock } from "./serve-arrivals.ts";

@@ -1,0 +1,87 @@
+import { fork } from "node:child_process";
+import { lookup } from "node:dns/promises";
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { fileURLToPath } from "node:url";
+import type { ServerAddress } from "@holdfast/test-servers";
+import { medianOf } from "../figures/spread.ts";
+import type { CorePinning } from "../machine/core-pinning.ts";
+import type { Routes } from "./routing.ts";
+
+const RELAY_FILE = fileURLToPath(new URL("./relay-main.js", import.meta.url));
+const LOOPBACK = "127.0.0.1";
+const PING_COUNT_MAX = 300;
+const PING_MS_MAX = 500;
+
+/** The time that a run added to each round trip. */
+export interface AddedLatency {
+  readonly requestedMs: number;
+  /** The median round trip to an echo server through the relay, minus the median without the relay. */
+  readonly measuredMs: number;
+}
+
+/** A process that delays the traffic between clients and servers. */
+export interface Relay {
+  readonly routes: Routes;
+  readonly latency: AddedLatency;
+  stop(): void;
+}
+
+/** Starts a relay to `servers`, off the measured core, and measures the latency that it adds. */
+export async function startRelay(
+  servers: readonly ServerAddress[],
+  requestedMs: number,
+  pinning: CorePinning,
+): Promise<Relay> {
+  const echo = createServer({ noDelay: true }, (socket) =>
+    socket.on("error", () => {}).pipe(socket),
+  );
+  await once(echo.listen(0, LOOPBACK), "listening");
+  const { port } = echo.address() as AddressInfo;
+  const addresses = JSON.stringify([{ host: LOOPBACK, port }, ...servers]);
+  const child = fork(RELAY_FILE, [String(requestedMs), addresses], { execArgv: [] });
+  const stop = (): void => void child.kill("SIGKILL");
+  try {
+    const [echoPort = 0, ...ports] = await new Promise<number[]>((resolve, reject) => {
+      child.once("message", resolve).once("error", reject);
+      child.once("exit", () => reject(new Error("the latency relay exited before it was ready")));
+    });
+    pinning.pinElsewhere(child.pid);
+    const measuredMs = (await roundTripMs(echoPort)) - (await roundTripMs(port));
+    const routes: Record<string, number> = {};
+    for (const [index, server] of servers.entries()) {
+      for (const host of await aliasesOf(server))
+        routes[`${host}:${server.port}`] = ports[index] ?? 0;
+    }
+    return { routes, latency: { requestedMs, measuredMs }, stop };
+  } catch (error) {
+    stop();
+    throw error;
+  } finally {
+    echo.close();
+  }
+}
+
+/** Some drivers resolve a host name before they connect. */
+async function aliasesOf({ host }: ServerAddress): Promise<readonly string[]> {
+  const resolved = await lookup(host, { all: true });
+  return [host.toLowerCase(), ...resolved.map(({ address }) => address)];
+}
+
+async function roundTripMs(port: number): Promise<number> {
+  const socket = connect({ host: LOOPBACK, port, noDelay: true });
+  const timesMs: number[] = [];
+  try {
+    await once(socket.resume(), "connect");
+    const untilMs = performance.now() + PING_MS_MAX;
+    do {
+      const startMs = performance.now();
+      socket.write("x");
+      await once(socket, "data");
+      timesMs.push(performance.now() - startMs);
+    } while (timesMs.length < PING_COUNT_MAX && performance.now() < untilMs);
+    return medianOf(timesMs);
+  } finally {
+    socket.destroy();
+  }
+}

@@ -1,0 +1,111 @@
+import { randomBytes } from "node:crypto";
+import { fixtureOf } from "@holdfast/backends";
+import { serverCountOf } from "@holdfast/backends/bench/strategies";
+import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
+import type { ServerAddress } from "@holdfast/test-servers";
+import type { Scenario } from "../scenario.ts";
+import { redacted } from "./redaction.ts";
+import { type ServerUrl, userServerOf } from "./server-url.ts";
+import type { GivenServersNote } from "./servers.ts";
+import { Servers } from "./servers.ts";
+
+/** A user's server is unreachable, or the run's keys could not be removed. EX_UNAVAILABLE in sysexits.h. */
+export const UNAVAILABLE_EXIT_CODE = 69;
+
+/** A user's server is unreachable. The message does not contain its password. */
+export class UnreachableError extends Error {
+  override readonly name = "UnreachableError";
+}
+
+/**
+ * The servers given with `--url`. The run neither meters them nor injects faults into them, and afterwards removes its
+ * keys, which all contain the prefix in {@link note}.
+ */
+export class GivenServers extends Servers {
+  override note: GivenServersNote;
+  readonly #urls: readonly ServerUrl[];
+
+  private constructor(urls: readonly ServerUrl[]) {
+    super();
+    this.#urls = urls;
+    const namePrefix = `holdfast-bench-${randomBytes(6).toString("hex")}:`;
+    const shown = urls.map((server) => server.shown);
+    this.note = { urls: shown, namePrefix, keysRemoved: 0, failures: [] };
+  }
+
+  /** Connects to each server. Throws an {@link UnreachableError} for the first that fails. */
+  static async reach(urls: readonly ServerUrl[]): Promise<GivenServers> {
+    const servers = new GivenServers(urls);
+    for (const server of urls) {
+      const program = fixtureOf(server.backend).programs[0]?.binary ?? server.backend;
+      const { versionOf } = userServerOf(server.backend);
+      try {
+        const known = servers.versions[program]?.split(", ") ?? [];
+        const versions = new Set([...known, await versionOf(server.url)]);
+        servers.versions[program] = [...versions].join(", ");
+      } catch (error) {
+        throw new UnreachableError(`cannot use ${server.shown}: ${reasonOf(error, server)}`);
+      }
+    }
+    return servers;
+  }
+
+  protected override addresses(): readonly ServerAddress[] {
+    return this.#urls.map(({ url, backend }) => {
+      const { hostname, port } = new URL(url);
+      return {
+        host: hostname.replace(/^\[(.*)\]$/, "$1"),
+        port: Number(port || userServerOf(backend).defaultPort),
+      };
+    });
+  }
+
+  override missing(strategy: Strategy, scenario?: Scenario): string | undefined {
+    const { backend } = strategy;
+    if (scenario?.destructive === true) {
+      return "this scenario kills or pauses servers, so it does not run with --url";
+    }
+    const given = this.#of(strategy).length;
+    const needed = serverCountOf(strategy);
+    if (needed === 0) return undefined;
+    if (given === 0) return `no ${backend} server was given with --url`;
+    if (given < needed) {
+      return `needs ${needed} ${backend} servers, but --url names ${given}`;
+    }
+    const hazard = strategy.hazard ?? (scenario && userServerOf(backend).hazards?.[scenario.id]);
+    return hazard && `${hazard}, so it does not run with --url`;
+  }
+
+  override targetOf(strategy: Strategy): Target {
+    if (serverCountOf(strategy) === 0) return super.targetOf(strategy);
+    const urls = this.#of(strategy).map(({ url }) => url);
+    return { urls: urls.slice(0, serverCountOf(strategy)), namePrefix: this.note.namePrefix };
+  }
+
+  /** Removes all keys of the run. Call it after the clients have stopped. */
+  override async stop(): Promise<void> {
+    await super.stop();
+    const { namePrefix } = this.note;
+    let keysRemoved = 0;
+    const failures: string[] = [];
+    for (const server of this.#urls) {
+      try {
+        keysRemoved += await userServerOf(server.backend).removeKeys(server.url, namePrefix);
+      } catch (error) {
+        const why = `${server.shown}: ${reasonOf(error, server)}`;
+        failures.push(`${why}; the remaining keys contain ${namePrefix}`);
+      }
+    }
+    this.note = { ...this.note, keysRemoved, failures };
+  }
+
+  #of({ backend }: Strategy): readonly ServerUrl[] {
+    return this.#urls.filter((server) => server.backend === backend);
+  }
+}
+
+/** Falls back to the error code, because an `AggregateError` from several connection attempts has no message. */
+function reasonOf(error: unknown, { url }: ServerUrl): string {
+  const { message, code } = error as { readonly message?: string; readonly code?: string };
+  return redacted([message, code, "unknown error"].find((text) => text) ?? "", [url]);
+}

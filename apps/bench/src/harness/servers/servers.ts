@@ -1,0 +1,106 @@
+import { type BackendFixture, fixtures } from "@holdfast/backends";
+import { serverCountOf } from "@holdfast/backends/bench/strategies";
+import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
+import type { ServerAddress } from "@holdfast/test-servers";
+import { type Relay, startRelay } from "../latency/relay.ts";
+import type { CorePinning } from "../machine/core-pinning.ts";
+import { versionKeyOf } from "../machine/versions.ts";
+import type { Scenario } from "../scenario.ts";
+import { type ServerUnderTest, startUnderTest } from "./server-under-test.ts";
+
+/** The user's servers, and the outcome of removing the run's keys from them. */
+export interface GivenServersNote {
+  /** Scheme, host and port of each. */
+  readonly urls: readonly string[];
+  /** The prefix that every key of the run contained. */
+  readonly namePrefix: string;
+  readonly keysRemoved: number;
+  /** One message for each server on which keys remain. */
+  readonly failures: readonly string[];
+}
+
+/** The servers of a run. Strategies share them: a strategy that needs `n` servers uses the first `n`. */
+export class Servers {
+  /** The version of each server program in use. */
+  readonly versions: Record<string, string> = {};
+  /** Present if the user supplied the servers. */
+  readonly note?: GivenServersNote;
+  /** Present after {@link addLatency}. */
+  relay: Relay | undefined;
+  readonly #started: ServerUnderTest[] = [];
+  readonly #missing = new Map<string, string>();
+
+  /** Starts the backends that the strategies need. If one is unavailable, {@link missing} has the reason. */
+  async start(
+    strategies: readonly Strategy[],
+    pinning: CorePinning,
+    log: (text: string) => void,
+  ): Promise<void> {
+    const starts = fixtures.map(async (fixture) => {
+      const users = strategies.filter(({ backend }) => backend === fixture.id);
+      if (users.length === 0) return;
+      const count = Math.max(...users.map(({ servers = 1 }) => servers));
+      try {
+        await this.#startBackend(fixture, count, pinning);
+        if (fixture.programs.length > 0) log(`started ${count} × ${fixture.title}`);
+      } catch (error) {
+        this.#missing.set(fixture.id, lineOf(error));
+        log(`skipping ${fixture.title}: no server is available`);
+      }
+    });
+    await Promise.all(starts);
+  }
+
+  /** Starts a relay that adds `latencyMs` to each round trip. Direct connections remain possible. */
+  async addLatency(latencyMs: number, pinning: CorePinning): Promise<void> {
+    this.relay = await startRelay(this.addresses(), latencyMs, pinning);
+  }
+
+  protected addresses(): readonly ServerAddress[] {
+    return this.#started.flatMap(({ addresses }) => addresses);
+  }
+
+  /** Whether all servers share the clients' core. Undefined if the run started no server. */
+  get pinned(): boolean | undefined {
+    const servers = this.#started.filter(({ fixture }) => fixture.programs.length > 0);
+    return servers.length === 0 ? undefined : servers.every(({ pinned }) => pinned);
+  }
+
+  /** Why the servers that a strategy needs for a scenario are unavailable. */
+  missing({ backend }: Strategy, _scenario?: Scenario): string | undefined {
+    return this.#missing.get(backend);
+  }
+
+  /** The servers of a strategy that the run may meter, kill and pause. */
+  of(strategy: Strategy): readonly ServerUnderTest[] {
+    return serverCountOf(strategy) === 0 ? [] : this.#deploymentsOf(strategy);
+  }
+
+  /** What a strategy connects to. */
+  targetOf(strategy: Strategy): Target {
+    return { urls: this.#deploymentsOf(strategy).flatMap(({ urls }) => urls) };
+  }
+
+  async stop(): Promise<void> {
+    this.relay?.stop();
+    await Promise.all(this.#started.map((server) => server.stop()));
+  }
+
+  async #startBackend(fixture: BackendFixture, count: number, pinning: CorePinning): Promise<void> {
+    const [program] = fixture.programs;
+    for (let index = 0; index < count; index += 1) {
+      const server = await startUnderTest(fixture, pinning);
+      this.#started.push(server);
+      if (program !== undefined) this.versions[versionKeyOf(program)] ??= await server.version();
+    }
+  }
+
+  #deploymentsOf({ backend, servers = 1 }: Strategy): readonly ServerUnderTest[] {
+    return this.#started.filter(({ fixture }) => fixture.id === backend).slice(0, servers);
+  }
+}
+
+function lineOf(error: unknown): string {
+  const text = error instanceof Error ? error.message : String(error);
+  return text.replaceAll(/\s*\n\s*/g, " ");
+}

@@ -1,0 +1,82 @@
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { readReport } from "../report/json/read-report.ts";
+import { readWorkloadResult } from "../report/json/read-workload-result.ts";
+import { sideBySide } from "../report/sections/side-by-side.ts";
+import type { Report } from "../scenarios/run/scenario-result.ts";
+import type { WorkloadResult } from "../workload/workload-result.ts";
+import { backendBlocks } from "./backend-blocks.ts";
+import { backendsChart, contentionChart, workloadChart } from "./charts.ts";
+import { figureBlocks } from "./figure-blocks.ts";
+import { FIGURES_FILE, WORKLOAD_FILE } from "./figures-file.ts";
+import { withBlocks } from "./generated-blocks.ts";
+import { isOnlyNoisy } from "./refusal.ts";
+import { measuredText, sourceText } from "./source-text.ts";
+import { checkPublishable, workloadBlocks } from "./workload-blocks.ts";
+
+const ROOT: URL = new URL("../../../../", import.meta.url);
+const RESULT = `docs/benchmarks/${FIGURES_FILE}`;
+const WORKLOAD = `docs/benchmarks/${WORKLOAD_FILE}`;
+
+/** A path from the repository root, and its expected contents. */
+export interface GeneratedFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** The charts and the pages that are generated from the committed results. Throws if either has a flaw other than noise. */
+export function generatedFiles(
+  report: Report = readReport(fileURLToPath(new URL(RESULT, ROOT))),
+): readonly GeneratedFile[] {
+  if (report.refused !== undefined && !isOnlyNoisy(report)) {
+    throw new Error(
+      `--publish refused ${RESULT}. ${report.refused.join(" ")} Restore the file with git, or repeat the run on an idle machine.`,
+    );
+  }
+  const workloadResult = publishedWorkload();
+  const figures = { ...figureBlocks(report), ...workloadBlocks(workloadResult, WORKLOAD) };
+  const backends = sideBySide(report);
+  if (backends === undefined) throw new Error(`${RESULT} must have results for several backends`);
+  const page = (path: string, blocks: Readonly<Record<string, string>>): GeneratedFile => ({
+    path,
+    text: withBlocks(readFileSync(new URL(path, ROOT), "utf8"), blocks),
+  });
+  // The README omits the noisy rows, so their warning does not apply there.
+  const withoutNoise = withNoiseOnlyIn(report, []);
+  const charted = withNoiseOnlyIn(
+    report,
+    backends.panels.map(({ workload }) => workload.scenario.id),
+  );
+  return [
+    { path: "docs/workload.svg", text: workloadChart(workloadResult) },
+    { path: "docs/crowd.svg", text: contentionChart(report) },
+    { path: "docs/backends/side-by-side.svg", text: backendsChart(backends) },
+    page("docs/backends/comparison.md", {
+      ...backendBlocks(backends),
+      measured: measuredText(charted),
+    }),
+    page("README.md", { ...figures, measured: measuredText(withoutNoise) }),
+    page("docs/internals/benchmarks.md", {
+      source: sourceText(report, RESULT),
+      ...figures,
+      ...backendBlocks(backends),
+    }),
+  ];
+}
+
+function publishedWorkload(): WorkloadResult {
+  const result = readWorkloadResult(fileURLToPath(new URL(WORKLOAD, ROOT)));
+  if (result === undefined) {
+    throw new Error(`${WORKLOAD} is missing or invalid; write it with --workload --peers --json`);
+  }
+  checkPublishable(result, WORKLOAD);
+  return result;
+}
+
+/** A page's warning applies only to the scenarios that it shows. */
+function withNoiseOnlyIn(report: Report, scenarioIds: readonly string[]): Report {
+  const noise = report.noise.map((control) =>
+    scenarioIds.includes(control.scenario) ? control : { ...control, tooNoisy: [] },
+  );
+  return { ...report, noise };
+}

@@ -1,0 +1,172 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { medianOf, type Spread, spreadOf } from "../../harness/figures/spread.ts";
+import type { Report } from "../../scenarios/run/scenario-result.ts";
+import { compareReports } from "./compare-reports.ts";
+
+interface Figures {
+  readonly p50Us?: Spread;
+  readonly commandsPerCycle?: Spread;
+  readonly ratio?: Spread;
+  readonly callers?: number;
+}
+
+function report(figures: Figures, more: Partial<Report> = {}): Report {
+  const { ratio, callers = 1, ...metrics } = figures;
+  return {
+    machine: {
+      cpu: "a",
+      cores: 2,
+      memoryGib: 8,
+      os: "Linux",
+      arch: "x64",
+      loadBefore: 0.1,
+      pinnedCore: 1,
+      serverPinned: true,
+    },
+    versions: { node: "20.20.0", ioredis: "6.0.0" },
+    complete: true,
+    notForGating: false,
+    results: [
+      {
+        strategy: "redis-ioredis",
+        scenario: "uncontended",
+        variant: "1 caller",
+        params: { callers },
+        metrics,
+        ratios: ratio === undefined ? {} : { "raw-ioredis": { p50Us: ratio } },
+        values: {},
+      },
+    ],
+    noise: [],
+    cannot: [],
+    notMeasured: [],
+    ...more,
+  };
+}
+
+const low = spreadOf([1, 1.1, 1.2]);
+const high = spreadOf([1.3, 1.4, 1.5]);
+const between = spreadOf([1.15, 1.25, 1.35]);
+
+function changes(before: Figures, after: Figures): readonly unknown[] {
+  const pair = { before: report(before), after: report(after) };
+  return compareReports(pair).changes;
+}
+
+describe("a comparison of two runs", () => {
+  test("compares results of different methods, and reports that difference", () => {
+    const [before, after] = [report({ ratio: low }), report({ ratio: high }, { method: 2 })];
+    expect(compareReports({ before, after })).toMatchObject({
+      comparedCount: 1,
+      differences: [expect.stringContaining("measuring method: 1 → 2")],
+    });
+    expect(compareReports({ before: after, after }).differences).toEqual([]);
+  });
+
+  test("reports ratios whose ranges do not overlap", () => {
+    expect(changes({ ratio: low }, { ratio: high })).toEqual([
+      {
+        strategy: "redis-ioredis",
+        scenario: "uncontended",
+        variant: "1 caller",
+        metric: "p50Us",
+        dividedBy: "raw-ioredis",
+        before: low,
+        after: high,
+      },
+    ]);
+    expect(changes({ ratio: low }, { ratio: between })).toEqual([]);
+  });
+
+  test("is symmetric, and finds no changes between identical runs", () => {
+    const rounds = fc.array(fc.double({ min: 0.1, max: 9, noNaN: true }), { minLength: 3 });
+    fc.assert(
+      fc.property(rounds, rounds, (one, other) => {
+        const [first, second] = [{ ratio: spreadOf(one) }, { ratio: spreadOf(other) }];
+        expect(changes(first, first)).toEqual([]);
+        expect(changes(first, second)).toHaveLength(changes(second, first).length);
+        if (medianOf(one) === medianOf(other)) expect(changes(first, second)).toEqual([]);
+      }),
+    );
+  });
+
+  test("compares counts after one round, but ratios only after three", () => {
+    const [two, three] = [spreadOf([2]), spreadOf([3])];
+    expect(changes({ commandsPerCycle: two }, { commandsPerCycle: three })).toHaveLength(1);
+    expect(changes({ ratio: two }, { ratio: three })).toEqual([]);
+  });
+
+  test("ignores absolute times, different params and results missing from either run", () => {
+    expect(changes({ p50Us: low }, { p50Us: high })).toEqual([]);
+    expect(changes({ ratio: low }, { ratio: high, callers: 64 })).toEqual([]);
+    expect(changes({ ratio: low }, {})).toEqual([]);
+    expect(changes({}, { ratio: low })).toEqual([]);
+  });
+
+  test("ignores small changes in counts, and counts from much shorter slices", () => {
+    const counts = (before: number, after: number, ...flags: readonly string[]) => {
+      const figures = (count: number): Figures => ({ commandsPerCycle: spreadOf([count]) });
+      const pair = { before: report(figures(before)), after: report(figures(after), { flags }) };
+      return compareReports(pair);
+    };
+    expect(counts(0.032, 0.033).changes).toEqual([]);
+    expect(counts(0.033, 0.032).changes).toEqual([]);
+    expect(counts(0, 1).changes).toHaveLength(1);
+    expect(counts(2, 2.2).changes).toHaveLength(1);
+    expect(counts(2, 3, "--seconds", "0.2").changes).toHaveLength(1);
+    expect(counts(2, 3, "--seconds", "0.1").comparedCount).toBe(0);
+  });
+
+  test("explains why nothing could be compared", () => {
+    const figures = { commandsPerCycle: low };
+    const before = report(figures);
+    const [result] = before.results;
+    const differences = (more: object) => {
+      const after = { ...before, results: [{ ...result, ...more }] } as Report;
+      return compareReports({ before, after }).differences;
+    };
+    expect(differences({})).toEqual([]);
+    expect(differences({ strategy: "memory", scenario: "local" })).toEqual([
+      "strategies: redis-ioredis → memory",
+    ]);
+    expect(differences({ scenario: "local" })).toEqual(["scenarios: uncontended → local"]);
+    expect(differences({ params: { callers: 64 } })).toEqual(["params: callers 1 → callers 64"]);
+    expect(differences({ metrics: {} })).toEqual([]);
+  });
+
+  test("reports differences in slice length and number of rounds", () => {
+    const figures = { ratio: low };
+    const withFlags = (...flags: string[]) => report(figures, { flags });
+    const differences = (before: Report, after: Report) =>
+      compareReports({ before, after }).differences;
+    expect(differences(withFlags(), withFlags("--seconds", "0.1", "--rounds", "2"))).toEqual([
+      "seconds per slice: default → 0.1",
+      "rounds: default → 2",
+    ]);
+    expect(differences(withFlags("--quick"), withFlags("--quick", "--rounds", "9"))).toEqual([
+      "rounds: 3 → 9",
+    ]);
+    expect(differences(report(figures), withFlags("--quick"))).toEqual([]);
+  });
+
+  test("reports differences in machine, versions and completeness", () => {
+    const before = report({});
+    const after = report(
+      {},
+      {
+        machine: { ...before.machine, cpu: "b", loadBefore: 9 },
+        versions: { node: "22.1.0", redis: "6.3.1" },
+        notForGating: true,
+        complete: false,
+      },
+    );
+    expect(compareReports({ before, after }).differences).toEqual([
+      "machine: cpu a → b",
+      "node 20.20.0 → 22.1.0",
+      "the newer run used --quick",
+      "the newer run was interrupted",
+    ]);
+    expect(compareReports({ before, after: before }).differences).toEqual([]);
+  });
+});

@@ -1,0 +1,48 @@
+import { scenarios } from "../../scenarios/all.ts";
+import { QUICK_ROUNDS, QUICK_SECONDS } from "../../scenarios/plans/quick.ts";
+import type { Report } from "../../scenarios/run/scenario-result.ts";
+
+/** Shown for a setting that no flag overrides. */
+const DEFAULT = "default";
+/** Counts are not comparable if the slice lengths differ by more than this factor. */
+const LENGTH_RATIO_MAX = 2;
+
+type RunFlags = Pick<Report, "flags">;
+
+/** Returns a run's slice length and number of rounds, or an empty object if it did not record its flags. */
+export function effortSettings(
+  run: RunFlags,
+): Readonly<Record<string, number | string | undefined>> {
+  if (run.flags === undefined) return {};
+  return { "seconds per slice:": secondsOf(run) ?? DEFAULT, "rounds:": roundsOf(run) ?? DEFAULT };
+}
+
+/** Returns whether two runs' slice lengths are similar enough to compare the counts of a scenario. */
+export function haveSimilarSlices(scenarioId: string, before: RunFlags, after: RunFlags): boolean {
+  const own = defaultSeconds(scenarioId);
+  if (own === 0) return true;
+  const [shorter = 0, longer = 0] = [before, after]
+    .map((run) => secondsOf(run) ?? own)
+    .toSorted((a, b) => a - b);
+  return longer <= shorter * LENGTH_RATIO_MAX;
+}
+
+/** Returns a scenario's default slice length, or 0 if the scenario is untimed or no longer exists. */
+export function defaultSeconds(scenarioId: string): number {
+  return scenarios.find(({ id }) => id === scenarioId)?.secondsDefault ?? 0;
+}
+
+function secondsOf(run: RunFlags): number | undefined {
+  return (
+    flagValue(run, "--seconds") ?? (run.flags?.includes("--quick") ? QUICK_SECONDS : undefined)
+  );
+}
+
+function roundsOf(run: RunFlags): number | undefined {
+  return flagValue(run, "--rounds") ?? (run.flags?.includes("--quick") ? QUICK_ROUNDS : undefined);
+}
+
+function flagValue({ flags = [] }: RunFlags, flag: string): number | undefined {
+  const index = flags.indexOf(flag);
+  return index < 0 ? undefined : Number(flags[index + 1]);
+}

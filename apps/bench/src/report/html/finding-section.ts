@@ -1,0 +1,34 @@
+import { html, type Markup } from "@holdfast/command-line/markup";
+import { variantLabel } from "../../scenarios/plans/labels.ts";
+import type { Finding, GroupFindings } from "../sections/findings.ts";
+import { findingChart } from "./finding-chart.ts";
+import { tableOf } from "./part-markup.ts";
+
+/** Renders the section of one backend group, with a summary, a chart and a table for each topic. */
+export function findingSection({ group: { id, title }, shown, more }: GroupFindings): Markup {
+  return html`<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>
+<div class="cards">${shown.map(card)}</div>${
+    more.length === 0
+      ? undefined
+      : html`<details><summary>${title}: more results <small>${more.length}</small></summary><div class="cards">${more.map(card)}</div></details>`
+  }</section>`;
+}
+
+function card(finding: Finding): Markup {
+  const { topic, group, variant, unit, sentences, candidates } = finding;
+  const [first, ...rest] = sentences;
+  const figures = {
+    name: `${group.title}: ${topic.title}, ${variantLabel(variant)}`,
+    head: ["Strategy", unit, "Range", "Problems"],
+    rows: candidates.map(({ strategy, family, figure, range, problem }) => [
+      { text: strategy, tone: family },
+      figure,
+      range,
+      problem,
+    ]),
+  };
+  return html`<article><h3>${topic.title} <small>${variantLabel(variant)}</small></h3>
+<p><b>${first}</b> ${rest.join(" ")}</p>
+${findingChart(sentences.join(" "), [finding])}
+<details><summary>Figures</summary>${tableOf(figures)}</details></article>`;
+}

@@ -1,0 +1,81 @@
+import { readFileSync } from "node:fs";
+import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { WorkloadResult } from "../../workload/workload-result.ts";
+
+export type SavedResult = Report | WorkloadResult;
+
+/** The input is not a benchmark result. The message names the source and the problem. */
+export class ReportError extends Error {
+  override readonly name = "ReportError";
+}
+
+/** Reads a `--json` result of this or an earlier version. Throws a {@link ReportError}. */
+export function readReport(file: string): Report {
+  let text: string;
+  try {
+    text = readFileSync(file, "utf8");
+  } catch (error) {
+    throw new ReportError(`${file}: ${(error as Error).message}`);
+  }
+  return parseReport(text, file);
+}
+
+/** Parses a result. `source` identifies the input in a {@link ReportError}. */
+export function parseReport(text: string, source: string): Report {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch (error) {
+    throw new ReportError(`${source}: ${(error as Error).message}`);
+  }
+  const problem = problemOf(value);
+  if (problem === undefined) return value as Report;
+  throw new ReportError(`${source} is not a benchmark result: ${problem}; create one with --json`);
+}
+
+/** A validator and an error message for each field. */
+type Shape = Readonly<Record<string, readonly [(value: unknown) => boolean, string]>>;
+
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+const isSpread = (value: unknown): boolean =>
+  isRecord(value) &&
+  ["median", "min", "max", "rounds"].every((field) => Number.isFinite(value[field]));
+const isRecordOf = (isValid: (value: unknown) => boolean) => (value: unknown) =>
+  isRecord(value) && Object.values(value).every(isValid);
+
+const record = [isRecord, "is not an object"] as const;
+const flag = [(value: unknown) => typeof value === "boolean", "is not a boolean"] as const;
+const string = [(value: unknown) => typeof value === "string", "is not a string"] as const;
+const noSpread = "has an entry without median, min, max and rounds";
+
+/** The fields that a comparison requires. */
+const REPORT: Shape = {
+  machine: record,
+  versions: record,
+  complete: flag,
+  notForGating: flag,
+  results: [Array.isArray, "is not an array"],
+};
+const RESULT: Shape = {
+  strategy: string,
+  scenario: string,
+  variant: string,
+  params: record,
+  metrics: [isRecordOf(isSpread), noSpread],
+  ratios: [isRecordOf(isRecordOf(isSpread)), noSpread],
+};
+
+function problemOf(value: unknown): string | undefined {
+  const problem = problemIn(value, REPORT);
+  if (problem !== undefined) return problem;
+  const problems = (value as Report).results.map((result) => problemIn(result, RESULT));
+  const index = problems.findIndex((one) => one !== undefined);
+  return index < 0 ? undefined : `results[${index}]: ${problems[index]}`;
+}
+
+function problemIn(value: unknown, shape: Shape): string | undefined {
+  if (!isRecord(value)) return "expected an object";
+  const wrong = Object.entries(shape).find(([field, [isValid]]) => !isValid(value[field]));
+  return wrong && `${wrong[0]} ${wrong[1][1]}`;
+}

@@ -1,7 +1,0 @@
-import type { Metric } from "../scenario.ts";
-import { scenarios } from "../scenarios.ts";
-
-/** Returns a metric's definition, or undefined if this version does not have the metric. */
-export function metricOf(scenarioId: string, metricId: string): Metric | undefined {
-  return scenarios.find(({ id }) => id === scenarioId)?.metrics.find(({ id }) => id === metricId);
-}

@@ -1,0 +1,24 @@
+import { strategies } from "@holdfast/backends/bench/strategies";
+import type { Strategy } from "@holdfast/backends/bench/strategy";
+
+/** Holdfast, another library, or a raw driver (the baseline). */
+export type Family = "own" | "peer" | "raw";
+
+/** The libraries that the manual shows beside Holdfast. Each has a second strategy, `ID-tuned`, for contended locks. */
+export const HEADLINE_PEERS: readonly { readonly id: string; readonly title: string }[] = [
+  { id: "node-redlock-5", title: "redlock 5" },
+  { id: "redis-semaphore", title: "redis-semaphore" },
+  { id: "verrou", title: "verrou" },
+];
+
+/** Returns the family of a strategy. An id that no longer exists counts as another library. */
+export function familyOf(strategyId: string): Family {
+  const strategy = strategyOf(strategyId);
+  if (strategy === undefined || strategy.isPeer === true) return "peer";
+  return strategy.waits ? "own" : "raw";
+}
+
+/** Returns the strategy with this id, or undefined if it no longer exists. */
+export function strategyOf(strategyId: string): Strategy | undefined {
+  return strategies.find(({ id }) => id === strategyId);
+}

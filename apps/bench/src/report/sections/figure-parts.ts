@@ -1,0 +1,124 @@
+import { medianText, rangeText, spreadText } from "../../harness/figures/format-number.ts";
+import type { Control, Outcome, Result, ResultKey } from "../../harness/figures/outcome.ts";
+import type { Metric, Scenario } from "../../harness/scenario.ts";
+import { flatTitle, variantLabel } from "../../scenarios/plans/labels.ts";
+import { familyOf } from "./family.ts";
+import type { Part, StyledText, Table } from "./part.ts";
+import { sparkline } from "./sparkline.ts";
+
+type Found = Pick<Outcome, "results" | "noise" | "cannot">;
+
+const SPARKLINE_ROUNDS_MIN = 3;
+
+/**
+ * Returns a part with the metrics, ratios and noise of each measured variant. With `sparklines`, rows with enough
+ * rounds end in a sparkline.
+ */
+export function figureParts(
+  scenarios: readonly Scenario[],
+  found: Found,
+  sparklines = false,
+): readonly Part[] {
+  return scenarios.flatMap(({ id, about, metrics, variants }) => {
+    const measured = found.results.filter(({ scenario }) => scenario === id);
+    // An older result may contain variants that no longer exist.
+    const titles = [...variants.map(({ title }) => title), ...measured.map((row) => row.variant)];
+    return [...new Set(titles)].flatMap((variant): readonly Part[] => {
+      const isHere = (key: ResultKey) => key.scenario === id && key.variant === variant;
+      const results = measured.filter(isHere);
+      const cannot = found.cannot.filter(isHere);
+      const title = `${id} · ${variantLabel(variant)}`;
+      const ids = cannot.flatMap(({ strategy, metrics: some }) => (some ? [] : [strategy]));
+      const unable = ids.length === 0 ? [] : [`Not applicable: ${ids.join(", ")}`];
+      if (results.length === 0) return ids.length === 0 ? [] : [{ title, content: unable }];
+      const content = [
+        metricTable(title, metrics, { results, cannot, sparklines }),
+        ...ratioTable(title, metrics, results),
+        ...unable,
+        ...found.noise.filter(isHere).map((control) => noiseOf(metrics, control)),
+      ];
+      return [{ title, about, content }];
+    });
+  });
+}
+
+/** Tabulates the medians across rounds. Metrics without any value are omitted. */
+function metricTable(
+  name: string,
+  metrics: readonly Metric[],
+  {
+    results,
+    cannot,
+    sparklines,
+  }: Pick<Found, "results" | "cannot"> & { readonly sparklines: boolean },
+): Table {
+  const isUnable = (id: string, strategy: string): boolean =>
+    cannot.some((row) => row.strategy === strategy && row.metrics?.includes(id));
+  const shown = metrics.filter(({ id }) =>
+    results.some((row) => row.metrics[id] !== undefined || isUnable(id, row.strategy)),
+  );
+  const drawn = shown.find(({ id }) =>
+    results.some(({ values }) => (values[id]?.length ?? 0) >= SPARKLINE_ROUNDS_MIN),
+  );
+  const last = sparklines && drawn !== undefined ? [drawn] : [];
+  const cellOf = (metric: Metric, row: Result): StyledText | string => {
+    const spread = row.metrics[metric.id];
+    if (spread === undefined) return isUnable(metric.id, row.strategy) ? "no" : "–";
+    return { text: medianText(metric, row.metrics), more: rangeText(spread, metric.kind) };
+  };
+  return {
+    name,
+    head: [
+      "strategy",
+      ...shown.map(({ title }) => title),
+      ...last.map(({ title }) => `${flatTitle(title)}\nby round`),
+    ],
+    rows: results.map((row) => [
+      nameOf(row.strategy),
+      ...shown.map((metric) => cellOf(metric, row)),
+      ...last.map(({ id }) => sparkline(row.values[id] ?? [])),
+    ]),
+  };
+}
+
+function ratioTable(
+  name: string,
+  metrics: readonly Metric[],
+  results: readonly Result[],
+): readonly Table[] {
+  const rows = results.flatMap(({ strategy, ratios }) =>
+    Object.entries(ratios).map(([other, by]) => ({ strategy, other, by })),
+  );
+  const compared = metrics.filter(({ id }) => rows.some(({ by }) => by[id]));
+  if (compared.length === 0) return [];
+  const isRanged = compared.some(({ id }) => rows.some(({ by }) => (by[id]?.rounds ?? 0) > 1));
+  return [
+    {
+      name: `${name}, ratios`,
+      head: [
+        isRanged ? "ratio, median (range)" : "ratio",
+        ...compared.map(({ title }) => flatTitle(title)),
+      ],
+      rows: rows.map(({ strategy, other, by }) => [
+        nameOf(strategy, `${strategy} ÷ ${other}`),
+        ...compared.map(({ id }) => (by[id] === undefined ? "–" : spreadText(by[id], "ratio"))),
+      ]),
+    },
+  ];
+}
+
+function nameOf(strategy: string, text: string = strategy): StyledText {
+  return { text, tone: familyOf(strategy) };
+}
+
+/** Describes the control's ratios, which show the measurement noise. */
+function noiseOf(metrics: readonly Metric[], { strategy, ratios, tooNoisy }: Control): StyledText {
+  const figures = metrics.flatMap(({ id, title }) =>
+    ratios[id] === undefined ? [] : [`${flatTitle(title)} ${spreadText(ratios[id], "ratio")}`],
+  );
+  const text = `noise: ratio between two measurements of ${strategy}: ${figures.join(" · ")}`;
+  if (tooNoisy.length === 0) return { text, tone: "quiet" };
+  const noisy = metrics.filter(({ id }) => tooNoisy.includes(id));
+  const titles = noisy.map(({ title }) => flatTitle(title)).join(", ");
+  return { text: `${text}; varies widely: ${titles}`, tone: "doubt" };
+}

@@ -1,0 +1,132 @@
+import { counted } from "@holdfast/command-line";
+import { formatNumber } from "../../harness/figures/format-number.ts";
+import { DOUBTS, idsOf, waitText } from "../../workload/conclusion.ts";
+import type {
+  Conclusion,
+  IdealRow,
+  WorkloadResult,
+  WorkloadRow,
+} from "../../workload/workload-result.ts";
+import { utilizationOf, type WorkloadSettings } from "../../workload/workload-settings.ts";
+import type { Part, StyledText, Table, Tone } from "./part.ts";
+
+export { waitText };
+
+const TONES: Readonly<Record<Conclusion["kind"], Tone>> = {
+  overlaps: "misses",
+  nothing: "misses",
+  missed: "misses",
+  inconclusive: "doubt",
+  met: "holds",
+  fastest: "holds",
+};
+
+/** The load, the table, the conclusion and the notes. */
+export function workloadPart(result: WorkloadResult): Part {
+  const { settings, rows, conclusion } = result;
+  const figures = [loadText(settings), ...(rows.length === 0 ? [] : [workloadTable(result)])];
+  const verdict = { text: conclusion.text, tone: TONES[conclusion.kind] };
+  const isAlarm = conclusion.kind === "overlaps" || conclusion.kind === "nothing";
+  return {
+    title: "Wait for a lock",
+    content: [
+      ...(isAlarm ? [verdict, ...figures] : [...figures, verdict]),
+      ...warningsOf(result).map((text): StyledText => ({ text, tone: "doubt" })),
+      ...notesOf(result).map((text): StyledText => ({ text, tone: "quiet" })),
+    ],
+  };
+}
+
+export function loadText(settings: WorkloadSettings): string {
+  const { processes, rate, holdMs, names, hot, hotPercent } = settings;
+  const skew = hot === 0 ? "" : `, with ${hotPercent}% of the requests on ${hot} of them`;
+  return (
+    `${counted(rate, "request")} per second from ${counted(processes, "process", "processes")}, ` +
+    `each holding a lock for ${holdMs} ms; ${counted(names, "name")}${skew}. ` +
+    `The busiest name is held ${Math.round(utilizationOf(settings) * 100)}% of the time.`
+  );
+}
+
+function workloadTable({ rows, ideal, settings }: WorkloadResult): Table {
+  const target = settings.p99Ms === undefined ? [] : ["target"];
+  return {
+    name: "Wait for a lock, by backend",
+    head: ["backend", "median", "p99", "failed", "overlaps", ...target],
+    rows: [...rows.map(cellsOf), ...(ideal === undefined ? [] : [idealCellsOf(ideal)])],
+  };
+}
+
+function cellsOf(row: WorkloadRow): Table["rows"][number] {
+  const p99 = waitText(row.p99Ms);
+  return [
+    { text: row.id, tone: row.isPeer ? "peer" : "own" },
+    waitText(row.p50Ms),
+    row.inconclusive ? { text: `? ${p99}`, tone: "doubt" } : p99,
+    faultCell(row.failures),
+    faultCell(row.overlaps),
+    ...verdictCells(row),
+  ];
+}
+
+function idealCellsOf(ideal: IdealRow): Table["rows"][number] {
+  return [
+    "ideal lock",
+    waitText(ideal.p50Ms),
+    waitText(ideal.p99Ms),
+    "–",
+    "–",
+    ...verdictCells(ideal),
+  ];
+}
+
+function faultCell(count: number): StyledText | string {
+  return count === 0 ? "0" : { text: formatNumber(count, "count"), tone: "misses" };
+}
+
+function verdictCells(row: Pick<WorkloadRow, "meetsTarget" | "inconclusive">): StyledText[] {
+  if (row.meetsTarget === undefined) return [];
+  if (row.inconclusive) return [{ text: "?", tone: "doubt" }];
+  return [row.meetsTarget ? { text: "met", tone: "holds" } : { text: "missed", tone: "misses" }];
+}
+
+function warningsOf(result: WorkloadResult): readonly string[] {
+  const { rows, notMeasured, cleanup, conclusion, complete, rounds } = result;
+  const doubts = Object.entries(DOUBTS).flatMap(([kind, why]) => {
+    const doubtful = rows.filter(({ inconclusive }) => inconclusive === kind);
+    const isNeeded = doubtful.length > 0 && !conclusion.text.includes(why);
+    return isNeeded ? `Inconclusive (?) for ${idsOf(doubtful)}: ${why}.` : [];
+  });
+  const gaps = [...new Set(notMeasured.map(({ why }) => why))].map(
+    (why) => `Not measured: ${idsOf(notMeasured.filter((gap) => gap.why === why))}: ${why}`,
+  );
+  return [
+    ...(complete ? [] : [`Interrupted after ${counted(rounds, "complete round")}.`]),
+    ...doubts,
+    ...rows.flatMap((row) => failureTexts(row, result.waitMsMax)),
+    ...gaps,
+    ...(cleanup?.failures ?? []),
+  ];
+}
+
+function failureTexts(row: WorkloadRow, waitMsMax: number): readonly string[] {
+  const { id, failures, unfinished, firstError } = row;
+  const overload = `${id} could not keep up, or was unavailable: ${counted(unfinished, "request")} waited more than ${waitText(waitMsMax)}.`;
+  const errors = `${id}: ${counted(failures - unfinished, "request")} failed. First error: ${firstError}`;
+  return [...(unfinished > 0 ? [overload] : []), ...(failures > unfinished ? [errors] : [])];
+}
+
+function notesOf(result: WorkloadResult): readonly string[] {
+  const { rows, settings, rounds, seconds, latency, cleanup } = result;
+  const [first] = rows;
+  if (first === undefined) return cleanup?.notes ?? [];
+  const local = rows.filter(({ processes }) => processes < settings.processes);
+  const given = rows.filter(({ id, about, isPeer }) => cleanup && !isPeer && about !== `${id}:`);
+  return [
+    `Each backend got the same ${counted(first.requests, "request")}, in ${counted(rounds, "round")} of ${seconds} s. The ideal lock serves them in order of arrival, at no cost.`,
+    ...(latency ? [`${waitText(latency.measuredMs)} was added to each round trip.`] : []),
+    ...local.map(({ id }) => `${id} ran in one process, because its locks do not span processes.`),
+    ...given.map(({ id, about }) => `${id} is ${about}`),
+    ...(cleanup?.notes ?? []),
+    "Backends also differ in their guarantees: see docs/backends/comparison.md.",
+  ];
+}

@@ -1,0 +1,69 @@
+import { NO_ABILITIES, type Strategy } from "@holdfast/backends/bench/strategy";
+import { expect, test } from "vitest";
+import { planItems } from "../../harness/rounds/plan.ts";
+import type { Probe, Scenario } from "../../harness/scenario.ts";
+import { type Measured, measure } from "./measure.ts";
+
+function strategy(id: string): Strategy {
+  return {
+    id,
+    about: id,
+    backend: "process",
+    abilities: NO_ABILITIES,
+    comparedWith: [],
+    waits: true,
+    open: () => Promise.reject(new Error("this test opens no client")),
+  };
+}
+
+/** A scenario in which each strategy fails in the step that it is named after. */
+const failing: Scenario = {
+  id: "failing",
+  about: "",
+  usesServer: false,
+  secondsDefault: 0.01,
+  roundsDefault: 2,
+  metrics: [{ id: "m", title: "m", kind: "us" }],
+  variants: [
+    { title: "first", params: {} },
+    { title: "second", params: {} },
+  ],
+  paramsFor: () => ({}),
+  open: async ({ strategy: { id } }): Promise<Probe> => {
+    const step = (name: string): void => {
+      if (id === name) throw new Error(`failed in ${name}`);
+    };
+    step("open");
+    return {
+      warmUp: async () => step("warm-up"),
+      measure: async () => {
+        step("measure");
+        return { m: 1 };
+      },
+    };
+  },
+};
+
+test("a failure in any step does not affect the results of other strategies", async () => {
+  const strategies = ["open", "warm-up", "measure", "none"].map(strategy);
+  const parts: Measured[] = [];
+  const silentProgress = { log() {}, onVariant() {}, onSlice() {}, onSample() {}, stop() {} };
+  const plan = { items: planItems([failing], strategies), seconds: undefined, rounds: undefined };
+  const outcome = await measure(plan, [], {
+    signal: new AbortController().signal,
+    progress: silentProgress,
+    onPart: (soFar) => parts.push(soFar),
+  });
+  const whole = { strategy: "none", scenario: "failing", values: { m: [1, 1] } };
+  expect(outcome.results).toMatchObject([
+    { ...whole, variant: "first" },
+    { ...whole, variant: "second" },
+  ]);
+  const failed = outcome.notMeasured.filter(({ variant }) => variant === "second");
+  expect(failed.map(({ strategy, kind, why }) => `${strategy} ${kind}: ${why}`)).toEqual([
+    "open failed: failed in open",
+    "warm-up failed: failed in warm-up",
+    "measure failed: failed in measure",
+  ]);
+  expect(parts.map(({ results }) => results.length)).toEqual([1, 2]);
+});
