@@ -21,14 +21,14 @@ async function main(args: readonly string[]): Promise<number> {
       return overview(commandLine.request);
     }
     case "compare": {
-      const { comparisonPart } = await import("./report/sections/comparison-part.ts");
-      const { partText } = await import("./report/terminal/report-text.ts");
-      process.stdout.write(`${partText(comparisonPart(compareReports(commandLine)))}\n`);
+      const { comparisonSection } = await import("./report/sections/comparison-section.ts");
+      const { sectionText } = await import("./report/terminal/report-text.ts");
+      process.stdout.write(`${sectionText(comparisonSection(compareReports(commandLine)))}\n`);
       return 0;
     }
     case "page": {
-      const { publishPage } = await import("./cli/output.ts");
-      await publishPage(commandLine.report, commandLine.html);
+      const { writePage } = await import("./cli/output.ts");
+      await writePage(commandLine.report, commandLine.html);
       process.stdout.write(`Page written to ${commandLine.html}\n`);
       return 0;
     }

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 const RUN_MS_MAX = 180_000;
@@ -31,7 +31,7 @@ test(
       file,
     ]);
     const code = await bench.exitCode();
-    const { results, gates = [] } = JSON.parse(await readFile(file, "utf8")) as Report;
+    const { results, gates = [] } = JSON.parse(await readFile(file, "utf8")) as ScenarioResult;
     // Peers are included in published scenarios, and memory has no target in `local`.
     expect(results.map(({ strategy, scenario }) => [strategy, scenario])).toEqual([
       ["memory", "contended"],

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 const WAIT_MS_MAX = 90_000;
@@ -73,7 +73,7 @@ test(
     await waitUntil("the second variant", () => bench.stderr.includes("64 callers"));
     bench.signalGroup("SIGKILL");
     await bench.exitCode();
-    const { complete, results } = JSON.parse(await readFile(file, "utf8")) as Report;
+    const { complete, results } = JSON.parse(await readFile(file, "utf8")) as ScenarioResult;
     await rm(folder, { recursive: true });
     expect(complete).toBe(false);
     expect(results).toMatchObject([

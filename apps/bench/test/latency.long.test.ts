@@ -4,7 +4,7 @@ import { backendStrategyIds, serverCountOf, strategies } from "@holdfast/backend
 import { startRedis } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
 import { compareReports } from "../src/report/compare/compare-reports.ts";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 import { measured, medianIn, RUN_MS_MAX } from "./measured.ts";
 
@@ -35,7 +35,7 @@ test(
   "--latency delays a --url server for peers too, is recorded, and is not compared with another latency",
   async () => {
     await using server = await startRedis();
-    const run = async (...flags: string[]): Promise<Report> => {
+    const run = async (...flags: string[]): Promise<ScenarioResult> => {
       const bench = new BenchProcess([
         "--strategies",
         "redis-ioredis,node-redlock-5",
@@ -52,7 +52,7 @@ test(
         ...flags,
       ]);
       expect(await bench.exitCode(), bench.stderr).toBe(0);
-      return JSON.parse(bench.stdout) as Report;
+      return JSON.parse(bench.stdout) as ScenarioResult;
     };
     const [before, after] = [await run(), await run("--latency", "20ms")];
     expect(after.latency?.measuredMs).toBeGreaterThan(19);

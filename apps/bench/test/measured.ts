@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { Result } from "../src/harness/figures/outcome.ts";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 /** Matches the message for a missing server. A test that throws it counts as not run. */
@@ -19,7 +19,7 @@ export async function measured(...args: readonly string[]): Promise<readonly Res
     const file = join(folder, "report.json");
     const bench = new BenchProcess([...args, "--json", file]);
     expect(await bench.exitCode(), bench.stderr).toBe(0);
-    const { results, notMeasured } = JSON.parse(await readFile(file, "utf8")) as Report;
+    const { results, notMeasured } = JSON.parse(await readFile(file, "utf8")) as ScenarioResult;
     const noServer = notMeasured.find(({ why }) => NO_SERVER.test(why));
     if (noServer !== undefined) throw new Error(noServer.why);
     expect(notMeasured).toEqual([]);

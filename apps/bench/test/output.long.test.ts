@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 const RUN_MS_MAX = 180_000;
@@ -22,7 +22,7 @@ test(
     const page = join(folder, "page.html");
     const first = new BenchProcess([...quick, "--json", "-", "--html", page]);
     expect(await first.exitCode(), first.stderr).toBe(0);
-    const report = JSON.parse(first.stdout) as Report;
+    const report = JSON.parse(first.stdout) as ScenarioResult;
     expect(report.notForGating).toBe(true);
     expect(first.stderr).toMatch(/package · as installed[\s\S]*Quick run: small differences/);
     expect(report.flags).toEqual(quick);

@@ -1,9 +1,9 @@
 import { fileURLToPath } from "node:url";
 import { formatNumber } from "../src/harness/figures/format-number.ts";
 import { readReport } from "../src/report/json/read-report.ts";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 
-export const published: Report = readReport(
+export const published: ScenarioResult = readReport(
   fileURLToPath(new URL("../../../docs/benchmarks/published.json", import.meta.url)),
 );
 

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 /** Process startup dominates the duration of a run, so fewer slices would not make it faster. */
@@ -17,8 +17,8 @@ beforeAll(async () => {
 
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-async function readReport(file: string): Promise<Report> {
-  return JSON.parse(await readFile(file, "utf8")) as Report;
+async function readReport(file: string): Promise<ScenarioResult> {
+  return JSON.parse(await readFile(file, "utf8")) as ScenarioResult;
 }
 
 const short = ["--seconds", "0.05", "--rounds", "2"];

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startEtcd, startPostgres } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 const RUN_MS_MAX = 180_000;
@@ -18,7 +18,11 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 /** Measures `strategies` on the server at `url`. */
-async function measuredOn(url: string, strategies: string, scenarios = "local"): Promise<Report> {
+async function measuredOn(
+  url: string,
+  strategies: string,
+  scenarios = "local",
+): Promise<ScenarioResult> {
   const file = join(folder, "given.json");
   const bench = new BenchProcess([
     "--url",
@@ -37,7 +41,7 @@ async function measuredOn(url: string, strategies: string, scenarios = "local"):
   expect(await bench.exitCode(), bench.stderr).toBe(0);
   const json = await readFile(file, "utf8");
   for (const text of [json, bench.stdout, bench.stderr]) expect(text).not.toContain(PASSWORD);
-  return JSON.parse(json) as Report;
+  return JSON.parse(json) as ScenarioResult;
 }
 
 test(

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePort, type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { BenchProcess } from "./bench-process.ts";
 
 const RUN_MS_MAX = 180_000;
@@ -64,7 +64,7 @@ test(
     expect(await bench.exitCode(), bench.stderr).toBe(0);
     expect(await contents()).toEqual(FOREIGN);
     const json = await readFile(file, "utf8");
-    const report = JSON.parse(json) as Report;
+    const report = JSON.parse(json) as ScenarioResult;
     expect(report.results.map(({ strategy }) => strategy)).toContain("redis-ioredis");
     expect(report.givenServers).toMatchObject({
       urls: [`redis://${server.host}:${server.port}`],

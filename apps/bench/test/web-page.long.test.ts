@@ -3,7 +3,7 @@ import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { expectAccessible, openBrowser } from "./browser.ts";
 import { firstFigure } from "./published.ts";
 import { WebProcess } from "./web-process.ts";
@@ -163,7 +163,7 @@ describe("a run on the page", () => {
       const whole = await readFile(await downloaded(page, "Download HTML"), "utf8");
       expect(whole).toMatch(/^<!doctype html>[\s\S]*async-mutex[\s\S]*<\/html>\s*$/);
       const file = await downloaded(page, "Download JSON");
-      const report = JSON.parse(await readFile(file, "utf8")) as Report;
+      const report = JSON.parse(await readFile(file, "utf8")) as ScenarioResult;
       expect(report).toMatchObject({ complete: true, notForGating: true });
       expect(report.flags).toEqual([
         "--strategies",

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Report } from "../src/scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import type { RunView } from "../src/web/run-view.ts";
 import { WebProcess } from "./web-process.ts";
 
@@ -219,7 +219,9 @@ test(
     await expect.poll(files, { timeout: WAIT_MS_MAX }).toHaveLength(1);
     expect(await short.end("SIGINT")).toBe(0);
     const [file = ""] = await files();
-    const { complete, results } = JSON.parse(await readFile(join(own, file), "utf8")) as Report;
+    const { complete, results } = JSON.parse(
+      await readFile(join(own, file), "utf8"),
+    ) as ScenarioResult;
     expect(complete).toBe(false);
     expect(results.map(({ scenario }) => scenario)).toContain("local");
     expect(await readdir(own)).toEqual([file]);

@@ -7,7 +7,7 @@ import { UsageError } from "@holdfast/command-line";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { scenarios } from "../scenarios/all.ts";
 import { parseRun as parse, parseCommandLine } from "./command-line.ts";
-import type { RunRequest } from "./run-command.ts";
+import type { ScenarioRequest } from "./run-command.ts";
 
 const MANIFEST = fileURLToPath(new URL("../../package.json", import.meta.url));
 
@@ -19,7 +19,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function parseRun(...args: readonly string[]): RunRequest {
+function parseRun(...args: readonly string[]): ScenarioRequest {
   return parse(args);
 }
 

@@ -26,7 +26,7 @@ import {
   quickScenarios,
   quickStrategies,
 } from "../scenarios/plans/quick.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { WorkloadRequest } from "../workload/workload-request.ts";
 import {
   argumentsOf,
@@ -39,17 +39,17 @@ import {
   SECONDS_RANGE,
 } from "./flag-values.ts";
 import type { OverviewRequest } from "./overview.ts";
-import type { RunRequest } from "./run-command.ts";
+import type { ScenarioRequest } from "./run-command.ts";
 import { readWorkloadRequest, typedPath, WORKLOAD_FLAGS } from "./workload-flags.ts";
 
 export type CommandLine =
   | { readonly command: "help" }
   | { readonly command: "list" }
   | { readonly command: "overview"; readonly request: OverviewRequest }
-  | { readonly command: "compare"; readonly before: Report; readonly after: Report }
+  | { readonly command: "compare"; readonly before: ScenarioResult; readonly after: ScenarioResult }
   | { readonly command: "page"; readonly report: SavedResult; readonly html: string }
   | { readonly command: "workload"; readonly request: WorkloadRequest }
-  | { readonly command: "run"; readonly request: RunRequest };
+  | { readonly command: "run"; readonly request: ScenarioRequest };
 
 /** Fewer rounds could all miss an intermittent problem. */
 const GATING_ROUNDS_MIN = 5;
@@ -100,13 +100,13 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
 }
 
 /** Like {@link parseCommandLine}, but throws unless the arguments describe a run. */
-export function parseRun(args: readonly string[]): RunRequest {
+export function parseRun(args: readonly string[]): ScenarioRequest {
   const commandLine = parseCommandLine(args);
   if (commandLine.command === "run") return commandLine.request;
   throw new UsageError("choose something to measure");
 }
 
-function readOverview(flags: Flags, compareWith: Report | undefined): OverviewRequest {
+function readOverview(flags: Flags, compareWith: ScenarioResult | undefined): OverviewRequest {
   const { overview: _overview, compare: _file, rounds, json, html, ...others } = flags;
   const [other] = Object.keys(others);
   if (other !== undefined) {
@@ -123,7 +123,7 @@ function readOverview(flags: Flags, compareWith: Report | undefined): OverviewRe
   };
 }
 
-function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest {
+function readRequest(flags: Flags, compareWith: ScenarioResult | undefined): ScenarioRequest {
   const quick = flags.quick === true;
   if (quick && flags.full === true) throw new UsageError("--full and --quick cannot be combined");
   const isPublishing = readPublish(flags);
@@ -154,7 +154,7 @@ function readRequest(flags: Flags, compareWith: Report | undefined): RunRequest 
 function readEffort(
   flags: Flags,
   selected: readonly Scenario[],
-): Pick<RunRequest, "seconds" | "rounds"> {
+): Pick<ScenarioRequest, "seconds" | "rounds"> {
   const seconds = readNumber("seconds", flags.seconds, SECONDS_RANGE);
   const rounds = readNumber("rounds", flags.rounds, ROUNDS_RANGE);
   if (flags.counts === true && flags.gate !== true) throw new UsageError("--counts needs --gate");
@@ -171,7 +171,7 @@ function readEffort(
   return { seconds, rounds };
 }
 
-function checkSelection(request: RunRequest): void {
+function checkSelection(request: ScenarioRequest): void {
   if (request.latencyMs !== undefined) checkLatencyApplies(request);
   if (
     request.isPublishing &&
@@ -190,7 +190,7 @@ function readPublish(flags: Flags): boolean {
   throw new UsageError(`--publish runs a fixed plan on its own servers; remove --${other}`);
 }
 
-function checkLatencyApplies(request: RunRequest): void {
+function checkLatencyApplies(request: ScenarioRequest): void {
   if (request.gate) {
     throw new UsageError(
       "--gate and --latency cannot be combined: the targets are defined without added latency",
@@ -232,7 +232,7 @@ function repeatFlags({ json, html, compare, url, ...measured }: Flags): readonly
 /** Rejects a gate run with too few rounds, or with slices shorter than the scenarios' defaults. */
 function checkGateEffort(
   selected: readonly Scenario[],
-  { seconds, rounds }: Pick<RunRequest, "seconds" | "rounds">,
+  { seconds, rounds }: Pick<ScenarioRequest, "seconds" | "rounds">,
 ): void {
   if (rounds !== undefined && rounds < GATING_ROUNDS_MIN) {
     throw new UsageError(
@@ -261,7 +261,7 @@ function readUrls(flags: Flags): readonly ServerUrl[] {
 /** Parses `--compare` with two files, which does not run the benchmark. */
 function parseCompare(
   { compare: _files, ...others }: Flags,
-  reports: { readonly before: Report; readonly after: Report },
+  reports: { readonly before: ScenarioResult; readonly after: ScenarioResult },
 ): CommandLine {
   const [other] = Object.keys(others);
   if (other === undefined) return { command: "compare", ...reports };
@@ -287,7 +287,7 @@ function parseFrom({ from, html: input, ...others }: Flags): CommandLine {
   return { command: "page", report, html };
 }
 
-function readReports(flag: "compare" | "from", input: unknown): readonly Report[] {
+function readReports(flag: "compare" | "from", input: unknown): readonly ScenarioResult[] {
   if (input === undefined) return [];
   const files = readList(input);
   if (flag === "compare" && (files.length < 1 || files.length > 2)) {

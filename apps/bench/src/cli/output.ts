@@ -11,7 +11,7 @@ export function writeJson(report: SavedResult, json: string | undefined): void {
 }
 
 /** Writes the files and prints the tables. The tables go to stderr if the JSON goes to stdout. */
-export async function publish<Result extends SavedResult>(
+export async function writeResult<Result extends SavedResult>(
   report: Result,
   { json, html }: OutputFiles,
   textOf: (report: Result, sparklines: boolean) => string,
@@ -25,12 +25,12 @@ export async function publish<Result extends SavedResult>(
   if (json === STDOUT) process.stdout.write(reportJson(report));
   else if (json !== undefined) process.stdout.write(`Results written to ${json}\n`);
   if (html === undefined) return;
-  await publishPage(report, html);
+  await writePage(report, html);
   console.error(`Page written to ${html}`);
 }
 
 /** Writes the HTML report. File system errors are thrown. */
-export async function publishPage(report: SavedResult, html: string): Promise<void> {
+export async function writePage(report: SavedResult, html: string): Promise<void> {
   if ("kind" in report) {
     const { workloadPage } = await import("../report/html/workload-page.ts");
     return writeFileSync(html, workloadPage(report));

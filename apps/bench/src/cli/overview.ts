@@ -2,20 +2,20 @@ import { Interruption } from "@holdfast/command-line";
 import type { Gap } from "../harness/figures/outcome.ts";
 import { withTimeLimit } from "../harness/rounds/time-budget.ts";
 import { compareReports } from "../report/compare/compare-reports.ts";
-import { comparisonPart } from "../report/sections/comparison-part.ts";
-import { gapParts, latencyLines, warningsOf } from "../report/sections/report-parts.ts";
+import { comparisonSection } from "../report/sections/comparison-section.ts";
+import { gapSections, latencyLines, warningsOf } from "../report/sections/report-sections.ts";
 import { sideBySide } from "../report/sections/side-by-side.ts";
-import { sideBySidePart } from "../report/sections/side-by-side-tables.ts";
+import { sideBySideSection } from "../report/sections/side-by-side-tables.ts";
 import { createProgress } from "../report/terminal/progress.ts";
-import { partText } from "../report/terminal/report-text.ts";
+import { sectionText } from "../report/terminal/report-text.ts";
 import { OVERVIEW_MS_MAX, overviewPlan } from "../scenarios/plans/overview-plan.ts";
 import { measure } from "../scenarios/run/measure.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
-import { publish } from "./output.ts";
-import { exitCodeOf, type RunRequest } from "./run-command.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
+import { writeResult } from "./output.ts";
+import { exitCodeOf, type ScenarioRequest } from "./run-command.ts";
 
 export type OverviewRequest = Pick<
-  RunRequest,
+  ScenarioRequest,
   "rounds" | "json" | "html" | "flags" | "compareWith"
 >;
 
@@ -34,24 +34,24 @@ export async function overview(request: OverviewRequest): Promise<number> {
   const signal = isLimited
     ? withTimeLimit(interruption.signal, OVERVIEW_MS_MAX, (text) => progress.log(text))
     : interruption.signal;
-  const found = await measure(plan, [], { signal, progress, onPart() {} }).finally(() =>
+  const found = await measure(plan, [], { signal, progress, onPartialResult() {} }).finally(() =>
     progress.stop(),
   );
   const report = { ...found, notForGating: false, flags };
   const comparison = compareWith && compareReports({ before: compareWith, after: report });
-  await publish({ ...report, ...(comparison && { comparison }) }, request, overviewText);
+  await writeResult({ ...report, ...(comparison && { comparison }) }, request, overviewText);
   return interruption.exitCode ?? exitCodeOf(report);
 }
 
-function overviewText(report: Report): string {
+function overviewText(report: ScenarioResult): string {
   const { results, notMeasured, comparison } = report;
   const backends = sideBySide(report);
   const failures = notMeasured.filter(({ kind }) => kind === "failed");
   const lines = [
-    ...(backends === undefined ? [] : [partText(sideBySidePart(backends))]),
+    ...(backends === undefined ? [] : [sectionText(sideBySideSection(backends))]),
     ...(results.some(({ params }) => "latencyMs" in params) ? latencyLines(report) : []),
-    ...(comparison === undefined ? [] : [partText(comparisonPart(comparison))]),
-    ...gapParts(failures).map(partText),
+    ...(comparison === undefined ? [] : [sectionText(comparisonSection(comparison))]),
+    ...gapSections(failures).map(sectionText),
     ...absentLines(notMeasured),
     ...warningsOf(report),
     "More: npm run bench -- --quick --peers (other libraries), --full, --help",

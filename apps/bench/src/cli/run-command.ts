@@ -5,7 +5,10 @@ import type { OutputFiles } from "../harness/output-files.ts";
 import { type PlanItem, planItems, withLatency } from "../harness/rounds/plan.ts";
 import { withTimeLimit } from "../harness/rounds/time-budget.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import { UNAVAILABLE_EXIT_CODE, UnreachableError } from "../harness/servers/given-servers.ts";
+import {
+  UNAVAILABLE_EXIT_CODE,
+  UnreachableError,
+} from "../harness/servers/scenario-user-servers.ts";
 import type { ServerUrl } from "../harness/servers/server-url.ts";
 import { publishable } from "../publish/publishable.ts";
 import {
@@ -20,11 +23,11 @@ import { reportText } from "../report/terminal/report-text.ts";
 import { gatePlanItems, judge, judgeCounts } from "../scenarios/gates/judge.ts";
 import { hasGateFailed } from "../scenarios/gates/judgement.ts";
 import { type Measured, measure, type RunControl } from "../scenarios/run/measure.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
-import { publish, writeJson } from "./output.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
+import { writeJson, writeResult } from "./output.ts";
 
 /** The options of a run. */
-export interface RunRequest extends OutputFiles {
+export interface ScenarioRequest extends OutputFiles {
   readonly strategies: readonly Strategy[];
   readonly scenarios: readonly Scenario[];
   /** `seconds` and `rounds` override the scenarios' defaults. */
@@ -45,32 +48,32 @@ export interface RunRequest extends OutputFiles {
   /** The flags that repeat this run, without passwords or output files. */
   readonly flags: readonly string[];
   /** An older result to compare the new one with. */
-  readonly compareWith: Report | undefined;
+  readonly compareWith: ScenarioResult | undefined;
 }
 
 /** Every measurement failed, a target was missed, no target was measured, or `--publish` refused the run. */
 const FAILURE_EXIT_CODE = 1;
 
-interface Control extends Omit<RunControl, "onPart"> {
+interface Control extends Omit<RunControl, "onPartialResult"> {
   /** Saves partial results, so that finished variants survive a crash. */
-  readonly write: (soFar: Report) => void;
+  readonly write: (soFar: ScenarioResult) => void;
 }
 
 /** Runs the benchmark and returns the report, after stopping everything that it started. */
 export async function runBenchmark(
-  request: RunRequest,
+  request: ScenarioRequest,
   { write, ...control }: Control,
-): Promise<Report> {
+): Promise<ScenarioResult> {
   const { seconds, rounds, urls, isPublishing } = request;
   const commit = isPublishing ? currentCommit() : undefined;
   for (const flaw of isPublishing ? nodeFlaws(process.versions.node) : []) {
     control.progress.log(`the result will be refused: ${flaw.detail}`);
   }
-  const reportOf = (measured: Measured): Report => {
+  const reportOf = (measured: Measured): ScenarioResult => {
     const report = withVerdicts({ ...measured, ...(commit && { commit }) }, request);
     return isPublishing ? publishable(report) : report;
   };
-  const onPart = (soFar: Measured): void => {
+  const onPartialResult = (soFar: Measured): void => {
     try {
       write(reportOf(soFar));
     } catch (error) {
@@ -82,15 +85,15 @@ export async function runBenchmark(
   const signal = isPublishing
     ? withTimeLimit(control.signal, PUBLISHING_MS_MAX, (text) => control.progress.log(text))
     : control.signal;
-  return reportOf(await measure(plan, urls, { ...control, signal, onPart }));
+  return reportOf(await measure(plan, urls, { ...control, signal, onPartialResult }));
 }
 
 /** Runs the benchmark, prints and saves the results, and returns the exit code. */
-export async function runCommand(request: RunRequest): Promise<number> {
+export async function runCommand(request: ScenarioRequest): Promise<number> {
   using interruption = new Interruption();
   const progress = await createProgress(process.stderr);
-  const write = (soFar: Report): void => writeJson(soFar, request.json);
-  let report: Report;
+  const write = (soFar: ScenarioResult): void => writeJson(soFar, request.json);
+  let report: ScenarioResult;
   try {
     report = await runBenchmark(request, { signal: interruption.signal, progress, write });
   } catch (error) {
@@ -100,12 +103,12 @@ export async function runCommand(request: RunRequest): Promise<number> {
   } finally {
     progress.stop();
   }
-  await publish(report, request, reportText);
+  await writeResult(report, request, reportText);
   return interruption.exitCode ?? exitCodeOf(report);
 }
 
 /** Returns the plan items for a request. With `--gate`, only those that the targets need. */
-export function itemsOf(request: RunRequest): readonly PlanItem[] {
+export function itemsOf(request: ScenarioRequest): readonly PlanItem[] {
   const { gate, isCountsOnly, isPublishing, scenarios, strategies, latencyMs } = request;
   if (isPublishing) return publishingItemsOf(scenarios, strategies);
   const items = gate
@@ -114,7 +117,7 @@ export function itemsOf(request: RunRequest): readonly PlanItem[] {
   return items.map((item) => withLatency(item, latencyMs));
 }
 
-export function exitCodeOf(report: Report): number {
+export function exitCodeOf(report: ScenarioResult): number {
   const { gates: judged, givenServers, refused, flags = [], results, notMeasured } = report;
   if (judged !== undefined && hasGateFailed(judged)) return FAILURE_EXIT_CODE;
   if (refused !== undefined && !isRehearsal(flags)) return FAILURE_EXIT_CODE;
@@ -130,13 +133,13 @@ function isRehearsal(flags: readonly string[]): boolean {
   );
 }
 
-function refusalOf(report: Report): readonly string[] {
+function refusalOf(report: ScenarioResult): readonly string[] {
   const rehearsal = isRehearsal(report.flags ?? []) ? ["This run is a rehearsal."] : [];
   return [...rehearsal, ...flawsOf(report).map(flawText)];
 }
 
 /** Adds the target verdicts, the comparison and the refusal of `--publish` to the measurements. */
-export function withVerdicts(measured: Measured, request: RunRequest): Report {
+export function withVerdicts(measured: Measured, request: ScenarioRequest): ScenarioResult {
   const { quick, compareWith, flags, gate, isCountsOnly } = request;
   const report = { ...measured, notForGating: quick, flags };
   const refused = request.isPublishing ? refusalOf(report) : [];

@@ -1,11 +1,14 @@
 import { Interruption } from "@holdfast/command-line";
 import { openBar } from "@holdfast/command-line/progress";
-import { UNAVAILABLE_EXIT_CODE, UnreachableError } from "../harness/servers/given-servers.ts";
+import {
+  UNAVAILABLE_EXIT_CODE,
+  UnreachableError,
+} from "../harness/servers/scenario-user-servers.ts";
 import { workloadText } from "../report/terminal/workload-text.ts";
 import { runWorkload, type WorkloadControl } from "../workload/run-workload.ts";
 import type { WorkloadRequest } from "../workload/workload-request.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
-import { publish, writeJson } from "./output.ts";
+import { writeJson, writeResult } from "./output.ts";
 
 /** Runs the workload, prints and saves the result, and returns the exit code. */
 export async function workloadCommand(request: WorkloadRequest): Promise<number> {
@@ -20,7 +23,7 @@ export async function workloadCommand(request: WorkloadRequest): Promise<number>
     console.error(`bench: ${error.message}`);
     return UNAVAILABLE_EXIT_CODE;
   }
-  await publish(result, request, workloadText);
+  await writeResult(result, request, workloadText);
   return interruption.exitCode ?? workloadExitCode(result);
 }
 
@@ -43,7 +46,7 @@ async function terminalControl({
         else bar?.start(total, done, { id });
       },
     },
-    onPart(soFar) {
+    onPartialResult(soFar) {
       if (bar === undefined) console.error(`measured round ${soFar.rounds} of ${effort.rounds}`);
       try {
         writeJson(soFar, json);

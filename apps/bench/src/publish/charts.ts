@@ -8,7 +8,7 @@ import { bestOfEach, findingsOf } from "../report/sections/findings.ts";
 import type { SideBySide } from "../report/sections/side-by-side.ts";
 import { contentionTopic } from "../report/sections/topics.ts";
 import { contention } from "../scenarios/plans/named-variants.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
 import { HEADLINE } from "./headline.ts";
 import { headlineRows, libraryOf } from "./workload-blocks.ts";
@@ -30,20 +30,19 @@ const TITLE = "Holdfast on each backend";
 const TITLE_HEIGHT = 34;
 
 /** Draws the contended lock on one Redis server, with the best configuration of each other library. */
-export function contentionChart(report: Report): string {
+export function contentionChart(report: ScenarioResult): string {
   const finding = findingsOf(contentionTopic, report).find(
-    ({ variant, candidates }) =>
-      variant === contention.variant.title &&
-      candidates.some(({ strategy }) => strategy === HEADLINE),
+    ({ variant, ranking }) =>
+      variant === contention.variant.title && ranking.some(({ strategy }) => strategy === HEADLINE),
   );
   if (finding === undefined) throw new Error(`the result has no ${contention.label} on Redis`);
-  const candidates = bestOfEach(finding.candidates).map((one) => ({
+  const ranking = bestOfEach(finding.ranking).map((one) => ({
     ...one,
     figure: figureText(one.result, "switchesPerSecond"),
   }));
-  const values = candidates.map((one) => `${labelOf(one, candidates)} ${valueText(one)}`);
+  const values = ranking.map((one) => `${labelOf(one, ranking)} ${valueText(one)}`);
   const name = `New holders per second with 64 callers competing for one lock on Redis. ${values.join(", ")}.`;
-  const svg = findingChart(name, [{ ...finding, candidates }], "wide").toString();
+  const svg = findingChart(name, [{ ...finding, ranking }], "wide").toString();
   return `${svg.replace(">", `>${STYLE}`)}\n`;
 }
 

@@ -4,15 +4,15 @@ import { spreadOf } from "../harness/figures/spread.ts";
 import {
   contention,
   distant,
+  type NamedVariant,
   noLocalHandoff,
   oneCaller,
   onePerProcess,
-  type Workload,
 } from "../scenarios/plans/named-variants.ts";
 import { figureBlocks } from "./figure-blocks.ts";
 
 function resultsOf(
-  { scenario, variant }: Workload,
+  { scenario, variant }: NamedVariant,
   metric: string,
   rounds: Record<string, number[]>,
 ): Result[] {

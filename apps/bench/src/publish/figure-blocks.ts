@@ -4,6 +4,7 @@ import {
   contention,
   distant,
   manyCallers,
+  type NamedVariant,
   noLocalHandoff,
   oneCaller,
   onePerProcess,
@@ -13,7 +14,6 @@ import {
   pollingCosts,
   readersAndWriters,
   severalNames,
-  type Workload,
 } from "../scenarios/plans/named-variants.ts";
 import {
   contentionTable,
@@ -21,7 +21,7 @@ import {
   peerTable,
   peerWinsTable,
   tableText,
-  workloadTable,
+  variantTable,
 } from "./figure-tables.ts";
 import type { Blocks } from "./generated-blocks.ts";
 import { HEADLINE } from "./headline.ts";
@@ -33,8 +33,8 @@ const ACQUISITIONS = "acquisitionsPerSecond";
 
 /** Every generated table and statement of the README and the benchmarks page, by block name. */
 export function figureBlocks(report: Figures): Blocks {
-  const of = (metric: string, ...workloads: readonly Workload[]): readonly Matchup[] =>
-    workloads.flatMap((workload) => matchupsOf(report, { workload, metric }));
+  const of = (metric: string, ...variants: readonly NamedVariant[]): readonly Matchup[] =>
+    variants.flatMap((namedVariant) => matchupsOf(report, { namedVariant, metric }));
   const lockTypes = [
     ...of(ACQUISITIONS, permits, distant(permits), distant(onlyReaders), readersAndWriters),
     ...of("setsPerSecond", severalNames, distant(severalNames)),
@@ -54,7 +54,8 @@ export function figureBlocks(report: Figures): Blocks {
     ...lockTypes,
   ];
   const strict = of(NEW_HOLDERS, noLocalHandoff);
-  const marked = (workload: Workload, table: string) => withNoiseMark(table, report, workload);
+  const marked = (namedVariant: NamedVariant, table: string) =>
+    withNoiseMark(table, report, namedVariant);
   return {
     headline: headlineTable(report),
     oneCaller: marked(oneCaller, freeLockTable(of("p50Us", oneCaller))),
@@ -72,7 +73,7 @@ export function figureBlocks(report: Figures): Blocks {
       peerTable(reacquiring.filter(({ peers }) => peers.length > 0)),
     ),
     oneWaiter: peerTable(of("handoffP50Ms", oneWaiter)),
-    lockTypes: workloadTable(lockTypes),
+    lockTypes: variantTable(lockTypes),
     writers: writersTable(of(ACQUISITIONS, readersAndWriters)),
     redisForms: redisFormsTable([
       of("p50Us", oneCaller),

@@ -41,11 +41,11 @@ export function peerTable(matchups: readonly Matchup[]): string {
   return tableText(["Strategy", "Holdfast", ...PEER_HEAD], rows);
 }
 
-/** A row for each workload and each library that was measured in it. */
-export function workloadTable(matchups: readonly Matchup[]): string {
+/** A row for each variant and each library that was measured in it. */
+export function variantTable(matchups: readonly Matchup[]): string {
   const rows = matchups.flatMap((one) =>
     one.peers.map((peer, index) => [
-      ...(index === 0 ? [one.workload.label, figureText(one.own, one.metric)] : ["", ""]),
+      ...(index === 0 ? [one.namedVariant.label, figureText(one.own, one.metric)] : ["", ""]),
       ...peerCells(one, peer),
     ]),
   );
@@ -57,7 +57,7 @@ export function peerWinsTable(matchups: readonly Matchup[]): string {
   const rows = matchups
     .filter((one) => winnerOf(one) === "peer")
     .map((one) => [
-      `${one.own.strategy}: ${one.workload.label}`,
+      `${one.own.strategy}: ${one.namedVariant.label}`,
       figureText(one.own, one.metric),
       ...peerCells(one),
     ]);

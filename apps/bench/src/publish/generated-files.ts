@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { readReport } from "../report/json/read-report.ts";
 import { readWorkloadResult } from "../report/json/read-workload-result.ts";
 import { sideBySide } from "../report/sections/side-by-side.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
 import { backendBlocks } from "./backend-blocks.ts";
 import { backendsChart, contentionChart, workloadChart } from "./charts.ts";
@@ -26,7 +26,7 @@ export interface GeneratedFile {
 
 /** The charts and the pages that are generated from the committed results. Throws if either has a flaw other than noise. */
 export function generatedFiles(
-  report: Report = readReport(fileURLToPath(new URL(RESULT, ROOT))),
+  report: ScenarioResult = readReport(fileURLToPath(new URL(RESULT, ROOT))),
 ): readonly GeneratedFile[] {
   if (report.refused !== undefined && !isOnlyNoisy(report)) {
     throw new Error(
@@ -45,7 +45,7 @@ export function generatedFiles(
   const withoutNoise = withNoiseOnlyIn(report, []);
   const charted = withNoiseOnlyIn(
     report,
-    backends.panels.map(({ workload }) => workload.scenario.id),
+    backends.panels.map(({ namedVariant }) => namedVariant.scenario.id),
   );
   return [
     { path: "docs/workload.svg", text: workloadChart(workloadResult) },
@@ -74,7 +74,7 @@ function publishedWorkload(): WorkloadResult {
 }
 
 /** A page's warning applies only to the scenarios that it shows. */
-function withNoiseOnlyIn(report: Report, scenarioIds: readonly string[]): Report {
+function withNoiseOnlyIn(report: ScenarioResult, scenarioIds: readonly string[]): ScenarioResult {
   const noise = report.noise.map((control) =>
     scenarioIds.includes(control.scenario) ? control : { ...control, tooNoisy: [] },
   );

@@ -3,9 +3,9 @@ import {
   contention,
   distant,
   manyCallers,
+  type NamedVariant,
   oneCaller,
   onePerProcess,
-  type Workload,
 } from "../scenarios/plans/named-variants.ts";
 
 /** The strategy that the README shows. */
@@ -14,7 +14,7 @@ export const HEADLINE = "redis-ioredis";
 /** A row of the README's table. */
 export interface HeadlineRow {
   readonly title: string;
-  readonly workload: Workload;
+  readonly namedVariant: NamedVariant;
   /** The table shows the first metric. All must pass the noise check. */
   readonly metrics: readonly [string, ...string[]];
   /** Holdfast, followed by {@link HEADLINE_PEERS}. */
@@ -30,13 +30,18 @@ export const HEADLINE_ROWS: readonly HeadlineRow[] = [
   contended("4 processes take turns on one lock, local server", onePerProcess),
 ];
 
-function free(title: string, workload: Workload, metric: string): HeadlineRow {
+function free(title: string, namedVariant: NamedVariant, metric: string): HeadlineRow {
   const strategyIds = [HEADLINE, ...HEADLINE_PEERS.map(({ id }) => id)];
-  return { title, workload, metrics: [metric], strategyIds };
+  return { title, namedVariant, metrics: [metric], strategyIds };
 }
 
 /** New holders alone would hide that a library which polls lets one caller retake the lock at a high rate. */
-function contended(title: string, workload: Workload): HeadlineRow {
+function contended(title: string, namedVariant: NamedVariant): HeadlineRow {
   const strategyIds = [HEADLINE, ...HEADLINE_PEERS.map(({ id }) => `${id}-tuned`)];
-  return { title, workload, metrics: ["acquisitionsPerSecond", "switchesPerSecond"], strategyIds };
+  return {
+    title,
+    namedVariant,
+    metrics: ["acquisitionsPerSecond", "switchesPerSecond"],
+    strategyIds,
+  };
 }

@@ -4,12 +4,12 @@ import type { Spread } from "../harness/figures/spread.ts";
 import { groupOf, groupsOf } from "../report/sections/backend-group.ts";
 import { familyOf, strategyOf } from "../report/sections/family.ts";
 import { metricOf } from "../report/sections/metric-of.ts";
-import { isOf, type Workload } from "../scenarios/plans/named-variants.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import { isOf, type NamedVariant } from "../scenarios/plans/named-variants.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 
-/** A metric of a workload. Higher is better for a rate, and lower for a time. */
+/** A metric of a variant. Higher is better for a rate, and lower for a time. */
 interface Measure {
-  readonly workload: Workload;
+  readonly namedVariant: NamedVariant;
   readonly metric: string;
 }
 
@@ -22,10 +22,13 @@ export interface Matchup extends Measure {
 }
 
 /** Returns a matchup for each Holdfast strategy that has the measure, in the order of backends. */
-export function matchupsOf(report: Pick<Report, "results">, measure: Measure): readonly Matchup[] {
-  const { workload, metric } = measure;
+export function matchupsOf(
+  report: Pick<ScenarioResult, "results">,
+  measure: Measure,
+): readonly Matchup[] {
+  const { namedVariant, metric } = measure;
   const results = report.results.filter(
-    (result) => isOf(result, workload) && metric in result.metrics,
+    (result) => isOf(result, namedVariant) && metric in result.metrics,
   );
   const cost = ({ metrics }: Result): number =>
     (isRate(measure) ? -1 : 1) * (metrics[metric]?.median ?? 0);
@@ -58,6 +61,6 @@ export function winnerOf(matchup: Matchup): "own" | "peer" | "unclear" | undefin
   return isHigher === isRate(matchup) ? "own" : "peer";
 }
 
-function isRate({ workload, metric }: Measure): boolean {
-  return metricOf(workload.scenario.id, metric)?.kind === "per-second";
+function isRate({ namedVariant, metric }: Measure): boolean {
+  return metricOf(namedVariant.scenario.id, metric)?.kind === "per-second";
 }

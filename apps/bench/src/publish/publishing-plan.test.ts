@@ -24,7 +24,7 @@ test("every table has at least seven rounds", () => {
 
 test.each(HEADLINE_ROWS)("the README's row $title is measured with a noise control", (row) => {
   const table = items.find(({ variant, scenario }) =>
-    isOf({ strategy: "", scenario: scenario.id, variant: variant.title }, row.workload),
+    isOf({ strategy: "", scenario: scenario.id, variant: variant.title }, row.namedVariant),
   );
   expect(table?.strategies.map(({ id }) => id)).toEqual(
     expect.arrayContaining([...row.strategyIds]),

@@ -10,6 +10,7 @@ import {
   crashedHolder,
   distant,
   manyCallers,
+  type NamedVariant,
   noLocalHandoff,
   oneCaller,
   onePerProcess,
@@ -19,7 +20,6 @@ import {
   pollingCosts,
   readersAndWriters,
   severalNames,
-  type Workload,
 } from "../scenarios/plans/named-variants.ts";
 import { HEADLINE } from "./headline.ts";
 import { ROUNDS_MIN } from "./refusal.ts";
@@ -68,8 +68,8 @@ const CONCURRENT = { rounds: ROUNDS_MIN, seconds: 0, isConcurrent: true };
 
 /**
  * The tables of `--publish`, each with its expected duration in seconds. The first tables of a strategy warm up its
- * processes, which later tables reuse. Within a workload, all strategies that are divided by each other are in the same
- * table. Free locks on Redis have their own tables, because slow backends would use all of their long warm-up. Workloads
+ * processes, which later tables reuse. Within a variant, all strategies that are divided by each other are in the same
+ * table. Free locks on Redis have their own tables, because slow backends would use all of their long warm-up. Variants
  * that kill processes come last.
  */
 export const publishingItems: readonly PlanItem[] = [
@@ -150,11 +150,11 @@ export function publishingItemsOf(
 
 /** Orders the strategies by backend, so that the two sides of a ratio are measured close together. */
 function table(
-  workload: Workload,
+  namedVariant: NamedVariant,
   chosen: Strategies,
   { expectedSeconds, ...effort }: Effort & { readonly expectedSeconds: number },
 ): PlanItem {
-  const item = { ...workload, strategies: chosen, effort, expectedSeconds };
+  const item = { ...namedVariant, strategies: chosen, effort, expectedSeconds };
   const groups = chosen.map(({ id }) => groupOf(id)?.id);
   const rankOf = ({ id }: Strategy): number => groups.indexOf(groupOf(id)?.id);
   const applicable = chosen.filter((strategy) => paramsOf(item, strategy) !== undefined);

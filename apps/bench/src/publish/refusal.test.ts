@@ -4,19 +4,19 @@ import { parseRun } from "../cli/command-line.ts";
 import { exitCodeOf, withVerdicts } from "../cli/run-command.ts";
 import type { Control, Result } from "../harness/figures/outcome.ts";
 import { spreadOf } from "../harness/figures/spread.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import { generatedFiles } from "./generated-files.ts";
 import { HEADLINE_ROWS } from "./headline.ts";
 import { isOnlyNoisy } from "./refusal.ts";
 import { measuredText } from "./source-text.ts";
 
-const keyed = HEADLINE_ROWS.map(({ workload: { scenario, variant }, strategyIds }) => ({
+const keyed = HEADLINE_ROWS.map(({ namedVariant: { scenario, variant }, strategyIds }) => ({
   key: { scenario: scenario.id, variant: variant.title },
   strategyIds,
 }));
 
 const { refused: _, ...measured } = published;
-const sound: Report = {
+const sound: ScenarioResult = {
   ...measured,
   versions: { node: "24.0.0" },
   results: keyed.flatMap(({ key, strategyIds }) =>
@@ -33,14 +33,14 @@ const sound: Report = {
   noise: keyed.map(({ key }) => ({ ...key, strategy: "raw-ioredis", ratios: {}, tooNoisy: [] })),
 };
 
-function withResult(strategy: string, variant: string, change: Partial<Result>): Report {
+function withResult(strategy: string, variant: string, change: Partial<Result>): ScenarioResult {
   const results = sound.results.map((one) =>
     one.strategy === strategy && one.variant === variant ? { ...one, ...change } : one,
   );
   return { ...sound, results };
 }
 
-function withNoisy(metric: string): Report {
+function withNoisy(metric: string): ScenarioResult {
   const change: Partial<Control> = {
     ratios: { [metric]: spreadOf([0.98, 1.2, 2.21]) },
     tooNoisy: [metric],
@@ -51,7 +51,7 @@ function withNoisy(metric: string): Report {
   return { ...sound, noise };
 }
 
-test.each<[string, Report]>([
+test.each<[string, ScenarioResult]>([
   ["quiet, warm and complete", sound],
   ["noisy only in a metric that the README omits", withNoisy("serverCpuUsPerCycle")],
 ])("a run that is %s is accepted", (_title, report) => {
@@ -61,7 +61,7 @@ test.each<[string, Report]>([
   expect(measuredText(judged)).not.toContain("This run");
 });
 
-test.each<[string, Report]>([
+test.each<[string, ScenarioResult]>([
   [
     "redis-ioredis ran 59,999 of 60,000 warm-up cycles in “64 free locks”",
     withResult("redis-ioredis", "64 callers", { details: { warmUpCycles: 59_999 } }),

@@ -1,6 +1,6 @@
 import { spreadText } from "../harness/figures/format-number.ts";
 import { isOf } from "../scenarios/plans/named-variants.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import { warmCycleCountOf } from "../scenarios/shared/warm-up.ts";
 import { HEADLINE_ROWS, type HeadlineRow } from "./headline.ts";
 
@@ -17,7 +17,7 @@ export interface Flaw {
 }
 
 /** Returns the reasons not to publish a run, the most serious first. */
-export function flawsOf(report: Report): readonly Flaw[] {
+export function flawsOf(report: ScenarioResult): readonly Flaw[] {
   const { complete, results, versions } = report;
   const short = results.filter(({ values }) =>
     Object.values(values).some(({ length }) => length < ROUNDS_MIN),
@@ -43,7 +43,7 @@ export function flawsOf(report: Report): readonly Flaw[] {
 }
 
 /** True if noise is the only reason why the run was refused. Its other rows can still be published. */
-export function isOnlyNoisy(report: Report): boolean {
+export function isOnlyNoisy(report: ScenarioResult): boolean {
   return report.refused?.length === 1 && flawsOf(report)[0]?.summary === NOISY;
 }
 
@@ -64,42 +64,47 @@ export function flawText({ summary, detail }: Flaw): string {
 
 /** Only the metrics of the row count, because a tail latency varies even on an idle machine. */
 export function noiseIn(
-  { noise }: Pick<Report, "noise">,
-  { workload, metrics }: HeadlineRow,
+  { noise }: Pick<ScenarioResult, "noise">,
+  { namedVariant, metrics }: HeadlineRow,
 ): readonly string[] {
-  const controls = noise.filter((control) => isOf(control, workload));
+  const controls = noise.filter((control) => isOf(control, namedVariant));
   return controls.flatMap(({ strategy, ratios, tooNoisy }) =>
     Object.entries(ratios)
       .filter(([id]) => metrics.includes(id) && tooNoisy.includes(id))
       .map(
         ([, ratio]) =>
-          `the ratio between two measurements of ${strategy} was ${spreadText(ratio, "ratio")} in “${workload.label}”`,
+          `the ratio between two measurements of ${strategy} was ${spreadText(ratio, "ratio")} in “${namedVariant.label}”`,
       ),
   );
 }
 
 /** Only free locks have a count of warm-up cycles. A table with latency reuses the processes of the table on loopback. */
-function coldIn({ results }: Report, { workload, strategyIds }: HeadlineRow): readonly string[] {
-  if (workload.scenario.id !== "uncontended" || workload.latencyMs !== undefined) return [];
-  const needed = warmCycleCountOf(workload.variant.params["callers"] ?? 1);
+function coldIn(
+  { results }: ScenarioResult,
+  { namedVariant, strategyIds }: HeadlineRow,
+): readonly string[] {
+  if (namedVariant.scenario.id !== "uncontended" || namedVariant.latencyMs !== undefined) return [];
+  const needed = warmCycleCountOf(namedVariant.variant.params["callers"] ?? 1);
   const cold = results
-    .filter((result) => isOf(result, workload) && strategyIds.includes(result.strategy))
+    .filter((result) => isOf(result, namedVariant) && strategyIds.includes(result.strategy))
     .map(({ strategy, details }) => ({ strategy, count: details?.warmUpCycles ?? 0 }))
     .filter(({ count }) => count < needed);
   const [coldest] = cold.toSorted((a, b) => a.count - b.count);
   if (coldest === undefined) return [];
   const [had, all] = [coldest.count, needed].map((count) => count.toLocaleString("en-US"));
-  return [`${coldest.strategy} ran ${had} of ${all} warm-up cycles in “${workload.label}”`];
+  return [`${coldest.strategy} ran ${had} of ${all} warm-up cycles in “${namedVariant.label}”`];
 }
 
 function missingIn(
-  { results, noise }: Report,
-  { workload, strategyIds }: HeadlineRow,
+  { results, noise }: ScenarioResult,
+  { namedVariant, strategyIds }: HeadlineRow,
 ): readonly string[] {
-  if (!noise.some((control) => isOf(control, workload))) {
-    return [`no control was measured in “${workload.label}”`];
+  if (!noise.some((control) => isOf(control, namedVariant))) {
+    return [`no control was measured in “${namedVariant.label}”`];
   }
-  const measured = results.filter((one) => isOf(one, workload)).map(({ strategy }) => strategy);
+  const measured = results.filter((one) => isOf(one, namedVariant)).map(({ strategy }) => strategy);
   const missing = strategyIds.filter((id) => !measured.includes(id));
-  return missing.length === 0 ? [] : [`no result for ${missing.join(", ")} in “${workload.label}”`];
+  return missing.length === 0
+    ? []
+    : [`no result for ${missing.join(", ")} in “${namedVariant.label}”`];
 }

@@ -2,8 +2,8 @@ import { fixtures } from "@holdfast/backends";
 import { versionKeyOf } from "../harness/machine/versions.ts";
 import type { SavedResult } from "../report/json/read-report.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
-import { latencyLines, warningsOf } from "../report/sections/report-parts.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import { latencyLines, warningsOf } from "../report/sections/report-sections.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import { flawsOf, flawText } from "./refusal.ts";
 
 /** The display name of each program: the title of the first fixture that uses it. */
@@ -13,7 +13,7 @@ const NAMED = [
 ].filter(([key], index, all) => all.findIndex(([other]) => other === key) === index);
 
 /** When the result was measured, with which code, and how far it can be trusted. */
-export function measuredText(report: Report): string {
+export function measuredText(report: ScenarioResult): string {
   const flaws = flawsOf(report).map(({ summary }) => summary);
   if (flaws.length === 0) return dateText(report);
   const warning = `**This run ${new Intl.ListFormat("en-GB").format(flaws)}.** Treat its figures as rough.`;
@@ -36,7 +36,7 @@ export function setupText({ machine, versions }: SavedResult): string {
 }
 
 /** The date, code, hardware and command of a result, and the path of its file, which the package omits. */
-export function sourceText(report: Report, file: string): string {
+export function sourceText(report: ScenarioResult, file: string): string {
   const missing = new Set(
     report.notMeasured.map(({ strategy, scenario }) => `${strategy} (${scenario})`),
   );

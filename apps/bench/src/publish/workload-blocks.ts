@@ -1,7 +1,7 @@
 import { counted, markdownTable } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
-import { loadText, waitText } from "../report/sections/workload-parts.ts";
+import { loadText, waitText } from "../report/sections/workload-section.ts";
 import type { WaitMs, Waits, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import type { Blocks } from "./generated-blocks.ts";
 import { dateText, setupText } from "./source-text.ts";

@@ -46,27 +46,27 @@ export const handoff: Scenario = {
     let quietCommandsPerSecond: number | undefined;
     return {
       async warmUp(seconds) {
-        const relay = new Relay(fleet, name);
+        const chain = new HandoffChain(fleet, name);
         await meter.learn(async () => {
-          await relay.begin(processes);
-          await relay.passFor(seconds);
+          await chain.begin(processes);
+          await chain.passFor(seconds);
         });
         const { cost } = await meter.measure(() => sleepMs(meter.hasServers ? QUIET_MS : 0));
         quietCommandsPerSecond = cost && (cost.commands / QUIET_MS) * 1000;
-        await relay.end();
+        await chain.end();
       },
-      /** Ending a relay hands off the lock to each waiting process. */
+      /** Ending a chain hands off the lock to each waiting process. */
       async prepare() {
-        const relay = new Relay(fleet, name);
-        await relay.begin(processes);
-        await relay.end();
+        const chain = new HandoffChain(fleet, name);
+        await chain.begin(processes);
+        await chain.end();
       },
       async measure(seconds) {
-        const relay = new Relay(fleet, name);
-        await relay.begin(processes);
-        const { cost } = await meter.measure(() => relay.passFor(seconds));
-        await relay.end();
-        const { handoffCount, handoffs, releases } = relay;
+        const chain = new HandoffChain(fleet, name);
+        await chain.begin(processes);
+        const { cost } = await meter.measure(() => chain.passFor(seconds));
+        await chain.end();
+        const { handoffCount, handoffs, releases } = chain;
         return {
           handoffP50Ms: handoffs.percentileUs(50) / 1000,
           handoffP99Ms: handoffs.percentileUs(99) / 1000,
@@ -76,7 +76,7 @@ export const handoff: Scenario = {
           commandsPerHandoff: cost && cost.commands / handoffCount,
           quietCommandsPerSecond,
           handoffs: handoffCount,
-          failures: relay.failureCount,
+          failures: chain.failureCount,
         };
       },
     };
@@ -93,7 +93,7 @@ interface Granted {
  * Passes one lock between processes. One process holds it while all others wait. The releaser waits again only after
  * the next grant, so every hand-off changes the process.
  */
-class Relay {
+class HandoffChain {
   /** The time from the release call in one process to the grant in another. */
   readonly handoffs = new Latencies();
   /** The duration of the release call. */

@@ -1,7 +1,7 @@
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { findingChart } from "../report/html/finding-chart.ts";
-import { tableOf } from "../report/html/part-markup.ts";
+import { tableOf } from "../report/html/section-markup.ts";
 import { backendsFigure } from "../report/html/workload-body.ts";
 import { findingsOf } from "../report/sections/findings.ts";
 import { topics } from "../report/sections/topics.ts";

@@ -1,7 +1,7 @@
 import { renameSync, writeFileSync } from "node:fs";
 import { json } from "node:stream/consumers";
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
-import { type RunRequest, runBenchmark } from "../cli/run-command.ts";
+import { runBenchmark, type ScenarioRequest } from "../cli/run-command.ts";
 import { summarise } from "../harness/figures/summary.ts";
 import { messageOf } from "../harness/rounds/rounds.ts";
 import type { Metric, Sample } from "../harness/scenario.ts";
@@ -85,14 +85,14 @@ function measureWorkload(request: WorkloadRequest): Promise<SavedResult> {
   return runWorkload(request, {
     signal: stop.signal,
     progress: { log: progress.log, onSlice: (slice) => sendChange({ slice }) },
-    onPart(workload) {
+    onPartialResult(workload) {
       write(workload);
       sendChange({ workload });
     },
   });
 }
 
-function measureScenarios(request: RunRequest): Promise<SavedResult> {
+function measureScenarios(request: ScenarioRequest): Promise<SavedResult> {
   const { scenarios, seconds, rounds } = request;
   const isShort = scenarios.some(
     ({ secondsDefault, roundsDefault }) =>

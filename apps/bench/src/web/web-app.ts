@@ -7,14 +7,14 @@ import { bodyLimit } from "hono/body-limit";
 import { type SSEStreamingApi, streamSSE } from "hono/streaming";
 import { compareReports } from "../report/compare/compare-reports.ts";
 import { findingStyle } from "../report/html/finding-style.ts";
-import { sectionOf } from "../report/html/part-markup.ts";
 import { reportPage } from "../report/html/report-page.ts";
+import { sectionOf } from "../report/html/section-markup.ts";
 import { workloadPage } from "../report/html/workload-page.ts";
 import { workloadStyle } from "../report/html/workload-style.ts";
 import { parseReport, ReportError } from "../report/json/read-report.ts";
 import { reportJson } from "../report/json/report-json.ts";
-import { comparisonPart } from "../report/sections/comparison-part.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import { comparisonSection } from "../report/sections/comparison-section.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { Guard } from "./guard.ts";
 import { livePart } from "./live-part.ts";
 import { isWorthShowing, type ResultStore } from "./result-store.ts";
@@ -123,7 +123,7 @@ export function webApp({ guard, manager, store, backends }: WebParts): Hono {
   app.post("/api/compare", async (context) => {
     const { before, after } = await bodyOf(context);
     const { id, name, text } = Object(before);
-    const known = (wanted: unknown): Report => {
+    const known = (wanted: unknown): ScenarioResult => {
       const report = store.reportOf(String(wanted));
       if (report === undefined) throw new ReportError("this result no longer exists");
       if ("kind" in report) throw new ReportError("only results of the scenarios can be compared");
@@ -131,7 +131,7 @@ export function webApp({ guard, manager, store, backends }: WebParts): Hono {
     };
     const older = text === undefined ? known(id) : parseReport(String(text), String(name));
     const comparison = compareReports({ before: older, after: known(after) });
-    return context.html(`${sectionOf(comparisonPart(comparison))}`);
+    return context.html(`${sectionOf(comparisonSection(comparison))}`);
   });
   return app;
 }

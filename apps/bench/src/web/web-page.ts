@@ -3,7 +3,7 @@ import { html, type Markup } from "@holdfast/command-line/markup";
 import { reportBody } from "../report/html/report-body.ts";
 import { workloadBody } from "../report/html/workload-body.ts";
 import type { SavedResult } from "../report/json/read-report.ts";
-import type { Report } from "../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { RowLabel, WorkloadResult } from "../workload/workload-result.ts";
 import { isWorthShowing, PUBLISHED_IDS, type StoredResult } from "./result-store.ts";
 import { scenarioForm } from "./scenario-form.ts";
@@ -100,7 +100,7 @@ function workloadFacts({ settings: { rate, holdMs, names } }: WorkloadResult): r
   return [`workload of ${rate} requests/s`, `${holdMs} ms hold`, counted(names, "name")];
 }
 
-function scenarioFacts({ results }: Report): readonly string[] {
+function scenarioFacts({ results }: ScenarioResult): readonly string[] {
   const locks = [...new Set(results.map(({ strategy }) => strategy))];
   const scenarioIds = [...new Set(results.map(({ scenario }) => scenario))];
   return [

@@ -23,7 +23,7 @@ export interface WorkloadControl {
   readonly signal: AbortSignal;
   readonly progress: { log(text: string): void; onSlice(progress: SliceProgress): void };
   /** Called with the partial result after each round. */
-  readonly onPart?: (soFar: WorkloadResult) => void;
+  readonly onPartialResult?: (soFar: WorkloadResult) => void;
 }
 
 /**
@@ -47,7 +47,7 @@ export async function runWorkload(
 async function measureOn(
   servers: WorkloadServers,
   request: WorkloadRequest,
-  { signal, progress, onPart }: WorkloadControl,
+  { signal, progress, onPartialResult }: WorkloadControl,
 ): Promise<WorkloadResult> {
   const { settings, effort, flags } = request;
   const machine = { ...describeMachine(undefined), serverPinned: null };
@@ -87,7 +87,7 @@ async function measureOn(
   try {
     await rounds.run({
       onSlice: (slice) => progress.onSlice(slice),
-      onRound: () => onPart?.(resultOf(false)),
+      onRound: () => onPartialResult?.(resultOf(false)),
     });
   } finally {
     cleanup = await servers.clean(rounds.doubtfulIds);

@@ -5,13 +5,13 @@ import type { Strategy } from "@holdfast/backends/bench/strategy";
 import type { ServerAddress } from "@holdfast/test-servers";
 import { CorePinning } from "../harness/machine/core-pinning.ts";
 import { messageOf } from "../harness/rounds/rounds.ts";
-import { UnreachableError } from "../harness/servers/given-servers.ts";
+import { UnreachableError } from "../harness/servers/scenario-user-servers.ts";
 import { Servers } from "../harness/servers/servers.ts";
 import { type Candidate, strategyCandidate, withPeers } from "./candidate.ts";
 import { describeUserBackends } from "./user-backends.ts";
-import { UserServer } from "./user-server.ts";
 import { startedStrategies, type WorkloadRequest } from "./workload-request.ts";
 import type { Cleanup } from "./workload-result.ts";
+import { WorkloadUserServer } from "./workload-user-server.ts";
 
 /** A service's processes and servers do not share one core. */
 const UNPINNED = new CorePinning(undefined);
@@ -21,7 +21,7 @@ type Log = (text: string) => void;
 /** The servers of a workload: those that the run starts, and the user's. */
 export class WorkloadServers extends Servers {
   readonly namePrefix: string = `holdfast-bench-${randomBytes(6).toString("hex")}:`;
-  #given: readonly UserServer[] = [];
+  #given: readonly WorkloadUserServer[] = [];
 
   /** Starts or connects to the requested servers, and returns the candidates to measure. */
   async open(request: WorkloadRequest, log: Log): Promise<readonly Candidate[]> {
@@ -79,7 +79,9 @@ export class WorkloadServers extends Servers {
     const backends = await describeUserBackends(sources);
     for (const { id, about } of backends) log(`${id} is ${about}`);
     log(`lock names of this run start with ${this.namePrefix}`);
-    this.#given = await Promise.all(backends.map((one) => UserServer.reach(one, this.namePrefix)));
+    this.#given = await Promise.all(
+      backends.map((one) => WorkloadUserServer.reach(one, this.namePrefix)),
+    );
     const isGiven = (strategy: Strategy) =>
       this.#given.some((server) => server.supports(strategy)) ||
       backends.some(({ providerName }) => providerName === strategy.id);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { medianOf, type Spread, spreadOf } from "../../harness/figures/spread.ts";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { compareReports } from "./compare-reports.ts";
 
 interface Figures {
@@ -11,7 +11,7 @@ interface Figures {
   readonly callers?: number;
 }
 
-function report(figures: Figures, more: Partial<Report> = {}): Report {
+function report(figures: Figures, more: Partial<ScenarioResult> = {}): ScenarioResult {
   const { ratio, callers = 1, ...metrics } = figures;
   return {
     machine: {
@@ -123,7 +123,7 @@ describe("a comparison of two runs", () => {
     const before = report(figures);
     const [result] = before.results;
     const differences = (more: object) => {
-      const after = { ...before, results: [{ ...result, ...more }] } as Report;
+      const after = { ...before, results: [{ ...result, ...more }] } as ScenarioResult;
       return compareReports({ before, after }).differences;
     };
     expect(differences({})).toEqual([]);
@@ -138,7 +138,7 @@ describe("a comparison of two runs", () => {
   test("reports differences in slice length and number of rounds", () => {
     const figures = { ratio: low };
     const withFlags = (...flags: string[]) => report(figures, { flags });
-    const differences = (before: Report, after: Report) =>
+    const differences = (before: ScenarioResult, after: ScenarioResult) =>
       compareReports({ before, after }).differences;
     expect(differences(withFlags(), withFlags("--seconds", "0.1", "--rounds", "2"))).toEqual([
       "seconds per slice: default → 0.1",

@@ -2,7 +2,12 @@ import { isFault } from "../../harness/figures/faults.ts";
 import type { Result } from "../../harness/figures/outcome.ts";
 import type { Machine } from "../../harness/machine/machine.ts";
 import type { MetricKind } from "../../harness/scenario.ts";
-import type { Change, Comparison, Figure, Report } from "../../scenarios/run/scenario-result.ts";
+import type {
+  Change,
+  Comparison,
+  Figure,
+  ScenarioResult,
+} from "../../scenarios/run/scenario-result.ts";
 import { metricOf } from "../sections/metric-of.ts";
 import { defaultSeconds, effortSettings, haveSimilarSlices } from "./slices.ts";
 
@@ -35,8 +40,8 @@ const COMMON: Readonly<Record<string, (result: Result) => string>> = {
 };
 
 export interface ReportPair {
-  readonly before: Report;
-  readonly after: Report;
+  readonly before: ScenarioResult;
+  readonly after: ScenarioResult;
 }
 
 /**
@@ -44,7 +49,7 @@ export interface ReportPair {
  * params are compared, and counts only if the slice lengths are similar. Absolute times are never compared.
  */
 export function compareReports(pair: ReportPair): Comparison {
-  const figuresOf = ({ results }: Report) => new Map(results.flatMap(comparableIn));
+  const figuresOf = ({ results }: ScenarioResult) => new Map(results.flatMap(comparableIn));
   const older = figuresOf(pair.before);
   const figures = [...figuresOf(pair.after)].flatMap(([key, { figure, spread: after }]) => {
     const before = older.get(key)?.spread;
@@ -98,7 +103,7 @@ function comparableIn({ strategy, scenario, variant, params, metrics, ratios }: 
   });
 }
 
-function latencyText({ latency }: Report): string {
+function latencyText({ latency }: ScenarioResult): string {
   return latency ? `${latency.requestedMs} ms` : "none";
 }
 

@@ -1,13 +1,13 @@
 import { scenarios } from "../../scenarios/all.ts";
 import { QUICK_ROUNDS, QUICK_SECONDS } from "../../scenarios/plans/quick.ts";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 
 /** Shown for a setting that no flag overrides. */
 const DEFAULT = "default";
 /** Counts are not comparable if the slice lengths differ by more than this factor. */
 const LENGTH_RATIO_MAX = 2;
 
-type RunFlags = Pick<Report, "flags">;
+type RunFlags = Pick<ScenarioResult, "flags">;
 
 /** Returns a run's slice length and number of rounds, or an empty object if it did not record its flags. */
 export function effortSettings(

@@ -100,8 +100,8 @@ function powersAround(values: readonly number[]): readonly number[] {
   return Array.from({ length: high - low + 1 }, (_, index) => 10 ** (low + index));
 }
 
-function tickText({ workload, metric }: Panel, value: number): string {
-  const kind = metricOf(workload.scenario.id, metric)?.kind;
+function tickText({ namedVariant, metric }: Panel, value: number): string {
+  const kind = metricOf(namedVariant.scenario.id, metric)?.kind;
   if (kind === "per-second") return value.toLocaleString("en-US", { notation: "compact" });
   const us = kind === "ms" ? value * 1_000 : value;
   const [divisor, unit] = us < 1_000 ? [1, "µs"] : [1_000, "ms"];

@@ -10,7 +10,7 @@ import {
   warmUpNotes,
 } from "../sections/side-by-side-tables.ts";
 import { backendChart } from "./backend-chart.ts";
-import { tableOf } from "./part-markup.ts";
+import { tableOf } from "./section-markup.ts";
 
 /** Renders the comparison of backends: a chart for each measure, and what else differs. */
 export function backendSection(comparison: SideBySide): Markup {

@@ -1,7 +1,7 @@
 import type { Markup } from "@holdfast/command-line/markup";
 import { axisX, barX, ruleY, type TextOptions, text } from "@observablehq/plot";
 import { HEADLINE_PEERS } from "../sections/family.ts";
-import { bestOfEach, type Candidate, type Finding } from "../sections/findings.ts";
+import { bestOfEach, type Finding, type RankedResult } from "../sections/findings.ts";
 import { plotMarkup } from "./plot-markup.ts";
 
 /** Labels above the bars. The units are pixels on a narrow screen. */
@@ -18,12 +18,12 @@ export function findingChart(
 ): Markup {
   // With several backend groups, each group gets a heading.
   const groups = findings.length > 1 ? findings.map(({ group }) => group) : [];
-  const lines = findings.flatMap(({ group, candidates }) => [
+  const lines = findings.flatMap(({ group, ranking }) => [
     ...(groups.includes(group) ? [group.id] : []),
-    ...bestOfEach(candidates).map(({ strategy }) => strategy),
+    ...bestOfEach(ranking).map(({ strategy }) => strategy),
   ]);
-  const bars = findings.flatMap(({ candidates }) =>
-    bestOfEach(candidates).map((one) => ({ ...one, name: labelOf(one, candidates) })),
+  const bars = findings.flatMap(({ ranking }) =>
+    bestOfEach(ranking).map((one) => ({ ...one, name: labelOf(one, ranking) })),
   );
   const isWide = layout === "wide";
   const { rowHeight, barTop, ...size } = isWide ? WIDE : NARROW;
@@ -56,15 +56,15 @@ export function findingChart(
         stroke: "var(--quiet)",
       }),
       barX(bars, {
-        x: ({ spread }: Candidate) => spread.median,
+        x: ({ spread }: RankedResult) => spread.median,
         y,
         insetTop: barTop,
         insetBottom: 3,
-        fill: ({ family }: Candidate) => `var(--${family})`,
+        fill: ({ family }: RankedResult) => `var(--${family})`,
       }),
       ruleY(bars, {
-        x1: ({ spread }: Candidate) => spread.min,
-        x2: ({ spread }: Candidate) => spread.max,
+        x1: ({ spread }: RankedResult) => spread.min,
+        x2: ({ spread }: RankedResult) => spread.max,
         y,
         dy: (barTop - 3) / 2,
         stroke: "var(--ink)",
@@ -91,7 +91,10 @@ function axisOf(finding: Finding | undefined): string {
 }
 
 /** Names libraries as the README does. Holdfast's ids, such as `redlock-5` and `postgres`, resemble other packages. */
-export function labelOf({ family, strategy }: Candidate, group: readonly Candidate[]): string {
+export function labelOf(
+  { family, strategy }: RankedResult,
+  group: readonly RankedResult[],
+): string {
   if (family !== "own") {
     const peer = HEADLINE_PEERS.find(({ id }) => strategy === id || strategy === `${id}-tuned`);
     return peer === undefined
@@ -103,7 +106,7 @@ export function labelOf({ family, strategy }: Candidate, group: readonly Candida
 }
 
 /** Formats a figure and its problem, if any. A lower bound (≥) already implies starvation. */
-export function valueText({ figure, problem }: Candidate): string {
+export function valueText({ figure, problem }: RankedResult): string {
   const isImplied = figure.startsWith("≥") && !/overlapped|failed/.test(problem);
   return problem === "" || isImplied ? figure : `${figure} · ${problem}`;
 }

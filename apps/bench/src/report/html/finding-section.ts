@@ -2,7 +2,7 @@ import { html, type Markup } from "@holdfast/command-line/markup";
 import { variantLabel } from "../../scenarios/plans/labels.ts";
 import type { Finding, GroupFindings } from "../sections/findings.ts";
 import { findingChart } from "./finding-chart.ts";
-import { tableOf } from "./part-markup.ts";
+import { tableOf } from "./section-markup.ts";
 
 /** Renders the section of one backend group, with a summary, a chart and a table for each topic. */
 export function findingSection({ group: { id, title }, shown, more }: GroupFindings): Markup {
@@ -15,12 +15,12 @@ export function findingSection({ group: { id, title }, shown, more }: GroupFindi
 }
 
 function card(finding: Finding): Markup {
-  const { topic, group, variant, unit, sentences, candidates } = finding;
+  const { topic, group, variant, unit, sentences, ranking } = finding;
   const [first, ...rest] = sentences;
   const figures = {
     name: `${group.title}: ${topic.title}, ${variantLabel(variant)}`,
     head: ["Strategy", unit, "Range", "Problems"],
-    rows: candidates.map(({ strategy, family, figure, range, problem }) => [
+    rows: ranking.map(({ strategy, family, figure, range, problem }) => [
       { text: strategy, tone: family },
       figure,
       range,

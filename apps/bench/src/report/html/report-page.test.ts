@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
 import type { Result } from "../../harness/figures/outcome.ts";
 import { spreadOf } from "../../harness/figures/spread.ts";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { compareReports } from "../compare/compare-reports.ts";
 import { findingsOf } from "../sections/findings.ts";
 import { contentionTopic, topics } from "../sections/topics.ts";
@@ -17,7 +17,7 @@ function result(key: Pick<Result, "strategy" | "scenario"> & Partial<Result>): R
   return { variant: "v", params: {}, metrics: {}, ratios: {}, values: {}, ...key };
 }
 
-function report(results: readonly Result[], more: Partial<Report> = {}): Report {
+function report(results: readonly Result[], more: Partial<ScenarioResult> = {}): ScenarioResult {
   return {
     machine: {
       cpu: "a processor",
@@ -215,11 +215,11 @@ test("a chart with several Holdfast strategies names Holdfast in each label", ()
 });
 
 /** The report as HTML and for a terminal. */
-function views(measured: Report): readonly string[] {
+function views(measured: ScenarioResult): readonly string[] {
   return [reportPage(measured), stripVTControlCharacters(reportText(measured, false))];
 }
 
-function contended(faults: Result["metrics"]): Report {
+function contended(faults: Result["metrics"]): ScenarioResult {
   const metrics = { switchesPerSecond: spread(700), ...faults };
   return report([result({ strategy: "etcd", scenario: "contended", metrics })]);
 }

@@ -1,14 +1,14 @@
 import { counted } from "@holdfast/command-line";
 import { html, Markup } from "@holdfast/command-line/markup";
 import { wholePage } from "@holdfast/command-line/whole-page";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { findingStyle } from "./finding-style.ts";
 import { reportBody } from "./report-body.ts";
 
 const SECTIONS = /<section aria-labelledby="([^"]+)"><h2 id="[^"]+">([^<]+)<\/h2>/g;
 
 /** Renders the run as a self-contained HTML page without scripts, fonts or external images. */
-export function reportPage(report: Report): string {
+export function reportPage(report: ScenarioResult): string {
   const body = reportBody(report);
   const links = [...body.toString().matchAll(SECTIONS)].map(
     ([, id = "", title = ""]) => html`<li><a href="#${id}">${new Markup(title)}</a></li>`,
@@ -23,7 +23,7 @@ export function reportPage(report: Report): string {
   });
 }
 
-function summaryOf({ results, machine, startedAt }: Report): string {
+function summaryOf({ results, machine, startedAt }: ScenarioResult): string {
   const strategies = new Set(results.map(({ strategy }) => strategy)).size;
   const scenarios = new Set(results.map(({ scenario }) => scenario)).size;
   const when = startedAt === undefined ? "" : `, ${startedAt.slice(0, 10)}`;

@@ -1,8 +1,8 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
 import type { WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
-import { machineLines } from "../sections/report-parts.ts";
-import { workloadPart } from "../sections/workload-parts.ts";
-import { markupOf, sectionOf } from "./part-markup.ts";
+import { machineLines } from "../sections/report-sections.ts";
+import { workloadSection } from "../sections/workload-section.ts";
+import { markupOf, sectionOf } from "./section-markup.ts";
 import { waitChart } from "./wait-chart.ts";
 
 /** Renders a workload's result for embedding in a page. Its headings start at level 2. */
@@ -10,7 +10,7 @@ export function workloadBody(result: WorkloadResult): Markup {
   const {
     title,
     content: [load = "", ...rest],
-  } = workloadPart(result);
+  } = workloadSection(result);
   // A terminal shows the conclusion below the table, but a page is read from the top.
   const conclusion = rest.filter(
     (one) => typeof one === "object" && "text" in one && one.text === result.conclusion.text,

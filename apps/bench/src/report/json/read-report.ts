@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../../workload/workload-result.ts";
 
-export type SavedResult = Report | WorkloadResult;
+export type SavedResult = ScenarioResult | WorkloadResult;
 
 /** The input is not a benchmark result. The message names the source and the problem. */
 export class ReportError extends Error {
@@ -10,7 +10,7 @@ export class ReportError extends Error {
 }
 
 /** Reads a `--json` result of this or an earlier version. Throws a {@link ReportError}. */
-export function readReport(file: string): Report {
+export function readReport(file: string): ScenarioResult {
   let text: string;
   try {
     text = readFileSync(file, "utf8");
@@ -21,7 +21,7 @@ export function readReport(file: string): Report {
 }
 
 /** Parses a result. `source` identifies the input in a {@link ReportError}. */
-export function parseReport(text: string, source: string): Report {
+export function parseReport(text: string, source: string): ScenarioResult {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -29,7 +29,7 @@ export function parseReport(text: string, source: string): Report {
     throw new ReportError(`${source}: ${(error as Error).message}`);
   }
   const problem = problemOf(value);
-  if (problem === undefined) return value as Report;
+  if (problem === undefined) return value as ScenarioResult;
   throw new ReportError(`${source} is not a benchmark result: ${problem}; create one with --json`);
 }
 
@@ -69,7 +69,7 @@ const RESULT: Shape = {
 function problemOf(value: unknown): string | undefined {
   const problem = problemIn(value, REPORT);
   if (problem !== undefined) return problem;
-  const problems = (value as Report).results.map((result) => problemIn(result, RESULT));
+  const problems = (value as ScenarioResult).results.map((result) => problemIn(result, RESULT));
   const index = problems.findIndex((one) => one !== undefined);
   return index < 0 ? undefined : `results[${index}]: ${problems[index]}`;
 }

@@ -1,6 +1,6 @@
 import { backendOf, serverCountOf, strategies } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { strategyOf } from "./family.ts";
 
 /** Strategies that use the same backend and number of servers, and so can replace each other. */
@@ -16,7 +16,7 @@ export function groupOf(strategyId: string): BackendGroup | undefined {
 }
 
 /** The groups that have results, in page order: servers, then local files, then one process. */
-export function groupsOf({ results }: Pick<Report, "results">): readonly BackendGroup[] {
+export function groupsOf({ results }: Pick<ScenarioResult, "results">): readonly BackendGroup[] {
   const measured = new Set(results.map(({ strategy }) => groupOf(strategy)?.id));
   const groups = [
     ...strategies.filter((strategy) => serverCountOf(strategy) > 0),

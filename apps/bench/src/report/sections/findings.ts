@@ -8,14 +8,14 @@ import {
 import type { Result } from "../../harness/figures/outcome.ts";
 import type { Spread } from "../../harness/figures/spread.ts";
 import type { MetricKind } from "../../harness/scenario.ts";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { type BackendGroup, groupOf, groupsOf } from "./backend-group.ts";
 import { type Family, familyOf } from "./family.ts";
 import { metricOf } from "./metric-of.ts";
 import { type Topic, topics } from "./topics.ts";
 
 /** One strategy's result for a topic. */
-export interface Candidate {
+export interface RankedResult {
   readonly strategy: string;
   readonly result: Result;
   readonly family: Family;
@@ -38,7 +38,7 @@ export interface Finding {
   /** Summarizes Holdfast and the best other library, the better result first. */
   readonly sentences: readonly string[];
   /** Sorted from best to worst. */
-  readonly candidates: readonly Candidate[];
+  readonly ranking: readonly RankedResult[];
 }
 
 /** All findings for one backend group. */
@@ -53,7 +53,7 @@ export interface GroupFindings {
 const SHOWN_COUNT = 3;
 
 /** Returns all findings of a run by backend group. */
-export function allFindings(measured: Pick<Report, "results">): readonly GroupFindings[] {
+export function allFindings(measured: Pick<ScenarioResult, "results">): readonly GroupFindings[] {
   const all = topics.flatMap((topic) => findingsOf(topic, measured));
   return groupsOf(measured).flatMap((group) => {
     const findings = all.filter((finding) => finding.group.id === group.id);
@@ -66,41 +66,44 @@ export function allFindings(measured: Pick<Report, "results">): readonly GroupFi
 }
 
 /** Returns one finding for each backend group and variant that was measured. */
-export function findingsOf(topic: Topic, measured: Pick<Report, "results">): readonly Finding[] {
+export function findingsOf(
+  topic: Topic,
+  measured: Pick<ScenarioResult, "results">,
+): readonly Finding[] {
   const results = measured.results.filter(({ scenario }) => scenario === topic.scenario);
   const variants = [...new Set(results.map(({ variant }) => variant))];
   return groupsOf(measured).flatMap((group) =>
     variants.flatMap((variant) => {
       const all = results
         .filter((one) => one.variant === variant && groupOf(one.strategy)?.id === group.id)
-        .flatMap((result) => candidateOf(topic, result));
+        .flatMap((result) => rankedResultOf(topic, result));
       if (all.every(({ family }) => family === "raw")) return [];
       const order = topic.better === "less" ? 1 : -1;
-      const candidates = all.toSorted((a, b) => order * (a.spread.median - b.spread.median));
+      const ranking = all.toSorted((a, b) => order * (a.spread.median - b.spread.median));
       // Use Holdfast's default strategy, which is listed first, rather than its fastest.
       const own = all.find(({ family }) => family === "own");
-      const peer = candidates.find(({ family }) => family === "peer");
-      const compared = candidates.filter((one) => one === own || one === peer);
+      const peer = ranking.find(({ family }) => family === "peer");
+      const compared = ranking.filter((one) => one === own || one === peer);
       const sentences = sentencesOf(topic, compared);
       // Extract the unit suffix from a formatted number.
       const sign = formatNumber(100, kindOf(topic)).replace("100", "");
       const unit = `${sign} ${topic.suffix}`.trim();
-      return [{ topic, group, variant, unit, sentences, candidates }];
+      return [{ topic, group, variant, unit, sentences, ranking }];
     }),
   );
 }
 
 /** Keeps all Holdfast and raw strategies, but only the best configuration of each other library. */
-export function bestOfEach(candidates: readonly Candidate[]): readonly Candidate[] {
-  const libraryOf = ({ strategy }: Candidate): string =>
+export function bestOfEach(ranking: readonly RankedResult[]): readonly RankedResult[] {
+  const libraryOf = ({ strategy }: RankedResult): string =>
     strategy.replace(/(?:-x\d+)?(?:-tuned)?$/, "");
-  const libraries = candidates.map(libraryOf);
-  return candidates.filter(
+  const libraries = ranking.map(libraryOf);
+  return ranking.filter(
     (one, index) => one.family !== "peer" || libraries.indexOf(libraryOf(one)) === index,
   );
 }
 
-function candidateOf(topic: Topic, result: Result): readonly Candidate[] {
+function rankedResultOf(topic: Topic, result: Result): readonly RankedResult[] {
   const { strategy, metrics } = result;
   const id = topic.metrics.find((one) => metrics[one] !== undefined) ?? "";
   const spread = metrics[id];
@@ -150,9 +153,9 @@ function starvationOf({ metrics, params }: Result): string {
   return `${Number.isInteger(median) ? "" : "about "}${Math.round(median)}${all} starved`;
 }
 
-/** Returns a sentence for each of the two candidates, the better result first, and one about their difference. */
-function sentencesOf(topic: Topic, [first, second]: readonly Candidate[]): readonly string[] {
-  const describe = ({ result, problem }: Candidate, figure: string): string => {
+/** Returns a sentence for each of the two results, the better first, and one about their difference. */
+function sentencesOf(topic: Topic, [first, second]: readonly RankedResult[]): readonly string[] {
+  const describe = ({ result, problem }: RankedResult, figure: string): string => {
     const noProblem = result.metrics["starved"] === undefined ? "" : "no caller starved";
     return [figure, problem || noProblem].filter(Boolean).join(", ");
   };
@@ -168,7 +171,11 @@ function sentencesOf(topic: Topic, [first, second]: readonly Candidate[]): reado
   ];
 }
 
-function differenceSentences(topic: Topic, own: Candidate, peer: Candidate): readonly string[] {
+function differenceSentences(
+  topic: Topic,
+  own: RankedResult,
+  peer: RankedResult,
+): readonly string[] {
   const [metric = ""] = topic.metrics;
   // With a median of zero, the ratio would come only from the few rounds with any progress.
   const ratio = peer.spread.median === 0 ? undefined : roundRatio(own.result, peer.result, metric);
@@ -180,6 +187,6 @@ function differenceSentences(topic: Topic, own: Candidate, peer: Candidate): rea
   ];
 }
 
-function nameOf({ family, strategy }: Candidate): string {
+function nameOf({ family, strategy }: RankedResult): string {
   return family === "own" ? "Holdfast" : strategy;
 }

@@ -1,7 +1,7 @@
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 
 /** Returns the command that repeats a run. */
-export function repeatCommand({ flags = [] }: Pick<Report, "flags">): string {
+export function repeatCommand({ flags = [] }: Pick<ScenarioResult, "flags">): string {
   // A result without flags dates from when the full run was the default.
   const known = flags.length === 0 ? ["--full"] : flags;
   const words = known.map((word, at) => (known[at - 1] === "--url" ? placeholderOf(word) : word));

@@ -1,7 +1,7 @@
 import { oneCaller } from "../../scenarios/plans/named-variants.ts";
 import { WARM_CYCLE_COUNT } from "../../scenarios/shared/warm-up.ts";
 import { figureText } from "./figure-text.ts";
-import type { Part, Table } from "./part.ts";
+import type { Section, Table } from "./section.ts";
 import { type SideBySide, seriesOf } from "./side-by-side.ts";
 
 export const SIDE_BY_SIDE_TITLE = "Backends side by side";
@@ -79,7 +79,7 @@ export function serverNotes({ givenUrls }: SideBySide): readonly string[] {
 
 /** Names the backends whose free-lock time was measured before the warm-up had reached its count. */
 export function warmUpNotes({ panels }: SideBySide): readonly string[] {
-  const titles = (panels.find(({ workload }) => workload === oneCaller)?.readings ?? [])
+  const titles = (panels.find(({ namedVariant }) => namedVariant === oneCaller)?.readings ?? [])
     .filter(({ loopback }) => (loopback?.details?.warmUpCycles ?? Infinity) < WARM_CYCLE_COUNT)
     .map(({ backend }) => backend.title);
   if (titles.length === 0) return [];
@@ -89,7 +89,7 @@ export function warmUpNotes({ panels }: SideBySide): readonly string[] {
 }
 
 /** The whole comparison, for a terminal. */
-export function sideBySidePart(comparison: SideBySide): Part {
+export function sideBySideSection(comparison: SideBySide): Section {
   const quiet = (text: string) => ({ text, tone: "quiet" }) as const;
   return {
     title: SIDE_BY_SIDE_TITLE,

@@ -8,18 +8,18 @@ import {
   contention,
   crashedHolder,
   manyCallers,
+  type NamedVariant,
   oneCaller,
   oneWaiter,
-  type Workload,
 } from "../../scenarios/plans/named-variants.ts";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { familyOf } from "./family.ts";
 
 /** A figure by which backends are compared. */
 interface Measure {
   readonly title: string;
   readonly about: string;
-  readonly workload: Workload;
+  readonly namedVariant: NamedVariant;
   readonly metric: string;
 }
 
@@ -56,25 +56,25 @@ const MEASURES: readonly Measure[] = [
   {
     title: "Free lock",
     about: "time to acquire and release",
-    workload: oneCaller,
+    namedVariant: oneCaller,
     metric: "p50Us",
   },
   {
     title: "Hand-off",
     about: "time from a release to the grant in another process",
-    workload: oneWaiter,
+    namedVariant: oneWaiter,
     metric: "handoffP50Ms",
   },
   {
     title: "Throughput",
     about: "locks per second, 64 callers on free names",
-    workload: manyCallers,
+    namedVariant: manyCallers,
     metric: "cyclesPerSecond",
   },
   {
     title: "Contention",
     about: "new holders per second, 64 callers on one name",
-    workload: contention,
+    namedVariant: contention,
     metric: "switchesPerSecond",
   },
 ];
@@ -82,7 +82,7 @@ const MEASURES: readonly Measure[] = [
 const RECOVERY: Measure = {
   title: "Recovery",
   about: "time until a waiter gets the lock of a holder killed partway through a TTL of 2 s",
-  workload: crashedHolder,
+  namedVariant: crashedHolder,
   metric: "grantMs",
 };
 
@@ -110,11 +110,11 @@ const BACKENDS: readonly Backend[] = [
 
 /** Arranges a run's results by backend. Undefined if fewer than two backends have any of the figures. */
 export function sideBySide(
-  report: Pick<Report, "results" | "latency" | "givenServers">,
+  report: Pick<ScenarioResult, "results" | "latency" | "givenServers">,
 ): SideBySide | undefined {
   const delay = `${report.latency?.requestedMs} ms latency`;
-  const readingOf = ({ workload, metric }: Measure, backend: Backend): Reading => {
-    const { scenario, variant } = workload;
+  const readingOf = ({ namedVariant, metric }: Measure, backend: Backend): Reading => {
+    const { scenario, variant } = namedVariant;
     const resultIn = (title: string) =>
       report.results.find(
         (one) =>

@@ -1,11 +1,11 @@
 import { drawnTable } from "@holdfast/command-line/drawn-table";
 import colors from "picocolors";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { allFindings } from "../sections/findings.ts";
-import type { Part, StyledText, Table, Tone } from "../sections/part.ts";
-import { noteParts, tableParts, warningsOf } from "../sections/report-parts.ts";
+import { noteSections, tableSections, warningsOf } from "../sections/report-sections.ts";
+import type { Section, StyledText, Table, Tone } from "../sections/section.ts";
 import { sideBySide } from "../sections/side-by-side.ts";
-import { sideBySidePart } from "../sections/side-by-side-tables.ts";
+import { sideBySideSection } from "../sections/side-by-side-tables.ts";
 
 const PAINTS: Readonly<Partial<Record<Tone, (text: string) => string>>> = {
   own: colors.bold,
@@ -16,25 +16,25 @@ const PAINTS: Readonly<Partial<Record<Tone, (text: string) => string>>> = {
 };
 
 /** Formats the report for a terminal. The summary and warnings come last, so that they stay on screen. */
-export function reportText(report: Report, sparklines: boolean): string {
+export function reportText(report: ScenarioResult, sparklines: boolean): string {
   const findings = allFindings(report).flatMap(({ group, shown }) =>
     shown.map(({ topic, sentences }) =>
       [group.title, topic.title, sentences.join(" ")].join(" · "),
     ),
   );
   const backends = sideBySide(report);
-  const parts = [
-    ...tableParts(report, sparklines),
-    ...noteParts(report),
-    ...(backends === undefined ? [] : [sideBySidePart(backends)]),
+  const sections = [
+    ...tableSections(report, sparklines),
+    ...noteSections(report),
+    ...(backends === undefined ? [] : [sideBySideSection(backends)]),
     ...(findings.length === 0 ? [] : [{ title: "Summary", content: findings }]),
   ];
-  const texts = [...parts.map(partText), ...warningsOf(report).map(colors.yellow)];
+  const texts = [...sections.map(sectionText), ...warningsOf(report).map(colors.yellow)];
   return `${texts.join("\n\n")}\n`;
 }
 
-/** Formats a part for a terminal. */
-export function partText({ title, content }: Part): string {
+/** Formats a section for a terminal. */
+export function sectionText({ title, content }: Section): string {
   const texts = content.map((one) =>
     typeof one === "object" && "rows" in one
       ? drawnTable(

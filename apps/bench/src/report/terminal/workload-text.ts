@@ -1,7 +1,7 @@
 import type { WorkloadResult } from "../../workload/workload-result.ts";
-import type { StyledText, Table } from "../sections/part.ts";
-import { workloadPart } from "../sections/workload-parts.ts";
-import { partText } from "./report-text.ts";
+import type { StyledText, Table } from "../sections/section.ts";
+import { workloadSection } from "../sections/workload-section.ts";
+import { sectionText } from "./report-text.ts";
 
 const WIDTH = 80;
 /** Each column has a border and two spaces. */
@@ -12,11 +12,11 @@ type Cell = StyledText | string;
 
 /** Formats the result for a terminal of 80 columns. */
 export function workloadText(result: WorkloadResult): string {
-  const { title, content } = workloadPart(result);
+  const { title, content } = workloadSection(result);
   const fitted = content.map((one) =>
     typeof one === "object" && "rows" in one ? narrowed(one) : wrapped(one),
   );
-  return `${partText({ title, content: fitted })}\n`;
+  return `${sectionText({ title, content: fitted })}\n`;
 }
 
 function wrapped(paragraph: Cell): StyledText {

@@ -12,9 +12,8 @@ export interface GateRow extends ResultKey {
   readonly metric: string;
   readonly comparison: Comparison;
   readonly must: number;
-  /** Only in older results: the divisor of the metric, and an optional stricter target. */
+  /** Only in older results: the divisor of the metric. */
   readonly dividedBy?: unknown;
-  readonly stretch?: number;
 }
 
 /** `too noisy` occurs only in older results, which also had targets for time ratios. */

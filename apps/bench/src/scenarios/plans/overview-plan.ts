@@ -4,9 +4,9 @@ import {
   crashedHolder,
   distant,
   manyCallers,
+  type NamedVariant,
   oneCaller,
   oneWaiter,
-  type Workload,
 } from "./named-variants.ts";
 
 /** The overview stops after this time even within a round, which leaves time to stop the servers within two minutes. */
@@ -30,7 +30,7 @@ export const overviewPlan: Plan = {
   budgetSeconds: 102,
 };
 
-function table(workload: Workload, expectedSeconds: number, effort: Effort): PlanItem {
+function table(namedVariant: NamedVariant, expectedSeconds: number, effort: Effort): PlanItem {
   const timeOnly = { ...effort, isTimeOnly: true };
-  return { ...workload, strategies: backends, effort: timeOnly, expectedSeconds };
+  return { ...namedVariant, strategies: backends, effort: timeOnly, expectedSeconds };
 }

@@ -46,13 +46,13 @@ const failing: Scenario = {
 
 test("a failure in any step does not affect the results of other strategies", async () => {
   const strategies = ["open", "warm-up", "measure", "none"].map(strategy);
-  const parts: Measured[] = [];
+  const partialResults: Measured[] = [];
   const silentProgress = { log() {}, onVariant() {}, onSlice() {}, onSample() {}, stop() {} };
   const plan = { items: planItems([failing], strategies), seconds: undefined, rounds: undefined };
   const outcome = await measure(plan, [], {
     signal: new AbortController().signal,
     progress: silentProgress,
-    onPart: (soFar) => parts.push(soFar),
+    onPartialResult: (soFar) => partialResults.push(soFar),
   });
   const whole = { strategy: "none", scenario: "failing", values: { m: [1, 1] } };
   expect(outcome.results).toMatchObject([
@@ -65,5 +65,5 @@ test("a failure in any step does not affect the results of other strategies", as
     "warm-up failed: failed in warm-up",
     "measure failed: failed in measure",
   ]);
-  expect(parts.map(({ results }) => results.length)).toEqual([1, 2]);
+  expect(partialResults.map(({ results }) => results.length)).toEqual([1, 2]);
 });

@@ -8,17 +8,17 @@ import { describeVersions } from "../../harness/machine/versions.ts";
 import { effortOf, type Plan, serverUsers, sliceSeconds } from "../../harness/rounds/plan.ts";
 import type { RunListener } from "../../harness/rounds/rounds.ts";
 import { withinBudget } from "../../harness/rounds/time-budget.ts";
-import { GivenServers } from "../../harness/servers/given-servers.ts";
 import { redacted } from "../../harness/servers/redaction.ts";
+import { ScenarioUserServers } from "../../harness/servers/scenario-user-servers.ts";
 import type { ServerUrl } from "../../harness/servers/server-url.ts";
 import { Servers } from "../../harness/servers/servers.ts";
 import { AgentHost } from "./agent-host.ts";
 import { METHOD_VERSION } from "./method-version.ts";
-import type { Report } from "./scenario-result.ts";
+import type { ScenarioResult } from "./scenario-result.ts";
 import { measureVariant } from "./variant-run.ts";
 
 /** The measurements of a run and a description of its environment. */
-export type Measured = Omit<Report, "notForGating" | "flags" | "gates" | "comparison">;
+export type Measured = Omit<ScenarioResult, "notForGating" | "flags" | "gates" | "comparison">;
 
 /** Reports the progress of a run. */
 export interface Progress extends RunListener {
@@ -32,7 +32,7 @@ export interface RunControl {
   readonly signal: AbortSignal;
   readonly progress: Progress;
   /** Called with the partial results after each variant. */
-  readonly onPart: (soFar: Measured) => void;
+  readonly onPartialResult: (soFar: Measured) => void;
   /** Called periodically with the held and awaited locks. The monitoring overhead is included in the results. */
   readonly onLocks?: (locks: readonly LockSight[]) => void;
 }
@@ -44,13 +44,13 @@ export interface RunControl {
 export async function measure(
   plan: Plan,
   urls: readonly ServerUrl[],
-  { signal, progress, onPart, onLocks }: RunControl,
+  { signal, progress, onPartialResult, onLocks }: RunControl,
 ): Promise<Measured> {
   const { items, budgetSeconds } = plan;
   const endMs = budgetSeconds && performance.now() + budgetSeconds * 1000;
   const pinning = CorePinning.find();
   const idleMachine = describeMachine(pinning.core);
-  const servers = urls.length > 0 ? await GivenServers.reach(urls) : new Servers();
+  const servers = urls.length > 0 ? await ScenarioUserServers.reach(urls) : new Servers();
   // With --url, only backends that need no server are started.
   const users = serverUsers(items).filter((one) => urls.length === 0 || serverCountOf(one) === 0);
   await servers.start(users, pinning, (text) => progress.log(text));
@@ -62,17 +62,17 @@ export async function measure(
   const versions = describeVersions(servers.versions, strategies);
   const startedAt = new Date().toISOString();
   const secrets = urls.map(({ url }) => url);
-  const parts: Outcome[] = [];
+  const outcomes: Outcome[] = [];
   const soFar = (complete: boolean): Measured => ({
     startedAt,
     machine,
     versions,
     method: METHOD_VERSION,
     complete,
-    results: parts.flatMap(({ results }) => results),
-    noise: parts.flatMap(({ noise }) => noise),
-    cannot: parts.flatMap(({ cannot }) => cannot),
-    notMeasured: parts.flatMap(({ notMeasured }) =>
+    results: outcomes.flatMap(({ results }) => results),
+    noise: outcomes.flatMap(({ noise }) => noise),
+    cannot: outcomes.flatMap(({ cannot }) => cannot),
+    notMeasured: outcomes.flatMap(({ notMeasured }) =>
       notMeasured.map((gap) => ({ ...gap, why: redacted(gap.why, secrets) })),
     ),
     ...(servers.note && { givenServers: servers.note }),
@@ -92,10 +92,10 @@ export async function measure(
       const effort = endMs
         ? withinBudget(planned, items.slice(index), { nowMs: performance.now(), endMs })
         : planned;
-      parts.push(await measureVariant(item, effort, { host, signal, listener: progress }));
+      outcomes.push(await measureVariant(item, effort, { host, signal, listener: progress }));
       const reusers = endMs ? items.slice(index + 1).flatMap((later) => later.strategies) : [];
       await host.end(reusers.map(({ id }) => id));
-      onPart(soFar(false));
+      onPartialResult(soFar(false));
     }
   } finally {
     await host.kill();

@@ -29,7 +29,7 @@ export interface Comparison {
 }
 
 /** The complete result of a run, as written by `--json`. */
-export interface Report extends Outcome {
+export interface ScenarioResult extends Outcome {
   readonly machine: Machine;
   readonly versions: Versions;
   /** The version of the measuring method. Absent for method 1. */

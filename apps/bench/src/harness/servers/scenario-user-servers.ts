@@ -21,7 +21,7 @@ export class UnreachableError extends Error {
  * The servers given with `--url`. The run neither meters them nor injects faults into them, and afterwards removes its
  * keys, which all contain the prefix in {@link note}.
  */
-export class GivenServers extends Servers {
+export class ScenarioUserServers extends Servers {
   override note: GivenServersNote;
   readonly #urls: readonly ServerUrl[];
 
@@ -34,8 +34,8 @@ export class GivenServers extends Servers {
   }
 
   /** Connects to each server. Throws an {@link UnreachableError} for the first that fails. */
-  static async reach(urls: readonly ServerUrl[]): Promise<GivenServers> {
-    const servers = new GivenServers(urls);
+  static async reach(urls: readonly ServerUrl[]): Promise<ScenarioUserServers> {
+    const servers = new ScenarioUserServers(urls);
     for (const server of urls) {
       const program = fixtureOf(server.backend).programs[0]?.binary ?? server.backend;
       const { versionOf } = userServerOf(server.backend);

@@ -8,7 +8,7 @@ import type {
   WorkloadRow,
 } from "../../workload/workload-result.ts";
 import { utilizationOf, type WorkloadSettings } from "../../workload/workload-settings.ts";
-import type { Part, StyledText, Table, Tone } from "./part.ts";
+import type { Section, StyledText, Table, Tone } from "./section.ts";
 
 export { waitText };
 
@@ -22,7 +22,7 @@ const TONES: Readonly<Record<Conclusion["kind"], Tone>> = {
 };
 
 /** The load, the table, the conclusion and the notes. */
-export function workloadPart(result: WorkloadResult): Part {
+export function workloadSection(result: WorkloadResult): Section {
   const { settings, rows, conclusion } = result;
   const figures = [loadText(settings), ...(rows.length === 0 ? [] : [workloadTable(result)])];
   const verdict = { text: conclusion.text, tone: TONES[conclusion.kind] };

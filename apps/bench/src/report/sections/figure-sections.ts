@@ -3,7 +3,7 @@ import type { Control, Outcome, Result, ResultKey } from "../../harness/figures/
 import type { Metric, Scenario } from "../../harness/scenario.ts";
 import { flatTitle, variantLabel } from "../../scenarios/plans/labels.ts";
 import { familyOf } from "./family.ts";
-import type { Part, StyledText, Table } from "./part.ts";
+import type { Section, StyledText, Table } from "./section.ts";
 import { sparkline } from "./sparkline.ts";
 
 type Found = Pick<Outcome, "results" | "noise" | "cannot">;
@@ -11,19 +11,19 @@ type Found = Pick<Outcome, "results" | "noise" | "cannot">;
 const SPARKLINE_ROUNDS_MIN = 3;
 
 /**
- * Returns a part with the metrics, ratios and noise of each measured variant. With `sparklines`, rows with enough
+ * Returns a section with the metrics, ratios and noise of each measured variant. With `sparklines`, rows with enough
  * rounds end in a sparkline.
  */
-export function figureParts(
+export function figureSections(
   scenarios: readonly Scenario[],
   found: Found,
   sparklines = false,
-): readonly Part[] {
+): readonly Section[] {
   return scenarios.flatMap(({ id, about, metrics, variants }) => {
     const measured = found.results.filter(({ scenario }) => scenario === id);
     // An older result may contain variants that no longer exist.
     const titles = [...variants.map(({ title }) => title), ...measured.map((row) => row.variant)];
-    return [...new Set(titles)].flatMap((variant): readonly Part[] => {
+    return [...new Set(titles)].flatMap((variant): readonly Section[] => {
       const isHere = (key: ResultKey) => key.scenario === id && key.variant === variant;
       const results = measured.filter(isHere);
       const cannot = found.cannot.filter(isHere);

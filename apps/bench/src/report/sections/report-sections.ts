@@ -2,31 +2,31 @@ import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../../harness/figures/format-number.ts";
 import type { Gap } from "../../harness/figures/outcome.ts";
 import { scenarios } from "../../scenarios/all.ts";
-import type { Report } from "../../scenarios/run/scenario-result.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../../workload/workload-result.ts";
 import { byReason } from "./by-reason.ts";
-import { comparisonPart } from "./comparison-part.ts";
-import { figureParts } from "./figure-parts.ts";
+import { comparisonSection } from "./comparison-section.ts";
+import { figureSections } from "./figure-sections.ts";
 import { isTooShort } from "./findings.ts";
-import type { Part, StyledText } from "./part.ts";
 import { repeatCommand } from "./repeat-command.ts";
-import { targetPart } from "./target-part.ts";
+import type { Section, StyledText } from "./section.ts";
+import { targetSection } from "./target-section.ts";
 
 /** All tables of a report. */
-export function tableParts(report: Report, sparklines = false): readonly Part[] {
+export function tableSections(report: ScenarioResult, sparklines = false): readonly Section[] {
   const { gates = [] } = report;
   return [
-    ...figureParts(scenarios, report, sparklines),
-    ...(gates.length === 0 ? [] : [targetPart(gates)]),
+    ...figureSections(scenarios, report, sparklines),
+    ...(gates.length === 0 ? [] : [targetSection(gates)]),
   ];
 }
 
-/** The parts that follow the tables: missing measurements, the comparison and the environment. */
-export function noteParts(report: Report): readonly Part[] {
+/** The sections that follow the tables: missing measurements, the comparison and the environment. */
+export function noteSections(report: ScenarioResult): readonly Section[] {
   const { notMeasured, comparison } = report;
   return [
-    ...gapParts(notMeasured),
-    ...(comparison === undefined ? [] : [comparisonPart(comparison)]),
+    ...gapSections(notMeasured),
+    ...(comparison === undefined ? [] : [comparisonSection(comparison)]),
     {
       title: "Machine and command",
       content: [...givenLines(report), ...latencyLines(report), ...machineLines(report)],
@@ -35,7 +35,7 @@ export function noteParts(report: Report): readonly Part[] {
 }
 
 /** Lists the requested measurements that have no result, grouped by reason. */
-export function gapParts(gaps: readonly Gap[]): readonly Part[] {
+export function gapSections(gaps: readonly Gap[]): readonly Section[] {
   if (gaps.length === 0) return [];
   const content = byReason(gaps).map(([why, same]): StyledText => {
     const strategies = [...new Set(same.map(({ strategy }) => strategy))].join(", ");
@@ -46,7 +46,7 @@ export function gapParts(gaps: readonly Gap[]): readonly Part[] {
 }
 
 /** Returns warnings about the reliability of the results. */
-export function warningsOf(report: Report): readonly string[] {
+export function warningsOf(report: ScenarioResult): readonly string[] {
   const { notForGating, watched, complete, results, machine, flags } = report;
   const moreRounds = flags?.includes("--overview") ? "--overview --rounds 3" : "--rounds 3";
   const rounds = results.flatMap(({ metrics }) => Object.values(metrics).map((one) => one.rounds));
@@ -73,7 +73,7 @@ export function warningsOf(report: Report): readonly string[] {
   ];
 }
 
-function faultWarnings({ results, notMeasured }: Report): readonly string[] {
+function faultWarnings({ results, notMeasured }: ScenarioResult): readonly string[] {
   const overlapped = new Set(
     results
       .filter(({ metrics }) => (metrics["overlaps"]?.max ?? 0) > 0)
@@ -91,7 +91,7 @@ function faultWarnings({ results, notMeasured }: Report): readonly string[] {
 }
 
 /** States the latency that a run really added, if any. */
-export function latencyLines({ latency }: Report): readonly string[] {
+export function latencyLines({ latency }: ScenarioResult): readonly string[] {
   if (latency === undefined) return [];
   const { requestedMs, measuredMs } = latency;
   return [
@@ -99,7 +99,7 @@ export function latencyLines({ latency }: Report): readonly string[] {
   ];
 }
 
-function givenLines({ givenServers }: Report): readonly (StyledText | string)[] {
+function givenLines({ givenServers }: ScenarioResult): readonly (StyledText | string)[] {
   if (givenServers === undefined) return [];
   const { urls, keysRemoved, failures } = givenServers;
   return [
@@ -111,7 +111,7 @@ function givenLines({ givenServers }: Report): readonly (StyledText | string)[] 
 }
 
 /** The hardware, the software and the command of a run. */
-export function machineLines(report: Report | WorkloadResult): readonly string[] {
+export function machineLines(report: ScenarioResult | WorkloadResult): readonly string[] {
   const { machine, versions } = report;
   const { pinnedCore, serverPinned } = machine;
   const who = serverPinned === true ? "Clients and servers" : "Clients";

@@ -15,7 +15,7 @@ const CLEAN_MS_MAX = 120_000;
 const REMAINS_DEFAULT = "whatever the backend keeps for a released lock remains";
 
 /** A user's backend during a run. If a plain driver can use its URL too, other libraries can run on it, and it is cleaned. */
-export class UserServer {
+export class WorkloadUserServer {
   readonly backend: UserBackend;
   /** Empty if only Holdfast can use the backend. */
   readonly #driverUrls: readonly ServerUrl[];
@@ -27,8 +27,8 @@ export class UserServer {
     this.#namePrefix = namePrefix;
   }
 
-  static async reach(backend: UserBackend, namePrefix: string): Promise<UserServer> {
-    return new UserServer(backend, await usableDriverUrls(backend.source), namePrefix);
+  static async reach(backend: UserBackend, namePrefix: string): Promise<WorkloadUserServer> {
+    return new WorkloadUserServer(backend, await usableDriverUrls(backend.source), namePrefix);
   }
 
   get addresses(): readonly ServerAddress[] {

@@ -2,10 +2,10 @@ import { formatNumber, spreadText } from "../../harness/figures/format-number.ts
 import { flatTitle, variantLabel } from "../../scenarios/plans/labels.ts";
 import type { Change, Comparison } from "../../scenarios/run/scenario-result.ts";
 import { metricOf } from "./metric-of.ts";
-import type { Part, StyledText } from "./part.ts";
+import type { Section, StyledText } from "./section.ts";
 
 /** Lists the figures that changed between two runs, and the differences in their setup. */
-export function comparisonPart({ changes, comparedCount, differences }: Comparison): Part {
+export function comparisonSection({ changes, comparedCount, differences }: Comparison): Section {
   const count: StyledText | string =
     comparedCount === 0
       ? {

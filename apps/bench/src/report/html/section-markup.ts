@@ -1,16 +1,16 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { flatTitle } from "../../scenarios/plans/labels.ts";
-import type { Part, StyledText, Table } from "../sections/part.ts";
+import type { Section, StyledText, Table } from "../sections/section.ts";
 
-/** Renders a part as a section with a heading. */
-export function sectionOf({ title, content }: Part): Markup {
+/** Renders a section with its heading. */
+export function sectionOf({ title, content }: Section): Markup {
   const id = title.toLowerCase().replaceAll(/\W+/g, "-");
   return html`<section aria-labelledby="${id}"><h2 id="${id}">${title}</h2>
 ${content.map(markupOf)}</section>`;
 }
 
-/** Renders a part as a collapsed `details` element. */
-export function foldOf({ title, about, content }: Part): Markup {
+/** Renders a section as a collapsed `details` element. */
+export function foldOf({ title, about, content }: Section): Markup {
   return html`<details><summary>${title}</summary>${about && html`<p>${about}</p>`}${content.map(markupOf)}</details>`;
 }
 

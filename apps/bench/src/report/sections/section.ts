@@ -23,7 +23,7 @@ export interface Table {
 }
 
 /** A section of a report, independent of the output format. */
-export interface Part {
+export interface Section {
   readonly title: string;
   /** A description that appears only in HTML. */
   readonly about?: string;

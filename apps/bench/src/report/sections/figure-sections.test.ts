@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import type { Result } from "../../harness/figures/outcome.ts";
 import type { Spread } from "../../harness/figures/spread.ts";
 import { scenarios } from "../../scenarios/all.ts";
-import { partText } from "../terminal/report-text.ts";
-import { figureParts } from "./figure-parts.ts";
+import { sectionText } from "../terminal/report-text.ts";
+import { figureSections } from "./figure-sections.ts";
 
 const spread = { median: 300, min: 100, max: 400, rounds: 3 };
 const result: Result = {
@@ -19,7 +19,7 @@ const result: Result = {
 test("a sparkline of the first metric is shown only when enabled", () => {
   const found = { results: [result], noise: [], cannot: [] };
   const text = (sparklines: boolean): string =>
-    figureParts(scenarios, found, sparklines).map(partText).join("\n");
+    figureSections(scenarios, found, sparklines).map(sectionText).join("\n");
   expect(text(true)).toMatch(/redis-ioredis.* 300 .* █▃▆ /);
   expect(text(false)).not.toContain("█");
 });
@@ -28,7 +28,7 @@ test("a range is shown for several rounds, but not for a single round", () => {
   const ratiosOf = (by: Spread): string => {
     const ratios = { "raw-ioredis": { switchesPerSecond: by } };
     const found = { results: [{ ...result, ratios }], noise: [], cannot: [] };
-    return figureParts(scenarios, found).map(partText).join("\n");
+    return figureSections(scenarios, found).map(sectionText).join("\n");
   };
   expect(ratiosOf({ median: 2, min: 1, max: 3, rounds: 3 })).toContain(" 2.00 (1.00–3.00) ");
   const single = ratiosOf({ median: 2, min: 2, max: 2, rounds: 1 });

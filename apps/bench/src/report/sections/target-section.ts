@@ -8,7 +8,7 @@ import {
 } from "../../scenarios/gates/judgement.ts";
 import { byReason } from "./by-reason.ts";
 import { metricOf } from "./metric-of.ts";
-import type { Part, StyledText, Tone } from "./part.ts";
+import type { Section, StyledText, Tone } from "./section.ts";
 
 const TONES: Readonly<Record<Verdict, Tone>> = {
   holds: "holds",
@@ -25,7 +25,7 @@ const SIGNS: Readonly<Record<Comparison, string>> = {
 };
 
 /** Lists the measured targets with their verdicts, the reasons for unmeasured targets, and the totals. */
-export function targetPart(judgements: readonly Judgement[]): Part {
+export function targetSection(judgements: readonly Judgement[]): Section {
   const counts = Object.keys(TONES).flatMap((verdict) => {
     const count = judgements.filter((judgement) => judgement.verdict === verdict).length;
     return count === 0 ? [] : [`${count} ${LABELS[verdict] ?? verdict}`];
