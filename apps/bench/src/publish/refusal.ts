@@ -1,7 +1,7 @@
 import { spreadText } from "../harness/figures/format-number.ts";
+import { warmCycleCountOf } from "../scenarios/building-blocks/warm-up.ts";
 import { isOf } from "../scenarios/plans/named-variants.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
-import { warmCycleCountOf } from "../scenarios/shared/warm-up.ts";
 import { HEADLINE_ROWS, type HeadlineRow } from "./headline.ts";
 
 /** Two equal libraries have the same winner in all of seven rounds once in 64 comparisons. */

@@ -2,9 +2,9 @@ import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Fleet } from "../harness/processes/fleet.ts";
 import type { Params, Probe, Scenario, Stage, Variant } from "../harness/scenario.ts";
-import { type ContenderReply, contend } from "./shared/contend.ts";
-import { contention } from "./shared/contention.ts";
-import { LEAD_IN_SECONDS, warmUpCycles, warmUpFleet } from "./shared/warm-up.ts";
+import { type ContenderReply, contend } from "./building-blocks/contend.ts";
+import { contention } from "./building-blocks/contention.ts";
+import { LEAD_IN_SECONDS, warmUpCycles, warmUpFleet } from "./building-blocks/warm-up.ts";
 
 /** Measures the throughput, fairness and wait times of one heavily contended lock. */
 export const contended: Scenario = {

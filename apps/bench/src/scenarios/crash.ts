@@ -3,8 +3,8 @@ import pTimeout from "p-timeout";
 import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Fleet } from "../harness/processes/fleet.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import { releaseHeld, take } from "./shared/lock-steps.ts";
-import { warmUpCycles, warmUpFleet } from "./shared/warm-up.ts";
+import { releaseHeld, take } from "./building-blocks/lock-steps.ts";
+import { warmUpCycles, warmUpFleet } from "./building-blocks/warm-up.ts";
 
 /** The maximum wait for a killed holder's lock, in TTLs. */
 const TTL_COUNT_MAX = 8;

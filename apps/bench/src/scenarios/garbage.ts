@@ -1,7 +1,7 @@
 import { GCProfiler, type HeapSpaceStatistics } from "node:v8";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import type { Scenario } from "../harness/scenario.ts";
-import { warmUpCycles } from "./shared/warm-up.ts";
+import { warmUpCycles } from "./building-blocks/warm-up.ts";
 
 /** A slice has a fixed number of cycles, so that the result does not depend on the speed of the machine. */
 const CYCLE_COUNT = 10_000;

@@ -2,9 +2,9 @@ import { setTimeout as sleepMs } from "node:timers/promises";
 import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Fleet } from "../harness/processes/fleet.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import { Latencies } from "./shared/latencies.ts";
-import { releaseHeld, take } from "./shared/lock-steps.ts";
-import { warmUpCycles, warmUpFleet } from "./shared/warm-up.ts";
+import { Latencies } from "./building-blocks/latencies.ts";
+import { releaseHeld, take } from "./building-blocks/lock-steps.ts";
+import { warmUpCycles, warmUpFleet } from "./building-blocks/warm-up.ts";
 
 /** How long the idle queue is observed to count its background commands. */
 const QUIET_MS = 1_000;

@@ -2,7 +2,7 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
 import { jainIndex } from "../harness/figures/jain-index.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import { LEAD_IN_SECONDS } from "./shared/warm-up.ts";
+import { LEAD_IN_SECONDS } from "./building-blocks/warm-up.ts";
 
 /** How long the queue may take to drain after the slice ends. */
 const DRAIN_MS_MAX = 3_000;

@@ -3,7 +3,7 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { medianOf } from "../harness/figures/spread.ts";
 import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import { acquireWithRetry, type WaitRequest } from "./shared/lock-steps.ts";
+import { acquireWithRetry, type WaitRequest } from "./building-blocks/lock-steps.ts";
 
 /** The maximum wait for a grant or a loss notification. */
 const STEP_MS_MAX = 20_000;

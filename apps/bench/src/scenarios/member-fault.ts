@@ -2,7 +2,7 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
 import type { Scenario } from "../harness/scenario.ts";
 import type { ServerFault } from "../harness/servers/server-under-test.ts";
-import { Latencies } from "./shared/latencies.ts";
+import { Latencies } from "./building-blocks/latencies.ts";
 
 const ACQUIRES = 1_000;
 /** Each sample runs in a new process, which needs a warm-up for JIT compilation. */

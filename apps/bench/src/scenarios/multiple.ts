@@ -1,7 +1,7 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import type { Scenario } from "../harness/scenario.ts";
-import { newName } from "./shared/lock-steps.ts";
-import { type Turn, turnProbe } from "./shared/turn-probe.ts";
+import { newName } from "./building-blocks/lock-steps.ts";
+import { type Turn, turnProbe } from "./building-blocks/turn-probe.ts";
 
 /** The cost of locking several new names in one call. */
 export const multiple: Scenario = {

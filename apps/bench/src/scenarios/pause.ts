@@ -5,8 +5,8 @@ import type { PauseTimeline } from "../harness/figures/details.ts";
 import { routeDirectly } from "../harness/latency/routing.ts";
 import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import { acquireWithRetry, type WaitRequest } from "./shared/lock-steps.ts";
-import { openStore, type StoreValues } from "./shared/store.ts";
+import { acquireWithRetry, type WaitRequest } from "./building-blocks/lock-steps.ts";
+import { openStore, type StoreValues } from "./building-blocks/store.ts";
 
 /**
  * The maximum wait for a paused holder's lock, in TTLs. Some libraries retry only every 10 s, and a session-based lock

@@ -3,8 +3,8 @@ import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Fleet } from "../harness/processes/fleet.ts";
 import type { Scenario } from "../harness/scenario.ts";
 import type { ServerMeter } from "../harness/servers/server-meter.ts";
-import { releaseHeld, take } from "./shared/lock-steps.ts";
-import { warmUpCycles } from "./shared/warm-up.ts";
+import { releaseHeld, take } from "./building-blocks/lock-steps.ts";
+import { warmUpCycles } from "./building-blocks/warm-up.ts";
 
 /** A waiter polls less often as the lock stays with one holder, and has reached its longest interval by this time. */
 const SETTLE_MS = 4_000;

@@ -1,7 +1,7 @@
 import type { Scenario } from "../harness/scenario.ts";
+import { contend } from "./building-blocks/contend.ts";
+import { warmUpCycles } from "./building-blocks/warm-up.ts";
 import { contended, openContended } from "./contended.ts";
-import { contend } from "./shared/contend.ts";
-import { warmUpCycles } from "./shared/warm-up.ts";
 
 /** Measures a contended semaphore with 8 permits. */
 export const semaphore: Scenario = {

@@ -2,9 +2,9 @@ import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { medianOf } from "../harness/figures/spread.ts";
 import { otherThreadsCpuUs } from "../harness/machine/process-cpu.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import { cycleOf, newName } from "./shared/lock-steps.ts";
-import { type Round, turnProbe } from "./shared/turn-probe.ts";
-import { warmCycleCountOf, warmUpCycles, warmUpFleet } from "./shared/warm-up.ts";
+import { cycleOf, newName } from "./building-blocks/lock-steps.ts";
+import { type Round, turnProbe } from "./building-blocks/turn-probe.ts";
+import { warmCycleCountOf, warmUpCycles, warmUpFleet } from "./building-blocks/warm-up.ts";
 
 /** The percentiles that are stored in the result's details. */
 const LATENCY_PERCENTS: readonly number[] = [1, 5, 10, 25, 50, 75, 90, 95, 99, 99.9, 100];

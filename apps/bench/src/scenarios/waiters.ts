@@ -1,6 +1,6 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import type { Scenario } from "../harness/scenario.ts";
-import { cycleOf } from "./shared/lock-steps.ts";
+import { cycleOf } from "./building-blocks/lock-steps.ts";
 
 /** The expected upper bound for one hand-off, from which the timeout of a round is derived. */
 const HANDOFF_MS_MAX = 0.2;

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { turnProbe } from "../../scenarios/shared/turn-probe.ts";
+import { turnProbe } from "../../scenarios/building-blocks/turn-probe.ts";
 import { quotients } from "../figures/summary.ts";
 import type { Probe } from "../scenario.ts";
 import { ServerMeter } from "../servers/server-meter.ts";

@@ -1,5 +1,5 @@
+import { WARM_CYCLE_COUNT } from "../../scenarios/building-blocks/warm-up.ts";
 import { oneCaller } from "../../scenarios/plans/named-variants.ts";
-import { WARM_CYCLE_COUNT } from "../../scenarios/shared/warm-up.ts";
 import { figureText } from "./figure-text.ts";
 import type { Section, Table } from "./section.ts";
 import { type SideBySide, seriesOf } from "./side-by-side.ts";
