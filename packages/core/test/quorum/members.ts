@@ -5,11 +5,13 @@ import {
   type FencedProvider,
   type Grant,
   LockError,
+  type LockProvider,
   type LockState,
   type ManualClock,
   type Member,
   type Membership,
   manualClock,
+  memory,
   type QuorumOptions,
   quorum,
   type Refusal,
@@ -167,6 +169,14 @@ export function testQuorum(
   const clock = manualClock();
   const members = Array.from({ length: count }, (_, index) => faultyMember(clock, index + 1));
   return { clock, members, provider: quorum(members, options) as AskedQuorum };
+}
+
+/** Creates members with turn queues, as Redlock's members have. */
+export function membersWithTurns(clock: ManualClock, count = 3) {
+  return Array.from({ length: count }, (_, index) => {
+    const turns = memory({ clock }) as NonNullable<LockProvider["turns"]>;
+    return Object.assign(faultyMember(clock, index + 1), { turns });
+  });
 }
 
 /** Returns the item at `index`, which must exist. */

@@ -18,7 +18,8 @@ export function claimOf({ name, holderId, ttlMs, share }: Claim): Claim {
 }
 
 /**
- * Builds the request for the members. It has no signal, because a release cleans up after an abort.
+ * Builds the request for the members. It has no signal, because a release cleans up after an abort,
+ * and no `isWaiting`, because the caller does not queue for a member's vote.
  * The common case avoids object spread, which would dominate the cost per member.
  */
 export function forMembers(asked: AcquireRequest, proposal?: bigint): AcquireRequest {
@@ -26,7 +27,7 @@ export function forMembers(asked: AcquireRequest, proposal?: bigint): AcquireReq
   if (description !== undefined && proposal !== undefined && !share && !allowance) {
     return { name, holderId, ttlMs, mode, renewable, description, proposal };
   }
-  const { signal: _, ...request } = asked;
+  const { signal: _, isWaiting: __, ...request } = asked;
   return proposal === undefined ? request : { ...request, proposal };
 }
 

@@ -1,0 +1,94 @@
+import { describe, expect, test } from "vitest";
+import {
+  bridge,
+  createLocks,
+  type LockProvider,
+  type ManualClock,
+  manualClock,
+  memory,
+  quorum,
+  withPrefix,
+} from "../../src/index.ts";
+import { settled } from "../support/faulty-provider.ts";
+import { at, attempt, granted, membersWithTurns, scatter } from "./members.ts";
+
+/** The default for a TTL of 10 seconds. */
+const MEMBER_TIMEOUT_MS = 500;
+const TTL = { ttlMs: 10_000 };
+
+type Wrap = (provider: LockProvider, other: LockProvider) => LockProvider;
+
+/** Creates two clients whose next requests split the votes of two members. The third member has left a release unanswered. */
+async function splitWithSilentMember(wrap: Wrap = (provider) => provider) {
+  const clock = manualClock();
+  const members = membersWithTurns(clock);
+  const other = memory({ clock });
+  const clients = [0, 1].map(() => createLocks({ provider: wrap(quorum(members), other), ...TTL }));
+  at(members, 2).behave("silent");
+  for (const locks of clients) await locks.using("earlier", () => {});
+  await clock.advance(3_000);
+  const delaysMs = [5];
+  scatter(at(members, 1), clock, () => delaysMs.shift() ?? 0);
+  return { clock, clients };
+}
+
+/** Returns whether the promise has resolved after `ms`. */
+async function isResolvedAfter(clock: ManualClock, ms: number, promise: Promise<unknown>) {
+  let isResolved = false;
+  void settled(promise).then(({ error }) => {
+    isResolved = error === undefined;
+  });
+  await clock.advance(ms);
+  return isResolved;
+}
+
+describe("after a split vote with a silent member", () => {
+  test.each<[string, Wrap]>([
+    ["a quorum", (provider) => provider],
+    ["a quorum with a prefix", (provider) => withPrefix(provider, "tenant:")],
+    ["a bridge from a quorum", (from, to) => bridge({ from, to, id: "move" })],
+  ])("G-07 waiting callers of %s do not wait for the member timeout", async (_, wrap) => {
+    const { clock, clients } = await splitWithSilentMember(wrap);
+    const calls = Promise.all(clients.map((locks) => locks.using("a", () => {})));
+    expect(await isResolvedAfter(clock, MEMBER_TIMEOUT_MS / 5, calls)).toBe(true);
+  });
+
+  test("one of two single attempts still acquires the lock", async () => {
+    const { clock, clients } = await splitWithSilentMember();
+    const calls = Promise.all(clients.map((locks) => locks.tryAcquire("a")));
+    await clock.advance(3 * MEMBER_TIMEOUT_MS);
+    expect((await calls).filter((lease) => lease !== undefined)).toHaveLength(1);
+  });
+});
+
+test("a waiter counts the vote of a member that is still connecting", async () => {
+  const clock = manualClock();
+  const members = membersWithTurns(clock);
+  await granted(at(members, 0).inner.tryAcquire(attempt("missed release")));
+  at(members, 2).joining = () => new Promise((resolve) => void clock.setTimer(300, resolve));
+  const call = createLocks({ provider: quorum(members), ...TTL }).acquire("a");
+  expect(await isResolvedAfter(clock, 300, call)).toBe(true);
+});
+
+test("a wait reports an outage, not a holder, if a majority is silent", async () => {
+  const clock = manualClock();
+  const members = membersWithTurns(clock);
+  const locks = createLocks({ provider: quorum(members), ...TTL });
+  await granted(at(members, 0).inner.tryAcquire(attempt("missed release")));
+  for (const member of members.slice(1)) member.behave("silent");
+  void settled(locks.tryAcquire("earlier"));
+  await clock.advance(3_000);
+  const call = settled(locks.acquire("a", { waitMs: 2_000 }));
+  await clock.advance(2_000);
+  expect((await call).error?.code).toBe("NO_QUORUM");
+});
+
+test("members do not receive isWaiting, so a nested quorum waits for all of its votes", async () => {
+  const members = membersWithTurns(manualClock());
+  await granted(quorum(members).tryAcquire(attempt("mine", { isWaiting: true })));
+  expect(members.map(({ acquires }) => "isWaiting" in at(acquires, 0))).toEqual([
+    false,
+    false,
+    false,
+  ]);
+});
