@@ -113,20 +113,20 @@ describe("a member that timed out has no vote while the round continues", () => 
 });
 
 test("a member that is held at its timeout is not retried while the round continues", async () => {
-  const { clock, host, server, run, asked } = await acquireScene(3, { memberTimeoutMs: 20 });
+  const { clock, host, server, run, asked } = await acquireScene(3, { memberTimeoutMs: 18 });
   server(1).acquire = async () => ({ ...FREE, fencingToken: 9n });
   server(2).renew = SILENT;
   server(3).acquire = async () => HELD;
   host.offsets.record(0, 0, 0);
   host.offsets.record(1, 0, 3_600_000);
   const answer = run({ isLed: true });
-  await clock.advance(19);
+  await clock.advance(17);
   host.offsets.record(1, 0, 0);
   await clock.advance(1);
-  // The member received requests after 5 and 15 ms. The next would follow after 35 ms.
-  expect([server(2).renewals.length, asked()]).toEqual([1, [1, 1, 3]]);
+  // The member received requests after 5, 10 and 15 ms. The next would follow after 20 ms.
+  expect([server(2).renewals.length, asked()]).toEqual([1, [1, 1, 4]]);
   await clock.advance(500);
-  expect([(await answer).granted, asked()]).toEqual([false, [1, 1, 3]]);
+  expect([(await answer).granted, asked()]).toEqual([false, [1, 1, 4]]);
 });
 
 test("an abstaining member is not retried, even during another holder's release", async () => {

@@ -8,7 +8,7 @@ import {
   quorum,
 } from "../../src/index.ts";
 import { settled } from "../support/faulty-provider.ts";
-import { at, attempt, faultyMember, granted, holders } from "./members.ts";
+import { at, attempt, faultyMember, granted, holders, scatter } from "./members.ts";
 
 /** Creates a quorum in which the given members (default: all) have a turn queue. */
 function withTurns(numbers: readonly number[] = [1, 2, 3]) {
@@ -126,3 +126,35 @@ test("a failed attempt gives up its queue turn and reports its fault", async () 
   expect(await holders(members)).toEqual([]);
   expect(at(members, 0).acquires).toHaveLength(1);
 });
+
+test.each([16, 22, 36, 52, 64])(
+  "a waiter with a new turn acquires the lock within 10 ms of a release after %i ms",
+  async (holdMs) => {
+    const { clock, members, enqueueAt } = withTurns();
+    for (const member of members) await granted(member.inner.tryAcquire(attempt("another")));
+    const answer = enqueueAt(quorum(members), "mine");
+    await clock.advance(holdMs);
+    for (const member of members) await member.breakLock("a", { incarnation: "any" });
+    await clock.advance(10);
+    expect(await holders(members)).not.toEqual([]);
+    expect(await answer).toMatchObject({ granted: true });
+  },
+);
+
+test.each([
+  { roundTripMs: 0, retryCount: 10 },
+  { roundTripMs: 40, retryCount: 4 },
+])(
+  "a waiter with a new turn retries $retryCount times if a round trip takes $roundTripMs ms",
+  async ({ roundTripMs, retryCount }) => {
+    const { clock, members, enqueueAt } = withTurns();
+    for (const member of members) {
+      await granted(member.inner.tryAcquire(attempt("another")));
+      if (roundTripMs > 0) scatter(member, clock, () => roundTripMs / 2);
+    }
+    const answer = enqueueAt(quorum(members), "mine");
+    await clock.advance(500);
+    expect(await answer).toMatchObject({ why: "held" });
+    expect(at(members, 0).acquires).toHaveLength(1 + retryCount);
+  },
+);
