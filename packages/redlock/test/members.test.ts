@@ -1,6 +1,6 @@
-import type { Vote } from "@holdfast/core";
+import type { LockProvider, Vote } from "@holdfast/core";
 import { Stopwatch, startFaultProxy, until } from "@holdfast/test-servers";
-import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { faultOf, request, take } from "./requests.ts";
 import { driverTimersGone, PATIENT, Servers } from "./servers.ts";
 
@@ -149,44 +149,23 @@ describe("G-06 a partitioned member", () => {
   });
 });
 
-/** With this many names, the chance that the free member leads none of them is about 1 in 3,000. */
-const NAME_COUNT_MAX = 20;
-const SEEN_TIMEOUT_MS = 1_500;
-
 type Proxy = Awaited<ReturnType<typeof startFaultProxy>>;
 
 describe("G-06 votes of a minority", () => {
   test("are released between attempts while another client holds a majority", async () => {
     const held = [servers.at(1), servers.at(2)];
-    const locks = servers.locks();
-    const hasVote = async (name: string): Promise<boolean> =>
-      (await servers.stored(name))[0] !== null;
-    const isSeen = (name: string): Promise<boolean> =>
-      until("it has the vote", () => hasVote(name), SEEN_TIMEOUT_MS).then(
-        () => true,
-        () => false,
-      );
-    /** Returns whether the lock repeatedly appears and disappears while the caller waits. */
-    const comesAndGoes = async (name: string): Promise<boolean> => {
-      for (let round = 0; round < 3; round += 1) {
-        if (!(await isSeen(name))) return false;
-        await until("it gave it back", async () => !(await hasVote(name)));
-      }
-      return true;
-    };
-    // The lead depends on the server identities. For one name in three, it is the free member.
-    for (let index = 0; index < NAME_COUNT_MAX; index += 1) {
-      const name = `a${index}`;
-      const key = `holdfast:{${name}}`;
-      for (const server of held) await server.command("SET", key, "foreign", "PX", 60_000);
-      const waiting = locks.acquire(name, { waitMs: 20_000 });
-      const isAsked = await comesAndGoes(name);
-      for (const server of held) await server.command("DEL", key);
-      await (await waiting).release();
-      await servers.nothingStored(name);
-      if (isAsked) return;
-    }
-    throw new Error("the free member was asked for none of the names");
+    for (const server of held) await server.command("SET", "holdfast:{a}", "foreign", "PX", 60_000);
+    const provider = servers.provider(PATIENT);
+    const attempts = vi.spyOn(provider as Required<LockProvider>, "enqueue").mock;
+    // With this TTL, the vote cannot expire during the test.
+    const waiting = servers.locks({ provider }).acquire("a", { ttlMs: 60_000, waitMs: 20_000 });
+    await until("a refused attempt had the free member's vote", () =>
+      attempts.settledResults.some(({ value }) => value?.votes?.[0]?.answer === "granted"),
+    );
+    await until("the vote was released", async () => (await servers.stored("a"))[0] === null);
+    for (const server of held) await server.command("DEL", "holdfast:{a}");
+    await (await waiting).release();
+    await servers.nothingStored("a");
   });
 
   test("are not a lock, and the provider reports each member's vote", async () => {
