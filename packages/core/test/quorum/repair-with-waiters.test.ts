@@ -5,17 +5,16 @@ import { createLocks, manualClock, quorum } from "../../src/index.ts";
 import { settled } from "../support/faulty-provider.ts";
 import { at, type FaultyMember, membersWithTurns, scatter } from "./members.ts";
 
-const TTL_MS = 15_000;
-const RENEW_EVERY_MS = TTL_MS / 3;
+const TTL_MS = 10_000;
 /** The default for this TTL. */
-const MEMBER_TIMEOUT_MS = 750;
+const MEMBER_TIMEOUT_MS = 500;
 
 /** Holds `a` on every member. `ranked` starts with the lead. */
-async function held({ memberCount = 3, roundTripMs = 0, shared = false } = {}) {
+async function held({ memberCount = 3, roundTripMs = 0, shared = false, ttlMs = TTL_MS } = {}) {
   const clock = manualClock();
   const members = membersWithTurns(clock, memberCount);
   if (roundTripMs > 0) for (const member of members) scatter(member, clock, () => roundTripMs / 2);
-  const open = () => createLocks({ provider: quorum(members), ttlMs: TTL_MS });
+  const open = () => createLocks({ provider: quorum(members), ttlMs });
   const acquiring = open().acquire("a", { shared });
   await clock.advance(roundTripMs);
   const lease = await acquiring;
@@ -47,13 +46,24 @@ describe("if the holder lacks the lead", () => {
     return { ...scene, lead, waiter };
   }
 
-  test.each([2])("a waiter does not poll the lead, with round trips of %i ms", async (roundTripMs) => {
-    const { clock, lead, lease, waiter } = await vacantLead({ roundTripMs });
-    lead.acquires.length = 0;
-    await clock.advance(3_000);
-    expect(lead.acquires).toEqual([]);
+  test.each([2, 60])(
+    "a waiter does not poll the lead, with round trips of %i ms",
+    async (roundTripMs) => {
+      const { clock, lead, lease, waiter } = await vacantLead({ roundTripMs });
+      lead.acquires.length = 0;
+      await clock.advance(2_000);
+      expect(lead.acquires).toEqual([]);
+      void lease.release();
+      await clock.advance(500);
+      expect(waiter.isGranted).toBe(true);
+    },
+  );
+
+  test("G-07 a waiter asks the other members after half a second if the polled member hangs", async () => {
+    const { clock, lease, ranked, waiter } = await vacantLead({ ttlMs: 60_000 });
+    at(ranked, 1).behave("silent");
     void lease.release();
-    await clock.advance(500);
+    await clock.advance(600);
     expect(waiter.isGranted).toBe(true);
   });
 
@@ -73,7 +83,7 @@ describe("if the holder lacks the lead", () => {
   });
 });
 
-describe.each([2])("with round trips of %i ms", (roundTripMs) => {
+describe.each([2, 60])("with round trips of %i ms", (roundTripMs) => {
   test.each([
     { memberCount: 3, waiterCount: 1 },
     { memberCount: 3, waiterCount: 4 },
@@ -86,28 +96,34 @@ describe.each([2])("with round trips of %i ms", (roundTripMs) => {
         minLength: 1,
         maxLength: (memberCount - 1) / 2,
       });
-      const startMs = fc.nat(RENEW_EVERY_MS - 1_000);
-      const property = fc.asyncProperty(ranks, startMs, fc.boolean(), async (lacking, afterMs, isLostFirst) => {
-        const { clock, lease, ranked, wait } = await held({ memberCount, roundTripMs });
-        const { incarnation } = await at(ranked, 0).inspect("a");
-        const lose = () => Promise.all(lacking.map((rank) => loseLock(at(ranked, rank))));
-        await clock.advance(afterMs);
-        if (isLostFirst) await lose();
-        const waiters = Array.from({ length: waiterCount }, wait);
-        await clock.advance(200);
-        if (!isLostFirst) await lose();
-        while (at(ranked, 0).renewals.length < 3) await clock.advance(100);
-        // The repair follows the renewal.
-        await clock.advance(5 * roundTripMs);
-        const states = await Promise.all(ranked.map((member) => member.inspect("a")));
-        expect(states.map((state) => state.incarnation)).toEqual(ranked.map(() => incarnation));
-        // The repaired members also vote, so the lease survives the failure of as many others.
-        const others = ranked.filter((_, rank) => !lacking.includes(rank));
-        for (const member of others.slice(0, lacking.length)) member.behave("down");
-        await clock.advance(TTL_MS);
-        expect(lease.signal.aborted).toBe(false);
-        expect(waiters.filter(({ isGranted }) => isGranted)).toEqual([]);
-      });
+      // The waiters start before the first renewal of the lease.
+      const startMs = fc.nat(3_000);
+      const property = fc.asyncProperty(
+        ranks,
+        startMs,
+        fc.boolean(),
+        async (lacking, afterMs, isLostFirst) => {
+          const { clock, lease, ranked, wait } = await held({ memberCount, roundTripMs });
+          const { incarnation } = await at(ranked, 0).inspect("a");
+          const lose = () => Promise.all(lacking.map((rank) => loseLock(at(ranked, rank))));
+          await clock.advance(afterMs);
+          if (isLostFirst) await lose();
+          const waiters = Array.from({ length: waiterCount }, wait);
+          await clock.advance(200);
+          if (!isLostFirst) await lose();
+          while (at(ranked, 0).renewals.length < 3) await clock.advance(100);
+          // The repair follows the renewal.
+          await clock.advance(5 * roundTripMs);
+          const states = await Promise.all(ranked.map((member) => member.inspect("a")));
+          expect(states.map((state) => state.incarnation)).toEqual(ranked.map(() => incarnation));
+          // The repaired members also vote, so the lease survives the failure of as many others.
+          const others = ranked.filter((_, rank) => !lacking.includes(rank));
+          for (const member of others.slice(0, lacking.length)) member.behave("down");
+          await clock.advance(TTL_MS);
+          expect(lease.signal.aborted).toBe(false);
+          expect(waiters.filter(({ isGranted }) => isGranted)).toEqual([]);
+        },
+      );
       await fc.assert(property, { seed: 1, numRuns: 20, endOnFailure: true });
     },
   );

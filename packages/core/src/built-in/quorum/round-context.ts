@@ -21,6 +21,8 @@ export interface RoundOptions {
   readonly order?: readonly number[] | undefined;
   /** Whether to retry members that report the lock as held. Default: true if `order` is set. */
   readonly isLed?: boolean;
+  /** Whether the holder is known to lack a member. The round then waits longer before it sends to all members. */
+  readonly hasVacancy?: boolean;
   /** Whether to resolve a split vote. A queued waiter does not need to, because it retries. */
   readonly breaksTies: boolean;
   /** Called after each request for a member's vote. */
