@@ -115,4 +115,23 @@ describe("watchers", () => {
     expect(heard.every(({ watch_id }) => ["7", "8"].includes(watch_id))).toBe(true);
     stream.cancel();
   });
+
+  test("without a start revision report the current one, and only later events", async () => {
+    await put();
+    const before = await client.kv.deleteRange({ key });
+    const stream = await client.watchClient.watch();
+    stream.on("error", () => undefined);
+    const responses: WatchResponse[] = [];
+    stream.on("data", (message) => responses.push(message));
+    stream.write({ create_request: { key, filters: ["Noput"] } });
+    await until("the watcher is created", () => responses.length === 1);
+    await put();
+    const after = await client.kv.deleteRange({ key });
+    await until("the deletion is reported", () => responses.length === 2);
+    expect(responses).toMatchObject([
+      { created: true, header: { revision: before.header.revision } },
+      { events: [{ kv: { mod_revision: after.header.revision } }] },
+    ]);
+    stream.cancel();
+  });
 });

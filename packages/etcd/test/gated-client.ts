@@ -1,5 +1,6 @@
 import { Etcd3 } from "etcd3";
 import type { EtcdClient } from "../src/index.ts";
+import type { WatchRequest } from "../src/protocol/etcd-client.ts";
 
 type WatchStream = Awaited<ReturnType<EtcdClient["watchClient"]["watch"]>>;
 export type Txn = Parameters<EtcdClient["kv"]["txn"]>[0];
@@ -19,6 +20,10 @@ export class GatedClient implements EtcdClient {
   aroundRevoke = <Response>(send: () => Promise<Response>): Promise<Response> => send();
   /** Runs before a keepalive is sent. */
   onKeepAlive: Gate<undefined> = open;
+  /** Runs before a watch stream is opened. */
+  beforeWatch: Gate<undefined> = open;
+  /** The requests that were sent on watch streams. */
+  readonly watchRequests: WatchRequest[] = [];
   /** If true, all watch events are dropped. */
   isDeaf = false;
   readonly kv: EtcdClient["kv"];
@@ -30,7 +35,12 @@ export class GatedClient implements EtcdClient {
     const client = new Etcd3({ hosts });
     this.#client = client;
     const { kv, leaseClient, watchClient } = client;
-    this.watchClient = { watch: async (options) => this.#heard(await watchClient.watch(options)) };
+    this.watchClient = {
+      watch: async (options) => {
+        await this.beforeWatch(undefined);
+        return this.#heard(await watchClient.watch(options));
+      },
+    };
     this.kv = {
       range: (request, options) => kv.range(request, options),
       deleteRange: (request, options) => kv.deleteRange(request, options),
@@ -65,7 +75,10 @@ export class GatedClient implements EtcdClient {
           if (event !== "data" || !this.isDeaf) listener(message as never);
         });
       },
-      write: (message) => stream.write(message),
+      write: (message) => {
+        this.watchRequests.push(message);
+        return stream.write(message);
+      },
       end: () => stream.end(),
       cancel: () => stream.cancel(),
     };

@@ -20,3 +20,38 @@ test("G-07 a waiter reads again if its last read is older than the watcher's sta
   stream.end();
   client.close();
 });
+
+test("G-07 of the listeners of an urgent watcher, only those with skipped revisions read again", async () => {
+  await using server = await startEtcd();
+  const client = new Etcd3({ hosts: server.url });
+  const put = async (): Promise<bigint> =>
+    BigInt((await client.put("key").value("").exec()).header.revision);
+  const [, current] = [await put(), await put()];
+  const stream = new WatchStream(Promise.resolve(client));
+  const hints: string[] = [];
+  const listen = (label: string, readRevision: bigint): void => {
+    const keys = { key: Buffer.from("key"), isUrgent: true };
+    stream.watch(keys, String(readRevision + 1n), (deleted) => {
+      hints.push(`${label}: ${deleted ? "deleted" : "reread"}`);
+    });
+  };
+  listen("outdated", current - 1n);
+  listen("current", current);
+  // A lagging member starts the watcher before the revision that a listener has read.
+  listen("ahead", current + 2n);
+  await until("the watcher has started", () => hints.length > 0);
+  listen("outdated and late", current - 1n);
+  await client.delete().key("key");
+  await put();
+  await client.delete().key("key");
+  await until("both deletions are reported", () => hints.includes("ahead: deleted"));
+  expect(hints).toEqual([
+    "outdated: reread",
+    "outdated and late: reread",
+    "current: deleted",
+    "current: deleted",
+    "ahead: deleted",
+  ]);
+  stream.end();
+  client.close();
+});
