@@ -64,9 +64,50 @@ class Fleet {
   }
 }
 
+/** Holds a lock while one process waits. Returns the waiter's requests, and how long the released lock stayed unused. */
+async function handOff(holdMs: number, options: ClientOptions = {}) {
+  const fleet = new Fleet();
+  const { service } = fleet;
+  service.delayMs = () => 0;
+  const advanceMillisecond = async (): Promise<void> => {
+    await service.clock.advance(1);
+    await nextTurn();
+  };
+  const lease = await fleet.open().acquire("job");
+  fleet.start(0, { options });
+  await nextTurn();
+  const requestsBefore = service.requestCount;
+  for (const _ of ids(holdMs)) await advanceMillisecond();
+  const requestCount = service.requestCount - requestsBefore;
+  await lease.release();
+  let unusedMs = 0;
+  for (; fleet.served.length === 0; unusedMs += 1) await advanceMillisecond();
+  return { requestCount, unusedMs };
+}
+
 function ids(count: number, from = 0): number[] {
   return Array.from({ length: count }, (_, at) => from + at);
 }
+
+describe("the first waiter", () => {
+  test.each([100, 200, 400, 430, 460, 800, 1_000])(
+    "gets the lock within a sixteenth of a hold of %i ms",
+    async (holdMs) => {
+      expect((await handOff(holdMs)).unusedMs).toBeLessThanOrEqual(holdMs / 16);
+    },
+  );
+
+  test("G-14 sends at most 120 requests before it slows to the rate of a long wait", async () => {
+    const [early, late] = [await handOff(1_600), await handOff(3_600)];
+    expect(early.requestCount).toBeLessThanOrEqual(120);
+    expect(late.requestCount - early.requestCount).toBeLessThanOrEqual(2 * 12);
+  });
+
+  test("does not poll more often than other waiters if the store sets its own intervals", async () => {
+    const limits = { pollIntervalsMs: [25, 75, 150, 300, 600] };
+    expect((await handOff(1_600, { limits })).requestCount).toBeLessThanOrEqual(24);
+  });
+});
 
 describe("a fleet of waiting processes", () => {
   test("G-14 100 waiters cost few requests, keep the queue short and leave the holder its lease", async () => {

@@ -150,7 +150,8 @@ export interface StoreLimits {
   readonly batchRowsMax?: number;
   /**
    * The intervals at which waiters read a row, in milliseconds. Each divides the next, and the last is at most 750. The
-   * interval grows with the time since the last grant. Waiters far from the front poll less often. Default: 2, 4, 8, 16, 48 and 96.
+   * interval grows to a quarter of the time since the last grant, and waiters far from the front poll less often.
+   * Default: 2, 4, 8, 16, 48 and 96, with a sixteenth of that time for the first waiter.
    */
   readonly pollIntervalsMs?: readonly number[];
   /**
