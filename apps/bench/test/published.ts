@@ -1,11 +1,11 @@
 import { fileURLToPath } from "node:url";
 import { formatNumber } from "../src/harness/figures/format-number.ts";
-import { readReport } from "../src/report/json/read-report.ts";
+import { asScenarioResult, readResult } from "../src/report/json/read-result.ts";
 import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 
-export const published: ScenarioResult = readReport(
-  fileURLToPath(new URL("../../../docs/benchmarks/published.json", import.meta.url)),
-);
+const FILE = fileURLToPath(new URL("../../../docs/benchmarks/published.json", import.meta.url));
+
+export const published: ScenarioResult = asScenarioResult(readResult(FILE), FILE);
 
 const contended = published.results.find(
   ({ strategy, scenario }) => strategy === "redis-ioredis" && scenario === "contended",

@@ -4,9 +4,9 @@ import { RespClient, until } from "@holdfast/test-servers";
 import { Etcd3 } from "etcd3";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { CorePinning } from "../src/harness/machine/core-pinning.ts";
+import { usingOf } from "../src/harness/processes/using-of.ts";
 import type { ServerUnderTest } from "../src/harness/servers/server-under-test.ts";
 import { Servers } from "../src/harness/servers/servers.ts";
-import { usingOf } from "../src/scenarios/building-blocks/lock-steps.ts";
 
 const START_MS_MAX = 180_000;
 /** Long enough for every library to renew in time, even on a busy machine. */

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { strategies } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
@@ -16,9 +17,8 @@ import {
   type ServerUrl,
 } from "../harness/servers/server-url.ts";
 import { publishingItemsOf } from "../publish/publishing-plan.ts";
-import type { SavedResult } from "../report/json/read-report.ts";
-import { ReportError, readReport } from "../report/json/read-report.ts";
-import { readWorkloadResult } from "../report/json/read-workload-result.ts";
+import type { SavedResult } from "../report/json/read-result.ts";
+import { asScenarioResult, ResultError, readResult } from "../report/json/read-result.ts";
 import { scenarios } from "../scenarios/all.ts";
 import {
   QUICK_ROUNDS,
@@ -91,7 +91,7 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
   if (flags.from !== undefined) return parseFrom(flags);
   const workload = readWorkloadRequest(flags);
   if (workload !== undefined) return { command: "workload", request: workload };
-  const [before, after] = readReports("compare", flags.compare);
+  const [before, after] = readCompared(flags.compare);
   if (before !== undefined && after !== undefined) return parseCompare(flags, { before, after });
   if (flags.overview === true || Object.keys(flags).length === 0) {
     return { command: "overview", request: readOverview(flags, before) };
@@ -272,36 +272,49 @@ function parseCompare(
 
 /** Parses `--from`, which renders a saved result without running the benchmark. */
 function parseFrom({ from, html: input, ...others }: Flags): CommandLine {
-  const workload = readWorkloadResult(String(typedPath(from)));
-  const html = readOutputFile("html", workload === undefined ? input : typedPath(input));
   const [other] = Object.keys(others);
-  if (html === undefined || other !== undefined) {
+  const problem = input === undefined ? "add --html FILE" : other && `remove --${other}`;
+  if (problem !== undefined) {
     throw new UsageError(
-      `--from converts a saved result and does not run the benchmark; ${html === undefined ? "add --html FILE" : `remove --${other}`}`,
+      `--from converts a saved result and does not run the benchmark; ${problem}`,
     );
   }
-  const [report, second] = workload === undefined ? readReports("from", from) : [workload];
-  if (report === undefined || second !== undefined) {
+  const file = String(from);
+  // A comma usually separates two files, but can also be part of a name.
+  if (readList(from).length !== 1 && !existsSync(String(typedPath(file)))) {
     throw new UsageError("--from takes one result file written by --json");
   }
-  return { command: "page", report, html };
+  const report = asUsageError("from", () => readNamedResult(file));
+  const html = readOutputFile("html", "kind" in report ? typedPath(input) : input);
+  return { command: "page", report, html: String(html) };
 }
 
-function readReports(flag: "compare" | "from", input: unknown): readonly ScenarioResult[] {
+function readCompared(input: unknown): readonly ScenarioResult[] {
   if (input === undefined) return [];
   const files = readList(input);
-  if (flag === "compare" && (files.length < 1 || files.length > 2)) {
+  if (files.length < 1 || files.length > 2) {
     throw new UsageError("--compare takes one or two result files: old.json or old.json,new.json");
   }
-  return files.map((file) => {
-    if (flag === "compare" && readWorkloadResult(String(typedPath(file))) !== undefined) {
-      throw new UsageError(`--compare takes results of the scenarios, but ${file} is a workload's`);
-    }
-    try {
-      return readReport(resolve(file));
-    } catch (error) {
-      if (!(error instanceof ReportError)) throw error;
-      throw new UsageError(`--${flag}: ${error.message}`);
-    }
-  });
+  return asUsageError("compare", () =>
+    files.map((file) => asScenarioResult(readNamedResult(file), file)),
+  );
+}
+
+/** A relative path starts where `--json` wrote it: in the typed folder for a workload, and otherwise in the clone. */
+function readNamedResult(file: string): SavedResult {
+  try {
+    const result = readResult(String(typedPath(file)));
+    if ("kind" in result) return result;
+  } catch (error) {
+    if (!(error instanceof ResultError)) throw error;
+  }
+  return readResult(resolve(file));
+}
+
+function asUsageError<Value>(flag: string, read: () => Value): Value {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof ResultError ? new UsageError(`--${flag}: ${error.message}`) : error;
+  }
 }

@@ -10,20 +10,32 @@ export const STDOUT = "-";
 export const SECONDS_RANGE = { min: 0.01, max: 600 } as const;
 export const ROUNDS_RANGE = { min: 1, max: 1_000, isWhole: true } as const;
 
-const LATENCY_MS_MIN = 0.1;
-/** Above this, scenarios with a TTL of one or two seconds cannot keep their leases. */
-const LATENCY_MS_MAX = 100;
+/** Above the maximum, scenarios with a TTL of one or two seconds cannot keep their leases. */
+const LATENCY_MS_RANGE = { min: 0.1, max: 100 } as const;
 
 /** Reads `--latency` as milliseconds. Returns undefined if the flag is absent or zero. */
 export function readLatency(value: unknown): number | undefined {
-  if (value === undefined || value === 0) return undefined;
-  const latencyMs = Number(/^(\d*\.?\d+) ?ms$/.exec(String(value))?.[1]);
-  if (latencyMs === 0) return undefined;
-  if (latencyMs >= LATENCY_MS_MIN && latencyMs <= LATENCY_MS_MAX) return latencyMs;
+  return timeMsOf(value) === 0 ? undefined : readTimeMs("latency", value, LATENCY_MS_RANGE);
+}
+
+/** Reads a time with its unit as milliseconds. Returns undefined if the flag is absent. */
+export function readTimeMs(
+  flag: string,
+  value: unknown,
+  { min, max }: { readonly min: number; readonly max: number },
+): number | undefined {
+  if (value === undefined) return undefined;
+  const timeMs = timeMsOf(value);
+  if (timeMs >= min && timeMs <= max) return timeMs;
+  const range = `from ${min}ms to ${max < 1000 ? `${max}ms` : `${max / 1000}s`}`;
   const given = value === true ? "" : `, not ${JSON.stringify(value)}`;
-  throw new UsageError(
-    `--latency takes one round-trip time from ${LATENCY_MS_MIN}ms to ${LATENCY_MS_MAX}ms with its unit, such as 2ms${given}`,
-  );
+  throw new UsageError(`--${flag} takes one time ${range} with its unit, such as 20ms${given}`);
+}
+
+/** NaN if the value is not a time. Only zero needs no unit. */
+function timeMsOf(value: unknown): number {
+  const [, amount, unit] = /^(\d*\.?\d+) ?(ms|s)$/.exec(value === 0 ? "0ms" : String(value)) ?? [];
+  return Number(unit === "s" ? `${amount}e3` : amount);
 }
 
 /** Returns the items of `known` that the flag names, in the order of `known`. Undefined if the flag is absent. */

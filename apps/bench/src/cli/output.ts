@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import type { OutputFiles } from "../harness/output-files.ts";
-import type { SavedResult } from "../report/json/read-report.ts";
+import type { SavedResult } from "../report/json/read-result.ts";
 import { reportJson } from "../report/json/report-json.ts";
 import { supportsSparklines } from "../report/sections/sparkline.ts";
 import { STDOUT } from "./flag-values.ts";

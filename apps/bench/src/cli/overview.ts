@@ -1,4 +1,3 @@
-import { Interruption } from "@holdfast/command-line";
 import type { Gap } from "../harness/figures/outcome.ts";
 import { withTimeLimit } from "../harness/rounds/time-budget.ts";
 import { compareReports } from "../report/compare/compare-reports.ts";
@@ -11,7 +10,7 @@ import { sectionText } from "../report/terminal/report-text.ts";
 import { OVERVIEW_MS_MAX, overviewPlan } from "../scenarios/plans/overview-plan.ts";
 import { measure } from "../scenarios/run/measure.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
-import { writeResult } from "./output.ts";
+import { measuringCommand } from "./measuring-command.ts";
 import { exitCodeOf, type ScenarioRequest } from "./run-command.ts";
 
 export type OverviewRequest = Pick<
@@ -20,9 +19,18 @@ export type OverviewRequest = Pick<
 >;
 
 /** Measures every available backend and prints them side by side. Returns the exit code. */
-export async function overview(request: OverviewRequest): Promise<number> {
-  const { rounds, flags, compareWith } = request;
-  using interruption = new Interruption();
+export function overview(request: OverviewRequest): Promise<number> {
+  return measuringCommand(request, {
+    measure: (signal) => measureOverview(request, signal),
+    textOf: overviewText,
+    exitCodeOf,
+  });
+}
+
+async function measureOverview(
+  { rounds, flags, compareWith }: OverviewRequest,
+  interruption: AbortSignal,
+): Promise<ScenarioResult> {
   const progress = await createProgress(process.stderr);
   // A time limit would drop the rounds that the user asked for.
   const isLimited = rounds === undefined;
@@ -32,15 +40,14 @@ export async function overview(request: OverviewRequest): Promise<number> {
   progress.log(`comparing the backends, on loopback and with latency; ${duration}`);
   const plan = isLimited ? overviewPlan : { ...overviewPlan, rounds, budgetSeconds: Infinity };
   const signal = isLimited
-    ? withTimeLimit(interruption.signal, OVERVIEW_MS_MAX, (text) => progress.log(text))
-    : interruption.signal;
+    ? withTimeLimit(interruption, OVERVIEW_MS_MAX, (text) => progress.log(text))
+    : interruption;
   const found = await measure(plan, [], { signal, progress, onPartialResult() {} }).finally(() =>
     progress.stop(),
   );
   const report = { ...found, notForGating: false, flags };
   const comparison = compareWith && compareReports({ before: compareWith, after: report });
-  await writeResult({ ...report, ...(comparison && { comparison }) }, request, overviewText);
-  return interruption.exitCode ?? exitCodeOf(report);
+  return { ...report, ...(comparison && { comparison }) };
 }
 
 function overviewText(report: ScenarioResult): string {

@@ -1,15 +1,11 @@
 import type { Strategy } from "@holdfast/backends/bench/strategy";
-import { Interruption } from "@holdfast/command-line";
 import { currentCommit } from "../harness/machine/versions.ts";
 import type { OutputFiles } from "../harness/output-files.ts";
 import { type PlanItem, planItems, withLatency } from "../harness/rounds/plan.ts";
 import { withTimeLimit } from "../harness/rounds/time-budget.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import {
-  UNAVAILABLE_EXIT_CODE,
-  UnreachableError,
-} from "../harness/servers/scenario-user-servers.ts";
 import type { ServerUrl } from "../harness/servers/server-url.ts";
+import { UNAVAILABLE_EXIT_CODE } from "../harness/servers/user-servers.ts";
 import { publishable } from "../publish/publishable.ts";
 import {
   PUBLISHING_BUDGET_SECONDS,
@@ -24,7 +20,8 @@ import { gatePlanItems, judge, judgeCounts } from "../scenarios/gates/judge.ts";
 import { hasGateFailed } from "../scenarios/gates/judgement.ts";
 import { type Measured, measure, type RunControl } from "../scenarios/run/measure.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
-import { writeJson, writeResult } from "./output.ts";
+import { measuringCommand } from "./measuring-command.ts";
+import { writeJson } from "./output.ts";
 
 /** The options of a run. */
 export interface ScenarioRequest extends OutputFiles {
@@ -89,22 +86,18 @@ export async function runBenchmark(
 }
 
 /** Runs the benchmark, prints and saves the results, and returns the exit code. */
-export async function runCommand(request: ScenarioRequest): Promise<number> {
-  using interruption = new Interruption();
-  const progress = await createProgress(process.stderr);
+export function runCommand(request: ScenarioRequest): Promise<number> {
   const write = (soFar: ScenarioResult): void => writeJson(soFar, request.json);
-  let report: ScenarioResult;
-  try {
-    report = await runBenchmark(request, { signal: interruption.signal, progress, write });
-  } catch (error) {
-    if (!(error instanceof UnreachableError)) throw error;
-    console.error(`bench: ${error.message}`);
-    return UNAVAILABLE_EXIT_CODE;
-  } finally {
-    progress.stop();
-  }
-  await writeResult(report, request, reportText);
-  return interruption.exitCode ?? exitCodeOf(report);
+  return measuringCommand(request, {
+    async measure(signal) {
+      const progress = await createProgress(process.stderr);
+      return await runBenchmark(request, { signal, progress, write }).finally(() =>
+        progress.stop(),
+      );
+    },
+    textOf: reportText,
+    exitCodeOf,
+  });
 }
 
 /** Returns the plan items for a request. With `--gate`, only those that the targets need. */

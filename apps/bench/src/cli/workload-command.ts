@@ -1,30 +1,22 @@
-import { Interruption } from "@holdfast/command-line";
 import { openBar } from "@holdfast/command-line/progress";
-import {
-  UNAVAILABLE_EXIT_CODE,
-  UnreachableError,
-} from "../harness/servers/scenario-user-servers.ts";
+import { UNAVAILABLE_EXIT_CODE } from "../harness/servers/user-servers.ts";
 import { workloadText } from "../report/terminal/workload-text.ts";
 import { runWorkload, type WorkloadControl } from "../workload/run-workload.ts";
 import type { WorkloadRequest } from "../workload/workload-request.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
-import { writeJson, writeResult } from "./output.ts";
+import { measuringCommand } from "./measuring-command.ts";
+import { writeJson } from "./output.ts";
 
 /** Runs the workload, prints and saves the result, and returns the exit code. */
-export async function workloadCommand(request: WorkloadRequest): Promise<number> {
-  using interruption = new Interruption();
-  let result: WorkloadResult;
-  try {
-    using control = await terminalControl(request);
-    result = await runWorkload(request, { ...control, signal: interruption.signal });
-  } catch (error) {
-    if (interruption.exitCode !== undefined) return interruption.exitCode;
-    if (!(error instanceof UnreachableError)) throw error;
-    console.error(`bench: ${error.message}`);
-    return UNAVAILABLE_EXIT_CODE;
-  }
-  await writeResult(result, request, workloadText);
-  return interruption.exitCode ?? workloadExitCode(result);
+export function workloadCommand(request: WorkloadRequest): Promise<number> {
+  return measuringCommand(request, {
+    async measure(signal) {
+      using control = await terminalControl(request);
+      return await runWorkload(request, { ...control, signal });
+    },
+    textOf: workloadText,
+    exitCodeOf: workloadExitCode,
+  });
 }
 
 function workloadExitCode({ conclusion, cleanup }: WorkloadResult): number {

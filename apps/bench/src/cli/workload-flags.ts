@@ -5,7 +5,6 @@ import { readServerUrls } from "../harness/servers/server-url.ts";
 import { schemeOf } from "../workload/user-backends.ts";
 import { effortOf } from "../workload/workload-effort.ts";
 import type { WorkloadRequest } from "../workload/workload-request.ts";
-import { readWorkloadSettings } from "../workload/workload-settings.ts";
 import { readUserSources, typedFolder } from "./backend-flags.ts";
 import {
   argumentsOf,
@@ -16,6 +15,7 @@ import {
   SECONDS_RANGE,
   STDOUT,
 } from "./flag-values.ts";
+import { readWorkloadSettings } from "./load-flags.ts";
 
 /** The flags that select the workload, with the placeholders of their values. */
 export const WORKLOAD_FLAGS = {

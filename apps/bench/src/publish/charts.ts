@@ -11,7 +11,7 @@ import { contention } from "../scenarios/plans/named-variants.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
 import { HEADLINE } from "./headline.ts";
-import { headlineRows, libraryOf } from "./workload-blocks.ts";
+import { headlineRows, titleOf } from "./workload-blocks.ts";
 
 /** A standalone SVG must define its own colours and background. */
 const STYLE = html`<style>${new Markup(`
@@ -48,7 +48,7 @@ export function contentionChart(report: ScenarioResult): string {
 
 /** Draws the workload on one Redis server, with both settings of each other library. */
 export function workloadChart(result: WorkloadResult): string {
-  const svg = waitChart(result, { rows: headlineRows(result), layout: "wide", labelOf: libraryOf });
+  const svg = waitChart(result, { rows: headlineRows(result), layout: "wide", labelOf: titleOf });
   return `${svg.toString().replace(">", `>${STYLE}${WAIT_STYLE}`)}\n`;
 }
 

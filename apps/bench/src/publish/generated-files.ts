@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { readReport } from "../report/json/read-report.ts";
-import { readWorkloadResult } from "../report/json/read-workload-result.ts";
+import { asScenarioResult, readResult, type SavedResult } from "../report/json/read-result.ts";
 import { sideBySide } from "../report/sections/side-by-side.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
@@ -26,7 +25,7 @@ export interface GeneratedFile {
 
 /** The charts and the pages that are generated from the committed results. Throws if either has a flaw other than noise. */
 export function generatedFiles(
-  report: ScenarioResult = readReport(fileURLToPath(new URL(RESULT, ROOT))),
+  report: ScenarioResult = asScenarioResult(readPublished(RESULT), RESULT),
 ): readonly GeneratedFile[] {
   if (report.refused !== undefined && !isOnlyNoisy(report)) {
     throw new Error(
@@ -64,10 +63,16 @@ export function generatedFiles(
   ];
 }
 
+function readPublished(path: string): SavedResult {
+  return readResult(fileURLToPath(new URL(path, ROOT)));
+}
+
 function publishedWorkload(): WorkloadResult {
-  const result = readWorkloadResult(fileURLToPath(new URL(WORKLOAD, ROOT)));
-  if (result === undefined) {
-    throw new Error(`${WORKLOAD} is missing or invalid; write it with --workload --peers --json`);
+  const result = readPublished(WORKLOAD);
+  if (!("kind" in result)) {
+    throw new Error(
+      `${WORKLOAD} is not a workload's result; write it with --workload --peers --json`,
+    );
   }
   checkPublishable(result, WORKLOAD);
   return result;

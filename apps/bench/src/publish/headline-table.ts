@@ -1,3 +1,4 @@
+import { libraryOf } from "../harness/library.ts";
 import { HEADLINE_PEERS } from "../report/sections/family.ts";
 import { figureText } from "../report/sections/figure-text.ts";
 import { isOf, type NamedVariant } from "../scenarios/plans/named-variants.ts";
@@ -20,7 +21,7 @@ export function headlineTable({ results, noise = [] }: Figures): string {
     if (measured.length === 0) return [];
     return [[title, ...columns.map((result) => figureText(result, shown, measured))]];
   });
-  const libraries = HEADLINE_PEERS.map(({ title }) => title);
+  const libraries = HEADLINE_PEERS.map((id) => libraryOf(id).title);
   return tableText(["On one Redis server", "Holdfast", ...libraries], rows);
 }
 

@@ -1,3 +1,4 @@
+import { tunedIdOf } from "../harness/library.ts";
 import { HEADLINE_PEERS } from "../report/sections/family.ts";
 import {
   contention,
@@ -31,13 +32,13 @@ export const HEADLINE_ROWS: readonly HeadlineRow[] = [
 ];
 
 function free(title: string, namedVariant: NamedVariant, metric: string): HeadlineRow {
-  const strategyIds = [HEADLINE, ...HEADLINE_PEERS.map(({ id }) => id)];
+  const strategyIds = [HEADLINE, ...HEADLINE_PEERS];
   return { title, namedVariant, metrics: [metric], strategyIds };
 }
 
 /** New holders alone would hide that a library which polls lets one caller retake the lock at a high rate. */
 function contended(title: string, namedVariant: NamedVariant): HeadlineRow {
-  const strategyIds = [HEADLINE, ...HEADLINE_PEERS.map(({ id }) => `${id}-tuned`)];
+  const strategyIds = [HEADLINE, ...HEADLINE_PEERS.map(tunedIdOf)];
   return {
     title,
     namedVariant,

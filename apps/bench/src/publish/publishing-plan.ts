@@ -1,5 +1,6 @@
 import { backendStrategyIds, strategies } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
+import { tunedIdOf } from "../harness/library.ts";
 import { type Effort, type PlanItem, paramsOf } from "../harness/rounds/plan.ts";
 import type { Scenario } from "../harness/scenario.ts";
 import { groupOf } from "../report/sections/backend-group.ts";
@@ -39,8 +40,8 @@ const redisForms = named(HEADLINE, "redis-thread", "redis-sentinel", "redis-clus
 const otherBackends = own.filter((one) => !redisForms.includes(one));
 
 /** Tuning shortens the retry delay, which free locks never reach. */
-const redisPeers = named(...HEADLINE_PEERS.map(({ id }) => id));
-const tunedRedisPeers = named(...HEADLINE_PEERS.map(({ id }) => `${id}-tuned`));
+const redisPeers = named(...HEADLINE_PEERS);
+const tunedRedisPeers = named(...HEADLINE_PEERS.map(tunedIdOf));
 const freeOnRedis = [...named("redis-node-redis", "raw-ioredis"), ...redisPeers];
 const freeElsewhere = named("raw-quorum-5", "redis-semaphore-x5", "async-lock");
 const databasePeers = named(

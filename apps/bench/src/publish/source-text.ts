@@ -1,6 +1,6 @@
 import { fixtures } from "@holdfast/backends";
 import { versionKeyOf } from "../harness/machine/versions.ts";
-import type { SavedResult } from "../report/json/read-report.ts";
+import type { SavedResult } from "../report/json/read-result.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
 import { latencyLines, warningsOf } from "../report/sections/report-sections.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";

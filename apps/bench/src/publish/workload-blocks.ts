@@ -1,5 +1,6 @@
 import { counted, markdownTable } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
+import { libraryOf, tunedIdOf } from "../harness/library.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
 import { loadText, waitText } from "../report/sections/workload-section.ts";
 import type { WaitMs, Waits, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
@@ -8,7 +9,6 @@ import { dateText, setupText } from "./source-text.ts";
 
 /** The row that the README shows, with the other libraries on its server. */
 const HEADLINE_GROUP = "redis";
-const TUNED = "-tuned";
 const NONE = "–";
 
 /** Throws unless the result can be published. Another library's failures are a finding, not a flaw. */
@@ -48,24 +48,18 @@ export function headlineRows({ rows }: WorkloadResult): readonly WorkloadRow[] {
 }
 
 /** Names a row after its npm package. */
-export function libraryOf({ id, isPeer, group }: WorkloadRow): string {
-  if (!isPeer) return "Holdfast";
-  return id
-    .replace(/^node-redlock-/, "redlock ")
-    .replace(/^pg-pool$/, "`pg_advisory_lock` on a pool")
-    .replace(/-x\d+/, "")
-    .replace(`verrou-${group}`, "verrou")
-    .replace(TUNED, " (tuned)");
+export function titleOf({ id, isPeer, group }: WorkloadRow): string {
+  return isPeer ? libraryOf(id, group).title.replace(/\w+_\w+/, "`$&`") : "Holdfast";
 }
 
 function headlineTable(result: WorkloadResult): string {
   const rows = headlineRows(result);
   const libraries = rows
-    .filter(({ id }) => !id.endsWith(TUNED))
+    .filter(({ id }) => !libraryOf(id).isTuned)
     .map((row) => [
-      libraryOf(row),
+      titleOf(row),
       ...headlineCells(row),
-      ...headlineCells(rows.find(({ id }) => id === `${row.id}${TUNED}`)),
+      ...headlineCells(rows.find(({ id }) => id === tunedIdOf(row.id))),
     ]);
   return markdownTable(
     ["Wait on one Redis server", "Median", "p99", "Median, tuned", "p99, tuned"],
@@ -88,7 +82,7 @@ function headlineCells(row: WorkloadRow | undefined): readonly string[] {
 function backendTable({ rows, ideal }: WorkloadResult): string {
   const cells = rows.map((row) => [
     row.group,
-    libraryOf(row),
+    titleOf(row),
     ...waitCells(row),
     rangeText(row.roundP99Ms),
     row.p99Ms !== null && ideal?.p99Ms ? formatNumber(row.p99Ms / ideal.p99Ms, "ratio") : NONE,

@@ -4,6 +4,7 @@ import { runInNewContext } from "node:vm";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
 import type { Scenario } from "../harness/scenario.ts";
+import { inLanes } from "./building-blocks/in-lanes.ts";
 
 /** The TTL at which a slice has its nominal length. Slices grow with the TTL, to cover as many renewals. */
 const TTL_MS_BASE = 3_000;
@@ -185,11 +186,7 @@ async function forEach<Item>(
   items: readonly Item[],
   step: (item: Item) => Promise<void>,
 ): Promise<void> {
-  const rest = items.values();
-  const caller = async (): Promise<void> => {
-    for (const item of rest) await step(item);
-  };
-  await pTimeout(Promise.all(Array.from({ length: CALLERS }, caller)), {
+  await pTimeout(inLanes(items, CALLERS, step), {
     milliseconds: ALL_MS_MAX,
     message: `timed out acquiring or releasing ${items.length} leases`,
   });

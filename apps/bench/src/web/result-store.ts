@@ -3,9 +3,8 @@ import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { FIGURES_FILE, WORKLOAD_FILE } from "../publish/figures-file.ts";
-import type { SavedResult } from "../report/json/read-report.ts";
-import { ReportError, readReport } from "../report/json/read-report.ts";
-import { readWorkloadResult } from "../report/json/read-workload-result.ts";
+import type { SavedResult } from "../report/json/read-result.ts";
+import { ResultError, readResult } from "../report/json/read-result.ts";
 
 export interface StoredResult {
   readonly id: string;
@@ -55,17 +54,17 @@ export class ResultStore {
         const report = this.reportOf(id);
         return report === undefined ? [] : [{ id, report }];
       } catch (error) {
-        if (!(error instanceof ReportError)) throw error;
+        if (!(error instanceof ResultError)) throw error;
         return [];
       }
     });
   }
 
-  /** Returns the result with this id, or undefined if there is none. Throws a `ReportError` if it is invalid. */
+  /** Returns the result with this id, or undefined if there is none. Throws a `ResultError` if it is invalid. */
   reportOf(id: string): SavedResult | undefined {
     const isPublished = PUBLISHED_IDS.includes(id);
     const file = join(isPublished ? PUBLISHED_FOLDER : this.#folder, `${id}.json`);
     if (!(isPublished || RESULT_FILE.test(`${id}.json`)) || !existsSync(file)) return undefined;
-    return readWorkloadResult(file) ?? readReport(file);
+    return readResult(file);
   }
 }

@@ -3,10 +3,9 @@ import { json } from "node:stream/consumers";
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { runBenchmark, type ScenarioRequest } from "../cli/run-command.ts";
 import { summarise } from "../harness/figures/summary.ts";
-import { messageOf } from "../harness/rounds/rounds.ts";
 import type { Metric, Sample } from "../harness/scenario.ts";
-import { redacted } from "../harness/servers/redaction.ts";
-import type { SavedResult } from "../report/json/read-report.ts";
+import { errorText } from "../harness/servers/error-text.ts";
+import type { SavedResult } from "../report/json/read-result.ts";
 import { reportJson } from "../report/json/report-json.ts";
 import type { Progress } from "../scenarios/run/measure.ts";
 import { runWorkload } from "../workload/run-workload.ts";
@@ -115,7 +114,7 @@ try {
 } catch (error) {
   // The workload's errors have no secrets.
   const urls = command === "run" ? request.urls.map(({ url }) => url) : [];
-  sendChange({ phase: "failed", why: redacted(messageOf(error), urls) });
+  sendChange({ phase: "failed", why: errorText(error, urls) });
   process.exitCode = 1;
 } finally {
   if (process.connected) process.disconnect();

@@ -11,10 +11,14 @@ import { reportPage } from "../report/html/report-page.ts";
 import { sectionOf } from "../report/html/section-markup.ts";
 import { workloadPage } from "../report/html/workload-page.ts";
 import { workloadStyle } from "../report/html/workload-style.ts";
-import { parseReport, ReportError } from "../report/json/read-report.ts";
+import {
+  asScenarioResult,
+  parseResult,
+  ResultError,
+  type SavedResult,
+} from "../report/json/read-result.ts";
 import { reportJson } from "../report/json/report-json.ts";
 import { comparisonSection } from "../report/sections/comparison-section.ts";
-import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { Guard } from "./guard.ts";
 import { livePart } from "./live-part.ts";
 import { isWorthShowing, type ResultStore } from "./result-store.ts";
@@ -65,7 +69,7 @@ export function webApp({ guard, manager, store, backends }: WebParts): Hono {
   });
   app.use(bodyLimit({ maxSize: BODY_BYTES_MAX }));
   app.onError((error, context) => {
-    if (error instanceof UsageError || error instanceof ReportError) {
+    if (error instanceof UsageError || error instanceof ResultError) {
       return context.json({ why: error.message }, 400);
     }
     console.error(error);
@@ -123,14 +127,16 @@ export function webApp({ guard, manager, store, backends }: WebParts): Hono {
   app.post("/api/compare", async (context) => {
     const { before, after } = await bodyOf(context);
     const { id, name, text } = Object(before);
-    const known = (wanted: unknown): ScenarioResult => {
+    const known = (wanted: unknown): SavedResult => {
       const report = store.reportOf(String(wanted));
-      if (report === undefined) throw new ReportError("this result no longer exists");
-      if ("kind" in report) throw new ReportError("only results of the scenarios can be compared");
+      if (report === undefined) throw new ResultError("this result no longer exists");
       return report;
     };
-    const older = text === undefined ? known(id) : parseReport(String(text), String(name));
-    const comparison = compareReports({ before: older, after: known(after) });
+    const older = text === undefined ? known(id) : parseResult(String(text), String(name));
+    const comparison = compareReports({
+      before: asScenarioResult(older, "the older result"),
+      after: asScenarioResult(known(after), "this result"),
+    });
     return context.html(`${sectionOf(comparisonSection(comparison))}`);
   });
   return app;

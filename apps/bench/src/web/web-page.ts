@@ -2,7 +2,7 @@ import { counted } from "@holdfast/command-line";
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { reportBody } from "../report/html/report-body.ts";
 import { workloadBody } from "../report/html/workload-body.ts";
-import type { SavedResult } from "../report/json/read-report.ts";
+import type { SavedResult } from "../report/json/read-result.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { RowLabel, WorkloadResult } from "../workload/workload-result.ts";
 import { isWorthShowing, PUBLISHED_IDS, type StoredResult } from "./result-store.ts";

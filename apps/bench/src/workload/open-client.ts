@@ -1,4 +1,5 @@
 import type { Target } from "@holdfast/backends/bench/strategy";
+import { usingOf } from "../harness/processes/using-of.ts";
 import type { UsingLock } from "./serve-arrivals.ts";
 
 /** The arguments of `connectProvider`. Either the URL or the file is set, so `HOLDFAST_URL` is never read. */
@@ -66,12 +67,7 @@ async function openStrategy(id: string, target: Target): Promise<WorkloadClient>
   const strategy = workloadStrategies.find((candidate) => candidate.id === id);
   if (strategy === undefined) throw new Error(`no strategy ${id}`);
   const client = await strategy.open(target);
-  const usingLock: UsingLock = async (name, work) => {
-    if (client.using !== undefined) return await client.using(name, work);
-    const holding = await client.acquire(name);
-    await work();
-    await client.release(name, holding);
-  };
+  const usingLock = usingOf(client);
   return {
     usingLock,
     check: (name) => usingLock(name, async () => {}),

@@ -1,5 +1,5 @@
 import { messageOf, type Participant, runRounds } from "../harness/rounds/rounds.ts";
-import { UnreachableError } from "../harness/servers/scenario-user-servers.ts";
+import { UnreachableError } from "../harness/servers/user-servers.ts";
 import type { Candidate } from "./candidate.ts";
 import { Service, type ServiceOptions } from "./service.ts";
 import type { WorkloadResult } from "./workload-result.ts";

@@ -1,12 +1,11 @@
-import { randomBytes } from "node:crypto";
 import { fixtureOf } from "@holdfast/backends";
 import { serverCountOf, strategiesOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import type { ServerAddress } from "@holdfast/test-servers";
 import { CorePinning } from "../harness/machine/core-pinning.ts";
 import { messageOf } from "../harness/rounds/rounds.ts";
-import { UnreachableError } from "../harness/servers/scenario-user-servers.ts";
 import { Servers } from "../harness/servers/servers.ts";
+import { newNamePrefix, UnreachableError } from "../harness/servers/user-servers.ts";
 import { type Candidate, strategyCandidate, withPeers } from "./candidate.ts";
 import { describeUserBackends } from "./user-backends.ts";
 import { startedStrategies, type WorkloadRequest } from "./workload-request.ts";
@@ -20,7 +19,7 @@ type Log = (text: string) => void;
 
 /** The servers of a workload: those that the run starts, and the user's. */
 export class WorkloadServers extends Servers {
-  readonly namePrefix: string = `holdfast-bench-${randomBytes(6).toString("hex")}:`;
+  readonly namePrefix: string = newNamePrefix();
   #given: readonly WorkloadUserServer[] = [];
 
   /** Starts or connects to the requested servers, and returns the candidates to measure. */

@@ -1,5 +1,3 @@
-import { readNumber, UsageError } from "@holdfast/command-line";
-
 /** The load of a service. */
 export interface WorkloadSettings {
   readonly processes: number;
@@ -23,83 +21,18 @@ export const WORKLOAD_DEFAULTS: WorkloadSettings = {
   hotPercent: 60,
 };
 
-/** The range of each flag. Times are in milliseconds. */
-const WORKLOAD_RANGES = {
-  processes: { min: 1, max: 64, isWhole: true },
-  rate: { min: 0.1, max: 50_000 },
-  hold: { min: 0, max: 60_000 },
-  names: { min: 1, max: 1_000_000_000, isWhole: true },
-  hot: { min: 0, max: 1_000_000_000, isWhole: true },
-  "hot-percent": { min: 0, max: 100 },
-  p99: { min: 0.1, max: 600_000 },
-} as const;
-
-type Flags = Readonly<Partial<Record<keyof typeof WORKLOAD_RANGES, unknown>>>;
-
-/** Throws a {@link UsageError} if a flag is out of range, or if no lock can serve the load. */
-export function readWorkloadSettings(flags: Flags): WorkloadSettings {
-  const read = (flag: keyof Flags) => readNumber(flag, flags[flag], WORKLOAD_RANGES[flag]);
-  const names = read("names") ?? WORKLOAD_DEFAULTS.names;
-  const p99Ms = readTimeMs("p99", flags.p99);
-  const settings = {
-    processes: read("processes") ?? WORKLOAD_DEFAULTS.processes,
-    rate: read("rate") ?? WORKLOAD_DEFAULTS.rate,
-    holdMs: readTimeMs("hold", flags.hold) ?? WORKLOAD_DEFAULTS.holdMs,
-    names,
-    ...skewOf(names, read("hot"), read("hot-percent")),
-    ...(p99Ms !== undefined && { p99Ms }),
-  };
-  const isPaceGiven = (flags.rate ?? flags.hold) !== undefined;
-  if (!isPaceGiven && names < WORKLOAD_DEFAULTS.hot) {
-    // The default rate would saturate so few names, so the busiest gets the load of a default hot name.
-    const scale = utilizationOf(WORKLOAD_DEFAULTS) / utilizationOf(settings);
-    return { ...settings, rate: Math.round(settings.rate * scale) };
-  }
-  checkServable(settings);
-  return settings;
-}
-
 /** The fraction of the time for which the busiest name is held. */
 export function utilizationOf(settings: WorkloadSettings): number {
   const { percent, names } = busiestNames(settings);
   return (settings.rate * percent * settings.holdMs) / (names * 100 * 1000);
 }
 
-function busiestNames({ names, hot, hotPercent }: WorkloadSettings) {
+/** The group of names that each get the most requests, and the share of the group. */
+export function busiestNames({ names, hot, hotPercent }: WorkloadSettings): {
+  readonly names: number;
+  readonly percent: number;
+} {
   return hot > 0 && hotPercent / hot >= (100 - hotPercent) / (names - hot)
     ? { names: hot, percent: hotPercent }
     : { names: names - hot, percent: 100 - hotPercent };
-}
-
-function skewOf(names: number, hotFlag: number | undefined, percentFlag: number | undefined) {
-  if (hotFlag !== undefined && hotFlag > names) {
-    throw new UsageError(`--hot must not exceed --names, which is ${names}; it is ${hotFlag}`);
-  }
-  const hot = hotFlag ?? WORKLOAD_DEFAULTS.hot;
-  if (hot === 0 || hot >= names) return { hot: 0, hotPercent: 0 };
-  return { hot, hotPercent: percentFlag ?? WORKLOAD_DEFAULTS.hotPercent };
-}
-
-function checkServable(settings: WorkloadSettings): void {
-  const utilization = utilizationOf(settings);
-  if (utilization < 1) return;
-  const { percent, names } = busiestNames(settings);
-  const share = `${percent}% ÷ ${names} ${names === 1 ? "name" : "names"}`;
-  throw new UsageError(
-    `no lock can serve this load: ${settings.rate} requests/s × ${share} × ${settings.holdMs} ms ` +
-      `would hold a name ${Math.round(utilization * 100)}% of the time. ` +
-      "Lower --rate or --hold, or spread the requests with --names, --hot and --hot-percent",
-  );
-}
-
-function readTimeMs(flag: "hold" | "p99", value: unknown): number | undefined {
-  if (value === undefined) return undefined;
-  const { min, max } = WORKLOAD_RANGES[flag];
-  const [, amount, unit] = /^(\d*\.?\d+) ?(ms|s)$/.exec(value === 0 ? "0ms" : String(value)) ?? [];
-  const timeMs = Number(unit === "s" ? `${amount}e3` : amount);
-  if (timeMs >= min && timeMs <= max) return timeMs;
-  const given = value === true ? "" : `, not ${JSON.stringify(value)}`;
-  throw new UsageError(
-    `--${flag} takes one time from ${min}ms to ${max / 1000}s with its unit, such as 50ms${given}`,
-  );
 }

@@ -3,9 +3,9 @@ import { serverCountOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 import { counted } from "@holdfast/command-line";
 import type { ServerAddress } from "@holdfast/test-servers";
-import pTimeout from "p-timeout";
-import { errorText } from "../harness/servers/error-text.ts";
-import { readServerUrls, type ServerUrl, userServerOf } from "../harness/servers/server-url.ts";
+import { messageOf } from "../harness/rounds/rounds.ts";
+import { readServerUrls, type ServerUrl } from "../harness/servers/server-url.ts";
+import { removeKeys, versionOf } from "../harness/servers/user-servers.ts";
 import { type Candidate, holdfastOn, strategyCandidate, withPeers } from "./candidate.ts";
 import type { UserSource } from "./open-client.ts";
 import type { UserBackend } from "./user-backends.ts";
@@ -79,13 +79,10 @@ export class WorkloadUserServer {
   /** Deletes the run's data where the backend allows it, and returns a summary. Call it after the clients have stopped. */
   async clean(): Promise<string> {
     let keyCount = 0;
-    for (const { backend, url, shown } of this.#driverUrls) {
-      const removal = userServerOf(backend).removeKeys(url, this.#namePrefix);
-      keyCount += await pTimeout(removal, { milliseconds: CLEAN_MS_MAX }).catch(
+    for (const server of this.#driverUrls) {
+      keyCount += await removeKeys(server, this.#namePrefix, CLEAN_MS_MAX).catch(
         (error: unknown) => {
-          throw new Error(
-            `could not remove the run's keys from ${shown}: ${errorText(error, [url])}`,
-          );
+          throw new Error(`could not remove the run's keys from ${messageOf(error)}`);
         },
       );
     }
@@ -110,8 +107,7 @@ async function usableDriverUrls(source: UserSource): Promise<readonly ServerUrl[
   if (!("url" in source) || /\?|\$\{/.test(source.url)) return [];
   try {
     const urls = readServerUrls(source.url);
-    const versions = urls.map(({ backend, url }) => userServerOf(backend).versionOf(url));
-    await pTimeout(Promise.all(versions), { milliseconds: REACH_MS_MAX });
+    await Promise.all(urls.map((server) => versionOf(server, REACH_MS_MAX)));
     return urls;
   } catch {
     // The user may be permitted only to lock. If the server is unusable, Holdfast's client reports why.

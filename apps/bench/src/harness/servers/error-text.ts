@@ -2,7 +2,7 @@ import { unescape as decoded } from "node:querystring";
 
 const HIDDEN = "***";
 const SECRET_NAME = /pass|secret|token|key|credential/i;
-/** A shorter value would match parts of ordinary words. */
+/** A shorter value would match parts of ordinary words, so it is hidden only if it is certainly a password. */
 const SECRET_LENGTH_MIN = 4;
 /** Holdfast's messages show `user:password@` as an example. */
 const CREDENTIALS = /(?<=:\/\/)(?!user:password@)\S*(?=@)/g;
@@ -31,8 +31,12 @@ function secretsOf(urls: readonly string[]): readonly string[] {
     SECRET_NAME.test(name) ? value : [],
   );
   // `URL` rejects a list of hosts.
-  const passwords = urls.flatMap((url) => /:\/\/[^:/]*:(.*)@/.exec(url)?.[1] ?? []);
-  return [...named, ...passwords, ...passwords.map((password) => decoded(password))]
-    .filter((secret) => secret.length >= SECRET_LENGTH_MIN)
+  const inUrls = urls.flatMap((url) => /:\/\/[^:/]*:(.*)@/.exec(url)?.[1] ?? []);
+  const passwords = [
+    ...inUrls.flatMap((password) => [password, decoded(password)]),
+    ...parameters.flatMap(([name, value]) => (name === "password" ? value : [])),
+  ];
+  return [...named.filter(({ length }) => length >= SECRET_LENGTH_MIN), ...passwords]
+    .filter((secret) => secret !== "")
     .toSorted((a, b) => b.length - a.length);
 }

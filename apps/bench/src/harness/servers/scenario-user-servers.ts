@@ -1,21 +1,13 @@
-import { randomBytes } from "node:crypto";
 import { fixtureOf } from "@holdfast/backends";
 import { serverCountOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
 import type { ServerAddress } from "@holdfast/test-servers";
+import { messageOf } from "../rounds/rounds.ts";
 import type { Scenario } from "../scenario.ts";
-import { redacted } from "./redaction.ts";
 import { type ServerUrl, userServerOf } from "./server-url.ts";
 import type { GivenServersNote } from "./servers.ts";
 import { Servers } from "./servers.ts";
-
-/** A user's server is unreachable, or the run's keys could not be removed. EX_UNAVAILABLE in sysexits.h. */
-export const UNAVAILABLE_EXIT_CODE = 69;
-
-/** A user's server is unreachable. The message does not contain its password. */
-export class UnreachableError extends Error {
-  override readonly name = "UnreachableError";
-}
+import { newNamePrefix, removeKeys, UnreachableError, versionOf } from "./user-servers.ts";
 
 /**
  * The servers given with `--url`. The run neither meters them nor injects faults into them, and afterwards removes its
@@ -28,9 +20,8 @@ export class ScenarioUserServers extends Servers {
   private constructor(urls: readonly ServerUrl[]) {
     super();
     this.#urls = urls;
-    const namePrefix = `holdfast-bench-${randomBytes(6).toString("hex")}:`;
     const shown = urls.map((server) => server.shown);
-    this.note = { urls: shown, namePrefix, keysRemoved: 0, failures: [] };
+    this.note = { urls: shown, namePrefix: newNamePrefix(), keysRemoved: 0, failures: [] };
   }
 
   /** Connects to each server. Throws an {@link UnreachableError} for the first that fails. */
@@ -38,13 +29,12 @@ export class ScenarioUserServers extends Servers {
     const servers = new ScenarioUserServers(urls);
     for (const server of urls) {
       const program = fixtureOf(server.backend).programs[0]?.binary ?? server.backend;
-      const { versionOf } = userServerOf(server.backend);
       try {
         const known = servers.versions[program]?.split(", ") ?? [];
-        const versions = new Set([...known, await versionOf(server.url)]);
+        const versions = new Set([...known, await versionOf(server)]);
         servers.versions[program] = [...versions].join(", ");
       } catch (error) {
-        throw new UnreachableError(`cannot use ${server.shown}: ${reasonOf(error, server)}`);
+        throw new UnreachableError(`cannot use ${messageOf(error)}`);
       }
     }
     return servers;
@@ -90,10 +80,9 @@ export class ScenarioUserServers extends Servers {
     const failures: string[] = [];
     for (const server of this.#urls) {
       try {
-        keysRemoved += await userServerOf(server.backend).removeKeys(server.url, namePrefix);
+        keysRemoved += await removeKeys(server, namePrefix);
       } catch (error) {
-        const why = `${server.shown}: ${reasonOf(error, server)}`;
-        failures.push(`${why}; the remaining keys contain ${namePrefix}`);
+        failures.push(`${messageOf(error)}; the remaining keys contain ${namePrefix}`);
       }
     }
     this.note = { ...this.note, keysRemoved, failures };
@@ -102,10 +91,4 @@ export class ScenarioUserServers extends Servers {
   #of({ backend }: Strategy): readonly ServerUrl[] {
     return this.#urls.filter((server) => server.backend === backend);
   }
-}
-
-/** Falls back to the error code, because an `AggregateError` from several connection attempts has no message. */
-function reasonOf(error: unknown, { url }: ServerUrl): string {
-  const { message, code } = error as { readonly message?: string; readonly code?: string };
-  return redacted([message, code, "unknown error"].find((text) => text) ?? "", [url]);
 }

@@ -1,5 +1,6 @@
 import type { Markup } from "@holdfast/command-line/markup";
 import { axisX, barX, ruleY, type TextOptions, text } from "@observablehq/plot";
+import { libraryOf } from "../../harness/library.ts";
 import { HEADLINE_PEERS } from "../sections/family.ts";
 import { bestOfEach, type Finding, type RankedResult } from "../sections/findings.ts";
 import { plotMarkup } from "./plot-markup.ts";
@@ -96,10 +97,8 @@ export function labelOf(
   group: readonly RankedResult[],
 ): string {
   if (family !== "own") {
-    const peer = HEADLINE_PEERS.find(({ id }) => strategy === id || strategy === `${id}-tuned`);
-    return peer === undefined
-      ? strategy
-      : strategy.replace(peer.id, peer.title).replace("-tuned", " (tuned)");
+    const { defaultId, title } = libraryOf(strategy);
+    return HEADLINE_PEERS.includes(defaultId) ? title : strategy;
   }
   const isOnlyOwn = group.filter((one) => one.family === "own").length === 1;
   return isOnlyOwn ? "Holdfast" : `Holdfast (${strategy})`;

@@ -1,3 +1,4 @@
+import { libraryOf } from "../../harness/library.ts";
 import type { WorkloadRow } from "../../workload/workload-result.ts";
 
 /** Each colour for a light and a dark background. Red is left to the target. */
@@ -11,7 +12,6 @@ const PALETTE = [
   ["#77650b", "#d9d264"],
 ] as const;
 const DASHES = ["none", "6 3", "1 4", "10 4 1 4"];
-const TUNED = /-tuned$/;
 
 const variables = (theme: 0 | 1): string =>
   PALETTE.map((colours, index) => `--series-${index}: ${colours[theme]};`).join(" ");
@@ -30,7 +30,7 @@ export interface WaitLine {
 
 /** Gives each backend or library a colour. Dashes distinguish tuned settings, and colours that repeat. */
 export function waitLines(rows: readonly WorkloadRow[]): readonly WaitLine[] {
-  const familyOf = ({ id, isPeer }: WorkloadRow): string => (isPeer ? id.replace(TUNED, "") : id);
+  const familyOf = ({ id, isPeer }: WorkloadRow): string => (isPeer ? libraryOf(id).defaultId : id);
   const families = [...new Set(rows.map(familyOf))];
   return rows.map((row) => {
     const index = families.indexOf(familyOf(row));

@@ -5,11 +5,7 @@ import type { Strategy } from "@holdfast/backends/bench/strategy";
 export type Family = "own" | "peer" | "raw";
 
 /** The libraries that the manual shows beside Holdfast. Each has a second strategy, `ID-tuned`, for contended locks. */
-export const HEADLINE_PEERS: readonly { readonly id: string; readonly title: string }[] = [
-  { id: "node-redlock-5", title: "redlock 5" },
-  { id: "redis-semaphore", title: "redis-semaphore" },
-  { id: "verrou", title: "verrou" },
-];
+export const HEADLINE_PEERS: readonly string[] = ["node-redlock-5", "redis-semaphore", "verrou"];
 
 /** Returns the family of a strategy. An id that no longer exists counts as another library. */
 export function familyOf(strategyId: string): Family {

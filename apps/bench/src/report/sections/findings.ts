@@ -7,6 +7,7 @@ import {
 } from "../../harness/figures/format-number.ts";
 import type { Result } from "../../harness/figures/outcome.ts";
 import type { Spread } from "../../harness/figures/spread.ts";
+import { libraryOf } from "../../harness/library.ts";
 import type { MetricKind } from "../../harness/scenario.ts";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { type BackendGroup, groupOf, groupsOf } from "./backend-group.ts";
@@ -95,12 +96,10 @@ export function findingsOf(
 
 /** Keeps all Holdfast and raw strategies, but only the best configuration of each other library. */
 export function bestOfEach(ranking: readonly RankedResult[]): readonly RankedResult[] {
-  const libraryOf = ({ strategy }: RankedResult): string =>
-    strategy.replace(/(?:-x\d+)?(?:-tuned)?$/, "");
-  const libraries = ranking.map(libraryOf);
-  return ranking.filter(
-    (one, index) => one.family !== "peer" || libraries.indexOf(libraryOf(one)) === index,
+  const names = ranking.map(
+    ({ strategy, family }) => family === "peer" && libraryOf(strategy).name,
   );
+  return ranking.filter((_, index) => !names[index] || names.indexOf(names[index]) === index);
 }
 
 function rankedResultOf(topic: Topic, result: Result): readonly RankedResult[] {

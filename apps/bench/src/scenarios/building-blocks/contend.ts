@@ -2,7 +2,7 @@ import { setTimeout as sleepMs } from "node:timers/promises";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import pTimeout from "p-timeout";
 import { hostUs } from "../../harness/machine/host-clock.ts";
-import { usingOf } from "./lock-steps.ts";
+import { usingOf } from "../../harness/processes/using-of.ts";
 
 /** The workload of one process: `contenders` callers repeatedly acquire the lock `name`. */
 interface ContendRequest {

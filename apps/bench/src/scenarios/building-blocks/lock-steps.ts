@@ -70,18 +70,6 @@ export function newName(): string {
   return `bench:${process.pid}:${nameCount}`;
 }
 
-/** Returns the client's `using`, or the equivalent for a library that has no callback API. */
-export function usingOf(client: LockClient): NonNullable<LockClient["using"]> {
-  return (
-    client.using ??
-    (async (name, work, options) => {
-      const holding = await client.acquire(name, options);
-      await work();
-      await client.release(name, holding);
-    })
-  );
-}
-
 const nothingToDo = async (): Promise<void> => {};
 
 /** Returns a function that acquires and immediately releases a lock, using `using` if the client has it. */

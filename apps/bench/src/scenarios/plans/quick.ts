@@ -1,5 +1,6 @@
 import { mainStrategyIds } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
+import { tunedIdOf } from "../../harness/library.ts";
 import type { Scenario } from "../../harness/scenario.ts";
 
 /** The default number of rounds and slice length of `--quick`. */
@@ -17,7 +18,7 @@ export function quickStrategies(known: readonly Strategy[]): readonly Strategy[]
   return known.filter(({ id, isPeer, backend, servers = 1 }) => {
     if (backend === "file" || !backends.includes(backend)) return false;
     if (isPeer !== true) return mainIds.includes(id);
-    return servers === 1 && !ids.has(`${id}-tuned`) && !OLD_PEER.test(id);
+    return servers === 1 && !ids.has(tunedIdOf(id)) && !OLD_PEER.test(id);
   });
 }
 

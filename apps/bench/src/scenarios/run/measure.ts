@@ -8,7 +8,7 @@ import { describeVersions } from "../../harness/machine/versions.ts";
 import { effortOf, type Plan, serverUsers, sliceSeconds } from "../../harness/rounds/plan.ts";
 import type { RunListener } from "../../harness/rounds/rounds.ts";
 import { withinBudget } from "../../harness/rounds/time-budget.ts";
-import { redacted } from "../../harness/servers/redaction.ts";
+import { errorText } from "../../harness/servers/error-text.ts";
 import { ScenarioUserServers } from "../../harness/servers/scenario-user-servers.ts";
 import type { ServerUrl } from "../../harness/servers/server-url.ts";
 import { Servers } from "../../harness/servers/servers.ts";
@@ -73,7 +73,7 @@ export async function measure(
     noise: outcomes.flatMap(({ noise }) => noise),
     cannot: outcomes.flatMap(({ cannot }) => cannot),
     notMeasured: outcomes.flatMap(({ notMeasured }) =>
-      notMeasured.map((gap) => ({ ...gap, why: redacted(gap.why, secrets) })),
+      notMeasured.map((gap) => ({ ...gap, why: errorText(gap.why, secrets) })),
     ),
     ...(servers.note && { givenServers: servers.note }),
     ...(servers.relay && { latency: servers.relay.latency }),

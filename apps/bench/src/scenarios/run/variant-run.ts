@@ -18,6 +18,7 @@ import {
 } from "../../harness/rounds/rounds.ts";
 import type { TimedEffort } from "../../harness/rounds/time-budget.ts";
 import type { Params, Scenario } from "../../harness/scenario.ts";
+import { inLanes } from "../building-blocks/in-lanes.ts";
 import type { AgentHost } from "./agent-host.ts";
 
 /** The number of strategies that start and warm up at once. A third one uses the time in which the others wait. */
@@ -85,19 +86,6 @@ export async function measureVariant(
       ...rows.flatMap((row) => (row.failure ? [failureOf(item, row, row.failure)] : [])),
     ],
   };
-}
-
-/** Runs `work` for each item in order, at most `laneCount` at a time. */
-async function inLanes<Item>(
-  items: readonly Item[],
-  laneCount: number,
-  work: (item: Item) => Promise<void>,
-): Promise<void> {
-  const queue = items.values();
-  const lanes = Array.from({ length: laneCount }, async () => {
-    for (const item of queue) await work(item);
-  });
-  await Promise.all(lanes);
 }
 
 function unavailableReason(

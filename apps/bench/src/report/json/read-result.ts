@@ -5,32 +5,38 @@ import type { WorkloadResult } from "../../workload/workload-result.ts";
 export type SavedResult = ScenarioResult | WorkloadResult;
 
 /** The input is not a benchmark result. The message names the source and the problem. */
-export class ReportError extends Error {
-  override readonly name = "ReportError";
+export class ResultError extends Error {
+  override readonly name = "ResultError";
 }
 
-/** Reads a `--json` result of this or an earlier version. Throws a {@link ReportError}. */
-export function readReport(file: string): ScenarioResult {
+/** Reads a `--json` result of this or an earlier version. Throws a {@link ResultError}. */
+export function readResult(file: string): SavedResult {
   let text: string;
   try {
     text = readFileSync(file, "utf8");
   } catch (error) {
-    throw new ReportError(`${file}: ${(error as Error).message}`);
+    throw new ResultError(`${file}: ${(error as Error).message}`);
   }
-  return parseReport(text, file);
+  return parseResult(text, file);
 }
 
-/** Parses a result. `source` identifies the input in a {@link ReportError}. */
-export function parseReport(text: string, source: string): ScenarioResult {
+/** Parses a result. `source` identifies the input in a {@link ResultError}. */
+export function parseResult(text: string, source: string): SavedResult {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new ReportError(`${source}: ${(error as Error).message}`);
+    throw new ResultError(`${source}: ${(error as Error).message}`);
   }
   const problem = problemOf(value);
-  if (problem === undefined) return value as ScenarioResult;
-  throw new ReportError(`${source} is not a benchmark result: ${problem}; create one with --json`);
+  if (problem === undefined) return value as SavedResult;
+  throw new ResultError(`${source} is not a benchmark result: ${problem}; create one with --json`);
+}
+
+/** Throws a {@link ResultError} for the result of a workload. */
+export function asScenarioResult(result: SavedResult, source: string): ScenarioResult {
+  if (!("kind" in result)) return result;
+  throw new ResultError(`${source} is the result of a workload, but must be one of the scenarios`);
 }
 
 /** A validator and an error message for each field. */
@@ -45,6 +51,7 @@ const isRecordOf = (isValid: (value: unknown) => boolean) => (value: unknown) =>
   isRecord(value) && Object.values(value).every(isValid);
 
 const record = [isRecord, "is not an object"] as const;
+const array = [Array.isArray, "is not an array"] as const;
 const flag = [(value: unknown) => typeof value === "boolean", "is not a boolean"] as const;
 const string = [(value: unknown) => typeof value === "string", "is not a string"] as const;
 const noSpread = "has an entry without median, min, max and rounds";
@@ -55,7 +62,17 @@ const REPORT: Shape = {
   versions: record,
   complete: flag,
   notForGating: flag,
-  results: [Array.isArray, "is not an array"],
+  results: array,
+};
+const WORKLOAD: Shape = {
+  machine: record,
+  versions: record,
+  settings: record,
+  conclusion: record,
+  flags: array,
+  percentiles: array,
+  rows: array,
+  notMeasured: array,
 };
 const RESULT: Shape = {
   strategy: string,
@@ -67,6 +84,7 @@ const RESULT: Shape = {
 };
 
 function problemOf(value: unknown): string | undefined {
+  if (isRecord(value) && value["kind"] === "workload") return problemIn(value, WORKLOAD);
   const problem = problemIn(value, REPORT);
   if (problem !== undefined) return problem;
   const problems = (value as ScenarioResult).results.map((result) => problemIn(result, RESULT));

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ReportError, readReport } from "./read-report.ts";
+import { ResultError, readResult } from "./read-result.ts";
 
 const spread = { median: 1, min: 1, max: 1, rounds: 1 };
 const result = {
@@ -32,7 +32,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function read(text: string): unknown {
   const file = join(folder, "report.json");
   writeFileSync(file, text);
-  return readReport(file);
+  return readResult(file);
 }
 
 test("a valid report is returned unchanged", () => {
@@ -41,6 +41,7 @@ test("a valid report is returned unchanged", () => {
 
 test.each<[RegExp, unknown]>([
   [/expected an object/, null],
+  [/settings is not an object/, { kind: "workload", machine: {}, versions: {} }],
   [/versions is not an object/, { ...report, versions: [] }],
   [/complete is not a boolean/, { ...report, complete: undefined }],
   [/notForGating is not a boolean/, { ...report, notForGating: 1 }],
@@ -60,6 +61,6 @@ test.each<[RegExp, unknown]>([
     { ...report, results: [{ ...result, ratios: { raw: { p50Us: {} } } }] },
   ],
 ])("an invalid report is rejected with %s", (message, value) => {
-  expect(() => read(JSON.stringify(value))).toThrow(ReportError);
+  expect(() => read(JSON.stringify(value))).toThrow(ResultError);
   expect(() => read(JSON.stringify(value))).toThrow(message);
 });

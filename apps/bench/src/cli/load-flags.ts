@@ -1,0 +1,66 @@
+import { readNumber, UsageError } from "@holdfast/command-line";
+import {
+  busiestNames,
+  utilizationOf,
+  WORKLOAD_DEFAULTS,
+  type WorkloadSettings,
+} from "../workload/workload-settings.ts";
+import { readTimeMs } from "./flag-values.ts";
+
+/** The range of each flag. Times are in milliseconds. */
+const WORKLOAD_RANGES = {
+  processes: { min: 1, max: 64, isWhole: true },
+  rate: { min: 0.1, max: 50_000 },
+  hold: { min: 0, max: 60_000 },
+  names: { min: 1, max: 1_000_000_000, isWhole: true },
+  hot: { min: 0, max: 1_000_000_000, isWhole: true },
+  "hot-percent": { min: 0, max: 100 },
+  p99: { min: 0.1, max: 600_000 },
+} as const;
+
+type Flags = Readonly<Partial<Record<keyof typeof WORKLOAD_RANGES, unknown>>>;
+
+/** Throws a {@link UsageError} if a flag is out of range, or if no lock can serve the load. */
+export function readWorkloadSettings(flags: Flags): WorkloadSettings {
+  const read = (flag: keyof Flags) => readNumber(flag, flags[flag], WORKLOAD_RANGES[flag]);
+  const readTime = (flag: keyof Flags) => readTimeMs(flag, flags[flag], WORKLOAD_RANGES[flag]);
+  const names = read("names") ?? WORKLOAD_DEFAULTS.names;
+  const p99Ms = readTime("p99");
+  const settings = {
+    processes: read("processes") ?? WORKLOAD_DEFAULTS.processes,
+    rate: read("rate") ?? WORKLOAD_DEFAULTS.rate,
+    holdMs: readTime("hold") ?? WORKLOAD_DEFAULTS.holdMs,
+    names,
+    ...skewOf(names, read("hot"), read("hot-percent")),
+    ...(p99Ms !== undefined && { p99Ms }),
+  };
+  const isPaceGiven = (flags.rate ?? flags.hold) !== undefined;
+  if (!isPaceGiven && names < WORKLOAD_DEFAULTS.hot) {
+    // The default rate would saturate so few names, so the busiest gets the load of a default hot name.
+    const scale = utilizationOf(WORKLOAD_DEFAULTS) / utilizationOf(settings);
+    return { ...settings, rate: Math.round(settings.rate * scale) };
+  }
+  checkServable(settings);
+  return settings;
+}
+
+function skewOf(names: number, hotFlag: number | undefined, percentFlag: number | undefined) {
+  if (hotFlag !== undefined && hotFlag > names) {
+    throw new UsageError(`--hot must not exceed --names, which is ${names}; it is ${hotFlag}`);
+  }
+  const hot = hotFlag ?? WORKLOAD_DEFAULTS.hot;
+  if (hot === 0 || hot >= names) return { hot: 0, hotPercent: 0 };
+  return { hot, hotPercent: percentFlag ?? WORKLOAD_DEFAULTS.hotPercent };
+}
+
+function checkServable(settings: WorkloadSettings): void {
+  const utilization = utilizationOf(settings);
+  if (utilization < 1) return;
+  const { percent, names } = busiestNames(settings);
+  const share = `${percent}% ÷ ${names} ${names === 1 ? "name" : "names"}`;
+  throw new UsageError(
+    `no lock can serve this load: ${settings.rate} requests/s × ${share} × ${settings.holdMs} ms ` +
+      `would hold a name ${Math.round(utilization * 100)}% of the time. ` +
+      "Lower --rate or --hold, or spread the requests with --names, --hot and --hot-percent",
+  );
+}
