@@ -1,7 +1,6 @@
 import path from "node:path";
 import { UsageError } from "@holdfast/command-line";
 import type { UserSource } from "../workload/open-client.ts";
-import { UNNAMED } from "../workload/user-backends.ts";
 import { readList } from "./flag-values.ts";
 
 type Flags = Readonly<Partial<Record<"url" | "config" | "backend", unknown>>>;
@@ -30,7 +29,7 @@ export function readUserSources({ url = [], config, backend }: Flags): readonly 
   if (typeof config !== "string") throw new UsageError("--config takes the path of one file");
   const configFile = path.resolve(typedFolder(), config);
   const names = [...new Set(readList(backend ?? []))];
-  const configured = (names.length === 0 ? [UNNAMED] : names).map((name) => ({
+  const configured = (names.length === 0 ? [undefined] : names).map((name) => ({
     cwd: path.dirname(configFile),
     configFile,
     backend: name,

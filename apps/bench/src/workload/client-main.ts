@@ -6,6 +6,8 @@ import type { Call } from "./arrivals.ts";
 import {
   type BackendFacts,
   type ClientSource,
+  type ConfigSource,
+  listBackends,
   openClient,
   readFacts,
   type UserSource,
@@ -21,6 +23,7 @@ export interface Served {
 }
 
 export interface ClientSteps {
+  listBackends(source: ConfigSource): Promise<readonly string[]>;
   describe(source: UserSource): Promise<BackendFacts>;
   /** Resolves with whether the client connected through `routes`. */
   open(how: {
@@ -44,6 +47,7 @@ let schedule: Schedule | undefined;
 let latestRequest: AgentRequest | undefined;
 
 const steps: ClientSteps = {
+  listBackends,
   describe(source) {
     urls = urlsOf(source);
     return readFacts(source);

@@ -2,10 +2,15 @@ import type { Target } from "@holdfast/backends/bench/strategy";
 import { usingOf } from "../harness/processes/using-of.ts";
 import type { UsingLock } from "./serve-arrivals.ts";
 
+/** A backend of a configuration file. `describeUserBackends` rejects it without a name. */
+export interface ConfigSource {
+  readonly cwd: string;
+  readonly configFile: string;
+  readonly backend: string | undefined;
+}
+
 /** The arguments of `connectProvider`. Either the URL or the file is set, so `HOLDFAST_URL` is never read. */
-export type UserSource =
-  | { readonly cwd: string; readonly url: string }
-  | { readonly cwd: string; readonly configFile: string; readonly backend: string };
+export type UserSource = { readonly cwd: string; readonly url: string } | ConfigSource;
 
 /** What a client process connects to. It may contain a password, so it is sent only through IPC. */
 export type ClientSource = UserSource | { readonly strategyId: string; readonly target: Target };
@@ -27,6 +32,12 @@ export interface BackendFacts {
 }
 
 const CHECK_MS_MAX = 15_000;
+
+export async function listBackends({ cwd, configFile }: ConfigSource): Promise<readonly string[]> {
+  const { backendNamesIn } = await import("@holdfast/config/backend-names");
+  process.chdir(cwd);
+  return await backendNamesIn(configFile);
+}
 
 /** Validates a user's backend without contacting it. */
 export async function readFacts(source: UserSource): Promise<BackendFacts> {

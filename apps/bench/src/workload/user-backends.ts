@@ -2,7 +2,7 @@ import { UsageError } from "@holdfast/command-line";
 import { messageOf } from "../harness/rounds/rounds.ts";
 import { printable } from "../harness/servers/error-text.ts";
 import { ClientProcess } from "./client-process.ts";
-import type { BackendFacts, UserSource } from "./open-client.ts";
+import type { BackendFacts, ConfigSource, UserSource } from "./open-client.ts";
 
 /** A backend that the command line names. `id` and `about` have no secrets. */
 export interface UserBackend extends BackendFacts {
@@ -11,8 +11,6 @@ export interface UserBackend extends BackendFacts {
   readonly source: UserSource;
 }
 
-/** No configuration has this backend, so the error lists those that it has. */
-export const UNNAMED = "\0";
 /** Loading a driver can take this long on a busy machine. */
 const LOAD_MS = 30_000;
 
@@ -26,8 +24,10 @@ export async function describeUserBackends(
   const backends: UserBackend[] = [];
   try {
     for (const [index, source] of sources.entries()) {
+      if ("configFile" in source) await checkNamed(source, reader);
+      const flag = "url" in source ? `--url number ${index + 1}` : `--backend ${source.backend}`;
       const facts = await reader.run("describe", source, LOAD_MS).catch((error: unknown) => {
-        throw new UsageError(problemOf(source, index + 1, messageOf(error)));
+        throw new UsageError(printable(`${flag}: ${messageOf(error)}`));
       });
       const name = names[index] ?? "";
       const isUnique = names.indexOf(name) === names.lastIndexOf(name);
@@ -41,13 +41,15 @@ export async function describeUserBackends(
   return backends;
 }
 
-function problemOf(source: UserSource, position: number, message: string): string {
-  if ("url" in source) return `--url number ${position}: ${message}`;
-  const names = /: backends: .* is not a backend; expected one of ([^;]*)/.exec(message)?.[1];
-  if (names === undefined) return `--config: ${message}`;
-  return source.backend === UNNAMED
-    ? `--config needs --backend, because a file can also name production servers; choose from ${names}`
-    : `--backend: ${message}`;
+/** Throws a {@link UsageError} if the file is invalid, or if no backend was named. */
+async function checkNamed(source: ConfigSource, reader: ClientProcess): Promise<void> {
+  const names = await reader.run("listBackends", source, LOAD_MS).catch((error: unknown) => {
+    throw new UsageError(`--config: ${messageOf(error)}`);
+  });
+  if (source.backend !== undefined) return;
+  throw new UsageError(
+    `--config needs --backend, because a file can also name production servers; choose from ${printable(names.join(", "))}`,
+  );
 }
 
 export function schemeOf(url: string): string {

@@ -23,6 +23,8 @@ type Entry = Participant & { readonly probe: Service };
 export class WorkloadRounds {
   readonly #entries: readonly Entry[];
   readonly #options: ServiceOptions;
+  /** The complete rounds. */
+  #roundCount = 0;
 
   constructor(candidates: readonly Candidate[], options: ServiceOptions) {
     this.#options = options;
@@ -38,14 +40,16 @@ export class WorkloadRounds {
   async run({ onSlice, onRound }: Listener): Promise<void> {
     const { effort, signal } = this.#options;
     const total = this.#active.length * effort.rounds;
-    let [done, reportedRounds] = [0, 0];
+    let done = 0;
     const listener = {
       onSlice: (id: string) => onSlice({ id, done, total }),
       onSample: () => {
         done += 1;
-        if (this.#roundCount > reportedRounds) onRound();
-        reportedRounds = this.#roundCount;
       },
+    };
+    const endRound = (): void => {
+      this.#roundCount += 1;
+      if (this.#active.length > 0) onRound();
     };
     const stop = () => Promise.all(this.#entries.map(({ probe }) => probe.stop()));
     signal.addEventListener("abort", stop);
@@ -54,7 +58,7 @@ export class WorkloadRounds {
         listener.onSlice(entry.strategyId);
         await this.#start(entry);
       }
-      await runRounds(this.#entries, { ...effort, signal, listener });
+      await runRounds(this.#entries, { ...effort, signal, listener, onRound: endRound });
     } finally {
       signal.removeEventListener("abort", stop);
       await stop();
@@ -92,11 +96,6 @@ export class WorkloadRounds {
 
   get #active(): readonly Entry[] {
     return this.#entries.filter(({ failure }) => failure === undefined);
-  }
-
-  get #roundCount(): number {
-    const counts = this.#active.map(({ probe }) => probe.slices.length);
-    return Math.min(this.#options.effort.rounds, ...counts);
   }
 
   async #start(entry: Entry): Promise<void> {

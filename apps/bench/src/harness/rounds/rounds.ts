@@ -31,6 +31,8 @@ export interface RunListener {
 interface RoundsOptions extends TimedEffort {
   readonly signal: AbortSignal;
   readonly listener: Omit<RunListener, "onVariant">;
+  /** Called after each complete round. */
+  readonly onRound?: () => void;
 }
 
 /**
@@ -53,6 +55,7 @@ export async function runRounds(
       for (const { samples } of participants) samples.length = Math.min(samples.length, round);
       return;
     }
+    options.onRound?.();
     const roundMs = performance.now() - beganMs;
     if (performance.now() + roundMs > untilMs) return;
   }

@@ -1,6 +1,6 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
+import { waitText } from "../../workload/conclusion.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
-import { waitText } from "../sections/workload-section.ts";
 import { type WaitLine, waitLines } from "./wait-lines.ts";
 import { IDEAL_FILL, waitPlot } from "./wait-plot.ts";
 

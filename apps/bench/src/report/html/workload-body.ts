@@ -7,21 +7,13 @@ import { waitChart } from "./wait-chart.ts";
 
 /** Renders a workload's result for embedding in a page. Its headings start at level 2. */
 export function workloadBody(result: WorkloadResult): Markup {
-  const {
-    title,
-    content: [load = "", ...rest],
-  } = workloadSection(result);
-  // A terminal shows the conclusion below the table, but a page is read from the top.
-  const conclusion = rest.filter(
-    (one) => typeof one === "object" && "text" in one && one.text === result.conclusion.text,
-  );
-  const details = rest.filter((one) => !conclusion.includes(one));
+  const { title, load, table, conclusion, notes } = workloadSection(result);
   const libraries = libraryFigures(result);
   return html`<div class="report workload"><section aria-labelledby="waits"><h2 id="waits">${title}</h2>
-<div class="conclusion">${conclusion.map(markupOf)}</div>
+<div class="conclusion">${markupOf(conclusion)}</div>
 ${markupOf(load)}
 ${backendsFigure(result)}
-${details.map(markupOf)}</section>
+${[...(table ? [table] : []), ...notes].map(markupOf)}</section>
 ${libraries.length === 0 ? undefined : html`<section aria-labelledby="libraries"><h2 id="libraries">Other libraries</h2>${libraries}</section>`}
 ${sectionOf({ title: "Machine and command", content: machineLines(result) })}</div>`;
 }

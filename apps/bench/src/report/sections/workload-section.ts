@@ -8,9 +8,7 @@ import type {
   WorkloadRow,
 } from "../../workload/workload-result.ts";
 import { utilizationOf, type WorkloadSettings } from "../../workload/workload-settings.ts";
-import type { Section, StyledText, Table, Tone } from "./section.ts";
-
-export { waitText };
+import type { StyledText, Table, Tone } from "./section.ts";
 
 const TONES: Readonly<Record<Conclusion["kind"], Tone>> = {
   overlaps: "misses",
@@ -21,16 +19,24 @@ const TONES: Readonly<Record<Conclusion["kind"], Tone>> = {
   fastest: "holds",
 };
 
-/** The load, the table, the conclusion and the notes. */
-export function workloadSection(result: WorkloadResult): Section {
+/** The pieces of a workload's result, which a terminal and a page order differently. */
+interface WorkloadSection {
+  readonly title: string;
+  readonly load: string;
+  /** Undefined without rows. */
+  readonly table: Table | undefined;
+  readonly conclusion: StyledText;
+  readonly notes: readonly StyledText[];
+}
+
+export function workloadSection(result: WorkloadResult): WorkloadSection {
   const { settings, rows, conclusion } = result;
-  const figures = [loadText(settings), ...(rows.length === 0 ? [] : [workloadTable(result)])];
-  const verdict = { text: conclusion.text, tone: TONES[conclusion.kind] };
-  const isAlarm = conclusion.kind === "overlaps" || conclusion.kind === "nothing";
   return {
     title: "Wait for a lock",
-    content: [
-      ...(isAlarm ? [verdict, ...figures] : [...figures, verdict]),
+    load: loadText(settings),
+    table: rows.length === 0 ? undefined : workloadTable(result),
+    conclusion: { text: conclusion.text, tone: TONES[conclusion.kind] },
+    notes: [
       ...warningsOf(result).map((text): StyledText => ({ text, tone: "doubt" })),
       ...notesOf(result).map((text): StyledText => ({ text, tone: "quiet" })),
     ],

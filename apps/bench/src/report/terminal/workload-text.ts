@@ -12,11 +12,11 @@ type Cell = StyledText | string;
 
 /** Formats the result for a terminal of 80 columns. */
 export function workloadText(result: WorkloadResult): string {
-  const { title, content } = workloadSection(result);
-  const fitted = content.map((one) =>
-    typeof one === "object" && "rows" in one ? narrowed(one) : wrapped(one),
-  );
-  return `${sectionText({ title, content: fitted })}\n`;
+  const { title, load, table, conclusion, notes } = workloadSection(result);
+  const figures = [wrapped(load), ...(table === undefined ? [] : [narrowed(table)])];
+  const isAlarm = ["overlaps", "nothing"].includes(result.conclusion.kind);
+  const main = isAlarm ? [wrapped(conclusion), ...figures] : [...figures, wrapped(conclusion)];
+  return `${sectionText({ title, content: [...main, ...notes.map(wrapped)] })}\n`;
 }
 
 function wrapped(paragraph: Cell): StyledText {
