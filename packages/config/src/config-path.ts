@@ -23,7 +23,7 @@ export class ConfigPath {
   at(key: string | number): ConfigPath {
     if (typeof key === "number") return new ConfigPath(`${this.path}[${key}]`, this.secrets);
     const step = PLAIN_KEY.test(key) ? `.${key}` : `[${formatKey(key)}]`;
-    const path = this.path.endsWith(":") ? `${this.path} ${step.slice(1)}` : `${this.path}${step}`;
+    const path = this.path.endsWith(":") ? `${this.path} ${formatKey(key)}` : `${this.path}${step}`;
     return new ConfigPath(path, this.secrets);
   }
 

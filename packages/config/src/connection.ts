@@ -62,6 +62,8 @@ const KEYS = [
   "random",
 ];
 
+const OPTIONS = [...Object.keys(LOCKS_FIELDS), ...KEYS];
+
 const IN_PROCESS_SCHEMES = ["memory", "noop"];
 
 /** A validated configuration from which backends can be opened. */
@@ -100,7 +102,15 @@ export class Connection {
     const { given, configPath, folder } = await (configFile === undefined
       ? findSource(input, { env, cwd })
       : namedSource(configFile, { input, cwd, optionPath: at.at("configFile") }));
-    const plan = planConfig(given, { configPath, env, baseFolder: folder, schemes, cwd });
+    const callOptions = input === undefined ? [] : OPTIONS;
+    const plan = planConfig(given, {
+      configPath,
+      env,
+      baseFolder: folder,
+      schemes,
+      cwd,
+      callOptions,
+    });
     const { backend, environment } = others;
     const name = chooseBackend(plan, { backend, environment, env });
     const context = { folder, schemes: plan.schemes, env, clock, random };
@@ -196,12 +206,11 @@ function splitOverrides(
   configPath: ConfigPath,
 ): { readonly settings: Readonly<Record<string, unknown>>; readonly others: ConnectOptions } {
   const entries = recordEntries(options, configPath, "an object");
-  const known = [...Object.keys(LOCKS_FIELDS), ...KEYS];
   for (const [key] of entries) {
-    if (known.includes(key)) continue;
+    if (OPTIONS.includes(key)) continue;
     const at = configPath.at(key);
     const isOfBackend = key === "url" || KINDS.some(({ fields }) => Object.hasOwn(fields, key));
-    if (!isOfBackend) throw at.isNot("an option", key, known);
+    if (!isOfBackend) throw at.isNot("an option", key, OPTIONS);
     const example = key === "url" ? "url" : `{ url, ${key} }`;
     throw at.error(
       `is an option of a backend; set it in the first argument, as in connectLocks(${example}), or in the configuration`,

@@ -1,4 +1,7 @@
 import { execFile } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { promisify } from "node:util";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { memory } from "@holdfast/core";
@@ -6,7 +9,7 @@ import { Redis } from "ioredis";
 import { MongoClient } from "mongodb";
 import { createPool } from "mysql2";
 import { createClient } from "redis";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { connectLocks } from "../src/index.ts";
 
 const ADAPTER = "createLocks({ provider: redis({ client }) })";
@@ -63,6 +66,38 @@ test.each([
     code: "CONFIG_INVALID",
     message: expect.stringContaining(`set it in the first argument, as in ${call}`),
   });
+});
+
+test.each([
+  [{ requireFencing: true }, "connectLocks(undefined, { requireFencing })"],
+  [{ environment: "test" }, "connectLocks(undefined, { environment })"],
+  [{ backends: { main: "memory:" }, ttlMs: 5_000 }, "connectLocks(config, { ttlMs })"],
+])("connectLocks names the place of its own option in %j", async (config, call) => {
+  await expect(connectLocks(config as never)).rejects.toMatchObject({
+    code: "CONFIG_INVALID",
+    message: expect.stringContaining(`pass it in the second argument, as in ${call}`),
+  });
+});
+
+test.each(["uri", "connectionString"])("connectLocks suggests url for %s", async (key) => {
+  await expect(connectLocks({ [key]: "memory:" } as never)).rejects.toMatchObject({
+    code: "CONFIG_INVALID",
+    message: expect.stringContaining("did you mean url?"),
+  });
+});
+
+test.each([
+  ["//", "<redacted key>"],
+  ["zookeeper.client.secure", "zookeeper.client.secure"],
+  ["ttlMs", "ttlMs"],
+])("the unknown key %s in a file is shown as %s", async (key, shown) => {
+  const cwd = mkdtempSync(path.join(tmpdir(), "holdfast-keys-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const config = { [key]: "a comment", backends: { main: "memory:" } };
+  writeFileSync(path.join(cwd, "holdfast.config.json"), JSON.stringify(config));
+  await expect(connectLocks(undefined, { cwd, env: {} })).rejects.toThrow(
+    `holdfast.config.json: ${shown} is not a configuration key; expected one of $schema,`,
+  );
 });
 
 test("once warns about the first everyMs below one second in a process", async () => {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { connectLocks } from "../dist/index.js";
+import { connectLocks, connectProvider } from "../dist/index.js";
 
 const cwd = mkdtempSync(path.join(tmpdir(), "holdfast-schemes-"));
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -16,6 +16,10 @@ const FILES = {
   "mine.mjs": `import { memory } from "${new URL("../../core/dist/index.js", import.meta.url)}";
     export const holdfastBackend = { options: { size: { type: "integer" } }, create: () => memory() };`,
   "no-options.mjs": "export const holdfastBackend = { options: null, create() {} };",
+  "async.mjs": `import { memory } from "${new URL("../../core/dist/index.js", import.meta.url)}";
+    export const holdfastBackend = { options: {}, create: async () => memory() };`,
+  "rejects.mjs": `export const holdfastBackend = { options: {}, async create() { throw new Error("down"); } };`,
+  "no-return.mjs": "export const holdfastBackend = { options: {}, create() {} };",
   "no-driver.mjs": 'import "absent-driver";',
   "throws.mjs": 'throw new Error("cannot use secret");',
 };
@@ -52,6 +56,18 @@ test.each([
 ])("the error for %s names the mistake", async (mine, text) => {
   const connecting = connectLocks("mine://:secret@host", { cwd, schemes: { mine } });
   await expect(connecting).rejects.toMatchObject(configError(text));
+});
+
+test.each([
+  ["./async.mjs", "a promise"],
+  ["./rejects.mjs", "a promise"],
+  ["./no-return.mjs", "undefined"],
+])("%s is rejected, because its create returns %s", async (mine, returned) => {
+  const error = configError(
+    `holdfastBackend.create returned ${returned}; it must return the provider, which connects on first use`,
+  );
+  await expect(connectLocks("mine:", { cwd, schemes: { mine } })).rejects.toMatchObject(error);
+  await expect(connectProvider("mine:", { cwd, schemes: { mine } })).rejects.toMatchObject(error);
 });
 
 test("the error for a number option without a range names the schema", async () => {

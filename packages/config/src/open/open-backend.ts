@@ -75,11 +75,22 @@ async function loadForeign(plan: BackendPlan, context: OpenContext): Promise<Pro
   const options = readOptions(fields, unchecked, env);
   return () => {
     try {
-      return backend.create({ url, options, clock, random });
+      return checkCreated(backend.create({ url, options, clock, random }));
     } catch (error) {
       throw asConfigError(plan, error);
     }
   };
+}
+
+/** Rejects the results of a `create` that is async or lacks a `return`. */
+function checkCreated(provider: LockProvider): LockProvider {
+  const isPromise = provider instanceof Promise;
+  if (!isPromise && Object(provider) === provider) return provider;
+  // An open connection would keep the process alive, and an unhandled rejection would end it.
+  if (isPromise) provider.then((created) => created[Symbol.asyncDispose]()).catch(() => {});
+  throw new TypeError(
+    `holdfastBackend.create returned ${isPromise ? "a promise" : typeof provider}; it must return the provider, which connects on first use`,
+  );
 }
 
 /** Converts an option error from core or an adapter to a ConfigError with the backend's path. */

@@ -24,6 +24,8 @@ interface ConfigContext extends Pick<PlanContext, "configPath" | "env" | "baseFo
   readonly schemes?: unknown;
   /** The folder at which the relative paths in that option start. Default: `baseFolder`. */
   readonly cwd?: string;
+  /** The options of the call's second argument, if `given` is its first. */
+  readonly callOptions?: readonly string[];
 }
 
 /** The name of the backend if the input is a single URL or options object. */
@@ -39,16 +41,14 @@ const PACKAGE = /^(?:@[a-z0-9~-][\w.~-]*\/)?[a-z0-9~-][\w.~-]*$/;
 /** Validates a URL, the options of one backend, or a complete configuration. */
 export function planConfig(
   given: unknown,
-  { configPath, env, baseFolder, schemes = {}, cwd = baseFolder }: ConfigContext,
+  { configPath, env, baseFolder, schemes = {}, cwd = baseFolder, callOptions = [] }: ConfigContext,
 ): ConfigPlan {
   const isWhole = typeof given === "object" && given !== null && !Object.hasOwn(given, "url");
   const config = isWhole ? given : { backends: { [ONLY_NAME]: given } };
   const parts = new Map(
     recordEntries(config, configPath, `a URL, or an object with ${formatNames(KEYS)}`),
   );
-  for (const key of parts.keys()) {
-    if (!KEYS.includes(key)) throw configPath.at(key).isNot("a configuration key", key, KEYS);
-  }
+  checkKeys([...parts.keys()], configPath, callOptions);
   const foreign = new Map([
     ...readSchemes(parts.get("schemes"), configPath.at("schemes"), baseFolder),
     ...readSchemes(schemes, configPath.at("schemes"), cwd),
@@ -75,6 +75,23 @@ export function planConfig(
     ]),
     schemes: foreign,
   };
+}
+
+function checkKeys(
+  keys: readonly string[],
+  configPath: ConfigPath,
+  callOptions: readonly string[],
+): void {
+  const key = keys.find((each) => !KEYS.includes(each));
+  if (key === undefined) return;
+  const where = configPath.at(key);
+  const hasBackends = keys.includes("backends");
+  if (callOptions.includes(key)) {
+    const call = `connectLocks(${hasBackends ? "config" : "undefined"}, { ${key} })`;
+    throw where.error(`is not a configuration key; pass it in the second argument, as in ${call}`);
+  }
+  // Without `backends`, the object may be meant as the options of one backend.
+  throw where.isNot("a configuration key", key, hasBackends ? KEYS : ["url", ...KEYS]);
 }
 
 /**

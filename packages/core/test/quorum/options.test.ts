@@ -1,6 +1,13 @@
 import { expect, test } from "vitest";
 import { silenceWarning, spyOnWarnings } from "../../../../test/support/spy-on-warnings.ts";
-import { manualClock, memory, noop, type QuorumOptions, quorum } from "../../src/index.ts";
+import {
+  createLocks,
+  manualClock,
+  memory,
+  noop,
+  type QuorumOptions,
+  quorum,
+} from "../../src/index.ts";
 import { faultyProvider } from "../support/faulty-provider.ts";
 
 const clock = manualClock();
@@ -112,6 +119,15 @@ test("a quorum declares the combined capabilities of its members", () => {
     scope: "network",
     transferable: false,
   });
+});
+
+test("the error for an everyMs above the limit advises a shorter one", async () => {
+  await using locks = createLocks({ provider: quorum(three()), clock });
+  const errorOf = (everyMs: number) => locks.once("report", () => {}, { everyMs }).catch(String);
+  expect(await errorOf(86_400_000)).toMatch(
+    /^RangeError: everyMs .* to 60000 .*set ttlMsMax.* a shorter everyMs is usually enough/,
+  );
+  expect(await errorOf(0)).toMatch(/^RangeError: (?!.*shorter)/);
 });
 
 test.each([1, 2, 4])("%i members cause a warning", (count) => {

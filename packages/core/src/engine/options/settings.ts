@@ -226,7 +226,13 @@ function resolveAcquire(
 
 /** A minimum hold becomes the TTL of the lock, so the backend's maximum TTL limits it. */
 export function checkHoldMs(value: unknown, parameter: string, capabilities: Capabilities): void {
-  checkNumber(value, parameter, { min: 1, ...backendTtlLimit(capabilities) });
+  const { max, by } = backendTtlLimit(capabilities);
+  // A higher limit has a cost: on a quorum, a restarted server does not vote for that long.
+  const advice =
+    parameter === "everyMs" && typeof value === "number" && value > max
+      ? "; a shorter everyMs is usually enough, because it need only cover the time between the hosts' calls"
+      : "";
+  checkNumber(value, parameter, { min: 1, max, by: `${by}${advice}` });
 }
 
 function backendTtlLimit({ ttlMsMax, ttlMsMaxOption }: Capabilities): { max: number; by: string } {
