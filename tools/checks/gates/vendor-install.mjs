@@ -12,7 +12,7 @@ import {
   startRecordingRegistry,
 } from "./vendored-adapters.mjs";
 
-const COMMANDS = /^npm run vendor .*\nnpm install .*\/holdfast\.tgz.*$/m;
+const COMMANDS = /^npm run vendor .*\ncd .* && npm install .*\/holdfast\.tgz.*$/m;
 
 const PROGRAM = `import { connectLocks } from "holdfast";
 const locks = await connectLocks("memory:");

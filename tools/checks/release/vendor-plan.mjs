@@ -42,17 +42,27 @@ export function vendorPlan(project, names) {
 }
 
 /**
- * The shell command that installs tarballs and drivers into a project.
+ * The shell command that installs tarballs and drivers into a project. It runs npm in the project's folder, because
+ * `--prefix` would ignore the root of an npm workspace.
  *
  * @param {{ project: string, tarballs: string[], drivers: string[] }} installation With absolute paths.
  * @param {string} cwd Where the user will run the command.
  */
 export function installCommand({ project, tarballs, drivers }, cwd) {
-  const paths = [project, ...tarballs]
-    .map((file) => relativePath(cwd, file))
-    // npm would take `app/a.tgz` for a GitHub repository.
-    .map((file) => (file.startsWith("../") || path.isAbsolute(file) ? file : `./${file}`));
-  return ["npm", "install", "--prefix", ...paths, ...drivers].map(quoted).join(" ");
+  const files = tarballs.map((file) => explicitPath(project, file));
+  const install = ["npm", "install", ...files, ...drivers].map(quoted).join(" ");
+  return `cd ${quoted(explicitPath(cwd, project))} && ${install}`;
+}
+
+/**
+ * A relative path that starts with a dot, so that npm cannot take it for a package, nor `cd` search `CDPATH` for it.
+ *
+ * @param {string} from
+ * @param {string} to
+ */
+function explicitPath(from, to) {
+  const file = relativePath(from, to);
+  return file.startsWith("../") || path.isAbsolute(file) ? file : `./${file}`;
 }
 
 /** @param {string} project */

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { build, progress } from "../../../scripts/set-up.mjs";
 import { publishedPackages, readJson, rootFolder, writeJson } from "../../../scripts/workspace.mjs";
@@ -45,8 +46,19 @@ export async function vendor([folder, ...names]) {
  */
 async function writeTarballs(folders, project) {
   const tarballs = (await pack(folders, project)).map(({ tarball }) => tarball);
+  ensureManifest(project);
   for (const tarball of tarballs) progress(`wrote ${tarball}`);
   return tarballs;
+}
+
+/**
+ * Gives a new folder a `package.json`. Without one, `npm install` would change the nearest project above it.
+ *
+ * @param {string} project
+ */
+export function ensureManifest(project) {
+  const file = path.join(project, "package.json");
+  if (!existsSync(file)) writeJson(file, {});
 }
 
 /**

@@ -1,9 +1,11 @@
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync, execSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { vendor } from "../release/vendor.mjs";
+import { writeJson } from "../../../scripts/workspace.mjs";
+import { pack } from "../release/pack.mjs";
+import { ensureManifest, vendor } from "../release/vendor.mjs";
 import { installCommand, vendorPlan } from "../release/vendor-plan.mjs";
 
 function projectWith(manifest?: string): string {
@@ -58,13 +60,39 @@ test.each([
 });
 
 test.skipIf(process.platform === "win32").each(["../app", "./app", "../Ann's $HOME app"])(
-  "a POSIX shell passes the folder %s to npm as a path",
+  "a POSIX shell runs npm in the folder %s",
   (folder) => {
     const project = path.resolve("/a/clone", folder);
     const installation = { project, tarballs: [`${project}/a.tgz`], drivers: ["pg@8"] };
-    const script = `printf '%s|' ${installCommand(installation, "/a/clone")}`;
+    const stubs = `cd() { printf '%s|' cd "$@"; }; npm() { printf '%s|' npm "$@"; }`;
+    const script = `${stubs}; ${installCommand(installation, "/a/clone")}`;
     expect(execFileSync("sh", ["-c", script], { encoding: "utf8" })).toBe(
-      `npm|install|--prefix|${folder}|${folder}/a.tgz|pg@8|`,
+      `cd|${folder}|npm|install|./a.tgz|pg@8|`,
     );
   },
 );
+
+/** Installs a small tarball with the printed command, into the folder `app` of a project with this manifest. */
+async function installBelow(manifest: object): Promise<string> {
+  const root = projectWith(JSON.stringify(manifest));
+  const project = path.join(root, "app");
+  const source = projectWith(JSON.stringify({ name: "sample", version: "1.0.0" }));
+  const tarballs = (await pack([source], project)).map(({ tarball }) => tarball);
+  if ("workspaces" in manifest) writeJson(path.join(project, "package.json"), { name: "app" });
+  ensureManifest(project);
+  const env = { ...process.env, npm_config_offline: "true", npm_config_audit: "false" };
+  execSync(installCommand({ project, tarballs, drivers: [] }, source), { cwd: source, env });
+  return root;
+}
+
+test("in an npm workspace, the command updates only the root's lock file", async () => {
+  const root = await installBelow({ workspaces: ["app"] });
+  expect(existsSync(path.join(root, "app/package-lock.json"))).toBe(false);
+  expect(readFileSync(path.join(root, "package-lock.json"), "utf8")).toContain("app/sample.tgz");
+});
+
+test("in a new folder inside another project, the command leaves that project alone", async () => {
+  const root = await installBelow({});
+  expect(existsSync(path.join(root, "app/node_modules/sample"))).toBe(true);
+  expect(readdirSync(root)).toEqual(["app", "package.json"]);
+});
