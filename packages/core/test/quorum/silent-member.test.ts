@@ -10,7 +10,7 @@ import {
   withPrefix,
 } from "../../src/index.ts";
 import { settled } from "../support/faulty-provider.ts";
-import { at, attempt, granted, membersWithTurns, scatter } from "./members.ts";
+import { at, attempt, granted, holders, membersWithTurns, scatter } from "./members.ts";
 
 /** The default for a TTL of 10 seconds. */
 const MEMBER_TIMEOUT_MS = 500;
@@ -60,6 +60,29 @@ describe("after a split vote with a silent member", () => {
     expect((await calls).filter((lease) => lease !== undefined)).toHaveLength(1);
   });
 });
+
+// One of the two members that vote is the arbiter, whose vote a single attempt would keep.
+test.each([
+  ["down", 0],
+  ["down", 1],
+  ["abstaining", 0],
+  ["abstaining", 1],
+] as const)(
+  "G-07 if the third member is %s, a waiter releases its vote at once when a competitor has member %i",
+  async (state, taken) => {
+    const clock = manualClock();
+    const members = membersWithTurns(clock);
+    const provider = quorum(members);
+    await granted(provider.tryAcquire(attempt("earlier", { name: "b" })));
+    if (state === "down") at(members, 2).behave("down");
+    else at(members, 2).restartEmpty();
+    await granted(at(members, taken).inner.tryAcquire(attempt("competitor")));
+    const answer = provider.tryAcquire(attempt("mine", { isWaiting: true }));
+    await clock.advance(0);
+    expect(await holders(members)).toEqual([taken + 1]);
+    expect(await answer).toMatchObject({ granted: false, why: "held" });
+  },
+);
 
 test("a waiter counts the vote of a member that is still connecting", async () => {
   const clock = manualClock();
