@@ -109,6 +109,38 @@ test("a plain Redis URL serves other libraries too, and is cleaned completely", 
   expect(await server.command("GET", "holdfast:fence")).toBe("41");
 });
 
+test("the documented Redis permissions and SCAN suffice for the cleanup", async () => {
+  const commands =
+    "eval evalsha select mget get set del exists pexpire pttl time ping info zadd zrem zrange zrank zscore zcard hset hget hdel publish subscribe scan";
+  const rules = [
+    "on",
+    `>${PASSWORD}`,
+    "~holdfast:*",
+    "&holdfast:*",
+    ...commands.split(" ").map((name) => `+${name}`),
+  ];
+  await server.command("ACL", "SETUSER", "app", ...rules);
+  await new WorkloadProcess(["--url", `redis://app:${PASSWORD}@${host}`, ...SHORT]).result();
+  expect(await keys()).toEqual([]);
+});
+
+test("a client process that exits makes its row inconclusive", async () => {
+  const exitFile = path.join(project, "exit");
+  const exits = `setInterval(() => existsSync(${JSON.stringify(exitFile)}) && process.exit(3), 20).unref();`;
+  writeFileSync(
+    path.join(project, "exits.mjs"),
+    `import { existsSync } from "node:fs"; ${exits} export default { backends: { local: "memory:" } };`,
+  );
+  const load = "--config exits.mjs --backend local --seconds 0.5 --rounds 999 --p99 5s";
+  const bench = new WorkloadProcess(load.split(" "), ENV);
+  await until("a round ends", () => bench.stderr.includes("measured round 1 "), 90_000);
+  writeFileSync(exitFile, "");
+  expect((await bench.result(1)).rows).toMatchObject([
+    { failures: 0, inconclusive: "client-failure" },
+  ]);
+  expect(bench.stderr).toMatch(/local ended after \d+ rounds?: /);
+});
+
 test("--latency delays two settings of one server, and skips what it cannot delay", async () => {
   const urls = ["", "?fencing=false", "?blockedMsMax=60000"].map(
     (query) => `--url=${server.url}${query}`,

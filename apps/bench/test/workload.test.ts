@@ -13,3 +13,12 @@ test("the workload reports overlaps on noop: first, and none on memory:", async 
   );
   expect(bench.stderr).toContain("memory ran in one process");
 }, 60_000);
+
+test.each(["atMost=5", "shared=true"])(
+  "the workload rejects memory:?%s, which is not a mutex",
+  async (option) => {
+    const bench = new WorkloadProcess([`--url=memory:?${option}`, "--seconds=0.3", "--rounds=1"]);
+    expect(await bench.exitCode()).toBe(64);
+    expect(bench.stderr).toMatch(/measures a mutex.*--scenarios readers,semaphore/);
+  },
+);

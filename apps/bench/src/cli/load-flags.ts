@@ -57,10 +57,14 @@ function checkServable(settings: WorkloadSettings): void {
   const utilization = utilizationOf(settings);
   if (utilization < 1) return;
   const { percent, names } = busiestNames(settings);
+  const isServableEvenly = utilizationOf({ ...settings, hot: 0, hotPercent: 0 }) < 1;
+  const remedy = isServableEvenly
+    ? "Spread the requests evenly with --hot 0, change --hot or --hot-percent, or lower --rate or --hold"
+    : "Lower --rate or --hold, or raise --names and spread the requests evenly with --hot 0";
   const share = `${percent}% ÷ ${names} ${names === 1 ? "name" : "names"}`;
   throw new UsageError(
     `no lock can serve this load: ${settings.rate} requests/s × ${share} × ${settings.holdMs} ms ` +
       `would hold a name ${Math.round(utilization * 100)}% of the time. ` +
-      "Lower --rate or --hold, or spread the requests with --names, --hot and --hot-percent",
+      remedy,
   );
 }

@@ -42,6 +42,8 @@ test.each([
   ["--workload --seconds 0", /^--seconds takes/],
   ["--workload --seconds 600 --rounds 20", /--rounds 20 is 1,200,000 requests/],
   ["--hold 50ms", /^no lock can serve this load: 100 requests\/s × 60% ÷ 3 names × 50 ms .* 100%/],
+  ["--rate 300 --hold 50ms --names 100000", /300% of the time\. Spread .* with --hot 0/],
+  ["--rate 300 --hold 50ms --names 10", /Lower --rate or --hold, or raise --names/],
   ["--names 4 --hot-percent 10", /× 90% ÷ 1 name × 20 ms .* 180%/],
   ["--rate 5 --gate", /^--rate and --gate cannot be combined/],
   ["--backend staging", /^--backend needs --config/],

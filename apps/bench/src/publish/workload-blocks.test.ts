@@ -27,10 +27,10 @@ test("the README has the ideal lock, Holdfast, and both settings and the faults 
 test("the benchmarks page has every row, the version, the hardware and the command", () => {
   const text = linesOf("workloadBackends").join("\n");
   expect(text).toContain(
-    "| postgres | `pg_advisory_lock` on a pool | 2.00 ms | 55.0 ms | 40.0 ms to 55.0 ms | 1.10 | 0 | 0 |",
+    "| postgres | `pg_advisory_lock` on a pool | 2.00 ms | 55.0 ms | – | 40.0 ms to 55.0 ms | 1.10 | 0 | 0 |",
   );
   expect(text).toContain(
-    "| redis | redlock 5 | 2.00 ms | failed | 40.0 ms to failed | – | 50 | 0 |",
+    "| redis | redlock 5 | 2.00 ms | failed | – | 40.0 ms to failed | – | 50 | 0 |",
   );
   expect(text).toMatch(/Holdfast 1\.2\.3.*a processor.*npm run bench -- --workload --peers/s);
 });

@@ -1,3 +1,4 @@
+import { longestText } from "../report/sections/workload-section.ts";
 import { counted, markdownTable } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
 import { libraryOf, tunedIdOf } from "../harness/library.ts";
@@ -85,14 +86,37 @@ function backendTable({ rows, ideal }: WorkloadResult): string {
     row.group,
     titleOf(row),
     ...waitCells(row),
+    longestText(row),
     rangeText(row.roundP99Ms),
     row.p99Ms !== null && ideal?.p99Ms ? formatNumber(row.p99Ms / ideal.p99Ms, "ratio") : NONE,
     formatNumber(row.failures, "count"),
     formatNumber(row.overlaps, "count"),
   ]);
   return markdownTable(
-    ["Backend", "Library", "Median", "p99", "p99 of a round", "p99 ÷ ideal", "Failed", "Overlaps"],
-    [[NONE, "An ideal lock", ...waitCells(ideal), NONE, NONE, NONE, NONE], ...cells],
+    [
+      "Backend",
+      "Library",
+      "Median",
+      "p99",
+      "Longest",
+      "p99 of a round",
+      "p99 ÷ ideal",
+      "Failed",
+      "Overlaps",
+    ],
+    [
+      [
+        NONE,
+        "An ideal lock",
+        ...waitCells(ideal),
+        ideal ? longestText(ideal) : NONE,
+        NONE,
+        NONE,
+        NONE,
+        NONE,
+      ],
+      ...cells,
+    ],
   );
 }
 

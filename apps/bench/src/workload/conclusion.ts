@@ -1,3 +1,5 @@
+import { type RowLabel } from "./workload-result.ts";
+import { libraryOf } from "../harness/library.ts";
 import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
 import { HOLDS_PER_SLICE_MIN, REQUEST_COUNT_MIN } from "./workload-effort.ts";
@@ -8,24 +10,27 @@ type Figures = Pick<WorkloadResult, "settings" | "rows" | "ideal">;
 const LIST = new Intl.ListFormat("en-GB");
 /** One of two equal backends wins this many rounds in a row in 1 of 16 runs. */
 const PAIRED_ROUNDS_MIN = 5;
+/** If the rounds cannot separate p99 waits that differ by more than this, they vary too much. */
+const LEVEL_RATIO_MAX = 1.5;
 
 /** Why a row is inconclusive, and what would help. */
 export const DOUBTS: Readonly<Record<NonNullable<WorkloadRow["inconclusive"]>, string>> = {
+  "client-failure": "a client process failed before the last round ended; repeat the run",
   "few-requests": `a p99 needs at least ${REQUEST_COUNT_MIN} requests; raise --seconds or --rounds`,
   "short-slices": `a slice must last at least ${HOLDS_PER_SLICE_MIN} holds for queues to form; raise --seconds`,
   "client-lag":
-    "the clients' own lag is more than half of the p99; lower --rate, or use a machine with more idle cores",
+    "the clients' own lag exceeds the target or half of the p99; lower --rate, or use a machine with more idle cores",
   "growing-queue":
     "the waits were still growing when the rounds ended, so a lasting load may miss the target; raise --seconds",
 };
 
-/** States in one sentence what the rows support. */
+/** States what the rows support. */
 export function conclusionOf(figures: Figures): Conclusion {
   const { rows, settings } = figures;
   const unsafe = rows.filter(({ overlaps }) => overlaps > 0);
   if (unsafe.length > 0) {
     const count = unsafe.reduce((sum, { overlaps }) => sum + overlaps, 0);
-    const text = `Two requests held the same lock at once on ${idsOf(unsafe)} (${counted(count, "overlap")}), so mutual exclusion failed.`;
+    const text = `Two requests held the same lock at once on ${namesOf(unsafe)} (${counted(count, "overlap")}), so mutual exclusion failed.`;
     return { kind: "overlaps", text, exitCode: 1 };
   }
   if (rows.every(({ requests, failures }) => failures === requests)) {
@@ -35,16 +40,23 @@ export function conclusionOf(figures: Figures): Conclusion {
       exitCode: 1,
     };
   }
+  const isUsable = rows.some(
+    ({ p99Ms, inconclusive }) => p99Ms !== null && inconclusive !== "client-failure",
+  );
   const doubt = rows[0]?.inconclusive;
   if (doubt !== undefined && rows.every(({ inconclusive }) => inconclusive)) {
     const text = `The run is inconclusive: ${DOUBTS[doubt]}.`;
-    return { kind: "inconclusive", text, exitCode: settings.p99Ms === undefined ? 0 : 1 };
+    return {
+      kind: "inconclusive",
+      text,
+      exitCode: isUsable && settings.p99Ms === undefined ? 0 : 1,
+    };
   }
-  const { text, ...rest } =
-    settings.p99Ms === undefined ? fastestOf(rows) : verdictOf(figures, settings.p99Ms);
+  const { kind, text, exitCode } =
+    settings.p99Ms === undefined ? rankingOf(rows) : verdictOf(figures, settings.p99Ms);
   const doubtful = rows.filter(({ inconclusive }) => inconclusive);
-  const caveat = doubtful.length === 0 ? "" : `; the run is inconclusive for ${idsOf(doubtful)}`;
-  return { ...rest, text: `${text}${caveat}.` };
+  const caveat = doubtful.length === 0 ? "" : `; the run is inconclusive for ${namesOf(doubtful)}`;
+  return { kind, text: `${text}${caveat}.`, exitCode: isUsable ? exitCode : 1 };
 }
 
 /** Formats a wait in at most seven characters. */
@@ -54,8 +66,13 @@ export function waitText(waitMs: WaitMs): string {
   return `${formatNumber(Number(waitMs.toPrecision(3)), "ratio")} ms`;
 }
 
-export function idsOf(rows: readonly { readonly id: string }[]): string {
-  return LIST.format(rows.map(({ id }) => id));
+/** Names a backend by its id, and another library as the manual does, with its backend. */
+export function nameOf({ id, isPeer, group }: RowLabel): string {
+  return isPeer ? `${libraryOf(id, group).title} on ${group}` : id;
+}
+
+export function namesOf(rows: readonly RowLabel[]): string {
+  return LIST.format(rows.map(nameOf));
 }
 
 function emptyText([row]: readonly WorkloadRow[]): string {
@@ -65,12 +82,14 @@ function emptyText([row]: readonly WorkloadRow[]): string {
 
 function verdictOf({ rows, ideal }: Figures, targetMs: number): Conclusion {
   const target = `the p99 target of ${targetMs} ms`;
-  const meeting = ranked(rows).filter(({ meetsTarget }) => meetsTarget);
+  const meeting = ranked(rows)
+    .filter(({ meetsTarget }) => meetsTarget)
+    .toSorted((a, b) => Number(a.isPeer) - Number(b.isPeer));
   if (meeting.length > 0) {
-    const text = `${idsOf(meeting)} ${meeting.length === 1 ? "meets" : "meet"} ${target}`;
+    const text = `${namesOf(meeting)} ${meeting.length === 1 ? "meets" : "meet"} ${target}`;
     return { kind: "met", text, exitCode: 0 };
   }
-  if (rows.some(({ p99Ms }) => p99Ms !== null && p99Ms <= targetMs)) {
+  if (rows.some(({ inconclusive }) => inconclusive)) {
     return { kind: "inconclusive", text: `No backend is shown to meet ${target}`, exitCode: 1 };
   }
   const idealText = `an ideal lock (${waitText(ideal?.p99Ms ?? null)})`;
@@ -80,30 +99,48 @@ function verdictOf({ rows, ideal }: Figures, targetMs: number): Conclusion {
   return { kind: "missed", text, exitCode: 1 };
 }
 
+/** Ranks Holdfast's backends, and then names the other libraries with a lower p99 than the best of them. */
+function rankingOf(rows: readonly WorkloadRow[]): Conclusion {
+  const own = rows.filter(({ isPeer }) => !isPeer);
+  const [best] = byP99(own);
+  if (best === undefined || own.length === rows.length) return fastestOf(rows);
+  const { text, ...rest } = fastestOf(own);
+  const lower = ranked(rows)
+    .filter(({ isPeer, p99Ms }) => isPeer && Number(p99Ms) < Number(best.p99Ms))
+    .map((row) => `${nameOf(row)} (${waitText(row.p99Ms)})`);
+  const others =
+    lower.length === 0 ? "" : `. Other libraries with a lower p99: ${LIST.format(lower)}`;
+  return { ...rest, text: `With Holdfast, ${text}${others}` };
+}
+
 function fastestOf(rows: readonly WorkloadRow[]): Conclusion {
   // The same client lag is a larger part of a lower p99, so the fastest row is the first to be inconclusive.
   const [leader] = byP99(rows);
   if (leader?.inconclusive) {
-    const text = `${leader.id} leads with a p99 wait of ${waitText(leader.p99Ms)}`;
+    const text = `${nameOf(leader)} leads with a p99 wait of ${waitText(leader.p99Ms)}`;
     return { kind: "inconclusive", text, exitCode: 0 };
   }
   const [best, ...others] = ranked(rows);
   if (best === undefined) {
     const text = "No backend has a p99 wait, because more than 1% of the requests failed";
-    return { kind: "inconclusive", text, exitCode: 0 };
+    return { kind: "inconclusive", text, exitCode: 1 };
   }
   const p99 = `a p99 wait of ${waitText(best.p99Ms)}`;
   if (others.length > 0 && best.roundP99Ms.length === 1) {
-    const text = `${best.id} leads with ${p99}, but one round cannot rank backends; raise --rounds`;
+    const text = `${nameOf(best)} leads with ${p99}, but one round cannot rank backends; raise --rounds`;
     return { kind: "inconclusive", text, exitCode: 0 };
   }
   const level = others.filter((row) => isLevel(row, best));
   const last = level.at(-1);
+  if (last !== undefined && Number(last.p99Ms) > LEVEL_RATIO_MAX * Number(best.p99Ms)) {
+    const text = `${nameOf(best)} leads with ${p99}, but the rounds vary too much to rank it against ${namesOf(level)}`;
+    return { kind: "inconclusive", text, exitCode: 0 };
+  }
   const isAlone = rows.every((row) => row === best || row.inconclusive);
   const text =
     last === undefined
-      ? `${best.id} ${isAlone ? "has" : "is fastest, with"} ${p99}`
-      : `${idsOf([best, ...level])} are level, with ${p99} to ${waitText(last.p99Ms)}, because their rounds show no clear difference`;
+      ? `${nameOf(best)} ${isAlone ? "has" : "is fastest, with"} ${p99}`
+      : `${namesOf([best, ...level])} are level, with ${p99} to ${waitText(last.p99Ms)}, because their rounds show no clear difference`;
   return { kind: "fastest", text, exitCode: 0 };
 }
 

@@ -41,8 +41,13 @@ export async function listBackends({ cwd, configFile }: ConfigSource): Promise<r
 
 /** Validates a user's backend without contacting it. */
 export async function readFacts(source: UserSource): Promise<BackendFacts> {
-  const { provider, location = "", servers = [] } = await connect(source);
+  const { provider, options, location = "", servers = [] } = await connect(source);
   await provider[Symbol.asyncDispose]();
+  if (options.shared || (options.atMost ?? 1) > 1) {
+    throw new Error(
+      "the workload measures a mutex; remove the options shared and atMost, or measure those locks with --scenarios readers,semaphore",
+    );
+  }
   const isInProcess = provider.capabilities.scope === "process";
   return { providerName: provider.name, location, servers, isInProcess };
 }

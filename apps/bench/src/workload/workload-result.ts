@@ -10,6 +10,8 @@ export type WaitMs = number | null;
 export interface Waits {
   readonly p50Ms: WaitMs;
   readonly p99Ms: WaitMs;
+  /** The longest wait. Absent in older results. */
+  readonly maxMs?: WaitMs;
   /** The wait at each of the result's `percentiles`. */
   readonly curveMs: readonly WaitMs[];
 }
@@ -34,13 +36,20 @@ export interface WorkloadRow extends RowLabel, Waits {
   /** The failures that were still waiting after the result's `waitMsMax`. */
   readonly unfinished: number;
   readonly firstError?: string;
+  /** Why a client process ended early. The row then covers only the rounds before that. */
+  readonly clientFailure?: string;
   /** Grants of a name that another request still held. */
   readonly overlaps: number;
   readonly roundP99Ms: readonly WaitMs[];
   /** The p99 of the time from a scheduled arrival until the client sent the request. */
   readonly lagP99Ms: number;
   /** Why the row supports no conclusion. */
-  readonly inconclusive?: "few-requests" | "short-slices" | "client-lag" | "growing-queue";
+  readonly inconclusive?:
+    | "client-failure"
+    | "few-requests"
+    | "short-slices"
+    | "client-lag"
+    | "growing-queue";
   /** Absent without a target. False for a row that is inconclusive or has overlaps. */
   readonly meetsTarget?: boolean;
 }

@@ -48,8 +48,9 @@ export class WorkloadRounds {
       },
     };
     const endRound = (): void => {
+      if (this.#active.length === 0) return;
       this.#roundCount += 1;
-      if (this.#active.length > 0) onRound();
+      onRound();
     };
     const stop = () => Promise.all(this.#entries.map(({ probe }) => probe.stop()));
     signal.addEventListener("abort", stop);
@@ -79,9 +80,10 @@ export class WorkloadRounds {
     const recordings = this.#entries.filter(hasRow).map(({ probe, failure }) => ({
       label: probe.candidate.label,
       processes: probe.processes,
-      slices: probe.slices.slice(0, rounds),
+      slices: probe.slices,
       overlaps: probe.overlaps,
-      firstError: probe.firstError ?? failure,
+      firstError: probe.firstError,
+      clientFailure: failure,
     }));
     const ideal = idealOf(recordings, load);
     return {

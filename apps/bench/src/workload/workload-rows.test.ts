@@ -26,6 +26,8 @@ function waiting(id: string, ...waitsMs: number[]): Recording {
   return recorded(id, ...waitsMs.map((waitMs) => ROUND.map((one) => served(one, waitMs))));
 }
 
+const crashed: Recording = { ...waiting("crashed", 1), clientFailure: "exit 1" };
+
 function loadOf(rounds: Load["rounds"], p99Ms?: number): Load {
   const settings = { ...WORKLOAD_DEFAULTS, ...(p99Ms && { p99Ms }) };
   return { settings, effort: { seconds: 4, rounds: rounds.length, waitMsMax: 5_000 }, rounds };
@@ -78,9 +80,36 @@ describe("a row", () => {
       if (name === "0") Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
       return work();
     }, 60_000);
-    const row = rowOf(recorded("stalled", calls), loadOf([ROUND], 60_000));
+    const row = rowOf(recorded("stalled", calls), loadOf([ROUND], 100));
     expect(row.p99Ms).toBeGreaterThan(250);
     expect(row).toMatchObject({ failures: 0, inconclusive: "client-lag", meetsTarget: false });
+  });
+
+  test.each([
+    { waitMs: 45, lagMs: 40, p99Ms: 1_000, inconclusive: undefined, meetsTarget: true },
+    { waitMs: 400, lagMs: 120, p99Ms: 100, inconclusive: "client-lag", meetsTarget: false },
+    { waitMs: 400, lagMs: 20, p99Ms: 100, inconclusive: undefined, meetsTarget: false },
+  ])(
+    "with a wait of $waitMs ms, a lag of $lagMs ms and a target of $p99Ms ms is inconclusive: $inconclusive",
+    (expected) => {
+      const calls = ROUND.map((one) => ({
+        ...served(one, expected.waitMs),
+        sentMs: one.dueMs + expected.lagMs,
+      }));
+      const row = rowOf(recorded("a", calls), loadOf([ROUND], expected.p99Ms));
+      expect(row.inconclusive).toBe(expected.inconclusive);
+      expect(row.meetsTarget).toBe(expected.meetsTarget);
+    },
+  );
+
+  test("shows a stall of one request as the longest wait", () => {
+    const calls = ROUND.map((one) => served(one, one.name === 7 ? 3_000 : 1));
+    expect(rowOf(recorded("a", calls), loadOf([ROUND]))).toMatchObject({ p99Ms: 1, maxMs: 3_000 });
+  });
+
+  test("is inconclusive if a client process failed, and does not count the unsent requests", () => {
+    const row = rowOf(crashed, loadOf([ROUND, ROUND], 30));
+    expect(row).toMatchObject({ requests: 500, failures: 0, inconclusive: "client-failure" });
   });
 
   test("counts the requests that a backend never grants as unfinished", async () => {
@@ -135,6 +164,16 @@ describe("the conclusion", () => {
   const oneName = two.map((round) => round.map(({ dueMs }) => at(dueMs)));
   const late = ROUND.map((one) => ({ ...served(one, 8), sentMs: one.dueMs + 7 }));
   const lagging = recorded("d", late, late);
+  const failing = ROUND.map((one): Call => ({ ...one, outcome: "failed" }));
+  const died = recorded(
+    "died",
+    ROUND.map((one) => served(one, 1)),
+    failing,
+  );
+  const pool = {
+    ...waiting("", 5, 8),
+    label: { id: "pg-pool", about: "", isPeer: true, group: "c" },
+  };
   const brief = { ...loadOf(two), effort: { seconds: 0.1, rounds: 2, waitMsMax: 5_000 } };
 
   test.for<[RegExp, number, Recording[], Load]>([
@@ -156,17 +195,40 @@ describe("the conclusion", () => {
       [slow, fast, lagging],
       loadOf(two),
     ],
+    [/^d meets the p99 target of 9 ms\.$/, 0, [fast, lagging], loadOf(two, 9)],
     [
-      /^No backend is shown to meet .* of 9 ms; .*inconclusive for d/,
+      /^No backend is shown to meet .* of 6 ms; .*inconclusive for d/,
       1,
       [fast, lagging],
-      loadOf(two, 9),
+      loadOf(two, 6),
     ],
+    [
+      /^a leads .* vary too much to rank it against e\.$/,
+      0,
+      [fast, waiting("e", 10, 900)],
+      loadOf(two),
+    ],
+    [/^No backend has a p99/, 1, [died], loadOf(two)],
+    [/^The run is inconclusive/, 1, [died], brief],
+    [
+      /^With Holdfast, a is fastest, .* lower p99: pg_advisory_lock on a pool on c \(8.00 ms\)\.$/,
+      0,
+      [fast, slow, pool],
+      loadOf(two),
+    ],
+    [/^a and pg_advisory_lock on a pool on c meet/, 0, [fast, slow, pool], loadOf(two, 30)],
     [/one round cannot rank/, 0, [slow, fast], loadOf([ROUND])],
     [/^a and b meet the p99 target of 30 ms\.$/, 0, [slow, near, fast], loadOf(two, 30)],
     [/^No backend meets .* although an ideal lock/, 1, [fast], loadOf(two, 5)],
     [/only a shorter hold or more names/, 1, [fast], loadOf(oneName, 5)],
-    [/^No backend meets/, 1, [waiting("crashed", 1)], loadOf(two, 30)],
+    [/inconclusive: a client process failed/, 1, [crashed], loadOf(two, 30)],
+    [/inconclusive: a client process failed/, 1, [crashed], loadOf(two)],
+    [
+      /^No backend is shown to meet .*inconclusive for crashed/,
+      1,
+      [slow, crashed],
+      loadOf(two, 30),
+    ],
     [
       /inconclusive.*--seconds or --rounds/,
       1,
@@ -180,7 +242,12 @@ describe("the conclusion", () => {
       [fast, { ...slow, overlaps: 1 }],
       loadOf(two, 99),
     ],
-    [/^Nothing was measured, because every request failed/, 1, [recorded("a")], loadOf(two)],
+    [
+      /^Nothing was measured, because every request failed/,
+      1,
+      [recorded("a", failing, failing)],
+      loadOf(two),
+    ],
     [/^Nothing was measured/, 1, [], loadOf(two)],
   ])("%s has the exit code %i", ([text, exitCode, recordings, load]) => {
     const rows = recordings.map((recording) => rowOf(recording, load));

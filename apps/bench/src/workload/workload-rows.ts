@@ -1,5 +1,5 @@
 import type { Arrival } from "./arrivals.ts";
-import { idealWaitsMs, type Slice, sliceOf } from "./slice-figures.ts";
+import { idealWaitsMs, type Slice } from "./slice-figures.ts";
 import { HOLDS_PER_SLICE_MIN, REQUEST_COUNT_MIN, type WorkloadEffort } from "./workload-effort.ts";
 import type { IdealRow, RowLabel, WaitMs, Waits, WorkloadRow } from "./workload-result.ts";
 import type { WorkloadSettings } from "./workload-settings.ts";
@@ -23,6 +23,8 @@ export interface Recording {
   readonly slices: readonly Slice[];
   readonly overlaps: number;
   readonly firstError: string | undefined;
+  /** The error that ended the measurement, if any. */
+  readonly clientFailure?: string | undefined;
 }
 
 /** What every candidate was given. */
@@ -33,13 +35,10 @@ export interface Load {
   readonly rounds: readonly (readonly Arrival[])[];
 }
 
-/** If a candidate dropped out, the requests of its remaining rounds count as failed. */
+/** If a client process failed, the requests of the remaining rounds were never sent, so they are not counted. */
 export function rowOf(recording: Recording, load: Load): WorkloadRow {
-  const { label, processes, overlaps, firstError } = recording;
-  const slices = load.rounds.map(
-    (arrivals, round) =>
-      recording.slices[round] ?? sliceOf(arrivals.map((one) => ({ ...one, outcome: "failed" }))),
-  );
+  const { label, processes, overlaps, firstError, clientFailure } = recording;
+  const slices = recording.slices.slice(0, load.rounds.length);
   const waitsMs = slices.flatMap((slice) => slice.waitsMs);
   const row = {
     ...label,
@@ -48,6 +47,7 @@ export function rowOf(recording: Recording, load: Load): WorkloadRow {
     failures: waitsMs.filter((waitMs) => !Number.isFinite(waitMs)).length,
     unfinished: slices.reduce((sum, { unfinished }) => sum + unfinished, 0),
     ...(firstError !== undefined && { firstError }),
+    ...(clientFailure !== undefined && { clientFailure }),
     overlaps,
     ...waitsOf(waitsMs),
     roundP99Ms: slices.map((slice) => waitsOf(slice.waitsMs).p99Ms),
@@ -92,12 +92,15 @@ function doubtOf(
   load: Load,
 ): WorkloadRow["inconclusive"] {
   const { settings, effort } = load;
+  if (row.clientFailure !== undefined) return "client-failure";
   if (row.requests < REQUEST_COUNT_MIN) return "few-requests";
   if (effort.seconds * 1000 < HOLDS_PER_SLICE_MIN * settings.holdMs) return "short-slices";
-  const lagMsMax = LAG_FRACTION_MAX * (row.p99Ms ?? effort.waitMsMax);
-  if (row.lagP99Ms > Math.max(ORDINARY_LAG_MS_MAX, lagMsMax)) return "client-lag";
+  // A wait includes the lag, so lag can explain a missed target, but not a met one.
   const { meetsTarget } = verdictOf(row.p99Ms, load);
-  return meetsTarget && hasGrowingQueue(slices, load) ? "growing-queue" : undefined;
+  if (meetsTarget) return hasGrowingQueue(slices, load) ? "growing-queue" : undefined;
+  const shareMs = LAG_FRACTION_MAX * (row.p99Ms ?? effort.waitMsMax);
+  const lagMsMax = Math.min(shareMs, settings.p99Ms ?? shareMs);
+  return row.lagP99Ms > Math.max(ORDINARY_LAG_MS_MAX, lagMsMax) ? "client-lag" : undefined;
 }
 
 /**
@@ -128,5 +131,5 @@ function waitsOf(waitsMs: readonly number[]): Waits {
     const waitMs = sorted[Math.max(rank - 1, 0)] ?? Number.NaN;
     return Number.isFinite(waitMs) ? Math.round(waitMs * 1000) / 1000 : null;
   };
-  return { p50Ms: at(50), p99Ms: at(99), curveMs: PERCENTILES.map(at) };
+  return { p50Ms: at(50), p99Ms: at(99), maxMs: at(100), curveMs: PERCENTILES.map(at) };
 }

@@ -55,7 +55,7 @@ pause · ttl 2 s
         for (let pass = 0; pass < PASS_COUNT_MAX; pass += 1) {
           const before = removed;
           for await (const keys of client.scanIterator({ MATCH: `*${part}*`, COUNT: SCAN_COUNT })) {
-            if (keys.length > 0) removed += await client.unlink(keys);
+            if (keys.length > 0) removed += await client.del(keys);
           }
           if (removed === before) break;
         }

@@ -23,9 +23,10 @@ export function tableOf({ name, head, rows, hasTextColumn, isText }: Table): Mar
   const kind = (isText && "text") || (hasTextColumn && "wordy");
   return html`<div class="scrolled" role="region" aria-label="${name}" tabindex="0"><table${kind ? html` class="${kind}"` : undefined}><thead><tr>${head.map(
     (title) => html`<th scope="col">${flatTitle(title)}</th>`,
-  )}</tr></thead><tbody>${rows.map(
-    ([first = "", ...cells]) =>
-      html`<tr><th scope="row">${textOf(first)}</th>${cells.map((cell) => html`<td>${textOf(cell)}</td>`)}</tr>`,
+  )}</tr></thead><tbody>${rows.map(([first = "", ...cells]) =>
+    cells.length === 0
+      ? html`<tr><td class="group" colspan="${head.length}">${textOf(first)}</td></tr>`
+      : html`<tr><th scope="row">${textOf(first)}</th>${cells.map((cell) => html`<td>${textOf(cell)}</td>`)}</tr>`,
   )}</tbody></table></div>`;
 }
 

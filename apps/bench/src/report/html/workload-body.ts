@@ -1,3 +1,4 @@
+import { libraryTitleOf } from "../sections/workload-section.ts";
 import { html, type Markup } from "@holdfast/command-line/markup";
 import type { WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
 import { machineLines } from "../sections/report-sections.ts";
@@ -39,7 +40,7 @@ function libraryFigures(result: WorkloadResult): readonly Markup[] {
 /** The stylesheet shows one of the two layouts. */
 function figureOf(caption: string, result: WorkloadResult, rows: readonly WorkloadRow[]): Markup {
   const hasPeers = rows.some(({ isPeer }) => isPeer);
-  const labelOf = ({ id, isPeer }: WorkloadRow) => (hasPeers && !isPeer ? `Holdfast (${id})` : id);
+  const labelOf = hasPeers ? libraryTitleOf : ({ id }: WorkloadRow) => id;
   const charts = (["wide", "narrow"] as const).map((layout) =>
     waitChart(result, { rows, layout, labelOf }),
   );

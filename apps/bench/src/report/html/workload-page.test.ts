@@ -20,13 +20,13 @@ function pointsOf(result: WorkloadResult): readonly string[] {
 test("the backends share a chart, and other libraries get a chart for their backend", () => {
   const result = sampleWorkload([
     sampleRow("redis", 60),
-    sampleRow("verrou", 700, { group: "redis" }),
+    sampleRow("node-redlock-5-tuned", 700, { group: "redis" }),
     sampleRow("etcd", 90, { inconclusive: "client-lag" }),
     sampleRow("noop", 31, { overlaps: 457 }),
   ]);
   expect(attributes(result, ".wide", "aria-label")).toEqual([
     "Wait by percentile. At p99: etcd ? 90.0 ms, redis 60.0 ms, ideal lock 50.0 ms, noop overlaps.",
-    "Wait by percentile. At p99: verrou 700 ms, Holdfast (redis) 60.0 ms, ideal lock 50.0 ms.",
+    "Wait by percentile. At p99: redlock 5 (tuned) 700 ms, Holdfast 60.0 ms, ideal lock 50.0 ms.",
   ]);
 });
 

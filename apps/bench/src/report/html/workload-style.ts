@@ -10,6 +10,7 @@ ${paletteStyle}
 .waits .wide { max-width: 1080px; }
 .waits .narrow { display: none; }
 .workload table { width: 100%; max-width: 760px; }
+.workload td.group { padding-top: 14px; text-align: left; font-weight: 600; white-space: normal; overflow-wrap: anywhere; }
 @media (max-width: 760px) {
   .waits { padding: 10px 6px 4px; }
   .waits .wide { display: none; }

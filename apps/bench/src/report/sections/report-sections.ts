@@ -1,3 +1,4 @@
+import { type Machine } from "../../harness/machine/machine.ts";
 import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../../harness/figures/format-number.ts";
 import type { Gap } from "../../harness/figures/outcome.ts";
@@ -62,14 +63,17 @@ export function warningsOf(report: ScenarioResult): readonly string[] {
           "A slice marked as too short had fewer than two acquisitions per caller, so it cannot show fairness or starvation. Raise --seconds to measure them.",
         ]
       : []),
-    ...(machine.loadBefore > machine.cores
-      ? [
-          `The machine was busy in the minute before the run (load ${machine.loadBefore}). Results are reliable only if that work had ended.`,
-        ]
-      : []),
+    ...busyWarnings(machine),
     ...(watched ? ["Live lock monitoring was enabled, and all figures include its overhead."] : []),
     ...(complete ? [] : ["Interrupted: only finished rounds are shown."]),
     ...(report.refused ?? []).map((reason) => `Not publishable. ${reason}`),
+  ];
+}
+
+export function busyWarnings({ loadBefore, cores }: Machine): readonly string[] {
+  if (loadBefore <= cores) return [];
+  return [
+    `The machine was busy in the minute before the run (load ${loadBefore}). Results are reliable only if that work had ended.`,
   ];
 }
 

@@ -15,6 +15,7 @@ export interface Table {
   /** The accessible name. */
   readonly name: string;
   readonly head: readonly string[];
+  /** A row with a single cell is the heading of the rows below it. */
   readonly rows: readonly (readonly (StyledText | string)[])[];
   /** Whether the second column contains text rather than numbers. */
   readonly hasTextColumn?: boolean;

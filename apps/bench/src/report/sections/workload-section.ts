@@ -1,6 +1,10 @@
+import { type Waits } from "../../workload/workload-result.ts";
+import { libraryOf } from "../../harness/library.ts";
+import { byReason } from "./by-reason.ts";
+import { busyWarnings } from "./report-sections.ts";
 import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../../harness/figures/format-number.ts";
-import { DOUBTS, idsOf, waitText } from "../../workload/conclusion.ts";
+import { DOUBTS, nameOf, namesOf, waitText } from "../../workload/conclusion.ts";
 import type {
   Conclusion,
   IdealRow,
@@ -55,19 +59,40 @@ export function loadText(settings: WorkloadSettings): string {
 
 function workloadTable({ rows, ideal, settings }: WorkloadResult): Table {
   const target = settings.p99Ms === undefined ? [] : ["target"];
-  return {
-    name: "Wait for a lock, by backend",
-    head: ["backend", "median", "p99", "failed", "overlaps", ...target],
-    rows: [...rows.map(cellsOf), ...(ideal === undefined ? [] : [idealCellsOf(ideal)])],
-  };
+  const name = "Wait for a lock, by backend";
+  const head = ["median", "p99", "longest", "failed", "overlaps", ...target];
+  const idealRows = ideal === undefined ? [] : [idealCellsOf(ideal)];
+  if (!rows.some(({ isPeer }) => isPeer)) {
+    return {
+      name,
+      head: ["backend", ...head],
+      rows: [...rows.map((row) => cellsOf(row, row.id)), ...idealRows],
+    };
+  }
+  const groups = [...new Set(rows.map(({ group }) => group))].flatMap((id) => [
+    [`On ${id}`],
+    ...rows.filter(({ group }) => group === id).map((row) => cellsOf(row, libraryTitleOf(row))),
+  ]);
+  return { name, head: ["library", ...head], rows: [...idealRows, ...groups] };
 }
 
-function cellsOf(row: WorkloadRow): Table["rows"][number] {
+/** Names a row among those on the same servers. */
+export function libraryTitleOf({ id, isPeer, group }: WorkloadRow): string {
+  if (isPeer) return libraryOf(id, group).title;
+  return id === group ? "Holdfast" : `Holdfast (${id})`;
+}
+
+export function longestText({ maxMs }: Waits): string {
+  return maxMs === undefined ? "–" : waitText(maxMs);
+}
+
+function cellsOf(row: WorkloadRow, name: string): Table["rows"][number] {
   const p99 = waitText(row.p99Ms);
   return [
-    { text: row.id, tone: row.isPeer ? "peer" : "own" },
+    { text: name, tone: row.isPeer ? "peer" : "own" },
     waitText(row.p50Ms),
     row.inconclusive ? { text: `? ${p99}`, tone: "doubt" } : p99,
+    longestText(row),
     faultCell(row.failures),
     faultCell(row.overlaps),
     ...verdictCells(row),
@@ -75,14 +100,8 @@ function cellsOf(row: WorkloadRow): Table["rows"][number] {
 }
 
 function idealCellsOf(ideal: IdealRow): Table["rows"][number] {
-  return [
-    "ideal lock",
-    waitText(ideal.p50Ms),
-    waitText(ideal.p99Ms),
-    "–",
-    "–",
-    ...verdictCells(ideal),
-  ];
+  const waits = [waitText(ideal.p50Ms), waitText(ideal.p99Ms), longestText(ideal)];
+  return ["ideal lock", ...waits, "–", "–", ...verdictCells(ideal)];
 }
 
 function faultCell(count: number): StyledText | string {
@@ -96,17 +115,18 @@ function verdictCells(row: Pick<WorkloadRow, "meetsTarget" | "inconclusive">): S
 }
 
 function warningsOf(result: WorkloadResult): readonly string[] {
-  const { rows, notMeasured, cleanup, conclusion, complete, rounds } = result;
+  const { rows, notMeasured, cleanup, conclusion, complete, rounds, machine } = result;
   const doubts = Object.entries(DOUBTS).flatMap(([kind, why]) => {
     const doubtful = rows.filter(({ inconclusive }) => inconclusive === kind);
     const isNeeded = doubtful.length > 0 && !conclusion.text.includes(why);
-    return isNeeded ? `Inconclusive (?) for ${idsOf(doubtful)}: ${why}.` : [];
+    return isNeeded ? `Inconclusive (?) for ${namesOf(doubtful)}: ${why}.` : [];
   });
-  const gaps = [...new Set(notMeasured.map(({ why }) => why))].map(
-    (why) => `Not measured: ${idsOf(notMeasured.filter((gap) => gap.why === why))}: ${why}`,
+  const gaps = byReason(notMeasured).map(
+    ([why, same]) => `Not measured: ${same.map(({ id }) => id).join(", ")}: ${why}`,
   );
   return [
     ...(complete ? [] : [`Interrupted after ${counted(rounds, "complete round")}.`]),
+    ...busyWarnings(machine),
     ...doubts,
     ...rows.flatMap((row) => failureTexts(row, result.waitMsMax)),
     ...gaps,
@@ -115,22 +135,31 @@ function warningsOf(result: WorkloadResult): readonly string[] {
 }
 
 function failureTexts(row: WorkloadRow, waitMsMax: number): readonly string[] {
-  const { id, failures, unfinished, firstError } = row;
+  const { failures, unfinished, firstError, clientFailure } = row;
+  const id = nameOf(row);
   const overload = `${id} could not keep up, or was unavailable: ${counted(unfinished, "request")} waited more than ${waitText(waitMsMax)}.`;
   const errors = `${id}: ${counted(failures - unfinished, "request")} failed. First error: ${firstError}`;
-  return [...(unfinished > 0 ? [overload] : []), ...(failures > unfinished ? [errors] : [])];
+  return [
+    ...(unfinished > 0 ? [overload] : []),
+    ...(failures > unfinished ? [errors] : []),
+    ...(clientFailure
+      ? [`${id} ended after ${counted(row.roundP99Ms.length, "round")}: ${clientFailure}`]
+      : []),
+  ];
 }
 
 function notesOf(result: WorkloadResult): readonly string[] {
   const { rows, settings, rounds, seconds, latency, cleanup } = result;
-  const [first] = rows;
-  if (first === undefined) return cleanup?.notes ?? [];
+  if (rows.length === 0) return cleanup?.notes ?? [];
+  const requestCount = Math.max(...rows.map(({ requests }) => requests));
   const local = rows.filter(({ processes }) => processes < settings.processes);
   const given = rows.filter(({ id, about, isPeer }) => cleanup && !isPeer && about !== `${id}:`);
   return [
-    `Each backend got the same ${counted(first.requests, "request")}, in ${counted(rounds, "round")} of ${seconds} s. The ideal lock serves them in order of arrival, at no cost.`,
+    `Each backend got the same ${counted(requestCount, "request")}, in ${counted(rounds, "round")} of ${seconds} s. The ideal lock serves them in order of arrival, at no cost.`,
     ...(latency ? [`${waitText(latency.measuredMs)} was added to each round trip.`] : []),
-    ...local.map(({ id }) => `${id} ran in one process, because its locks do not span processes.`),
+    ...local.map(
+      (row) => `${nameOf(row)} ran in one process, because its locks do not span processes.`,
+    ),
     ...given.map(({ id, about }) => `${id} is ${about}`),
     ...(cleanup?.notes ?? []),
     "Backends also differ in their guarantees: see docs/backends/comparison.md.",

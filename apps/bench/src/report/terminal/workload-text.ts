@@ -6,7 +6,6 @@ import { sectionText } from "./report-text.ts";
 const WIDTH = 80;
 /** Each column has a border and two spaces. */
 const COLUMN_PADDING = 3;
-const LINE = new RegExp(`\\S.{0,${WIDTH - 1}}(?= |$)|\\S+`, "g");
 
 type Cell = StyledText | string;
 
@@ -16,12 +15,17 @@ export function workloadText(result: WorkloadResult): string {
   const figures = [wrapped(load), ...(table === undefined ? [] : [narrowed(table)])];
   const isAlarm = ["overlaps", "nothing"].includes(result.conclusion.kind);
   const main = isAlarm ? [wrapped(conclusion), ...figures] : [...figures, wrapped(conclusion)];
-  return `${sectionText({ title, content: [...main, ...notes.map(wrapped)] })}\n`;
+  return `${sectionText({ title, content: [...main, ...notes.map((note) => wrapped(note))] })}\n`;
 }
 
-function wrapped(paragraph: Cell): StyledText {
-  const { text, ...style } = styled(paragraph);
-  return { ...style, text: text.match(LINE)?.join("\n") ?? "" };
+/**
+ * Breaks at spaces. Within a `column`, it also breaks a word that is too long, which cli-table3 would truncate or split
+ * inside its colour code.
+ */
+function wrapped(cell: Cell, column?: number): StyledText {
+  const { text, ...style } = styled(cell);
+  const line = new RegExp(`\\S.{0,${(column ?? WIDTH) - 1}}(?= |$)|\\S{1,${column ?? ""}}`, "gu");
+  return { ...style, text: text.match(line)?.join("\n") ?? "" };
 }
 
 /** Continues a long name on further lines. */
@@ -33,10 +37,9 @@ function narrowed(table: Table): Table {
     (sum, width) => sum + width,
     1 + table.head.length * COLUMN_PADDING,
   );
-  const piece = new RegExp(`.{${WIDTH - usedWidth}}(?=.)`, "gu");
   const rows = table.rows.map(([name = "", ...figures]) => {
-    const { text, ...style } = styled(name);
-    return [{ ...style, text: text.replace(piece, "$&\n") }, ...figures];
+    const isHeading = figures.length === 0;
+    return [wrapped(name, WIDTH - (isHeading ? 1 + COLUMN_PADDING : usedWidth)), ...figures];
   });
   return { ...table, rows };
 }
