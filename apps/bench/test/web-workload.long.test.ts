@@ -84,7 +84,7 @@ test("a load that no lock can serve is refused with the arithmetic", async () =>
 test(
   "a run draws each backend, the ideal lock and the target, on the page and in the report",
   async () => {
-    await measure({ ...SHORT, "Target p99 wait": "75" });
+    await measure({ ...SHORT, "Target p99 wait": "75", "p99 of the holds": "3" });
     const chart = page
       .locator("#result")
       .getByRole("img", { name: /^Wait by percentile.*target 75\.0 ms/ });
@@ -92,7 +92,7 @@ test(
     const names = await page.getByRole("rowheader").allTextContents();
     expect(names).toEqual(["redis", "staging", "ideal lock"]);
     const json = await downloadedText("Download JSON");
-    const settings = { processes: 2, holdMs: 1, p99Ms: 75 };
+    const settings = { processes: 2, holdMs: 1, holdP99Ms: 3, p99Ms: 75 };
     expect(JSON.parse(json)).toMatchObject({ complete: true, rounds: 2, settings });
     const report = await downloadedText("Download HTML");
     expect(report).toContain(`aria-label="${await chart.getAttribute("aria-label")}"`);

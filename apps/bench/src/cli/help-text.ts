@@ -16,7 +16,9 @@ NamedVariant (each flag implies --workload)
                      --url with any Holdfast URL. A backend gets at most 1,000,000 requests
   --processes n      client processes, up to 64 (default: 4)
   --rate n           requests per second of all processes, up to 50,000 (default: 100)
-  --hold TIME        time under the lock, up to 60s (default: 20ms)
+  --hold TIME        mean time under the lock, up to 60s (default: 20ms)
+  --hold-p99 TIME    make the holds log-normal with this 99th percentile, from 1 to 10 times --hold
+                     (default: all holds are equal)
   --names n          distinct lock names (default: 200)
   --hot n            how many of the names are hot; 0 spreads the requests evenly (default: 3)
   --hot-percent n    the hot names' share of the requests (default: 60)

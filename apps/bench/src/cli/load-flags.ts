@@ -1,3 +1,4 @@
+import { HOLD_P99_RATIO_MAX } from "../workload/holds.ts";
 import { readNumber, UsageError } from "@holdfast/command-line";
 import {
   busiestNames,
@@ -12,6 +13,7 @@ const WORKLOAD_RANGES = {
   processes: { min: 1, max: 64, isWhole: true },
   rate: { min: 0.1, max: 50_000 },
   hold: { min: 0, max: 60_000 },
+  "hold-p99": { min: 0, max: 600_000 },
   names: { min: 1, max: 1_000_000_000, isWhole: true },
   hot: { min: 0, max: 1_000_000_000, isWhole: true },
   "hot-percent": { min: 0, max: 100 },
@@ -29,7 +31,7 @@ export function readWorkloadSettings(flags: Flags): WorkloadSettings {
   const settings = {
     processes: read("processes") ?? WORKLOAD_DEFAULTS.processes,
     rate: read("rate") ?? WORKLOAD_DEFAULTS.rate,
-    holdMs: readTime("hold") ?? WORKLOAD_DEFAULTS.holdMs,
+    ...holdsOf(readTime("hold") ?? WORKLOAD_DEFAULTS.holdMs, readTime("hold-p99")),
     names,
     ...skewOf(names, read("hot"), read("hot-percent")),
     ...(p99Ms !== undefined && { p99Ms }),
@@ -42,6 +44,16 @@ export function readWorkloadSettings(flags: Flags): WorkloadSettings {
   }
   checkServable(settings);
   return settings;
+}
+
+function holdsOf(holdMs: number, holdP99Ms: number | undefined) {
+  if (holdP99Ms === undefined) return { holdMs };
+  // Rounding removes the binary error of the product, so that exactly ten times a fraction is accepted.
+  const p99MsMax = Number((HOLD_P99_RATIO_MAX * holdMs).toPrecision(12));
+  if (holdP99Ms >= holdMs && holdP99Ms <= p99MsMax) return { holdMs, holdP99Ms };
+  throw new UsageError(
+    `--hold-p99 must be from --hold (${holdMs}ms) to ${HOLD_P99_RATIO_MAX} times --hold (${p99MsMax}ms); it is ${holdP99Ms}ms`,
+  );
 }
 
 function skewOf(names: number, hotFlag: number | undefined, percentFlag: number | undefined) {

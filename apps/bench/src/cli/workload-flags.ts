@@ -23,6 +23,7 @@ export const WORKLOAD_FLAGS = {
   processes: "<n>",
   rate: "<n>",
   hold: "<time>",
+  "hold-p99": "<time>",
   names: "<n>",
   hot: "<n>",
   "hot-percent": "<n>",

@@ -96,8 +96,10 @@ function titleOf({ report }: StoredResult): string {
     .concat(report.complete ? "" : " (incomplete)");
 }
 
-function workloadFacts({ settings: { rate, holdMs, names } }: WorkloadResult): readonly string[] {
-  return [`workload of ${rate} requests/s`, `${holdMs} ms hold`, counted(names, "name")];
+function workloadFacts({ settings }: WorkloadResult): readonly string[] {
+  const { rate, holdMs, holdP99Ms, names } = settings;
+  const spread = holdP99Ms === undefined ? "" : ` (p99: ${holdP99Ms} ms)`;
+  return [`workload of ${rate} requests/s`, `${holdMs} ms hold${spread}`, counted(names, "name")];
 }
 
 function scenarioFacts({ results }: ScenarioResult): readonly string[] {

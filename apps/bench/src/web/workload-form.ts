@@ -14,6 +14,7 @@ interface Field {
 const LOAD: readonly Field[] = [
   { flag: "rate", label: "Requests per second", usual: WORKLOAD_DEFAULTS.rate },
   { flag: "hold", label: "Hold time", unit: "ms", usual: WORKLOAD_DEFAULTS.holdMs },
+  { flag: "hold-p99", label: "p99 of the holds", unit: "ms", usual: "equal" },
   { flag: "processes", label: "Client processes", usual: WORKLOAD_DEFAULTS.processes },
   { flag: "names", label: "Lock names", usual: WORKLOAD_DEFAULTS.names },
   { flag: "hot", label: "Hot names", usual: WORKLOAD_DEFAULTS.hot },

@@ -12,7 +12,6 @@ export type UsingLock = (name: string, work: () => Promise<void>) => Promise<unk
 export interface Schedule {
   readonly arrivals: readonly Arrival[];
   readonly namePrefix: string;
-  readonly holdMs: number;
   readonly waitMsMax: number;
 }
 
@@ -26,7 +25,7 @@ interface Control {
 /** Sends each request when it is due, whether or not earlier requests have ended. */
 export async function serveArrivals(
   usingLock: UsingLock,
-  { arrivals, namePrefix, holdMs, waitMsMax }: Schedule,
+  { arrivals, namePrefix, waitMsMax }: Schedule,
   { startUs, signal, onError }: Control,
 ): Promise<readonly Call[]> {
   const nowMs = () => (hostUs() - startUs) / 1000;
@@ -35,7 +34,7 @@ export async function serveArrivals(
     // Most other libraries cannot cancel a wait, so a late grant is released at once instead.
     if (isOverdue(call)) return;
     call.grantedMs = nowMs();
-    if (holdMs > 0) await sleepMs(holdMs);
+    if (call.holdMs > 0) await sleepMs(call.holdMs);
     call.endedMs = nowMs();
   };
   const send = async (call: Call): Promise<void> => {
@@ -56,6 +55,7 @@ export async function serveArrivals(
     call.sentMs = nowMs();
     if (!isOverdue(call)) running.push(send(call));
   }
-  await pTimeout(Promise.all(running), { milliseconds: waitMsMax + holdMs, message: false });
+  const holdMsMax = arrivals.reduce((longest, { holdMs }) => Math.max(longest, holdMs), 0);
+  await pTimeout(Promise.all(running), { milliseconds: waitMsMax + holdMsMax, message: false });
   return calls;
 }

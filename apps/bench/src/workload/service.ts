@@ -1,3 +1,4 @@
+import { holdMsMaxOf } from "./holds.ts";
 import type { Routes } from "../harness/latency/routing.ts";
 import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Probe, Sample } from "../harness/scenario.ts";
@@ -78,13 +79,14 @@ export class Service implements Probe {
     // Contention opens the connections that only waiters use.
     const burst = this.#clients.map((_, process) => ({ dueMs: 0, name: -1, process }));
     const arrivals = arrivalsOf(settings, warmUpSeconds(seconds, this.#isCold), WARM_UP_SEED);
-    await this.#serve([...burst, ...arrivals], Math.min(settings.holdMs, WARM_UP_HOLD_MS_MAX));
+    const holdMs = Math.min(settings.holdMs, WARM_UP_HOLD_MS_MAX);
+    await this.#serve([...burst, ...arrivals].map((arrival) => ({ ...arrival, holdMs })));
     this.#isCold = false;
   }
 
   async measure(): Promise<Sample> {
-    const { rounds, settings, keepsProcesses } = this.#options;
-    this.slices.push(sliceOf(await this.#serve(rounds[this.slices.length] ?? [], settings.holdMs)));
+    const { rounds, keepsProcesses } = this.#options;
+    this.slices.push(sliceOf(await this.#serve(rounds[this.slices.length] ?? [])));
     // Requests that are still waiting would load the machine during the next candidate's slice.
     if (this.#hasBacklog || !keepsProcesses) await this.stop();
     return {};
@@ -104,14 +106,14 @@ export class Service implements Probe {
     return `${this.#options.namePrefix}${this.#startCount}-`;
   }
 
-  async #serve(arrivals: readonly Arrival[], holdMs: number): Promise<readonly Call[]> {
+  async #serve(arrivals: readonly Arrival[]): Promise<readonly Call[]> {
     const { seconds, waitMsMax } = this.#options.effort;
     await this.#inEach((client, index) => {
       const own = arrivals.filter(({ process }) => process % this.processes === index);
-      return client.run("load", { arrivals: own, namePrefix: this.#namePrefix, holdMs, waitMsMax });
+      return client.run("load", { arrivals: own, namePrefix: this.#namePrefix, waitMsMax });
     });
     const startUs = hostUs() + START_DELAY_US;
-    const sliceMsMax = seconds * 1000 + 2 * waitMsMax + holdMs;
+    const sliceMsMax = seconds * 1000 + 2 * waitMsMax + holdMsMaxOf(this.#options.settings);
     const responses = await this.#inEach((client) => client.run("serve", startUs, sliceMsMax));
     const calls = responses.flatMap((response) => response.calls);
     this.overlaps += overlapsOf(calls);

@@ -1,3 +1,4 @@
+import { blockingHoldMsOf, holdMsMaxOf } from "./holds.ts";
 import { counted, UsageError } from "@holdfast/command-line";
 import { utilizationOf, type WorkloadSettings } from "./workload-settings.ts";
 
@@ -22,15 +23,16 @@ const WAIT_MS_MAX_DEFAULT = 5_000;
 /** Limits how far a nearly saturated name lengthens a run. */
 const IDLE_FRACTION_MIN = 0.05;
 
-/** Lengthens the default slices for a long hold, a busy name or a low rate. Throws a {@link UsageError} for too large a run. */
+/** Lengthens the default slices for long or varying holds, a busy name or a low rate. Throws a {@link UsageError} for too large a run. */
 export function effortOf(
   settings: WorkloadSettings,
   given: { readonly seconds: number | undefined; readonly rounds: number | undefined },
 ): WorkloadEffort {
-  const { rate, holdMs, p99Ms = 0 } = settings;
+  const { rate, p99Ms = 0 } = settings;
   const rounds = given.rounds ?? ROUNDS_DEFAULT;
   // The mean time for which the busiest name is held without a break.
-  const busyMs = holdMs / Math.max(1 - utilizationOf(settings), IDLE_FRACTION_MIN);
+  const busyMs =
+    blockingHoldMsOf(settings) / Math.max(1 - utilizationOf(settings), IDLE_FRACTION_MIN);
   const secondsForQueues = (2 * HOLDS_PER_SLICE_MIN * busyMs) / 1000;
   const secondsForP99 = (2 * REQUEST_COUNT_MIN) / (rate * rounds);
   const seconds =
@@ -42,6 +44,8 @@ export function effortOf(
         `but a backend gets at most ${counted(REQUEST_COUNT_MAX, "request")}; lower one of them`,
     );
   }
-  const waitMsMax = Math.ceil(Math.max(WAIT_MS_MAX_DEFAULT, 2 * p99Ms, 10 * busyMs));
+  const waitMsMax = Math.ceil(
+    Math.max(WAIT_MS_MAX_DEFAULT, 2 * p99Ms, 10 * busyMs, 2 * holdMsMaxOf(settings)),
+  );
   return { seconds, rounds, waitMsMax };
 }

@@ -7,7 +7,7 @@ import { idealWaitsMs, overlapsOf, sliceOf } from "./slice-figures.ts";
 import { idealOf, type Load, type Recording, rowOf } from "./workload-rows.ts";
 import { WORKLOAD_DEFAULTS } from "./workload-settings.ts";
 
-const at = (dueMs: number, name = 0): Arrival => ({ dueMs, name, process: 0 });
+const at = (dueMs: number, name = 0): Arrival => ({ dueMs, name, process: 0, holdMs: 20 });
 /** 500 requests for different names, within 50 ms. */
 const ROUND = Array.from({ length: 500 }, (_, index) => at(index / 10, index));
 
@@ -37,7 +37,7 @@ function serve(usingLock: UsingLock, waitMsMax: number): Promise<readonly Call[]
   const control = { startUs: hostUs(), signal: new AbortController().signal, onError() {} };
   return serveArrivals(
     usingLock,
-    { arrivals: ROUND, namePrefix: "", holdMs: 0, waitMsMax },
+    { arrivals: ROUND.map((one) => ({ ...one, holdMs: 0 })), namePrefix: "", waitMsMax },
     control,
   );
 }
@@ -61,6 +61,16 @@ describe("the ideal lock", () => {
     // Name 0 is held 0–20, 20–45, 45–55 and 70–90. Name 1 is held 6–36 and 36–56.
     const arrivals = [at(0), at(5), at(6, 1), at(10), at(35, 1), at(70)];
     expect(idealWaitsMs(arrivals, [20, 25, 30, 10, 20, 20])).toEqual([0, 15, 0, 35, 1, 0]);
+  });
+
+  test("uses a request's own hold if the request was not served", () => {
+    const [first, long, last] = [at(0, 1), { ...at(0), holdMs: 500 }, at(1)];
+    const calls: Call[] = [
+      served(first, 0, 21),
+      { ...long, outcome: "failed" },
+      served(last, 0, 21),
+    ];
+    expect(idealOf([recorded("a", calls)], loadOf([[first, long, last]]))?.maxMs).toBe(500);
   });
 
   test("uses the shortest measured holds, and starts each round with empty queues", () => {

@@ -1,3 +1,4 @@
+import { blockingHoldMsOf } from "./holds.ts";
 import type { Arrival } from "./arrivals.ts";
 import { idealWaitsMs, type Slice } from "./slice-figures.ts";
 import { HOLDS_PER_SLICE_MIN, REQUEST_COUNT_MIN, type WorkloadEffort } from "./workload-effort.ts";
@@ -62,19 +63,25 @@ export function rowOf(recording: Recording, load: Load): WorkloadRow {
   };
 }
 
-/** Timers overshoot, so the ideal lock gets the measured holds of the candidate with the shortest ones. */
+/** Timers overshoot, so the ideal lock gets the measured holds of the candidate on which they overshot least. */
 export function idealOf(recordings: readonly Recording[], load: Load): IdealRow | undefined {
   const [shortest] = recordings
     .flatMap(({ label, slices }) => {
-      const holdsMs = slices.flatMap((slice) => slice.holdsMs).filter(Number.isFinite);
-      const meanMs = holdsMs.reduce((sum, holdMs) => sum + holdMs, 0) / holdsMs.length;
-      return holdsMs.length === 0 ? [] : { label, slices, meanMs };
+      const excessesMs = load.rounds
+        .flatMap((arrivals, round) =>
+          arrivals.map(({ holdMs }, index) => Number(slices[round]?.holdsMs[index]) - holdMs),
+        )
+        .filter(Number.isFinite);
+      const excessMs = excessesMs.reduce((sum, ms) => sum + ms, 0) / excessesMs.length;
+      return excessesMs.length === 0 ? [] : { label, slices, excessMs };
     })
-    .sort((a, b) => a.meanMs - b.meanMs);
+    .sort((a, b) => a.excessMs - b.excessMs);
   if (shortest === undefined) return undefined;
-  const { label, slices, meanMs } = shortest;
+  const { label, slices, excessMs } = shortest;
   const waitsMs = load.rounds.flatMap((arrivals, round) => {
-    const holdsMs = arrivals.map((_, index) => slices[round]?.holdsMs[index] || meanMs);
+    const holdsMs = arrivals.map(
+      ({ holdMs }, index) => slices[round]?.holdsMs[index] || holdMs + excessMs,
+    );
     return idealWaitsMs(arrivals, holdsMs);
   });
   const waits = waitsOf(waitsMs);
@@ -94,7 +101,8 @@ function doubtOf(
   const { settings, effort } = load;
   if (row.clientFailure !== undefined) return "client-failure";
   if (row.requests < REQUEST_COUNT_MIN) return "few-requests";
-  if (effort.seconds * 1000 < HOLDS_PER_SLICE_MIN * settings.holdMs) return "short-slices";
+  if (effort.seconds * 1000 < HOLDS_PER_SLICE_MIN * blockingHoldMsOf(settings))
+    return "short-slices";
   // A wait includes the lag, so lag can explain a missed target, but not a met one.
   const { meetsTarget } = verdictOf(row.p99Ms, load);
   if (meetsTarget) return hasGrowingQueue(slices, load) ? "growing-queue" : undefined;
@@ -109,7 +117,10 @@ function doubtOf(
  */
 function hasGrowingQueue(slices: readonly Slice[], { settings, effort, rounds }: Load): boolean {
   const sliceMs = effort.seconds * 1000;
-  const growthMsMax = Math.max(GROWTH_HOLDS_MAX * settings.holdMs, GROWTH_FRACTION_MAX * sliceMs);
+  const growthMsMax = Math.max(
+    GROWTH_HOLDS_MAX * blockingHoldMsOf(settings),
+    GROWTH_FRACTION_MAX * sliceMs,
+  );
   const medianMs = (isHot: boolean, third: number): number => {
     const waitsMs = rounds.flatMap((arrivals, round) =>
       arrivals.flatMap(({ name, dueMs }, index) => {

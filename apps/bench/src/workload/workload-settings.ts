@@ -3,7 +3,10 @@ export interface WorkloadSettings {
   readonly processes: number;
   /** Requests per second, of all processes together. */
   readonly rate: number;
+  /** The mean time under the lock. */
   readonly holdMs: number;
+  /** The 99th percentile of log-normal holds. Without it, all holds are equal. */
+  readonly holdP99Ms?: number;
   readonly names: number;
   /** How many of the names receive `hotPercent` of the requests. With 0, all names are equally likely. */
   readonly hot: number;

@@ -1,3 +1,4 @@
+import { holdsVary } from "../../workload/holds.ts";
 import { type Waits } from "../../workload/workload-result.ts";
 import { libraryOf } from "../../harness/library.ts";
 import { byReason } from "./by-reason.ts";
@@ -48,11 +49,12 @@ export function workloadSection(result: WorkloadResult): WorkloadSection {
 }
 
 export function loadText(settings: WorkloadSettings): string {
-  const { processes, rate, holdMs, names, hot, hotPercent } = settings;
+  const { processes, rate, holdMs, holdP99Ms, names, hot, hotPercent } = settings;
+  const spread = holdsVary(settings) ? ` on average (p99: ${holdP99Ms} ms)` : "";
   const skew = hot === 0 ? "" : `, with ${hotPercent}% of the requests on ${hot} of them`;
   return (
     `${counted(rate, "request")} per second from ${counted(processes, "process", "processes")}, ` +
-    `each holding a lock for ${holdMs} ms; ${counted(names, "name")}${skew}. ` +
+    `each holding a lock for ${holdMs} ms${spread}; ${counted(names, "name")}${skew}. ` +
     `The busiest name is held ${Math.round(utilizationOf(settings) * 100)}% of the time.`
   );
 }
@@ -156,6 +158,9 @@ function notesOf(result: WorkloadResult): readonly string[] {
   const given = rows.filter(({ id, about, isPeer }) => cleanup && !isPeer && about !== `${id}:`);
   return [
     `Each backend got the same ${counted(requestCount, "request")}, in ${counted(rounds, "round")} of ${seconds} s. The ideal lock serves them in order of arrival, at no cost.`,
+    ...(holdsVary(settings) || settings.holdMs === 0
+      ? []
+      : ["Equal holds understate the wait of a service whose holds vary; set --hold-p99."]),
     ...(latency ? [`${waitText(latency.measuredMs)} was added to each round trip.`] : []),
     ...local.map(
       (row) => `${nameOf(row)} ran in one process, because its locks do not span processes.`,

@@ -67,3 +67,11 @@ test.each([
   const text = textOf({ ...result, machine: { ...result.machine, cores: 2, loadBefore } });
   expect(text.includes("The machine was busy")).toBe(isWarned);
 });
+
+test("only a result with equal holds notes that they understate the wait", () => {
+  const result = sampleWorkload([sampleRow("redis", 60)]);
+  const varying = textOf({ ...result, settings: { ...WORKLOAD_DEFAULTS, holdP99Ms: 100 } });
+  expect(textOf(result)).toContain("Equal holds understate the wait");
+  expect(varying).not.toContain("Equal holds");
+  expect(varying.replaceAll("\n", " ")).toContain("20 ms on average (p99: 100 ms)");
+});
