@@ -171,6 +171,18 @@ test("a backend that cannot keep up gets a row that says so", async () => {
   expect(await keys("*}")).toEqual([]);
 });
 
+test("redlock-one-down grants locks in a state that stops a library which waits for all servers", async () => {
+  const strategies = "redis-semaphore-x3,redlock-one-down,redis-semaphore-x3-one-down";
+  const load = "--processes 2 --rate 10 --seconds 1 --rounds 2".split(" ");
+  const { rows } = await new WorkloadProcess(["--strategies", strategies, ...load]).result();
+  expect(rows).toMatchObject([
+    { group: "redlock", failures: 0 },
+    { id: "redlock-one-down", failures: 0, overlaps: 0 },
+    // Its requests are still waiting after a round, so the second round has new processes.
+    { group: "redlock-one-down", roundP99Ms: [null, null] },
+  ]);
+});
+
 test("without any server, the workload uses file locks", async () => {
   const { rows } = await new WorkloadProcess(SHORT, { HOLDFAST_SERVERS: "none" }).result();
   expect(rows).toMatchObject([{ id: "file", processes: 2, failures: 0, overlaps: 0 }]);

@@ -1,3 +1,4 @@
+import { workloadStrategies } from "@holdfast/backends/bench/strategies";
 import { type Abilities, NO_ABILITIES, type Strategy } from "@holdfast/backends/bench/strategy";
 import { columns } from "@holdfast/command-line";
 import { durationText } from "../harness/figures/duration-text.ts";
@@ -25,6 +26,10 @@ NamedVariant (each flag implies --workload)
   --p99 TIME         target for the 99th percentile of the wait (default: none)
   --config FILE      measure backends of this Holdfast configuration file; needs --backend
   --backend a,b      the names of those backends
+
+With --workload, --strategies also takes redlock-one-down: Redlock with one of three servers stopped.
+A --url that the scenarios cannot use selects the workload too. They can use only redis://, rediss://,
+postgres://, postgresql://, etcd's http:// and https://, and etcd:// and redlock:// without options.
 
 Selection
   --strategies a,b   strategies to measure (default: Holdfast and the raw drivers; see --list)
@@ -58,12 +63,15 @@ Output
   --list             list the strategies and their features, and the scenarios and their durations
   --help             show this help
 
+Relative paths start in the folder where you type the command for the workload and its results, and
+in the root of the clone for the scenarios and their results.
+
 Without --url, servers are started with Docker or from local programs. Backends without a server
 are skipped; HOLDFAST_SERVERS=none skips them all. Ctrl-C stops a run and prints partial results.
 
-Exit codes: 0 success; 1 every measurement failed, the workload had overlaps, no backend met --p99,
---gate failed, or --publish refused the run; 64 invalid flags, or a load that no lock can serve;
-69 one of your servers is unreachable, or the benchmark's keys could not be removed.
+Exit codes: 0 success; 1 every measurement failed, the workload had overlaps or no usable p99, no
+backend met --p99, --gate failed, or --publish refused the run; 64 invalid flags, or a load that no
+lock can serve; 69 one of your servers is unreachable, or the benchmark's keys could not be removed.
 `;
 
 const ABILITIES = Object.keys(NO_ABILITIES) as readonly (keyof Abilities)[];
@@ -86,6 +94,7 @@ export function listText(strategies: readonly Strategy[], scenarios: readonly Sc
   return [
     `Strategies\n${about(own)}`,
     ...(peers.length === 0 ? [] : [`Other libraries (with --peers, or by name)\n${about(peers)}`]),
+    `Only with --workload\n${about(workloadStrategies.filter((one) => !strategies.includes(one)))}`,
     `Features\n${columns([["", ...ABILITIES], ...abilities])}`,
     `Scenarios\n${about(scenarios)}`,
     `Minimum duration, without and with --peers\n${columns(durations)}`,

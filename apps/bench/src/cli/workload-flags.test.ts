@@ -54,6 +54,10 @@ test.each([
   ["--rate 5 --gate", /^--rate and --gate cannot be combined/],
   ["--backend staging", /^--backend needs --config/],
   ["--workload --strategies raw-pg", /^--strategies: raw-pg cannot wait/],
+  [
+    "--workload --strategies redlock-one-down --url redlock://a,b,c",
+    /redlock-one-down stops a server/,
+  ],
   ["--workload --strategies file --latency 2ms", /^--latency needs/],
   [
     "--url mysql://one/db --scenarios crash",
@@ -82,4 +86,15 @@ test("--peers adds the libraries that use the same servers, with default and tun
       "etcd3-lock",
     ]),
   );
+});
+
+test("a server is down only for redlock-one-down and the libraries that --peers adds to it", () => {
+  expect(idsOf("--workload --peers").join()).not.toContain("one-down");
+  expect(idsOf("--workload --peers --strategies redlock-one-down")).toEqual([
+    "redlock-one-down",
+    "node-redlock-5-x3-one-down",
+    "node-redlock-5-x3-one-down-tuned",
+    "redis-semaphore-x3-one-down",
+    "redis-semaphore-x3-one-down-tuned",
+  ]);
 });

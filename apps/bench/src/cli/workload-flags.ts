@@ -103,6 +103,12 @@ function checkStrategies({ strategies, sources, latencyMs }: WorkloadRequest): v
       `--strategies: ${raw.id} cannot wait for a lock, so it cannot run the workload`,
     );
   }
+  const destructive = strategies?.find(({ hasServerDown }) => hasServerDown);
+  if (destructive !== undefined && sources.length > 0) {
+    throw new UsageError(
+      `--strategies: ${destructive.id} stops a server, so it needs servers that the benchmark starts; remove --url and --config`,
+    );
+  }
   const isLocal = sources.length === 0 && strategies?.every((one) => serverCountOf(one) === 0);
   if (isLocal && latencyMs !== undefined) {
     throw new UsageError(

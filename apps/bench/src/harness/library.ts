@@ -18,7 +18,7 @@ export function libraryOf(strategyId: string, group?: string): Library {
   const name = defaultId
     .replace(/^node-redlock-/, "redlock ")
     .replace(/^pg-pool/, "pg_advisory_lock on a pool")
-    .replace(/-x\d+/, "")
+    .replace(/-x\d+(?:-one-down)?/, "")
     .replace(`verrou-${group}`, "verrou");
   return { defaultId, isTuned, name, title: isTuned ? `${name} (tuned)` : name };
 }

@@ -1,3 +1,4 @@
+import { type ServerUnderTest } from "../harness/servers/server-under-test.ts";
 import { fixtures } from "@holdfast/backends";
 import {
   backendOf,
@@ -9,6 +10,8 @@ import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
 import type { ClientSource } from "./open-client.ts";
 import type { RowLabel } from "./workload-result.ts";
 
+type ServerSetup = Pick<Strategy, "backend" | "servers" | "hasServerDown">;
+
 /** A backend or another library that gets a row. */
 export interface Candidate {
   readonly label: RowLabel;
@@ -19,6 +22,8 @@ export interface Candidate {
   readonly hasAddresses: boolean;
   /** Why it cannot be measured. */
   readonly missing: string | undefined;
+  /** A server that runs only while the clients connect. No other candidate uses it. */
+  readonly downServer?: Pick<ServerUnderTest, "fail" | "heal"> | undefined;
 }
 
 export const defaultStrategies: readonly Strategy[] = fixtures
@@ -33,7 +38,7 @@ export function withPeers(strategies: readonly Strategy[], hasPeers: boolean): r
 }
 
 /** The strategy that represents Holdfast on these servers. */
-export function holdfastOn(servers: Pick<Strategy, "backend" | "servers">): Strategy | undefined {
+export function holdfastOn(servers: ServerSetup): Strategy | undefined {
   return workloadStrategies.find((other) => !other.isPeer && sharesServers(other, servers));
 }
 
@@ -53,8 +58,12 @@ export function strategyCandidate(
   };
 }
 
-function sharesServers(one: Strategy, other: Pick<Strategy, "backend" | "servers">): boolean {
-  return one.backend === other.backend && (one.servers ?? 1) === (other.servers ?? 1);
+function sharesServers(one: Strategy, other: ServerSetup): boolean {
+  return (
+    one.backend === other.backend &&
+    (one.servers ?? 1) === (other.servers ?? 1) &&
+    one.hasServerDown === other.hasServerDown
+  );
 }
 
 /** The strategy that represents a backend is named after the backend. */

@@ -63,14 +63,19 @@ export class Service implements Probe {
   /** Starts the processes, each of which takes one lock. Resolves with whether they connect through the routes. */
   async start(): Promise<boolean> {
     const { routes, signal } = this.#options;
+    const { source, downServer } = this.candidate;
+    // Some libraries cannot start without all servers, so every client loses the server after it has connected.
+    await downServer?.heal();
     signal.throwIfAborted();
     this.#startCount += 1;
     this.#isCold = true;
     this.#hasBacklog = false;
     this.#clients = Array.from({ length: this.processes }, () => new ClientProcess());
-    const how = { source: this.candidate.source, routes, namePrefix: this.#namePrefix };
+    const how = { source, routes, namePrefix: this.#namePrefix };
     const openMs = OPEN_MS_PER_PROCESS * this.processes;
-    return (await this.#inEach((client) => client.run("open", how, openMs))).every(Boolean);
+    const areRouted = await this.#inEach((client) => client.run("open", how, openMs));
+    await downServer?.fail("killed");
+    return areRouted.every(Boolean);
   }
 
   async prepare(seconds: number): Promise<void> {

@@ -21,6 +21,8 @@ type Log = (text: string) => void;
 export class WorkloadServers extends Servers {
   readonly namePrefix: string = newNamePrefix();
   #given: readonly WorkloadUserServer[] = [];
+  /** The servers of the strategies that have one down. Each has its own, so that it does not disturb other rows. */
+  readonly #separate = new Map<Strategy, Servers>();
 
   /** Starts or connects to the requested servers, and returns the candidates to measure. */
   async open(request: WorkloadRequest, log: Log): Promise<readonly Candidate[]> {
@@ -63,13 +65,40 @@ export class WorkloadServers extends Servers {
     return { namePrefix: this.namePrefix, notes, failures };
   }
 
+  override async stop(): Promise<void> {
+    await Promise.all([super.stop(), ...[...this.#separate.values()].map((one) => one.stop())]);
+  }
+
   protected override addresses(): readonly ServerAddress[] {
-    return [...super.addresses(), ...this.#given.flatMap(({ addresses }) => addresses)];
+    const separate = [...this.#separate].flatMap(([strategy, servers]) => servers.of(strategy));
+    return [
+      ...super.addresses(),
+      ...[...separate, ...this.#given].flatMap(({ addresses }) => addresses),
+    ];
   }
 
   async #startFor(strategies: readonly Strategy[], log: Log): Promise<readonly Candidate[]> {
-    await this.start(strategies, UNPINNED, log);
-    return strategies.map((one) => strategyCandidate(one, this.targetOf(one), this.missing(one)));
+    await this.start(
+      strategies.filter(({ hasServerDown }) => !hasServerDown),
+      UNPINNED,
+      log,
+    );
+    for (const strategy of strategies.filter(({ hasServerDown }) => hasServerDown)) {
+      const servers = new Servers();
+      this.#separate.set(strategy, servers);
+      await servers.start([strategy], UNPINNED, (text) => log(`${strategy.id}: ${text}`));
+      Object.assign(this.versions, servers.versions);
+    }
+    return strategies.map((strategy) => {
+      const own = this.#separate.get(strategy);
+      const servers = own ?? this;
+      const candidate = strategyCandidate(
+        strategy,
+        servers.targetOf(strategy),
+        servers.missing(strategy),
+      );
+      return { ...candidate, downServer: own?.of(strategy)[0] };
+    });
   }
 
   async #reachGiven(request: WorkloadRequest, log: Log): Promise<readonly Candidate[]> {

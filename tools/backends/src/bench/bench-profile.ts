@@ -40,8 +40,8 @@ export interface BenchProfile<Started extends HasServers = HasServers> {
 export interface WorkloadProfile {
   /** Whether it is measured without `--strategies`. */
   readonly isDefault?: boolean;
-  /** Other libraries that only the workload measures. */
-  readonly peers?: readonly Strategy[];
+  /** Strategies that only the workload measures, mostly other libraries. */
+  readonly strategies?: readonly Strategy[];
   /** A clause on what remains on a user's server after all locks are released. */
   readonly remains: string;
   /** The default key prefix, if it has a permanent key that all names share. */

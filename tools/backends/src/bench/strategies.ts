@@ -13,10 +13,10 @@ export const strategies: readonly Strategy[] = [
   ...fixtures.flatMap(strategiesOf),
 ].toSorted((a, b) => Number(isServerPeer(a)) - Number(isServerPeer(b)));
 
-/** The strategies, and the other libraries that only `--workload` measures. */
+/** The strategies, and those that only `--workload` measures. */
 export const workloadStrategies: readonly Strategy[] = [
   ...strategies,
-  ...fixtures.flatMap(({ bench }) => bench?.workload?.peers ?? []),
+  ...fixtures.flatMap(({ bench }) => bench?.workload?.strategies ?? []),
 ];
 
 /** The id of one Holdfast strategy for every backend. */

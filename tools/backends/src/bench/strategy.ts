@@ -45,6 +45,8 @@ export interface Strategy {
   readonly abilities: Abilities;
   /** How many independent deployments of `backend` it locks on. Default: 1. */
   readonly servers?: number;
+  /** Whether one of its servers is stopped while `--workload` measures it. Such a strategy never runs with `--url`. */
+  readonly hasServerDown?: boolean;
   /** The baselines for its ratios. Empty for a baseline. */
   readonly comparedWith: readonly string[];
   /**

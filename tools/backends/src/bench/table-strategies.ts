@@ -53,7 +53,7 @@ export function tableWorkload(
 ): WorkloadProfile {
   const { knexClient } = backend;
   return {
-    peers: knexClient === undefined ? [] : [verrou(backend, knexClient, WORKLOAD_PAUSE_MS)],
+    strategies: knexClient === undefined ? [] : [verrou(backend, knexClient, WORKLOAD_PAUSE_MS)],
     remains:
       "the lease table remains, with an idle row for each name until an active client deletes it",
   };

@@ -85,7 +85,7 @@ export const postgresBench: BenchProfile<Deployment<PostgresServer>> = {
     advisoryLock,
     pgMutexLock,
   ],
-  workload: { isDefault: true, peers: [pgPool], remains: "nothing remains" },
+  workload: { isDefault: true, strategies: [pgPool], remains: "nothing remains" },
   traits: {
     lacks: ["owned locks", "extend", "detach", "FIFO order"],
     failoverRisk: "yes",

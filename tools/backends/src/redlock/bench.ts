@@ -15,6 +15,8 @@ const QUORUM = {
   shares: "readers",
 } as const;
 
+const PEERS_ON_THREE = [...nodeRedlock5OnThree, ...redisSemaphoreOnThree];
+
 export const redlockBench: BenchProfile = {
   strategies: [
     holdfastStrategy({
@@ -49,7 +51,23 @@ export const redlockBench: BenchProfile = {
   ],
   workload: {
     isDefault: true,
-    peers: [...nodeRedlock5OnThree, ...redisSemaphoreOnThree],
+    strategies: [
+      ...PEERS_ON_THREE,
+      holdfastStrategy({
+        ...QUORUM,
+        id: "redlock-one-down",
+        about: "Holdfast on a quorum of 3 Redis servers, one of which is stopped",
+        servers: 3,
+        hasServerDown: true,
+        connect: connectIoredis,
+      }),
+      ...PEERS_ON_THREE.map((peer) => ({
+        ...peer,
+        id: peer.id.replace("-x3", "-x3-one-down"),
+        about: `${peer.about}, with one server stopped`,
+        hasServerDown: true,
+      })),
+    ],
     remains: "the quorum's settings and any token counters expire, by default after 10 minutes",
   },
   traits: {
