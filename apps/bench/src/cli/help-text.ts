@@ -4,8 +4,9 @@ import { columns } from "@holdfast/command-line";
 import { durationText } from "../harness/figures/duration-text.ts";
 import { planItems, sliceSeconds } from "../harness/rounds/plan.ts";
 import type { Scenario } from "../harness/scenario.ts";
+import { DRIVER_SCHEMES } from "../harness/servers/server-url.ts";
 
-export const helpText = `Compares Holdfast with other lock libraries, using the raw drivers as a baseline.
+export const helpText: string = `Compares Holdfast with other lock libraries, using the raw drivers as a baseline.
 
 Usage: npm run bench                all backends side by side, in up to two minutes
        npm run bench -- --workload  the wait for a lock under a service's load, in about two minutes
@@ -28,8 +29,8 @@ NamedVariant (each flag implies --workload)
   --backend a,b      the names of those backends
 
 With --workload, --strategies also takes redlock-one-down: Redlock with one of three servers stopped.
-A --url that the scenarios cannot use selects the workload too. They can use only redis://, rediss://,
-postgres://, postgresql://, etcd's http:// and https://, and etcd:// and redlock:// without options.
+A --url selects the workload too, unless the scenarios can use it. They can use etcd:// and redlock://
+without options or etcd credentials, and ${DRIVER_SCHEMES.join(" ")}
 
 Selection
   --strategies a,b   strategies to measure (default: Holdfast and the raw drivers; see --list)

@@ -1,5 +1,5 @@
-import { HOLD_P99_RATIO_MAX } from "../workload/holds.ts";
 import { readNumber, UsageError } from "@holdfast/command-line";
+import { HOLD_P99_RATIO_MAX } from "../workload/holds.ts";
 import {
   busiestNames,
   utilizationOf,

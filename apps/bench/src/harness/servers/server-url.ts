@@ -17,9 +17,12 @@ const BACKENDS: Readonly<Record<string, string>> = Object.fromEntries(
   ),
 );
 
-const EXPECTED = `--url takes ${Object.keys(BACKENDS)
-  .map((scheme) => `${scheme}//host:port`)
-  .join(", ")}, etcd://a,b,c, redlock://a,b,c`;
+/** The schemes of single servers that the scenarios can use. */
+export const DRIVER_SCHEMES: readonly string[] = Object.keys(BACKENDS);
+
+const EXPECTED = `--url takes ${DRIVER_SCHEMES.map((scheme) => `${scheme}//host:port`).join(
+  ", ",
+)}, etcd://a,b,c, redlock://a,b,c`;
 
 /** A Holdfast URL that lists its hosts: scheme, credentials, hosts, path and options. */
 const HOST_LIST = /^(redlock|etcds?):\/\/([^/?#]*@)?([^@/?#]+)(\/\d*)?(\?.*)?$/i;
