@@ -1,8 +1,6 @@
 import { html, Markup } from "@holdfast/command-line/markup";
 import { backendChart, CHART_WIDTH, chartHeight } from "../report/html/backend-chart.ts";
 import { findingChart, labelOf, valueText } from "../report/html/finding-chart.ts";
-import { waitChart } from "../report/html/wait-chart.ts";
-import { paletteStyle } from "../report/html/wait-lines.ts";
 import { figureText } from "../report/sections/figure-text.ts";
 import { bestOfEach, findingsOf } from "../report/sections/findings.ts";
 import type { SideBySide } from "../report/sections/side-by-side.ts";
@@ -11,17 +9,12 @@ import { contention } from "../scenarios/plans/named-variants.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
 import { HEADLINE } from "./headline.ts";
-import { headlineRows, titleOf } from "./workload-blocks.ts";
+import { p99Chart } from "./p99-chart.ts";
 
 /** A standalone SVG must define its own colours and background. */
 const STYLE = html`<style>${new Markup(`
 .chart { --paper: #fff; --ink: #1b1f24; --quiet: #57606a; --line: #d5dae0; --own: #0b57d0; --peer: #b35900; --delayed: #116329; background: var(--paper); }
 @media (prefers-color-scheme: dark) { .chart { --paper: #14171c; --ink: #e6e9ee; --quiet: #a3acb8; --line: #39424e; --own: #7fb0ff; --peer: #f0a35e; --delayed: #6fcf8a; } }
-`)}</style>`;
-const WAIT_STYLE = html`<style>${new Markup(`
-${paletteStyle}
-.chart { --bad: #b3261e; }
-@media (prefers-color-scheme: dark) { .chart { --bad: #ff9089; } }
 `)}</style>`;
 const COLUMN_COUNT = 2;
 const PANEL_MARGIN = 14;
@@ -48,8 +41,7 @@ export function contentionChart(report: ScenarioResult): string {
 
 /** Draws the workload on one Redis server, with both settings of each other library. */
 export function workloadChart(result: WorkloadResult): string {
-  const svg = waitChart(result, { rows: headlineRows(result), layout: "wide", labelOf: titleOf });
-  return `${svg.toString().replace(">", `>${STYLE}${WAIT_STYLE}`)}\n`;
+  return `${p99Chart(result).toString().replace(">", `>${STYLE}`)}\n`;
 }
 
 /** Arranges the charts of the backend comparison in one image. */

@@ -7,7 +7,6 @@ import {
   type NamedVariant,
   noLocalHandoff,
   oneCaller,
-  onePerProcess,
 } from "../scenarios/plans/named-variants.ts";
 import { figureBlocks } from "./figure-blocks.ts";
 
@@ -64,38 +63,6 @@ test("a library wins with a lower time or a higher rate, on the same servers and
   expect(rowsOf(peerWins)).toEqual([
     ["redis-ioredis: free lock", "120 µs", "verrou", "100 µs", "1.2 (1.1–1.5)"],
     ["etcd: contended lock", "100/s", "etcd3-lock", "200/s", "0.50"],
-  ]);
-});
-
-test("the README's table has a column for each library, and counts all acquisitions of a contended lock", () => {
-  const contended = (strategy: string, handoffs: number, all: number): Result[] =>
-    resultsOf(onePerProcess, "switchesPerSecond", { [strategy]: [handoffs] }).map((result) => ({
-      ...result,
-      metrics: { ...result.metrics, acquisitionsPerSecond: spreadOf([all]) },
-    }));
-  const results = [
-    ...resultsOf(oneCaller, "p50Us", { "redis-ioredis": [250, 344, 500], "node-redlock-5": [310] }),
-    ...resultsOf(distant(oneCaller), "p50Us", { "redis-ioredis": [900], verrou: [800] }),
-    ...contended("redis-ioredis", 210, 220),
-    ...contended("verrou-tuned", 100, 430),
-  ];
-  expect(rowsOf(figureBlocks({ results })["headline"])).toEqual([
-    ["Time to lock and unlock, 2 ms network latency", "900 µs", "–", "–", "800 µs"],
-    ["Time to lock and unlock, local server", "300 µs", "300 µs", "–", "–"],
-    ["4 processes take turns on one lock, local server", "220/s", "–", "–", "430/s"],
-  ]);
-});
-
-test("the README's table omits a row that failed the noise check", () => {
-  const results = [
-    ...resultsOf(oneCaller, "p50Us", { "redis-ioredis": [250] }),
-    ...resultsOf(distant(oneCaller), "p50Us", { "redis-ioredis": [900] }),
-  ];
-  const { strategy, scenario, variant } = results[0] as Result;
-  const ratios = { p50Us: spreadOf([0.5, 2]) };
-  const noise = [{ strategy, scenario, variant, ratios, tooNoisy: ["p50Us"] }];
-  expect(rowsOf(figureBlocks({ results, noise })["headline"])).toEqual([
-    ["Time to lock and unlock, 2 ms network latency", "900 µs", "–", "–", "–"],
   ]);
 });
 

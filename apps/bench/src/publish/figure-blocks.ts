@@ -25,13 +25,13 @@ import {
 } from "./figure-tables.ts";
 import type { Blocks } from "./generated-blocks.ts";
 import { HEADLINE } from "./headline.ts";
-import { type Figures, headlineTable, withNoiseMark } from "./headline-table.ts";
 import { type Matchup, matchupsOf } from "./matchups.ts";
+import { type Figures, withNoiseMark } from "./noise-mark.ts";
 
 const NEW_HOLDERS = "switchesPerSecond";
 const ACQUISITIONS = "acquisitionsPerSecond";
 
-/** Every generated table and statement of the README and the benchmarks page, by block name. */
+/** Every generated table and statement of the benchmarks page, by block name. */
 export function figureBlocks(report: Figures): Blocks {
   const of = (metric: string, ...variants: readonly NamedVariant[]): readonly Matchup[] =>
     variants.flatMap((namedVariant) => matchupsOf(report, { namedVariant, metric }));
@@ -57,7 +57,6 @@ export function figureBlocks(report: Figures): Blocks {
   const marked = (namedVariant: NamedVariant, table: string) =>
     withNoiseMark(table, report, namedVariant);
   return {
-    headline: headlineTable(report),
     oneCaller: marked(oneCaller, freeLockTable(of("p50Us", oneCaller))),
     oneCallerDistant: marked(distant(oneCaller), freeLockTable(of("p50Us", distant(oneCaller)))),
     manyCallers: marked(manyCallers, freeLockTable(of("cyclesPerSecond", manyCallers))),

@@ -1,8 +1,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { published } from "../../test/published.ts";
 import { WORKLOAD_DEFAULTS } from "../workload/workload-settings.ts";
 import { withBlocks } from "./generated-blocks.ts";
 import { generatedFiles } from "./generated-files.ts";
+import { flawsOf } from "./refusal.ts";
 
 function committed(path: string): string {
   return readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
@@ -22,13 +24,14 @@ test("the committed result is not from a quick run", () => {
 test("the README and the benchmarks page show the default workload", () => {
   const { settings } = JSON.parse(committed("docs/benchmarks/workload.json"));
   expect(settings).toEqual(WORKLOAD_DEFAULTS);
-  expect(committed("README.md")).toContain("<!-- bench:workloadHeadline -->");
+  expect(committed("README.md")).toContain("<!-- bench:comparison -->");
   expect(committed("README.md")).toContain("](docs/workload.svg)");
   expect(committed("docs/internals/benchmarks.md")).toContain("<!-- bench:workloadBackends -->");
 });
 
-test("the README's figures need no warning", () => {
-  expect(committed("README.md")).not.toContain("This run");
+test("the published scenarios have no flaw other than noise, because the README shows no warning", () => {
+  const flaws = flawsOf(published).map(({ summary }) => summary);
+  expect(flaws.filter((summary) => summary !== "failed its noise check")).toEqual([]);
 });
 
 test("every figure on the benchmarks page is generated", () => {

@@ -9,9 +9,10 @@ import { backendsChart, contentionChart, workloadChart } from "./charts.ts";
 import { figureBlocks } from "./figure-blocks.ts";
 import { FIGURES_FILE, WORKLOAD_FILE } from "./figures-file.ts";
 import { withBlocks } from "./generated-blocks.ts";
+import { readmeComparison } from "./readme-comparison.ts";
 import { isOnlyNoisy } from "./refusal.ts";
 import { measuredText, sourceText } from "./source-text.ts";
-import { checkPublishable, workloadBlocks } from "./workload-blocks.ts";
+import { checkPublishable, workloadBlock } from "./workload-blocks.ts";
 
 const ROOT: URL = new URL("../../../../", import.meta.url);
 const RESULT = `docs/benchmarks/${FIGURES_FILE}`;
@@ -33,15 +34,12 @@ export function generatedFiles(
     );
   }
   const workloadResult = publishedWorkload();
-  const figures = { ...figureBlocks(report), ...workloadBlocks(workloadResult, WORKLOAD) };
   const backends = sideBySide(report);
   if (backends === undefined) throw new Error(`${RESULT} must have results for several backends`);
   const page = (path: string, blocks: Readonly<Record<string, string>>): GeneratedFile => ({
     path,
     text: withBlocks(readFileSync(new URL(path, ROOT), "utf8"), blocks),
   });
-  // The README omits the noisy rows, so their warning does not apply there.
-  const withoutNoise = withNoiseOnlyIn(report, []);
   const charted = withNoiseOnlyIn(
     report,
     backends.panels.map(({ namedVariant }) => namedVariant.scenario.id),
@@ -54,10 +52,11 @@ export function generatedFiles(
       ...backendBlocks(backends),
       measured: measuredText(charted),
     }),
-    page("README.md", { ...figures, measured: measuredText(withoutNoise) }),
+    page("README.md", { comparison: readmeComparison(workloadResult, report) }),
     page("docs/internals/benchmarks.md", {
       source: sourceText(report, RESULT),
-      ...figures,
+      workloadBackends: workloadBlock(workloadResult, WORKLOAD),
+      ...figureBlocks(report),
       ...backendBlocks(backends),
     }),
   ];

@@ -12,35 +12,32 @@ import {
 /** The strategy that the README shows. */
 export const HEADLINE = "redis-ioredis";
 
-/** A row of the README's table. */
+/** A comparison on one Redis server that a published run must contain. */
 export interface HeadlineRow {
-  readonly title: string;
   readonly namedVariant: NamedVariant;
-  /** The table shows the first metric. All must pass the noise check. */
-  readonly metrics: readonly [string, ...string[]];
+  /** The metrics that must pass the noise check. */
+  readonly metrics: readonly string[];
   /** Holdfast, followed by {@link HEADLINE_PEERS}. */
   readonly strategyIds: readonly string[];
 }
 
-/** The rows with latency come first, because a production server is reached over a network. */
 export const HEADLINE_ROWS: readonly HeadlineRow[] = [
-  free("Time to lock and unlock, 2 ms network latency", distant(oneCaller), "p50Us"),
-  contended("64 callers take turns on one lock, 2 ms network latency", distant(contention)),
-  free("Time to lock and unlock, local server", oneCaller, "p50Us"),
-  free("64 callers take separate locks, local server", manyCallers, "cyclesPerSecond"),
-  contended("4 processes take turns on one lock, local server", onePerProcess),
+  free(distant(oneCaller), "p50Us"),
+  contended(distant(contention)),
+  free(oneCaller, "p50Us"),
+  free(manyCallers, "cyclesPerSecond"),
+  contended(onePerProcess),
 ];
 
-function free(title: string, namedVariant: NamedVariant, metric: string): HeadlineRow {
+function free(namedVariant: NamedVariant, metric: string): HeadlineRow {
   const strategyIds = [HEADLINE, ...HEADLINE_PEERS];
-  return { title, namedVariant, metrics: [metric], strategyIds };
+  return { namedVariant, metrics: [metric], strategyIds };
 }
 
 /** New holders alone would hide that a library which polls lets one caller retake the lock at a high rate. */
-function contended(title: string, namedVariant: NamedVariant): HeadlineRow {
+function contended(namedVariant: NamedVariant): HeadlineRow {
   const strategyIds = [HEADLINE, ...HEADLINE_PEERS.map(tunedIdOf)];
   return {
-    title,
     namedVariant,
     metrics: ["acquisitionsPerSecond", "switchesPerSecond"],
     strategyIds,

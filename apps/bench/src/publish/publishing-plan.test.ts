@@ -22,7 +22,7 @@ test("every table has at least seven rounds", () => {
   expect(Math.min(...items.map(({ effort }) => effort?.rounds ?? 0))).toBeGreaterThanOrEqual(7);
 });
 
-test.each(HEADLINE_ROWS)("the README's row $title is measured with a noise control", (row) => {
+test.each(HEADLINE_ROWS)("$namedVariant.label is measured with a noise control", (row) => {
   const table = items.find(({ variant, scenario }) =>
     isOf({ strategy: "", scenario: scenario.id, variant: variant.title }, row.namedVariant),
   );

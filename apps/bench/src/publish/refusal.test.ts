@@ -53,7 +53,7 @@ function withNoisy(metric: string): ScenarioResult {
 
 test.each<[string, ScenarioResult]>([
   ["quiet, warm and complete", sound],
-  ["noisy only in a metric that the README omits", withNoisy("serverCpuUsPerCycle")],
+  ["noisy only in a metric that is not checked", withNoisy("serverCpuUsPerCycle")],
 ])("a run that is %s is accepted", (_title, report) => {
   const judged = withVerdicts(report, parseRun(["--publish"]));
   expect(judged.refused).toBeUndefined();

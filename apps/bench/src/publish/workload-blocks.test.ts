@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleRow, sampleWorkload } from "../../test/workload-sample.ts";
 import { workloadChart } from "./charts.ts";
-import { checkPublishable, workloadBlocks } from "./workload-blocks.ts";
+import { checkPublishable, workloadBlock } from "./workload-blocks.ts";
 
 const rows = [
   sampleRow("redis", 60),
@@ -12,20 +12,30 @@ const rows = [
 ];
 const result = sampleWorkload(rows);
 
-function linesOf(block: string): readonly string[] {
-  return workloadBlocks(result, "w.json")[block]?.replaceAll(/ +/g, " ").split("\n") ?? [];
-}
+test("the chart has the ideal lock, Holdfast, and both settings and the faults of each library on Redis", () => {
+  const svg = workloadChart(result);
+  expect(svg).toContain(
+    "ideal lock 50.0 ms, Holdfast 60.0 ms, redlock 5 2.5% failed, redlock 5 (tuned) 80.0 ms, 2 overlaps.",
+  );
+  expect(svg.match(/(?<=>)(?:Holdfast|redlock 5|pg_\w+)(?=<)/g)).toEqual(["Holdfast", "redlock 5"]);
+});
 
-test("the README has the ideal lock, Holdfast, and both settings and the faults of each library on Redis", () => {
-  expect(linesOf("workloadHeadline").slice(-3)).toEqual([
-    "| An ideal lock | 0 ms | 50.0 ms | – | – |",
-    "| Holdfast | 2.00 ms | 60.0 ms | – | – |",
-    "| redlock 5 | 2.00 ms | 2.5% failed | 2.00 ms | 80.0 ms, 2 overlaps |",
-  ]);
+test("the benchmarks page names the libraries that are faster or level", () => {
+  const rounds = (ms: number) => ({ roundP99Ms: [ms, ms + 5] });
+  const text = workloadBlock(
+    sampleWorkload([
+      sampleRow("redis", 60, rounds(60)),
+      sampleRow("quick", 50, { group: "redis", ...rounds(50) }),
+      sampleRow("near", 62, { group: "redis", ...rounds(62) }),
+      sampleRow("slow", 90, { group: "redis", ...rounds(90) }),
+    ]),
+    "w.json",
+  );
+  expect(text).toMatch(/clearly lower with quick\.\n.*no clear difference from near\./);
 });
 
 test("the benchmarks page has every row, the version, the hardware and the command", () => {
-  const text = linesOf("workloadBackends").join("\n");
+  const text = workloadBlock(result, "w.json").replaceAll(/ +/g, " ");
   expect(text).toContain(
     "| postgres | `pg_advisory_lock` on a pool | 2.00 ms | 55.0 ms | – | 40.0 ms to 55.0 ms | 1.10 | 0 | 0 |",
   );
@@ -38,7 +48,7 @@ test("the benchmarks page has every row, the version, the hardware and the comma
 test("the standalone chart defines each of its colours for both themes", () => {
   const svg = workloadChart(result);
   const names = new Set(svg.match(/(?<=var\()--[\w-]+/g));
-  expect(names).toContain("--series-1");
+  expect(names).toContain("--peer");
   for (const name of names) expect(svg.match(new RegExp(`${name}:`, "g")), name).toHaveLength(2);
 });
 

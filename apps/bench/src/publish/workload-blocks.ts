@@ -1,16 +1,14 @@
-import { longestText } from "../report/sections/workload-section.ts";
 import { counted, markdownTable } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
-import { libraryOf, tunedIdOf } from "../harness/library.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
-import { loadText } from "../report/sections/workload-section.ts";
-import { waitText } from "../workload/conclusion.ts";
+import { libraryTitleOf, loadText, longestText } from "../report/sections/workload-section.ts";
+import { isLevel, waitText } from "../workload/conclusion.ts";
 import type { WaitMs, Waits, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
-import type { Blocks } from "./generated-blocks.ts";
 import { dateText, setupText } from "./source-text.ts";
 
 /** The row that the README shows, with the other libraries on its server. */
-const HEADLINE_GROUP = "redis";
+export const HEADLINE_GROUP = "redis";
+const LIST = new Intl.ListFormat("en-GB");
 const NONE = "–";
 
 /** Throws unless the result can be published. Another library's failures are a finding, not a flaw. */
@@ -36,49 +34,64 @@ export function checkPublishable(result: WorkloadResult, file: string): void {
   );
 }
 
-/** The blocks of the README and the benchmarks page. `file` is the path of the result. */
-export function workloadBlocks(result: WorkloadResult, file: string): Blocks {
+/** The workload's block on the benchmarks page. `file` is the path of the result. */
+export function workloadBlock(result: WorkloadResult, file: string): string {
   const load = loadText(result.settings).replace(". ", ".\n");
-  return {
-    workloadHeadline: [`${load} ${dateText(result)}`, headlineTable(result)].join("\n\n"),
-    workloadBackends: [load, backendTable(result), sourceText(result, file)].join("\n\n"),
-  };
+  return [load, backendTable(result), ...differenceList(result), sourceText(result, file)].join(
+    "\n\n",
+  );
 }
 
 export function headlineRows({ rows }: WorkloadResult): readonly WorkloadRow[] {
   return rows.filter(({ group }) => group === HEADLINE_GROUP);
 }
 
-/** Names a row after its npm package. */
-export function titleOf({ id, isPeer, group }: WorkloadRow): string {
-  return isPeer ? libraryOf(id, group).title.replace(/\w+_\w+/, "`$&`") : "Holdfast";
-}
-
-function headlineTable(result: WorkloadResult): string {
-  const rows = headlineRows(result);
-  const libraries = rows
-    .filter(({ id }) => !libraryOf(id).isTuned)
-    .map((row) => [
-      titleOf(row),
-      ...headlineCells(row),
-      ...headlineCells(rows.find(({ id }) => id === tunedIdOf(row.id))),
-    ]);
-  return markdownTable(
-    ["Wait on one Redis server", "Median", "p99", "Median, tuned", "p99, tuned"],
-    [["An ideal lock", ...waitCells(result.ideal), NONE, NONE], ...libraries],
-  );
-}
-
-/** The README has no columns for faults, so they accompany the p99. */
-function headlineCells(row: WorkloadRow | undefined): readonly string[] {
-  if (row === undefined) return [NONE, NONE];
-  const { p50Ms, p99Ms, failures, requests, overlaps } = row;
-  const tail = [
+/** Formats the p99 with the row's faults, where those have no place of their own. */
+export function p99Text({ p99Ms, failures, requests, overlaps }: WorkloadRow): string {
+  return [
     ...(p99Ms === null ? [] : [waitText(p99Ms)]),
     ...(failures > 0 ? [`${Number(((100 * failures) / requests).toPrecision(2))}% failed`] : []),
     ...(overlaps > 0 ? [counted(overlaps, "overlap")] : []),
-  ];
-  return [waitText(p50Ms), tail.join(", ")];
+  ].join(", ");
+}
+
+/** Holdfast's row on a backend, and the other libraries there that kept mutual exclusion. Undefined without that row. */
+export function rivalsOn(
+  { rows }: WorkloadResult,
+  backend: string,
+): { readonly own: WorkloadRow; readonly peers: readonly WorkloadRow[] } | undefined {
+  const own = rows.find(({ id }) => id === backend);
+  const peers = rows.filter(
+    ({ group, isPeer, overlaps }) => group === backend && isPeer && overlaps === 0,
+  );
+  return own && { own, peers };
+}
+
+/** Names a row in Markdown. */
+export function titleOf(row: WorkloadRow): string {
+  return libraryTitleOf(row).replace(/\w+_\w+/, "`$&`");
+}
+
+/** Lists the libraries that the rounds do not show to be slower than Holdfast. */
+function differenceList(result: WorkloadResult): readonly string[] {
+  const items = [...new Set(result.rows.map(({ group }) => group))].flatMap((backend) => {
+    const rivals = rivalsOn(result, backend);
+    if (rivals === undefined) return [];
+    const { own, peers } = rivals;
+    const faster = peers.filter((peer) => !isLevel(own, peer));
+    const level = peers.filter((peer) => isLevel(own, peer) && isLevel(peer, own));
+    return [
+      ...(faster.length > 0
+        ? [`- On ${backend}, the p99 was clearly lower with ${LIST.format(faster.map(titleOf))}.`]
+        : []),
+      ...(level.length > 0
+        ? [
+            `- On ${backend}, the rounds show no clear difference from ${LIST.format(level.map(titleOf))}.`,
+          ]
+        : []),
+    ];
+  });
+  return items.length === 0 ? [] : [items.join("\n")];
 }
 
 function backendTable({ rows, ideal }: WorkloadResult): string {

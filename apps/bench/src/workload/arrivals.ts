@@ -1,5 +1,5 @@
-import { holdDrawer } from "./holds.ts";
 import { RandomStream } from "@holdfast/command-line/random-stream";
+import { holdDrawer } from "./holds.ts";
 import type { WorkloadSettings } from "./workload-settings.ts";
 
 /** A scheduled request. Times are relative to the start of its slice. */

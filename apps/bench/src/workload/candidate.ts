@@ -1,4 +1,3 @@
-import { type ServerUnderTest } from "../harness/servers/server-under-test.ts";
 import { fixtures } from "@holdfast/backends";
 import {
   backendOf,
@@ -7,6 +6,7 @@ import {
   workloadStrategies,
 } from "@holdfast/backends/bench/strategies";
 import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
+import type { ServerUnderTest } from "../harness/servers/server-under-test.ts";
 import type { ClientSource } from "./open-client.ts";
 import type { RowLabel } from "./workload-result.ts";
 

@@ -1,9 +1,14 @@
-import { type RowLabel } from "./workload-result.ts";
-import { libraryOf } from "../harness/library.ts";
 import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
+import { libraryOf } from "../harness/library.ts";
 import { HOLDS_PER_SLICE_MIN, REQUEST_COUNT_MIN } from "./workload-effort.ts";
-import type { Conclusion, WaitMs, WorkloadResult, WorkloadRow } from "./workload-result.ts";
+import type {
+  Conclusion,
+  RowLabel,
+  WaitMs,
+  WorkloadResult,
+  WorkloadRow,
+} from "./workload-result.ts";
 
 type Figures = Pick<WorkloadResult, "settings" | "rows" | "ideal">;
 
@@ -144,8 +149,11 @@ function fastestOf(rows: readonly WorkloadRow[]): Conclusion {
   return { kind: "fastest", text, exitCode: 0 };
 }
 
-/** A round's p99 depends more on its arrivals than on the backend, so enough rounds are compared in pairs. */
-function isLevel(row: WorkloadRow, best: WorkloadRow): boolean {
+/**
+ * False if `row` is clearly slower than `best`. A round's p99 depends more on its arrivals than on the backend, so enough
+ * rounds are compared in pairs.
+ */
+export function isLevel(row: WorkloadRow, best: WorkloadRow): boolean {
   const [rowMs, bestMs] = [roundsOf(row), roundsOf(best)];
   if (rowMs.length < PAIRED_ROUNDS_MIN) return Math.min(...rowMs) <= Math.max(...bestMs);
   return rowMs.some((ms, round) => ms <= (bestMs[round] ?? 0));

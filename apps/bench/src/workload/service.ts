@@ -1,10 +1,10 @@
-import { holdMsMaxOf } from "./holds.ts";
 import type { Routes } from "../harness/latency/routing.ts";
 import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Probe, Sample } from "../harness/scenario.ts";
 import { type Arrival, arrivalsOf, type Call } from "./arrivals.ts";
 import type { Candidate } from "./candidate.ts";
 import { ClientProcess } from "./client-process.ts";
+import { holdMsMaxOf } from "./holds.ts";
 import { overlapsOf, type Slice, sliceOf } from "./slice-figures.ts";
 import type { Load } from "./workload-rows.ts";
 

@@ -1,5 +1,5 @@
-import { blockingHoldMsOf, holdMsMaxOf } from "./holds.ts";
 import { counted, UsageError } from "@holdfast/command-line";
+import { blockingHoldMsOf, holdMsMaxOf } from "./holds.ts";
 import { utilizationOf, type WorkloadSettings } from "./workload-settings.ts";
 
 /** How long each backend is measured. */

@@ -1,5 +1,5 @@
-import { blockingHoldMsOf } from "./holds.ts";
 import type { Arrival } from "./arrivals.ts";
+import { blockingHoldMsOf } from "./holds.ts";
 import { idealWaitsMs, type Slice } from "./slice-figures.ts";
 import { HOLDS_PER_SLICE_MIN, REQUEST_COUNT_MIN, type WorkloadEffort } from "./workload-effort.ts";
 import type { IdealRow, RowLabel, WaitMs, Waits, WorkloadRow } from "./workload-result.ts";

@@ -91,7 +91,7 @@ function axisOf(finding: Finding | undefined): string {
     : `${finding.unit}, ${finding.topic.better === "less" ? "lower" : "higher"} is better`;
 }
 
-/** Names libraries as the README does. Holdfast's ids, such as `redlock-5` and `postgres`, resemble other packages. */
+/** Names libraries as the manual does. Holdfast's ids, such as `redlock-5` and `postgres`, resemble other packages. */
 export function labelOf(
   { family, strategy }: RankedResult,
   group: readonly RankedResult[],

@@ -24,15 +24,11 @@ interface LegendEntry {
 interface ChartOptions {
   readonly rows: readonly WorkloadRow[];
   readonly layout: keyof typeof LAYOUTS;
-  /** Default: the row's id. */
-  readonly labelOf?: (row: WorkloadRow) => string;
+  readonly labelOf: (row: WorkloadRow) => string;
 }
 
 /** Draws the rows' waits by percentile as one SVG image. The legend has the order of the lines at p99. */
-export function waitChart(
-  result: WorkloadResult,
-  { rows, layout, labelOf = ({ id }) => id }: ChartOptions,
-): Markup {
+export function waitChart(result: WorkloadResult, { rows, layout, labelOf }: ChartOptions): Markup {
   const { plot, legend } = LAYOUTS[layout];
   const lines = waitLines(rows);
   const { p99Ms: targetMs } = result.settings;

@@ -1,8 +1,7 @@
-import { libraryTitleOf } from "../sections/workload-section.ts";
 import { html, type Markup } from "@holdfast/command-line/markup";
 import type { WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
 import { machineLines } from "../sections/report-sections.ts";
-import { workloadSection } from "../sections/workload-section.ts";
+import { libraryTitleOf, workloadSection } from "../sections/workload-section.ts";
 import { markupOf, sectionOf } from "./section-markup.ts";
 import { waitChart } from "./wait-chart.ts";
 

@@ -1,7 +1,7 @@
-import { type Machine } from "../../harness/machine/machine.ts";
 import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../../harness/figures/format-number.ts";
 import type { Gap } from "../../harness/figures/outcome.ts";
+import type { Machine } from "../../harness/machine/machine.ts";
 import { scenarios } from "../../scenarios/all.ts";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../../workload/workload-result.ts";

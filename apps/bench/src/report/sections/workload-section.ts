@@ -1,18 +1,18 @@
-import { holdsVary } from "../../workload/holds.ts";
-import { type Waits } from "../../workload/workload-result.ts";
-import { libraryOf } from "../../harness/library.ts";
-import { byReason } from "./by-reason.ts";
-import { busyWarnings } from "./report-sections.ts";
 import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../../harness/figures/format-number.ts";
+import { libraryOf } from "../../harness/library.ts";
 import { DOUBTS, nameOf, namesOf, waitText } from "../../workload/conclusion.ts";
+import { holdsVary } from "../../workload/holds.ts";
 import type {
   Conclusion,
   IdealRow,
+  Waits,
   WorkloadResult,
   WorkloadRow,
 } from "../../workload/workload-result.ts";
 import { utilizationOf, type WorkloadSettings } from "../../workload/workload-settings.ts";
+import { byReason } from "./by-reason.ts";
+import { busyWarnings } from "./report-sections.ts";
 import type { StyledText, Table, Tone } from "./section.ts";
 
 const TONES: Readonly<Record<Conclusion["kind"], Tone>> = {
