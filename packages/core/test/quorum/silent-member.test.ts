@@ -84,6 +84,22 @@ test.each([
   },
 );
 
+test("G-07 a queued waiter notices a late release while it waits for a silent member", async () => {
+  const clock = manualClock();
+  const members = membersWithTurns(clock);
+  const locks = createLocks({ provider: quorum(members), ...TTL });
+  at(members, 2).behave("silent");
+  await locks.using("earlier", () => {});
+  await clock.advance(3_000);
+  const competitor = attempt("competitor");
+  await granted(at(members, 0).inner.tryAcquire(competitor));
+  const call = locks.acquire("a");
+  // The usual retries have ended by then.
+  expect(await isResolvedAfter(clock, 200, call)).toBe(false);
+  await at(members, 0).inner.release({ ...competitor, inDoubt: false });
+  expect(await isResolvedAfter(clock, 25, call)).toBe(true);
+});
+
 test("a waiter counts the vote of a member that is still connecting", async () => {
   const clock = manualClock();
   const members = membersWithTurns(clock);
