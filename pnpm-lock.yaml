@@ -864,6 +864,9 @@ importers:
         specifier: 1.16.0
         version: 1.16.0
     devDependencies:
+      '@holdfast/redlock':
+        specifier: workspace:*
+        version: link:../../packages/redlock
       '@holdfast/test-servers':
         specifier: workspace:*
         version: link:../test-servers

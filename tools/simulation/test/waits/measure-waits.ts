@@ -1,0 +1,105 @@
+import type { LockManager } from "@holdfast/core";
+import { expect } from "vitest";
+import { nsOf } from "../../src/world/nanoseconds.ts";
+import { World } from "../../src/world/world.ts";
+import { Deployment, type Fault, type Layout } from "./deployment.ts";
+import {
+  drawRequests,
+  HOLD_MS,
+  HOT_NAME_COUNT,
+  onIdealLock,
+  overlapCount,
+  p99WaitMs,
+  type Request,
+  type Served,
+} from "./requests.ts";
+
+export interface Load extends Layout {
+  /** The faults of the first servers, which last for the whole load. */
+  readonly faults?: readonly Fault[];
+  /** The rank of the first server for every hot name. Default: another rank for each name. */
+  readonly rank?: number;
+  readonly seed?: number;
+}
+
+export interface Waits {
+  readonly p99Ms: number;
+  /** The p99 wait, divided by that of an ideal lock with the same requests. */
+  readonly timesIdeal: number;
+  readonly commandsPerRequest: number;
+}
+
+/** The factor by which the failure of a minority of the servers may raise the p99. */
+export const FAULT_FACTOR_MAX = 1.3;
+
+/** The time in which the processes connect. */
+const CONNECT_MS = 500;
+/** The requests of this period are not measured, because the clients are still detecting a fault. */
+const SETTLE_MS = 5_000;
+/** About 3,000 requests. */
+const MEASURED_MS = 30_000;
+const WAIT_MS_MAX = 10_000;
+
+/** Sends a service's load through the library in virtual time. Fails if a request fails, or if two holds overlap. */
+export async function measureWaits(load: Load): Promise<Waits> {
+  const world = new World(load.seed ?? 1);
+  const deployment = new Deployment(world, load);
+  const requests = drawRequests(world.random("requests"), SETTLE_MS + MEASURED_MS);
+  const served = await finish(world, serve(requests, { world, deployment, load }));
+  expect(overlapCount(served), "the overlaps").toBe(0);
+  const measured = (all: readonly Served[]) => all.filter(({ dueMs }) => dueMs >= SETTLE_MS);
+  const p99Ms = p99WaitMs(measured(served));
+  return {
+    p99Ms,
+    timesIdeal: p99Ms / p99WaitMs(measured(onIdealLock(served))),
+    commandsPerRequest: deployment.commandCount / requests.length,
+  };
+}
+
+interface Scene {
+  readonly world: World;
+  readonly deployment: Deployment;
+  readonly load: Load;
+}
+
+async function serve(requests: readonly Request[], scene: Scene): Promise<Served[]> {
+  const { world, deployment, load } = scene;
+  const sleep = (ms: number) => new Promise<void>((end) => world.scheduler.after(nsOf(ms), end));
+  const hotNames = Array.from({ length: HOT_NAME_COUNT }, (_, at) =>
+    deployment.nameWithRank(`hot-${at}`, load.rank ?? at),
+  );
+  await sleep(CONNECT_MS);
+  await Promise.all(deployment.processes.map((locks) => locks.using("warm-up", () => sleep(5))));
+  deployment.inject(load.faults ?? []);
+  deployment.commandCount = 0;
+  const startMs = world.nowMs;
+  const call = async (request: Request): Promise<Served> => {
+    const locks = deployment.processes[request.processIndex] as LockManager;
+    const hold = async (): Promise<Served> => {
+      const grantedMs = world.nowMs - startMs;
+      await sleep(HOLD_MS);
+      return { ...request, grantedMs, endedMs: world.nowMs - startMs };
+    };
+    await sleep(request.dueMs);
+    const name = hotNames[request.nameIndex] ?? `cold-${request.nameIndex}`;
+    return await locks.using(name, hold, { waitMs: WAIT_MS_MAX });
+  };
+  return await Promise.all(requests.map(call));
+}
+
+/** Advances virtual time until `work` settles. */
+async function finish<Result>(world: World, work: Promise<Result>): Promise<Result> {
+  let isOver = false;
+  const errors: unknown[] = [];
+  const end = (): void => {
+    isOver = true;
+  };
+  work.then(end, end);
+  await world.run({
+    isOver: () => isOver || errors.length > 0,
+    settled: () => undefined,
+    threw: (error) => errors.push(error),
+  });
+  expect({ isOver, errors }).toEqual({ isOver: true, errors: [] });
+  return await work;
+}
