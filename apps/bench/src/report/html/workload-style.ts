@@ -20,4 +20,8 @@ ${paletteStyle}
   .workload th, .workload td { padding: 5px 3px; }
   .workload tbody th { min-width: 76px; white-space: normal; overflow-wrap: anywhere; }
 }
+@media (max-width: 420px) {
+  .workload table { font-size: .66rem; }
+  .workload tbody th { min-width: 68px; }
+}
 `;
