@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 import { faultOf, openOn, releaseLock, request, take } from "./requests.ts";
+import { shortTimerClock } from "./short-timer-clock.ts";
 
 let server: EtcdServer;
 let contents: EtcdContents;
@@ -198,7 +199,13 @@ describe("waiting", () => {
   });
 
   test("G-07 one watcher reports every deletion of a key, even before the first wait", async () => {
-    const [holder, waiter] = [open(), open()];
+    const holder = open();
+    // With this clock and the TTL below, no poll makes up for a missing event.
+    await using waiter = etcd({
+      hosts: server.url,
+      clock: shortTimerClock(),
+      commandTimeoutMs: 10_000,
+    });
     for (let count = 0; count < 20; count += 1) {
       const held = request("q");
       await take(holder, held);
