@@ -28,17 +28,35 @@ async function isWhole({ name }: Lease): Promise<boolean> {
   return holders[0] !== undefined && holders.every((holder) => holder === holders[0]);
 }
 
+/** A lease's token is the server's token times 64. */
+async function hasTokenEverywhere({ name, fencingToken }: Lease): Promise<boolean> {
+  const values = await servers.stored(name);
+  return values.every((value) => BigInt(value?.split(":")[1] ?? 0) * 64n === fencingToken);
+}
+
+/**
+ * Acquires `a` until every server has the lease's token. A late vote with a larger token counts only after a repair, so
+ * deleting the lock on another server could end the lease.
+ */
+async function leaseWithThreeVotes(): Promise<Lease> {
+  const locks = servers.locks({ ttlMs: TTL_MS });
+  let lease: Lease | undefined;
+  await until("no server voted late", async () => {
+    await lease?.release();
+    const next = await locks.acquire("a");
+    lease = next;
+    await until("all have it", () => isWhole(next));
+    return await hasTokenEverywhere(next);
+  });
+  return lease as Lease;
+}
+
 describe("G-03 renewal repairs", () => {
   test("a lock deleted on one member is restored with the same token", async () => {
-    const lease = await servers.locks({ ttlMs: TTL_MS }).acquire("a");
-    await until("all have it", () => isWhole(lease));
-    // A lease's token is the server's token times 64. A server that voted late cannot restore it.
-    const hasToken = (value: string | null | undefined): boolean =>
-      BigInt(value?.split(":")[1] ?? 0) * 64n === lease.fencingToken;
-    const index = (await servers.stored("a")).findIndex(hasToken);
-    expect(await servers.at(index).command("DEL", "holdfast:{a}")).toBe(1);
+    const lease = await leaseWithThreeVotes();
+    expect(await servers.at(0).command("DEL", "holdfast:{a}")).toBe(1);
     await until("it was put back", () => isWhole(lease));
-    expect((await servers.stored("a"))[index]).toSatisfy(hasToken);
+    expect(await hasTokenEverywhere(lease)).toBe(true);
     lease.assertValid();
     expect(await lease.release()).toBe("released");
     await servers.nothingStored("a");
