@@ -42,11 +42,11 @@ describe("if the holder lacks the lead", () => {
     const lead = at(scene.ranked, 0);
     await loseLock(lead);
     const waiter = scene.wait();
-    await scene.clock.advance(1_000);
+    await scene.clock.advance(1_200);
     return { ...scene, lead, waiter };
   }
 
-  test.each([2, 60])(
+  test.each([2, 60, 100])(
     "a waiter does not poll the lead, with round trips of %i ms",
     async (roundTripMs) => {
       const { clock, lead, lease, waiter } = await vacantLead({ roundTripMs });
@@ -83,7 +83,7 @@ describe("if the holder lacks the lead", () => {
   });
 });
 
-describe.each([2, 60])("with round trips of %i ms", (roundTripMs) => {
+describe.each([2, 100])("with round trips of %i ms", (roundTripMs) => {
   test.each([
     { memberCount: 3, waiterCount: 1 },
     { memberCount: 3, waiterCount: 4 },
