@@ -73,9 +73,13 @@ test.each([
     const clock = manualClock();
     const members = membersWithTurns(clock);
     const provider = quorum(members);
-    await granted(provider.tryAcquire(attempt("earlier", { name: "b" })));
+    const earlier = attempt("earlier", { name: "b" });
+    await granted(provider.tryAcquire(earlier));
     if (state === "down") at(members, 2).behave("down");
     else at(members, 2).restartEmpty();
+    // A member is silent once a release has failed there.
+    await provider.release({ ...earlier, inDoubt: false });
+    await clock.advance(0);
     await granted(at(members, taken).inner.tryAcquire(attempt("competitor")));
     const answer = provider.tryAcquire(attempt("mine", { isWaiting: true }));
     await clock.advance(0);
@@ -83,6 +87,26 @@ test.each([
     expect(await answer).toMatchObject({ granted: false, why: "held" });
   },
 );
+
+// Otherwise, both competitors could release their votes and queue on the failed member.
+test("G-07 a waiter keeps the arbiter's vote while a failed member is not yet silent", async () => {
+  const grants: boolean[] = [];
+  for (const taken of [0, 1]) {
+    const clock = manualClock();
+    const members = membersWithTurns(clock);
+    const provider = quorum(members);
+    await granted(provider.tryAcquire(attempt("earlier", { name: "b" })));
+    at(members, 2).behave("down");
+    const competitor = attempt("competitor");
+    await granted(at(members, taken).inner.tryAcquire(competitor));
+    const answer = provider.tryAcquire(attempt("mine", { isWaiting: true }));
+    await clock.advance(0);
+    await at(members, taken).inner.release({ ...competitor, inDoubt: false });
+    await clock.advance(100);
+    grants.push((await answer).granted);
+  }
+  expect(grants.toSorted()).toEqual([false, true]);
+});
 
 test("G-07 a queued waiter notices a late release while it waits for a silent member", async () => {
   const clock = manualClock();
