@@ -80,7 +80,7 @@ test.each([
 });
 
 test.each(["uri", "connectionString"])("connectLocks suggests url for %s", async (key) => {
-  await expect(connectLocks({ [key]: "memory:" } as never)).rejects.toMatchObject({
+  await expect(connectLocks({ ttlMs: 5_000, [key]: "memory:" } as never)).rejects.toMatchObject({
     code: "CONFIG_INVALID",
     message: expect.stringContaining("did you mean url?"),
   });

@@ -82,7 +82,9 @@ function checkKeys(
   configPath: ConfigPath,
   callOptions: readonly string[],
 ): void {
-  const key = keys.find((each) => !KEYS.includes(each));
+  const unknown = keys.filter((each) => !KEYS.includes(each));
+  // A misspelled `url` is the real mistake, because options are valid beside a URL.
+  const key = unknown.find((each) => !callOptions.includes(each)) ?? unknown[0];
   if (key === undefined) return;
   const where = configPath.at(key);
   const hasBackends = keys.includes("backends");
