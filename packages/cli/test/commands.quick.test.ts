@@ -61,7 +61,7 @@ describe("inspect", () => {
   test("watches until it is interrupted", async () => {
     const watcher = start(["inspect", "watched", "--watch", "--json"], { url });
     await watcher.prints('"held":false');
-    const lease = await locks.acquire("watched");
+    await using _lease = await locks.acquire("watched");
     await watcher.prints('"held":true');
     watcher.kill("SIGINT");
     const { code, stdout } = await watcher.finished();
@@ -71,7 +71,6 @@ describe("inspect", () => {
       .split("\n")
       .map((line) => JSON.parse(line).held);
     expect(states).toEqual([false, true]);
-    await lease.release();
   });
 });
 
@@ -90,7 +89,7 @@ describe("list", () => {
   });
 
   test("--watch prints changes until it is interrupted", async () => {
-    const lease = await locks.acquire("changing");
+    await using lease = await locks.acquire("changing");
     const json = start(["list", "changing", "--watch", "--json"], { url });
     const table = start(["list", "changing", "--watch"], { url });
     await Promise.all([json.prints('"held":true'), table.prints("exclusive")]);
@@ -116,7 +115,7 @@ describe("list", () => {
 
 describe("break", () => {
   test("requires --yes, and then breaks the lock", async () => {
-    const lease = await locks.acquire("broken");
+    await using lease = await locks.acquire("broken");
     const asked = await holdfast(["break", "broken"], { url });
     expect(asked.code).toBe(64);
     expect(asked.stderr).toContain("holdfast inspect broken shows the current holder");
@@ -150,7 +149,7 @@ test.each(["inspect", "list"])("%s shows on a terminal where it found nothing", 
 });
 
 test("a wait prints the current holder on a terminal", async () => {
-  const lease = await locks.acquire("queued");
+  await using lease = await locks.acquire("queued");
   const line = `'${process.execPath}' '${MAIN}' run queued -- echo mine`;
   const terminal = inTerminal(line, { url });
   await terminal.prints('waiting for the lock "queued", held by the test');

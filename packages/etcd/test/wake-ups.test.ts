@@ -20,7 +20,7 @@ afterAll(() => server.stop());
 
 function openLocks(): LockManager {
   const locks = createLocks({ provider: etcd({ hosts: server.url }), ttlMs: TTL_MS });
-  onTestFinished(() => locks.close());
+  onTestFinished(async () => void (await locks.close()));
   return locks;
 }
 
