@@ -12,7 +12,7 @@ Usage: npm run bench                all backends side by side, in up to two minu
        npm run bench -- --workload  the wait for a lock under a service's load, in about two minutes
        npm run bench -- [flags]     the full benchmark, unless flags narrow it
 
-NamedVariant (each flag implies --workload)
+Workload (each flag implies --workload)
   --workload         send requests at random times, and compare each backend with an ideal lock. Also
                      takes --strategies, --peers, --seconds, --rounds, --latency, --json, --html, and
                      --url with any Holdfast URL. A backend gets at most 1,000,000 requests

@@ -11,7 +11,7 @@ import { FIGURES_FILE, WORKLOAD_FILE } from "./figures-file.ts";
 import { withBlocks } from "./generated-blocks.ts";
 import { readmeComparison } from "./readme-comparison.ts";
 import { isOnlyNoisy } from "./refusal.ts";
-import { measuredText, sourceText } from "./source-text.ts";
+import { measuredText, sourceText, versionsText } from "./source-text.ts";
 import { checkPublishable, workloadBlock } from "./workload-blocks.ts";
 
 const ROOT: URL = new URL("../../../../", import.meta.url);
@@ -52,7 +52,9 @@ export function generatedFiles(
       ...backendBlocks(backends),
       measured: measuredText(charted),
     }),
-    page("README.md", { comparison: readmeComparison(workloadResult, report) }),
+    page("README.md", {
+      comparison: `${readmeComparison(workloadResult, report)}\n\n${versionsText(workloadResult, report)}`,
+    }),
     page("docs/internals/benchmarks.md", {
       source: sourceText(report, RESULT),
       workloadBackends: workloadBlock(workloadResult, WORKLOAD),

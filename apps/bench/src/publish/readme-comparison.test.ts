@@ -32,6 +32,14 @@ test.each([
   );
 });
 
+test("a library with a far lower p99 is not level because of one round", () => {
+  const own = sampleRow("redis", 1_970, { roundP99Ms: [1_970, 1_970, 50, 1_970, 1_970] });
+  const other = sampleRow("other", 60, { group: "redis", roundP99Ms: [60, 60, 60, 60, 60] });
+  expect(textOf(own, other)).toContain(
+    "none is level with it and none is clearly faster.\nThe rounds vary too much to rank 1 of them.",
+  );
+});
+
 test("Redlock with a server down appears only if it was measured", () => {
   const healthy = [
     ...onRedis,

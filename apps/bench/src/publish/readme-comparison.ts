@@ -8,7 +8,7 @@ import {
   onePerProcess,
   severalNames,
 } from "../scenarios/plans/named-variants.ts";
-import { isLevel, waitText } from "../workload/conclusion.ts";
+import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { HEADLINE } from "./headline.ts";
 import { matchupsOf, winnerOf } from "./matchups.ts";
@@ -19,7 +19,8 @@ import { HEADLINE_GROUP, rivalsOn, titleOf } from "./workload-blocks.ts";
 const OTHER_BACKENDS = {
   redlock: "on Redlock",
   "redlock-one-down": "with one of its three servers down",
-  postgres: "on PostgreSQL",
+  postgres: "on PostgreSQL advisory locks",
+  "postgres-table": "on a PostgreSQL table",
 };
 
 const CASES = [
@@ -52,12 +53,17 @@ function leadText(result: WorkloadResult): string {
   const { own, peers } = rivals;
   const countOf = (rows: readonly WorkloadRow[]) =>
     new Set(rows.map(({ id }) => libraryOf(id).name)).size;
-  const fasterCount = countOf(peers.filter((peer) => !isLevel(own, peer)));
-  const levelCount = countOf(peers.filter((peer) => isLevel(peer, own))) - fasterCount;
+  const faster = peers.filter((peer) => !isLevel(own, peer));
+  const notSlower = peers.filter((peer) => isLevel(peer, own));
+  const fasterCount = countOf(faster);
+  const rankedCount = countOf([...faster, ...notSlower.filter((peer) => isClose(peer, own))]);
+  const levelCount = rankedCount - fasterCount;
+  const unrankedCount = countOf(notSlower) - rankedCount;
   const are = (count: number) => `${count || "none"} ${count > 1 ? "are" : "is"}`;
   return [
     `Under a service's load on one Redis server, Holdfast's p99 wait is ${timeText(own.p99Ms)} without tuning, and an ideal lock's is ${timeText(result.ideal?.p99Ms ?? null)}.`,
     `Of ${countOf(peers)} other libraries with their best settings, ${are(levelCount)} level with it and ${are(fasterCount)} clearly faster.`,
+    ...(unrankedCount > 0 ? [`The rounds vary too much to rank ${unrankedCount} of them.`] : []),
     "Compared with the fastest other library:",
   ].join("\n");
 }

@@ -26,6 +26,14 @@ export function dateText({ startedAt, commit, versions }: SavedResult): string {
   return `Measured on ${startedAt.slice(0, 10)} with ${build}.`;
 }
 
+/** Names the version of each published result, because a release may measure only the workload again. */
+export function versionsText(workload: SavedResult, scenarios: SavedResult): string {
+  const [waits, others] = [workload, scenarios].map(({ versions }) => versions["@holdfast/core"]);
+  return waits === others
+    ? `Measured with Holdfast ${waits}.`
+    : `The waits were measured with Holdfast ${waits}, and the other figures with ${others}.`;
+}
+
 /** The hardware, and the versions of Node.js and the servers. */
 export function setupText({ machine, versions }: SavedResult): string {
   const software = NAMED.flatMap(([key, name]) =>

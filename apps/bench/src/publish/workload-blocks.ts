@@ -2,7 +2,7 @@ import { counted, markdownTable } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
 import { libraryTitleOf, loadText, longestText } from "../report/sections/workload-section.ts";
-import { isLevel, waitText } from "../workload/conclusion.ts";
+import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
 import type { WaitMs, Waits, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { dateText, setupText } from "./source-text.ts";
 
@@ -78,18 +78,15 @@ function differenceList(result: WorkloadResult): readonly string[] {
     const rivals = rivalsOn(result, backend);
     if (rivals === undefined) return [];
     const { own, peers } = rivals;
-    const faster = peers.filter((peer) => !isLevel(own, peer));
-    const level = peers.filter((peer) => isLevel(own, peer) && isLevel(peer, own));
-    return [
-      ...(faster.length > 0
-        ? [`- On ${backend}, the p99 was clearly lower with ${LIST.format(faster.map(titleOf))}.`]
-        : []),
-      ...(level.length > 0
-        ? [
-            `- On ${backend}, the rounds show no clear difference from ${LIST.format(level.map(titleOf))}.`,
-          ]
-        : []),
-    ];
+    const unclear = peers.filter((peer) => isLevel(own, peer) && isLevel(peer, own));
+    const findings = {
+      "the p99 was clearly lower with": peers.filter((peer) => !isLevel(own, peer)),
+      "the rounds show no clear difference from": unclear.filter((peer) => isClose(own, peer)),
+      "the rounds vary too much to rank": unclear.filter((peer) => !isClose(own, peer)),
+    };
+    return Object.entries(findings)
+      .filter(([, rows]) => rows.length > 0)
+      .map(([finding, rows]) => `- On ${backend}, ${finding} ${LIST.format(rows.map(titleOf))}.`);
   });
   return items.length === 0 ? [] : [items.join("\n")];
 }

@@ -22,7 +22,7 @@ const LEVEL_RATIO_MAX = 1.5;
 export const DOUBTS: Readonly<Record<NonNullable<WorkloadRow["inconclusive"]>, string>> = {
   "client-failure": "a client process failed before the last round ended; repeat the run",
   "few-requests": `a p99 needs at least ${REQUEST_COUNT_MIN} requests; raise --seconds or --rounds`,
-  "short-slices": `a slice must last at least ${HOLDS_PER_SLICE_MIN} holds for queues to form; raise --seconds`,
+  "short-slices": `a slice must last at least ${HOLDS_PER_SLICE_MIN} holds, or more if they vary, for queues to form; raise --seconds`,
   "client-lag":
     "the clients' own lag exceeds the target or half of the p99; lower --rate, or use a machine with more idle cores",
   "growing-queue":
@@ -137,7 +137,7 @@ function fastestOf(rows: readonly WorkloadRow[]): Conclusion {
   }
   const level = others.filter((row) => isLevel(row, best));
   const last = level.at(-1);
-  if (last !== undefined && Number(last.p99Ms) > LEVEL_RATIO_MAX * Number(best.p99Ms)) {
+  if (last !== undefined && !isClose(last, best)) {
     const text = `${nameOf(best)} leads with ${p99}, but the rounds vary too much to rank it against ${namesOf(level)}`;
     return { kind: "inconclusive", text, exitCode: 0 };
   }
@@ -157,6 +157,12 @@ export function isLevel(row: WorkloadRow, best: WorkloadRow): boolean {
   const [rowMs, bestMs] = [roundsOf(row), roundsOf(best)];
   if (rowMs.length < PAIRED_ROUNDS_MIN) return Math.min(...rowMs) <= Math.max(...bestMs);
   return rowMs.some((ms, round) => ms <= (bestMs[round] ?? 0));
+}
+
+/** False if the p99 waits differ too much to be called level, whatever their rounds show. */
+export function isClose({ p99Ms: oneMs }: WorkloadRow, { p99Ms: otherMs }: WorkloadRow): boolean {
+  if (oneMs === null || otherMs === null) return false;
+  return Math.max(oneMs, otherMs) <= LEVEL_RATIO_MAX * Math.min(oneMs, otherMs);
 }
 
 function roundsOf({ roundP99Ms }: WorkloadRow): readonly number[] {
