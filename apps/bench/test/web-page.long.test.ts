@@ -247,8 +247,8 @@ describe("accessibility", () => {
       };
       const focus = (): Promise<string> =>
         keyboardPage.evaluate("document.activeElement.textContent");
-      // Tab past the workload's seven fields, its options and its button.
-      await press("Tab", 10);
+      // Tab past the workload's eight fields, its options and its button.
+      await press("Tab", 11);
       expect(await focus()).toMatch(/^Scenarios/);
       await press("Enter");
       await press("Tab", 4);
