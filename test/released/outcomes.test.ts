@@ -42,7 +42,15 @@ const SHORT = ["redis", "postgres-table"];
 const isLong = process.env["HOLDFAST_LONG_TESTS"] === "1";
 const IDS = isLong ? BACKENDS.filter((id) => id !== "quorum") : SHORT;
 const NEVER_READ_ONLY = ["file", "zookeeper"];
-const VERSIONS: readonly Version[] = ["current", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "1.0.0"];
+const VERSIONS: readonly Version[] = [
+  "current",
+  "0.2.0",
+  "0.3.0",
+  "0.4.0",
+  "0.5.0",
+  "0.6.0",
+  "1.0.0",
+];
 
 /** Timeouts that suit a loaded machine, for the backends that have no `commandTimeoutMs`. */
 const URL_OPTIONS: Readonly<Record<string, Record<string, number>>> = {
