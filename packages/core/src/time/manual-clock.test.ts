@@ -1,3 +1,5 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { manualClock } from "./manual-clock.ts";
 
@@ -27,9 +29,13 @@ test("suspend advances only the boot and wall clocks", () => {
   expect([clock.monotonicMs(), clock.bootMs(), clock.wallMs()]).toEqual([0, 100, 100]);
 });
 
+// A new process, because the async hooks that other files have enabled slow these five million promises down.
 test("advance rejects if a timer keeps rescheduling itself without delay", async () => {
-  const clock = manualClock();
-  const again = (): void => void clock.setTimer(0, again);
-  again();
-  await expect(clock.advance(1)).rejects.toThrow(/after 100000 timers at 0 ms/);
+  const built = new URL("../../dist/time/manual-clock.js", import.meta.url).href;
+  const program = `const clock = (await import(${JSON.stringify(built)})).manualClock();
+    const again = () => clock.setTimer(0, again);
+    again();
+    await clock.advance(1);`;
+  const run = promisify(execFile)(process.execPath, ["--input-type=module", "--eval", program]);
+  await expect(run).rejects.toThrow(/after 100000 timers at 0 ms/);
 });

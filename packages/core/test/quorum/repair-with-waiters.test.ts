@@ -1,39 +1,9 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { rankMembers } from "../../src/built-in/quorum/contention.ts";
-import { createLocks, manualClock, quorum } from "../../src/index.ts";
-import { settled } from "../support/faulty-provider.ts";
-import { at, type FaultyMember, membersWithTurns, scatter } from "./members.ts";
+import { held, loseLock } from "./held-lock.ts";
+import { at, scatter } from "./members.ts";
 
-const TTL_MS = 10_000;
-/** The default for this TTL. */
+/** The default for a TTL of 10 seconds. */
 const MEMBER_TIMEOUT_MS = 500;
-
-/** Holds `a` on every member. `ranked` starts with the lead. */
-async function held({ memberCount = 3, roundTripMs = 0, shared = false, ttlMs = TTL_MS } = {}) {
-  const clock = manualClock();
-  const members = membersWithTurns(clock, memberCount);
-  if (roundTripMs > 0) for (const member of members) scatter(member, clock, () => roundTripMs / 2);
-  const open = () => createLocks({ provider: quorum(members), ttlMs });
-  const acquiring = open().acquire("a", { shared });
-  await clock.advance(roundTripMs);
-  const lease = await acquiring;
-  const candidates = members.map(({ identity }) => ({ identity, isSilent: false }));
-  const ranked = rankMembers("a", candidates).map((index) => at(members, index));
-  /** Starts a waiter in another client. */
-  const wait = () => {
-    const waiter = { isGranted: false };
-    void settled(open().acquire("a")).then(({ value }) => {
-      waiter.isGranted = value !== undefined;
-    });
-    return waiter;
-  };
-  return { clock, lease, ranked, wait };
-}
-
-function loseLock(member: FaultyMember): Promise<boolean> {
-  return member.breakLock("a", { incarnation: "any" });
-}
 
 describe("if the holder lacks the lead", () => {
   /** Returns once a waiter has made its first attempts, well before the holder's first renewal. */
@@ -81,50 +51,4 @@ describe("if the holder lacks the lead", () => {
     await clock.advance(2_500);
     expect(await Promise.all(ranked.map(hasTurn))).toEqual([false, true, false]);
   });
-});
-
-describe.each([2, 100])("with round trips of %i ms", (roundTripMs) => {
-  test.each([
-    { memberCount: 3, waiterCount: 1 },
-    { memberCount: 3, waiterCount: 4 },
-    { memberCount: 5, waiterCount: 1 },
-    { memberCount: 5, waiterCount: 4 },
-  ])(
-    "G-03 a lease is back on all $memberCount members within three renewals, beside $waiterCount waiters",
-    async ({ memberCount, waiterCount }) => {
-      const ranks = fc.uniqueArray(fc.nat(memberCount - 1), {
-        minLength: 1,
-        maxLength: (memberCount - 1) / 2,
-      });
-      // The waiters start before the first renewal of the lease.
-      const startMs = fc.nat(3_000);
-      const property = fc.asyncProperty(
-        ranks,
-        startMs,
-        fc.boolean(),
-        async (lacking, afterMs, isLostFirst) => {
-          const { clock, lease, ranked, wait } = await held({ memberCount, roundTripMs });
-          const { incarnation } = await at(ranked, 0).inspect("a");
-          const lose = () => Promise.all(lacking.map((rank) => loseLock(at(ranked, rank))));
-          await clock.advance(afterMs);
-          if (isLostFirst) await lose();
-          const waiters = Array.from({ length: waiterCount }, wait);
-          await clock.advance(200);
-          if (!isLostFirst) await lose();
-          while (at(ranked, 0).renewals.length < 3) await clock.advance(100);
-          // The repair follows the renewal.
-          await clock.advance(5 * roundTripMs);
-          const states = await Promise.all(ranked.map((member) => member.inspect("a")));
-          expect(states.map((state) => state.incarnation)).toEqual(ranked.map(() => incarnation));
-          // The repaired members also vote, so the lease survives the failure of as many others.
-          const others = ranked.filter((_, rank) => !lacking.includes(rank));
-          for (const member of others.slice(0, lacking.length)) member.behave("down");
-          await clock.advance(TTL_MS);
-          expect(lease.signal.aborted).toBe(false);
-          expect(waiters.filter(({ isGranted }) => isGranted)).toEqual([]);
-        },
-      );
-      await fc.assert(property, { seed: 1, numRuns: 20, endOnFailure: true });
-    },
-  );
 });
