@@ -5,6 +5,9 @@ import { relativePath, rootFolder } from "../../scripts/workspace.mjs";
 /** These files take the longest: they cover every backend or driver, have slow expiry, or run among unit tests. */
 const SLOWEST =
   /\.quick\.|^test\/api\/(?:specification\.|lock-types\.long|changing|histories)|^packages\/(?:red\w+|dynamodb|kubernetes)\/test\/conformance.*\.long\./;
+/** These files create millions of promises, which cost far more once another file has enabled async hooks in the worker. */
+const FIRST =
+  /^packages\/core\/test\/(?:lease-table\/(?:fleet|time-bound)|quorum\/sharing|waiting\/foreign-lock-fairness)\.test/;
 /** Files that can take a minute or more. */
 const SLOW = /\.long\.|\/conformance[^/]*$|^test\/(?:api|released)\/|^packages\/cli\/test\//;
 
@@ -26,6 +29,7 @@ export class FileOrder extends BaseSequencer {
 
 /** The fraction of its project within which a file starts, so that no slow file runs alone at the end. */
 function shareOf(file: string): number {
+  if (FIRST.test(file)) return 0;
   if (SLOWEST.test(file)) return 0.2;
   return SLOW.test(file) ? 0.6 : 1;
 }
