@@ -43,6 +43,11 @@ const EXPECTED_EXITS: ReadonlySet<number | string | null> = new Set([
   UNCONNECTED_EXIT_CODE,
   "SIGKILL",
 ]);
+/**
+ * These signals end only a worker that has not yet installed its handlers. If they were sent to the process group, that
+ * exit can arrive before the run's own signal.
+ */
+const INTERRUPTIONS: ReadonlySet<string | null> = new Set(["SIGINT", "SIGTERM"]);
 
 /** The worker processes of a run. A worker that exits is replaced until the fleet closes. */
 export class ProcessFleet implements Fleet {
@@ -233,7 +238,7 @@ export class ProcessFleet implements Fleet {
     this.#record(slot, "crash", "exited unexpectedly");
     if (code === UNCONNECTED_EXIT_CODE) {
       await sleep(RECONNECT_PAUSE_MS);
-    } else if (code !== BACKGROUND_EXIT_CODE && !ended.aborted) {
+    } else if (code !== BACKGROUND_EXIT_CODE && !ended.aborted && !INTERRUPTIONS.has(signal)) {
       reportProblem(
         "background",
         `process ${name} exited unexpectedly: ${signal ?? code} ${stderr}`,
