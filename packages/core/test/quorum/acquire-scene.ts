@@ -4,6 +4,7 @@ import { MemberLimits } from "../../src/built-in/quorum/member-limits.ts";
 import { newSeats, type QuorumHolding } from "../../src/built-in/quorum/quorum-holding.ts";
 import { QuorumMember } from "../../src/built-in/quorum/quorum-member.ts";
 import { type QuorumOptions, resolveQuorum } from "../../src/built-in/quorum/quorum-options.ts";
+import { NEW_TURN, pollPlan } from "../../src/built-in/quorum/round-plan.ts";
 import type {
   AcquireRequest,
   Grant,
@@ -151,7 +152,9 @@ export async function acquireScene(
     asked: () => servers.map(({ acquires }) => acquires.length),
     /** The release requests per member, and whether each was in doubt. */
     releases: () => servers.map((server) => server.releases.map(({ inDoubt }) => inDoubt)),
-    run: (how: { order?: readonly number[]; isLed?: boolean } = {}, more = {}) =>
-      new AcquireRound(host, { ...REQUEST, ...more }, { holding, breaksTies: false, ...how }).run(),
+    run(how: { order?: readonly number[]; isNewTurn?: boolean } = {}, more = {}) {
+      const plan = how.isNewTurn ? NEW_TURN : pollPlan(how.order);
+      return new AcquireRound(host, { ...REQUEST, ...more }, { holding, plan }).run();
+    },
   };
 }

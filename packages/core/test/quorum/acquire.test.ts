@@ -206,7 +206,7 @@ describe("on a contended name", () => {
     for (const number of [2, 3]) {
       server(number).acquire = async () => (isFree ? FREE : HELD);
     }
-    const answer = run({ isLed: true });
+    const answer = run({ isNewTurn: true });
     await clock.advance(0);
     expect(asked()).toEqual([1, 1, 1]);
     isFree = true;

@@ -2,9 +2,9 @@ import type { Clock, Timer } from "../../time/clock.ts";
 import type { Ballot } from "./ballot.ts";
 
 /** Retry delays for a member that the previous holder is releasing. That takes about one round trip. */
-const RETRY_DELAYS_MS: readonly number[] = [5, 10, 20, 40];
+export const RETRY_DELAYS_MS: readonly number[] = [5, 10, 20, 40];
 /** Retry delays after a new turn. A holder without a turn can release at any time, and the lock is idle until the next retry. */
-const NEW_TURN_DELAYS_MS: readonly number[] = [5, 5, 5, 5, 5, 10, 10, 10, 10, 10];
+export const NEW_TURN_DELAYS_MS: readonly number[] = [5, 5, 5, 5, 5, 10, 10, 10, 10, 10];
 /** Retries beyond the usual number end after this time. Each adds a round trip, during which the round keeps its votes. */
 const EXTRA_RETRY_MS_MAX = 75;
 /** The delay of all further retries, which follow only while the round waits for a silent member. */
@@ -17,10 +17,10 @@ export class Retries {
   readonly #delaysMs: readonly number[];
   readonly #timers = new Set<Timer>();
 
-  constructor(clock: Clock, startedAtMs: number, isNewTurn: boolean) {
+  constructor(clock: Clock, startedAtMs: number, delaysMs: readonly number[]) {
     this.#clock = clock;
     this.#startedAtMs = startedAtMs;
-    this.#delaysMs = isNewTurn ? NEW_TURN_DELAYS_MS : RETRY_DELAYS_MS;
+    this.#delaysMs = delaysMs;
   }
 
   /** True if the schedule has another retry for this member. */
