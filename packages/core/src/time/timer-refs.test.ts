@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { memory } from "../built-in/memory/memory-provider.ts";
-import { newSeats, type Seat } from "../built-in/quorum/quorum-holding.ts";
-import { QuorumMember } from "../built-in/quorum/quorum-member.ts";
+import { newSeats, type Seat } from "../built-in/quorum/members/quorum-holding.ts";
+import { QuorumMember } from "../built-in/quorum/members/quorum-member.ts";
 import { resolveQuorum } from "../built-in/quorum/quorum-options.ts";
 import { InDoubt } from "../engine/lease/in-doubt.ts";
 import { Releaser } from "../engine/lease/releaser.ts";

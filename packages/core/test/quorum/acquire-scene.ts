@@ -1,10 +1,10 @@
 import { AcquireRound } from "../../src/built-in/quorum/acquire-round.ts";
-import { ClockOffsets } from "../../src/built-in/quorum/clock-offsets.ts";
-import { MemberLimits } from "../../src/built-in/quorum/member-limits.ts";
-import { newSeats, type QuorumHolding } from "../../src/built-in/quorum/quorum-holding.ts";
-import { QuorumMember } from "../../src/built-in/quorum/quorum-member.ts";
+import { NEW_TURN, pollPlan } from "../../src/built-in/quorum/contention/round-plan.ts";
+import { ClockOffsets } from "../../src/built-in/quorum/members/clock-offsets.ts";
+import { MemberLimits } from "../../src/built-in/quorum/members/member-limits.ts";
+import { newSeats, type QuorumHolding } from "../../src/built-in/quorum/members/quorum-holding.ts";
+import { QuorumMember } from "../../src/built-in/quorum/members/quorum-member.ts";
 import { type QuorumOptions, resolveQuorum } from "../../src/built-in/quorum/quorum-options.ts";
-import { NEW_TURN, pollPlan } from "../../src/built-in/quorum/round-plan.ts";
 import type {
   AcquireRequest,
   Grant,

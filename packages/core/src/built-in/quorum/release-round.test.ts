@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import type { LockProvider, ReleaseOutcome } from "../../provider/provider.ts";
 import { manualClock } from "../../time/manual-clock.ts";
 import { memory } from "../memory/memory-provider.ts";
-import { newSeats, type QuorumHolding } from "./quorum-holding.ts";
-import { QuorumMember } from "./quorum-member.ts";
+import { newSeats, type QuorumHolding } from "./members/quorum-holding.ts";
+import { QuorumMember } from "./members/quorum-member.ts";
 import { resolveQuorum } from "./quorum-options.ts";
 import { releaseEverywhere } from "./release-round.ts";
 

@@ -1,7 +1,7 @@
 import type { ReleaseOutcome, ReleaseRequest } from "../../provider/provider.ts";
 import type { Random } from "../../support/random.ts";
-import { checkForOtherHolder, countsTowardLoss } from "./loss-evidence.ts";
-import { isUnproven, type QuorumHolding, type Seat } from "./quorum-holding.ts";
+import { isUnproven, type QuorumHolding, type Seat } from "./members/quorum-holding.ts";
+import { checkForOtherHolder, countsTowardLoss } from "./recovery/loss-evidence.ts";
 
 /**
  * Releases a lock on every member that may have it. Returns `released` if a majority released it,

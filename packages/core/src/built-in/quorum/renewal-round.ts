@@ -4,26 +4,20 @@ import type { RenewOutcome, RenewRequest } from "../../provider/provider.ts";
 import { renewAt } from "../../provider/renew-together.ts";
 import type { Timer } from "../../time/clock.ts";
 import { startPatientTimer } from "../../time/patient-timer.ts";
-import { checkForOtherHolder, countsTowardLoss } from "./loss-evidence.ts";
-import { claimOf } from "./member-requests.ts";
+import { claimOf } from "./members/member-requests.ts";
 import {
   isSuperseded,
-  type QuorumHolding,
+  type Renewable,
   recordGrant,
   renewalsOf,
   type Seat,
-} from "./quorum-holding.ts";
-import type { Joined } from "./quorum-member.ts";
+} from "./members/quorum-holding.ts";
+import type { Joined } from "./members/quorum-member.ts";
+import { reasonOf } from "./members/reason.ts";
+import type { RoundHost } from "./members/round-context.ts";
 import { memberTimeoutMs } from "./quorum-options.ts";
-import { reasonOf } from "./reason.ts";
-import { repair } from "./repair.ts";
-import type { RoundHost } from "./round-context.ts";
-
-/** One lease in a renewal round. */
-export interface Renewable {
-  readonly request: RenewRequest;
-  readonly holding: QuorumHolding;
-}
+import { checkForOtherHolder, countsTowardLoss } from "./recovery/loss-evidence.ts";
+import { repair } from "./recovery/repair.ts";
 
 /** The TTL of a final renewal may be very short, so its timeout is based on at least this TTL. */
 const FINAL_TIMEOUT_TTL_MS = 10_000;

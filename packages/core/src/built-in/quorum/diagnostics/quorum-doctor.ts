@@ -1,0 +1,64 @@
+import { LockError } from "../../../api/lock-error.ts";
+import type { Finding } from "../../../provider/provider.ts";
+import type { QuorumMember } from "../members/quorum-member.ts";
+import { reasonOf } from "../members/reason.ts";
+import type { RoundHost } from "../members/round-context.ts";
+import { sameServer } from "../members/same-server.ts";
+import { bounded } from "./quorum-queries.ts";
+
+/** Returns each member's findings, prefixed with its name, and findings about the whole quorum. */
+export async function examineMembers(
+  host: RoundHost,
+  members: readonly QuorumMember[],
+): Promise<readonly Finding[]> {
+  const findings = await Promise.all(members.map((member) => examineMember(host, member)));
+  return [...sizeFindings(members.length), ...findings.flat(), ...duplicates(members)];
+}
+
+async function examineMember(host: RoundHost, member: QuorumMember): Promise<Finding[]> {
+  const { label } = member;
+  const findings: Finding[] = [];
+  try {
+    const { provider } = await bounded(host, Promise.resolve(member.joined ?? member.join()));
+    const own = await bounded(host, provider.doctor?.() ?? Promise.resolve([]));
+    for (const finding of own) findings.push({ ...finding, what: `${label}: ${finding.what}` });
+  } catch (error) {
+    findings.push({
+      severity: "error",
+      what: `${label} cannot vote: ${reasonOf(error)}`,
+      remedy: remedyOf(error),
+    });
+  }
+  const strayMs = host.offsets.strayMs(member.index);
+  if (strayMs > 0) {
+    findings.push({
+      severity: "error",
+      what: `${label}: its clock is ${Math.round(strayMs)} ms from the members' median, so it abstains`,
+      remedy: "Synchronise the clocks of all members.",
+    });
+  }
+  return findings;
+}
+
+function sizeFindings(count: number): Finding[] {
+  if (count % 2 === 1 && count > 1) return [];
+  return [
+    {
+      severity: "warning",
+      what: `A quorum of ${count} tolerates no more failures than one of ${Math.max(count - 1, 1)}.`,
+      remedy: "Use an odd number of members, three or five.",
+    },
+  ];
+}
+
+function duplicates(members: readonly QuorumMember[]): Finding[] {
+  const message = sameServer(members);
+  if (message === undefined) return [];
+  return [{ severity: "error", what: message, remedy: "Use a separate server for each member." }];
+}
+
+function remedyOf(error: unknown): string {
+  return LockError.is(error) && error.code === "CONFIG_INVALID"
+    ? "Use the same quorum options in all clients, or use a different prefix."
+    : "Restore the connection to this member, or remove it from the quorum.";
+}

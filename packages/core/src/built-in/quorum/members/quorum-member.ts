@@ -1,0 +1,220 @@
+import { LockError } from "../../../api/lock-error.ts";
+import { InDoubt } from "../../../engine/lease/in-doubt.ts";
+import { Releaser } from "../../../engine/lease/releaser.ts";
+import type { Member } from "../../../provider/membership.ts";
+import type { Claim, LockProvider, ReleaseOutcome, Reply } from "../../../provider/provider.ts";
+import { ChurnSet } from "../../../support/churn-map.ts";
+import { memberTimeoutMs, type QuorumSettings } from "../quorum-options.ts";
+import { MemberLimits } from "./member-limits.ts";
+import { MemberTurnQueue } from "./member-turn-queue.ts";
+import type { Seat } from "./quorum-holding.ts";
+
+/**
+ * A member with this many unknown outcomes receives no further acquire requests. Otherwise a hung
+ * member would have to process thousands of stale requests when it recovers.
+ */
+const IN_DOUBT_MAX = 128;
+/** Timeout after which a release is retried. */
+const RELEASE_TIMEOUT_MS = 1_000;
+
+/** A release that is waiting for the response to the preceding acquire request. */
+interface DeferredRelease {
+  readonly name: string;
+  /** Sends the release immediately. */
+  leave(): void;
+  /** Callbacks to run after the release has been sent. */
+  readonly followers: (() => void)[];
+}
+
+/** A member that has joined the quorum. */
+export type Joined = Member;
+
+/**
+ * Wraps a provider as a quorum member. The member joins on first use, and again on each use until
+ * joining succeeds. Releases are retried until the member responds or the TTL has passed, even
+ * after the quorum has returned its result.
+ */
+export class QuorumMember {
+  readonly index: number;
+  /** The member's name in votes and findings. */
+  readonly label: string;
+  readonly provider: LockProvider;
+  /** The member's turn queue, if its provider has one. */
+  readonly turnQueue: MemberTurnQueue | undefined;
+  /** True once the quorum has closed this member. */
+  isDisposed = false;
+  readonly #settings: QuorumSettings;
+  readonly #inDoubt: InDoubt;
+  readonly #releaser: Releaser;
+  readonly #leaving = new ChurnSet<DeferredRelease>();
+  /** Timeouts for the responses that deferred releases wait for. */
+  readonly #limits: MemberLimits;
+  #joined: Joined | undefined;
+  #joining: Promise<Joined> | undefined;
+
+  constructor(index: number, provider: LockProvider, settings: QuorumSettings) {
+    this.index = index;
+    this.label = settings.memberNames[index] ?? provider.name;
+    this.provider = provider;
+    this.#settings = settings;
+    const { clock, elapsed, random } = settings;
+    this.#limits = new MemberLimits(clock, { ref: false });
+    this.#releaser = new Releaser({ provider, clock, releaseTimeoutMs: RELEASE_TIMEOUT_MS });
+    this.#inDoubt = new InDoubt({ provider, clock, elapsed, random }, this.#releaser);
+    const { turns } = provider;
+    this.turnQueue = turns && new MemberTurnQueue(turns, settings);
+  }
+
+  /** Undefined until the member has joined. */
+  get joined(): Joined | undefined {
+    return this.#joined;
+  }
+
+  /** The provider that receives acquires and renewals. */
+  get voter(): LockProvider {
+    return (this.#joined ?? this).provider;
+  }
+
+  /** The server's identity. Empty until the member has joined. */
+  get identity(): string {
+    return this.#joined?.identity ?? "";
+  }
+
+  /** True if the member has too many unknown outcomes to receive more acquire requests. */
+  get isFull(): boolean {
+    return this.#inDoubt.unknownCount >= IN_DOUBT_MAX;
+  }
+
+  /** True if the member has not joined or has requests with an unknown outcome. */
+  get isSilent(): boolean {
+    return this.#joined === undefined || this.#inDoubt.unknownCount > 0;
+  }
+
+  /** False if an attempt should wait for {@link prepare}. During an outage, only the first attempt waits. */
+  get isReady(): boolean {
+    const joined = this.#joined;
+    return joined !== undefined && (this.isSilent || joined.readiness?.isReady() !== false);
+  }
+
+  /** True if the user closed the member's client before closing the provider. */
+  get isClosed(): boolean {
+    return this.#inDoubt.isClosed;
+  }
+
+  /** Joins, or does the work that must precede the next vote. */
+  async prepare(): Promise<void> {
+    if (this.#joined === undefined) await this.join();
+    else if (!this.isReady) await this.#joined.readiness?.prepare();
+  }
+
+  /** Joins if necessary. Rejects if the member has too many unknown outcomes. */
+  async joinUnlessFull(): Promise<Joined> {
+    if (this.isFull) {
+      throw new LockError(
+        "BACKEND_UNAVAILABLE",
+        `${IN_DOUBT_MAX} requests to this member are still unanswered`,
+      );
+    }
+    return this.#joined ?? (await this.join());
+  }
+
+  /** Joins the quorum. Concurrent callers share one attempt, and a later call retries a failure. */
+  join(): Promise<Joined> {
+    this.#joining ??= this.#join().finally(() => {
+      this.#joining = undefined;
+    });
+    return this.#joining;
+  }
+
+  /**
+   * Releases a holder's lock on this member. Returns `unknown` if the TTL passes without a
+   * response, and never rejects. Unless `inDoubt` is set, it first waits for a pending acquire
+   * request, which usually avoids a tombstone.
+   */
+  leave(seat: Seat, claim: Claim, inDoubt: boolean): Reply<ReleaseOutcome> {
+    const { answer } = seat;
+    if (inDoubt || seat.open === 0 || answer === undefined) {
+      return this.#leaveNow(seat, claim, inDoubt);
+    }
+    return new Promise((resolve) => {
+      const leave = (): void => {
+        if (!this.#leaving.has(leaving)) return;
+        this.#leaving.delete(leaving);
+        timer.cancel();
+        resolve(this.#leaveNow(seat, claim, false));
+        for (const proceed of leaving.followers) proceed();
+      };
+      const leaving: DeferredRelease = { name: claim.name, leave, followers: [] };
+      this.#leaving.add(leaving);
+      const limitMs = memberTimeoutMs(this.#settings, claim.ttlMs);
+      const timer = this.#limits.start(limitMs, leave);
+      answer.then(leave, leave);
+    });
+  }
+
+  /**
+   * Calls `proceed` after all deferred releases of `name` have been sent, so that a new attempt
+   * does not collide with the previous attempt's lock.
+   */
+  afterLeaving(name: string, proceed: () => void): void {
+    for (const { name: other, followers } of this.#leaving) {
+      if (other !== name) continue;
+      followers.push(() => this.afterLeaving(name, proceed));
+      return;
+    }
+    proceed();
+  }
+
+  /** Sends all deferred releases and resolves when every release has completed. */
+  async drained(): Promise<void> {
+    for (const { leave } of this.#leaving) leave();
+    await Promise.all([this.#inDoubt.drained(), this.turnQueue?.drained()]);
+  }
+
+  #leaveNow(seat: Seat, claim: Claim, inDoubt: boolean): Reply<ReleaseOutcome> {
+    const { open, isGranted, state } = seat;
+    if (open === 0 && !isGranted) return "absent";
+    const { name, holderId, ttlMs, share } = claim;
+    const request = {
+      name,
+      holderId,
+      ttlMs,
+      inDoubt: inDoubt || open > 0,
+      ...(share && { share }),
+      ...(state !== undefined && { state }),
+    };
+    return inDoubt ? this.#inDoubt.cleanUp(request) : this.#inDoubt.release(request);
+  }
+
+  /** Stops all retries and disposes of the provider. */
+  async close(): Promise<void> {
+    this.isDisposed = true;
+    this.turnQueue?.stop();
+    this.#inDoubt.stop();
+    this.#releaser.stop();
+    this.#limits.stop();
+    await this.provider[Symbol.asyncDispose]();
+  }
+
+  async #join(): Promise<Joined> {
+    const { provider, label } = this;
+    const { membership, fencing } = this.#settings;
+    if (provider.asMember === undefined) {
+      // Without `asMember`, only the position in the list identifies a member.
+      this.#joined = { provider, identity: `${this.index} ${label}` };
+      return this.#joined;
+    }
+    const joined = await provider.asMember(membership);
+    if (typeof joined?.provider?.tryAcquire !== "function") {
+      throw new LockError("CONFIG_INVALID", `${label}: asMember() did not return a provider`);
+    }
+    if (fencing && joined.provider.capabilities.fencing !== "monotonic") {
+      throw new LockError(
+        "CONFIG_INVALID",
+        `${label} has fencing disabled; enable it, or set fencing: false on the quorum`,
+      );
+    }
+    this.#joined = joined;
+    return joined;
+  }
+}

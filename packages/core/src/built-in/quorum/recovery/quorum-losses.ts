@@ -1,0 +1,60 @@
+import type { Loss } from "../../../provider/provider.ts";
+import type { QuorumHoldings } from "../members/holding-registry.ts";
+import type { QuorumMember } from "../members/quorum-member.ts";
+
+/**
+ * Reports a lock as lost once too few members hold it to form a majority. Subscribes to the members
+ * only while it has listeners.
+ */
+export class QuorumLosses {
+  readonly #members: readonly QuorumMember[];
+  readonly #holdings: QuorumHoldings;
+  readonly #majority: number;
+  readonly #listeners = new Set<(loss: Loss) => void>();
+  #subscriptions: Disposable[] = [];
+
+  constructor(members: readonly QuorumMember[], holdings: QuorumHoldings, majority: number) {
+    this.#members = members;
+    this.#holdings = holdings;
+    this.#majority = majority;
+  }
+
+  add(listener: (loss: Loss) => void): Disposable {
+    this.#listeners.add(listener);
+    if (this.#listeners.size === 1) this.#subscribe();
+    return {
+      [Symbol.dispose]: () => {
+        if (this.#listeners.delete(listener) && this.#listeners.size === 0) this.#unsubscribe();
+      },
+    };
+  }
+
+  close(): void {
+    this.#listeners.clear();
+    this.#unsubscribe();
+  }
+
+  #subscribe(): void {
+    for (const { index, provider } of this.#members) {
+      const subscription = provider.onLoss?.((loss) => this.#lost(index, loss));
+      if (subscription !== undefined) this.#subscriptions.push(subscription);
+    }
+  }
+
+  #unsubscribe(): void {
+    for (const subscription of this.#subscriptions) subscription[Symbol.dispose]();
+    this.#subscriptions = [];
+  }
+
+  #lost(index: number, loss: Loss): void {
+    const holding = this.#holdings.get(loss.holderId);
+    const seat = holding?.seats[index];
+    if (holding === undefined || seat === undefined || seat.isLost) return;
+    seat.isLost = true;
+    const lostCount = holding.seats.filter(({ isLost }) => isLost).length;
+    // Report only the loss that ends the majority, so that listeners are called once.
+    if (lostCount !== holding.seats.length - this.#majority + 1) return;
+    const { name, holderId } = holding;
+    for (const listener of this.#listeners) listener({ name, holderId, why: loss.why });
+  }
+}

@@ -1,0 +1,169 @@
+import { LockError, type LockErrorCode } from "../../../api/lock-error.ts";
+import type { Vote } from "../../../provider/membership.ts";
+import type { Grant, Refusal, RenewOutcome } from "../../../provider/provider.ts";
+import { timeText } from "../../../time/clock.ts";
+import type { Seat } from "../members/quorum-holding.ts";
+import { reasonOf } from "../members/reason.ts";
+
+/**
+ * - `pending`: the member has not responded.
+ * - `granted`: the member granted the lock in round one.
+ * - `confirmed`: the member stores the lease's fencing token.
+ * - `held`: another holder has the lock on this member.
+ * - `abstaining`: the member may not vote at present.
+ * - `unknown`: the member failed or timed out.
+ */
+type BallotState = "pending" | "granted" | "confirmed" | "held" | "abstaining" | "unknown";
+
+const VOTE_ANSWERS: Readonly<Record<BallotState, Vote["answer"]>> = {
+  pending: "unknown",
+  granted: "granted",
+  confirmed: "granted",
+  held: "held",
+  abstaining: "abstaining",
+  unknown: "unknown",
+};
+
+/** Errors that a retry may resolve. */
+const TRANSIENT: readonly LockErrorCode[] = ["BACKEND_UNAVAILABLE", "NO_QUORUM", "ABORTED"];
+
+/** The reason reported for a member whose response could no longer change the result. */
+const PENDING_WHY = "not waited for";
+
+/** The state of one member's vote in one acquire round. */
+export class Ballot {
+  readonly seat: Seat;
+  /** The server's identity at the start of the round. */
+  readonly #identity: string;
+  state: BallotState = "pending";
+  isAsked = false;
+  /** Number of retries after the member reported the lock as held. */
+  heldCount = 0;
+  token: bigint | undefined = undefined;
+  /** When the lock expires on this member, on the local monotonic clock. */
+  endsAtMs = 0;
+  ttlMs = 0;
+  retryAfterMs: number | undefined = undefined;
+  why: string | undefined = undefined;
+  fault: LockError | undefined = undefined;
+
+  constructor(seat: Seat) {
+    this.seat = seat;
+    this.#identity = seat.member.identity;
+  }
+
+  /** True if the member has joined, restarted or been replaced since the round began. */
+  get hasNewIdentity(): boolean {
+    return this.seat.member.identity !== this.#identity;
+  }
+
+  get member(): number {
+    return this.seat.member.index;
+  }
+
+  get label(): string {
+    return this.seat.member.label;
+  }
+
+  granted(grant: Grant): void {
+    this.state = "granted";
+    this.token = grant.fencingToken;
+    this.endsAtMs = grant.sentAtMs + grant.validMs;
+    this.ttlMs = grant.ttlMs;
+  }
+
+  /** Records a refusal. `wallMs` is the current time, used only in the message. */
+  refused({ why, retryAfterMs }: Refusal, wallMs: number): void {
+    this.state = why === "no-quorum" ? "unknown" : why;
+    this.retryAfterMs = retryAfterMs;
+    if (why === "abstaining" && retryAfterMs !== undefined) {
+      this.why =
+        `recently started or lost its data, so it has no vote until ${timeText(wallMs + retryAfterMs)}; ` +
+        "wait until then, or in development stop all clients, delete the key holdfast:member on each Redis server, " +
+        "and set restartGuardMs: 0";
+    }
+  }
+
+  /** Prepares to send the request again after a refusal. */
+  reopen(): void {
+    this.state = "pending";
+    this.heldCount += 1;
+  }
+
+  faulted(reason: unknown): void {
+    this.fault = LockError.is(reason) ? reason : undefined;
+    this.fail(reasonOf(reason));
+  }
+
+  /** Records the result of raising the fencing token to `target`. */
+  raised(outcome: RenewOutcome, target: bigint): void {
+    if (outcome.status === "renewed" && outcome.fencingToken === target) {
+      this.state = "confirmed";
+      this.token = target;
+      this.endsAtMs = outcome.sentAtMs + outcome.validMs;
+    } else {
+      this.fail("granted, but did not confirm the fencing token");
+    }
+  }
+
+  /** Records a timeout. If a retry timed out, the earlier refusal stands. */
+  timedOut(why: string): void {
+    if (this.heldCount > 0) this.state = "held";
+    else this.fail(why);
+  }
+
+  fail(why: string): void {
+    this.state = "unknown";
+    this.why = why;
+  }
+
+  abstain(why: string): void {
+    this.state = "abstaining";
+    this.why = why;
+  }
+
+  vote(): Vote {
+    const { state, token } = this;
+    const why = state === "pending" ? PENDING_WHY : this.why;
+    return {
+      member: this.label,
+      answer: VOTE_ANSWERS[state],
+      ...(token === undefined ? {} : { fencingToken: token }),
+      ...(why === undefined ? {} : { why }),
+    };
+  }
+}
+
+/** Returns the ballots that are in any of the given states. */
+export function inStates(
+  ballots: readonly Ballot[],
+  ...states: readonly BallotState[]
+): readonly Ballot[] {
+  return ballots.filter(({ state }) => states.includes(state));
+}
+
+/** True if a majority is still possible but not yet reached. Allocates nothing on the hot path. */
+export function isUndecided(ballots: readonly Ballot[], majority: number): boolean {
+  let voteCount = 0;
+  let pendingCount = 0;
+  for (const { state } of ballots) {
+    if (state === "granted" || state === "confirmed") voteCount += 1;
+    else if (state === "pending") pendingCount += 1;
+  }
+  return voteCount < majority && voteCount + pendingCount >= majority;
+}
+
+export function largestToken(ballots: readonly Ballot[]): bigint {
+  return ballots.reduce((most, { token = 0n }) => (token > most ? token : most), 0n);
+}
+
+/** Returns the milliseconds until `count` of these locks have expired, if the TTLs are known. */
+export function expiryMsOf(held: readonly Ballot[], count: number): number | undefined {
+  const remaining = held.flatMap(({ retryAfterMs }) => retryAfterMs ?? []).sort((a, b) => a - b);
+  return remaining[Math.max(0, count - 1)];
+}
+
+/** Returns the errors that a retry would not resolve. */
+export function permanentFaults(ballots: readonly Ballot[]): readonly LockError[] {
+  return ballots.flatMap(({ fault }) => (!fault || TRANSIENT.includes(fault.code) ? [] : fault));
+}
