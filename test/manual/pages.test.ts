@@ -134,6 +134,7 @@ test.each([
   { page: "docs/internals/engine.md", places: ["", CORE] },
   { page: "docs/internals/time.md", places: ["", CORE] },
   { page: "docs/internals/quorum.md", places: [CORE, `${CORE}/built-in/quorum`] },
+  { page: "docs/internals/lease-table.md", places: [`${CORE}/built-in/lease-table`] },
   { page: "docs/internals/worker-thread.md", places: [""] },
 ])("every file that $page names exists", ({ page, places }) => {
   const named = filesNamedIn(page);

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { entryId } from "../../packages/core/dist/built-in/lease-table/attempts.js";
-import { replay } from "../../packages/core/dist/built-in/lease-table/row-format.js";
+import { entryId } from "../../packages/core/dist/built-in/lease-table/locks/attempts.js";
+import { replay } from "../../packages/core/dist/built-in/lease-table/rows/row-format.js";
 
 /**
  * Row bodies recorded from PostgreSQL. Versions that replay a body differently can both grant its lock, so never update

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { replay } from "../../packages/core/dist/built-in/lease-table/row-format.js";
+import { replay } from "../../packages/core/dist/built-in/lease-table/rows/row-format.js";
 import type { StoredRow } from "../../packages/core/dist/lease-table.js";
 import { compactedBase, type Item, rowOf } from "../../packages/dynamodb/dist/item-format.js";
 import {

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { entryId } from "../../packages/core/dist/built-in/lease-table/attempts.js";
+import { entryId } from "../../packages/core/dist/built-in/lease-table/locks/attempts.js";
 import { createLocks, memory } from "../../packages/core/dist/index.js";
 
 /** Identifiers that 0.3.0 stored. A version that derives other identifiers would not find that release's locks. */

@@ -1,9 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-export {
-  compareAndSwap,
-  type SwapService,
-  type VersionedRow,
-} from "./built-in/lease-table/compare-and-swap.ts";
+
 export {
   checkIdentifier,
   LEASE_TABLE_KEYS,
@@ -11,8 +7,19 @@ export {
   serverTimeoutMs,
   withUrlOptions,
 } from "./built-in/lease-table/options.ts";
-export { parseRetryAfter } from "./built-in/lease-table/retry-after.ts";
-export { appendedBody, ROW_FORMAT } from "./built-in/lease-table/row-format.ts";
+export { appendedBody, ROW_FORMAT } from "./built-in/lease-table/rows/row-format.ts";
+export {
+  applyWrite,
+  type RowSummary,
+  type StoredRow,
+  summarizeBody,
+} from "./built-in/lease-table/rows/stored-row.ts";
+export {
+  compareAndSwap,
+  type SwapService,
+  type VersionedRow,
+} from "./built-in/lease-table/services/compare-and-swap.ts";
+export { parseRetryAfter } from "./built-in/lease-table/services/retry-after.ts";
 export type {
   ItemConnection,
   ItemWrite,
@@ -26,11 +33,5 @@ export type {
   StoreFault,
   StoreLimits,
 } from "./built-in/lease-table/store.ts";
-export {
-  applyWrite,
-  type RowSummary,
-  type StoredRow,
-  summarizeBody,
-} from "./built-in/lease-table/stored-row.ts";
 export { type LeaseTableProvider, leaseTable } from "./built-in/lease-table/table-provider.ts";
 export { TimeBound, type TimeBoundOptions } from "./built-in/lease-table/time-bound.ts";

@@ -18,19 +18,19 @@ import type {
 import { tombstoneMs } from "../../provider/tombstones.ts";
 import type { Clock } from "../../time/clock.ts";
 import { withPrefix } from "../with-prefix.ts";
-import { Attempts, entryId } from "./attempts.ts";
-import { Batcher } from "./batcher.ts";
-import { ordinaryLease, ownedLease } from "./confirmation.ts";
-import { findings, heldLocks, lockState } from "./inspection.ts";
-import { LeaseTimes } from "./lease-times.ts";
+import { Batcher } from "./batching/batcher.ts";
+import type { Receipt } from "./batching/request-queue.ts";
+import { Reservation } from "./connections/reservation.ts";
+import { Attempts, entryId } from "./locks/attempts.ts";
+import { ordinaryLease, ownedLease } from "./locks/confirmation.ts";
+import { LeaseTimes } from "./locks/lease-times.ts";
+import { releaseLease } from "./locks/release.ts";
+import { findings, heldLocks, lockState } from "./maintenance/inspection.ts";
+import { Sweeper } from "./maintenance/sweeper.ts";
 import { type LeaseTableOptions, type TableSettings, tableSettings, YEAR_MS } from "./options.ts";
-import { releaseLease } from "./release.ts";
-import type { Receipt } from "./request-queue.ts";
-import { Reservation } from "./reservation.ts";
+import { isClockBehind, removeDueWaiters } from "./queue/stalled-queue.ts";
 import type { Holder } from "./rules.ts";
-import { isClockBehind, removeDueWaiters } from "./stalled-queue.ts";
 import type { AnyStore, ItemConnection, LeaseStore, StoreConnection } from "./store.ts";
-import { Sweeper } from "./sweeper.ts";
 
 /** A provider that stores leases in a database table. */
 export type LeaseTableProvider = FencedProvider &

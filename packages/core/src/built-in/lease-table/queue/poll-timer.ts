@@ -1,5 +1,5 @@
-import type { Clock } from "../../time/clock.ts";
-import { WakeTimer } from "../../time/wake-timer.ts";
+import type { Clock } from "../../../time/clock.ts";
+import { WakeTimer } from "../../../time/wake-timer.ts";
 
 interface Sleeper {
   dueMs: number;

@@ -1,14 +1,14 @@
-import { Outage } from "../../time/outage.ts";
-import { ReconnectRule } from "../../time/reconnect-rule.ts";
-import { TimeLimit } from "../../time/time-limit.ts";
-import { Connector } from "./connector.ts";
+import { Outage } from "../../../time/outage.ts";
+import { ReconnectRule } from "../../../time/reconnect-rule.ts";
+import { TimeLimit } from "../../../time/time-limit.ts";
+import { Connector } from "../connections/connector.ts";
+import type { SessionHost } from "../connections/session.ts";
+import { Sessions } from "../connections/sessions.ts";
+import type { TableSettings } from "../options.ts";
+import type { AnyStore } from "../store.ts";
 import { Lane } from "./lane.ts";
-import type { TableSettings } from "./options.ts";
 import type { RowJobs } from "./row-jobs.ts";
-import type { SessionHost } from "./session.ts";
-import { Sessions } from "./sessions.ts";
 import { Slots } from "./slots.ts";
-import type { AnyStore } from "./store.ts";
 
 /** No lock has an empty name. */
 export const NO_ROW = "";

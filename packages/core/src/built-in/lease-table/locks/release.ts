@@ -2,10 +2,10 @@
  * A store that reads a row back after writing it can find that another client has already compacted the write. The
  * result of the operation is then lost, and only the states before and after it are known.
  */
-import type { ReleaseOutcome } from "../../provider/provider.ts";
-import type { Batcher } from "./batcher.ts";
-import type { View } from "./row-format.ts";
-import { type Holder, NO_OPERATION } from "./rules.ts";
+import type { ReleaseOutcome } from "../../../provider/provider.ts";
+import type { Batcher } from "../batching/batcher.ts";
+import type { View } from "../rows/row-format.ts";
+import { type Holder, NO_OPERATION } from "../rules.ts";
 
 interface Release {
   readonly name: string;

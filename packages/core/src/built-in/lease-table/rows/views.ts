@@ -1,7 +1,7 @@
-import { faultError } from "../../provider/fault.ts";
+import { faultError } from "../../../provider/fault.ts";
+import { Ledger } from "../rules.ts";
+import type { Row } from "../store.ts";
 import { EMPTY_VIEW, type NoteEffects, ROW_FORMAT, replay, type View } from "./row-format.ts";
-import { Ledger } from "./rules.ts";
-import type { Row } from "./store.ts";
 
 const VIEW_COUNT_MAX = 4_096;
 

@@ -1,14 +1,14 @@
-import { LockError } from "../../api/lock-error.ts";
-import { withAddress } from "../../provider/address.ts";
-import { closedError } from "../../provider/common-errors.ts";
-import { faultError } from "../../provider/fault.ts";
-import type { Outage } from "../../time/outage.ts";
-import type { ReconnectRule } from "../../time/reconnect-rule.ts";
-import type { TimeLimit } from "../../time/time-limit.ts";
+import { LockError } from "../../../api/lock-error.ts";
+import { withAddress } from "../../../provider/address.ts";
+import { closedError } from "../../../provider/common-errors.ts";
+import { faultError } from "../../../provider/fault.ts";
+import type { Outage } from "../../../time/outage.ts";
+import type { ReconnectRule } from "../../../time/reconnect-rule.ts";
+import type { TimeLimit } from "../../../time/time-limit.ts";
+import type { TableSettings } from "../options.ts";
+import type { AnyConnection, AnyStore } from "../store.ts";
 import type { Connector, Limits } from "./connector.ts";
 import { invalidTableError, stillRunningError, timeoutError } from "./errors.ts";
-import type { TableSettings } from "./options.ts";
-import type { AnyConnection, AnyStore } from "./store.ts";
 
 /** Bounds the connections that one statement can discard, in case a whole pool is unusable. */
 const CONNECTION_COUNT_MAX = 10;

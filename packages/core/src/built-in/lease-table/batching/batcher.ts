@@ -1,16 +1,16 @@
-import { LockError } from "../../api/lock-error.ts";
-import { closedError } from "../../provider/common-errors.ts";
-import { faultError } from "../../provider/fault.ts";
+import { LockError } from "../../../api/lock-error.ts";
+import { closedError } from "../../../provider/common-errors.ts";
+import { faultError } from "../../../provider/fault.ts";
+import type { Session, Statement } from "../connections/session.ts";
+import type { TableSettings } from "../options.ts";
+import type { View } from "../rows/row-format.ts";
+import type { Reading } from "../rows/views.ts";
+import { NO_OPERATION, type Operation } from "../rules.ts";
+import type { AnyStore } from "../store.ts";
 import { Lanes, NO_ROW } from "./lanes.ts";
-import type { TableSettings } from "./options.ts";
 import type { Call, ReadCall, Receipt, RequestQueue, WriteRequest } from "./request-queue.ts";
 import { BusyRow, RowBackoff } from "./row-backoff.ts";
-import type { View } from "./row-format.ts";
 import { type OnWritten, RowJobs } from "./row-jobs.ts";
-import { NO_OPERATION, type Operation } from "./rules.ts";
-import type { Session, Statement } from "./session.ts";
-import type { AnyStore } from "./store.ts";
-import type { Reading } from "./views.ts";
 
 /**
  * A client can compact a row only after it has seen the row. If a write returns a body with more notes than this, the

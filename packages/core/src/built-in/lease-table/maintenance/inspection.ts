@@ -1,11 +1,11 @@
-import type { Finding, LockHolder, LockState } from "../../provider/provider.ts";
-import { sharedState } from "../../provider/shared-state.ts";
-import type { Batcher } from "./batcher.ts";
-import { INVALID_TABLE_REMEDY } from "./errors.ts";
+import type { Finding, LockHolder, LockState } from "../../../provider/provider.ts";
+import { sharedState } from "../../../provider/shared-state.ts";
+import type { Batcher } from "../batching/batcher.ts";
+import { INVALID_TABLE_REMEDY } from "../connections/errors.ts";
+import { type Reading, readingOf } from "../rows/views.ts";
+import { EXCLUSIVE, type Holder } from "../rules.ts";
+import type { AnyConnection, AnyStore } from "../store.ts";
 import { NO_PAGE, type Page, readPage } from "./pages.ts";
-import { EXCLUSIVE, type Holder } from "./rules.ts";
-import type { AnyConnection, AnyStore } from "./store.ts";
-import { type Reading, readingOf } from "./views.ts";
 
 /** The remaining time excludes `padMs`, because the holder cannot use it. */
 export function lockState(name: string, { ledger, nowUs }: Reading, padMs: number): LockState {

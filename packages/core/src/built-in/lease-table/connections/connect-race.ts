@@ -1,5 +1,5 @@
-import type { Clock } from "../../time/clock.ts";
-import type { AnyConnection } from "./store.ts";
+import type { Clock } from "../../../time/clock.ts";
+import type { AnyConnection } from "../store.ts";
 
 type Connect = (signal: AbortSignal) => Promise<AnyConnection>;
 

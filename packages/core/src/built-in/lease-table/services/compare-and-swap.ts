@@ -1,9 +1,9 @@
-import { type Fault, faultError } from "../../provider/fault.ts";
-import { ROW_FORMAT } from "./row-format.ts";
-import type { ItemConnection, ItemWrite, Row, RowFailure } from "./store.ts";
-import { applyWrite, type StoredRow } from "./stored-row.ts";
-import type { TimeBound } from "./time-bound.ts";
-import { readingOf } from "./views.ts";
+import { type Fault, faultError } from "../../../provider/fault.ts";
+import { ROW_FORMAT } from "../rows/row-format.ts";
+import { applyWrite, type StoredRow } from "../rows/stored-row.ts";
+import { readingOf } from "../rows/views.ts";
+import type { ItemConnection, ItemWrite, Row, RowFailure } from "../store.ts";
+import type { TimeBound } from "../time-bound.ts";
 
 const CACHED_ROWS_MAX = 1_024;
 /** Waiters back off after a few conflicts, so that the holder, which does not, wins the row. */

@@ -1,7 +1,7 @@
-import { restated } from "./errors.ts";
-import type { Holder, Ledger, Operation } from "./rules.ts";
-import type { Session } from "./session.ts";
-import type { Reading } from "./views.ts";
+import { restated } from "../connections/errors.ts";
+import type { Session } from "../connections/session.ts";
+import type { Reading } from "../rows/views.ts";
+import type { Holder, Ledger, Operation } from "../rules.ts";
 
 const NOTE_OPERATIONS_MAX = 1_000;
 

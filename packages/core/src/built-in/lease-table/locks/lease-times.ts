@@ -1,6 +1,6 @@
-import type { Receipt } from "./request-queue.ts";
-import type { Holder } from "./rules.ts";
-import type { TimeBound } from "./time-bound.ts";
+import type { Receipt } from "../batching/request-queue.ts";
+import type { Holder } from "../rules.ts";
+import type { TimeBound } from "../time-bound.ts";
 
 /** A lease is written again if less than this share of its TTL is certain. */
 const VALID_SHARE_MIN = 0.9;

@@ -5,8 +5,8 @@
  * The row's rules do not enforce this limit. Waiters that join together can exceed it, and the surplus entries then
  * expire. Clients with a higher limit, or with none, can keep the queue full indefinitely.
  */
-import type { Receipt } from "./request-queue.ts";
-import type { Acquire, Ledger } from "./rules.ts";
+import type { Receipt } from "../batching/request-queue.ts";
+import type { Acquire, Ledger } from "../rules.ts";
 
 const SERVED_PER_EXTRA_ENTRY = 16;
 

@@ -1,9 +1,9 @@
-import type { Finding } from "../../provider/provider.ts";
-import type { Batcher } from "./batcher.ts";
-import { LeaseTimes } from "./lease-times.ts";
-import type { TableSettings } from "./options.ts";
+import type { Finding } from "../../../provider/provider.ts";
+import type { Batcher } from "../batching/batcher.ts";
+import { LeaseTimes } from "../locks/lease-times.ts";
+import type { TableSettings } from "../options.ts";
+import type { AnyConnection, AnyStore } from "../store.ts";
 import { NO_PAGE, PAGE_ROWS, readPage } from "./pages.ts";
-import type { AnyConnection, AnyStore } from "./store.ts";
 
 /** The number of inserted rows that triggers a sweep of one page. Rows are swept four times as fast as they are added. */
 const NEW_ROWS_PER_STEP = PAGE_ROWS / 4;

@@ -2,9 +2,10 @@
  * The requests of one owner overlap, so the last state of a row does not show what one of them did: a later operation may
  * have renewed or released the same lease. The same holds for an adoption and the last renewal of the ticket's sender.
  */
-import { staleReadError } from "./errors.ts";
-import type { Receipt } from "./request-queue.ts";
-import type { Holder, Ledger } from "./rules.ts";
+
+import type { Receipt } from "../batching/request-queue.ts";
+import { staleReadError } from "../connections/errors.ts";
+import type { Holder, Ledger } from "../rules.ts";
 
 /** The second write normally decides. Further writes follow only if the owner also releases the lock meanwhile. */
 const WRITE_COUNT_MAX = 8;

@@ -1,9 +1,14 @@
-import { LockError } from "../../api/lock-error.ts";
-import { withAddress } from "../../provider/address.ts";
-import { faultError } from "../../provider/fault.ts";
-import { Outage } from "../../time/outage.ts";
-import { missingDateError, restated, staleReadError } from "./errors.ts";
-import type { TableSettings } from "./options.ts";
+import { LockError } from "../../../api/lock-error.ts";
+import { withAddress } from "../../../provider/address.ts";
+import { faultError } from "../../../provider/fault.ts";
+import { Outage } from "../../../time/outage.ts";
+import { missingDateError, restated, staleReadError } from "../connections/errors.ts";
+import type { Session } from "../connections/session.ts";
+import type { TableSettings } from "../options.ts";
+import { EMPTY_VIEW, rowWrite, type View } from "../rows/row-format.ts";
+import { type Reading, readingOf, Views } from "../rows/views.ts";
+import { NO_OPERATION } from "../rules.ts";
+import type { AnyStore, ItemWrite, Row, RowFailure, RowWrite, StoreFault } from "../store.ts";
 import {
   type Call,
   type Job,
@@ -15,11 +20,6 @@ import {
   type WriteRequest,
 } from "./request-queue.ts";
 import { BusyRow } from "./row-backoff.ts";
-import { EMPTY_VIEW, rowWrite, type View } from "./row-format.ts";
-import { NO_OPERATION } from "./rules.ts";
-import type { Session } from "./session.ts";
-import type { AnyStore, ItemWrite, Row, RowFailure, RowWrite, StoreFault } from "./store.ts";
-import { type Reading, readingOf, Views } from "./views.ts";
 
 const WRITE_ROWS_MAX = 250;
 const WRITE_CHARS_MAX = 500_000;

@@ -1,22 +1,27 @@
-import { LockError } from "../../api/lock-error.ts";
-import { abortedError } from "../../provider/common-errors.ts";
-import type { AcquireRequest, Claim, Grant, Refusal } from "../../provider/provider.ts";
-import { Tombstones } from "../../provider/tombstones.ts";
-import type { Clock } from "../../time/clock.ts";
-import { untilAborted } from "../../time/waits.ts";
-import type { Batcher } from "./batcher.ts";
+import { LockError } from "../../../api/lock-error.ts";
+import { abortedError } from "../../../provider/common-errors.ts";
+import type { AcquireRequest, Claim, Grant, Refusal } from "../../../provider/provider.ts";
+import { Tombstones } from "../../../provider/tombstones.ts";
+import type { Clock } from "../../../time/clock.ts";
+import { untilAborted } from "../../../time/waits.ts";
+import type { Batcher } from "../batching/batcher.ts";
+import type { IsNeeded, Receipt } from "../batching/request-queue.ts";
+import { restated } from "../connections/errors.ts";
+import type { TableSettings } from "../options.ts";
+import { PollSchedule } from "../queue/poll-schedule.ts";
+import { PollTimer } from "../queue/poll-timer.ts";
+import { QueuePlace, wouldGrant } from "../queue/queue-place.ts";
+import {
+  dueWaiter,
+  isClockBehind,
+  removeDueWaiters,
+  stallDetector,
+} from "../queue/stalled-queue.ts";
+import type { Reading } from "../rows/views.ts";
+import { type Acquire, EXCLUSIVE, Ledger, type Operation, UNLIMITED } from "../rules.ts";
+import type { AnyStore } from "../store.ts";
 import { type Confirmed, ordinaryLease, ownedLease } from "./confirmation.ts";
-import { restated } from "./errors.ts";
 import { LeaseTimes } from "./lease-times.ts";
-import type { TableSettings } from "./options.ts";
-import { PollSchedule } from "./poll-schedule.ts";
-import { PollTimer } from "./poll-timer.ts";
-import { QueuePlace, wouldGrant } from "./queue-place.ts";
-import type { IsNeeded, Receipt } from "./request-queue.ts";
-import { type Acquire, EXCLUSIVE, Ledger, type Operation, UNLIMITED } from "./rules.ts";
-import { dueWaiter, isClockBehind, removeDueWaiters, stallDetector } from "./stalled-queue.ts";
-import type { AnyStore } from "./store.ts";
-import type { Reading } from "./views.ts";
 
 const REMEMBERED_NAMES_MAX = 1_024;
 const HELD: Refusal = { granted: false, why: "held" };

@@ -1,8 +1,8 @@
-import { restated } from "./errors.ts";
+import { restated } from "../connections/errors.ts";
+import type { Session } from "../connections/session.ts";
+import type { Sessions } from "../connections/sessions.ts";
 import { type Job, RequestQueue, rejectAll } from "./request-queue.ts";
 import type { RowJobs } from "./row-jobs.ts";
-import type { Session } from "./session.ts";
-import type { Sessions } from "./sessions.ts";
 import type { Slots } from "./slots.ts";
 
 interface LaneParts {

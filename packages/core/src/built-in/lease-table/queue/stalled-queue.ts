@@ -2,10 +2,10 @@
  * A row's stamp never decreases. After the server's clock has moved back, the row's time stands still until the clock
  * catches up, so a dead waiter does not expire and blocks a free lock. Clients then remove such waiters.
  */
-import type { Clock } from "../../time/clock.ts";
-import type { Batcher } from "./batcher.ts";
-import { type Ledger, type Operation, WAITER_LIFE_US } from "./rules.ts";
-import type { Reading } from "./views.ts";
+import type { Clock } from "../../../time/clock.ts";
+import type { Batcher } from "../batching/batcher.ts";
+import type { Reading } from "../rows/views.ts";
+import { type Ledger, type Operation, WAITER_LIFE_US } from "../rules.ts";
 
 /** How long the first waiter may leave a free lock untaken while the server's clock is behind. */
 const TURN_MS = 500;

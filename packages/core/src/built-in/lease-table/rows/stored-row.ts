@@ -1,5 +1,5 @@
+import type { RowWrite } from "../store.ts";
 import { ROW_FORMAT, replay } from "./row-format.ts";
-import type { RowWrite } from "./store.ts";
 
 /** The columns of a row, for a store that computes updates on the client. Times are microseconds since the epoch. */
 export interface StoredRow {

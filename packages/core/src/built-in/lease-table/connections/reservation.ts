@@ -1,5 +1,5 @@
-import type { Claim } from "../../provider/provider.ts";
-import type { Clock, Timer } from "../../time/clock.ts";
+import type { Claim } from "../../../provider/provider.ts";
+import type { Clock, Timer } from "../../../time/clock.ts";
 
 /** How often to check whether the connection is still needed. A lease can expire without a release. */
 const CHECK_INTERVAL_MS = 500;

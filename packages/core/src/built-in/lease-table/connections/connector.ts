@@ -1,9 +1,9 @@
-import { withAddress } from "../../provider/address.ts";
-import { faultError } from "../../provider/fault.ts";
-import type { TimeLimit } from "../../time/time-limit.ts";
+import { withAddress } from "../../../provider/address.ts";
+import { faultError } from "../../../provider/fault.ts";
+import type { TimeLimit } from "../../../time/time-limit.ts";
+import type { TableSettings } from "../options.ts";
+import type { AnyConnection, AnyStore } from "../store.ts";
 import { ConnectRace } from "./connect-race.ts";
-import type { TableSettings } from "./options.ts";
-import type { AnyConnection, AnyStore } from "./store.ts";
 
 /** The timeouts of a provider, each with one shared timer. */
 export interface Limits {

@@ -13,8 +13,8 @@ import {
   type Operation,
   type State,
   WAITER_LIFE_US,
-} from "./rules.ts";
-import type { RowWrite } from "./store.ts";
+} from "../rules.ts";
+import type { RowWrite } from "../store.ts";
 
 /** The value of the `format` column that this version reads and writes. */
 export const ROW_FORMAT = 1;

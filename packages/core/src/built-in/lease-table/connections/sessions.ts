@@ -1,4 +1,4 @@
-import type { LockError } from "../../api/lock-error.ts";
+import type { LockError } from "../../../api/lock-error.ts";
 import type { Connector } from "./connector.ts";
 import { timeoutError } from "./errors.ts";
 import { Session, type SessionHost } from "./session.ts";

@@ -1,5 +1,5 @@
+import type { Reading } from "../rows/views.ts";
 import { processesAhead } from "./queue-place.ts";
-import type { Reading } from "./views.ts";
 
 /** Each interval divides the next, so that the polls of different names coincide and share a statement. */
 const INTERVALS_MS = [2, 4, 8, 16, 48, 96];

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { EMPTY_VIEW } from "../rows/row-format.ts";
+import type { Reading } from "../rows/views.ts";
+import { EXCLUSIVE, Ledger, WAITER_LIFE_US } from "../rules.ts";
 import { PollSchedule } from "./poll-schedule.ts";
-import { EMPTY_VIEW } from "./row-format.ts";
-import { EXCLUSIVE, Ledger, WAITER_LIFE_US } from "./rules.ts";
-import type { Reading } from "./views.ts";
 
 const WAITER = { limit: EXCLUSIVE, units: 1 };
 const STATE = {

@@ -1,7 +1,7 @@
-import { LockError } from "../../api/lock-error.ts";
-import { withAddress } from "../../provider/address.ts";
-import { faultError } from "../../provider/fault.ts";
-import type { AnyStore } from "./store.ts";
+import { LockError } from "../../../api/lock-error.ts";
+import { withAddress } from "../../../provider/address.ts";
+import { faultError } from "../../../provider/fault.ts";
+import type { AnyStore } from "../store.ts";
 
 /** The table may belong to the application, so the remedy must not change or replace it. */
 export const INVALID_TABLE_REMEDY =

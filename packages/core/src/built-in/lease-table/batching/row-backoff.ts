@@ -1,5 +1,5 @@
-import type { Timer } from "../../time/clock.ts";
-import type { TableSettings } from "./options.ts";
+import type { Timer } from "../../../time/clock.ts";
+import type { TableSettings } from "../options.ts";
 
 const FIRST_DELAY_MS = 50;
 const DELAY_GROWTH = 4;

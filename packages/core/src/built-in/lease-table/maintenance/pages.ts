@@ -1,4 +1,4 @@
-import type { AnyConnection, Row, RowKey } from "./store.ts";
+import type { AnyConnection, Row, RowKey } from "../store.ts";
 
 export const PAGE_ROWS = 1_000;
 
