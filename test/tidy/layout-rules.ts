@@ -3,7 +3,9 @@ import { adapters } from "../../scripts/workspace.mjs";
 import { withoutComments } from "./source-text.ts";
 import type { TrackedFile } from "./tracked-files.ts";
 
-/** A folder may import only from its own layer and the layers before it. */
+/** A folder or file may import only from its own layer and the layers before it. */
+type Layers = readonly (readonly string[])[];
+
 const CORE_LAYERS = [
   ["time"],
   // Providers throw the public errors, and the public interfaces return the providers' types.
@@ -15,6 +17,29 @@ const CORE_LAYERS = [
   ["engine/composed", "engine/owned"],
   ["engine/calls"],
   ["built-in"],
+];
+const QUORUM_LAYERS = [
+  ["quorum-options.ts"],
+  ["members"],
+  ["votes"],
+  ["contention"],
+  ["recovery"],
+  ["diagnostics"],
+  ["acquire-round.ts", "renewal-round.ts", "release-round.ts"],
+  ["quorum-provider.ts"],
+  ["quorum.ts"],
+];
+const LEASE_TABLE_LAYERS = [
+  ["rules.ts", "time-bound.ts"],
+  ["store.ts", "options.ts"],
+  ["rows"],
+  ["services"],
+  ["connections"],
+  ["batching"],
+  ["queue"],
+  ["locks"],
+  ["maintenance"],
+  ["table-provider.ts"],
 ];
 const ADAPTER_LAYERS = [["protocol"], ["driver"], ["locks"], ["queue"], ["diagnostics"]];
 const BENCH_LAYERS = [
@@ -30,29 +55,34 @@ const INDEPENDENT = ["scenarios", "workload"];
 const ADAPTERS = adapters();
 const TEST = /(?:^|\/)test\/|\.test\.ts$/;
 
-/** Imports, including type imports, that point from a lower folder to a higher one. */
+/** The layers of each source folder. */
+const LAYOUTS: readonly (readonly [root: string, layers: Layers])[] = [
+  ["packages/core/src", CORE_LAYERS],
+  ["packages/core/src/built-in/quorum", QUORUM_LAYERS],
+  ["packages/core/src/built-in/lease-table", LEASE_TABLE_LAYERS],
+  ["apps/bench/src", BENCH_LAYERS],
+  ...ADAPTERS.map(({ id }) => [`packages/${id}/src`, ADAPTER_LAYERS] as const),
+];
+
+/** Imports, including type imports, that point from a lower layer to a higher one. */
 export function layerProblems(file: TrackedFile): string[] {
-  const [group, id] = file.path.split("/");
-  const home = `${group}/${id}`;
-  const layers = TEST.test(file.path) ? [] : layersOf(home);
-  const folderOf = (target: string): string | undefined =>
-    layers.flat().find((folder) => target.startsWith(`${home}/src/${folder}/`));
+  if (TEST.test(file.path)) return [];
+  return LAYOUTS.flatMap(([root, layers]) => problemsIn(file, root, layers));
+}
+
+function problemsIn(file: TrackedFile, root: string, layers: Layers): string[] {
+  const partOf = (target: string): string =>
+    layers.flat().find((part) => `${target}/`.startsWith(`${root}/${part}/`)) ?? "";
   const layerOf = (target: string): number =>
-    layers.findIndex((folders) => folders.includes(folderOf(target) ?? ""));
+    layers.findIndex((parts) => parts.includes(partOf(target)));
   const own = layerOf(file.path);
   if (own < 0) return [];
   const isIndependent = (target: string): boolean =>
-    INDEPENDENT.includes(folderOf(target) ?? "") && folderOf(target) !== folderOf(file.path);
+    INDEPENDENT.includes(partOf(target)) && partOf(target) !== partOf(file.path);
   return [...withoutComments(file.text).matchAll(/\b(?:from|import)[\s(]*"(\.[^"]+)"/g)]
     .map(([, specifier = ""]) => path.posix.join(file.path, "..", specifier))
     .filter((target) => layerOf(target) > own || (layerOf(target) === own && isIndependent(target)))
-    .map((target) => `${file.path}: ${folderOf(file.path)}/ may not import ${target}`);
-}
-
-function layersOf(home: string): readonly (readonly string[])[] {
-  if (home === "packages/core") return CORE_LAYERS;
-  if (home === "apps/bench") return BENCH_LAYERS;
-  return ADAPTERS.some(({ id }) => home === `packages/${id}`) ? ADAPTER_LAYERS : [];
+    .map((target) => `${file.path}: ${partOf(file.path)} may not import ${target}`);
 }
 
 const REGISTRATIONS = ["packages/config/src/kinds/kind-table.ts", "tools/backends/src/index.ts"];
