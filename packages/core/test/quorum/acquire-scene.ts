@@ -1,5 +1,5 @@
 import { AcquireRound } from "../../src/built-in/quorum/acquire-round.ts";
-import { NEW_TURN, pollPlan } from "../../src/built-in/quorum/contention/round-plan.ts";
+import { pollPlan, type RoundPlan } from "../../src/built-in/quorum/contention/round-plan.ts";
 import { ClockOffsets } from "../../src/built-in/quorum/members/clock-offsets.ts";
 import { MemberLimits } from "../../src/built-in/quorum/members/member-limits.ts";
 import { newSeats, type QuorumHolding } from "../../src/built-in/quorum/members/quorum-holding.ts";
@@ -152,8 +152,8 @@ export async function acquireScene(
     asked: () => servers.map(({ acquires }) => acquires.length),
     /** The release requests per member, and whether each was in doubt. */
     releases: () => servers.map((server) => server.releases.map(({ inDoubt }) => inDoubt)),
-    run(how: { order?: readonly number[]; isNewTurn?: boolean } = {}, more = {}) {
-      const plan = how.isNewTurn ? NEW_TURN : pollPlan(how.order);
+    run(how: { order?: readonly number[]; plan?: RoundPlan } = {}, more = {}) {
+      const plan = how.plan ?? pollPlan(how.order);
       return new AcquireRound(host, { ...REQUEST, ...more }, { holding, plan }).run();
     },
   };

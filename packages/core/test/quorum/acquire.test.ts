@@ -1,5 +1,6 @@
 import { getEventListeners } from "node:events";
 import { describe, expect, test } from "vitest";
+import { NEW_TURN } from "../../src/built-in/quorum/contention/round-plan.ts";
 import { type Grant, LockError } from "../../src/index.ts";
 import { acquireScene, FREE, HELD, later, REQUEST, raised } from "./acquire-scene.ts";
 
@@ -206,7 +207,7 @@ describe("on a contended name", () => {
     for (const number of [2, 3]) {
       server(number).acquire = async () => (isFree ? FREE : HELD);
     }
-    const answer = run({ isNewTurn: true });
+    const answer = run({ plan: NEW_TURN });
     await clock.advance(0);
     expect(asked()).toEqual([1, 1, 1]);
     isFree = true;

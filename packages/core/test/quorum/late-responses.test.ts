@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { NEW_TURN } from "../../src/built-in/quorum/contention/round-plan.ts";
 import type { Refusal } from "../../src/index.ts";
 import { settled } from "../support/faulty-provider.ts";
 import { acquireScene, FREE, HELD, later, raised } from "./acquire-scene.ts";
@@ -119,7 +120,7 @@ test("a member that is held at its timeout is not retried while the round contin
   server(3).acquire = async () => HELD;
   host.offsets.record(0, 0, 0);
   host.offsets.record(1, 0, 3_600_000);
-  const answer = run({ isNewTurn: true });
+  const answer = run({ plan: NEW_TURN });
   await clock.advance(17);
   host.offsets.record(1, 0, 0);
   await clock.advance(1);
@@ -133,7 +134,7 @@ test("an abstaining member is not retried, even during another holder's release"
   const { clock, server, run, asked } = await acquireScene();
   server(2).acquire = async () => ({ granted: false, why: "abstaining" });
   server(3).acquire = SILENT;
-  const answer = run({ isNewTurn: true });
+  const answer = run({ plan: NEW_TURN });
   await clock.advance(500);
   expect(await answer).toMatchObject({ why: "no-quorum" });
   expect(asked()).toEqual([1, 1, 1]);
