@@ -3,10 +3,19 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { systemRandom } from "@holdfast/core";
-import { ensureServers, processTree, skipNote } from "@holdfast/test-servers";
+import { ensureServers, freePort, processTree, skipNote } from "@holdfast/test-servers";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { leftoverProcesses } from "../../../scripts/leftover-processes.mjs";
-import { Holdfast, holdfast, isAlive, MAIN, type RunOptions, start } from "./holdfast.ts";
+import {
+  type Finished,
+  Holdfast,
+  holdfast,
+  isAlive,
+  MAIN,
+  type RunOptions,
+  shell,
+  start,
+} from "./holdfast.ts";
 import { CONTAINER_NOTE, canContain, containerWithout } from "./shells.ts";
 
 const PAGE = readFileSync(new URL("../../../docs/reference/cli.md", import.meta.url), "utf8");
@@ -27,6 +36,12 @@ function writeProgram(file: string, script: string): void {
   writeFileSync(path.join(app, file), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 }
 
+/** Has environments like the README's file, but none for the test runner's `NODE_ENV`. */
+function configure(url: string): void {
+  const config = { backends: { main: url }, environments: { production: "main" } };
+  writeFileSync(path.join(app, "holdfast.config.json"), JSON.stringify(config));
+}
+
 beforeEach(() => {
   app = mkdtempSync(path.join(tmpdir(), "holdfast-recipe-"));
   mkdirSync(path.join(app, "node_modules", ".bin"), { recursive: true });
@@ -34,8 +49,8 @@ beforeEach(() => {
   symlinkSync(process.execPath, path.join(app, "bin", "node"));
   writeProgram("node_modules/.bin/holdfast", `exec node '${MAIN}' "$@"`);
   writeFileSync(path.join(app, "worker.js"), WORKER);
-  const config = { backends: { main: `file://${app}/locks` } };
-  writeFileSync(path.join(app, "holdfast.config.json"), JSON.stringify(config));
+  for (const step of ["sync", "build", "deploy"]) writeProgram(`${step}.sh`, `echo ${step}`);
+  configure(`file://${app}/locks`);
   runId = systemRandom.holderId();
   options = {
     cwd: app,
@@ -50,7 +65,7 @@ afterEach(async () => {
 
 /** Returns the code block under a heading of the page, with the paths of the test's project. */
 function recipe(heading: string): string {
-  const block = new RegExp(`^### ${heading}\\n[^]*?\`\`\`\\w+\\n([^\`]+)`, "m");
+  const block = new RegExp(`^###? ${heading}\\n[^]*?\`\`\`\\w+\\n([^\`]+)`, "m");
   return capture(PAGE, block).replaceAll("/srv/app", app).replace("/usr/local/bin", `${app}/bin`);
 }
 
@@ -61,17 +76,75 @@ function capture(text: string, pattern: RegExp): string {
 }
 
 async function isHeld(name: string): Promise<boolean> {
-  return JSON.parse((await holdfast(["inspect", name, "--json"], options)).stdout).held;
+  const args = ["inspect", name, "--json", "--env", "production"];
+  return JSON.parse((await holdfast(args, options)).stdout).held;
 }
 
-test("the crontab skips its job silently while the previous run is working", async () => {
+/** The variables that a recipe sets in the lines that start with `keyword`, as arguments of `env`. */
+function variablesOf(text: string, keyword = ""): readonly string[] {
+  return text.match(new RegExp(`(?<=^${keyword})\\w+=.+`, "gm")) ?? [];
+}
+
+function tick(): Holdfast {
   const crontab = recipe("cron");
-  const variables = [capture(crontab, /^(PATH=.+)$/m), `HOLDFAST_RUN_ID=${runId}`];
+  const variables = [...variablesOf(crontab), `HOLDFAST_RUN_ID=${runId}`];
   const line = capture(crontab, /^(?:\S+ ){5}(.+)$/m);
   // cron would replace it with a line break.
   expect(line).not.toContain("%");
+  return new Holdfast("env", ["-i", ...variables, "/bin/sh", "-c", line], { cwd: "/" });
+}
+
+function startContainer(launcher: readonly string[] = []): Holdfast {
+  const dockerfile = recipe("Containers");
+  const command = [/^ENTRYPOINT (.+)$/m, /^CMD (.+)$/m].flatMap((instruction) =>
+    JSON.parse(capture(dockerfile, instruction)),
+  );
+  const args = [...variablesOf(dockerfile, "ENV "), ...command];
+  const cwd = capture(dockerfile, /^WORKDIR (.+)$/m);
+  return new Holdfast("env", args, { ...options, cwd, launcher });
+}
+
+function startService(): Holdfast {
+  const unit = recipe("systemd");
+  const command = capture(unit, /^ExecStart=(.+)$/m).split(" ");
+  const cwd = capture(unit, /^WorkingDirectory=(.+)$/m);
+  return new Holdfast("env", [...variablesOf(unit, "Environment="), ...command], {
+    ...options,
+    cwd,
+  });
+}
+
+/** Runs a script without `set -e`. Unlike the other recipes, a script inherits its caller's variables. */
+function runScript(heading: string): Promise<Finished> {
+  const env = { ...options.env, HOLDFAST_ENV: "production", CI_PIPELINE_ID: "7" };
+  return shell(recipe(heading), { ...options, env });
+}
+
+test.for([
+  { name: "cron", run: () => tick().finished() },
+  { name: "container", run: () => startContainer().finished(), needsTini: true },
+  { name: "systemd", run: () => startService().finished() },
+  { name: "owner", run: () => runScript("Owners") },
+  { name: "ticket", run: () => runScript("Tickets") },
+])("the $name recipe runs no step if the backend is unreachable", async (entry, { skip }) => {
+  skip(entry.needsTini === true && !hasTini, "tini is not installed");
+  configure(`redis://127.0.0.1:${await freePort()}?unavailableMs=100`);
+  expect(await entry.run()).toMatchObject({ code: 69, stdout: "" });
+});
+
+test.each([
+  ["Owners", /^\d+\ndeploy\n$/],
+  ["Tickets", /^\d+\nbuild\ndeploy\n$/],
+])("the script under %s runs its steps, and releases the lock", async (heading, output) => {
+  expect(await runScript(heading)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(output),
+  });
+  expect(await isHeld("deploy")).toBe(false);
+});
+
+test("the crontab skips its job silently while the previous run is working", async () => {
   writeProgram("sync.sh", "echo working; read -r line");
-  const tick = () => new Holdfast("env", ["-i", ...variables, "/bin/sh", "-c", line], { cwd: "/" });
   const first = tick();
   await first.prints("working");
   expect(await tick().finished()).toMatchObject({ code: 0, stdout: "", stderr: "" });
@@ -82,12 +155,7 @@ test("the crontab skips its job silently while the previous run is working", asy
 test.runIf(canContain && hasTini)(
   `the container stops its worker and releases the lock on SIGTERM${CONTAINER_NOTE || skipNote(hasTini, "tini")}`,
   async () => {
-    const dockerfile = recipe("Containers");
-    const [program, ...args] = [/^ENTRYPOINT (.+)$/m, /^CMD (.+)$/m].flatMap((instruction) =>
-      JSON.parse(capture(dockerfile, instruction)),
-    );
-    const cwd = capture(dockerfile, /^WORKDIR (.+)$/m);
-    const runtime = new Holdfast(program, args, { ...options, cwd, launcher: containerWithout() });
+    const runtime = startContainer(containerWithout());
     await runtime.prints("working");
     expect(await isHeld("worker")).toBe(true);
     const [, init] = processTree(runtime.pid);
@@ -107,14 +175,11 @@ test.runIf(hasSystemd)(`systemd accepts the unit${skipNote(hasSystemd, "systemd-
 });
 
 test("the unit's worker receives one SIGTERM, and the lock is released", async () => {
-  const unit = recipe("systemd");
-  const [program = "", ...args] = capture(unit, /^ExecStart=(.+)$/m).split(" ");
-  const cwd = capture(unit, /^WorkingDirectory=(.+)$/m);
-  const service = new Holdfast(program, args, { ...options, cwd });
+  const service = startService();
   await service.prints("working");
   expect(await isHeld("worker")).toBe(true);
   // In this mode, systemd sends SIGTERM only to the main process.
-  expect(unit).toContain("\nKillMode=mixed\n");
+  expect(recipe("systemd")).toContain("\nKillMode=mixed\n");
   service.kill("SIGTERM");
   expect(await service.finished()).toMatchObject({ code: 0, stdout: "working\nSIGTERM\n" });
   expect(await isHeld("worker")).toBe(false);
@@ -125,7 +190,7 @@ test("a service that is started as the pm2 recipe shows survives a cancelled dep
   const daemon = `new-session sh -c 'echo $$; exec sleep 60 >/dev/null' 2>/dev/null &`;
   writeProgram("bin/pm2", `echo "service $(${daemon})"`);
   writeProgram("deploy.sh", `${recipe("pm2")}echo deployed; read -r line`);
-  const run = start(["run", "deploy", "--", "./deploy.sh"], options);
+  const run = start(["run", "deploy", "--env", "production", "--", "./deploy.sh"], options);
   await run.prints("deployed");
   const service = Number(capture(run.stdout, /service (\d+)/));
   run.kill("SIGTERM");
