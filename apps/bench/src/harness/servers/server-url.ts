@@ -8,6 +8,8 @@ export interface ServerUrl {
   readonly url: string;
   /** Scheme, host and port. */
   readonly shown: string;
+  /** The other members of an etcd cluster, which have the same keys. */
+  readonly otherMembers?: readonly ServerUrl[];
 }
 
 /** The id of the fixture that serves each URL scheme. */
@@ -32,12 +34,15 @@ const ETCD_PORT = 2379;
 export function readServerUrls(input: unknown): readonly ServerUrl[] {
   if (input === undefined) return [];
   const values: readonly unknown[] = [input].flat();
-  const servers = values.flatMap((value, index) =>
-    driverUrlsOf(value, index + 1)
+  const servers = values.flatMap((value, index): readonly ServerUrl[] => {
+    const members = driverUrlsOf(value, index + 1)
       // A member of a quorum may also be given as a single server.
       .filter((url) => url === value || !values.includes(url))
-      .map((url) => readOne(url, index + 1)),
-  );
+      .map((url) => readOne(url, index + 1));
+    const [first, ...otherMembers] = members;
+    // Every strategy connects to one member of an etcd cluster.
+    return first?.backend === "etcd" ? [{ ...first, otherMembers }] : members;
+  });
   const known = new Set<string>();
   for (const { shown } of servers) {
     if (known.has(shown)) throw new UsageError(`--url names ${shown} twice`);
@@ -66,10 +71,10 @@ function driverUrlsOf(input: unknown, position: number): readonly unknown[] {
   }
   const hosts = list.split(",");
   if (/^redlock$/i.test(scheme)) return hosts.map((host) => `redis://${credentials}${host}${path}`);
-  // Every strategy connects to one member of an etcd cluster.
-  const [host = ""] = hosts;
-  const port = /:\d+$/.test(host) ? "" : `:${ETCD_PORT}`;
-  return [`${scheme.replace(/^etcd/i, "http")}://${credentials}${host}${port}`];
+  return hosts.map((host) => {
+    const port = /:\d+$/.test(host) ? "" : `:${ETCD_PORT}`;
+    return `${scheme.replace(/^etcd/i, "http")}://${credentials}${host}${port}`;
+  });
 }
 
 function readOne(input: unknown, position: number): ServerUrl {

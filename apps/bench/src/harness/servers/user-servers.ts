@@ -24,17 +24,22 @@ export function versionOf(
   return responseOf(server, userServerOf(server.backend).versionOf(server.url), timeoutMs);
 }
 
-/** Removes the keys of a run, and returns their number. Rejects like {@link versionOf}. */
-export function removeKeys(
+/** Removes the keys of a run, and returns their number. Rejects like {@link versionOf} if no member can remove them. */
+export async function removeKeys(
   server: ServerUrl,
   namePrefix: string,
   timeoutMs: number = Number.POSITIVE_INFINITY,
 ): Promise<number> {
-  return responseOf(
-    server,
-    userServerOf(server.backend).removeKeys(server.url, namePrefix),
-    timeoutMs,
-  );
+  const failures: string[] = [];
+  for (const member of [server, ...(server.otherMembers ?? [])]) {
+    try {
+      const request = userServerOf(member.backend).removeKeys(member.url, namePrefix);
+      return await responseOf(member, request, timeoutMs);
+    } catch (error) {
+      failures.push(errorText(error, [member.url]));
+    }
+  }
+  throw new Error(failures.join("; "));
 }
 
 function responseOf<Value>(
