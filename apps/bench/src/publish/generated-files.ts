@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { asScenarioResult, readResult, type SavedResult } from "../report/json/read-result.ts";
 import { sideBySide } from "../report/sections/side-by-side.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
+import { conclusionOf } from "../workload/conclusion.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
 import { backendBlocks } from "./backend-blocks.ts";
 import { backendsChart, contentionChart, workloadChart } from "./charts.ts";
@@ -24,7 +25,7 @@ export interface GeneratedFile {
   readonly text: string;
 }
 
-/** The charts and the pages that are generated from the committed results. Throws if either has a flaw other than noise. */
+/** The charts, pages and conclusion that are generated from the committed results. Throws if either has a flaw other than noise. */
 export function generatedFiles(
   report: ScenarioResult = asScenarioResult(readPublished(RESULT), RESULT),
 ): readonly GeneratedFile[] {
@@ -45,6 +46,7 @@ export function generatedFiles(
     backends.panels.map(({ namedVariant }) => namedVariant.scenario.id),
   );
   return [
+    { path: WORKLOAD, text: withCurrentConclusion(workloadResult) },
     { path: "docs/workload.svg", text: workloadChart(workloadResult) },
     { path: "docs/crowd.svg", text: contentionChart(report) },
     { path: "docs/backends/side-by-side.svg", text: backendsChart(backends) },
@@ -53,7 +55,7 @@ export function generatedFiles(
       measured: measuredText(charted),
     }),
     page("README.md", {
-      comparison: `${readmeComparison(workloadResult, report)}\n\n${versionsText(workloadResult, report)}`,
+      comparison: `${readmeComparison(workloadResult, report)}\n${versionsText(workloadResult, report)}`,
     }),
     page("docs/internals/benchmarks.md", {
       source: sourceText(report, RESULT),
@@ -77,6 +79,14 @@ function publishedWorkload(): WorkloadResult {
   }
   checkPublishable(result, WORKLOAD);
   return result;
+}
+
+/** The browser app shows the stored sentence, so that sentence must follow from the stored rows. */
+function withCurrentConclusion(result: WorkloadResult): string {
+  return readFileSync(new URL(WORKLOAD, ROOT), "utf8").replace(
+    JSON.stringify(result.conclusion.text),
+    () => JSON.stringify(conclusionOf(result).text),
+  );
 }
 
 /** A page's warning applies only to the scenarios that it shows. */

@@ -8,7 +8,7 @@ import { isOf, type NamedVariant } from "../scenarios/plans/named-variants.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 
 /** A metric of a variant. Higher is better for a rate, and lower for a time. */
-interface Measure {
+export interface Measure {
   readonly namedVariant: NamedVariant;
   readonly metric: string;
 }
@@ -61,6 +61,6 @@ export function winnerOf(matchup: Matchup): "own" | "peer" | "unclear" | undefin
   return isHigher === isRate(matchup) ? "own" : "peer";
 }
 
-function isRate({ namedVariant, metric }: Measure): boolean {
+export function isRate({ namedVariant, metric }: Measure): boolean {
   return metricOf(namedVariant.scenario.id, metric)?.kind === "per-second";
 }

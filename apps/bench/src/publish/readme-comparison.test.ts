@@ -2,83 +2,73 @@ import { expect, test } from "vitest";
 import { sampleRow, sampleWorkload } from "../../test/workload-sample.ts";
 import type { Result } from "../harness/figures/outcome.ts";
 import { spreadOf } from "../harness/figures/spread.ts";
-import { onePerProcess } from "../scenarios/plans/named-variants.ts";
+import { type NamedVariant, oneCaller, severalNames } from "../scenarios/plans/named-variants.ts";
 import { readmeComparison } from "./readme-comparison.ts";
 
 const row = (id: string, p99Ms: number | null, group?: string) =>
   sampleRow(id, p99Ms, { roundP99Ms: [p99Ms], ...(group && { group }) });
 const onRedis = [row("redis", 60), row("verrou", 700, "redis"), row("verrou-tuned", 70, "redis")];
-const textOf = (...rows: typeof onRedis) => readmeComparison(sampleWorkload(rows), { results: [] });
+const textOf = (...rows: typeof onRedis) =>
+  readmeComparison(sampleWorkload(rows), { results: [] }).replaceAll(/ +/g, " ");
 
-function rateOf(strategy: string, rates: number[]): Result {
-  return {
-    strategy,
-    scenario: onePerProcess.scenario.id,
-    variant: onePerProcess.variant.title,
+/** The results of Holdfast and of another library, with the same values in two rounds. */
+function pairOf({ scenario, variant }: NamedVariant, metric: string, values: number[]): Result[] {
+  return values.map((value, index) => ({
+    strategy: index === 0 ? "redis-ioredis" : "verrou",
+    scenario: scenario.id,
+    variant: variant.title,
     params: {},
     ratios: {},
-    metrics: { acquisitionsPerSecond: spreadOf(rates) },
-    values: { acquisitionsPerSecond: rates },
-  };
+    metrics: { [metric]: spreadOf([value, value]) },
+    values: { [metric]: [value, value] },
+  }));
 }
 
+test("the comparison states the load and the wait of an ideal lock", () => {
+  expect(textOf(...onRedis)).toMatch(/^At 100 requests .* 20 ms and 3 busy names, .* of 50 ms\./);
+});
+
 test.each([
-  [70, "none is level with it and none is clearly faster"],
-  [60, "1 is level with it and none is clearly faster"],
-  [55, "none is level with it and 1 is clearly faster"],
-])("against a library with a p99 of %i ms, %s", (p99Ms, text) => {
-  expect(textOf(...onRedis, row("other", p99Ms, "redis"))).toContain(
-    `Of 2 other libraries with their best settings, ${text}.`,
-  );
+  [80, "70 ms, verrou (tuned)"],
+  [60, "60 ms, other; no clear difference"],
+  [55.4, "55 ms, other"],
+  [0.4, "0.40 ms, other"],
+])("with a library whose p99 is %d ms, the best is shown as %s", (p99Ms, text) => {
+  expect(textOf(...onRedis, row("other", p99Ms, "redis"))).toContain(`| Redis | 60 ms | ${text} |`);
 });
 
 test("a library with a far lower p99 is not level because of one round", () => {
   const own = sampleRow("redis", 1_970, { roundP99Ms: [1_970, 1_970, 50, 1_970, 1_970] });
   const other = sampleRow("other", 60, { group: "redis", roundP99Ms: [60, 60, 60, 60, 60] });
-  expect(textOf(own, other)).toContain(
-    "none is level with it and none is clearly faster.\nThe rounds vary too much to rank 1 of them.",
-  );
+  expect(textOf(own, other)).toContain("| 1,970 ms | 60 ms, other; the rounds vary too much");
 });
 
-test("Redlock with a server down appears only if it was measured", () => {
-  const healthy = [
-    ...onRedis,
-    row("redlock", 80),
-    row("a", 75, "redlock"),
-    row("b", 90, "redlock"),
-  ];
-  const down = [...healthy, row("redlock-one-down", 95), row("c", null, "redlock-one-down")];
-  expect(textOf(...healthy)).toContain("**p99 wait:** on Redlock, 80.0 ms against 75.0 ms for a.");
-  expect(textOf(...down)).toContain(
-    "servers down, 95.0 ms, while requests fail in every other library.",
-  );
-  expect(textOf(...down, row("d", 85, "redlock-one-down"))).toContain(
-    "servers down, 95.0 ms against 85.0 ms for d.",
-  );
+test("the table has a row for exactly the measured backends", () => {
+  const down = [row("redlock-one-down", 95), row("c", null, "redlock-one-down")];
+  const lines = textOf(row("etcd", 80), ...down, ...onRedis).split("\n");
+  expect(lines.slice(4)).toEqual([
+    "| Redis | 60 ms | 70 ms, verrou (tuned) |",
+    "| Redlock, one server down | 95 ms | requests failed |",
+    "| etcd | 80 ms | – |",
+  ]);
 });
 
 test.each([
-  ["Slower", [590, 590]],
-  ["Level", [370, 390]],
-  ["Faster", [200, 200]],
-])("a scenario is listed as %s against a library with the rates %j", (verdict, rates) => {
-  const results = [rateOf("redis-ioredis", [380, 380]), rateOf("verrou-tuned", rates)];
-  expect(readmeComparison(sampleWorkload(onRedis), { results })).toContain(
-    `**${verdict} on Redis:** one caller per process`,
-  );
+  [200, /^Holdfast does more work .* takes 2\.0 times as long .* at once 4\.0 times\.$/m],
+  [50, /^On Redis .* takes 0\.5 times as long/m],
+])("a free lock of %i µs against 100 µs is stated as %s", (ownUs, text) => {
+  const results = [
+    ...pairOf(oneCaller, "p50Us", [ownUs, 100]),
+    ...pairOf(severalNames, "setsPerSecond", [500, 2_000]),
+  ];
+  expect(readmeComparison(sampleWorkload(onRedis), { results })).toMatch(text);
 });
 
 test("a loss that failed its noise check is shown as approximate", () => {
-  const own = rateOf("redis-ioredis", [380, 380]);
-  const noise = [
-    {
-      ...own,
-      ratios: { acquisitionsPerSecond: spreadOf([0.5, 2]) },
-      tooNoisy: ["acquisitionsPerSecond"],
-    },
-  ];
-  const results = [own, rateOf("verrou-tuned", [590, 590])];
+  const results = pairOf(oneCaller, "p50Us", [200, 100]);
+  const ratios = { p50Us: spreadOf([0.5, 2]) };
+  const noise = results.map((result) => ({ ...result, ratios, tooNoisy: ["p50Us"] }));
   expect(readmeComparison(sampleWorkload(onRedis), { results, noise })).toContain(
-    "(roughly 380/s against 590/s)",
+    "takes roughly 2.0 times",
   );
 });

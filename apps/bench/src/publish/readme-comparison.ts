@@ -1,113 +1,83 @@
-import { libraryOf } from "../harness/library.ts";
-import { figureText } from "../report/sections/figure-text.ts";
-import {
-  contention,
-  distant,
-  manyCallers,
-  oneCaller,
-  onePerProcess,
-  severalNames,
-} from "../scenarios/plans/named-variants.ts";
+import { counted, markdownTable } from "@holdfast/command-line";
+import { oneCaller, severalNames } from "../scenarios/plans/named-variants.ts";
 import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { HEADLINE } from "./headline.ts";
-import { matchupsOf, winnerOf } from "./matchups.ts";
+import { isRate, type Measure, matchupsOf, ratioOf } from "./matchups.ts";
 import { type Figures, noiseOf } from "./noise-mark.ts";
-import { HEADLINE_GROUP, rivalsOn, titleOf } from "./workload-blocks.ts";
+import { rivalsOn, titleOf } from "./workload-blocks.ts";
 
-/** The p99 waits that follow the one on Redis, by backend. A backend without rows is omitted. */
-const OTHER_BACKENDS = {
-  redlock: "on Redlock",
-  "redlock-one-down": "with one of its three servers down",
-  postgres: "on PostgreSQL advisory locks",
-  "postgres-table": "on a PostgreSQL table",
+/** In the order of the table. Any other measured backend follows under its id. */
+const BACKEND_TITLES: Readonly<Record<string, string>> = {
+  redis: "Redis",
+  redlock: "Redlock",
+  "redlock-one-down": "Redlock, one server down",
+  postgres: "PostgreSQL advisory locks",
+  "postgres-table": "PostgreSQL table",
 };
 
-const CASES = [
-  { title: "a free lock", namedVariant: oneCaller, metric: "p50Us" },
-  { title: "a free lock over a network", namedVariant: distant(oneCaller), metric: "p50Us" },
-  { title: "64 concurrent free locks", namedVariant: manyCallers, metric: "cyclesPerSecond" },
-  { title: "20 names at once", namedVariant: severalNames, metric: "setsPerSecond" },
-  {
-    title: "one caller per process, where others let the releasing process retake the lock",
-    namedVariant: onePerProcess,
-    metric: "acquisitionsPerSecond",
-  },
-  {
-    title: "64 callers on one lock over a network, where callers in one process pass it on",
-    namedVariant: distant(contention),
-    metric: "acquisitionsPerSecond",
-  },
-];
-const VERDICTS = { peer: "Slower", unclear: "Level", own: "Faster" };
+const FREE_LOCK = { namedVariant: oneCaller, metric: "p50Us" };
+const SEVERAL_NAMES = { namedVariant: severalNames, metric: "setsPerSecond" };
 
 /** The README's figures. The results decide every verdict, so the text stays true whichever library wins. */
 export function readmeComparison(workload: WorkloadResult, scenarios: Figures): string {
-  const items = [...waitItems(workload), ...scenarioItems(scenarios)];
-  return [leadText(workload), items.map((item) => `- ${item}`).join("\n")].join("\n\n");
+  return [leadText(workload), waitTable(workload), ...costTexts(scenarios)].join("\n\n");
 }
 
-function leadText(result: WorkloadResult): string {
-  const rivals = rivalsOn(result, HEADLINE_GROUP);
-  if (rivals === undefined) throw new Error(`the workload has no row ${HEADLINE_GROUP}`);
-  const { own, peers } = rivals;
-  const countOf = (rows: readonly WorkloadRow[]) =>
-    new Set(rows.map(({ id }) => libraryOf(id).name)).size;
-  const faster = peers.filter((peer) => !isLevel(own, peer));
-  const notSlower = peers.filter((peer) => isLevel(peer, own));
-  const fasterCount = countOf(faster);
-  const rankedCount = countOf([...faster, ...notSlower.filter((peer) => isClose(peer, own))]);
-  const levelCount = rankedCount - fasterCount;
-  const unrankedCount = countOf(notSlower) - rankedCount;
-  const are = (count: number) => `${count || "none"} ${count > 1 ? "are" : "is"}`;
-  return [
-    `Under a service's load on one Redis server, Holdfast's p99 wait is ${timeText(own.p99Ms)} without tuning, and an ideal lock's is ${timeText(result.ideal?.p99Ms ?? null)}.`,
-    `Of ${countOf(peers)} other libraries with their best settings, ${are(levelCount)} level with it and ${are(fasterCount)} clearly faster.`,
-    ...(unrankedCount > 0 ? [`The rounds vary too much to rank ${unrankedCount} of them.`] : []),
-    "Compared with the fastest other library:",
-  ].join("\n");
-}
-
-function waitItems(result: WorkloadResult): readonly string[] {
-  const against = (backend: string, wait: "p50Ms" | "p99Ms"): readonly string[] => {
-    const rivals = rivalsOn(result, backend);
-    if (rivals === undefined || rivals.peers.length === 0) return [];
-    const [best] = rivals.peers
-      .filter((peer) => peer[wait] !== null)
-      .sort((a, b) => Number(a[wait]) - Number(b[wait]));
-    const other = best
-      ? ` against ${timeText(best[wait])} for ${titleOf(best)}`
-      : ", while requests fail in every other library";
-    return [`${timeText(rivals.own[wait])}${other}`];
-  };
-  const tails = Object.entries(OTHER_BACKENDS).flatMap(([id, place]) =>
-    against(id, "p99Ms").map((text) => `${place}, ${text}`),
+function leadText({ settings: { rate, holdMs, hot }, ideal }: WorkloadResult): string {
+  return (
+    `At ${counted(rate, "request")} per second, with holds of ${holdMs} ms and ${counted(hot, "busy name")}, ` +
+    `a queue without any cost would have a p99 wait of ${timeText(ideal?.p99Ms ?? null)}.`
   );
-  return [
-    ...against(HEADLINE_GROUP, "p50Ms").map((text) => `**Median wait on Redis:** ${text}.`),
-    ...(tails.length === 0 ? [] : [`**p99 wait:** ${tails.join(";\n  ")}.`]),
-  ];
+}
+
+function waitTable(result: WorkloadResult): string {
+  const ids = new Set([...Object.keys(BACKEND_TITLES), ...result.rows.map(({ group }) => group)]);
+  const rows = [...ids].flatMap((id) => {
+    const rivals = rivalsOn(result, id);
+    if (rivals === undefined) return [];
+    const { own, peers } = rivals;
+    return [[BACKEND_TITLES[id] ?? id, timeText(own.p99Ms), bestPeerText(own, peers)]];
+  });
+  return markdownTable(["p99 wait", "Holdfast, with defaults", "Best other library"], rows);
+}
+
+function bestPeerText(own: WorkloadRow, peers: readonly WorkloadRow[]): string {
+  if (peers.length === 0) return "–";
+  const [best] = peers
+    .filter(({ p99Ms }) => p99Ms !== null)
+    .sort((a, b) => Number(a.p99Ms) - Number(b.p99Ms));
+  if (best === undefined) return timeText(null);
+  const text = `${timeText(best.p99Ms)}, ${titleOf(best)}`;
+  if (!isLevel(own, best) || !isLevel(best, own)) return text;
+  return `${text}; ${isClose(own, best) ? "no clear difference" : "the rounds vary too much to rank"}`;
 }
 
 function timeText(waitMs: WaitMs): string {
-  return waitMs === null ? "unbounded (requests failed)" : waitText(waitMs);
+  if (waitMs === null) return "requests failed";
+  return waitMs < 10 ? waitText(waitMs) : `${Math.round(waitMs).toLocaleString("en-US")} ms`;
 }
 
-/** A noisy case is shown as approximate, because omitting it could hide a loss. */
-function scenarioItems(report: Figures): readonly string[] {
-  const cases = CASES.flatMap(({ title, ...measure }) => {
-    const matchup = matchupsOf(report, measure).find(({ own }) => own.strategy === HEADLINE);
-    const [peer] = matchup?.peers ?? [];
-    if (matchup === undefined || peer === undefined) return [];
-    const pair = [matchup.own, peer];
-    const figures = pair
-      .map((result) => figureText(result, measure.metric, pair))
-      .join(" against ");
-    const about = noiseOf(report, measure.namedVariant).length > 0 ? "roughly " : "";
-    return { winner: winnerOf(matchup), text: `${title} (${about}${figures})` };
-  });
-  return Object.entries(VERDICTS).flatMap(([key, verdict]) => {
-    const texts = cases.filter(({ winner }) => winner === key).map(({ text }) => text);
-    return texts.length === 0 ? [] : `**${verdict} on Redis:** ${texts.join(";\n  ")}.`;
-  });
+function costTexts(report: Figures): readonly string[] {
+  const free = timeRatio(report, FREE_LOCK);
+  if (free === undefined) return [];
+  const several = timeRatio(report, SEVERAL_NAMES);
+  const verdict = free.value > 1 ? "Holdfast does more work per lock. " : "";
+  const rest = several ? `, and 20 names at once ${several.text}` : "";
+  return [
+    `${verdict}On Redis over loopback, a free lock takes ${free.text} as long as with the fastest other library${rest}.`,
+  ];
+}
+
+/** Holdfast's time over that of the fastest other library. Omitting a noisy ratio could hide a loss, so it is called rough. */
+function timeRatio(
+  report: Figures,
+  measure: Measure,
+): { readonly value: number; readonly text: string } | undefined {
+  const matchup = matchupsOf(report, measure).find(({ own }) => own.strategy === HEADLINE);
+  const ratio = matchup && ratioOf(matchup, matchup.peers[0]);
+  if (ratio === undefined) return undefined;
+  const value = isRate(measure) ? 1 / ratio.median : ratio.median;
+  const about = noiseOf(report, measure.namedVariant).length > 0 ? "roughly " : "";
+  return { value, text: `${about}${value.toFixed(1)} times` };
 }

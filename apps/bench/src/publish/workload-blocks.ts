@@ -6,8 +6,8 @@ import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
 import type { WaitMs, Waits, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { dateText, setupText } from "./source-text.ts";
 
-/** The row that the README shows, with the other libraries on its server. */
-export const HEADLINE_GROUP = "redis";
+/** The row that the README's chart shows, with the other libraries on its server. */
+const HEADLINE_GROUP = "redis";
 const LIST = new Intl.ListFormat("en-GB");
 const NONE = "–";
 

@@ -87,6 +87,7 @@ export const postgresBench: BenchProfile<Deployment<PostgresServer>> = {
   ],
   workload: { isDefault: true, strategies: [pgPool], remains: "nothing remains" },
   traits: {
+    title: "PostgreSQL advisory",
     lacks: ["owned locks", "extend", "detach", "FIFO order"],
     failoverRisk: "yes",
     url: "postgres://USER@HOST/DATABASE",

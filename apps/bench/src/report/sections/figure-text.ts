@@ -4,23 +4,14 @@ import type { Result } from "../../harness/figures/outcome.ts";
 import type { Spread } from "../../harness/figures/spread.ts";
 import { metricOf } from "./metric-of.ts";
 
-/**
- * Formats the digits of a median that repeat, with its unit, or a dash if it was not measured. It is rounded as coarsely
- * as the results `beside` it, so that rounding cannot reverse their order.
- */
-export function figureText(
-  result: Result | undefined,
-  metricId: string,
-  beside: readonly Result[] = [],
-): string {
+/** Formats the digits of a median that repeat, with its unit, or a dash if it was not measured. */
+export function figureText(result: Result | undefined, metricId: string): string {
   const metric = result && metricOf(result.scenario, metricId);
   const spread = result?.metrics[metricId];
   if (result === undefined || metric === undefined || spread === undefined) return "–";
   if (worstRound(metricId, spread) !== undefined) return medianText(metric, result.metrics);
   const { kind, openIn = "" } = metric;
-  const spreads = [spread, ...beside.flatMap(({ metrics }) => metrics[metricId] ?? [])];
-  const lastPlace = Math.max(...spreads.map(lastPlaceOf));
-  const digitCount = kind === "index" || placeOf(spread.median) > lastPlace ? 2 : 1;
+  const digitCount = kind === "index" || placeOf(spread.median) > lastPlaceOf(spread) ? 2 : 1;
   const bound = (result.metrics[openIn]?.max ?? 0) > 0 ? "≥ " : "";
   if (kind === "us" && Number(spread.median.toPrecision(digitCount)) >= 1_000) {
     return `${bound}${rounded(spread.median / 1_000, digitCount)} ms`;

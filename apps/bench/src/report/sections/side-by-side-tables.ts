@@ -33,7 +33,7 @@ export function traitTable({ backends, recovery }: SideBySide): PlainTable {
     name: "Differences between backends",
     head: [
       "Backend",
-      ...(recovery ? ["Recovery from\na crash"] : []),
+      ...(recovery ? ["Crash recovery,\nTTL of 2 s"] : []),
       "FIFO",
       "Two holders\nafter a failover",
       "URL",

@@ -81,7 +81,7 @@ const MEASURES: readonly Measure[] = [
 
 const RECOVERY: Measure = {
   title: "Recovery",
-  about: "time until a waiter gets the lock of a holder killed partway through a TTL of 2 s",
+  about: "time until a waiter gets the lock of a holder killed partway through its TTL",
   namedVariant: crashedHolder,
   metric: "grantMs",
 };
