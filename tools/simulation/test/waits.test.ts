@@ -29,6 +29,12 @@ describe("the p99 wait under a service's load", () => {
       expect(commandsPerRequest).toBeLessThanOrEqual(7.6);
     });
 
+    test("with a TTL of 30 s and one server down is at most 1.3 times that with all", async () => {
+      const all = await measureWaits({ ...zones, ttlMs: 30_000 });
+      const { p99Ms } = await measureWaits({ ...zones, ttlMs: 30_000, faults: ["down"] });
+      expect(p99Ms / all.p99Ms).toBeLessThanOrEqual(FAULT_FACTOR_MAX);
+    });
+
     describe.each(["down", "frozen"] as const)("while one server is %s", (fault) => {
       test.each([0, 1, 2])("at rank %i is at most 1.3 times that with all", async (rank) => {
         const all = await withAllServers();

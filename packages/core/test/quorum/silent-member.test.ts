@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import {
   bridge,
   createLocks,
+  LockError,
   type LockProvider,
   type ManualClock,
   manualClock,
@@ -89,14 +90,14 @@ test.each([
 );
 
 // Otherwise, both competitors could release their votes and queue on the failed member.
-test("G-07 a waiter keeps the arbiter's vote while a failed member is not yet silent", async () => {
+test("G-07 a waiter keeps the arbiter's vote if a member rejects its request but is not silent", async () => {
   const grants: boolean[] = [];
   for (const taken of [0, 1]) {
     const clock = manualClock();
     const members = membersWithTurns(clock);
     const provider = quorum(members);
     await granted(provider.tryAcquire(attempt("earlier", { name: "b" })));
-    at(members, 2).behave("down");
+    at(members, 2).faults.acquire = () => Promise.reject(new LockError("BACKEND_REJECTED", "OOM"));
     const competitor = attempt("competitor");
     await granted(at(members, taken).inner.tryAcquire(competitor));
     const answer = provider.tryAcquire(attempt("mine", { isWaiting: true }));

@@ -18,6 +18,10 @@ export interface Layout {
   readonly serverCount: number;
   /** Whether a round trip takes 2 ms longer to every server but the one in the process's own zone. */
   readonly hasZones?: boolean;
+  /** Default: the library's default. */
+  readonly ttlMs?: number;
+  /** Default: the library's default. */
+  readonly memberTimeoutMs?: number;
 }
 
 interface Server {
@@ -32,7 +36,7 @@ const NEARBY: DelayTraits = { msMin: 0.2, msMax: 0.3, spikeChance: 0, spikeMsMax
 const ZONE_MS = 2;
 const SLOW_MS = 50;
 
-/** A service's processes with default options, and their servers, on a network that loses nothing. */
+/** A service's processes and their servers, on a network that loses nothing. */
 export class Deployment {
   readonly processes: readonly LockManager[];
   /** The number of commands that the servers have executed. */
@@ -69,6 +73,14 @@ export class Deployment {
     }
   }
 
+  /** Returns the servers that are down or frozen to service, with their data. */
+  restore(): void {
+    for (const { port } of this.#servers) {
+      port.open();
+      port.host.resume();
+    }
+  }
+
   #startServer(at: number): Server {
     const host = this.#world.addHost(`s${at + 1}`, EXACT_CLOCK);
     const nowUs = (): number => Math.floor(host.clock.wallMs() * 1_000);
@@ -80,7 +92,8 @@ export class Deployment {
     return { port, identity: server.runId };
   }
 
-  #startProcess(at: number, { serverCount, hasZones = false }: Layout): LockManager {
+  #startProcess(at: number, layout: Layout): LockManager {
+    const { serverCount, hasZones = false, ttlMs, memberTimeoutMs } = layout;
     const host = this.#world.addHost(`p${at + 1}`, EXACT_CLOCK);
     const clients = this.#servers.map((server, zone) => {
       const isDistant = hasZones && zone !== at % serverCount;
@@ -92,8 +105,13 @@ export class Deployment {
     const provider =
       client !== undefined && more.length === 0
         ? redis({ client, ...sources })
-        : redlock({ clients, restartGuardMs: 0, ...sources });
-    return createLocks({ provider, ...sources });
+        : redlock({
+            clients,
+            restartGuardMs: 0,
+            ...(memberTimeoutMs && { memberTimeoutMs }),
+            ...sources,
+          });
+    return createLocks({ provider, ...(ttlMs && { ttlMs }), ...sources });
   }
 
   #connect(client: Host, { port: server }: Server, delay: DelayTraits): SimulatedClient {

@@ -15,8 +15,10 @@ import {
 } from "./requests.ts";
 
 export interface Load extends Layout {
-  /** The faults of the first servers, which last for the whole load. */
+  /** The faults of the first servers. */
   readonly faults?: readonly Fault[];
+  /** When the servers that are down or frozen return. Only later requests are measured. Default: never. */
+  readonly returnsAtMs?: number;
   /** The rank of the first server for every hot name. Default: another rank for each name. */
   readonly rank?: number;
   readonly seed?: number;
@@ -34,7 +36,7 @@ export const FAULT_FACTOR_MAX = 1.3;
 
 /** The time in which the processes connect. */
 const CONNECT_MS = 500;
-/** The requests of this period are not measured, because the clients are still detecting a fault. */
+/** The requests of this period are not measured, because the clients are still detecting a fault or its end. */
 const SETTLE_MS = 5_000;
 /** About 3,000 requests. */
 const MEASURED_MS = 30_000;
@@ -44,10 +46,11 @@ const WAIT_MS_MAX = 10_000;
 export async function measureWaits(load: Load): Promise<Waits> {
   const world = new World(load.seed ?? 1);
   const deployment = new Deployment(world, load);
-  const requests = drawRequests(world.random("requests"), SETTLE_MS + MEASURED_MS);
+  const settledMs = (load.returnsAtMs ?? 0) + SETTLE_MS;
+  const requests = drawRequests(world.random("requests"), settledMs + MEASURED_MS);
   const served = await finish(world, serve(requests, { world, deployment, load }));
   expect(overlapCount(served), "the overlaps").toBe(0);
-  const measured = (all: readonly Served[]) => all.filter(({ dueMs }) => dueMs >= SETTLE_MS);
+  const measured = (all: readonly Served[]) => all.filter(({ dueMs }) => dueMs >= settledMs);
   const p99Ms = p99WaitMs(measured(served));
   return {
     p99Ms,
@@ -71,6 +74,7 @@ async function serve(requests: readonly Request[], scene: Scene): Promise<Served
   await sleep(CONNECT_MS);
   await Promise.all(deployment.processes.map((locks) => locks.using("warm-up", () => sleep(5))));
   deployment.inject(load.faults ?? []);
+  if (load.returnsAtMs !== undefined) void sleep(load.returnsAtMs).then(() => deployment.restore());
   deployment.commandCount = 0;
   const startMs = world.nowMs;
   const call = async (request: Request): Promise<Served> => {

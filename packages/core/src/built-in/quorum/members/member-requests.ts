@@ -31,7 +31,7 @@ export function forMembers(asked: AcquireRequest, proposal?: bigint): AcquireReq
   return proposal === undefined ? request : { ...request, proposal };
 }
 
-/** Sends an acquire request to one member and records its outcome in the seat. */
+/** Sends an acquire request to one member and records its outcome in the seat and the member. */
 export function requestVote(
   seat: Seat,
   provider: LockProvider,
@@ -42,6 +42,7 @@ export function requestVote(
   const number = seat.requestCount;
   const answered = (answer: Grant | Refusal): Grant | Refusal => {
     if (typeof answer?.granted !== "boolean") return faulted(noUsableAnswer());
+    seat.member.recordVote();
     seat.open -= 1;
     if (answer.granted) {
       recordGrant(seat, request.share ? undefined : answer.fencingToken);
@@ -58,6 +59,7 @@ export function requestVote(
     return answer;
   };
   const faulted = (error: unknown): never => {
+    seat.member.recordVote(error);
     // The request stays open unless the error proves that it was not applied.
     if (LockError.is(error) && error.outcome === "not-applied") seat.open -= 1;
     throw error;

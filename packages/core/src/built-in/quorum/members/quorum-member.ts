@@ -16,6 +16,8 @@ import type { Seat } from "./quorum-holding.ts";
 const IN_DOUBT_MAX = 128;
 /** Timeout after which a release is retried. */
 const RELEASE_TIMEOUT_MS = 1_000;
+/** How long a member stays silent after a request for its vote could not reach it. Exceeds the delay between two reconnections. */
+const UNREACHABLE_MS = 3_000;
 
 /** A release that is waiting for the response to the preceding acquire request. */
 interface DeferredRelease {
@@ -49,6 +51,7 @@ export class QuorumMember {
   readonly #leaving = new ChurnSet<DeferredRelease>();
   /** Timeouts for the responses that deferred releases wait for. */
   readonly #limits: MemberLimits;
+  #unreachableUntilMs: number | undefined;
   #joined: Joined | undefined;
   #joining: Promise<Joined> | undefined;
 
@@ -85,20 +88,30 @@ export class QuorumMember {
     return this.#inDoubt.unknownCount >= IN_DOUBT_MAX;
   }
 
-  /** True if the member has not joined or has requests with an unknown outcome. */
+  /** True if the member has not joined, has requests with an unknown outcome, or was recently unreachable. */
   get isSilent(): boolean {
-    return this.#joined === undefined || this.#inDoubt.unknownCount > 0;
+    if (this.#joined === undefined || this.#inDoubt.unknownCount > 0) return true;
+    const untilMs = this.#unreachableUntilMs;
+    return untilMs !== undefined && this.#settings.clock.monotonicMs() < untilMs;
   }
 
   /** False if an attempt should wait for {@link prepare}. During an outage, only the first attempt waits. */
   get isReady(): boolean {
     const joined = this.#joined;
-    return joined !== undefined && (this.isSilent || joined.readiness?.isReady() !== false);
+    const isInDoubt = this.#inDoubt.unknownCount > 0;
+    return joined !== undefined && (isInDoubt || joined.readiness?.isReady() !== false);
   }
 
   /** True if the user closed the member's client before closing the provider. */
   get isClosed(): boolean {
     return this.#inDoubt.isClosed;
+  }
+
+  /** Records how a request for a vote ended. A request to a crashed server is not applied, so it leaves no unknown outcome. */
+  recordVote(error?: unknown): void {
+    const isUnreachable = LockError.is(error) && error.code === "BACKEND_UNAVAILABLE";
+    const { clock } = this.#settings;
+    this.#unreachableUntilMs = isUnreachable ? clock.monotonicMs() + UNREACHABLE_MS : undefined;
   }
 
   /** Joins, or does the work that must precede the next vote. */
