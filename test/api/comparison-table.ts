@@ -14,7 +14,7 @@ const COMMON: Readonly<Record<string, string>> = {
 };
 
 /** Capabilities that affect only errors, or the grouping of requests. */
-const UNLISTED = ["ttlMsMaxOption", "renewsSeparately", "sharedKeys"];
+const UNLISTED = ["ttlMsMaxOption", "renewsSeparately", "defersWrites", "sharedKeys"];
 
 /** The column whose heading lists this fixture id, by capability. */
 export function documentedColumn(id: string): Record<string, string> {

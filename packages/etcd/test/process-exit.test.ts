@@ -1,7 +1,9 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
+import { createLocks } from "@holdfast/core";
 import { startEtcd, until } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
+import { etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 
 const PROGRAM = `
@@ -32,6 +34,28 @@ test("G-09 after closing nothing keeps the process alive, and nothing is left on
   const contents = new EtcdContents(server);
   expect([await contents.keys(), await contents.leases()]).toEqual([[], []]);
   await until("no watcher is left", async () => (await contents.watchers()) === 0);
+});
+
+const UNCAUGHT_TIMEOUT = `
+  import { createLocks } from "@holdfast/core";
+  import { etcd } from "@holdfast/etcd";
+  const locks = createLocks({ provider: etcd({ hosts: process.env.ETCD_URL }), ttlMs: 60_000 });
+  await locks.tryAcquire("a");
+  await locks.using("a", () => {}, { waitMs: 2_000 });
+`;
+
+test("G-09 a process that ends on an uncaught WAIT_TIMEOUT has left the queue", async () => {
+  await using server = await startEtcd();
+  await using locks = createLocks({ provider: etcd({ hosts: server.url }) });
+  const lease = await locks.acquire("a");
+  const args = ["--input-type=module", "--eval", UNCAUGHT_TIMEOUT];
+  const env = { ...process.env, ETCD_URL: server.url };
+  const options = { env, cwd: new URL("..", import.meta.url), timeout: RUN_MS_MAX };
+  await expect(promisify(execFile)(process.execPath, args, options)).rejects.toThrow(
+    "WAIT_TIMEOUT",
+  );
+  await lease.release();
+  expect(await locks.using("a", () => "ran", { waitMs: 5_000 })).toBe("ran");
 });
 
 /** The clients share one connection. `second` closes inside a response, while frames are still unsent. */

@@ -249,6 +249,7 @@ async function disposeAll(resources: readonly (AsyncDisposable | undefined)[]): 
 function commonCapabilities(from: Capabilities, to: Capabilities): Capabilities {
   const { ttlMsMax, ttlMsMaxOption } = from.ttlMsMax <= to.ttlMsMax ? from : to;
   const sharing = [from.sharing ?? "none", to.sharing ?? "none"];
+  const eitherHas = (flag: keyof Capabilities): boolean => Boolean(from[flag] || to[flag]);
   return {
     fencing: from.fencing,
     endsBy: from.endsBy === "ttl" ? to.endsBy : "session",
@@ -262,7 +263,8 @@ function commonCapabilities(from: Capabilities, to: Capabilities): Capabilities 
     scope: from.scope === "process" ? to.scope : "network",
     exclusion: "exclusive",
     partialLoss: true,
-    ...((from.renewsSeparately || to.renewsSeparately) && { renewsSeparately: true }),
+    ...(eitherHas("renewsSeparately") && { renewsSeparately: true }),
+    ...(eitherHas("defersWrites") && { defersWrites: true }),
     ...([from, to].some(sharesKeys) && { sharedKeys: true }),
     modes: ["exclusive"],
     sharing: (["none", "any"] as const).find((level) => sharing.includes(level)) ?? "counted",
