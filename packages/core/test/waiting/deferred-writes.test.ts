@@ -10,25 +10,25 @@ import {
 
 type Wrap = (provider: LockProvider) => LockProvider;
 
-/** Waits for a held lock until the call fails. Returns whether its error arrives after the iteration in which it left the queue. */
+/** Waits for a held lock until the call fails. Returns whether its error arrives in a later task than its withdrawal. */
 async function isErrorDelayed(
   defersWrites: boolean,
   options: AcquireOptions,
   wrap: Wrap = (provider) => provider,
 ): Promise<boolean> {
-  const inner = memory();
+  const inner = memory() as Required<LockProvider>;
+  const enqueue = inner.enqueue.bind(inner);
   let isDelayed = false;
-  const release = inner.release.bind(inner);
-  const overrides: Pick<LockProvider, "capabilities" | "release"> = {
+  const markDelayed = (): void => {
+    isDelayed = true;
+  };
+  // A tick that a microtask schedules runs after all other microtasks.
+  const onLeft = (): void => queueMicrotask(() => process.nextTick(markDelayed));
+  const overrides: Pick<LockProvider, "capabilities" | "enqueue"> = {
     capabilities: { ...inner.capabilities, defersWrites },
-    release(request) {
-      // A tick that a microtask schedules runs after all other microtasks.
-      queueMicrotask(() =>
-        process.nextTick(() => {
-          isDelayed = true;
-        }),
-      );
-      return release(request);
+    enqueue(request) {
+      request.signal.addEventListener("abort", onLeft);
+      return enqueue(request);
     },
   };
   const provider = wrap(Object.assign(inner, overrides));
