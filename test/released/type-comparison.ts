@@ -34,7 +34,8 @@ const PACKAGES_IN_0_1_0 = [
 ];
 const PACKAGES_IN_0_2_0 = [...PACKAGES_IN_0_1_0, "dynamodb", "kubernetes"];
 
-const ENTRIES: Record<Release, readonly Entry[]> = {
+/** Every later release has the entries of 0.2.0. */
+const EARLY_ENTRIES: Partial<Record<Release, readonly Entry[]>> = {
   "0.0.0-scoped": SCOPED_PACKAGES.map((name) => ({
     name,
     packageName: `@holdfast/${name}`,
@@ -45,12 +46,6 @@ const ENTRIES: Record<Release, readonly Entry[]> = {
     bundledEntry(name, `dist/types/${name}/index.d.ts`),
   ),
   "0.1.0": entriesOf(PACKAGES_IN_0_1_0),
-  "0.2.0": entriesOf(PACKAGES_IN_0_2_0),
-  "0.3.0": entriesOf(PACKAGES_IN_0_2_0),
-  "0.4.0": entriesOf(PACKAGES_IN_0_2_0),
-  "0.5.0": entriesOf(PACKAGES_IN_0_2_0),
-  "0.6.0": entriesOf(PACKAGES_IN_0_2_0),
-  "1.0.0": entriesOf(PACKAGES_IN_0_2_0),
 };
 
 /** The entries of these packages and of core's subpaths, in the layout of 0.1.0 and later releases. */
@@ -73,7 +68,7 @@ function bundledEntry(name: string, index: string): Entry {
  */
 export function writeTypeComparison(installations: Installations, release: Release): string {
   const folder = path.join(installations.folder, `types-${release}`);
-  const entries = ENTRIES[release];
+  const entries = EARLY_ENTRIES[release] ?? entriesOf(PACKAGES_IN_0_2_0);
   for (const side of SIDES) {
     for (const name of new Set(entries.map(({ packageName }) => packageName))) {
       const home = installations.packageOf(side === "released" ? release : side, name);
