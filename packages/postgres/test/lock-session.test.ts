@@ -63,6 +63,17 @@ describe("a session that several TTL classes share", () => {
 
 test("G-07 a session that is busy with locks still cancels a wait", async () => {
   const lock = await lockSession();
+  const settings = postgresSettings({ url: server.url });
+  const session = await Session.open(settings, { idleTimeoutMs: 16_000, limitMs: 10_000 });
+  const waiter = new WaiterSession(session, 16_000, {
+    clock: settings.clock,
+    sessions: { control: async () => lock },
+    commandTimeoutMs: 10_000,
+    freed: () => undefined,
+  });
+  const holder = await server.connect();
+  await holder.query("SELECT pg_advisory_lock(512)");
+  const queued = async () => (await holder.query("SELECT 1 FROM pg_locks WHERE NOT granted")).rows;
   let isOver = false;
   const cycle = async (key: string): Promise<void> => {
     while (!isOver) {
@@ -81,9 +92,16 @@ test("G-07 a session that is busy with locks still cancels a wait", async () => 
     }
   };
   const cycles = Array.from({ length: 64 }, (_, index) => cycle(String(index)));
-  for (let count = 0; count < 3; count += 1) await idleTimeoutMs(lock);
+  // The slice outlasts the test, so only a cancellation ends the wait.
+  const slice = { classMs: 16_000, sliceMs: 600_000, hasGate: false, isOver: () => false };
+  const turn = waiter.turn({ wanted: { key: "512", way: "alone" }, ...slice });
+  await expect.poll(queued).toHaveLength(1);
+  waiter.cancel();
+  await expect.poll(queued).toEqual([]);
+  expect(await turn).toEqual({ status: "not-granted", isNext: false });
   isOver = true;
   await Promise.all(cycles);
+  await Promise.all([holder.end(), session.close()]);
   lock.stop();
   await lock.session.close();
 });
