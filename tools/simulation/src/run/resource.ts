@@ -38,10 +38,6 @@ export class Resource {
     this.#random = world.random("resource");
   }
 
-  valueOf(name: string): number {
-    return this.#contents.get(name)?.value ?? 0;
-  }
-
   /** Reads, or writes `value` if given. The response is delivered as a task of `host`. */
   request(host: Host, { name, token, value, isShared }: ResourceRequest): Promise<ResourceReply> {
     return new Promise((resolve) => {
