@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { summarize, type TestOutcome } from "./run-summary.ts";
+import { notRunLine, summarize, type TestOutcome } from "./run-summary.ts";
 
 function ended(state: TestOutcome["state"], titles: readonly string[], note?: string): TestOutcome {
   return { file: "a.test.ts", titles, state, note };
@@ -36,6 +36,15 @@ describe("the summary of a run", () => {
       "etcd: a frozen leader: an idle holder lost its lease",
       "etcd: a frozen leader: a busy holder lost its lease",
     ]);
+  });
+
+  test.each([
+    ["docker", "Start Docker."],
+    ["chromium", "Install chromium."],
+    ["etcd server", "Start Docker or install the servers (see tools/test-servers/README.md)."],
+  ])("advises only on what is missing: %s", (missing, remedy) => {
+    const tests = ["a", "b"].map((title) => ended("skipped", [title], `not run: no ${missing}`));
+    expect(notRunLine(tests)).toBe(`NOT RUN, no ${missing}: 2 tests. ${remedy}`);
   });
 
   test("distinguishes tests that lack a server from explained and unexplained skips", () => {

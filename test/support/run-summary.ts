@@ -51,6 +51,7 @@ export interface RunSummary {
 const CONFORMANCE_TITLE = /^conformance: (.+)$/;
 /** A skip gives its reason in its note or at the end of its title. */
 const NOT_RUN = /\bnot run: /;
+const MISSING = /\bnot run: no ([a-z]+(?: server)?)/;
 const EXPLAINED = /\((?:skipped|not run): .+\)$/;
 
 /** `otherFailures` counts errors outside any file, such as unhandled rejections. */
@@ -70,6 +71,19 @@ export function summarize(tests: readonly TestOutcome[], otherFailures: number):
     ),
     repeated: tests.filter(({ pausedTries }) => pausedTries !== undefined),
   };
+}
+
+/** Names what the tests lacked, and how to provide it. */
+export function notRunLine(tests: readonly TestOutcome[]): string {
+  const missing = [...new Set(tests.map((test) => MISSING.exec(reasonOf(test))?.[1] ?? "server"))];
+  const remedies = new Set(missing.map(remedyFor));
+  return `NOT RUN, no ${missing.join(", no ")}: ${tests.length} tests. ${[...remedies].join(" ")}`;
+}
+
+function remedyFor(missing: string): string {
+  if (missing === "docker") return "Start Docker.";
+  if (!missing.endsWith("server")) return `Install ${missing}.`;
+  return "Start Docker or install the servers (see tools/test-servers/README.md).";
 }
 
 function countConformance(tests: readonly TestOutcome[]): ConformanceCount[] {

@@ -1,7 +1,13 @@
 import { writeFileSync } from "node:fs";
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
 import { relativePath, rootFolder } from "../../scripts/workspace.mjs";
-import { EXCUSED, type RunSummary, summarize, type TestOutcome } from "./run-summary.ts";
+import {
+  EXCUSED,
+  notRunLine,
+  type RunSummary,
+  summarize,
+  type TestOutcome,
+} from "./run-summary.ts";
 
 const NO_SERVER = "not run: no server";
 /** Further tests are only counted, so that a long list does not push the result off the screen. */
@@ -114,11 +120,7 @@ function summaryLines(summary: RunSummary, isFiltered: boolean): string[] {
       `${skippedCount} skipped${isFiltered ? "" : " by a declared capability"}`,
   );
   if (summary.notRun.length > 0) {
-    lines.push(
-      `NOT RUN, no server available: ${summary.notRun.length} tests. Start Docker, or install ` +
-        "redis-server (Debian: apt-get install redis-server).",
-      ...listed(summary.notRun),
-    );
+    lines.push(notRunLine(summary.notRun), ...listed(summary.notRun));
   }
   if (summary.unexplained.length > 0 && !isFiltered) {
     lines.push(
