@@ -1,5 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect } from "vitest";
+import {
+  assertExclusive,
+  assertRefused,
+  type Holder,
+  holderFromNow,
+} from "../../packages/conformance/src/assert-exclusive.ts";
 import type { Lease, UsingOptions } from "../../packages/core/dist/index.js";
 import { until } from "../../tools/test-servers/dist/index.js";
 import {
@@ -16,6 +22,13 @@ import { backends, PATIENCE_MS, TIMEOUTS, usePackage } from "./subject.ts";
 const READ = { shared: true };
 const REENTRANT = { reentrant: true };
 const PATIENT = { waitMs: PATIENCE_MS };
+
+function expectTimeout(waiting: Promise<Lease>, holder: Lease): Promise<void> {
+  return waiting.then(
+    (lease) => assertRefused(lease, holder),
+    (error) => expect(error.code).toBeOneOf(TIMEOUTS),
+  );
+}
 
 const useBackend = usePackage();
 
@@ -37,14 +50,17 @@ describe.each(backends)("on $id", (backend) => {
       const ran = await Promise.all(
         hosts.map(
           (locks) =>
-            new Promise((resolve, reject) => {
-              once(locks, `${name}/${tick}`, () => resolve(true), { everyMs: 50_000 }).then(
-                () => resolve(false),
+            new Promise<Holder | undefined>((resolve, reject) => {
+              // The lease ends with the job, but the minimum hold keeps the lock.
+              const job = (lease: Lease) => resolve(holderFromNow(lease.name, lease.validForMs));
+              once(locks, `${name}/${tick}`, job, { everyMs: 50_000 }).then(
+                () => resolve(undefined),
                 reject,
               );
             }),
         ),
       );
+      assertExclusive(ran);
       expect(ran.filter(Boolean)).toHaveLength(1);
     }
   });
@@ -89,10 +105,12 @@ describe.each(backends)("on $id", (backend) => {
     "a nested call keeps the lock after its outer call has failed",
     async ({ a, b, name }) => {
       const checked = gate();
+      const holders: Lease[] = [];
       let nested: Promise<void> | undefined;
       const outer = a.using(
         name,
-        () => {
+        (lease) => {
+          holders.push(lease);
           nested = a.using(name, () => checked.opened, REENTRANT);
           throw new Error("declined");
         },
@@ -101,7 +119,7 @@ describe.each(backends)("on $id", (backend) => {
       const failed = outcomeOf(outer);
       await until("the nested call runs", async () => nested !== undefined);
       await b.ping();
-      expect(await b.tryAcquire(name)).toBeUndefined();
+      assertRefused(await b.tryAcquire(name), ...holders);
       checked.open();
       expect(await Promise.all([failed, nested])).toEqual([new Error("declined"), undefined]);
       expect(await b.using(name, () => "free", PATIENT)).toBe("free");
@@ -147,7 +165,7 @@ describe.each(backends)("on $id", (backend) => {
         lead(locks, name, () => "ran", { waitMs: undefined }),
         locks.using(name, () => "ran", { waitMs: Number.POSITIVE_INFINITY }),
       ].map(outcomeOf);
-      expect(await outcomeOf(locks.acquire(name))).toBeOneOf(TIMEOUTS);
+      await expectTimeout(locks.acquire(name), leader);
       await leader.release();
       expect(await Promise.all(followers)).toEqual(["ran", "ran", "ran"]);
     },
@@ -162,7 +180,9 @@ describe.each(backends)("on $id", (backend) => {
         const order: number[] = [];
         const modes = [{ description: "another job" }, READ, {}, READ];
         const calls = modes.map((mode, index) => a.using(name, () => order.push(index), mode));
-        expect(await a.tryAcquire(name, READ)).toBeUndefined();
+        const reader = await a.tryAcquire(name, READ);
+        if (firstMode !== READ) assertExclusive([first, reader]);
+        expect(reader).toBeUndefined();
         await first.release();
         await Promise.all(calls);
         expect(order).toEqual([0, 1, 2, 3]);
@@ -174,10 +194,13 @@ describe.each(backends)("on $id", (backend) => {
     "a reader proceeds when the writer ahead of it gives up",
     async ({ a, b, name, hold, needs }) => {
       needs(READ);
-      await hold(b, READ);
-      const writer = outcomeOf(a.acquire(name, { waitMs: 100 }));
-      expect(await a.using(name, () => "ran", { ...READ, ...PATIENT })).toBe("ran");
-      expect(await writer).toBeOneOf(TIMEOUTS);
+      const reader = await hold(b, READ);
+      const writer = expectTimeout(a.acquire(name, { waitMs: 100 }), reader);
+      const [ran] = await Promise.all([
+        a.using(name, () => "ran", { ...READ, ...PATIENT }),
+        writer,
+      ]);
+      expect(ran).toBe("ran");
     },
   );
 
@@ -192,7 +215,9 @@ describe.each(backends)("on $id", (backend) => {
         const attempts = Array.from({ length: 20 }, (_, index) =>
           (index % 2 ? a : b).tryAcquire(name, mode),
         );
-        expect((await Promise.all(attempts)).filter(Boolean)).toHaveLength(grantCount);
+        const leases = await Promise.all(attempts);
+        assertExclusive(leases, grantCount);
+        expect(leases.filter(Boolean)).toHaveLength(grantCount);
       },
     );
 
@@ -220,11 +245,11 @@ describe.each(backends)("on $id", (backend) => {
       const leases: Lease[] = [];
       while (leases.length < 6) leases.push(await hold(a, { atMost: 6 }));
       for (const lease of leases.splice(0, 3)) await lease.release();
-      expect(await b.tryAcquire(name, { atMost: 3 })).toBeUndefined();
+      assertRefused(await b.tryAcquire(name, { atMost: 3 }), ...leases);
       expect((await b.inspect(name)).units).toBe(3);
       await leases.pop()?.release();
-      await hold(b, { atMost: 3 });
-      expect(await b.tryAcquire(name, { atMost: 3 })).toBeUndefined();
+      leases.push(await hold(b, { atMost: 3 }));
+      assertRefused(await b.tryAcquire(name, { atMost: 3 }), ...leases);
     },
   );
 });

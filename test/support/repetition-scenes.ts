@@ -1,14 +1,17 @@
 /** Tests that fail on purpose. `repetition.test.ts` runs them in a process of their own. */
+
 import assert from "node:assert/strict";
 import { beforeEach, describe, test } from "vitest";
+import { assertRefused, holderFromNow } from "../../packages/conformance/src/assert-exclusive.ts";
 import { assertRising } from "../../packages/conformance/src/assert-rising.ts";
 import { stall } from "../../packages/conformance/src/waits.ts";
+import { plantedCase } from "../../packages/conformance/test/planted-case.ts";
 import { type HistoryEvent, problemsOf } from "../../tools/history/dist/index.js";
 
 const pause = (): void => stall(600);
 
 /** Defines a test whose tries run the given functions in order. Any further try passes. */
-function scene(title: string, ...tries: (() => void)[]): void {
+function scene(title: string, ...tries: (() => unknown)[]): void {
   test(title, () => tries.shift()?.());
 }
 
@@ -40,6 +43,14 @@ function violating(...holds: HistoryEvent[][]): () => void {
   };
 }
 
+function secondLease(firstTtlMs: number): () => void {
+  return () => {
+    const first = holderFromNow("orders/42", firstTtlMs);
+    pause();
+    assertRefused(holderFromNow("orders/42", 60_000), first);
+  };
+}
+
 scene("one pause", failing("the lease\nexpired"));
 scene("three pauses", failing("first"), failing("second"), failing("third"));
 scene("no pause", failing("wrong", { isPaused: false }));
@@ -59,6 +70,13 @@ scene("an overlap before another error", () => {
     throw new AggregateError([error, new Error("the cleanup failed")], "two errors");
   }
 });
+
+scene("a double grant in a race", () => plantedCase("exclusion-race", pause));
+scene("a double grant to a second client", () => plantedCase("exclusion-two-clients", pause));
+// The first grant of this case has a TTL of 250 ms.
+scene("a pause that outlasts a grant", () => plantedCase("exclusion-own-ttl", pause));
+scene("a second lease", secondLease(60_000));
+scene("a pause that outlasts a lease", secondLease(250));
 
 describe("hooks", () => {
   const tries = [failing("the setup timed out")];

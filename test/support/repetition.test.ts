@@ -50,7 +50,12 @@ describe("in a file of npm test", () => {
     run = await runScenes("scenes.quick.test.ts");
   });
 
-  test.each(["one pause", "a pause in beforeEach"])("a failure during %s is repeated", (title) => {
+  test.each([
+    "one pause",
+    "a pause in beforeEach",
+    "a pause that outlasts a grant",
+    "a pause that outlasts a lease",
+  ])("a failure during %s is repeated", (title) => {
     expect(resultOf(run, title)).toEqual({ isFailed: false, repeatCount: 1 });
   });
 
@@ -69,6 +74,9 @@ describe("in a file of npm test", () => {
   test.each([
     "an overlap",
     "an overlap before another error",
+    "a double grant in a race",
+    "a double grant to a second client",
+    "a second lease",
     "a falling token",
     "a falling token in a case",
   ])("%s stays a failure despite a pause", (title) => {
@@ -76,10 +84,10 @@ describe("in a file of npm test", () => {
   });
 
   test("the summary names each repeated test, its first error and the pause", () => {
-    expect(run.output).toContain("REPEATED: 4 tests");
+    expect(run.output).toContain("REPEATED: 6 tests");
     const pattern = /: one pause: passed\n +try 1, paused for (\d+) ms: the lease expired\n/;
     expect(Number(pattern.exec(run.output)?.[1])).toBeGreaterThanOrEqual(500);
-    expect(run).toMatchObject({ passedCount: 3, failedCount: 8 });
+    expect(run).toMatchObject({ passedCount: 5, failedCount: 11 });
   });
 });
 

@@ -9,6 +9,8 @@ const PAUSE_MS_MIN = 500;
 const VIOLATIONS = [
   /^(?:exclusion|fencing-order|fenced-resource|ownership|linearizability)(?: of .*)?: /m,
   /^the fencing token did not rise/m,
+  // Not anchored, because the error of a child process is quoted with a prefix.
+  /\bthe lock has too many holders: /,
 ];
 
 /** Decides whether a failed test runs again. A lease is right to expire in a pause, so such a try proves nothing. */

@@ -1,6 +1,7 @@
 import { subscribe } from "node:diagnostics_channel";
 import { connectProvider } from "@holdfast/config";
 import { createLocks, LockError } from "@holdfast/core";
+import { assertExclusive } from "../../conformance/dist/assert-exclusive.js";
 
 /**
  * A backend-independent program. Two `Locks` on the configured backend simulate two processes. The program prints
@@ -59,6 +60,9 @@ results.refusedToItself = await locks.tryAcquire("held");
 results.waitedInVain = await result(others.acquire("held", { waitMs: 1_000 }));
 results.oneAttempt = await result(others.acquire("held", { waitMs: 0 }));
 results.aborted = await result(others.acquire("held", { signal: AbortSignal.timeout(50) }));
+for (const each of Object.values(results)) {
+  if (typeof each === "object") assertExclusive([first, each]);
+}
 results.inspected = (await others.inspect("held")).held;
 results.renewed = typeof (await first.renew());
 results.released = await first.release();
@@ -99,6 +103,7 @@ results.lostRelease = await victim.release();
 const alone = { ttlMs: 60_000, renew: false };
 const quiet = await locks.acquire(QUIET, alone);
 results.quietRefused = await others.tryAcquire(QUIET, alone);
+assertExclusive([quiet, results.quietRefused]);
 await quiet.renew();
 results.quietReleased = await quiet.release();
 results.brokenRenewal = await refusal(victim.renew());

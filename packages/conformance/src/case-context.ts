@@ -17,6 +17,7 @@ import type { Facts } from "./facts.ts";
 import type { Harness, OpenOptions } from "./harness.ts";
 import { historyProblems } from "./history-problems.ts";
 import { assertNoLeftovers, storedData } from "./leftovers.ts";
+import { grantLogs, loggedProvider } from "./logged-provider.ts";
 import { ProbeProvider } from "./probe-provider.ts";
 import { eventually } from "./waits.ts";
 
@@ -53,7 +54,8 @@ export class CaseContext {
 
   /** Opens a new client of the backend. */
   async open(options?: OpenOptions): Promise<LockProvider> {
-    const provider = await this.harness.open(options);
+    const [opened, log] = [await this.harness.open(options), grantLogs.get(this)];
+    const provider = log === undefined ? opened : loggedProvider(opened, log);
     this.defer(() => provider[Symbol.asyncDispose]());
     return provider;
   }

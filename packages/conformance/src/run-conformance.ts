@@ -5,8 +5,10 @@ import { cases } from "./cases/index.ts";
 import { ConcurrentCases, canRunConcurrently } from "./concurrent-cases.ts";
 import { type ConformanceCase, caseTitle, skipReason } from "./conformance-case.ts";
 import { type Facts, readFacts } from "./facts.ts";
+import { GrantLog } from "./grant-log.ts";
 import type { Harness } from "./harness.ts";
 import { historyProblems } from "./history-problems.ts";
+import { grantLogs } from "./logged-provider.ts";
 import type { Runner } from "./runner.ts";
 
 /** Longer than any case. A case that hangs stops keeping the process alive after this time. */
@@ -115,7 +117,19 @@ async function runIn(context: CaseContext, conformanceCase: ConformanceCase): Pr
   }
 }
 
+/** Whether only the provider's own calls can end a grant early. That is unknown for a case from outside the suite. */
+function keepsGrants(each: ConformanceCase, facts: Facts): boolean {
+  if (!cases.includes(each) || facts.capabilities.exclusion === "none") return false;
+  const faults = new Set(facts.faults);
+  faults.delete("forget");
+  faults.delete("deleteOutside");
+  if (facts.capabilities.endsBy === "session") faults.delete("killConnections");
+  return skipReason(each, { ...facts, faults }) === undefined;
+}
+
 async function runAndClose(context: CaseContext, conformanceCase: ConformanceCase): Promise<void> {
+  const log = new GrantLog();
+  if (keepsGrants(conformanceCase, context.facts)) grantLogs.set(context, log);
   await context.begin();
   try {
     await conformanceCase.run(context);
@@ -123,7 +137,8 @@ async function runAndClose(context: CaseContext, conformanceCase: ConformanceCas
     // Report the failure of the case, not the cleanup errors that follow from it.
     await context.close().catch(() => undefined);
     // An error that looks like bad timing must not hide two holders.
-    const problems = await historyProblems(context.history, context.harness).catch(() => []);
+    const recorded = await historyProblems(context.history, context.harness).catch(() => []);
+    const problems = log.violation === undefined ? recorded : [log.violation, ...recorded];
     if (problems.length === 0) throw error;
     const message = [error instanceof Error ? error.message : String(error), ...problems].join(
       "\n",

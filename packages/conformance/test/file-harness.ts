@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { file, systemClock } from "@holdfast/core";
+import { problemsOf } from "../../../tools/history/dist/index.js";
 import type { Harness } from "../src/index.ts";
 
 /** A conformance harness for a new folder, with the URL of that folder. */
@@ -21,6 +22,7 @@ export function fileHarness(): Harness & { urlOf(): string } {
       module: new URL("file-child.mjs", import.meta.url).href,
       env: { HOLDFAST_TEST_FOLDER: folder },
     },
+    checkHistory: (events) => problemsOf(events),
     leftovers: async () => held(folder),
     close: async () => rmSync(folder, { recursive: true, force: true }),
   };

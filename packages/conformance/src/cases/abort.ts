@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { getEventListeners } from "node:events";
 import type { LockProvider, Locks } from "@holdfast/core";
+import { assertRefused } from "../assert-exclusive.ts";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { Gate } from "../gate.ts";
@@ -215,7 +216,7 @@ export const abortCases: readonly ConformanceCase[] = [
       const name = context.name();
       const lease = await locks.acquire(name, { signal });
       await rejectsWith("WAIT_TIMEOUT", locks.acquire(name, { signal, waitMs: 20 }));
-      assert.equal(await locks.tryAcquire(name, { signal }), undefined);
+      assertRefused(await locks.tryAcquire(name, { signal }), lease);
       const waiting = locks.acquire(name, { signal, waitMs: 5_000 });
       await lease.release();
       await (await waiting).release();

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { assertExcludedBy } from "../assert-excluded-by.ts";
+import { holderFromNow } from "../assert-exclusive.ts";
 import { assertRising } from "../assert-rising.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { needs, processes, revision } from "../needs.ts";
@@ -45,8 +47,9 @@ export const clockCases: readonly ConformanceCase[] = [
     async run(context) {
       const child = await LockProcess.start(context, { wallOffsetMs: -OFFSET_MS });
       const [name, ttlMs] = [context.name(), context.ttl(30_000)];
+      const holder = holderFromNow(name, ttlMs);
       await child.ask({ do: "acquire", name, ttlMs, waitMs: WAIT_MS });
-      await context.refusal(await context.open(), context.request(name));
+      await assertExcludedBy(context, await context.open(), holder);
       assert.equal((await child.ask({ do: "release" })).outcome, "released");
     },
   },

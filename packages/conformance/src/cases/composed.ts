@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { acquireAll, type Lease, lead, usingAll } from "@holdfast/core";
+import { assertExclusive, type Holder } from "../assert-exclusive.ts";
 import { assertRising } from "../assert-rising.ts";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
@@ -32,15 +33,19 @@ export const composedCases: readonly ConformanceCase[] = [
         [b, a],
         [c, a, a],
       ];
-      const inside = new Set<string>();
+      const inside = new Map<string, Holder>();
+      const assertNotInside = (lease: Holder): void => {
+        assertExclusive([lease, inside.get(lease.name)]);
+        assert.ok(!inside.has(lease.name), `${lease.name} has two holders`);
+      };
       const turns = clients.flatMap((locks) =>
         sets.map((names) =>
           usingAll(locks, names, async ({ leases }) => {
             const held = leases.map(({ name }) => name);
             assert.deepEqual(held, names, "the leases are in the order of the names");
             const own = new Set(names);
-            for (const name of own) assert.ok(!inside.has(name), `${name} has two holders`);
-            for (const name of own) inside.add(name);
+            for (const lease of leases) assertNotInside(lease);
+            for (const lease of leases) inside.set(lease.name, lease);
             await nextTurn();
             for (const name of own) inside.delete(name);
           }),

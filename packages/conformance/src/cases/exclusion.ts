@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import type { LockProvider } from "@holdfast/core";
+import type { Lease, LockProvider } from "@holdfast/core";
+import { assertExclusive } from "../assert-exclusive.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { expiryMs } from "../expiry.ts";
 import { expiry, needs } from "../needs.ts";
@@ -175,14 +176,15 @@ export const exclusionCases: readonly ConformanceCase[] = [
     async run(context) {
       const clients = await Promise.all(Array.from({ length: 3 }, () => context.locks()));
       const name = context.name();
-      let [counter, inside] = [0, 0];
-      const work = async (): Promise<void> => {
-        inside += 1;
-        assert.equal(inside, 1, "two holders at once");
+      const inside = new Set<Lease>();
+      let counter = 0;
+      const work = async (lease: Lease): Promise<void> => {
+        assertExclusive(inside.add(lease));
+        assert.equal(inside.size, 1, "two holders at once");
         const read = counter;
         await nextTurn();
         counter = read + 1;
-        inside -= 1;
+        inside.delete(lease);
       };
       await Promise.all(
         clients.flatMap((locks) =>

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Lease, Locks } from "@holdfast/core";
+import { assertRefused } from "../assert-exclusive.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { Gate } from "../gate.ts";
 import { capability, needs } from "../needs.ts";
@@ -144,7 +145,7 @@ export const localQueueCases: readonly ConformanceCase[] = [
       const locks = await context.locks({ provider: probe });
       const lease = await locks.acquire(context.name());
       const asked = probe.asked;
-      assert.equal(await locks.tryAcquire(lease.name), undefined);
+      assertRefused(await locks.tryAcquire(lease.name), lease);
       assert.equal(probe.asked, asked);
       await lease.release();
       const foreign = await other.acquire(context.name());

@@ -3,6 +3,8 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { once } from "@holdfast/core";
+import { assertExcludedBy } from "../assert-excluded-by.ts";
+import { assertExclusive, holderFromNow } from "../assert-exclusive.ts";
 import { assertRising } from "../assert-rising.ts";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
@@ -73,8 +75,12 @@ export const processCases: readonly ConformanceCase[] = [
       const [worker, locks] = [await LockProcess.start(context), await context.locks()];
       const [name, ttlMs] = [context.name(), context.ttl(600)];
       const run = () => once(locks, name, () => "done", { everyMs: 1_000 });
+      const holder = holderFromNow(name, ttlMs);
       await worker.ask({ do: "once", name, ttlMs, everyMs: context.ttl(60_000) });
-      assert.deepEqual(await run(), { ran: false });
+      const overlap = await once(locks, name, (lease) => assertExclusive([lease, holder]), {
+        everyMs: 1_000,
+      });
+      assert.deepEqual(overlap, { ran: false });
       await worker.kill();
       await eventually(
         ttlMs + crashBoundMs(context),
@@ -159,16 +165,20 @@ export const processCases: readonly ConformanceCase[] = [
       // Connect first, so that connecting does not use up the ticket's TTL.
       await taker.ask({ do: "acquire", name: context.name(), ttlMs, waitMs: WAIT_MS });
       await taker.ask({ do: "release" });
+      const holder = holderFromNow(name, ttlMs);
       await giver.ask({ do: "acquire", name, ttlMs, waitMs: WAIT_MS });
       const { ticket, hold = "" } = await giver.ask({ do: "detach" });
       assert.ok(ticket);
       await giver.kill();
-      await context.refusal(provider, context.request(name));
+      await assertExcludedBy(context, provider, holder);
       const adopted = await taker.ask({ do: "adopt", ticket, hold });
       assert.equal(adopted.assertValid, undefined);
       await pause(1.5 * ttlMs);
-      await context.refusal(provider, context.request(name));
+      const { granted } = await context.attempt(provider, context.request(name));
       assert.equal((await taker.ask({ do: "check" })).assertValid, undefined);
+      // The adopted lease is still valid, so it was valid during the attempt.
+      const valid = { name, validForMs: ttlMs };
+      assertExclusive([valid, granted ? valid : undefined]);
       assert.equal((await taker.ask({ do: "release" })).outcome, "released");
       await context.becomesFree(provider, name, 500);
     },

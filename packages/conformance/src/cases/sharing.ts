@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Lease, Locks } from "@holdfast/core";
+import { assertExclusive, assertRefused } from "../assert-exclusive.ts";
 import type { CaseContext } from "../case-context.ts";
 import type { ConformanceCase } from "../conformance-case.ts";
 import { capability, member, needs, sharing } from "../needs.ts";
@@ -35,12 +36,12 @@ export const sharingCases: readonly ConformanceCase[] = [
       const readers = await Promise.all(
         [locks, locks, other].map((each) => each.acquire(name, { shared: true })),
       );
-      assert.equal(await locks.tryAcquire(name), undefined);
+      assertRefused(await locks.tryAcquire(name), ...readers);
       assert.equal(await other.tryAcquire(name), undefined);
       for (const reader of readers) reader.assertValid();
       for (const reader of readers) assert.equal(await reader.release(), "released");
       const writer = await locks.acquire(name);
-      assert.equal(await locks.tryAcquire(name, { shared: true }), undefined);
+      assertRefused(await locks.tryAcquire(name, { shared: true }), writer);
       assert.equal(await other.tryAcquire(name, { shared: true }), undefined);
       await writer.release();
     },
@@ -128,19 +129,20 @@ export const sharingCases: readonly ConformanceCase[] = [
     async run(context) {
       const many = await clients(context, 6);
       const name = context.name();
-      let [insideCount, mostCount, turnCount] = [0, 0, 0];
+      const inside = new Set<Lease>();
+      let [mostCount, turnCount] = [0, 0];
       const turns = many
         .flatMap((locks) => [locks, locks, locks])
         .map((locks) =>
           locks.using(
             name,
-            async () => {
-              insideCount += 1;
-              mostCount = Math.max(mostCount, insideCount);
+            async (lease) => {
+              assertExclusive(inside.add(lease), 3);
+              mostCount = Math.max(mostCount, inside.size);
               // On a slow backend, a short hold could end before the next grant arrives.
               await eventually(TURN_BOUND_MS, "a second caller gets a permit", () => mostCount > 1);
               await pause(5);
-              insideCount -= 1;
+              inside.delete(lease);
               turnCount += 1;
             },
             { atMost: 3 },
