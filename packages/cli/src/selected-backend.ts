@@ -1,4 +1,4 @@
-import { type ConnectedProvider, connectProvider } from "@holdfast/config";
+import { type ConnectedProvider, type ConnectOptions, connectProvider } from "@holdfast/config";
 import { createLocks, type LockManager, type LocksOptions } from "@holdfast/core";
 import { setDriverLoader } from "@holdfast/core/provider";
 import { requireDriver } from "./require-driver.ts";
@@ -42,11 +42,14 @@ export class SelectedBackend {
     checkSelection(flags);
     setDriverLoader(requireDriver);
     const url = flags.has("local") ? "file:" : flags.get("url");
-    const connected = await connectProvider(url, {
+    const options: ConnectOptions = {
       environment: flags.get("env"),
       configFile: flags.get("config"),
       cwd: workingFolder(),
-    });
+    };
+    // The internal third argument rejects a backend whose `create` returns no provider.
+    const args = [url, options, { isChecked: true }];
+    const connected: ConnectedProvider = await Reflect.apply(connectProvider, undefined, args);
     this.#servers = connected.servers ?? [];
     this.#location = connected.location ?? connected.provider.name;
     return connected;

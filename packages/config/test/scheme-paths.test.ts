@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { createLocks } from "@holdfast/core";
 import { afterAll, expect, test } from "vitest";
 import { connectLocks, connectProvider } from "../dist/index.js";
 
@@ -20,6 +21,10 @@ const FILES = {
     export const holdfastBackend = { options: {}, create: async () => memory() };`,
   "rejects.mjs": `export const holdfastBackend = { options: {}, async create() { throw new Error("down"); } };`,
   "no-return.mjs": "export const holdfastBackend = { options: {}, create() {} };",
+  "factory.mjs": "export const holdfastBackend = { options: {}, create: () => () => {} };",
+  "empty.mjs": "export const holdfastBackend = { options: {}, create: () => ({}) };",
+  "partial.mjs":
+    "export const holdfastBackend = { options: {}, create: () => ({ tryAcquire() {} }) };",
   "no-driver.mjs": 'import "absent-driver";',
   "throws.mjs": 'throw new Error("cannot use secret");',
 };
@@ -62,12 +67,38 @@ test.each([
   ["./async.mjs", "a promise"],
   ["./rejects.mjs", "a promise"],
   ["./no-return.mjs", "undefined"],
-])("%s is rejected, because its create returns %s", async (mine, returned) => {
+  ["./factory.mjs", "a function"],
+  ["./empty.mjs", "an object without tryAcquire"],
+])("%s is rejected where it is used, because its create returns %s", async (mine, returned) => {
   const error = configError(
     `holdfastBackend.create returned ${returned}; it must return the provider, which connects on first use`,
   );
-  await expect(connectLocks("mine:", { cwd, schemes: { mine } })).rejects.toMatchObject(error);
-  await expect(connectProvider("mine:", { cwd, schemes: { mine } })).rejects.toMatchObject(error);
+  const options = { cwd, schemes: { mine } };
+  await expect(connectLocks("mine:", options)).rejects.toMatchObject(error);
+  for (const config of [
+    "mine:?blockedMsMax=60000",
+    { url: "bridge:", id: "move", from: "memory:", to: "mine:" },
+    { url: "quorum:", member: ["mine://a", "mine://b", "mine://c"] },
+  ]) {
+    await expect(connectProvider(config, options)).rejects.toMatchObject(error);
+  }
+  const backends = { main: "memory:", other: "mine:" };
+  await using locks = await connectLocks({ backends }, { ...options, backend: "main" });
+  expect(() => locks.backend("other")).toThrow(expect.objectContaining(error));
+});
+
+test("the caller of connectProvider can await the result of an async create", async () => {
+  const { provider, options } = await connectProvider("mine:", {
+    cwd,
+    schemes: { mine: "./async.mjs" },
+  });
+  await using locks = createLocks({ ...options, provider: await provider });
+  expect(await locks.using("a", () => "ran")).toBe("ran");
+});
+
+test("the error for an incomplete provider names the missing method", async () => {
+  const connecting = connectLocks("mine:", { cwd, schemes: { mine: "./partial.mjs" } });
+  await expect(connecting).rejects.toMatchObject(configError("provider.renew must be a function"));
 });
 
 test("the error for a number option without a range names the schema", async () => {

@@ -75,7 +75,10 @@ async function connect(source: UserSource) {
   const { connectProvider } = await import("@holdfast/config");
   // Configuration modules and drivers read certificates and `.env` files from the working directory.
   process.chdir(source.cwd);
-  return "url" in source ? connectProvider(source.url) : connectProvider(undefined, source);
+  if ("url" in source) return connectProvider(source.url);
+  // The internal third argument rejects a backend whose `create` returns no provider.
+  const args = [undefined, source, { isChecked: true }];
+  return Reflect.apply(connectProvider, undefined, args) as ReturnType<typeof connectProvider>;
 }
 
 async function openStrategy(id: string, target: Target): Promise<WorkloadClient> {

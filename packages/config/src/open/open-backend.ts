@@ -29,7 +29,9 @@ export async function loadBackend(plan: BackendPlan, context: OpenContext): Prom
   const exports =
     name === undefined ? {} : await importPackage({ name, drivers }, folder, configPath);
   const memberMakers: ProviderMaker[] = [];
-  for (const member of plan.members) memberMakers.push(await loadBackend(member, context));
+  for (const member of plan.members) {
+    memberMakers.push(checkedMaker(await loadBackend(member, context), member));
+  }
   return () => {
     const members: LockProvider[] = [];
     try {
@@ -37,7 +39,7 @@ export async function loadBackend(plan: BackendPlan, context: OpenContext): Prom
       return kind.create(exports, { url, options, configPath, clock, random, members });
     } catch (error) {
       // The members have not connected yet, so disposal need not be awaited.
-      for (const member of members) void member[Symbol.asyncDispose]();
+      for (const member of members) void member[Symbol.asyncDispose]?.();
       throw asConfigError(plan, error);
     }
   };
@@ -75,22 +77,35 @@ async function loadForeign(plan: BackendPlan, context: OpenContext): Promise<Pro
   const options = readOptions(fields, unchecked, env);
   return () => {
     try {
-      return checkCreated(backend.create({ url, options, clock, random }));
+      return backend.create({ url, options, clock, random });
     } catch (error) {
       throw asConfigError(plan, error);
     }
   };
 }
 
-/** Rejects the results of a `create` that is async or lacks a `return`. */
-function checkCreated(provider: LockProvider): LockProvider {
-  const isPromise = provider instanceof Promise;
-  if (!isPromise && Object(provider) === provider) return provider;
-  // An open connection would keep the process alive, and an unhandled rejection would end it.
-  if (isPromise) provider.then((created) => created[Symbol.asyncDispose]()).catch(() => {});
-  throw new TypeError(
-    `holdfastBackend.create returned ${isPromise ? "a promise" : typeof provider}; it must return the provider, which connects on first use`,
-  );
+/**
+ * Rejects a result of `holdfastBackend.create` that is not even an incomplete provider. Apply it only where Holdfast
+ * uses the provider, because a caller of `connectProvider` can await or unwrap the result.
+ */
+export function checkedMaker(make: ProviderMaker, { configPath }: BackendPlan): ProviderMaker {
+  return () => {
+    const created = make();
+    const { tryAcquire, [Symbol.asyncDispose]: dispose } = Object(created);
+    if (typeof tryAcquire === "function" || typeof dispose === "function") return created;
+    // An open connection would keep the process alive, and an unhandled rejection would end it.
+    if (created instanceof Promise)
+      created.then((late) => late[Symbol.asyncDispose]()).catch(() => {});
+    throw configPath.wrap(
+      `holdfastBackend.create returned ${describe(created)}; it must return the provider, which connects on first use`,
+    );
+  };
+}
+
+function describe(created: unknown): string {
+  if (created === undefined || created === null) return String(created);
+  if (created instanceof Promise) return "a promise";
+  return typeof created === "object" ? "an object without tryAcquire" : `a ${typeof created}`;
 }
 
 /** Converts an option error from core or an adapter to a ConfigError with the backend's path. */
