@@ -1,6 +1,6 @@
 import { nearestOption, nearestWord } from "@holdfast/core/provider";
 import { ConfigError } from "./config-error.ts";
-import { formatKey, formatNames, formatValue } from "./format-value.ts";
+import { formatExpected, formatKey, formatNames, formatValue } from "./format-value.ts";
 import type { Secrets } from "./secrets.ts";
 
 const PLAIN_KEY = /^[A-Za-z_$][\w$-]{0,39}$/;
@@ -34,31 +34,30 @@ export class ConfigPath {
 
   /** The error for an invalid value. An undefined or empty value usually comes from an unset variable. */
   invalid(given: unknown, accepted: string, nearest?: string): ConfigError {
-    const hint = nearest === undefined ? "" : `; did you mean ${nearest}?`;
-    const predicate = `is ${this.#placeholder ?? formatValue(given)}; expected ${accepted}${hint}`;
+    const predicate = `is ${this.#placeholder ?? formatValue(given)}; ${formatExpected(accepted, nearest)}`;
     return given === undefined || given === "" ? this.unset(predicate) : this.error(predicate);
   }
 
   /** The error for a path whose last segment, `key`, is not recognized. */
   isNot(what: string, key: string, known: readonly string[]): ConfigError {
-    const nearest = nearestOption(key, known);
-    const hint = nearest === undefined ? "" : `; did you mean ${nearest}?`;
-    return this.error(`is not ${what}; expected one of ${formatNames(known)}${hint}`);
+    const expected = formatExpected(`one of ${formatNames(known)}`, nearestOption(key, known));
+    return this.error(`is not ${what}; ${expected}`);
   }
 
   /** The error for a reference to an undefined name, such as a backend or environment. */
   unknown(key: string, what: string, known: readonly string[]): ConfigError {
-    const nearest = nearestWord(key, known);
-    const hint = nearest === undefined ? "" : `; did you mean ${nearest}?`;
-    return this.error(
-      `${formatKey(key)} is not ${what}; expected one of ${formatNames(known)}${hint}`,
-      ":",
-    );
+    const expected = formatExpected(`one of ${formatNames(known)}`, nearestWord(key, known));
+    return this.error(`${formatKey(key)} is not ${what}; ${expected}`, ":");
   }
 
   /** Wraps a message from core or an adapter, with secrets redacted. */
   wrap(message: string): ConfigError {
-    return this.error(this.secrets.hide(message), ":");
+    const text = this.secrets.hide(message);
+    // An adapter's message can start with the option that the path already names.
+    const repeated = /url$/i.test(this.path) ? /^url(:?) /.exec(text) : null;
+    if (repeated === null) return this.error(text, ":");
+    const [subject, separator] = repeated;
+    return this.error(text.slice(subject.length), separator);
   }
 
   /** The error for a package or environment variable that is missing on this machine. */

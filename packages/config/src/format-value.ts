@@ -60,3 +60,10 @@ export function formatNames(names: readonly string[]): string {
   const list = names.slice(0, NAMES_SHOWN_MAX).join(", ");
   return names.length > NAMES_SHOWN_MAX ? `${list}, …` : list;
 }
+
+/** The suggestion comes first, because a list of accepted names can fill several lines. */
+export function formatExpected(accepted: string, nearest: string | undefined): string {
+  return nearest === undefined
+    ? `expected ${accepted}`
+    : `did you mean ${nearest}? Expected ${accepted}`;
+}

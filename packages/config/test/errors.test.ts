@@ -24,12 +24,12 @@ test.each<[string, unknown, string]>([
     "url is a host without a scheme; expected a URL such as redis://",
   ],
   ["a misspelt scheme", "redsi://a", "url has an unknown scheme"],
-  ["the scheme that was meant", "redsi://a", "did you mean redis?"],
+  ["the scheme that was meant", "redsi://a", "did you mean redis? Expected one of"],
   ["no URL at all", "localhost", 'url is "localhost"; expected a URL'],
   ["another type", 42, "config is 42; expected a URL, or an object with a url"],
   ["an object without a url", { backends: { a: {} } }, "config.backends.a has no url"],
   ["a misspelt option in a URL", "redis://a?tlMs=5", "url.tlMs is not an option of redis"],
-  ["the option that was meant", "redis://a?tlMs=5", "did you mean ttlMs?"],
+  ["the option that was meant", "redis://a?tlMs=5", "did you mean ttlMs? Expected one of"],
   ["a misspelt option in an object", inBackend({ prefx: "" }), "config.backends.main.prefx is not"],
   ["an option of another backend", "memory:?prefix=a", "url.prefix is not an option of memory"],
   ["a unit", "redis://a?ttlMs=10s", 'url.ttlMs is "10s"; expected a number'],
@@ -95,7 +95,7 @@ test.each<[string, unknown, string]>([
   [
     "an environment without a backend",
     { backends: { main: "memory:" }, environments: { test: "mian" } },
-    "config.environments.test: mian is not a backend; expected one of main; did you mean main?",
+    "config.environments.test: mian is not a backend; did you mean main? Expected one of main",
   ],
   ["a symbol", { backends: { a: "memory:" }, [Symbol("x")]: 1 }, "has a symbol as a key"],
 ])("%s is rejected with an explanation", async (_what, input, words) => {

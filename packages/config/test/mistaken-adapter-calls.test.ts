@@ -5,7 +5,12 @@ import { etcd } from "@holdfast/etcd";
 import { kubernetes } from "@holdfast/kubernetes";
 import { mongodb } from "@holdfast/mongodb";
 import { mysql } from "@holdfast/mysql";
-import { postgres, postgresTable } from "@holdfast/postgres";
+import {
+  postgres,
+  postgresTable,
+  tryWithTransactionLock,
+  withTransactionLock,
+} from "@holdfast/postgres";
 import { redis } from "@holdfast/redis";
 import { redlock } from "@holdfast/redlock";
 import { zookeeper } from "@holdfast/zookeeper";
@@ -50,6 +55,32 @@ test.each([
   expect(call).toThrow(advice);
   expect(call).not.toThrow("secret");
 });
+
+const pending = Promise.resolve(createClient()) as never;
+
+test.each([
+  ["redis", () => redis({ client: pending }), "client"],
+  ["redlock", () => redlock({ clients: [pending, ioredis, createClient()] }), "clients[0]: client"],
+  ["postgresTable", () => postgresTable({ pool: pending }), "pool"],
+  ["mysql", () => mysql({ pool: pending }), "pool"],
+  ["mongodb", () => mongodb({ client: pending }), "client"],
+  ["dynamodb", () => dynamodb({ client: pending, table: "locks" }), "client"],
+  ["etcd", () => etcd({ client: pending }), "client"],
+  ["kubernetes", () => kubernetes({ client: pending, namespace: "a" }), "client"],
+])("%s reports a client that was not awaited", (_title, call, option) => {
+  expect(call).toThrow(TypeError);
+  expect(call).toThrow(`${option} is a promise; await it`);
+});
+
+test.each(Object.entries({ withTransactionLock, tryWithTransactionLock }))(
+  "%s reports a promise as its client or work",
+  async (_title, lock) => {
+    await expect(lock(pending, "a", () => {})).rejects.toThrow("client is a promise; await it");
+    await expect(lock(new pg.Client(), "a", pending)).rejects.toThrow(
+      "already started without the lock",
+    );
+  },
+);
 
 test("a misspelled option is still named if the options are an instance of a class", () => {
   class Options {

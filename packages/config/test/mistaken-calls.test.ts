@@ -100,6 +100,22 @@ test.each([
   );
 });
 
+test.each([
+  ["redis://127.0.0.1:1/x", /^url: the database must/],
+  [undefined, /^HOLDFAST_URL: the database must/],
+  [{ url: "redis://127.0.0.1:1/x" }, /^config\.url: the database must/],
+  ["redis+sentinel://127.0.0.1:1/main/x", /^url: the database must/],
+  ["redis+sentinel://127.0.0.1:1/main/99999", /^url: the database must/],
+  ["redlock://127.0.0.1:1,127.0.0.1:2,127.0.0.1:3/x", /^url: urls\[0\]: the database must/],
+  ["mysql://127.0.0.1:1", /^url must/],
+])("the error for %j does not repeat the prefix url", async (config, message) => {
+  const env = { HOLDFAST_URL: "redis://127.0.0.1:1/x" };
+  await expect(connectLocks(config, { env })).rejects.toMatchObject({
+    code: "CONFIG_INVALID",
+    message: expect.stringMatching(message),
+  });
+});
+
 test("once warns about the first everyMs below one second in a process", async () => {
   const program = `
     import { connectLocks } from "@holdfast/config";

@@ -81,7 +81,10 @@ describe("a third-party package", () => {
 
   test.each([
     ["counting:?size=10", "url.size is 10; expected a whole number from 1 to 9"],
-    ["counting:?sise=1", "url.sise is not an option of counting; expected one of size, ttlMs"],
+    [
+      "counting:?sise=1",
+      "url.sise is not an option of counting; did you mean size? Expected one of size, ttlMs",
+    ],
     ["counting://:secret@a?size=9", "size 9 is not for counting://:***@a"],
     ["counting://user:count@a?size=9", "size 9 is not for counting://user:***@a"],
     ["counting://token@a?size=9", "size 9 is not for counting://***@a"],

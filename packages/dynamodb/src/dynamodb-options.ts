@@ -58,6 +58,7 @@ export function checkedOptions(options: DynamodbOptions): CheckedOptions {
 function checkClient(client: DynamodbClient, options: DynamodbOptions): void {
   if (/dax/i.test(client?.constructor?.name ?? "")) throw new TypeError(NO_DAX);
   if (typeof client?.send !== "function") {
+    if (client instanceof Promise) throw new TypeError("client is a promise; await it");
     throw new TypeError("client must be a DynamoDBClient of @aws-sdk/client-dynamodb");
   }
   const key = CLIENT_KEYS.find((each) => options[each] !== undefined);

@@ -178,6 +178,7 @@ function checkPrefix(prefix: unknown): void {
 /** The provider calls the raw gRPC clients, to which etcd3 does not apply a namespace. */
 function checkClient(client: EtcdClient & { readonly prefix?: unknown }): void {
   if (typeof client?.kv?.txn !== "function") {
+    if (client instanceof Promise) throw new TypeError("client is a promise; await it");
     throw new TypeError("client must be an Etcd3 instance; to connect by address, use hosts");
   }
   if (!Buffer.isBuffer(client.prefix) || client.prefix.length === 0) return;

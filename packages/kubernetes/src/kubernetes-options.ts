@@ -58,6 +58,7 @@ export function checkedOptions(given: KubernetesOptions): CheckedOptions {
     throw new TypeError("server must have the form https://host:port");
   }
   if (client !== undefined && typeof client?.applyToHTTPSOptions !== "function") {
+    if (client instanceof Promise) throw new TypeError("client is a promise; await it");
     throw new TypeError("client must be a KubeConfig of @kubernetes/client-node");
   }
   if (client !== undefined && (kubeconfig ?? context) !== undefined) {

@@ -50,7 +50,10 @@ export function checkedOptions(
     throw new TypeError("mongodb() requires either url or client, but not both");
   }
   if (url === undefined) {
-    if (typeof client?.db !== "function") throw new TypeError("client must be a MongoClient");
+    if (typeof client?.db !== "function") {
+      if (client instanceof Promise) throw new TypeError("client is a promise; await it");
+      throw new TypeError("client must be a MongoClient");
+    }
     if (tls !== undefined)
       throw new TypeError("tls applies only to url; configure the client instead");
   } else if (!/^mongodb(\+srv)?:\/\/[^/]/.test(url)) {

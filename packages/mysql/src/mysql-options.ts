@@ -59,6 +59,7 @@ export function mysqlSettings(options: MysqlOptions): MysqlSettings {
   const inner = Object(Object(pool).pool ?? pool);
   const database: unknown = inner.config?.connectionConfig?.database;
   if (typeof inner.execute !== "function" || typeof database !== "string" || database === "") {
+    if (pool instanceof Promise) throw new TypeError("pool is a promise; await it");
     throw new TypeError("pool must be a mysql2 pool with a database; for other clients, pass url");
   }
   if (inner.config.connectionLimit === 1) {

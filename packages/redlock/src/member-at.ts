@@ -13,7 +13,8 @@ export function memberAt(index: number, options: MemberOptions): LockProvider {
   } catch (error) {
     checkSharedOptions(options);
     if (!(error instanceof Error)) throw error;
-    const message = `${options.url === undefined ? "clients" : "urls"}[${index}]: ${error.message}`;
+    const reason = error.message.replace(/^url: /, "");
+    const message = `${options.url === undefined ? "clients" : "urls"}[${index}]: ${reason}`;
     const ErrorType = error instanceof RangeError ? RangeError : TypeError;
     throw new ErrorType(message, { cause: error });
   }

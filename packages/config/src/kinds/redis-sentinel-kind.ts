@@ -12,6 +12,9 @@ export const redisSentinelKind: BackendKind = {
   addressesOf: (url, configPath) => {
     const { hosts, path } = hostsUrl(url, configPath);
     if (!/^\/[^/]+(\/\d*)?$/.test(path)) {
+      if (/^\/[^/]+\//.test(path)) {
+        throw configPath.wrap("the database must be a whole number, as in /name/0");
+      }
       throw configPath.error("has no master name; expected redis+sentinel://a,b,c/name");
     }
     return hosts.map((host) => withPort(host, SENTINEL_PORT));

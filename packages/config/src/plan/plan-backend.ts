@@ -1,6 +1,6 @@
 import { nearestWord } from "@holdfast/core/provider";
 import type { ConfigPath } from "../config-path.ts";
-import { formatNames } from "../format-value.ts";
+import { formatExpected, formatNames } from "../format-value.ts";
 import type { BackendKind } from "../kinds/backend-kind.ts";
 import { BUILT_IN_SCHEMES, kindOf, standardUrl } from "../kinds/kind-table.ts";
 import { LOCKS_FIELDS } from "../locks-fields.ts";
@@ -116,9 +116,9 @@ function hidePassword(url: string, kind: BackendKind | undefined, configPath: Co
 
 function unknownScheme(scheme: string, configPath: ConfigPath, foreign: readonly string[]): Error {
   const known = [...BUILT_IN_SCHEMES, ...foreign];
-  const nearest = nearestWord(scheme, known);
+  const expected = formatExpected(`one of ${formatNames(known)}`, nearestWord(scheme, known));
   return configPath.error(
-    `has an unknown scheme; expected one of ${formatNames(known)}${nearest === undefined ? "." : `; did you mean ${nearest}?`} ` +
+    `has an unknown scheme; ${expected}. ` +
       "For a third-party backend, add it to backends and schemes of the configuration file, " +
       "which is not read if the URL comes from HOLDFAST_URL, --url or an argument",
   );

@@ -1,6 +1,6 @@
 import { EventEmitter, once } from "node:events";
 import { describe, expect, test } from "vitest";
-import { createLocks, memory } from "../../src/index.ts";
+import { createLocks, memory, within } from "../../src/index.ts";
 
 const work = () => {};
 
@@ -33,6 +33,12 @@ describe.each(["using", "tryUsing", "usingAll", "once", "lead"])("%s", (method) 
     await expect(call(method, name, 5_000, work)).rejects.toThrow("(name, work, options)");
   });
 
+  test("reports that the work has started if it receives a promise", async () => {
+    const calling = call(method, name, Promise.resolve());
+    await expect(calling).rejects.toThrow(TypeError);
+    await expect(calling).rejects.toThrow("already started without the lock, so pass () => work()");
+  });
+
   test("suggests reentrant for a misspelling of it", async () => {
     const options = { reentrent: true, ...(method === "once" && { everyMs: 60_000 }) };
     await expect(call(method, name, work, options)).rejects.toThrow(
@@ -51,6 +57,11 @@ test.each([
   ["acquire", ["a", { reentrant: true }], "reentrant (only for calls with a callback)"],
 ])("%s(%j) rejects with advice", async (method, args, advice) => {
   await expect(call(method, ...args)).rejects.toThrow(advice);
+});
+
+test("within reports that the work has started if it receives a promise", async () => {
+  await using lease = await createLocks({ provider: memory() }).acquire("a");
+  await expect(within(lease, Promise.resolve() as never)).rejects.toThrow("already started");
 });
 
 test("a call after close() names the LockManager", async () => {

@@ -125,7 +125,7 @@ test("the error for an everyMs above the limit advises a shorter one", async () 
   await using locks = createLocks({ provider: quorum(three()), clock });
   const errorOf = (everyMs: number) => locks.once("report", () => {}, { everyMs }).catch(String);
   expect(await errorOf(86_400_000)).toMatch(
-    /^RangeError: everyMs .* to 60000 .*set ttlMsMax.* a shorter everyMs is usually enough/,
+    /^RangeError: everyMs .* to 60000 \(a shorter everyMs is usually enough.*set ttlMsMax/,
   );
   expect(await errorOf(0)).toMatch(/^RangeError: (?!.*shorter)/);
 });

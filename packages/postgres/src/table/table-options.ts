@@ -97,6 +97,7 @@ function checkQuery(query: unknown, prepare: boolean): void {
 function checkPool(pool: unknown): void {
   const { connect, totalCount, options } = Object(pool);
   if (typeof connect !== "function" || typeof totalCount !== "number") {
+    if (pool instanceof Promise) throw new TypeError("pool is a promise; await it");
     throw new TypeError("pool must be a pg.Pool; for other clients, pass url or query");
   }
   if (options?.max < 2) {

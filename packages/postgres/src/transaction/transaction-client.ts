@@ -58,6 +58,7 @@ export function runnerOf(client: TransactionClient | QueryBuilderTransaction): R
       return firstRow(Array.isArray(result) ? result : result?.rows);
     };
   }
+  if (client instanceof Promise) throw new TypeError("client is a promise; await it");
   throw new TypeError(
     "client must be a pg client, a postgres.js, Knex, Kysely, Drizzle, Prisma, Sequelize, TypeORM or MikroORM " +
       "transaction, or an object whose query(text, values) method resolves with { rows }",

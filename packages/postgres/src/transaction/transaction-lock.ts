@@ -95,6 +95,11 @@ function prepare(
 ): { readonly run: RunStatement; readonly request: TransactionRequest } {
   const runRaw = runnerOf(client);
   const request = requestOf(names, options);
+  if (work instanceof Promise) {
+    throw new TypeError(
+      "work must be a function, not a promise; the work has already started without the lock, so pass () => work() instead of work()",
+    );
+  }
   if (typeof work !== "function")
     throw new TypeError("work must be a function; pass options as the fourth argument");
   throwIfAborted(request.signal);

@@ -45,7 +45,12 @@ function connectionOf(client: unknown): RedisConnection {
   if (typeof seen["commandsExecutor"] === "function" && typeof seen["isOpen"] === "boolean") {
     throw new TypeError(`${NODE_REDIS_TOO_OLD}; run npm install redis@4`);
   }
-  throw new TypeError(
+  throw unknownClientError(client);
+}
+
+function unknownClientError(client: object): TypeError {
+  if (client instanceof Promise) return new TypeError("client is a promise; await it");
+  return new TypeError(
     `${CLIENT_WANTED}; in tests, use memory() instead of a mock such as ioredis-mock`,
   );
 }

@@ -20,6 +20,11 @@ export async function within<Held extends Lease, Result>(
   lease: Held,
   work: (lease: Held) => Result | PromiseLike<Result>,
 ): Promise<Result> {
+  if (work instanceof Promise) {
+    throw new TypeError(
+      "work must be a function, not a promise; the work has already started outside the lease's context, so pass () => work() instead of work()",
+    );
+  }
   checkFunction(work, "work");
   lease.assertValid();
   const inner = unwrap(lease);

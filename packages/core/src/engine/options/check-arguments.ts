@@ -38,6 +38,11 @@ export function checkProviderArgument(provider: unknown): void {
 /** Other libraries take the TTL or the options before the callback, and an array of names. */
 export function checkWork(work: unknown, name?: unknown): void {
   if (typeof work === "function") return;
+  if (work instanceof Promise) {
+    throw new TypeError(
+      "work must be a function, not a promise; the work has already started without the lock, so pass () => work() instead of work()",
+    );
+  }
   const signature = "the arguments are (name, work, options), with the TTL in options.ttlMs";
   const ofSets = Array.isArray(name) ? "; to lock several names, use usingAll" : "";
   throw new TypeError(`work must be a function, not ${show(work)}; ${signature}${ofSets}`);

@@ -230,9 +230,9 @@ export function checkHoldMs(value: unknown, parameter: string, capabilities: Cap
   // A higher limit has a cost: on a quorum, a restarted server does not vote for that long.
   const advice =
     parameter === "everyMs" && typeof value === "number" && value > max
-      ? "; a shorter everyMs is usually enough, because it need only cover the time between the hosts' calls"
+      ? "a shorter everyMs is usually enough, because it need only cover the time between the hosts' calls; the limit is "
       : "";
-  checkNumber(value, parameter, { min: 1, max, by: `${by}${advice}` });
+  checkNumber(value, parameter, { min: 1, max, by: `${advice}${by}` });
 }
 
 function backendTtlLimit({ ttlMsMax, ttlMsMaxOption }: Capabilities): { max: number; by: string } {
