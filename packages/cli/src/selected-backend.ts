@@ -1,5 +1,11 @@
-import { type ConnectedProvider, type ConnectOptions, connectProvider } from "@holdfast/config";
-import { createLocks, type LockManager, type LocksOptions } from "@holdfast/core";
+import { type ConnectedProvider, connectProvider } from "@holdfast/config";
+import {
+  createLocks,
+  LockError,
+  type LockManager,
+  type LockProvider,
+  type LocksOptions,
+} from "@holdfast/core";
 import { setDriverLoader } from "@holdfast/core/provider";
 import { requireDriver } from "./require-driver.ts";
 import { UsageError } from "./usage-error.ts";
@@ -42,14 +48,12 @@ export class SelectedBackend {
     checkSelection(flags);
     setDriverLoader(requireDriver);
     const url = flags.has("local") ? "file:" : flags.get("url");
-    const options: ConnectOptions = {
+    const connected = await connectProvider(url, {
       environment: flags.get("env"),
       configFile: flags.get("config"),
       cwd: workingFolder(),
-    };
-    // The internal third argument rejects a backend whose `create` returns no provider.
-    const args = [url, options, { isChecked: true }];
-    const connected: ConnectedProvider = await Reflect.apply(connectProvider, undefined, args);
+    });
+    checkCreated(connected.provider);
     this.#servers = connected.servers ?? [];
     this.#location = connected.location ?? connected.provider.name;
     return connected;
@@ -65,6 +69,19 @@ export class SelectedBackend {
       throw error;
     }
   }
+}
+
+/** `connectProvider` returns whatever a third-party backend has created. */
+function checkCreated(provider: LockProvider): void {
+  const { tryAcquire, [Symbol.asyncDispose]: dispose } = Object(provider);
+  if (typeof tryAcquire === "function" || typeof dispose === "function") return;
+  // An open connection would keep the process alive, and an unhandled rejection would end it.
+  if (provider instanceof Promise)
+    provider.then((late) => late[Symbol.asyncDispose]()).catch(() => {});
+  throw new LockError(
+    "CONFIG_INVALID",
+    "holdfastBackend.create must return the provider, which connects on first use; it cannot be async",
+  );
 }
 
 /** A deployment can delete the working folder. Relative paths then fail, but an absolute path or a URL still works. */

@@ -14,18 +14,12 @@ import { type ConfigInput, type ConnectedProvider, Connection } from "./connecti
  * @throws LockError `CONFIG_INVALID` if the configuration is missing or invalid, or a required package
  * is not installed.
  */
-export function connectProvider(
-  input?: ConfigInput,
-  options?: ConnectOptions,
-): Promise<ConnectedProvider>;
-// The third parameter is internal. The CLI and the benchmark set it, because they use the provider as it is.
 export async function connectProvider(
   input?: ConfigInput,
   options: ConnectOptions = {},
-  internal?: { readonly isChecked: boolean },
 ): Promise<ConnectedProvider> {
   const connection = await Connection.read(input, options);
-  const isChecked = internal?.isChecked === true;
-  const connect = await connection.load(connection.name, { isChecked });
+  // The caller may await the result of an async `create`.
+  const connect = await connection.load(connection.name, { isChecked: false });
   return connect();
 }

@@ -42,6 +42,9 @@ export async function listBackends({ cwd, configFile }: ConfigSource): Promise<r
 /** Validates a user's backend without contacting it. */
 export async function readFacts(source: UserSource): Promise<BackendFacts> {
   const { provider, options, location = "", servers = [] } = await connect(source);
+  if (typeof provider?.tryAcquire !== "function") {
+    throw new Error("holdfastBackend.create must return the provider; it cannot be async");
+  }
   await provider[Symbol.asyncDispose]();
   if (options.shared || (options.atMost ?? 1) > 1) {
     throw new Error(
@@ -75,10 +78,7 @@ async function connect(source: UserSource) {
   const { connectProvider } = await import("@holdfast/config");
   // Configuration modules and drivers read certificates and `.env` files from the working directory.
   process.chdir(source.cwd);
-  if ("url" in source) return connectProvider(source.url);
-  // The internal third argument rejects a backend whose `create` returns no provider.
-  const args = [undefined, source, { isChecked: true }];
-  return Reflect.apply(connectProvider, undefined, args) as ReturnType<typeof connectProvider>;
+  return "url" in source ? connectProvider(source.url) : connectProvider(undefined, source);
 }
 
 async function openStrategy(id: string, target: Target): Promise<WorkloadClient> {
