@@ -1,5 +1,5 @@
 import { startEtcdCluster } from "@holdfast/test-servers";
-import { expect, onTestFinished, test } from "vitest";
+import { assert, expect, onTestFinished, test } from "vitest";
 import { ScenarioUserServers } from "../src/harness/servers/scenario-user-servers.ts";
 import { readServerUrls } from "../src/harness/servers/server-url.ts";
 
@@ -7,6 +7,7 @@ test("the cleanup uses another etcd member if the first is down, and names all i
   const cluster = await startEtcdCluster(3);
   onTestFinished(() => cluster.stop());
   const leader = await cluster.leader();
+  assert(leader !== undefined);
   // A follower is first, so that its failure causes no election.
   const members = [...cluster.members.filter((member) => member !== leader), leader];
   const hosts = members.map(({ url }) => new URL(url).host);
