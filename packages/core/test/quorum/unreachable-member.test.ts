@@ -33,6 +33,19 @@ describe("a member whose vote fails after the round has ended", () => {
   });
 });
 
+test.each([
+  [3, 2, 0],
+  [4, 2, 0],
+  [5, 2, 2],
+])("of %i members with %i unreachable, %i are silent", async (count, crashedCount, silentCount) => {
+  const { servers, run, members } = await acquireScene(count);
+  for (const server of servers.slice(0, crashedCount)) {
+    server.acquire = () => Promise.reject(refusedConnection());
+  }
+  await run();
+  expect(members.filter(({ isSilent }) => isSilent)).toHaveLength(silentCount);
+});
+
 // In one of these cases, the crashed member is the name's lead.
 test.each([0, 1, 2])(
   "G-07 after a split vote, a waiter does not queue on member %i, which has just crashed",
