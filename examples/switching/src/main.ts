@@ -5,7 +5,7 @@
  * Prints:
  *   test: counted to 3 in one process
  *   production: counted to 3 over the network
- *   prodution is refused: did you mean production?
+ *   prodution is refused: did you mean production? Expected one of test, production
  */
 import { connectLocks } from "@holdfast/config";
 import { LockError } from "@holdfast/core";

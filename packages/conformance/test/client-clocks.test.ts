@@ -24,7 +24,7 @@ async function run(id: string, time: string): Promise<void> {
 
 test.each([
   ["process-clock-ahead", "wall", /refused/],
-  ["process-clock-behind", "wall", /should be refused/],
+  ["process-clock-behind", "wall", /the lock has too many holders/],
   ["process-cold-takeover", "observed", /first attempt is granted/],
 ])("%s detects a provider that uses %s time", async (id, time, message) => {
   await run(id, "host");
