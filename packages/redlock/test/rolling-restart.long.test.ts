@@ -14,8 +14,14 @@ const NAMES = Array.from({ length: 30 }, (_, index) => `job/${index}`);
 
 afterAll(driverTimersGone);
 
-async function isAbstaining(locks: LockManager): Promise<boolean> {
-  return (await locks.doctor()).some(({ what }) => what.includes("abstains"));
+/** A server that does not respond to `doctor` in time may or may not abstain, so such a check is repeated. */
+async function isAnyAbstaining(locks: LockManager): Promise<boolean> {
+  let report = "";
+  await until("every server responds to doctor", async () => {
+    report = (await locks.doctor()).map(({ what }) => what).join("\n");
+    return !report.includes("cannot vote");
+  });
+  return report.includes("abstains");
 }
 
 test("G-03 leaders with two standbys keep their leases while all servers are restarted as the manual describes", async () => {
@@ -29,7 +35,7 @@ test("G-03 leaders with two standbys keep their leases while all servers are res
   /** Like `holdfast doctor`, each check uses a new client. */
   const haveAllVotes = async (): Promise<boolean> => {
     await using locks = open();
-    return !(await isAbstaining(locks));
+    return !(await isAnyAbstaining(locks));
   };
   await until("the new servers vote", haveAllVotes, GUARD_TIMEOUT_MS);
 
