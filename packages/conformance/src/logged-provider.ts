@@ -34,7 +34,7 @@ function loggedMethods(provider: Required<LockProvider>, log: GrantLog): Partial
     return response;
   }
   // A session can end before the deadlines of its locks.
-  const losses =
+  let losses =
     provider.capabilities.endsBy === "session"
       ? provider.onLoss?.(({ name, holderId }) => log.ended(name, holderId))
       : undefined;
@@ -52,7 +52,9 @@ function loggedMethods(provider: Required<LockProvider>, log: GrantLog): Partial
       return response;
     },
     [Symbol.asyncDispose]() {
+      // A case can dispose a client twice, which the provider's subscription need not tolerate.
       losses?.[Symbol.dispose]();
+      losses = undefined;
       log.closed(provider);
       return provider[Symbol.asyncDispose]();
     },

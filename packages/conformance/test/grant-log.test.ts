@@ -5,7 +5,7 @@ import {
   manualClock,
   memory,
 } from "@holdfast/core";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { GrantLog } from "../src/grant-log.ts";
 import { loggedProvider } from "../src/logged-provider.ts";
 
@@ -66,4 +66,17 @@ test.each<[string, Steps]>([
   ["of the last permit", { first: permits(2, 3), second: permits(1, 3) }],
 ])("a grant %s is no violation", async (_title, steps) => {
   expect(await violationAfter(steps)).toBeUndefined();
+});
+
+test("the subscription to losses is disposed once, even if the client is disposed twice", async () => {
+  const dispose = vi.fn();
+  const provider = memory();
+  Object.assign(provider, {
+    capabilities: { ...provider.capabilities, endsBy: "session" },
+    onLoss: () => ({ [Symbol.dispose]: dispose }),
+  });
+  const client = loggedProvider(provider, new GrantLog());
+  await client[Symbol.asyncDispose]();
+  await client[Symbol.asyncDispose]();
+  expect(dispose).toHaveBeenCalledOnce();
 });
