@@ -85,8 +85,8 @@ async function loadForeign(plan: BackendPlan, context: OpenContext): Promise<Pro
 }
 
 /**
- * Rejects a result of `holdfastBackend.create` that is not even an incomplete provider. Apply it only where Holdfast
- * uses the provider, because a caller of `connectProvider` can await or unwrap the result.
+ * Rejects a result of `holdfastBackend.create` that has neither `tryAcquire` nor a disposer. Apply it only where
+ * Holdfast uses the provider, because a caller of `connectProvider` can await or unwrap the result.
  */
 export function checkedMaker(make: ProviderMaker, { configPath }: BackendPlan): ProviderMaker {
   return () => {
