@@ -102,8 +102,9 @@ describeInShells("a signal", () => {
     "SIG%s does not reach the command's children",
     async (word) => {
       const { run } = await running(word, {
-        trap: `trap 'echo handled; kill $step' ${word}`,
-        script: `sleep 20 & step=$!; echo waiting; wait; wait $step; echo "step $?"`,
+        // The handler reads the status, because it can run before the script's `wait`, which discards the status in bash.
+        trap: `trap 'echo handled; kill $step; wait $step; echo "step $?"; exit' ${word}`,
+        script: "sleep 20 & step=$!; echo waiting; wait",
       });
       await run.prints("waiting");
       run.kill(`SIG${word}`);
