@@ -1,5 +1,7 @@
+import type { RequestOptions } from "node:https";
 import { runConformance } from "@holdfast/conformance";
 import { tableHarness } from "@holdfast/table-tests";
+import { KubeConfig } from "@kubernetes/client-node";
 import { afterAll, describe, test } from "vitest";
 import { kubernetes } from "../src/index.ts";
 import { leaseNameOf } from "../src/lease-object.ts";
@@ -14,7 +16,17 @@ const STORED_LEASES = {
 const cluster = await startCluster();
 const { api, kubeconfig } = cluster;
 /** One API server has one clock. */
-const direct = { namespace: "locks", kubeconfig, skewMs: 0 };
+const common = { namespace: "locks", skewMs: 0 };
+const direct = { ...common, kubeconfig };
+
+/** Reads the kubeconfig once for all child processes. */
+async function readCredentials(): Promise<RequestOptions> {
+  const config = new KubeConfig();
+  config.loadFromFile(kubeconfig);
+  const request: RequestOptions = {};
+  await config.applyToHTTPSOptions(request);
+  return { ca: request.ca?.toString(), headers: request.headers };
+}
 
 await runConformance({
   concurrency: 3,
@@ -27,7 +39,13 @@ await runConformance({
     observer: kubernetes({ ...direct, commandTimeoutMs: 10_000 }),
     child: {
       module: new URL("conformance-child.mjs", import.meta.url).href,
-      env: { HOLDFAST_TEST_OPTIONS: JSON.stringify(direct) },
+      env: {
+        HOLDFAST_TEST_OPTIONS: JSON.stringify(common),
+        HOLDFAST_TEST_ACCESS: JSON.stringify({
+          server: api.url,
+          credentials: await readCredentials(),
+        }),
+      },
     },
     open: ({ host, port }, options) =>
       kubernetes({ ...direct, server: `https://${host}:${port}`, ...options }),
