@@ -1,9 +1,9 @@
 import path from "node:path";
 import { defineConfig } from "vitest/config";
+import { memoryFolder } from "./scripts/memory-folder.mjs";
 import { relativePath, rootFolder, workspacePackages } from "./scripts/workspace.mjs";
 import { FileOrder } from "./test/support/file-order.ts";
 import { LoadLimiter } from "./test/support/load-limiter.ts";
-import { memoryFolder } from "./test/support/memory-folder.ts";
 import { ProgressReporter } from "./test/support/progress-reporter.ts";
 import { QUICK } from "./test/support/quick-files.ts";
 import { SummaryReporter } from "./test/support/summary-reporter.ts";

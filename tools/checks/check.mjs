@@ -1,3 +1,4 @@
+import { memoryFolder } from "../../scripts/memory-folder.mjs";
 import { build, progress, runTurbo } from "../../scripts/set-up.mjs";
 import { StepFailure, USAGE_EXIT_CODE } from "../../scripts/step-failure.mjs";
 import { outdatedFiles } from "../../scripts/sync.mjs";
@@ -18,6 +19,7 @@ import { toolPasses } from "./tool.mjs";
  * @typedef {object} Gate
  * @property {string} what
  * @property {boolean} [isFullOnly] `--quick` skips the check unless it is named.
+ * @property {boolean} [runsAlone] The check has short deadlines, so no other check runs at the same time.
  * @property {boolean} [readsBuilds]
  * @property {boolean} [readsTarballs]
  * @property {() => Promise<boolean>} passes Also prints any problems.
@@ -25,6 +27,7 @@ import { toolPasses } from "./tool.mjs";
 
 const args = process.argv.slice(2);
 const isQuick = args.includes("--quick");
+process.env["HOLDFAST_SERVER_DATA"] ??= memoryFolder() ?? "";
 
 /**
  * The slowest checks come first.
@@ -62,6 +65,7 @@ const gates = {
   },
   sqlite: {
     what: "the SQLite example and its guide, on the newest Node",
+    runsAlone: true,
     readsBuilds: true,
     readsTarballs: true,
     passes: async () => reportProblems(await sqliteExampleProblems()),
@@ -116,8 +120,13 @@ async function runGates(names) {
   // Packing replaces folders in the tree that other checks scan. The checks that need the tarballs report a failure.
   if (isBuilt && names.some((name) => gates[name]?.readsTarballs))
     await packedPackages().catch(() => undefined);
-  const results = await mapConcurrently(names, (name) => runGate(name, isBuilt));
-  const failed = names.filter((_, index) => !results[index]);
+  const alone = names.filter((name) => gates[name]?.runsAlone);
+  const together = names.filter((name) => !alone.includes(name));
+  const failed = [];
+  for (const group of [...alone.map((name) => [name]), together]) {
+    const results = await mapConcurrently(group, (name) => runGate(name, isBuilt));
+    failed.push(...group.filter((_, index) => !results[index]));
+  }
   if (failed.length === 0) return 0;
   progress(`failed: ${failed.join(", ")}. To rerun one: npm run check -- ${failed[0]}`);
   return 1;

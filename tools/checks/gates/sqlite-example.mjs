@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { memoryFolder } from "../../../scripts/memory-folder.mjs";
 import { runProcess } from "../../../scripts/run-process.mjs";
 import { rootFolder, writeJson } from "../../../scripts/workspace.mjs";
 import { packedPackages } from "../release/publish.mjs";
@@ -11,13 +12,15 @@ const GUIDE = "docs/guides/writing-a-backend.md";
 const STEP_MS_MAX = 300_000;
 /** The initials of case ids. The cases mostly wait, so these parts run at the same time. */
 const PARTS = ["a-k", "l-q", "r-z"];
+/** Room for the database and the write-ahead log of each part. */
+const DATABASES_BYTES = 32 * 2 ** 20;
 const TSCONFIG = {
   extends: path.join(rootFolder, "tsconfig.base.json"),
   compilerOptions: { noEmit: true, checkJs: true, isolatedDeclarations: false },
   include: ["backend"],
 };
 
-/** @typedef {{ cwd: string, node: import("./nodes.mjs").Node }} Project */
+/** @typedef {{ cwd: string, node: import("./nodes.mjs").Node, env?: Record<string, string> }} Project */
 
 /**
  * Follows the guide in an empty project. The example is no workspace package, because the oldest supported Node and
@@ -51,9 +54,11 @@ export async function sqliteExampleProblems() {
 async function suiteProblems(project) {
   const [oldest = project.node] = await installNodes(true);
   const command = blockInGuide("node --test").replace("--test", "--test --test-reporter=tap");
+  // The harness creates its database in TMPDIR. After an installation, one commit to disk can outlast a case's TTL.
+  const env = { TMPDIR: memoryFolder(DATABASES_BYTES) ?? tmpdir() };
   const runs = PARTS.map((initials) => {
     const part = command.replace("--test", `--test --test-name-pattern='G-.. [${initials}]'`);
-    return commandProblems(project, part, { prints: /^# pass \d{2,}$/m });
+    return commandProblems({ ...project, env }, part, { prints: /^# pass \d{2,}$/m });
   });
   const skip = commandProblems({ ...project, node: oldest }, command, {
     prints: /SKIP needs Node/,
@@ -89,9 +94,14 @@ function blockInGuide(start) {
  * @param {string} command
  * @param {{ prints?: RegExp, fails?: boolean }} [expected]
  */
-async function commandProblems({ cwd, node }, command, { prints = /^/, fails = false } = {}) {
+async function commandProblems({ cwd, node, env }, command, { prints = /^/, fails = false } = {}) {
   const PATH = path.dirname(node.program) + path.delimiter + process.env["PATH"];
-  const options = { cwd, env: { PATH, HOLDFAST_URL: "" }, capture: true, timeoutMs: STEP_MS_MAX };
+  const options = {
+    cwd,
+    env: { ...env, PATH, HOLDFAST_URL: "" },
+    capture: true,
+    timeoutMs: STEP_MS_MAX,
+  };
   const { code, output } = await runProcess("sh", ["-c", `exec ${command}`], options);
   if ((code !== 0) === fails && prints.test(output)) return [];
   return [
