@@ -35,6 +35,9 @@ export async function sqliteExampleProblems() {
   const node = await installNewestNode();
   const cwd = mkdtempSync(path.join(tmpdir(), "holdfast-sqlite-"));
   const project = { cwd, node };
+  // The harness creates its database in TMPDIR. After an installation, one commit to disk can outlast a case's TTL.
+  const parent = memoryFolder(DATABASES_BYTES) ?? tmpdir();
+  const TMPDIR = mkdtempSync(path.join(parent, `holdfast-sqlite-${process.pid}-`));
   try {
     writeJson(path.join(cwd, "package.json"), { private: true });
     writeJson(path.join(cwd, "tsconfig.json"), TSCONFIG);
@@ -42,11 +45,11 @@ export async function sqliteExampleProblems() {
     return [
       ...(await commandProblems(project, blockInGuide("cp "))),
       ...(await commandProblems(project, `"${toolFile("tsc")}"`)),
-      ...(await suiteProblems(project)),
+      ...(await suiteProblems({ ...project, env: { TMPDIR } })),
       ...(await configurationProblems(project)),
     ];
   } finally {
-    rmSync(cwd, { recursive: true, force: true });
+    for (const folder of [cwd, TMPDIR]) rmSync(folder, { recursive: true, force: true });
   }
 }
 
@@ -54,11 +57,9 @@ export async function sqliteExampleProblems() {
 async function suiteProblems(project) {
   const [oldest = project.node] = await installNodes(true);
   const command = blockInGuide("node --test").replace("--test", "--test --test-reporter=tap");
-  // The harness creates its database in TMPDIR. After an installation, one commit to disk can outlast a case's TTL.
-  const env = { TMPDIR: memoryFolder(DATABASES_BYTES) ?? tmpdir() };
   const runs = PARTS.map((initials) => {
     const part = command.replace("--test", `--test --test-name-pattern='G-.. [${initials}]'`);
-    return commandProblems({ ...project, env }, part, { prints: /^# pass \d{2,}$/m });
+    return commandProblems(project, part, { prints: /^# pass \d{2,}$/m });
   });
   const skip = commandProblems({ ...project, node: oldest }, command, {
     prints: /SKIP needs Node/,
