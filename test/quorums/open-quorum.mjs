@@ -19,6 +19,10 @@ export async function open(
 ) {
   // The servers are new, so with a restart guard Redis would not vote.
   const options = { fencing: false, restartGuardMs: 0, memberTimeoutMs };
-  const config = { url: "quorum:", member: urls, ...options };
+  return openProvider({ url: "quorum:", member: urls, ...options });
+}
+
+/** @param {Parameters<typeof connectProvider>[0]} config */
+export async function openProvider(config) {
   return (await connectProvider(config, { cwd: adaptersFolder })).provider;
 }

@@ -19,7 +19,7 @@ import {
   startPostgres,
   startRedis,
 } from "../../tools/test-servers/dist/index.js";
-import { open } from "./open-quorum.mjs";
+import { open, openProvider } from "./open-quorum.mjs";
 
 /** A member's timeout. A short one makes the outage cases faster. */
 const COMMAND_TIMEOUT_MS = 1_000;
@@ -30,6 +30,11 @@ const EXPECTED_FAILURES = ["break-inspected", "break-not-successor"];
  * which this case does not allow. The last test checks that the hold outlives the process.
  */
 const OMITTED = "min-hold-outlives-process";
+/**
+ * This case needs a refusal within 900 ms. These members cannot identify their holder, so an attempt that overtakes the
+ * holder's request to the arbiter assumes a split vote, and is refused only after two member timeouts.
+ */
+const NEEDS_ALL_VOTES = "outage-after-refusal";
 
 interface Member {
   readonly server: PostgresServer | RedisServer;
@@ -55,13 +60,15 @@ async function memberOn(server: Member["server"], template: string): Promise<Mem
   return { server, proxy, template };
 }
 
+function urlOf(member: Member, endpoint: "server" | "proxy"): string {
+  const { host, port } = member[endpoint];
+  return member.template.replace("ADDRESS", `${host}:${port}`);
+}
+
 /** Local clients connect through proxies, and child processes directly. Every fault affects all members. */
 function harnessOf(name: string, members: readonly Member[]): Harness {
   const urlsAt = (endpoint: "server" | "proxy", timeoutMs = COMMAND_TIMEOUT_MS): string[] =>
-    members.map((member) => {
-      const { host, port } = member[endpoint];
-      return `${member.template.replace("ADDRESS", `${host}:${port}`)}?commandTimeoutMs=${timeoutMs}`;
-    });
+    members.map((member) => `${urlOf(member, endpoint)}?commandTimeoutMs=${timeoutMs}`);
   const onEach = (action: (member: Member) => unknown) => async (): Promise<void> => {
     await Promise.all(members.map(action));
   };
@@ -85,6 +92,33 @@ function harnessOf(name: string, members: readonly Member[]): Harness {
   };
 }
 
+/** Delays each grant until every member holds the lock. */
+function awaitingAllVotes(harness: Harness, members: readonly Member[]): Harness {
+  return {
+    ...harness,
+    name: `${harness.name}, after all votes`,
+    async open(options) {
+      const provider = await harness.open(options);
+      const tryAcquire = provider.tryAcquire.bind(provider);
+      provider.tryAcquire = async (request) => {
+        const answer = await tryAcquire(request);
+        if (answer.granted) await untilHeld(request.name, members);
+        return answer;
+      };
+      return provider;
+    },
+  };
+}
+
+async function untilHeld(name: string, members: readonly Member[]): Promise<void> {
+  for (const member of members) {
+    await using provider = await openProvider(urlOf(member, "server"));
+    await expect
+      .poll(() => provider.inspect?.(name), { timeout: 10_000 })
+      .toMatchObject({ held: true });
+  }
+}
+
 const tables = await Promise.all(
   databases.map((server) => memberOn(server, "postgres+table://postgres@ADDRESS/postgres")),
 );
@@ -96,15 +130,20 @@ const isExpectedToFail = ({ id }: ConformanceCase): boolean => EXPECTED_FAILURES
 
 const onTables = harnessOf("quorum of three lease tables", tables);
 
-for (const harness of [
-  onTables,
-  harnessOf("quorum of Redis and two advisory-lock servers", mixed),
+for (const { harness, members } of [
+  { harness: onTables, members: tables },
+  { harness: harnessOf("quorum of Redis and two advisory-lock servers", mixed), members: mixed },
 ]) {
   await runConformance({
     concurrency: 3,
     harness,
     runner: { describe, test, after: afterAll },
-    choose: (each) => !isExpectedToFail(each) && each.id !== OMITTED,
+    choose: (each) => !isExpectedToFail(each) && ![OMITTED, NEEDS_ALL_VOTES].includes(each.id),
+  });
+  await runConformance({
+    harness: awaitingAllVotes(harness, members),
+    runner: { describe, test, after: afterAll },
+    choose: ({ id }) => id === NEEDS_ALL_VOTES,
   });
 
   describe(`expected failures: ${harness.name}`, () => {
