@@ -30,7 +30,7 @@ describe("a failed round", () => {
     [["held", "held", "silent"], "held"],
     [["free", "held", "down"], "held"],
     [["down", "down", "free"], "no-quorum"],
-    [["held", "free", "down", "down", "down"], "held"],
+    [["held", "free", "down", "down", "down"], "no-quorum"],
     [["held", "silent", "silent"], "no-quorum"],
     [["held", "free", "silent", "silent", "silent"], "no-quorum"],
     [["held", "free", "free", "silent", "silent"], "held"],

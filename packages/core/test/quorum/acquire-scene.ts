@@ -119,7 +119,6 @@ export async function acquireScene(
   });
   const settings = resolveQuorum(providers, options);
   const members = providers.map((provider, index) => new QuorumMember(index, provider, settings));
-  for (const member of members) member.peers = members;
   for (const member of members) if (!unjoined.includes(member.index + 1)) await member.join();
   const offsets = new ClockOffsets(settings.elapsed, count, 60_000);
   const limits = new MemberLimits(settings.clock);

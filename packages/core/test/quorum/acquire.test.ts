@@ -289,15 +289,15 @@ describe("round two", () => {
 });
 
 test("a failed attempt sends a normal release to members that granted, and an in-doubt release to those that may have", async () => {
-  const { clock, server, run, releases } = await acquireScene(5);
+  const { clock, server, run, releases } = await acquireScene(7);
   server(1).acquire = async () => FREE;
   server(2).acquire = () => Promise.reject(RESET);
   server(3).acquire = () => Promise.reject(REFUSED);
-  server(4).acquire = async () => HELD;
+  for (const number of [4, 6, 7]) server(number).acquire = async () => HELD;
   server(5).acquire = () => new Promise(() => undefined);
   expect(await run()).toMatchObject({ granted: false, why: "held", outcome: "unknown" });
   await clock.advance(0);
-  expect(releases()).toEqual([[false], [true], [], [], []]);
+  expect(releases()).toEqual([[false], [true], [], [], [], [], []]);
   // The release first waits for the pending member's response or timeout.
   await clock.advance(500);
   expect(releases()[4]).toEqual([true]);

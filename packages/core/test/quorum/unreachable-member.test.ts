@@ -1,8 +1,9 @@
 import { describe, expect, test, vi } from "vitest";
+import { NEW_TURN } from "../../src/built-in/quorum/contention/round-plan.ts";
 import { createLocks, manualClock, quorum } from "../../src/index.ts";
 import { refusedConnection } from "../support/faulty-provider.ts";
 import { acquireScene, HELD } from "./acquire-scene.ts";
-import { at, attempt, granted, membersWithTurns } from "./members.ts";
+import { at, attempt, granted, membersWithTurns, testQuorum } from "./members.ts";
 
 describe("a member whose vote fails after the round has ended", () => {
   async function afterFailedVote() {
@@ -33,19 +34,6 @@ describe("a member whose vote fails after the round has ended", () => {
   });
 });
 
-test.each([
-  [3, 2, 0],
-  [4, 2, 0],
-  [5, 2, 2],
-])("of %i members with %i unreachable, %i are silent", async (count, crashedCount, silentCount) => {
-  const { servers, run, members } = await acquireScene(count);
-  for (const server of servers.slice(0, crashedCount)) {
-    server.acquire = () => Promise.reject(refusedConnection());
-  }
-  await run();
-  expect(members.filter(({ isSilent }) => isSilent)).toHaveLength(silentCount);
-});
-
 // In one of these cases, the crashed member is the name's lead.
 test.each([0, 1, 2])(
   "G-07 after a split vote, a waiter does not queue on member %i, which has just crashed",
@@ -71,3 +59,41 @@ test.each([0, 1, 2])(
     await call;
   },
 );
+
+describe("without a majority, another attempt's vote is not reported as a holder", () => {
+  test("G-20 if the other members fail one after the other", async () => {
+    const { clock, server, run } = await acquireScene();
+    server(1).acquire = async () => HELD;
+    server(2).acquire = () => Promise.reject(refusedConnection());
+    server(3).acquire = () =>
+      new Promise((_, reject) => void clock.setTimer(100, () => reject(refusedConnection())));
+    const answer = run();
+    await clock.advance(100);
+    expect(await answer).toMatchObject({ granted: false, why: "no-quorum" });
+  });
+
+  test("G-20 if the remaining member is the lead of a contended name", async () => {
+    const { clock, members, provider } = testQuorum(3);
+    const holder = attempt("holder");
+    await granted(provider.tryAcquire(holder));
+    expect(await provider.tryAcquire(attempt("first"))).toMatchObject({ why: "held" });
+    await provider.release({ ...holder, inDoubt: false });
+    await clock.advance(0);
+    for (const member of members.slice(1)) member.behave("down");
+    expect(await provider.tryAcquire(attempt("second"))).toMatchObject({ why: "no-quorum" });
+    await clock.advance(0);
+    await granted(at(members, 0).inner.tryAcquire(attempt("competitor")));
+    expect(await provider.tryAcquire(attempt("third"))).toMatchObject({ why: "no-quorum" });
+  });
+});
+
+test("beside a failed member, a lost round does not wait for the retries of a distant member", async () => {
+  const { clock, server, run } = await acquireScene();
+  server(1).acquire = async () => HELD;
+  server(2).acquire = () => Promise.reject(refusedConnection());
+  server(3).acquire = () => new Promise((resolve) => void clock.setTimer(80, () => resolve(HELD)));
+  const onAnswer = vi.fn();
+  void run({ plan: NEW_TURN }).then(onAnswer);
+  await clock.advance(100);
+  expect(onAnswer).toHaveBeenCalledWith(expect.objectContaining({ why: "held" }));
+});

@@ -45,8 +45,6 @@ export class QuorumMember {
   readonly turnQueue: MemberTurnQueue | undefined;
   /** True once the quorum has closed this member. */
   isDisposed = false;
-  /** All members of the quorum, including this member. */
-  peers: readonly QuorumMember[] = [this];
   readonly #settings: QuorumSettings;
   readonly #inDoubt: InDoubt;
   readonly #releaser: Releaser;
@@ -93,12 +91,6 @@ export class QuorumMember {
   /** True if the member has not joined, has requests with an unknown outcome, or was recently unreachable. */
   get isSilent(): boolean {
     if (this.#joined === undefined || this.#inDoubt.unknownCount > 0) return true;
-    if (!this.#isUnreachable) return false;
-    // Without a majority, all callers would compete for a remaining member, and mistake the outage for a held lock.
-    return 2 * this.peers.filter((peer) => peer.#isUnreachable).length < this.peers.length;
-  }
-
-  get #isUnreachable(): boolean {
     const untilMs = this.#unreachableUntilMs;
     return untilMs !== undefined && this.#settings.clock.monotonicMs() < untilMs;
   }

@@ -29,6 +29,14 @@ export function isBlocked(ballots: readonly Ballot[], majority: number): boolean
   return available.length >= majority && available.some(({ state }) => state === "held");
 }
 
+/** True if pending votes still decide why the round is lost. Until a majority has voted, a refusal may show only another attempt. */
+export function mayBeOutage(ballots: readonly Ballot[], majority: number): boolean {
+  // A member that is being retried has voted already.
+  const retried = inStates(ballots, "pending").filter(({ heldCount }) => heldCount > 0);
+  const voteCount = inStates(ballots, "held", "granted").length + retried.length;
+  return voteCount < majority && isBlocked(ballots, majority);
+}
+
 /**
  * True if the vote of a silent or abstaining member is missing, and other holders prevent a majority without it. A member
  * that has failed but is not yet silent does not count, because the caller could queue on it.
