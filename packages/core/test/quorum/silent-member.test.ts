@@ -54,10 +54,10 @@ describe("after a split vote with a silent member", () => {
     expect(await isResolvedAfter(clock, MEMBER_TIMEOUT_MS / 5, calls)).toBe(true);
   });
 
-  test("one of two single attempts still acquires the lock", async () => {
+  test("one of two single attempts acquires the lock before the member timeout", async () => {
     const { clock, clients } = await splitWithSilentMember();
     const calls = Promise.all(clients.map((locks) => locks.tryAcquire("a")));
-    await clock.advance(3 * MEMBER_TIMEOUT_MS);
+    expect(await isResolvedAfter(clock, MEMBER_TIMEOUT_MS / 5, calls)).toBe(true);
     expect((await calls).filter((lease) => lease !== undefined)).toHaveLength(1);
   });
 });

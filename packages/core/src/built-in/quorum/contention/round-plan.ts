@@ -22,8 +22,11 @@ export interface RoundPlan {
   readonly retryDelaysMs?: readonly number[];
   /** What to do if other holders prevent a majority. */
   readonly onSplit: "refuse" | "break-tie";
-  /** What to do if only a silent or abstaining member could complete a majority. `retry` needs `retryDelaysMs`. */
-  readonly onStall: "wait" | "refuse" | "retry";
+  /**
+   * What to do if only a silent or abstaining member could complete a majority. `retry` needs `retryDelaysMs`.
+   * `break-tie` needs the same `onSplit`, and waits unless that member is failing.
+   */
+  readonly onStall: "wait" | "refuse" | "retry" | "break-tie";
   /** Called after each request for a member's vote. */
   readonly onAsked?: ((seat: Seat) => void) | undefined;
 }
@@ -41,7 +44,7 @@ export const NEW_TURN: RoundPlan = {
 /** An attempt outside the queue, which may have no later chance. `order` is set if the lead goes first. */
 export function singlePlan({ isWaiting }: AcquireRequest, order?: readonly number[]): RoundPlan {
   // A caller that is about to queue must not keep its votes, because no caller could acquire the lock meanwhile.
-  const onStall = isWaiting === true ? "refuse" : "wait";
+  const onStall = isWaiting === true ? "refuse" : "break-tie";
   if (order === undefined) return { onSplit: "break-tie", onStall };
   const leads = { order, waitMsMax: LEAD_MS_MAX };
   return { leads, retryDelaysMs: RETRY_DELAYS_MS, onSplit: "break-tie", onStall };

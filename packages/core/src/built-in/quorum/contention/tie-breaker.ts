@@ -55,8 +55,14 @@ export class TieBreaker {
 
   /** Called whenever other holders' votes keep the round from reaching a majority. */
   review(): void {
+    this.preview();
+    if (!this.#isStopped) this.#deadline ??= this.#startDeadline();
+  }
+
+  /** Called while a failing member's vote is pending. It starts no deadline, because competitors may still wait for that member. */
+  preview(): void {
     if (this.#arbiter?.state === "held") this.#round.refuse("held");
-    else if (this.#deadline === undefined) this.#start();
+    else if (this.#nextPoll === undefined) this.#poll(POLL_MS_MIN);
   }
 
   stop(): void {
@@ -71,13 +77,12 @@ export class TieBreaker {
     );
   }
 
-  #start(): void {
+  #startDeadline(): Timer {
     const { settings } = this.#host;
     const limitMs = MEMBER_TIMEOUT_COUNT * memberTimeoutMs(settings, this.#round.claim.ttlMs);
-    this.#deadline = startPatientTimer(settings.clock, limitMs, () => {
+    return startPatientTimer(settings.clock, limitMs, () => {
       this.#round.refuse(this.#isCertainlySplit ? "no-quorum" : "held");
     });
-    this.#poll(POLL_MS_MIN);
   }
 
   #poll(delayMs: number): void {

@@ -52,6 +52,8 @@ export class QuorumMember {
   /** Timeouts for the responses that deferred releases wait for. */
   readonly #limits: MemberLimits;
   #unreachableUntilMs: number | undefined;
+  /** True if the last attempt to join failed, or the last request for a vote never reached the member. */
+  #wasDisconnected = false;
   #joined: Joined | undefined;
   #joining: Promise<Joined> | undefined;
 
@@ -95,6 +97,11 @@ export class QuorumMember {
     return untilMs !== undefined && this.#settings.clock.monotonicMs() < untilMs;
   }
 
+  /** True if the member is silent, unless it is connecting for the first time or has responded again after a hang. */
+  get isFailing(): boolean {
+    return this.#inDoubt.unknownCount > 0 || (this.#wasDisconnected && this.isSilent);
+  }
+
   /** False if an attempt should wait for {@link prepare}. During an outage, only the first attempt waits. */
   get isReady(): boolean {
     const joined = this.#joined;
@@ -112,6 +119,7 @@ export class QuorumMember {
     const isUnreachable = LockError.is(error) && error.code === "BACKEND_UNAVAILABLE";
     const { clock } = this.#settings;
     this.#unreachableUntilMs = isUnreachable ? clock.monotonicMs() + UNREACHABLE_MS : undefined;
+    this.#wasDisconnected = isUnreachable && error.outcome === "not-applied";
   }
 
   /** Joins, or does the work that must precede the next vote. */
@@ -135,6 +143,7 @@ export class QuorumMember {
   join(): Promise<Joined> {
     this.#joining ??= this.#join().finally(() => {
       this.#joining = undefined;
+      this.#wasDisconnected = this.#joined === undefined;
     });
     return this.#joining;
   }

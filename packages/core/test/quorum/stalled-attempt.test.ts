@@ -1,0 +1,94 @@
+import { describe, expect, test, vi } from "vitest";
+import { rankMembers } from "../../src/built-in/quorum/contention/contention.ts";
+import { singlePlan } from "../../src/built-in/quorum/contention/round-plan.ts";
+import { LockError } from "../../src/index.ts";
+import { refusedConnection } from "../support/faulty-provider.ts";
+import { acquireScene, FREE, HELD, later, REQUEST } from "./acquire-scene.ts";
+import { at } from "./members.ts";
+
+/** The default for a TTL of 10 seconds. */
+const MEMBER_TIMEOUT_MS = 500;
+
+/** A single attempt for which members 1 and 2 vote at once. Member 3 votes when the test resolves `lastVote`. */
+async function stalledScene(unjoined: readonly number[] = []) {
+  const scene = await acquireScene(3, {}, unjoined);
+  const { clock, members, servers, run } = scene;
+  const ranked = rankMembers(REQUEST.name, members.slice(0, 2));
+  const lastVote = later<typeof FREE>();
+  at(servers, 2).acquire = () => lastVote.promise;
+  const onAnswer = vi.fn();
+  return {
+    ...scene,
+    arbiter: at(servers, at(ranked, 0)),
+    other: at(servers, at(ranked, 1)),
+    last: at(members, 2),
+    lastVote,
+    answer: (): unknown => onAnswer.mock.lastCall?.[0],
+    async start(): Promise<void> {
+      void run({ plan: singlePlan(REQUEST) }).then(onAnswer);
+      await clock.advance(0);
+    },
+  };
+}
+
+describe("after a split vote beside a failing member, a single attempt", () => {
+  test("releases its vote at once if the arbiter refused", async () => {
+    const { arbiter, other, last, start, answer } = await stalledScene();
+    last.recordVote(refusedConnection());
+    arbiter.acquire = async () => HELD;
+    await start();
+    expect(answer()).toMatchObject({ granted: false, why: "held" });
+    expect(other.releases).toHaveLength(1);
+  });
+
+  test("does the same if that member could not join", async () => {
+    const { arbiter, last, start, answer } = await stalledScene([3]);
+    vi.spyOn(last.provider, "asMember").mockRejectedValueOnce(refusedConnection());
+    await expect(last.join()).rejects.toThrow();
+    arbiter.acquire = async () => HELD;
+    await start();
+    expect(answer()).toMatchObject({ granted: false, why: "held" });
+  });
+
+  // Competitors that have not noticed the failure release late.
+  test.each([0, 2.5 * MEMBER_TIMEOUT_MS])("collects a vote released after %i ms", async (ms) => {
+    const { clock, other, last, start, answer } = await stalledScene();
+    last.recordVote(refusedConnection());
+    other.acquire = async () => HELD;
+    await start();
+    await clock.advance(ms);
+    other.acquire = async () => FREE;
+    await clock.advance(50);
+    expect(answer()).toMatchObject({ granted: true });
+  });
+
+  test("ends if the other vote is never released", async () => {
+    const { clock, other, last, start, answer } = await stalledScene();
+    last.recordVote(refusedConnection());
+    other.acquire = async () => HELD;
+    await start();
+    await clock.advance(3 * MEMBER_TIMEOUT_MS + 50);
+    expect(answer()).toMatchObject({ granted: false, why: "held" });
+  });
+});
+
+describe("if the arbiter missed a release, a single attempt counts the vote of a member", () => {
+  test("that is still connecting", async () => {
+    const { arbiter, lastVote, join, start, answer } = await stalledScene([3]);
+    arbiter.acquire = async () => HELD;
+    await start();
+    lastVote.resolve(FREE);
+    await join(3);
+    expect(answer()).toMatchObject({ granted: true });
+  });
+
+  test("that has recovered from a hang", async () => {
+    const { clock, arbiter, last, lastVote, start, answer } = await stalledScene();
+    last.recordVote(new LockError("BACKEND_UNAVAILABLE", "timed out", { outcome: "unknown" }));
+    arbiter.acquire = async () => HELD;
+    await start();
+    lastVote.resolve(FREE);
+    await clock.advance(0);
+    expect(answer()).toMatchObject({ granted: true });
+  });
+});
