@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { createLocks, type ListedLock, type Locks, listLocks } from "@holdfast/core";
 import { type PostgresServer, startPostgres } from "@holdfast/test-servers";
 import pg from "pg";
@@ -44,6 +45,18 @@ test("lists a lock by its key if the holder does not respond, and omits permit l
   ]);
   expect(await list(operator, "orders/")).toEqual([]);
   expect(await list(operator, "orders/", true)).toMatchObject([{ name: "-4096", isHashed: true }]);
+});
+
+test("rejects instead of omitting a lock if close() interrupts the wait for its holder", async () => {
+  const operator = open({ commandTimeoutMs: 60_000 });
+  const silent = new pg.Client({ connectionString: server.url });
+  await silent.connect();
+  onTestFinished(() => silent.end());
+  await silent.query("SELECT pg_advisory_lock(7); LISTEN holdfast");
+  const listing = list(operator, "orders/").catch((error: unknown) => error);
+  await once(silent, "notification");
+  await operator.close();
+  expect(await listing).toMatchObject({ code: "PROVIDER_CLOSED" });
 });
 
 test("lists the name and total permits even if the holders do not fit in one NOTIFY payload", async () => {
