@@ -9,13 +9,18 @@ import type { Host } from "../../src/world/host.ts";
 import type { DelayTraits } from "../../src/world/link.ts";
 import type { World } from "../../src/world/world.ts";
 import { PROCESS_COUNT } from "./requests.ts";
+import { sleep } from "./virtual-time.ts";
 
-/** `slow` adds 50 ms to each round trip. */
-export type Fault = "down" | "frozen" | "slow";
+/** `slow` adds 50 ms to each round trip. `abstaining` restarts the server without its data, and needs a restart guard. */
+export type Fault = "down" | "frozen" | "slow" | "abstaining";
 
 export interface Layout {
   /** One server is plain Redis, and more are Redlock. */
   readonly serverCount: number;
+  /** Default: that of the benchmark's workload. */
+  readonly processCount?: number;
+  /** Default: 0, so that new servers vote at once. */
+  readonly restartGuardMs?: number;
   /** Whether a round trip takes 2 ms longer to every server but the one in the process's own zone. */
   readonly hasZones?: boolean;
   /** Default: the library's default. */
@@ -26,8 +31,7 @@ export interface Layout {
 
 interface Server {
   readonly port: ServerPort<readonly string[], unknown>;
-  /** Redlock identifies a server by its `run_id`. */
-  readonly identity: string;
+  readonly store: SimulatedRedis;
 }
 
 const EXACT_CLOCK = { rate: 1, monotonicOriginMs: 0, bootOriginMs: 0, wallOriginMs: 1.8e12 };
@@ -35,6 +39,8 @@ const EXACT_CLOCK = { rate: 1, monotonicOriginMs: 0, bootOriginMs: 0, wallOrigin
 const NEARBY: DelayTraits = { msMin: 0.2, msMax: 0.3, spikeChance: 0, spikeMsMax: 0 };
 const ZONE_MS = 2;
 const SLOW_MS = 50;
+/** The time in which the processes connect. */
+const CONNECT_MS = 500;
 
 /** A service's processes and their servers, on a network that loses nothing. */
 export class Deployment {
@@ -43,18 +49,28 @@ export class Deployment {
   commandCount = 0;
   readonly #world: World;
   readonly #servers: readonly Server[];
+  readonly #restartGuardMs: number;
 
   constructor(world: World, layout: Layout) {
     this.#world = world;
+    this.#restartGuardMs = layout.restartGuardMs ?? 0;
     this.#servers = Array.from({ length: layout.serverCount }, (_, at) => this.#startServer(at));
-    this.processes = Array.from({ length: PROCESS_COUNT }, (_, at) =>
+    this.processes = Array.from({ length: layout.processCount ?? PROCESS_COUNT }, (_, at) =>
       this.#startProcess(at, layout),
     );
   }
 
+  /** Resolves when the servers vote, and every process has held a lock. */
+  async warmUp(): Promise<void> {
+    await sleep(this.#world, CONNECT_MS + 2 * this.#restartGuardMs);
+    const hold = () => sleep(this.#world, 5);
+    await Promise.all(this.processes.map((locks) => locks.using("warm-up", hold)));
+  }
+
   /** Returns a lock name for which the first server has this rank. The member with rank 0 is the name's lead. */
   nameWithRank(prefix: string, rank: number): string {
-    const members = this.#servers.map(({ identity }) => ({ identity, isSilent: false }));
+    // Redlock identifies a server by its `run_id`.
+    const members = this.#servers.map(({ store }) => ({ identity: store.runId, isSilent: false }));
     for (let suffix = 0; ; suffix += 1) {
       const name = `${prefix}-${suffix}`;
       if (rankMembers(name, members).indexOf(0) === rank % members.length) return name;
@@ -63,9 +79,15 @@ export class Deployment {
 
   /** Gives each of the first servers its fault. */
   inject(faults: readonly Fault[]): void {
-    for (const [at, { port }] of this.#servers.entries()) {
+    for (const [at, { port, store }] of this.#servers.entries()) {
       if (faults[at] === "down") port.close();
       if (faults[at] === "frozen") port.host.pause();
+      if (faults[at] === "abstaining") {
+        port.close();
+        store.crash("everything");
+        store.start(`${port.host.name}-rerun`.padEnd(22, "0"));
+        port.open();
+      }
       if (faults[at] !== "slow") continue;
       for (const link of this.#world.linksOf({ server: port.host })) {
         link.delay = slower(link.delay, SLOW_MS);
@@ -89,7 +111,7 @@ export class Deployment {
       this.commandCount += 1;
       answer(server.execute(command, answer));
     });
-    return { port, identity: server.runId };
+    return { port, store: server };
   }
 
   #startProcess(at: number, layout: Layout): LockManager {
@@ -101,13 +123,12 @@ export class Deployment {
     });
     const sources = { clock: host.clock, random: this.#world.random(`locks of ${host.name}`) };
     const [client, ...more] = clients;
-    // New servers would not vote during the restart guard.
     const provider =
       client !== undefined && more.length === 0
         ? redis({ client, ...sources })
         : redlock({
             clients,
-            restartGuardMs: 0,
+            restartGuardMs: this.#restartGuardMs,
             ...(memberTimeoutMs && { memberTimeoutMs }),
             ...sources,
           });

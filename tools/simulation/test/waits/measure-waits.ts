@@ -1,6 +1,5 @@
 import type { LockManager } from "@holdfast/core";
 import { expect } from "vitest";
-import { nsOf } from "../../src/world/nanoseconds.ts";
 import { World } from "../../src/world/world.ts";
 import { Deployment, type Fault, type Layout } from "./deployment.ts";
 import {
@@ -13,6 +12,7 @@ import {
   type Request,
   type Served,
 } from "./requests.ts";
+import { finish, sleep } from "./virtual-time.ts";
 
 export interface Load extends Layout {
   /** The faults of the first servers. */
@@ -34,8 +34,6 @@ export interface Waits {
 /** The factor by which the failure of a minority of the servers may raise the p99. */
 export const FAULT_FACTOR_MAX = 1.3;
 
-/** The time in which the processes connect. */
-const CONNECT_MS = 500;
 /** The requests of this period are not measured, because the clients are still detecting a fault or its end. */
 const SETTLE_MS = 5_000;
 /** About 3,000 requests. */
@@ -67,43 +65,26 @@ interface Scene {
 
 async function serve(requests: readonly Request[], scene: Scene): Promise<Served[]> {
   const { world, deployment, load } = scene;
-  const sleep = (ms: number) => new Promise<void>((end) => world.scheduler.after(nsOf(ms), end));
   const hotNames = Array.from({ length: HOT_NAME_COUNT }, (_, at) =>
     deployment.nameWithRank(`hot-${at}`, load.rank ?? at),
   );
-  await sleep(CONNECT_MS);
-  await Promise.all(deployment.processes.map((locks) => locks.using("warm-up", () => sleep(5))));
+  await deployment.warmUp();
   deployment.inject(load.faults ?? []);
-  if (load.returnsAtMs !== undefined) void sleep(load.returnsAtMs).then(() => deployment.restore());
+  if (load.returnsAtMs !== undefined) {
+    void sleep(world, load.returnsAtMs).then(() => deployment.restore());
+  }
   deployment.commandCount = 0;
   const startMs = world.nowMs;
   const call = async (request: Request): Promise<Served> => {
     const locks = deployment.processes[request.processIndex] as LockManager;
     const hold = async (): Promise<Served> => {
       const grantedMs = world.nowMs - startMs;
-      await sleep(HOLD_MS);
+      await sleep(world, HOLD_MS);
       return { ...request, grantedMs, endedMs: world.nowMs - startMs };
     };
-    await sleep(request.dueMs);
+    await sleep(world, request.dueMs);
     const name = hotNames[request.nameIndex] ?? `cold-${request.nameIndex}`;
     return await locks.using(name, hold, { waitMs: WAIT_MS_MAX });
   };
   return await Promise.all(requests.map(call));
-}
-
-/** Advances virtual time until `work` settles. */
-async function finish<Result>(world: World, work: Promise<Result>): Promise<Result> {
-  let isOver = false;
-  const errors: unknown[] = [];
-  const end = (): void => {
-    isOver = true;
-  };
-  work.then(end, end);
-  await world.run({
-    isOver: () => isOver || errors.length > 0,
-    settled: () => undefined,
-    threw: (error) => errors.push(error),
-  });
-  expect({ isOver, errors }).toEqual({ isOver: true, errors: [] });
-  return await work;
 }
