@@ -142,6 +142,10 @@ async function holder(cell: Cell, kind: "idleMs" | "busyMs"): Promise<Steps> {
   async function finish(): Promise<void> {
     const error = await one.finish();
     if (error === undefined) return;
+    assert(
+      one.hasExpired || incident.mayLoseLocks,
+      `G-03 the holder must keep its lease until the deadline: ${error}`,
+    );
     await failUnlessExcused(cell, outlastedMs, `G-19 the holder must keep its lease: ${error}`);
   }
 
@@ -312,10 +316,11 @@ async function release(cell: Cell): Promise<Steps> {
       const goal = "G-20 the release must return";
       const outcome = await lag.within(limits.attemptEndsMs, goal, lease.release());
       // A release that is repeated after the deadline finds the lock expired. It must not report that as a loss.
-      const isLoss = lease.signal.aborted || performance.now() < deadlineMs;
+      const hasExpired = performance.now() >= deadlineMs;
+      const isLoss = lease.signal.aborted || !hasExpired;
       if (outcome === "absent" && isLoss && wasHeld && outlastsConnection(cell)) {
         const failure = `G-22 the release must not invent a loss: ${lease.signal.reason}`;
-        assert(cell.service === "served", failure);
+        assert(cell.service === "served" && (hasExpired || cell.incident.mayLoseLocks), failure);
         await failUnlessExcused(cell, ttlMs, failure);
       }
       if (cell.service === "served") await checkFreed();

@@ -48,7 +48,7 @@ export function defineFailureTests(targets: readonly Target[]): void {
         const { id, outages } = target.fixture;
         if (outages === undefined || failure.appliesTo?.(outages) === false) continue;
         if (target.failureIds?.includes(failure.id) === false) continue;
-        const title = `${GUARANTEES[failure.service]} ${id}: ${failure.title}`;
+        const title = `G-03 ${GUARANTEES[failure.service]} ${id}: ${failure.title}`;
         test.concurrent(title, { timeout: TIMEOUT_MS }, (context) =>
           inTurn(
             () => run(target, failure, context),

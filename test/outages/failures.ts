@@ -22,6 +22,8 @@ export interface Incident {
   readonly silencesConnections?: boolean;
   /** Set if callers can lose their connections, and have to connect to another member. */
   readonly movesConnections?: boolean;
+  /** Set if the manual says that this failover can lose a held lock. */
+  readonly mayLoseLocks?: boolean;
   newRoute(): Promise<Route>;
   /** Returns an unused name whose lock the failure affects. */
   newName(): Promise<string>;
@@ -155,6 +157,7 @@ function onMember(role: "leader" | "follower", fate: "frozen" | "restarted"): Fa
       competitorUrl: deployment.url,
       movesConnections:
         role === "leader" ? successor !== undefined : members.isFollowerRelay === true,
+      mayLoseLocks: role === "leader" && members.isReplicationAsynchronous === true,
       newRoute: async () => ({ url: deployment.url, connectionCounts: () => [] }),
       async newName() {
         let name = await anyName();

@@ -8,7 +8,8 @@ import { openClient } from "./clients.mjs";
 
 /**
  * Times are milliseconds since the epoch, because threads do not share the origin of `performance.now()`.
- * @typedef {{ kind: "connected" } | { kind: "held", untilMs: number } | { kind: "ended", error: string | undefined }} Report
+ * @typedef {{ kind: "connected" } | { kind: "held", untilMs: number } | { kind: "lost", atMs: number }
+ *   | { kind: "ended", error: string | undefined }} Report
  */
 
 const BATCH_MS = 250;
@@ -30,6 +31,8 @@ export async function hold(port, plan) {
     while (messageCount < 1) await sleep(BATCH_MS);
     /** @param {import("../../packages/core/dist/index.js").Lease} lease */
     const work = async (lease) => {
+      // `using` rejects only after its release, which can take seconds in an outage.
+      lease.signal.addEventListener("abort", () => send({ kind: "lost", atMs: Date.now() }));
       while (messageCount < 2 && !lease.signal.aborted) {
         send({ kind: "held", untilMs: Date.now() + lease.validForMs });
         await sleep(BATCH_MS / 2);

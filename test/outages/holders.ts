@@ -4,6 +4,8 @@ import { type HolderPlan, hold, type Report } from "./holder-program.mjs";
 
 /** Bounds the steps that no guarantee covers. */
 const STEP_MS_MAX = 120_000;
+/** Allows for rounding, and for drift between the wall clock of the reports and the clock of the lease. */
+const CLOCK_SLACK_MS = 50;
 
 /** A thread whose event loop is blocked most of the time. The proxies and the other callers run outside it. */
 export class BusyThread implements AsyncDisposable {
@@ -29,6 +31,8 @@ export class BusyThread implements AsyncDisposable {
 export class Holder implements AsyncDisposable {
   /** The deadline of the lease, in milliseconds since the epoch. */
   untilMs = 0;
+  /** Whether the lease was lost, but not before its deadline. */
+  hasExpired = false;
   /** Set when `using` has settled. */
   end: { readonly error: string | undefined } | undefined;
   #isConnected = false;
@@ -40,6 +44,7 @@ export class Holder implements AsyncDisposable {
     this.#port = port1.on("message", (report: Report) => {
       this.#isConnected = true;
       if (report.kind === "held") this.untilMs = report.untilMs;
+      if (report.kind === "lost") this.hasExpired = report.atMs >= this.untilMs - CLOCK_SLACK_MS;
       if (report.kind === "ended") this.end = { error: report.error };
     });
     if (thread === undefined) this.#running = hold(port2, plan);

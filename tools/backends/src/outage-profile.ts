@@ -53,6 +53,8 @@ export interface Members<Started extends Deployment> {
   leader?(deployment: Started): Promise<LaunchedServer>;
   /** Resolves when another member has replaced a leader that is paused or down. */
   successor?(deployment: Started, leader: LaunchedServer): Promise<unknown>;
+  /** Set if the successor can lack grants and renewals that the leader has confirmed. */
+  readonly isReplicationAsynchronous?: boolean;
   /** A member to which clients connect, and whose failure causes no election. */
   follower?(deployment: Started): Promise<LaunchedServer>;
   /** Set if a client can send its requests through a follower, and so has to reconnect when that fails. */

@@ -16,7 +16,7 @@ const folder = path.join(rootFolder, "test", "red");
 const NAME = /^(?<invariant>G-\d\d)-(?<slug>[a-z0-9-]+)\.patch$/;
 const NOTICED_BY = /^Noticed by: (?<file>\S+\.test\.ts)(?: \((?<title>.+)\))?$/m;
 /** Unit tests beside the sources, and the tests of core and conformance, need no server. */
-const NEEDS_SERVER = /^packages\/(?!core\/|conformance\/)[\w-]+\/test\//;
+const NEEDS_SERVER = /^(?:packages\/(?!core\/|conformance\/)[\w-]+\/test|test\/outages)\//;
 
 /** @returns {RedPatch[]} */
 export function readPatches() {

@@ -10,6 +10,7 @@ export const clusterOutages: OutageProfile<ReplicatedDeployment> = {
   members: {
     leader: ({ replication }) => replication.masterOf("any"),
     successor: ({ replication }, leader) => replication.successorOf(leader as RedisServer),
+    isReplicationAsynchronous: true,
     stores: async ({ replication }, member, name) => (await replication.masterOf(name)) === member,
   },
   shareClient,

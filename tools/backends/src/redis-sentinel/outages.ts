@@ -18,6 +18,7 @@ export const sentinelOutages: OutageProfile<
   members: {
     leader: ({ group }) => group.master(),
     successor: ({ group }, leader) => agreedSuccessor(group, leader as RedisServer),
+    isReplicationAsynchronous: true,
     follower: async ({ group }) => group.sentinels[0] as RedisServer,
   },
   shareClient,
