@@ -63,8 +63,7 @@ export class LoadLimiter implements Reporter {
   }
 }
 
-/** Time that low-priority processes use counts as idle, because they yield it to the tests. */
 function sample(): { readonly idleMs: number; readonly atMs: number } {
-  const idleMs = cpus().reduce((sum, { times }) => sum + times.idle + times.nice, 0);
+  const idleMs = cpus().reduce((sum, { times }) => sum + times.idle, 0);
   return { idleMs, atMs: performance.now() };
 }
