@@ -19,11 +19,13 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
+      # The runner's image provides PostgreSQL, Chromium and a C compiler.
       - name: Install the programs that do not run in Testcontainers
         run: sudo apt-get update && sudo apt-get install -y busybox-static tini pgbouncer etcd-client etcd-server redis-server
+      - name: Allow the user namespaces in which tests replace /bin/sh and run as PID 1
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Install micromamba, which provides the Kubernetes API server
         uses: mamba-org/setup-micromamba@v2
-      # The runner's image provides the other local programs of the long tests: PostgreSQL, Chromium and a C compiler.
       - name: Install MongoDB and ZooKeeper, whose clusters do not run in Testcontainers
         run: |
           sudo apt-get install -y libzookeeper-java default-jre-headless
