@@ -78,15 +78,13 @@ const CLOSING_IN_A_RESPONSE = `
   await holder.close();
 `;
 
-test.runIf(process.platform === "linux")(
-  "closing two clients together does not freeze the process",
-  async () => {
-    await using server = await startEtcd();
-    // The failure is a native loop that allocates without bound, so limit the memory to 1 GB.
-    const limited = ["-c", 'ulimit -c 0; ulimit -d 1000000; exec "$@"', "sh", process.execPath];
-    const args = [...limited, "--input-type=module", "--eval", CLOSING_IN_A_RESPONSE];
-    const env = { ...process.env, ETCD_URL: server.url };
-    const options = { env, cwd: new URL("..", import.meta.url), timeout: RUN_MS_MAX };
-    expect((await promisify(execFile)("sh", args, options)).stdout).toBe("released\n");
-  },
-);
+test("closing two clients together does not freeze the process", async ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux");
+  await using server = await startEtcd();
+  // The failure is a native loop that allocates without bound, so limit the memory to 1 GB.
+  const limited = ["-c", 'ulimit -c 0; ulimit -d 1000000; exec "$@"', "sh", process.execPath];
+  const args = [...limited, "--input-type=module", "--eval", CLOSING_IN_A_RESPONSE];
+  const env = { ...process.env, ETCD_URL: server.url };
+  const options = { env, cwd: new URL("..", import.meta.url), timeout: RUN_MS_MAX };
+  expect((await promisify(execFile)("sh", args, options)).stdout).toBe("released\n");
+});

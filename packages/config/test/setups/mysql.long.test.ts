@@ -12,6 +12,7 @@ import { CERTIFICATE, IDENTITY, NAME_CERTIFICATE, TRUST } from "./certificates.t
 import { rowsOf, testRows, testTlsRows } from "./table.ts";
 
 const UNTRUSTED = /^BACKEND_REJECTED: .*untrusted authority; set tls\.ca/;
+const NO_FILES = "needs a local server, because a container does not expose its socket and files";
 const GRANT = "GRANT SELECT, INSERT, UPDATE, DELETE ON holdfast_locks";
 
 let secure: MysqlServer;
@@ -103,12 +104,13 @@ describe("a Unix socket", () => {
       ${GRANT} TO piped@localhost, sealed@localhost`),
   );
 
-  test.each([
+  test.for([
     ["piped:pw", "socket=PATH"],
     ["piped:pw", "socket=(PATH)"],
     ["piped:pw", "socketPath=PATH"],
     ["sealed", "socket=PATH&ssl-mode=REQUIRED"],
-  ])("%s connects with %s", async (login, query) => {
+  ] as const)("%s connects with %s", async ([login, query], { skip }) => {
+    skip(secure.dataDir === undefined, NO_FILES);
     await expectAdvice(urlOf(login), "authentication failed");
     await expectSuccess(`${urlOf(login)}?${query.replace("PATH", socketOf(secure))}`);
   });
@@ -187,9 +189,10 @@ describe("advice", () => {
     await expectSuccess({ url: server.url, tls: TRUST });
   });
 
-  test("MySQL with its default authentication and its generated certificate", async () => {
+  test("MySQL with its default authentication and its generated certificate", async ({ skip }) => {
     const server = await startMysql(mysqlKind);
     onTestFinished(() => server.stop());
+    skip(server.dataDir === undefined, NO_FILES);
     await server.query(
       "CREATE USER a IDENTIFIED BY 'pw', b IDENTIFIED BY 'pw', c IDENTIFIED BY 'pw'; GRANT ALL ON app.* TO a, b, c",
     );

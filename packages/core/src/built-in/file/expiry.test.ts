@@ -11,7 +11,6 @@ const TTL_MS = 10_000;
 const DAY_MS = 86_400_000;
 /** Stands in for a record's file, of which only the ctime is read. */
 const FILE = import.meta.filename;
-const onLinux = test.runIf(process.platform === "linux");
 
 function expiryAt(bootMs: number, ageMs = 0): Expiry {
   const wallMs = () => statSync(FILE).ctimeMs + ageMs;
@@ -33,13 +32,15 @@ test("G-01 a record lasts for its whole TTL, however the clock rounds", () => {
   }
 });
 
-onLinux("G-08 a record from an earlier boot has expired, whatever its TTL", () => {
+test("G-08 a record from an earlier boot has expired, whatever its TTL", ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux");
   const record = { ...heldSince(500_000, DAY_MS), clockId: "abad1dea" };
   expect(isHeld(record, 30_000, 90_000)).toBe(false);
   expect(isHeld(record, 500_000, 560_000)).toBe(false);
 });
 
-onLinux("G-01 a record of a container with its own boot id lasts for its TTL", () => {
+test("G-01 a record of a container with its own boot id lasts for its TTL", ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux");
   const record = { ...heldSince(500_000), clockId: "abad1dea" };
   // The reader has the same uptime, has just started, or has run for much longer.
   for (const bootMs of [509_000, 1_000, DAY_MS]) {
@@ -58,37 +59,37 @@ test("G-01 a record without a boot id expires by the uptime", () => {
   expect([500_000, 30_000].map((bootMs) => isHeld(record, bootMs))).toEqual([true, false]);
 });
 
-onLinux(
-  "G-01 G-08 with a whole-second uptime, a record expires on time even if the wall clock is set",
-  () => {
-    const file = path.join(temporaryFolder(), "record");
-    const time = { elapsedMs: 0, stepMs: 0 };
-    const { readFileSync } = fs;
-    vi.spyOn(fs, "readFileSync").mockImplementation((name, options) =>
-      name === "/proc/uptime" ? "" : readFileSync(name, options),
-    );
-    vi.spyOn(fs, "lstatSync").mockReturnValue(
-      Object.assign(statSync(FILE), { ctimeMs: DAY_MS + 0.5 }),
-    );
-    vi.spyOn(os, "uptime").mockImplementation(() => Math.floor(503.1 + time.elapsedMs / 1_000));
-    vi.spyOn(process.hrtime, "bigint").mockImplementation(() =>
-      BigInt((500_100 + time.elapsedMs) * 1e6),
-    );
-    vi.spyOn(Date, "now").mockImplementation(() => DAY_MS + time.elapsedMs + time.stepMs);
-    applySpies();
-    const writer = new Expiry(systemClock);
-    const record = { ...heldSince(0), ...writer.after(TTL_MS) };
-    writeFileSync(file, `\n${writer.clockLine()}`);
-    const isHeldAfter = (elapsedMs: number, stepMs: number) => {
-      Object.assign(time, { elapsedMs, stepMs });
-      return new Expiry(systemClock).remainingMs(record, file) > 0;
-    };
-    const stepsMs = [0, 700, DAY_MS, -DAY_MS];
-    expect(stepsMs.map((ms) => isHeldAfter(TTL_MS, ms))).toEqual([true, true, true, true]);
-    expect(stepsMs.map((ms) => isHeldAfter(TTL_MS + 25, ms))).toEqual([false, false, false, true]);
-    expect(isHeldAfter(TTL_MS + 2_000, -DAY_MS)).toBe(false);
-  },
-);
+test("G-01 G-08 with a whole-second uptime, a record expires on time even if the wall clock is set", ({
+  skip,
+}) => {
+  skip(process.platform !== "linux", "needs Linux");
+  const file = path.join(temporaryFolder(), "record");
+  const time = { elapsedMs: 0, stepMs: 0 };
+  const { readFileSync } = fs;
+  vi.spyOn(fs, "readFileSync").mockImplementation((name, options) =>
+    name === "/proc/uptime" ? "" : readFileSync(name, options),
+  );
+  vi.spyOn(fs, "lstatSync").mockReturnValue(
+    Object.assign(statSync(FILE), { ctimeMs: DAY_MS + 0.5 }),
+  );
+  vi.spyOn(os, "uptime").mockImplementation(() => Math.floor(503.1 + time.elapsedMs / 1_000));
+  vi.spyOn(process.hrtime, "bigint").mockImplementation(() =>
+    BigInt((500_100 + time.elapsedMs) * 1e6),
+  );
+  vi.spyOn(Date, "now").mockImplementation(() => DAY_MS + time.elapsedMs + time.stepMs);
+  applySpies();
+  const writer = new Expiry(systemClock);
+  const record = { ...heldSince(0), ...writer.after(TTL_MS) };
+  writeFileSync(file, `\n${writer.clockLine()}`);
+  const isHeldAfter = (elapsedMs: number, stepMs: number) => {
+    Object.assign(time, { elapsedMs, stepMs });
+    return new Expiry(systemClock).remainingMs(record, file) > 0;
+  };
+  const stepsMs = [0, 700, DAY_MS, -DAY_MS];
+  expect(stepsMs.map((ms) => isHeldAfter(TTL_MS, ms))).toEqual([true, true, true, true]);
+  expect(stepsMs.map((ms) => isHeldAfter(TTL_MS + 25, ms))).toEqual([false, false, false, true]);
+  expect(isHeldAfter(TTL_MS + 2_000, -DAY_MS)).toBe(false);
+});
 
 test("unrelated files are not records", () => {
   const name = formatRecord(heldSince(1));

@@ -48,19 +48,17 @@ test("G-13 permits in an uncommitted record count toward the limit, even if a ho
   expect(await ask("b", { atMost: 5, units: 1 })).toMatchObject({ granted: true });
 });
 
-test.runIf(process.platform === "linux")(
-  "G-01 a network folder is refused before anything in it is changed",
-  async () => {
-    await ask("a");
-    const held = lockFile();
-    clock.stall(20_000);
-    vi.spyOn(fs, "statfsSync").mockReturnValue({ ...fs.statfsSync(folder), type: NFS });
-    syncBuiltinESMExports();
-    await expect(ask("b")).rejects.toThrow("NETWORK: a network file system");
-    await expect(file({ folder, clock }).inspect?.("orders")).rejects.toThrow("NETWORK");
-    expect(lockFile()).toBe(held);
-  },
-);
+test("G-01 a network folder is refused before anything in it is changed", async ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux");
+  await ask("a");
+  const held = lockFile();
+  clock.stall(20_000);
+  vi.spyOn(fs, "statfsSync").mockReturnValue({ ...fs.statfsSync(folder), type: NFS });
+  syncBuiltinESMExports();
+  await expect(ask("b")).rejects.toThrow("NETWORK: a network file system");
+  await expect(file({ folder, clock }).inspect?.("orders")).rejects.toThrow("NETWORK");
+  expect(lockFile()).toBe(held);
+});
 
 test("a watch reports each release once, and does not report acquisitions", async () => {
   await ask("a", { atMost: 2, units: 1 });
@@ -131,32 +129,28 @@ test("G-06 the outcome is unknown if a replaced record cannot be removed", async
   await expect(ask("writer")).rejects.toMatchObject({ outcome: "unknown" });
 });
 
-test.skipIf(process.platform === "win32")(
-  "the default folder is refused if another user owns it",
-  async () => {
-    const userId = 4_000_000_000 + process.pid;
-    const usual = `/tmp/holdfast-${userId}`;
-    vi.spyOn(process, "geteuid").mockReturnValue(userId);
-    mkdirSync(usual);
-    try {
-      await expect(file().ping?.()).rejects.toThrow(`OWNER: ${usual} belongs to another user`);
-    } finally {
-      rmSync(usual, { recursive: true });
-    }
-  },
-);
+test("the default folder is refused if another user owns it", async ({ skip }) => {
+  skip(process.platform === "win32", "needs a POSIX system");
+  const userId = 4_000_000_000 + process.pid;
+  const usual = `/tmp/holdfast-${userId}`;
+  vi.spyOn(process, "geteuid").mockReturnValue(userId);
+  mkdirSync(usual);
+  try {
+    await expect(file().ping?.()).rejects.toThrow(`OWNER: ${usual} belongs to another user`);
+  } finally {
+    rmSync(usual, { recursive: true });
+  }
+});
 
-test.skipIf(process.platform === "win32")(
-  "the error for a dangling symbolic link names the path",
-  async () => {
-    const link = path.join(folder, "link");
-    fs.symlinkSync(path.join(folder, "nowhere"), link);
-    await expect(file({ folder: link }).ping?.()).rejects.toMatchObject({
-      code: "BACKEND_REJECTED",
-      message: expect.stringContaining(link),
-    });
-  },
-);
+test("the error for a dangling symbolic link names the path", async ({ skip }) => {
+  skip(process.platform === "win32", "needs a POSIX system");
+  const link = path.join(folder, "link");
+  fs.symlinkSync(path.join(folder, "nowhere"), link);
+  await expect(file({ folder: link }).ping?.()).rejects.toMatchObject({
+    code: "BACKEND_REJECTED",
+    message: expect.stringContaining(link),
+  });
+});
 
 test("a URL in place of the options is refused instead of selecting the default folder", () => {
   expect(() => file(new URL("file:///srv/locks") as never)).toThrow(/use file\(\{ folder/);
@@ -201,18 +195,16 @@ test.each([{}, { shared: true }, { atMost: 3 }, { renew: false }])(
   },
 );
 
-test.skipIf(process.platform === "win32")(
-  "an uncontended cycle lists two folders and commits once",
-  async () => {
-    const locks = createLocks({ provider: file({ folder, clock }) });
-    await locks.using("orders", () => undefined);
-    const [listings, commits] = [vi.spyOn(fs, "readdirSync"), vi.spyOn(fs, "renameSync")];
-    syncBuiltinESMExports();
-    expect(await (await locks.acquire("orders")).release()).toBe("released");
-    expect([listings.mock.calls.length, commits.mock.calls.length]).toEqual([2, 1]);
-    expect(await locks.inspect("orders")).toMatchObject({ held: false });
-  },
-);
+test("an uncontended cycle lists two folders and commits once", async ({ skip }) => {
+  skip(process.platform === "win32", "needs a POSIX system");
+  const locks = createLocks({ provider: file({ folder, clock }) });
+  await locks.using("orders", () => undefined);
+  const [listings, commits] = [vi.spyOn(fs, "readdirSync"), vi.spyOn(fs, "renameSync")];
+  syncBuiltinESMExports();
+  expect(await (await locks.acquire("orders")).release()).toBe("released");
+  expect([listings.mock.calls.length, commits.mock.calls.length]).toEqual([2, 1]);
+  expect(await locks.inspect("orders")).toMatchObject({ held: false });
+});
 
 test("a release after adoption also removes the record of another process's unfinished renewal", async () => {
   const locks = createLocks({ provider: file({ folder, clock }) });
