@@ -46,8 +46,8 @@ async function clockObstacleOf({
   programs,
 }: Pick<BackendFixture, "programs">): Promise<string | undefined> {
   for (const program of programs) {
-    const found = await findServer(program);
-    if (!found.available || found.source !== "local") return "the server is not a local program";
+    const found = await findServer(program, { isLocalOnly: true });
+    if (!found.available) return "the server is not a local program";
   }
   const shim = clockShim();
   return shim.available ? undefined : shim.explanation;

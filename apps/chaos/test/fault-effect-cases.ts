@@ -1,6 +1,5 @@
 import type { BackendFixture } from "@holdfast/backends";
 import type { ChaosDeployment } from "@holdfast/backends/chaos/fault";
-import { clockShim } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { deploy } from "../src/deploy.ts";
 import type { FaultEffect } from "./fault-effect.ts";
@@ -21,8 +20,6 @@ interface EffectCases {
 export function describeFaultEffects(cases: EffectCases): void {
   const { fixture, effects } = cases;
 
-  const hasClock = clockShim().available;
-
   describe(`faults on ${fixture.id}`, () => {
     let deployment: ChaosDeployment;
 
@@ -36,16 +33,18 @@ export function describeFaultEffects(cases: EffectCases): void {
 
     test("exactly the applicable faults have a test", () => {
       const applicable = backendFaults(deployment);
+      const hasClock = deployment.clockObstacle === undefined;
       const tested = effects.filter(({ needsClock = false }) => hasClock || !needsClock);
       expect(tested.map(({ id }) => id).sort()).toEqual(applicable.map(({ id }) => id).sort());
     });
 
     for (const effect of effects) {
-      const canRun = hasClock || effect.needsClock !== true;
-      const without = canRun ? "" : " (skipped: no C compiler)";
-      test.runIf(canRun)(
-        `${effect.id} takes effect and then heals${without}`,
-        () => checkEffect(effect, deployment, cases),
+      test(
+        `${effect.id} takes effect and then heals`,
+        async ({ skip }) => {
+          if (effect.needsClock && deployment.clockObstacle) skip(deployment.clockObstacle);
+          await checkEffect(effect, deployment, cases);
+        },
         TIMEOUT_MS,
       );
     }

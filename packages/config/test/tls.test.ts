@@ -8,10 +8,8 @@ import { promisify } from "node:util";
 import {
   createCertificate,
   type EtcdServer,
-  ensureServers,
   type PostgresServer,
   type RedisServer,
-  serverCapabilities,
   startEtcd,
   startPostgres,
   startRedis,
@@ -25,9 +23,6 @@ const PATIENCE = { commandTimeoutMs: 10_000, unavailableMs: 20_000 };
 const SLOW = "commandTimeoutMs=10000&unavailableMs=20000";
 const RUN_MS_MAX = 25_000;
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-tls-"));
-/** Servers in containers share no folder with the test, so they have no Unix socket. */
-const [source] = await ensureServers(["redis"]);
-const unixSocket = source?.available === true && serverCapabilities(source.source).unixSocket;
 
 let redis: RedisServer;
 let etcd: EtcdServer;
@@ -35,7 +30,7 @@ let postgres: PostgresServer;
 
 beforeAll(async () => {
   [redis, etcd, postgres] = await Promise.all([
-    startRedis({ tls: true, password: PASSWORD, unixSocket }),
+    startRedis({ tls: true, password: PASSWORD }),
     startEtcd({ tls: true }),
     startPostgres({ tls: true }),
   ]);
@@ -200,11 +195,11 @@ await locks.close();`;
   expect(stdout).toBe("held\n");
 });
 
-const overSocket = unixSocket ? "" : " (skipped: this source of servers has none)";
-test.runIf(unixSocket)(`redis+unix connects to a socket${overSocket}`, async () => {
+test("redis+unix connects to a socket", async () => {
+  await using server = await startRedis({ password: PASSWORD, unixSocket: true });
   const login = `password=${encodeURIComponent(PASSWORD)}&db=2`;
-  await expectExclusion(`redis+unix://${redis.socketPath}?${login}&commandTimeoutMs=10000`);
-  const raw = await redis.connect({ password: PASSWORD });
+  await expectExclusion(`redis+unix://${server.socketPath}?${login}&commandTimeoutMs=10000`);
+  const raw = await server.connect({ password: PASSWORD });
   await raw.command("SELECT", 2);
   // Only the fencing counter remains.
   expect(await raw.command("DBSIZE")).toBeGreaterThan(0);

@@ -24,7 +24,9 @@ export async function crashRepeatedly({
 }: Crashes): Promise<void> {
   // Delay background WAL flushes too.
   const settings = { fsync: "on", wal_writer_delay: "10000", wal_writer_flush_after: "100MB" };
-  await using server = await startPostgres({ settings });
+  // A power loss edits the server's files, which a container does not expose.
+  const isLocalOnly = losesPower;
+  await using server = await startPostgres({ settings, isLocalOnly });
   await using provider = providerOf(server, { flushEachToken });
   let last = 0n;
   for (let round = 0; round < count; round += 1) {
@@ -32,15 +34,14 @@ export async function crashRepeatedly({
     expect(token).toBeGreaterThan(last);
     await server.query(OTHERS, [othersBytes]);
     last = await burst(provider, token);
-    // The test cannot access a container's files.
-    if (losesPower && server.dataDir !== undefined) await loseUnflushed(server);
+    if (losesPower) await loseUnflushed(server);
     else await server.kill();
     await server.restart({ keepData: true });
   }
   // Check the last crash on the same timeline: a promotion would raise the token in any case.
   const recovered = await tokenOnceGranted(provider);
   expect(recovered).toBeGreaterThan(last);
-  await using standby = await startPostgres({ standbyOf: server });
+  await using standby = await startPostgres({ standbyOf: server, isLocalOnly });
   await standby.promote();
   await using after = providerOf(standby);
   expect(await tokenOnceGranted(after)).toBeGreaterThan(recovered);

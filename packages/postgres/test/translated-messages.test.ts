@@ -11,7 +11,7 @@ beforeAll(async () => {
   // Russian translates both ERROR and FATAL. LANGUAGE needs no installed locale, but is ignored in the locale C.
   vi.stubEnv("LANGUAGE", "ru");
   const settings = process.platform === "linux" ? { lc_messages: "C.UTF-8" } : {};
-  server = await startPostgres({ settings }).finally(() => vi.unstubAllEnvs());
+  server = await startPostgres({ settings, isLocalOnly: true }).finally(() => vi.unstubAllEnvs());
   await server.query("CREATE DATABASE closed");
   await server.query(`CREATE ROLE app LOGIN; GRANT CREATE ON SCHEMA public TO app;
     REVOKE CONNECT ON DATABASE closed FROM PUBLIC`);
@@ -20,7 +20,7 @@ beforeAll(async () => {
   isTranslated = (await admin.query("SELECT 1/0").catch((error) => error.severity)) !== "ERROR";
   await admin.end();
 });
-beforeEach((context) => context.skip(!isTranslated, "needs a local server with translations"));
+beforeEach((context) => context.skip(!isTranslated, "needs a server with translations"));
 afterAll(() => server?.stop());
 
 function urlOf(database: string): string {

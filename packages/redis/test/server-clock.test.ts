@@ -1,10 +1,9 @@
 import { createLocks } from "@holdfast/core";
 import {
   clockShim,
-  ensureServers,
   type RedisServer,
   ServerClock,
-  serverCapabilities,
+  skipNote,
   startRedis,
   startRedisCluster,
 } from "@holdfast/test-servers";
@@ -15,11 +14,8 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 const TTL_MS = 60_000;
 
-const [found] = await ensureServers(["redis"]);
-const shim = clockShim();
-const hasClock = found?.available === true && serverCapabilities(found.source).clock;
-const canRun = hasClock && shim.available;
-const without = canRun ? "" : " (skipped: no C compiler, or no server of this machine)";
+const canRun = clockShim().available;
+const without = skipNote(canRun, "Linux and a C compiler");
 
 describe.runIf(canRun)(`the clock of the server jumps${without}`, () => {
   let server: RedisServer;

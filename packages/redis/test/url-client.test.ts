@@ -1,14 +1,7 @@
 import { type AddressInfo, createServer, Socket } from "node:net";
 import { createServer as createTlsServer, type TLSSocket } from "node:tls";
 import type { LockError } from "@holdfast/core";
-import {
-  createCertificate,
-  ensureServers,
-  type RedisServer,
-  serverCapabilities,
-  startRedis,
-  until,
-} from "@holdfast/test-servers";
+import { createCertificate, type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { spyOnWarnings } from "../../../test/support/spy-on-warnings.ts";
 import { type RedisDriver, redis } from "../src/index.ts";
@@ -18,15 +11,10 @@ import { faultOf, releaseLock, request, take } from "./requests.ts";
 const CANARY = "canary-Pa55:w/rd";
 const drivers: readonly RedisDriver[] = ["ioredis", "redis", "iovalkey"];
 
-/** Servers in containers share no folder with the test, so they have no Unix socket. */
-const [source] = await ensureServers(["redis"]);
-const unixSocket = source?.available === true && serverCapabilities(source.source).unixSocket;
-
 let plain: RedisServer;
 
 beforeAll(async () => {
   plain = await startRedis({
-    unixSocket,
     users: [{ name: "locks", password: CANARY, rules: "~holdfast:* &holdfast:* +@all" }],
   });
 });
@@ -56,13 +44,10 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
     await provider[Symbol.asyncDispose]();
   });
 
-  const overSocket = unixSocket ? "" : " (skipped: this source of servers has none)";
-  test.runIf(unixSocket)(
-    `connects over a Unix socket and selects the database${overSocket}`,
-    async () => {
-      await cycle(`redis+unix://${plain.socketPath}?db=2`, { driver });
-    },
-  );
+  test("connects over a Unix socket and selects the database", async () => {
+    await using server = await startRedis({ unixSocket: true });
+    await cycle(`redis+unix://${server.socketPath}?db=2`, { driver });
+  });
 
   test("authenticates an ACL user with a percent-encoded password", async () => {
     const login = `locks:${encodeURIComponent(CANARY)}`;

@@ -34,7 +34,6 @@ export type { LaunchedServer, RestartOptions } from "./harness/launched-server.t
 export { processTree } from "./harness/process-tree.ts";
 export type { ProgramKind } from "./harness/program-kind.ts";
 export { ProgramProcess } from "./harness/program-process.ts";
-export { type ServerCapabilities, serverCapabilities } from "./harness/server-capabilities.ts";
 export { ServerClock } from "./harness/server-clock.ts";
 export { ServerHandle } from "./harness/server-handle.ts";
 export type { ServerKind } from "./harness/server-kind.ts";

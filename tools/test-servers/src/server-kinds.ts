@@ -21,5 +21,5 @@ export const serverKinds: Readonly<
 
 export type ServerKindName = keyof typeof serverKinds;
 
-/** Sentinel, Redis Cluster and Kubernetes never run in containers, so every backend together needs these programs. */
-export const LOCAL_PROGRAMS: readonly string[] = ["redis", "etcd", "kubernetes"];
+/** Clusters, Kubernetes and servers with an adjustable clock never run in containers, so their tests need these programs. */
+export const LOCAL_PROGRAMS: readonly string[] = ["redis", "postgres", "etcd", "kubernetes"];

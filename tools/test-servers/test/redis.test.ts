@@ -1,17 +1,9 @@
 import { existsSync } from "node:fs";
 import { Redis } from "ioredis";
 import { describe, expect, test } from "vitest";
-import {
-  type RedisServer,
-  serverCapabilities,
-  startRedis,
-  startRedisMany,
-  until,
-} from "../src/index.ts";
+import { type RedisServer, startRedis, startRedisMany, until } from "../src/index.ts";
 import { isAlive } from "./is-alive.ts";
 import { redisSource } from "./sources.ts";
-
-const hasUnixSocket = redisSource !== undefined && serverCapabilities(redisSource).unixSocket;
 
 async function config(server: RedisServer, name: string): Promise<unknown> {
   const reply = await server.command("CONFIG", "GET", name);
@@ -99,24 +91,14 @@ describe.runIf(redisSource)("startRedis", () => {
     stranger.disconnect();
   });
 
-  test.runIf(hasUnixSocket)(
-    "a server responds on its Unix socket (skipped: needs a local server)",
-    async () => {
-      await using server = await startRedis({ unixSocket: true });
-      await using client = await server.connect({ socketPath: server.socketPath });
-      expect(await client.command("PING")).toBe("PONG");
-      const driver = new Redis(server.socketPath ?? "");
-      expect(await driver.ping()).toBe("PONG");
-      driver.disconnect();
-    },
-  );
-
-  test.skipIf(hasUnixSocket)(
-    "a Unix socket is rejected where unsupported (skipped: supported here)",
-    async () => {
-      await expect(startRedis({ unixSocket: true })).rejects.toThrow(/No Unix socket from source/);
-    },
-  );
+  test("a server responds on its Unix socket", async () => {
+    await using server = await startRedis({ unixSocket: true });
+    await using client = await server.connect({ socketPath: server.socketPath });
+    expect(await client.command("PING")).toBe("PONG");
+    const driver = new Redis(server.socketPath ?? "");
+    expect(await driver.ping()).toBe("PONG");
+    driver.disconnect();
+  });
 
   test("a replica receives what its primary writes, also after the primary restarted", async () => {
     await using primary = await startRedis({ password: "secret" });

@@ -12,6 +12,8 @@ export interface PostgresOptions {
   readonly tls?: boolean | Certificate;
   /** Starts as a read-only standby of this server, until `promote()` is called. */
   readonly standbyOf?: Pick<LaunchedServer, "peerAddress">;
-  /** The wall clock that the server sees. Local servers only. */
+  /** The wall clock that the server sees. Implies `isLocalOnly`. */
   readonly clock?: ServerClock | undefined;
+  /** Runs a local program even if Docker is selected. Default: false. */
+  readonly isLocalOnly?: boolean;
 }

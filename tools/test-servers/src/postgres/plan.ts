@@ -71,12 +71,13 @@ exec $as "$folder/postgres" -D "$data" "$@"
 `;
 
 export function postgresPlan(
-  { settings = {}, standbyOf, clock }: PostgresOptions,
+  { settings = {}, standbyOf, clock, isLocalOnly }: PostgresOptions,
   certificate?: Certificate,
 ): LaunchPlan {
   return {
     kind: postgresKind,
     clock,
+    isLocalOnly,
     files: {
       "start.sh": START,
       ...(certificate && {

@@ -20,7 +20,7 @@ export interface RedisOptions {
   readonly users?: readonly RedisUser[];
   /** Accepts only TLS, with this certificate or a new one for localhost and 127.0.0.1. */
   readonly tls?: boolean | Certificate;
-  /** Listens on a Unix socket as well. Local servers only. */
+  /** Listens on a Unix socket as well. Implies `isLocalOnly`. */
   readonly unixSocket?: boolean;
   /** The number of databases. Default: 16. */
   readonly databases?: number;

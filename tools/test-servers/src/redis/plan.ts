@@ -21,7 +21,7 @@ export function redisPlan(options: RedisOptions, certificate?: Certificate): Lau
   return {
     kind: redisKind,
     clock: options.clock,
-    isLocalOnly: options.isLocalOnly,
+    isLocalOnly: options.isLocalOnly || options.unixSocket,
     files: files(options, certificate),
     command: (location, program) => [
       program,

@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import { createCertificate } from "../harness/certificate.ts";
 import { launchServer } from "../harness/launch-server.ts";
-import type { LaunchedServer } from "../harness/launched-server.ts";
 import type { RedisOptions } from "./options.ts";
 import { REDIS_SOCKET_NAME, redisPlan } from "./plan.ts";
 import { RedisServer } from "./server.ts";
@@ -14,14 +13,6 @@ export async function startRedis(options: RedisOptions = {}): Promise<RedisServe
     launched,
     password: options.password,
     ca: certificate?.certificatePem,
-    socketPath: options.unixSocket ? await socketPath(launched) : undefined,
+    socketPath: options.unixSocket ? join(String(launched.dataDir), REDIS_SOCKET_NAME) : undefined,
   });
-}
-
-async function socketPath(launched: LaunchedServer): Promise<string> {
-  if (launched.dataDir !== undefined) return join(launched.dataDir, REDIS_SOCKET_NAME);
-  await launched.stop();
-  throw new Error(
-    `No Unix socket from source ${launched.source}; check serverCapabilities() first`,
-  );
 }
