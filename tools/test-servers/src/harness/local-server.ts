@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, openSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, openSync, readFileSync, rmSync, statSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { cachePath } from "./cache-folder.ts";
 import { dyingWithParent, guardExit } from "./exit-guard.ts";
 import { PortTakenError, startOnFreePort } from "./free-port.ts";
@@ -130,7 +130,7 @@ class LocalServer implements LaunchedServer {
     await this.kill();
     if (!options.keepData) {
       this.#discard();
-      await rm(this.#location.dataDir, { recursive: true, force: true });
+      await removeFolder(this.#location.dataDir);
       await mkdir(this.#location.dataDir);
     }
     await this.#start();
@@ -140,7 +140,7 @@ class LocalServer implements LaunchedServer {
     this.#stopped = true;
     await this.kill();
     this.#discard();
-    await rm(this.#folder, { recursive: true, force: true });
+    await removeFolder(this.#folder);
     this.#unguard();
   }
 
@@ -213,4 +213,11 @@ class LocalServer implements LaunchedServer {
     const message = `${this.#plan.kind.name} exited during startup:\n${log}`;
     return /address already in use/i.test(log) ? new PortTakenError(message) : new Error(message);
   }
+}
+
+async function removeFolder(folder: string): Promise<void> {
+  await rm(folder, { recursive: true, force: true });
+  // If the last file that `rm` examined was the server's socket, the module loader would stop resolving symbolic links:
+  // https://github.com/nodejs/node/issues/51142. Examining a folder resets that state.
+  statSync(dirname(folder));
 }
