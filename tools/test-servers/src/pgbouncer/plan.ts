@@ -46,6 +46,8 @@ export function pgBouncerPlan({ server, poolMode }: PgBouncerOptions): LaunchPla
   const { host: serverHost, port: serverPort } = server.peerAddress;
   return {
     kind: pgBouncerKind,
+    // A container cannot reach a server on the host's loopback address.
+    isLocalOnly: server.source === "local",
     files: { "start.sh": START },
     command: ({ host, port, dataDir, filesDir }, program) => [
       "sh",
