@@ -37,10 +37,11 @@ shift 4
 export LC_ALL=C
 files=$(dirname "$0")
 folder=$(dirname "$(readlink -f "$(command -v "$program")")")
+mkdir -p "$data"
+# The server requires this mode, and pg_basebackup does not set it on an existing folder.
+chmod 700 "$data"
 as=
 if [ "$(id -u)" = 0 ]; then
-  mkdir -p "$data"
-  chmod 700 "$data"
   chown nobody "$data"
   chmod go+x "$data/.."
   as="setpriv --reuid nobody --regid nogroup --clear-groups --pdeathsig keep"
@@ -50,7 +51,6 @@ if [ -n "$primary" ] && ! [ -s "$data/PG_VERSION" ]; then
   $as "$folder/pg_basebackup" --dbname "$primary" --pgdata "$data" --write-recovery-conf \\
     --wal-method stream --checkpoint fast --no-sync
 elif ! [ -s "$data/PG_VERSION" ] && [ -r "$template" ]; then
-  mkdir -p "$data"
   $as tar -xpf - -C "$data" <"$template"
 elif ! [ -s "$data/PG_VERSION" ]; then
   $as "$folder/initdb" --auth trust --no-sync --username postgres --encoding UTF8 --locale C \\
