@@ -87,9 +87,10 @@ function applyView(view: View): void {
 
 function workloadSelection(): object {
   const values = Array.from(workloadForm.querySelectorAll("input"))
-    .filter(({ value }) => value !== "")
+    .filter(({ name, value }) => name !== "backends" && value !== "")
     .map((input) => [input.name, input.type === "checkbox" ? input.checked : input.valueAsNumber]);
-  return { workload: Object.fromEntries(values) };
+  const backends = new FormData(workloadForm).getAll("backends");
+  return { workload: { ...Object.fromEntries(values), backends } };
 }
 
 function scenarioSelection(): object {

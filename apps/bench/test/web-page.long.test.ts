@@ -79,7 +79,7 @@ async function run(
   if ((await fold.getAttribute("open")) === null) await fold.locator("summary").click();
   await on.getByRole("button", { name: "Select none" }).click();
   for (const id of ["memory", "async-mutex", ...scenarios]) {
-    await on.locator(`input[value="${id}"]`).check();
+    await fold.locator(`input[value="${id}"]`).check();
   }
   await fold.getByRole("spinbutton", { name: "Rounds" }).fill(rounds);
   await fold.getByRole("spinbutton", { name: "Seconds per slice" }).fill(seconds);
@@ -100,14 +100,14 @@ async function stop(on: Page): Promise<void> {
 }
 
 test("the page shows the published results before any local run", async () => {
-  await page.getByRole("figure", { name: "Libraries on redis" }).waitFor();
+  await page.getByRole("figure", { name: "p99 wait with Holdfast" }).waitFor();
   await page.getByRole("link", { name: /\d+ strategies/ }).click();
   const summary = page.getByRole("article").first();
   await summary.getByText(`Holdfast: ${firstFigure}`).waitFor();
   await summary.getByRole("img", { name: `Holdfast: ${firstFigure}` }).waitFor();
   expect(await page.locator("#shown").textContent()).toContain("published with Holdfast");
   // The form is collapsed by default.
-  expect(await page.getByRole("checkbox").count()).toBe(0);
+  expect(await page.locator("#choose").getByRole("checkbox").count()).toBe(0);
 });
 
 test("the estimated duration follows the selection", async () => {
@@ -117,13 +117,13 @@ test("the estimated duration follows the selection", async () => {
   const usual = await page.locator("#length").textContent();
   await page.getByRole("button", { name: "Select none" }).click();
   await shows(/^choose at least one strategy$/);
-  await page.locator('input[value="memory"]').check();
+  await page.locator('#choose input[value="memory"]').check();
   await shows(/^choose at least one scenario$/);
-  await page.locator('input[value="local"]').check();
+  await page.locator('#choose input[value="local"]').check();
   await shows(/^takes \d+ s or more$/);
   await page.locator("#choose").getByLabel("Added latency").fill("2");
   await shows(/^--latency applies to none/);
-  await page.locator('input[value="redis-ioredis"]').check();
+  await page.locator('#choose input[value="redis-ioredis"]').check();
   await shows(/^takes \d+ s or more$/);
   await page.getByRole("button", { name: "Defaults" }).click();
   await page.locator("#length", { hasText: usual ?? "" }).waitFor();
@@ -144,7 +144,7 @@ test(
     expect(await startOf(page).isDisabled()).toBe(true);
     await stop(page);
     // No round finished, so the published workload is shown.
-    await page.getByRole("figure", { name: "Libraries on redis" }).waitFor();
+    await page.getByRole("figure", { name: "p99 wait with Holdfast" }).waitFor();
   },
   TEST_MS_MAX,
 );
@@ -247,8 +247,8 @@ describe("accessibility", () => {
       };
       const focus = (): Promise<string> =>
         keyboardPage.evaluate("document.activeElement.textContent");
-      // Tab past the workload's eight fields, its options and its button.
-      await press("Tab", 11);
+      // Tab past the workload's eight fields, its backends, its two folds and its button.
+      await press("Tab", 12 + (await keyboardPage.getByRole("checkbox").count()));
       expect(await focus()).toMatch(/^Scenarios/);
       await press("Enter");
       await press("Tab", 4);
@@ -261,7 +261,7 @@ describe("accessibility", () => {
       expect(await focus()).toBe("Run the scenarios");
       await press("Enter");
       await keyboardPage.getByRole("alert").filter({ hasText: "at least one strategy" }).waitFor();
-      await keyboardPage.locator('input[value="memory"]').focus();
+      await keyboardPage.locator('#choose input[value="memory"]').focus();
       await press("Space");
       await keyboardPage.getByRole("spinbutton", { name: "Rounds" }).focus();
       await press("ControlOrMeta+A");

@@ -66,7 +66,7 @@ async function downloadedText(link: string): Promise<string> {
 }
 
 test("the page names only the backends of its command line, and has no text field", async () => {
-  const named = await page.locator("#servers").textContent();
+  const named = await page.getByRole("group", { name: "Backends" }).textContent();
   expect(named).toMatch(new RegExp(`redis .*:${redis.port}.*staging `));
   expect(named).not.toContain("production");
   expect(await page.getByRole("textbox", { includeHidden: true }).count()).toBe(0);
@@ -85,9 +85,7 @@ test(
   "a run draws each backend, the ideal lock and the target, on the page and in the report",
   async () => {
     await measure({ ...SHORT, "Target p99 wait": "75", "p99 of the holds": "3" });
-    const chart = page
-      .locator("#result")
-      .getByRole("img", { name: /^Wait by percentile.*target 75\.0 ms/ });
+    const chart = page.locator("#result").getByRole("img", { name: /^p99 wait.*target 75\.0 ms/ });
     await chart.getByText("staging").waitFor();
     const names = await page.getByRole("rowheader").allTextContents();
     expect(names).toEqual(["redis", "staging", "ideal lock"]);
@@ -111,7 +109,7 @@ test(
     await measure({ ...SHORT, Rounds: "1000" });
     await page
       .locator("#live")
-      .getByRole("img", { name: /^Wait by percentile/ })
+      .getByRole("img", { name: /^p99 wait/ })
       .waitFor();
     if (process.platform === "linux") {
       const { pid } = server.child;

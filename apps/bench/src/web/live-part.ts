@@ -2,10 +2,11 @@ import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { findingChart } from "../report/html/finding-chart.ts";
 import { tableOf } from "../report/html/section-markup.ts";
-import { backendsFigure } from "../report/html/workload-body.ts";
+import { p99Figure } from "../report/html/workload-figures.ts";
 import { findingsOf } from "../report/sections/findings.ts";
 import { topics } from "../report/sections/topics.ts";
 import { variantLabel } from "../scenarios/plans/labels.ts";
+import type { Naming } from "../workload/naming.ts";
 import { isRunning, type RunView, type VariantView } from "./run-view.ts";
 
 const PHASES: Readonly<Record<RunView["phase"], string>> = {
@@ -18,21 +19,25 @@ const PHASES: Readonly<Record<RunView["phase"], string>> = {
 const HEAD = ["name", "strategy", "holder", "token", "time left", "waiting", "server's queue"];
 
 /** Renders the status of the current or most recent run. */
-export function livePart(run: RunView): Markup {
+export function livePart(run: RunView, naming: Naming): Markup {
   const { phase, now, why, log, locks, workload, variantCount } = run;
   const isOn = isRunning(run);
-  const { place, part } = positionOf(run);
+  const { place, part } = positionOf(run, naming);
   return html`<p id="phase" role="status">${[PHASES[phase], isOn ? place : why].filter(Boolean).join(": ")}</p>
 ${isOn ? html`<progress max="${variantCount}" value="${part}" aria-label="Progress"></progress>` : undefined}
 ${isOn && now !== undefined ? soFar(now) : undefined}
-${isOn && workload !== undefined ? backendsFigure(workload) : undefined}
+${isOn && workload !== undefined ? p99Figure(workload) : undefined}
 ${isOn && locks !== undefined ? lockTable(locks) : undefined}
 ${isOn || phase === "failed" ? html`<ul class="log">${log.map((line) => html`<li>${line}</li>`)}</ul>` : undefined}`;
 }
 
 /** What is being measured, and how many variants are done. The workload counts as one variant. */
-function positionOf({ now, slice, variantsBegun }: RunView): { place?: string; part: number } {
-  if (slice !== undefined) return { place: slice.id, part: slice.done / slice.total };
+function positionOf(
+  { now, slice, variantsBegun }: RunView,
+  naming: Naming,
+): { place?: string; part: number } {
+  if (slice !== undefined)
+    return { place: naming.backend(slice.id), part: slice.done / slice.total };
   if (now === undefined) return { part: 0 };
   return {
     place: `${now.scenario}, ${variantLabel(now.variant)}`,

@@ -25,7 +25,7 @@ const stop = new AbortController();
 for (const end of ["message", "disconnect", "SIGTERM"]) process.on(end, () => stop.abort());
 /** Ctrl-C reaches the whole process group, but the server decides when the run stops. */
 process.on("SIGINT", () => {});
-const { file, flags, isWatched } = (await json(process.stdin)) as RunOrder;
+const { file, flags, sourceIds, isWatched } = (await json(process.stdin)) as RunOrder;
 
 let log: readonly string[] = [];
 let variantsBegun = 0;
@@ -108,7 +108,9 @@ function measureScenarios(request: ScenarioRequest): Promise<SavedResult> {
 
 const { command, request } = jobOf(flags);
 try {
-  const report = await (command === "run" ? measureScenarios(request) : measureWorkload(request));
+  const report = await (command === "run"
+    ? measureScenarios(request)
+    : measureWorkload({ ...request, sourceIds }));
   write(report);
   sendChange({ phase: report.complete ? "finished" : "stopped" });
 } catch (error) {

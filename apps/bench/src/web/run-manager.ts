@@ -2,9 +2,10 @@ import { type ChildProcess, fork } from "node:child_process";
 import { EventEmitter } from "node:events";
 import { fileURLToPath } from "node:url";
 import { itemsOf } from "../cli/run-command.ts";
+import type { GivenBackends } from "./backend-choices.ts";
 import type { ResultStore } from "./result-store.ts";
 import { isRunning, type RunOrder, type RunView } from "./run-view.ts";
-import { estimateText, flagsOf, jobOf, type Selection } from "./selection.ts";
+import { estimateText, jobOf, orderOf, type Selection } from "./selection.ts";
 
 const RUN_FILE = fileURLToPath(new URL("./run-main.js", import.meta.url));
 /** The time that a stopping run has to shut down its servers and save its results. */
@@ -15,34 +16,32 @@ export class RunManager extends EventEmitter<{ change: [] }> {
   /** The current or most recent run. */
   run: RunView | undefined;
   readonly #store: ResultStore;
-  readonly #sourceFlags: readonly string[];
+  readonly #given: GivenBackends;
   #child: ChildProcess | undefined;
   #ended: Promise<void> | undefined;
 
-  /** `sourceFlags` name the user's backends. Without any, each run starts its own servers. */
-  constructor(store: ResultStore, sourceFlags: readonly string[]) {
+  constructor(store: ResultStore, given: GivenBackends) {
     super();
     // Each open page adds a listener.
     this.setMaxListeners(0);
     this.#store = store;
-    this.#sourceFlags = sourceFlags;
+    this.#given = given;
   }
 
   /** Returns the estimated duration of a selection as text. Throws a `UsageError` if the selection is invalid. */
   lengthOf(selection: Selection): string {
-    return estimateText(jobOf([...flagsOf(selection), ...this.#sourceFlags]));
+    return estimateText(jobOf(orderOf(selection, this.#given).flags));
   }
 
   /** Starts a run with the page's selection. Throws a `UsageError` if the selection is invalid. */
   start(selection: Selection): void {
-    const flags = [...flagsOf(selection), ...this.#sourceFlags];
-    const { command, request } = jobOf(flags);
+    const selected = orderOf(selection, this.#given);
+    const { command, request } = jobOf(selected.flags);
     const variantCount = command === "run" ? itemsOf(request).length : 1;
     const { id, file } = this.#store.newResult();
-    const isWatched = selection["watch"] === true;
     const child = fork(RUN_FILE, { stdio: ["pipe", "ignore", "inherit", "ipc"] });
     // Other users of the machine could read a password in the arguments.
-    const order: RunOrder = { file, flags, isWatched };
+    const order: RunOrder = { ...selected, file };
     child.stdin?.on("error", () => {}).end(JSON.stringify(order));
     this.#child = child;
     this.run = {
@@ -52,7 +51,7 @@ export class RunManager extends EventEmitter<{ change: [] }> {
       variantCount,
       log: [],
       written: 0,
-      ...(isWatched && { locks: [] }),
+      ...(order.isWatched && { locks: [] }),
     };
     child.on("message", (change: Partial<RunView>) => this.#change(change));
     child.on("error", () => {});

@@ -8,6 +8,8 @@ export interface RunOrder {
   /** The path of the result. */
   readonly file: string;
   readonly flags: readonly string[];
+  /** The names of the user's backends in `flags`, if the page selected only some. */
+  readonly sourceIds?: readonly string[];
   /** Enables lock monitoring. */
   readonly isWatched: boolean;
 }

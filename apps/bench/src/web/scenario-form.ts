@@ -4,6 +4,7 @@ import { groupOf } from "../report/sections/backend-group.ts";
 import { familyOf } from "../report/sections/family.ts";
 import { scenarios } from "../scenarios/all.ts";
 import { QUICK_ROUNDS, quickStrategies } from "../scenarios/plans/quick.ts";
+import { checkboxes } from "./checkboxes.ts";
 
 /** The default selection. It omits raw drivers, which are baselines rather than usable locks. */
 const usualStrategies = quickStrategies(strategies).filter(({ id }) => familyOf(id) !== "raw");
@@ -42,8 +43,11 @@ function boxes(
   name: string,
   items: readonly { readonly id: string; readonly about: string }[],
 ): Markup {
-  return html`<fieldset><legend>${title}</legend>${items.map(
-    ({ id, about }) =>
-      html`<label><input type="checkbox" name="${name}" value="${id}"${usualIds.has(id) ? html` checked` : undefined}> <span>${id} <small>${about}</small></span></label>`,
-  )}</fieldset>`;
+  const choices = items.map(({ id, about }) => ({
+    id,
+    title: id,
+    about,
+    isDefault: usualIds.has(id),
+  }));
+  return checkboxes(title, name, choices);
 }

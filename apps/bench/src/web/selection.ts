@@ -4,6 +4,8 @@ import { itemsOf } from "../cli/run-command.ts";
 import { durationText } from "../harness/figures/duration-text.ts";
 import { sliceSeconds } from "../harness/rounds/plan.ts";
 import { startedStrategies } from "../workload/workload-request.ts";
+import { type GivenBackends, selectBackends } from "./backend-choices.ts";
+import type { RunOrder } from "./run-view.ts";
 import { workloadFlags } from "./workload-form.ts";
 
 /** The unchecked values of a form: the workload's in `workload`, or else those of the scenarios. */
@@ -20,7 +22,17 @@ const FLAGS = {
   latency: "latency",
 };
 
-/** Converts the page's selection to command-line flags. */
+/** Converts the page's selection to the order for a run. Throws a `UsageError` if it is invalid. */
+export function orderOf(selection: Selection, given: GivenBackends): Omit<RunOrder, "file"> {
+  const backends = selectBackends(Object(selection["workload"]).backends, given);
+  return {
+    ...backends,
+    flags: [...flagsOf(selection), ...backends.flags],
+    isWatched: selection["watch"] === true,
+  };
+}
+
+/** Converts the page's selection to command-line flags, except for the workload's backends. */
 export function flagsOf(selection: Selection): readonly string[] {
   if (selection["workload"] !== undefined) return workloadFlags(Object(selection["workload"]));
   return Object.entries(FLAGS).flatMap(([flag, noun]) => {

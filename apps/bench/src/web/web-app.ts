@@ -19,6 +19,7 @@ import {
 } from "../report/json/read-result.ts";
 import { reportJson } from "../report/json/report-json.ts";
 import { comparisonSection } from "../report/sections/comparison-section.ts";
+import { BY_ID, BY_TITLE, type Naming } from "../workload/naming.ts";
 import type { Guard } from "./guard.ts";
 import { livePart } from "./live-part.ts";
 import { isWorthShowing, type ResultStore } from "./result-store.ts";
@@ -55,6 +56,7 @@ const HEADERS: Readonly<Record<string, string>> = {
 /** Creates the HTTP routes. Every request passes through the guard. */
 export function webApp({ guard, manager, store, backends }: WebParts): Hono {
   const app = new Hono();
+  const naming = backends.length === 0 ? BY_TITLE : BY_ID;
   app.use(async (context, next) => {
     for (const [name, value] of Object.entries(HEADERS)) context.header(name, value);
     const bearer = context.req.header("authorization")?.replace(/^Bearer /, "");
@@ -108,7 +110,9 @@ export function webApp({ guard, manager, store, backends }: WebParts): Hono {
         : ["kind" in report ? workloadPage(report) : reportPage(report), "text/html"];
     return context.body(text, 200, { ...typed(type), "Content-Disposition": "attachment" });
   });
-  app.get("/api/events", (context) => streamSSE(context, (stream) => streamViews(manager, stream)));
+  app.get("/api/events", (context) =>
+    streamSSE(context, (stream) => streamViews(manager, stream, naming)),
+  );
   app.post("/api/run", async (context) => {
     const selection = await bodyOf(context);
     // Concurrent runs would distort each other's results.
@@ -123,23 +127,27 @@ export function webApp({ guard, manager, store, backends }: WebParts): Hono {
     await manager.stop();
     return context.json(manager.run);
   });
-  /** `after` is the id of a stored result. `before` is a stored result or an uploaded file. */
   app.post("/api/compare", async (context) => {
     const { before, after } = await bodyOf(context);
-    const { id, name, text } = Object(before);
-    const known = (wanted: unknown): SavedResult => {
-      const report = store.reportOf(String(wanted));
-      if (report === undefined) throw new ResultError("this result no longer exists");
-      return report;
-    };
-    const older = text === undefined ? known(id) : parseResult(String(text), String(name));
-    const comparison = compareReports({
-      before: asScenarioResult(older, "the older result"),
-      after: asScenarioResult(known(after), "this result"),
-    });
-    return context.html(`${sectionOf(comparisonSection(comparison))}`);
+    return context.html(comparisonHtml(store, before, after));
   });
   return app;
+}
+
+/** `after` is the id of a stored result. `before` is a stored result or an uploaded file. */
+function comparisonHtml(store: ResultStore, before: unknown, after: unknown): string {
+  const { id, name, text } = Object(before);
+  const known = (wanted: unknown): SavedResult => {
+    const report = store.reportOf(String(wanted));
+    if (report === undefined) throw new ResultError("this result no longer exists");
+    return report;
+  };
+  const older = text === undefined ? known(id) : parseResult(String(text), String(name));
+  const comparison = compareReports({
+    before: asScenarioResult(older, "the older result"),
+    after: asScenarioResult(known(after), "this result"),
+  });
+  return `${sectionOf(comparisonSection(comparison))}`;
 }
 
 /** Reads a file built by `scripts/page.mjs`. */
@@ -156,14 +164,18 @@ function typed(type: string): Record<string, string> {
 }
 
 /** Streams the current view and every change until the page disconnects. */
-async function streamViews(manager: RunManager, stream: SSEStreamingApi): Promise<void> {
+async function streamViews(
+  manager: RunManager,
+  stream: SSEStreamingApi,
+  naming: Naming,
+): Promise<void> {
   while (!stream.aborted) {
     const heartbeat = AbortSignal.timeout(HEARTBEAT_MS);
     const change = once(manager, "change", { signal: heartbeat }).catch(() => {});
     const { run } = manager;
     const view = {
       isRunning: isRunning(run),
-      live: run === undefined ? "" : `${livePart(run)}`,
+      live: run === undefined ? "" : `${livePart(run, naming)}`,
       resultsVersion: `${run?.id} ${run?.written} ${isRunning(run)}`,
     };
     await stream.writeSSE({ event: "view", data: JSON.stringify(view) });

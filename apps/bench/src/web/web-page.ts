@@ -4,13 +4,15 @@ import { reportBody } from "../report/html/report-body.ts";
 import { workloadBody } from "../report/html/workload-body.ts";
 import type { SavedResult } from "../report/json/read-result.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
+import { pageNaming } from "../workload/naming.ts";
 import type { RowLabel, WorkloadResult } from "../workload/workload-result.ts";
+import { backendChoices } from "./backend-choices.ts";
 import { isWorthShowing, PUBLISHED_IDS, type StoredResult } from "./result-store.ts";
 import { scenarioForm } from "./scenario-form.ts";
 import { workloadForm } from "./workload-form.ts";
 
-/** A result's title shows only the number of scenarios if there are more than this. */
-const SCENARIOS_MAX = 3;
+/** A result's title shows only the number of scenarios or backends if there are more than this. */
+const NAMED_COUNT_MAX = 3;
 
 /** The results to display, and the access token for the page's links. */
 export interface WebView {
@@ -41,7 +43,7 @@ export function webPage(view: WebView): string {
 <p id="connection" role="status"></p></header>
 <main>
 <section aria-label="Measure here">
-${workloadForm()}
+${workloadForm(backendChoices(view.backends))}
 <p id="servers">${serversOf(view)}</p>
 <p class="row"><button form="workload" id="start" class="start">Measure this workload</button> <button id="stop" type="button" hidden>Stop</button>
 <small id="workload-length" role="status"></small></p>
@@ -61,7 +63,7 @@ function serversOf({ backends }: WebView): Markup {
   if (backends.length === 0) {
     return html`<small>The benchmark starts its own servers. To measure yours, restart it with <code>--url</code>, or with <code>--config</code> and <code>--backend</code>.</small>`;
   }
-  return html`The load goes to your backends:${backends.map(({ id, about }) => html`<br><b>${id}</b> ${about}`)}`;
+  return html`The load goes to your own servers, for each backend that you select.`;
 }
 
 /** Renders the part of the page that depends on the selected result. */
@@ -70,10 +72,10 @@ function resultPart({ token, shown, results }: WebView): Markup {
   const others = results.filter((one) => one.id !== id && isWorthShowing(one));
   const file = (kind: string): Markup =>
     html`<a href="/api/results/${id}.${kind}?token=${token}" download="holdfast-bench-${id}.${kind}">Download ${kind.toUpperCase()}</a>`;
+  const downloads = html`<p class="row">${file("json")} ${file("html")} <a href="#results">Other results</a></p>`;
   return html`<p id="shown" data-id="${id}">Measured ${timeOf(report)} on ${counted(report.machine.cores, "core")} of ${report.machine.cpu}${PUBLISHED_IDS.includes(id) ? ", and published with Holdfast" : undefined}.</p>
-${"kind" in report ? workloadBody(report) : reportBody(report)}
-<section aria-labelledby="results"><h2 id="results">Results</h2>
-<p class="row">This result: ${file("json")} ${file("html")}</p>
+${"kind" in report ? workloadBody(report, downloads) : [downloads, reportBody(report)]}
+<section aria-labelledby="results"><h2 id="results">Other results</h2>
 ${"kind" in report ? undefined : compareControls(others.filter((one) => !("kind" in one.report)))}
 <div id="comparison" class="report" role="status"></div>
 <ul>${others.map((other) => html`<li><a href="/?token=${token}&amp;result=${other.id}">${titleOf(other)}</a></li>`)}</ul></section>`;
@@ -96,10 +98,18 @@ function titleOf({ report }: StoredResult): string {
     .concat(report.complete ? "" : " (incomplete)");
 }
 
-function workloadFacts({ settings }: WorkloadResult): readonly string[] {
-  const { rate, holdMs, holdP99Ms, names } = settings;
+function workloadFacts(result: WorkloadResult): readonly string[] {
+  const { rate, holdMs, holdP99Ms, names } = result.settings;
+  const own = result.rows.filter(({ isPeer }) => !isPeer);
+  const backends =
+    own.length > NAMED_COUNT_MAX ? [`${own.length} backends`] : own.map(pageNaming(result).row);
   const spread = holdP99Ms === undefined ? "" : ` (p99: ${holdP99Ms} ms)`;
-  return [`workload of ${rate} requests/s`, `${holdMs} ms hold${spread}`, counted(names, "name")];
+  return [
+    `workload of ${rate} requests/s`,
+    `${holdMs} ms hold${spread}`,
+    counted(names, "name"),
+    ...backends,
+  ];
 }
 
 function scenarioFacts({ results }: ScenarioResult): readonly string[] {
@@ -107,7 +117,9 @@ function scenarioFacts({ results }: ScenarioResult): readonly string[] {
   const scenarioIds = [...new Set(results.map(({ scenario }) => scenario))];
   return [
     locks.length === 1 ? locks.join() : `${locks.length} strategies`,
-    scenarioIds.length > SCENARIOS_MAX ? `${scenarioIds.length} scenarios` : scenarioIds.join(", "),
+    scenarioIds.length > NAMED_COUNT_MAX
+      ? `${scenarioIds.length} scenarios`
+      : scenarioIds.join(", "),
   ];
 }
 

@@ -29,7 +29,7 @@ export async function startServer(request: WebRequest): Promise<WebServer> {
   const sessionFile = join(folder, "session.json");
   const left = sessionIn(sessionFile);
   const token = request.token ?? left.token ?? randomBytes(TOKEN_BYTES).toString("base64url");
-  const manager = new RunManager(store, sourceFlags);
+  const manager = new RunManager(store, { backends, flags: sourceFlags });
   const app = webApp({ guard: new Guard(token, host), manager, store, backends });
   const server = createAdaptorServer({ fetch: app.fetch }) as Server;
   const preferredPort = port ?? left.port ?? 0;

@@ -1,6 +1,8 @@
 import { UsageError } from "@holdfast/command-line";
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { WORKLOAD_DEFAULTS } from "../workload/workload-settings.ts";
+import type { BackendChoice } from "./backend-choices.ts";
+import { checkboxes } from "./checkboxes.ts";
 
 /** A number that the form passes to a flag. The command line's parser checks its range. */
 interface Field {
@@ -28,9 +30,13 @@ const RUN: readonly Field[] = [
 ];
 
 /** Renders the form. Each field shows its flag, because error messages name flags. */
-export function workloadForm(): Markup {
+export function workloadForm(choices: readonly BackendChoice[]): Markup {
+  const backends = choices.filter(({ isVariant }) => !isVariant);
+  const variants = choices.filter(({ isVariant }) => isVariant);
   return html`<form id="workload" aria-label="Your workload">
 <div class="fields">${LOAD.map(fieldOf)}</div>
+${checkboxes("Backends", "backends", backends)}
+${variants.length === 0 ? undefined : html`<details><summary>Variants: other drivers, settings and a server down</summary>${checkboxes("Variants", "backends", variants)}</details>`}
 <details><summary>Other libraries, latency and duration</summary>
 <label><input type="checkbox" name="peers"> <span>Include other libraries</span></label>
 <div class="fields">${RUN.map(fieldOf)}</div></details></form>`;

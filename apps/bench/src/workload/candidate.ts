@@ -67,6 +67,6 @@ function sharesServers(one: Strategy, other: ServerSetup): boolean {
 }
 
 /** The strategy that represents a backend is named after the backend. */
-function rowIdOf({ id }: Strategy): string {
+export function rowIdOf({ id }: Strategy): string {
   return fixtures.find((fixture) => strategiesOf(fixture)[0]?.id === id)?.id ?? id;
 }

@@ -14,9 +14,10 @@ export interface UserBackend extends BackendFacts {
 /** Loading a driver can take this long on a busy machine. */
 const LOAD_MS = 30_000;
 
-/** Validates and names the backends without contacting them. Throws a {@link UsageError}. */
+/** Validates the backends without contacting them, and names them unless `ids` does. Throws a {@link UsageError}. */
 export async function describeUserBackends(
   sources: readonly UserSource[],
+  ids?: readonly string[],
 ): Promise<readonly UserBackend[]> {
   if (sources.length === 0) return [];
   const names = sources.map((source) => ("url" in source ? schemeOf(source.url) : source.backend));
@@ -31,7 +32,7 @@ export async function describeUserBackends(
       });
       const name = names[index] ?? "";
       const isUnique = names.indexOf(name) === names.lastIndexOf(name);
-      const id = printable(isUnique ? name : `${name} #${index + 1}`);
+      const id = ids?.[index] ?? printable(isUnique ? name : `${name} #${index + 1}`);
       const about = printable(facts.location.replace(/ \(default prefix\)|, default prefix/g, ""));
       backends.push({ ...facts, id, about, source });
     }

@@ -14,6 +14,8 @@ export interface WorkloadRequest extends OutputFiles {
   readonly hasPeers: boolean;
   /** The user's backends. Empty if the run starts its own servers. */
   readonly sources: readonly UserSource[];
+  /** The names of `sources`, if they were selected from a longer list, whose numbering they keep. */
+  readonly sourceIds?: readonly string[] | undefined;
   readonly latencyMs: number | undefined;
   /** The flags that repeat this run, without output files, and with only the scheme of each URL. */
   readonly flags: readonly string[];

@@ -104,7 +104,7 @@ export class WorkloadServers extends Servers {
   async #reachGiven(request: WorkloadRequest, log: Log): Promise<readonly Candidate[]> {
     const { sources, strategies = [], hasPeers } = request;
     if (sources.length === 0) return [];
-    const backends = await describeUserBackends(sources);
+    const backends = await describeUserBackends(sources, request.sourceIds);
     for (const { id, about } of backends) log(`${id} is ${about}`);
     log(`lock names of this run start with ${this.namePrefix}`);
     this.#given = await Promise.all(

@@ -1,6 +1,7 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { waitText } from "../../workload/conclusion.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
+import { shortened } from "./shortened.ts";
 import { type WaitLine, waitLines } from "./wait-lines.ts";
 import { IDEAL_FILL, waitPlot } from "./wait-plot.ts";
 
@@ -44,7 +45,7 @@ export function waitChart(result: WorkloadResult, { rows, layout, labelOf }: Cha
 <g aria-hidden="true">${waitPlot(result, lines, plot)}</g>
 <g transform="translate(${legend.x},${legend.y})" font-size="12" fill="var(--ink)"><text x="${legend.width}" text-anchor="end" fill="var(--quiet)">p99</text>${entries.map(
     (entry, index) => html`
-<g transform="translate(0,${(index + 1) * ENTRY_HEIGHT})">${entry.swatch}<text x="32">${shortened(entry.label)}</text><text x="${legend.width}" text-anchor="end" fill="var(--${entry.colour})">${entry.figure}</text></g>`,
+<g transform="translate(0,${(index + 1) * ENTRY_HEIGHT})">${entry.swatch}<text x="32">${shortened(entry.label, LABEL_LENGTH_MAX)}</text><text x="${legend.width}" text-anchor="end" fill="var(--${entry.colour})">${entry.figure}</text></g>`,
   )}</g></svg>`;
 }
 
@@ -80,12 +81,4 @@ function figureOf({
   if (overlaps > 0) return { figure: "overlaps", colour: "bad" };
   if (inconclusive) return { figure: `? ${waitText(p99Ms)}`, colour: "doubt" };
   return { figure: waitText(p99Ms), colour: p99Ms === null ? "bad" : "ink" };
-}
-
-/** Keeps both ends, because URLs differ in their scheme or their port. */
-function shortened(label: string): string {
-  const half = LABEL_LENGTH_MAX / 2;
-  return label.length <= LABEL_LENGTH_MAX
-    ? label
-    : `${label.slice(0, half)}…${label.slice(2 - half)}`;
 }

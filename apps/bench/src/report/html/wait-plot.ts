@@ -99,7 +99,8 @@ function waitAxis(rows: readonly Waits[], targetMs = 0) {
   return { constant, ticks, topMs };
 }
 
-function timeText(ms: number): string {
+/** Formats a tick of a time axis. */
+export function timeText(ms: number): string {
   if (ms === 0) return "0";
   return ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toLocaleString("en-US")} s`;
 }

@@ -30,7 +30,12 @@ export function noteSections(report: ScenarioResult): readonly Section[] {
     ...(comparison === undefined ? [] : [comparisonSection(comparison)]),
     {
       title: "Machine and command",
-      content: [...givenLines(report), ...latencyLines(report), ...machineLines(report)],
+      content: [
+        ...givenLines(report),
+        ...latencyLines(report),
+        ...machineLines(report),
+        `To repeat: ${repeatCommand(report)}`,
+      ],
     },
   ];
 }
@@ -128,6 +133,5 @@ export function machineLines(report: ScenarioResult | WorkloadResult): readonly 
     `${machine.cpu}, ${counted(machine.cores, "core")}, ${machine.memoryGib} GiB, ${machine.os}`,
     software.join(" · "),
     `${pinning} · load before the run ${machine.loadBefore}`,
-    `To repeat: ${repeatCommand(report)}`,
   ];
 }

@@ -1,8 +1,9 @@
 import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../../harness/figures/format-number.ts";
 import { libraryOf } from "../../harness/library.ts";
-import { DOUBTS, nameOf, namesOf, waitText } from "../../workload/conclusion.ts";
+import { conclusionText, DOUBTS, waitText } from "../../workload/conclusion.ts";
 import { holdsVary } from "../../workload/holds.ts";
+import { BY_ID, type Naming, namesOf } from "../../workload/naming.ts";
 import type {
   Conclusion,
   IdealRow,
@@ -34,16 +35,22 @@ interface WorkloadSection {
   readonly notes: readonly StyledText[];
 }
 
-export function workloadSection(result: WorkloadResult): WorkloadSection {
-  const { settings, rows, conclusion } = result;
+/** The table and the warnings cover only `rows`. The other pieces cover the whole result. */
+export function workloadSection(
+  result: WorkloadResult,
+  naming: Naming = BY_ID,
+  rows: readonly WorkloadRow[] = result.rows,
+): WorkloadSection {
+  const { settings, conclusion } = result;
+  const shown = { ...result, rows };
   return {
     title: "Wait for a lock",
     load: loadText(settings),
-    table: rows.length === 0 ? undefined : workloadTable(result),
-    conclusion: { text: conclusion.text, tone: TONES[conclusion.kind] },
+    table: rows.length === 0 ? undefined : workloadTable(shown, naming),
+    conclusion: { text: conclusionText(result, naming), tone: TONES[conclusion.kind] },
     notes: [
-      ...warningsOf(result).map((text): StyledText => ({ text, tone: "doubt" })),
-      ...notesOf(result).map((text): StyledText => ({ text, tone: "quiet" })),
+      ...warningsOf(shown, naming).map((text): StyledText => ({ text, tone: "doubt" })),
+      ...notesOf(result, naming).map((text): StyledText => ({ text, tone: "quiet" })),
     ],
   };
 }
@@ -59,23 +66,26 @@ export function loadText(settings: WorkloadSettings): string {
   );
 }
 
-function workloadTable({ rows, ideal, settings }: WorkloadResult): Table {
+export function workloadTable({ rows, ideal, settings }: WorkloadResult, naming: Naming): Table {
   const target = settings.p99Ms === undefined ? [] : ["target"];
-  const name = "Wait for a lock, by backend";
   const head = ["median", "p99", "longest", "failed", "overlaps", ...target];
   const idealRows = ideal === undefined ? [] : [idealCellsOf(ideal)];
   if (!rows.some(({ isPeer }) => isPeer)) {
     return {
-      name,
+      name: "Wait for a lock, by backend",
       head: ["backend", ...head],
-      rows: [...rows.map((row) => cellsOf(row, row.id)), ...idealRows],
+      rows: [...rows.map((row) => cellsOf(row, naming.backend(row.id))), ...idealRows],
     };
   }
   const groups = [...new Set(rows.map(({ group }) => group))].flatMap((id) => [
-    [`On ${id}`],
+    [`On ${naming.backend(id)}`],
     ...rows.filter(({ group }) => group === id).map((row) => cellsOf(row, libraryTitleOf(row))),
   ]);
-  return { name, head: ["library", ...head], rows: [...idealRows, ...groups] };
+  return {
+    name: "Wait for a lock, by library",
+    head: ["library", ...head],
+    rows: [...idealRows, ...groups],
+  };
 }
 
 /** Names a row among those on the same servers. */
@@ -116,41 +126,46 @@ function verdictCells(row: Pick<WorkloadRow, "meetsTarget" | "inconclusive">): S
   return [row.meetsTarget ? { text: "met", tone: "holds" } : { text: "missed", tone: "misses" }];
 }
 
-function warningsOf(result: WorkloadResult): readonly string[] {
-  const { rows, notMeasured, cleanup, conclusion, complete, rounds, machine } = result;
-  const doubts = Object.entries(DOUBTS).flatMap(([kind, why]) => {
-    const doubtful = rows.filter(({ inconclusive }) => inconclusive === kind);
-    const isNeeded = doubtful.length > 0 && !conclusion.text.includes(why);
-    return isNeeded ? `Inconclusive (?) for ${namesOf(doubtful)}: ${why}.` : [];
+function warningsOf(result: WorkloadResult, naming: Naming): readonly string[] {
+  const { notMeasured, cleanup, complete, rounds, machine } = result;
+  const gaps = byReason(notMeasured).map(([why, same]) => {
+    const names = same.map(({ id }) => naming.row({ id, isPeer: false, group: id }));
+    return `Not measured: ${names.join(", ")}: ${why}`;
   });
-  const gaps = byReason(notMeasured).map(
-    ([why, same]) => `Not measured: ${same.map(({ id }) => id).join(", ")}: ${why}`,
-  );
   return [
     ...(complete ? [] : [`Interrupted after ${counted(rounds, "complete round")}.`]),
     ...busyWarnings(machine),
-    ...doubts,
-    ...rows.flatMap((row) => failureTexts(row, result.waitMsMax)),
+    ...rowWarnings(result, naming),
     ...gaps,
     ...(cleanup?.failures ?? []),
   ];
 }
 
-function failureTexts(row: WorkloadRow, waitMsMax: number): readonly string[] {
+/** Explains the rows that are inconclusive or have failures. */
+export function rowWarnings(result: WorkloadResult, naming: Naming): readonly string[] {
+  const { rows, conclusion, waitMsMax } = result;
+  const doubts = Object.entries(DOUBTS).flatMap(([kind, why]) => {
+    const doubtful = rows.filter(({ inconclusive }) => inconclusive === kind);
+    const isNeeded = doubtful.length > 0 && !conclusion.text.includes(why);
+    return isNeeded ? `Inconclusive (?) for ${namesOf(doubtful, naming)}: ${why}.` : [];
+  });
+  return [...doubts, ...rows.flatMap((row) => failureTexts(row, naming.row(row), waitMsMax))];
+}
+
+function failureTexts(row: WorkloadRow, name: string, waitMsMax: number): readonly string[] {
   const { failures, unfinished, firstError, clientFailure } = row;
-  const id = nameOf(row);
-  const overload = `${id} could not keep up, or was unavailable: ${counted(unfinished, "request")} waited more than ${waitText(waitMsMax)}.`;
-  const errors = `${id}: ${counted(failures - unfinished, "request")} failed. First error: ${firstError}`;
+  const overload = `${name} could not keep up, or was unavailable: ${counted(unfinished, "request")} waited more than ${waitText(waitMsMax)}.`;
+  const errors = `${name}: ${counted(failures - unfinished, "request")} failed. First error: ${firstError}`;
   return [
     ...(unfinished > 0 ? [overload] : []),
     ...(failures > unfinished ? [errors] : []),
     ...(clientFailure
-      ? [`${id} ended after ${counted(row.roundP99Ms.length, "round")}: ${clientFailure}`]
+      ? [`${name} ended after ${counted(row.roundP99Ms.length, "round")}: ${clientFailure}`]
       : []),
   ];
 }
 
-function notesOf(result: WorkloadResult): readonly string[] {
+function notesOf(result: WorkloadResult, naming: Naming): readonly string[] {
   const { rows, settings, rounds, seconds, latency, cleanup } = result;
   if (rows.length === 0) return cleanup?.notes ?? [];
   const requestCount = Math.max(...rows.map(({ requests }) => requests));
@@ -163,7 +178,7 @@ function notesOf(result: WorkloadResult): readonly string[] {
       : ["Equal holds understate the wait of a service whose holds vary; set --hold-p99."]),
     ...(latency ? [`${waitText(latency.measuredMs)} was added to each round trip.`] : []),
     ...local.map(
-      (row) => `${nameOf(row)} ran in one process, because its locks do not span processes.`,
+      (row) => `${naming.row(row)} ran in one process, because its locks do not span processes.`,
     ),
     ...given.map(({ id, about }) => `${id} is ${about}`),
     ...(cleanup?.notes ?? []),
