@@ -1,20 +1,15 @@
 import { counted, markdownTable } from "@holdfast/command-line";
 import { oneCaller, severalNames } from "../scenarios/plans/named-variants.ts";
 import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
+import { BY_TITLE } from "../workload/naming.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { HEADLINE } from "./headline.ts";
-import { isRate, type Measure, matchupsOf, ratioOf } from "./matchups.ts";
+import { isRate, type Matchup, type Measure, matchupsOf, ratioOf } from "./matchups.ts";
 import { type Figures, noiseOf } from "./noise-mark.ts";
 import { rivalsOn, titleOf } from "./workload-blocks.ts";
 
-/** In the order of the table. Any other measured backend follows under its id. */
-const BACKEND_TITLES: Readonly<Record<string, string>> = {
-  redis: "Redis",
-  redlock: "Redlock",
-  "redlock-one-down": "Redlock, one server down",
-  postgres: "PostgreSQL advisory locks",
-  "postgres-table": "PostgreSQL table",
-};
+/** The order of the table. Any other measured backend follows. */
+const FIRST_IDS = ["redis", "redlock", "redlock-one-down", "postgres", "postgres-table"];
 
 const FREE_LOCK = { namedVariant: oneCaller, metric: "p50Us" };
 const SEVERAL_NAMES = { namedVariant: severalNames, metric: "setsPerSecond" };
@@ -32,12 +27,12 @@ function leadText({ settings: { rate, holdMs, hot }, ideal }: WorkloadResult): s
 }
 
 function waitTable(result: WorkloadResult): string {
-  const ids = new Set([...Object.keys(BACKEND_TITLES), ...result.rows.map(({ group }) => group)]);
+  const ids = new Set([...FIRST_IDS, ...result.rows.map(({ group }) => group)]);
   const rows = [...ids].flatMap((id) => {
     const rivals = rivalsOn(result, id);
     if (rivals === undefined) return [];
     const { own, peers } = rivals;
-    return [[BACKEND_TITLES[id] ?? id, timeText(own.p99Ms), bestPeerText(own, peers)]];
+    return [[BY_TITLE.backend(id), timeText(own.p99Ms), bestPeerText(own, peers)]];
   });
   return markdownTable(["p99 wait", "Holdfast, with defaults", "Best other library"], rows);
 }
@@ -62,22 +57,28 @@ function costTexts(report: Figures): readonly string[] {
   const free = timeRatio(report, FREE_LOCK);
   if (free === undefined) return [];
   const several = timeRatio(report, SEVERAL_NAMES);
-  const verdict = free.value > 1 ? "Holdfast does more work per lock. " : "";
-  const rest = several ? `, and 20 names at once ${several.text}` : "";
+  const rest = several ? ` Locking 20 names takes ${several.text} as long.` : "";
   return [
-    `${verdict}On Redis over loopback, a free lock takes ${free.text} as long as with the fastest other library${rest}.`,
+    `On Redis over loopback, a free lock takes ${free.text} as long as with the fastest other library, or ${differenceText(free.matchup)}.${rest}`,
   ];
+}
+
+/** The difference between the median times, which are in microseconds. */
+function differenceText({ own, peers, metric }: Matchup): string {
+  const extraUs = Number(own.metrics[metric]?.median) - Number(peers[0]?.metrics[metric]?.median);
+  const differenceMs = Number((Math.abs(extraUs) / 1_000).toPrecision(2));
+  return `${differenceMs} ms ${extraUs < 0 ? "less" : "more"}`;
 }
 
 /** Holdfast's time over that of the fastest other library. Omitting a noisy ratio could hide a loss, so it is called rough. */
 function timeRatio(
   report: Figures,
   measure: Measure,
-): { readonly value: number; readonly text: string } | undefined {
+): { readonly matchup: Matchup; readonly text: string } | undefined {
   const matchup = matchupsOf(report, measure).find(({ own }) => own.strategy === HEADLINE);
   const ratio = matchup && ratioOf(matchup, matchup.peers[0]);
-  if (ratio === undefined) return undefined;
+  if (matchup === undefined || ratio === undefined) return undefined;
   const value = isRate(measure) ? 1 / ratio.median : ratio.median;
   const about = noiseOf(report, measure.namedVariant).length > 0 ? "roughly " : "";
-  return { value, text: `${about}${value.toFixed(1)} times` };
+  return { matchup, text: `${about}${value.toFixed(1)} times` };
 }
