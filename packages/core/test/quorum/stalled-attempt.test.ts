@@ -50,6 +50,35 @@ describe("after a split vote beside a failing member, a single attempt", () => {
     expect(answer()).toMatchObject({ granted: false, why: "held" });
   });
 
+  test("does the same for as long as the next attempt to join hangs", async () => {
+    const { clock, arbiter, last, start, answer } = await stalledScene([3]);
+    vi.spyOn(last.provider, "asMember").mockRejectedValueOnce(refusedConnection());
+    await expect(last.join()).rejects.toThrow();
+    void last.join();
+    await clock.advance(4_000);
+    arbiter.acquire = async () => HELD;
+    await start();
+    expect(answer()).toMatchObject({ granted: false, why: "held" });
+  });
+
+  // The competitor has already given up, but its request reached the returning member first.
+  test("keeps its arbiter if that member has the highest rank, returns and refuses", async () => {
+    const { clock, members, servers, run } = await acquireScene();
+    const ranked = rankMembers(REQUEST.name, members);
+    const other = at(servers, at(ranked, 2));
+    const lateVote = later<typeof HELD>();
+    at(members, at(ranked, 0)).recordVote(refusedConnection());
+    at(servers, at(ranked, 0)).acquire = () => lateVote.promise;
+    other.acquire = async () => HELD;
+    const answer = run({ plan: singlePlan(REQUEST) });
+    await clock.advance(0);
+    lateVote.resolve(HELD);
+    await clock.advance(0);
+    other.acquire = async () => FREE;
+    await clock.advance(50);
+    expect(await answer).toMatchObject({ granted: true });
+  });
+
   // Competitors that have not noticed the failure release late.
   test.each([0, 2.5 * MEMBER_TIMEOUT_MS])("collects a vote released after %i ms", async (ms) => {
     const { clock, other, last, start, answer } = await stalledScene();
@@ -75,6 +104,18 @@ describe("after a split vote beside a failing member, a single attempt", () => {
 describe("if the arbiter missed a release, a single attempt counts the vote of a member", () => {
   test("that is still connecting", async () => {
     const { arbiter, lastVote, join, start, answer } = await stalledScene([3]);
+    arbiter.acquire = async () => HELD;
+    await start();
+    lastVote.resolve(FREE);
+    await join(3);
+    expect(answer()).toMatchObject({ granted: true });
+  });
+
+  test("that failed to join 3 seconds ago", async () => {
+    const { clock, arbiter, last, lastVote, join, start, answer } = await stalledScene([3]);
+    vi.spyOn(last.provider, "asMember").mockRejectedValueOnce(refusedConnection());
+    await expect(last.join()).rejects.toThrow();
+    await clock.advance(3_000);
     arbiter.acquire = async () => HELD;
     await start();
     lastVote.resolve(FREE);

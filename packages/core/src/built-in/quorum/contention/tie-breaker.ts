@@ -38,6 +38,8 @@ export class TieBreaker {
   readonly #host: RoundHost;
   readonly #round: TiedRound;
   readonly #ranked: readonly Ballot[];
+  /** The possible arbiters. A failing member stays excluded if it votes later, because a competitor may have given up without its vote. */
+  readonly #candidates: readonly Ballot[];
   /** The holder last seen on each member that refused. */
   readonly #competitors = new Map<Ballot, string | typeof READERS>();
   readonly #inspecting = new Set<Ballot>();
@@ -51,12 +53,15 @@ export class TieBreaker {
     this.#round = round;
     const members = ballots.map(({ seat }) => seat.member);
     this.#ranked = rankMembers(claim.name, members).flatMap((index) => ballots[index] ?? []);
+    this.#candidates = this.#ranked.filter(
+      ({ state, seat }) => state !== "pending" || !seat.member.isFailing,
+    );
   }
 
   /** Called whenever other holders' votes keep the round from reaching a majority. */
   review(): void {
+    if (this.#arbiter?.state !== "held") this.#deadline ??= this.#startDeadline();
     this.preview();
-    if (!this.#isStopped) this.#deadline ??= this.#startDeadline();
   }
 
   /** Called while a failing member's vote is pending. It starts no deadline, because competitors may still wait for that member. */
@@ -72,7 +77,7 @@ export class TieBreaker {
   }
 
   get #arbiter(): Ballot | undefined {
-    return this.#ranked.find(({ state, seat }) =>
+    return this.#candidates.find(({ state, seat }) =>
       state === "pending" ? !seat.member.isSilent : state === "granted" || state === "held",
     );
   }

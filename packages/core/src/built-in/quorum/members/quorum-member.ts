@@ -92,12 +92,15 @@ export class QuorumMember {
 
   /** True if the member has not joined, has requests with an unknown outcome, or was recently unreachable. */
   get isSilent(): boolean {
-    if (this.#joined === undefined || this.#inDoubt.unknownCount > 0) return true;
+    return this.#joined === undefined || this.#inDoubt.unknownCount > 0 || this.#isUnreachable;
+  }
+
+  get #isUnreachable(): boolean {
     const untilMs = this.#unreachableUntilMs;
     return untilMs !== undefined && this.#settings.clock.monotonicMs() < untilMs;
   }
 
-  /** True if the member is silent, unless it is connecting for the first time or has responded again after a hang. */
+  /** True if the member is silent, unless it is joining without a recent failure or has responded again after a hang. */
   get isFailing(): boolean {
     return this.#inDoubt.unknownCount > 0 || (this.#wasDisconnected && this.isSilent);
   }
@@ -117,9 +120,13 @@ export class QuorumMember {
   /** Records how a request for a vote ended. A request to a crashed server is not applied, so it leaves no unknown outcome. */
   recordVote(error?: unknown): void {
     const isUnreachable = LockError.is(error) && error.code === "BACKEND_UNAVAILABLE";
+    this.#setUnreachable(isUnreachable);
+    this.#wasDisconnected = isUnreachable && error.outcome === "not-applied";
+  }
+
+  #setUnreachable(isUnreachable: boolean): void {
     const { clock } = this.#settings;
     this.#unreachableUntilMs = isUnreachable ? clock.monotonicMs() + UNREACHABLE_MS : undefined;
-    this.#wasDisconnected = isUnreachable && error.outcome === "not-applied";
   }
 
   /** Joins, or does the work that must precede the next vote. */
@@ -141,9 +148,13 @@ export class QuorumMember {
 
   /** Joins the quorum. Concurrent callers share one attempt, and a later call retries a failure. */
   join(): Promise<Joined> {
-    this.#joining ??= this.#join().finally(() => {
+    if (this.#joining !== undefined) return this.#joining;
+    // An old failure does not predict the result of this attempt.
+    this.#wasDisconnected &&= this.#isUnreachable;
+    this.#joining = this.#join().finally(() => {
       this.#joining = undefined;
       this.#wasDisconnected = this.#joined === undefined;
+      this.#setUnreachable(this.#wasDisconnected);
     });
     return this.#joining;
   }
