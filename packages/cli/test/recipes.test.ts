@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { systemRandom } from "@holdfast/core";
 import { ensureServers, freePort, processTree, skipNote } from "@holdfast/test-servers";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { leftoverProcesses } from "../../../scripts/leftover-processes.mjs";
 import {
   type Finished,
@@ -38,7 +38,10 @@ function writeProgram(file: string, script: string): void {
 
 /** Has environments like the README's file, but none for the test runner's `NODE_ENV`. */
 function configure(url: string): void {
-  const config = { backends: { main: url }, environments: { production: "main" } };
+  const config = {
+    backends: { main: url, other: `file://${app}/staging-locks` },
+    environments: { production: "main", staging: "other" },
+  };
   writeFileSync(path.join(app, "holdfast.config.json"), JSON.stringify(config));
 }
 
@@ -75,8 +78,8 @@ function capture(text: string, pattern: RegExp): string {
   return found;
 }
 
-async function isHeld(name: string): Promise<boolean> {
-  const args = ["inspect", name, "--json", "--env", "production"];
+async function isHeld(name: string, environment = "production"): Promise<boolean> {
+  const args = ["inspect", name, "--json", "--env", environment];
   return JSON.parse((await holdfast(args, options)).stdout).held;
 }
 
@@ -94,12 +97,15 @@ function tick(): Holdfast {
   return new Holdfast("env", ["-i", ...variables, "/bin/sh", "-c", line], { cwd: "/" });
 }
 
-function startContainer(launcher: readonly string[] = []): Holdfast {
+function startContainer(
+  launcher: readonly string[] = [],
+  variable = capture(PAGE, /`docker run -e (\S+)`/),
+): Holdfast {
   const dockerfile = recipe("Containers");
   const command = [/^ENTRYPOINT (.+)$/m, /^CMD (.+)$/m].flatMap((instruction) =>
     JSON.parse(capture(dockerfile, instruction)),
   );
-  const args = [...variablesOf(dockerfile, "ENV "), ...command];
+  const args = [...variablesOf(dockerfile, "ENV "), variable, ...command];
   const cwd = capture(dockerfile, /^WORKDIR (.+)$/m);
   return new Holdfast("env", args, { ...options, cwd, launcher });
 }
@@ -114,10 +120,10 @@ function startService(): Holdfast {
   });
 }
 
-/** Runs a script without `set -e`. Unlike the other recipes, a script inherits its caller's variables. */
-function runScript(heading: string): Promise<Finished> {
+/** Unlike the other recipes, a script inherits its caller's variables. */
+function runScript(heading: string, setup = ""): Promise<Finished> {
   const env = { ...options.env, HOLDFAST_ENV: "production", CI_PIPELINE_ID: "7" };
-  return shell(recipe(heading), { ...options, env });
+  return shell(`${setup}\n${recipe(heading)}`, { ...options, env });
 }
 
 test.for([
@@ -132,16 +138,62 @@ test.for([
   expect(await entry.run()).toMatchObject({ code: 69, stdout: "" });
 });
 
-test.each([
-  ["Owners", /^\d+\ndeploy\n$/],
-  ["Tickets", /^\d+\nbuild\ndeploy\n$/],
-])("the script under %s runs its steps, and releases the lock", async (heading, output) => {
-  expect(await runScript(heading)).toMatchObject({
-    code: 0,
-    stdout: expect.stringMatching(output),
+/** Shell code that makes a subcommand of `holdfast` exit with 3 instead of running. */
+function failing(subcommand: string): string {
+  return `holdfast() { [ "$1" != ${subcommand} ] || return 3; node_modules/.bin/holdfast "$@"; }`;
+}
+
+describe.each(["set +e", "set -e"])("with %s", (mode) => {
+  test.each([
+    ["Owners", /^\d+\ndeploy\n$/],
+    ["Tickets", /^\d+\nbuild\ndeploy\n$/],
+  ])("the script under %s runs its steps, and releases the lock", async (heading, output) => {
+    expect(await runScript(heading, mode)).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(output),
+    });
+    expect(await isHeld("deploy")).toBe(false);
   });
-  expect(await isHeld("deploy")).toBe(false);
+
+  test.each([
+    ["Owners", "acquire", []],
+    ["Owners", "deploy", ["deploy"]],
+    ["Owners", "release", ["deploy"]],
+    ["Tickets", "acquire", []],
+    ["Tickets", "build", ["build"]],
+    ["Tickets", "renew", ["build"]],
+    ["Tickets", "deploy", ["build", "deploy"]],
+    ["Tickets", "release", ["build", "deploy"]],
+  ])("the script under %s stops and reports a failed %s", async (heading, step, started) => {
+    // A step is either a script or a subcommand.
+    writeProgram(`${step}.sh`, `echo ${step}; exit 3`);
+    const { code, stdout } = await runScript(heading, `${mode}\n${failing(step)}`);
+    expect({ code, started: stdout.match(/^[a-z]+$/gm) ?? [] }).toEqual({ code: 3, started });
+    expect(await isHeld("deploy")).toBe(step === "release");
+  });
+
+  test.each([
+    ["Owners", "deploy"],
+    ["Tickets", "build"],
+  ])("the script under %s fails if its lock is lost during the %s", async (heading, step) => {
+    writeProgram(`${step}.sh`, `rm -r locks; echo ${step}`);
+    const { code, stdout } = await runScript(heading, mode);
+    expect(stdout.match(/^[a-z]+$/gm)).toEqual([step]);
+    expect(code).toBe(76);
+  });
 });
+
+test.runIf(hasTini)(
+  `a staging container takes only the staging lock${skipNote(hasTini, "tini")}`,
+  async () => {
+    const container = startContainer([], "NODE_ENV=staging");
+    await container.prints("working");
+    expect(await isHeld("worker", "staging")).toBe(true);
+    expect(await isHeld("worker", "production")).toBe(false);
+    container.kill("SIGTERM");
+    await container.finished();
+  },
+);
 
 test("the crontab skips its job silently while the previous run is working", async () => {
   writeProgram("sync.sh", "echo working; read -r line");
