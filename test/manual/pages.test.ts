@@ -82,6 +82,13 @@ test("the manual starts with the installation, which leads to the guide", () => 
   expect(read("docs/getting-started/installation.md")).toMatch(/^Next: \[[^\]]+\]\(guide\.md\)/m);
 });
 
+test("the changelog starts with the current version, and dates every release", () => {
+  const { version } = JSON.parse(read("packages/core/package.json"));
+  const headings = captures(read("CHANGELOG.md"), /^## (.+)$/gm);
+  expect(headings[0]?.split(" ")[0]).toBe(version);
+  for (const heading of headings) expect(heading).toMatch(/^\S+ \(\d{4}-\d\d-\d\d\)$/);
+});
+
 test("the guarantees state every invariant", () => {
   const text = read("docs/internals/guarantees.md");
   expect(INVARIANTS.filter((id) => !text.includes(`**${id} `))).toEqual([]);

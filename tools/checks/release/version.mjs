@@ -19,7 +19,8 @@ export async function applyChangesets() {
   if (releases[0] === undefined) throw new Error("no changesets; add one with npm run changeset");
   if (!(await toolPasses("changeset", ["version"]))) throw new Error("changeset version failed");
   const notes = changesets.map(({ summary }) => `- ${summary.replaceAll(/\n(?=.)/g, "\n  ")}\n`);
-  const section = `## ${releases[0].newVersion}\n\n${notes.join("")}\n`;
+  const [date] = new Date().toISOString().split("T");
+  const section = `## ${releases[0].newVersion} (${date})\n\n${notes.join("")}\n`;
   const file = path.join(rootFolder, "CHANGELOG.md");
   const changelog = readFileSync(file, "utf8").replace(/^(?=## )/m, () => section);
   writeFileSync(file, changelog);
