@@ -1,7 +1,9 @@
 import { spawn } from "node:child_process";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { connectLocks } from "../../packages/config/dist/index.js";
+import type { AttemptEvent } from "../../packages/core/dist/index.js";
 import { adaptersFolder, type Deployment, fixtureOf } from "../../tools/backends/dist/index.js";
 import { Stopwatch, until } from "../../tools/test-servers/dist/index.js";
 
@@ -11,7 +13,9 @@ const HAND_OFF_MS_MAX = 1_000;
 /** Bounds the steps that the table does not cover. */
 const STEP_MS_MAX = 120_000;
 const WAITER = `
+  import { subscribe } from "node:diagnostics_channel";
   import { connectLocks } from "@holdfast/config";
+  subscribe("holdfast:attempt", () => console.log("attempted"));
   const locks = await connectLocks(process.argv[1]);
   await locks.acquire(process.argv[2]);`;
 
@@ -19,13 +23,28 @@ const FAILURES = [
   { failure: "killed", signal: "SIGKILL" },
   { failure: "paused", signal: "SIGSTOP" },
 ] as const;
-const BACKENDS = ["redis", "redlock", "postgres", "postgres-table", "etcd"];
+const BACKENDS = [
+  "redis",
+  "redlock",
+  "postgres",
+  "postgres-table",
+  "etcd",
+  "file",
+  "dynamodb",
+  "kubernetes",
+  "zookeeper",
+];
 const cases = BACKENDS.flatMap((id) => FAILURES.map((failure) => ({ id, ...failure })));
 
-// Starting a server can block the event loop, which would hide a delay from the stopwatch of another case.
+// Starting a server or loading a driver can block the event loop, which would hide a delay from the stopwatch of another case.
 const deployments = new Map<string, Deployment>();
 beforeAll(async () => {
-  for (const id of BACKENDS) deployments.set(id, await fixtureOf(id).start());
+  for (const id of BACKENDS) {
+    const deployment = await fixtureOf(id).start();
+    deployments.set(id, deployment);
+    await using locks = await connectLocks(deployment.url, { cwd: adaptersFolder });
+    await locks.ping();
+  }
 });
 afterAll(() => Promise.all([...deployments.values()].map((each) => each[Symbol.asyncDispose]())));
 
@@ -45,22 +64,35 @@ test.concurrent.for(cases)(
   async ({ id, failure, signal }, { annotate, onTestFinished }) => {
     const limitMs = documentedMs(id, `Waiter ${failure}`) + HAND_OFF_MS_MAX;
     const { url } = deployments.get(id) as Deployment;
-    const name = `job/${failure}`;
+    const name = `${id}/${failure}`;
     const options = { cwd: adaptersFolder };
     await using holder = await connectLocks(url, options);
     await using next = await connectLocks(url, options);
+    // Exclusive file locks have no queue, so a process waits once its first attempt has ended.
+    const refused = new Set<string>();
+    const waiterCount = async () =>
+      id === "file" ? refused.size : (await holder.inspect(name)).waiters;
     const queued = (count: number) =>
       until(
         `the queue's length is ${count}`,
-        async () => (await holder.inspect(name)).waiters === count,
+        async () => (await waiterCount()) === count,
         STEP_MS_MAX,
       );
 
     const lease = await holder.acquire(name);
     const args = ["--input-type=module", "-e", WAITER, url, name];
-    const first = spawn(process.execPath, args, { ...options, stdio: "inherit" });
+    const first = spawn(process.execPath, args, {
+      ...options,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     onTestFinished(() => void first.kill("SIGKILL"));
+    first.stdout.on("data", () => refused.add("first"));
     await queued(1);
+    const onAttempt = (event: unknown) => {
+      if ((event as AttemptEvent).name === name) refused.add("next");
+    };
+    subscribe("holdfast:attempt", onAttempt);
+    onTestFinished(() => void unsubscribe("holdfast:attempt", onAttempt));
     const waiting = next.acquire(name, { waitMs: STEP_MS_MAX });
     await Promise.race([waiting, queued(2)]);
 
