@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { connectLocks } from "../../packages/config/dist/index.js";
 import type { AttemptEvent } from "../../packages/core/dist/index.js";
-import { adaptersFolder, type Deployment, fixtureOf } from "../../tools/backends/dist/index.js";
+import { adaptersFolder, fixtureOf } from "../../tools/backends/dist/index.js";
 import { Stopwatch, until } from "../../tools/test-servers/dist/index.js";
 
 const PAGE = new URL("../../docs/concepts/ttl-and-timeouts.md", import.meta.url);
@@ -36,18 +36,6 @@ const BACKENDS = [
 ];
 const cases = BACKENDS.flatMap((id) => FAILURES.map((failure) => ({ id, ...failure })));
 
-// Starting a server or loading a driver can block the event loop, which would hide a delay from the stopwatch of another case.
-const deployments = new Map<string, Deployment>();
-beforeAll(async () => {
-  for (const id of BACKENDS) {
-    const deployment = await fixtureOf(id).start();
-    deployments.set(id, deployment);
-    await using locks = await connectLocks(deployment.url, { cwd: adaptersFolder });
-    await locks.ping();
-  }
-});
-afterAll(() => Promise.all([...deployments.values()].map((each) => each[Symbol.asyncDispose]())));
-
 /** Reads the table of recovery times, in the row that links to the backend's page. */
 function documentedMs(id: string, column: string): number {
   const rows = readFileSync(PAGE, "utf8")
@@ -59,12 +47,15 @@ function documentedMs(id: string, column: string): number {
   return cell === "No delay" ? 0 : Number.parseInt(cell, 10) * 1_000;
 }
 
-test.concurrent.for(cases)(
+// The cases run in turn. Starting a process or loading a driver blocks the event loop, which would hide a delay from
+// the stopwatch of another case.
+test.for(cases)(
   "$id: the waiter behind a $failure waiter gets the lock within the documented time",
   async ({ id, failure, signal }, { annotate, onTestFinished }) => {
     const limitMs = documentedMs(id, `Waiter ${failure}`) + HAND_OFF_MS_MAX;
-    const { url } = deployments.get(id) as Deployment;
-    const name = `${id}/${failure}`;
+    await using deployment = await fixtureOf(id).start();
+    const { url } = deployment;
+    const name = `job/${failure}`;
     const options = { cwd: adaptersFolder };
     await using holder = await connectLocks(url, options);
     await using next = await connectLocks(url, options);
