@@ -25,7 +25,7 @@ ${paletteStyle}
 }
 @media (max-width: 420px) {
   .workload table { font-size: .66rem; }
-  .workload tbody th { min-width: 68px; }
+  .workload tbody th { width: 68px; min-width: 68px; }
   .workload th, .workload td { padding-inline: 2px; }
   .workload td .doubt { white-space: normal; }
 }
