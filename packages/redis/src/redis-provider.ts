@@ -78,7 +78,7 @@ const WITH_LOCK_PREFIX = {
  * A lock is one key with a TTL. The scripts are in `protocol/scripts.ts`:
  *
  * - `tryAcquire` runs ACQUIRE, which is SETNX with a TTL: EXISTS and SET in one atomic script.
- * - `renew` runs RENEW: PEXPIRE, if the key still has the holder's ID.
+ * - `renew` runs EXTEND, or RENEW for a minimum hold: PEXPIRE, if the key still has the holder's ID.
  * - `release` runs RELEASE: DEL, on the same condition.
  *
  * `protocol/batch-fast-path.ts` implements the acquire and the release again for batches. See `docs/internals/redis.md`.
