@@ -33,9 +33,9 @@ export const BY_ID: Naming = {
   row: ({ id, isPeer, group }) => (isPeer ? `${libraryOf(id, group).title} on ${group}` : id),
 };
 
-/** For pages. An unknown backend keeps its id. */
+/** For pages. Progress and warnings also pass the ids of other libraries. An unknown backend keeps its id. */
 export const BY_TITLE: Naming = {
-  backend: (id) => TITLES.get(id) ?? id,
+  backend: (id) => TITLES.get(id) ?? libraryOf(id).title,
   row({ id, isPeer, group }) {
     // In a list, the comma would make one name read as two.
     const backend = BY_TITLE.backend(isPeer ? group : id).replace(/, (.*)/, " ($1)");

@@ -130,7 +130,7 @@ function warningsOf(result: WorkloadResult, naming: Naming): readonly string[] {
   const { notMeasured, cleanup, complete, rounds, machine } = result;
   const gaps = byReason(notMeasured).map(([why, same]) => {
     const names = same.map(({ id }) => naming.row({ id, isPeer: false, group: id }));
-    return `Not measured: ${names.join(", ")}: ${why}`;
+    return `Not measured: ${[...new Set(names)].join(", ")}: ${why}`;
   });
   return [
     ...(complete ? [] : [`Interrupted after ${counted(rounds, "complete round")}.`]),
