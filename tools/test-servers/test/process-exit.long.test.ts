@@ -13,6 +13,8 @@ import { etcdSource, postgresSource, redisSource } from "./sources.ts";
 const PACKAGE_URL = new URL("../dist/index.js", import.meta.url).href;
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
+const START_REDIS = "startRedisMany(2)";
+const LOCAL_ENV = { ...process.env, HOLDFAST_SERVERS: "local" };
 
 interface Program {
   readonly process: ChildProcess;
@@ -21,7 +23,11 @@ interface Program {
 }
 
 /** Runs a program that starts servers, prints the last server's port, and runs `ending` when it reads a line. */
-async function startProgram(ending: string, start = "startRedisMany(2)"): Promise<Program> {
+async function startProgram(
+  ending: string,
+  start = START_REDIS,
+  env = process.env,
+): Promise<Program> {
   const source = `
     import * as servers from ${JSON.stringify(PACKAGE_URL)};
     const { port, dataDir } = [await servers.${start}].flat().at(-1);
@@ -30,6 +36,7 @@ async function startProgram(ending: string, start = "startRedisMany(2)"): Promis
   `;
   const program = spawn(process.execPath, ["--input-type=module", "--eval", source], {
     stdio: ["pipe", "pipe", "ignore"],
+    env,
   });
   const [line] = await once(createInterface({ input: program.stdout }), "line");
   return { process: program, ...JSON.parse(String(line)) };
@@ -74,11 +81,11 @@ describe.runIf(redisSource)("when the program that started servers exits", () =>
   });
 
   // Containers and their data are removed by Testcontainers' reaper instead.
-  test.runIf(redisSource === "local" && process.platform === "linux")(
+  test.runIf(process.platform === "linux")(
     "the servers stop if it is killed, and their data is removed a day later " +
-      "(skipped: needs local servers on Linux)",
+      "(skipped: needs Linux)",
     async () => {
-      const program = await startProgram("process.exit()");
+      const program = await startProgram("process.exit()", START_REDIS, LOCAL_ENV);
       program.process.kill("SIGKILL");
       await once(program.process, "exit");
       await expectNoServer(program);
@@ -86,7 +93,7 @@ describe.runIf(redisSource)("when the program that started servers exits", () =>
       expect(folders).toHaveLength(2);
       const longAgo = new Date(Date.now() - DAY_MS);
       for (const folder of folders) await utimes(folder, longAgo, longAgo);
-      const next = await startProgram("process.exit()");
+      const next = await startProgram("process.exit()", START_REDIS, LOCAL_ENV);
       expect(foldersOf(program)).toEqual([]);
       expect(foldersOf(next)).toHaveLength(2);
       next.process.stdin?.end("end\n");
@@ -109,10 +116,10 @@ describe.each([
     if (program.dataDir !== undefined) expect(existsSync(program.dataDir)).toBe(false);
   });
 
-  test.runIf(source === "local" && process.platform === "linux")(
-    "the server stops if the program is killed (skipped: needs a local server on Linux)",
+  test.runIf(source && process.platform === "linux")(
+    "the server stops if the program is killed (skipped: needs the server and Linux)",
     async () => {
-      const program = await startProgram("process.exit()", start);
+      const program = await startProgram("process.exit()", start, LOCAL_ENV);
       program.process.kill("SIGKILL");
       await once(program.process, "exit");
       await expectNoServer(program);
