@@ -204,7 +204,9 @@ describe.runIf(canMount)(`the disk of file locks${skipNote(canMount, "root or un
   });
 
   test("is reported as rejecting the request if it is read-only", async () => {
-    const { code, stderr } = await onDisk(`mount -o remount,ro "$DISK"; holdfast run job -- true`);
+    // Without `bind`, mount passes the disk's uid again, which an ordinary user's namespace does not map.
+    const { code, stderr } = await onDisk(`mount -o remount,bind,ro "$DISK" &&
+      holdfast run job -- true`);
     expect(code).toBe(69);
     expect(stderr).toMatch(/EROFS.+ open .+\n {2}holdfast doctor /);
   });
