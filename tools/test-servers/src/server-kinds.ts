@@ -22,4 +22,4 @@ export const serverKinds: Readonly<
 export type ServerKindName = keyof typeof serverKinds;
 
 /** Clusters, Kubernetes and servers with an adjustable clock never run in containers, so their tests need these programs. */
-export const LOCAL_PROGRAMS: readonly string[] = ["redis", "postgres", "etcd", "kubernetes"];
+export const LOCAL_PROGRAMS: readonly string[] = ["redis", "postgres", "etcd"];

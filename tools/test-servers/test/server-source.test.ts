@@ -4,7 +4,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { promisify } from "node:util";
 import { afterEach, expect, test, vi } from "vitest";
 import { findServer } from "../src/harness/find-server.ts";
-import { ensureServers, Stopwatch, startRedis } from "../src/index.ts";
+import { ensureServers, kubernetesKind, Stopwatch, startRedis } from "../src/index.ts";
 import { redisKind } from "../src/redis/plan.ts";
 import { redisSource } from "./sources.ts";
 
@@ -57,6 +57,13 @@ test("a browser is searched for only on the local machine", async () => {
   expect(found).toHaveProperty("explanation", expect.stringMatching(/^NO CHROMIUM: /));
   expect(found).toHaveProperty("explanation", expect.stringMatching(/install chromium|use WSL/));
   expect(found).toHaveProperty("explanation", expect.not.stringContaining("Docker"));
+});
+
+test("the Kubernetes API server is searched for locally, even if Docker is selected", async () => {
+  vi.stubEnv("HOLDFAST_SERVERS", "local");
+  const local = await findServer(kubernetesKind);
+  vi.stubEnv("HOLDFAST_SERVERS", "docker");
+  expect(await findServer(kubernetesKind)).toEqual(local);
 });
 
 test("a Docker engine that accepts but never responds costs less than a second", async () => {

@@ -7,15 +7,15 @@ import { createCertificate } from "../harness/certificate.ts";
 import type { LaunchPlan, ServerAddress } from "../harness/launch-plan.ts";
 import { launchServer } from "../harness/launch-server.ts";
 import type { LaunchedServer } from "../harness/launched-server.ts";
+import type { ProgramKind } from "../harness/program-kind.ts";
 import { ServerHandle } from "../harness/server-handle.ts";
-import type { ServerKind } from "../harness/server-kind.ts";
 import { until } from "../harness/until.ts";
 
-export const kubernetesKind: ServerKind = {
+/** The API server always runs locally, beside its etcd, so it has no image. */
+export const kubernetesKind: ProgramKind = {
   name: "kubernetes",
   binary: "kube-apiserver",
   condaPackages: ["kubernetes-server"],
-  image: "registry.k8s.io/kube-apiserver:v1.34.3",
 };
 
 /** Each user's token is its name. Only `admin` has permissions at first. */
@@ -131,7 +131,7 @@ export async function startKubernetes({
   };
   try {
     const launched = await launchServer({
-      kind: kubernetesKind,
+      kind: { ...kubernetesKind, image: "none" },
       isLocalOnly: true,
       files,
       command: commandOn(etcd, clientCa !== undefined),
