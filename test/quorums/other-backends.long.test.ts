@@ -9,7 +9,7 @@ import {
   runCase,
   runConformance,
 } from "../../packages/conformance/dist/index.js";
-import { createLocks } from "../../packages/core/dist/index.js";
+import { createLocks, type LockState } from "../../packages/core/dist/index.js";
 import { advisoryLocks } from "../../packages/postgres/test/harness.ts";
 import {
   type FaultProxy,
@@ -31,10 +31,13 @@ const EXPECTED_FAILURES = ["break-inspected", "break-not-successor"];
  */
 const OMITTED = "min-hold-outlives-process";
 /**
- * This case needs a refusal within 900 ms. These members cannot identify their holder, so an attempt that overtakes the
- * holder's request to the arbiter assumes a split vote, and is refused only after two member timeouts.
+ * A grant and a release wait only for a majority, so the next attempt can overtake the holder's request to the lead.
+ *
+ * - `outage-after-refusal` needs a refusal within 900 ms. These members cannot identify their holder, so such an attempt
+ *   assumes a split vote, and is refused only after two member timeouts.
+ * - `waiting-try` needs a grant right after a release. Without a Redis member, the lead's refusal ends that attempt.
  */
-const NEEDS_ALL_VOTES = "outage-after-refusal";
+const NEEDS_ALL_VOTES = ["outage-after-refusal", "waiting-try"];
 
 interface Member {
   readonly server: PostgresServer | RedisServer;
@@ -92,7 +95,7 @@ function harnessOf(name: string, members: readonly Member[]): Harness {
   };
 }
 
-/** Delays each grant until every member holds the lock. */
+/** Delays each grant until every member holds the lock, and each release until none does. */
 function awaitingAllVotes(harness: Harness, members: readonly Member[]): Harness {
   return {
     ...harness,
@@ -102,20 +105,24 @@ function awaitingAllVotes(harness: Harness, members: readonly Member[]): Harness
       const tryAcquire = provider.tryAcquire.bind(provider);
       provider.tryAcquire = async (request) => {
         const answer = await tryAcquire(request);
-        if (answer.granted) await untilHeld(request.name, members);
+        if (answer.granted) await untilEach(members, { name: request.name, held: true });
         return answer;
+      };
+      const release = provider.release.bind(provider);
+      provider.release = async (request) => {
+        const outcome = await release(request);
+        if (outcome === "released") await untilEach(members, { name: request.name, held: false });
+        return outcome;
       };
       return provider;
     },
   };
 }
 
-async function untilHeld(name: string, members: readonly Member[]): Promise<void> {
+async function untilEach(members: readonly Member[], { name, held }: LockState): Promise<void> {
   for (const member of members) {
     await using provider = await openProvider(urlOf(member, "server"));
-    await expect
-      .poll(() => provider.inspect?.(name), { timeout: 10_000 })
-      .toMatchObject({ held: true });
+    await expect.poll(() => provider.inspect?.(name), { timeout: 10_000 }).toMatchObject({ held });
   }
 }
 
@@ -138,12 +145,12 @@ for (const { harness, members } of [
     concurrency: 3,
     harness,
     runner: { describe, test, after: afterAll },
-    choose: (each) => !isExpectedToFail(each) && ![OMITTED, NEEDS_ALL_VOTES].includes(each.id),
+    choose: (each) => !isExpectedToFail(each) && ![OMITTED, ...NEEDS_ALL_VOTES].includes(each.id),
   });
   await runConformance({
     harness: awaitingAllVotes(harness, members),
     runner: { describe, test, after: afterAll },
-    choose: ({ id }) => id === NEEDS_ALL_VOTES,
+    choose: ({ id }) => NEEDS_ALL_VOTES.includes(id),
   });
 
   describe(`expected failures: ${harness.name}`, () => {
