@@ -1,6 +1,8 @@
 import { describe, expect, test, vi } from "vitest";
 import { rankMembers } from "../../src/built-in/quorum/contention/contention.ts";
 import { singlePlan } from "../../src/built-in/quorum/contention/round-plan.ts";
+import { requestVote } from "../../src/built-in/quorum/members/member-requests.ts";
+import { newSeats } from "../../src/built-in/quorum/members/quorum-holding.ts";
 import { LockError } from "../../src/index.ts";
 import { refusedConnection } from "../support/faulty-provider.ts";
 import { acquireScene, FREE, HELD, later, REQUEST } from "./acquire-scene.ts";
@@ -123,6 +125,17 @@ describe("if the arbiter missed a release, a single attempt counts the vote of a
     expect(answer()).toMatchObject({ granted: true });
   });
 
+  test("that is releasing an adopted lock", async () => {
+    const { clock, arbiter, last, lastVote, start, answer } = await stalledScene();
+    vi.spyOn(last.provider, "release").mockReturnValue(later<"released">().promise);
+    void last.leave(at(newSeats([last], 1), 0), { ...REQUEST, name: "b" }, false);
+    arbiter.acquire = async () => HELD;
+    await start();
+    lastVote.resolve(FREE);
+    await clock.advance(0);
+    expect(answer()).toMatchObject({ granted: true });
+  });
+
   test("that has recovered from a hang", async () => {
     const { clock, arbiter, last, lastVote, start, answer } = await stalledScene();
     last.recordVote(new LockError("BACKEND_UNAVAILABLE", "timed out", { outcome: "unknown" }));
@@ -131,5 +144,35 @@ describe("if the arbiter missed a release, a single attempt counts the vote of a
     lastVote.resolve(FREE);
     await clock.advance(0);
     expect(answer()).toMatchObject({ granted: true });
+  });
+});
+
+describe.each([
+  { reason: "its shorter member timeout", ttlMs: 1_000, inDoubt: false },
+  { reason: "an abort", ttlMs: REQUEST.ttlMs, inDoubt: true },
+])("if another call abandoned a member after $reason, a single attempt", ({ ttlMs, inDoubt }) => {
+  /** The attempt's answer, if the arbiter missed a release and the abandoned request has this age. */
+  async function answerAfter(ageMs: number): Promise<unknown> {
+    const { clock, arbiter, last, lastVote, start, answer } = await stalledScene();
+    vi.spyOn(last.provider, "release").mockReturnValue(later<"released">().promise);
+    const seat = at(newSeats([last], 0), 0);
+    const request = { ...REQUEST, name: "b", ttlMs };
+    void requestVote(seat, last.voter, request);
+    await clock.advance(20);
+    void last.leave(seat, request, inDoubt);
+    await clock.advance(ageMs - 20);
+    arbiter.acquire = async () => HELD;
+    await start();
+    lastVote.resolve(FREE);
+    await clock.advance(0);
+    return answer();
+  }
+
+  test("counts that member's vote", async () => {
+    expect(await answerAfter(MEMBER_TIMEOUT_MS - 1)).toMatchObject({ granted: true });
+  });
+
+  test("breaks the tie once that request has exceeded the attempt's member timeout", async () => {
+    expect(await answerAfter(MEMBER_TIMEOUT_MS)).toMatchObject({ granted: false, why: "held" });
   });
 });

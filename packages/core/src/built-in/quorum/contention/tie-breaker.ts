@@ -54,7 +54,7 @@ export class TieBreaker {
     const members = ballots.map(({ seat }) => seat.member);
     this.#ranked = rankMembers(claim.name, members).flatMap((index) => ballots[index] ?? []);
     this.#candidates = this.#ranked.filter(
-      ({ state, seat }) => state !== "pending" || !seat.member.isFailing,
+      ({ state, seat }) => state !== "pending" || !seat.member.isFailing(claim),
     );
   }
 

@@ -37,7 +37,7 @@ export function requestVote(
   provider: LockProvider,
   request: AcquireRequest,
 ): Promise<Grant | Refusal> {
-  seat.open += 1;
+  seat.member.recordRequest(seat);
   seat.requestCount += 1;
   const number = seat.requestCount;
   const answered = (answer: Grant | Refusal): Grant | Refusal => {

@@ -16,6 +16,8 @@ export interface Seat {
   readonly member: QuorumMember;
   /** Number of acquire requests with an unknown outcome. They may still reach the member. */
   open: number;
+  /** The monotonic time at which the first of those requests was sent. Undefined unless this process sent it. */
+  openSinceMs: number | undefined;
   /** Settles with the response to the latest acquire request. */
   answer: Promise<unknown> | undefined;
   /** Number of acquire requests sent. */
@@ -116,6 +118,7 @@ export function newSeats(members: readonly QuorumMember[], open: 0 | 1): readonl
   return members.map((member) => ({
     member,
     open,
+    openSinceMs: undefined,
     answer: undefined,
     requestCount: 0,
     isGranted: false,

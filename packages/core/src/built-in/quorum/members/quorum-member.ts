@@ -49,6 +49,8 @@ export class QuorumMember {
   readonly #inDoubt: InDoubt;
   readonly #releaser: Releaser;
   readonly #leaving = new ChurnSet<DeferredRelease>();
+  /** The pending releases that were in doubt from the start, each with the time since which its response is awaited. */
+  readonly #abandoned = new Set<{ readonly sinceMs: number }>();
   /** Timeouts for the responses that deferred releases wait for. */
   readonly #limits: MemberLimits;
   #unreachableUntilMs: number | undefined;
@@ -100,9 +102,15 @@ export class QuorumMember {
     return untilMs !== undefined && this.#settings.clock.monotonicMs() < untilMs;
   }
 
-  /** True if the member is silent, unless it is joining without a recent failure or has responded again after a hang. */
-  get isFailing(): boolean {
-    return this.#inDoubt.unknownCount > 0 || (this.#wasDisconnected && this.isSilent);
+  /**
+   * True if the member will probably not vote on this claim in time. A request that was abandoned after an abort or a
+   * shorter timeout counts only once it has exceeded this claim's member timeout, because the member may merely be distant.
+   */
+  isFailing({ ttlMs }: Claim): boolean {
+    if (this.#wasDisconnected && this.isSilent) return true;
+    const cutoffMs = this.#settings.clock.monotonicMs() - memberTimeoutMs(this.#settings, ttlMs);
+    const recent = [...this.#abandoned].filter(({ sinceMs }) => sinceMs > cutoffMs);
+    return this.#inDoubt.unknownCount > recent.length;
   }
 
   /** False if an attempt should wait for {@link prepare}. During an outage, only the first attempt waits. */
@@ -115,6 +123,12 @@ export class QuorumMember {
   /** True if the user closed the member's client before closing the provider. */
   get isClosed(): boolean {
     return this.#inDoubt.isClosed;
+  }
+
+  /** Records that a request for a vote is about to be sent. */
+  recordRequest(seat: Seat): void {
+    if (seat.open === 0) seat.openSinceMs = this.#settings.clock.monotonicMs();
+    seat.open += 1;
   }
 
   /** Records how a request for a vote ended. A request to a crashed server is not applied, so it leaves no unknown outcome. */
@@ -216,7 +230,14 @@ export class QuorumMember {
       ...(share && { share }),
       ...(state !== undefined && { state }),
     };
-    return inDoubt ? this.#inDoubt.cleanUp(request) : this.#inDoubt.release(request);
+    const outcome = inDoubt ? this.#inDoubt.cleanUp(request) : this.#inDoubt.release(request);
+    if (request.inDoubt) {
+      const sentAtMs = open > 0 ? seat.openSinceMs : undefined;
+      const entry = { sinceMs: sentAtMs ?? this.#settings.clock.monotonicMs() };
+      this.#abandoned.add(entry);
+      void outcome.then(() => this.#abandoned.delete(entry));
+    }
+    return outcome;
   }
 
   /** Stops all retries and disposes of the provider. */
