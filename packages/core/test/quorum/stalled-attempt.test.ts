@@ -136,6 +136,23 @@ describe("if the arbiter missed a release, a single attempt counts the vote of a
     expect(answer()).toMatchObject({ granted: true });
   });
 
+  test("that is releasing a lock whose vote was lost long ago", async () => {
+    const { clock, arbiter, last, lastVote, start, answer } = await stalledScene();
+    const reset = new LockError("BACKEND_UNAVAILABLE", "reset", { outcome: "unknown" });
+    vi.spyOn(last.voter, "tryAcquire").mockRejectedValueOnce(reset);
+    vi.spyOn(last.provider, "release").mockReturnValue(later<"released">().promise);
+    const seat = at(newSeats([last], 0), 0);
+    const request = { ...REQUEST, name: "b" };
+    await expect(requestVote(seat, last.voter, request)).rejects.toBe(reset);
+    await clock.advance(9_000);
+    void last.leave(seat, request, false);
+    arbiter.acquire = async () => HELD;
+    await start();
+    lastVote.resolve(FREE);
+    await clock.advance(0);
+    expect(answer()).toMatchObject({ granted: true });
+  });
+
   test("that has recovered from a hang", async () => {
     const { clock, arbiter, last, lastVote, start, answer } = await stalledScene();
     last.recordVote(new LockError("BACKEND_UNAVAILABLE", "timed out", { outcome: "unknown" }));

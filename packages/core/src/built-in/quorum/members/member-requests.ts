@@ -60,6 +60,7 @@ export function requestVote(
   };
   const faulted = (error: unknown): never => {
     seat.member.recordVote(error);
+    seat.openSinceMs = undefined;
     // The request stays open unless the error proves that it was not applied.
     if (LockError.is(error) && error.outcome === "not-applied") seat.open -= 1;
     throw error;

@@ -16,7 +16,7 @@ export interface Seat {
   readonly member: QuorumMember;
   /** Number of acquire requests with an unknown outcome. They may still reach the member. */
   open: number;
-  /** The monotonic time at which the first of those requests was sent. Undefined unless this process sent it. */
+  /** The monotonic time at which `open` rose from 0. Undefined after an adoption or a failed request, when no response is expected. */
   openSinceMs: number | undefined;
   /** Settles with the response to the latest acquire request. */
   answer: Promise<unknown> | undefined;

@@ -49,7 +49,7 @@ export class QuorumMember {
   readonly #inDoubt: InDoubt;
   readonly #releaser: Releaser;
   readonly #leaving = new ChurnSet<DeferredRelease>();
-  /** The pending releases that were in doubt from the start, each with the time since which its response is awaited. */
+  /** The pending releases that were in doubt from the start, each with the time of its unanswered acquire request, or else its own. */
   readonly #abandoned = new Set<{ readonly sinceMs: number }>();
   /** Timeouts for the responses that deferred releases wait for. */
   readonly #limits: MemberLimits;
