@@ -49,7 +49,10 @@ export class QuorumMember {
   readonly #inDoubt: InDoubt;
   readonly #releaser: Releaser;
   readonly #leaving = new ChurnSet<DeferredRelease>();
-  /** The pending releases that were in doubt from the start, each with the time of its unanswered acquire request, or else its own. */
+  /**
+   * The pending releases that were in doubt from the start. `sinceMs` is when the unanswered acquire request was sent,
+   * or when the release was sent if there is no such request.
+   */
   readonly #abandoned = new Set<{ readonly sinceMs: number }>();
   /** Timeouts for the responses that deferred releases wait for. */
   readonly #limits: MemberLimits;
