@@ -61,7 +61,8 @@ class SqliteConnection implements StoreConnection {
     // IMMEDIATE excludes other writers before the rows and the time are read.
     this.#db.exec("BEGIN IMMEDIATE");
     try {
-      const nowUs = this.#nowUs();
+      const createsRow = writes.some(({ name }) => this.#get(name) === undefined);
+      const nowUs = createsRow ? this.#nextTickUs() : this.#nowUs();
       const rows = writes.map((write) => {
         const { name } = write;
         const { format, stamp, freeAt, body } = applyWrite(this.#get(name), write, nowUs);
@@ -124,6 +125,17 @@ class SqliteConnection implements StoreConnection {
   #nowUs(): number {
     const row = this.#db.prepare("SELECT round(unixepoch('subsec') * 1000) AS ms").get();
     return Number(row?.["ms"]) * 1_000;
+  }
+
+  /**
+   * Blocks until SQLite's clock reaches its next millisecond. A new row takes its fencing token from the clock, and must
+   * not repeat the token of a row that was written and deleted in the current millisecond.
+   */
+  #nextTickUs(): number {
+    const startUs = this.#nowUs();
+    let nowUs = startUs;
+    while (nowUs === startUs) nowUs = this.#nowUs();
+    return nowUs;
   }
 }
 

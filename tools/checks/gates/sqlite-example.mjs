@@ -19,6 +19,17 @@ const TSCONFIG = {
   compilerOptions: { noEmit: true, checkJs: true, isolatedDeclarations: false },
   include: ["backend"],
 };
+/** One run of this case seldom has a grant, a deletion and the next grant in the same millisecond. */
+const DATA_LOSS_PROGRAM = `
+import { cases, factsOf, runCase } from "holdfast/conformance";
+import { createHarness } from "./backend/harness.mts";
+
+const harness = createHarness();
+const facts = await factsOf(harness);
+const dataLoss = cases.find(({ id }) => id === "fencing-over-data-loss");
+for (let run = 0; run < 300; run += 1) await runCase(dataLoss, facts, harness);
+await harness.close();
+`;
 
 /** @typedef {{ cwd: string, node: import("./nodes.mjs").Node, env?: Record<string, string> }} Project */
 
@@ -41,11 +52,13 @@ export async function sqliteExampleProblems() {
   try {
     writeJson(path.join(cwd, "package.json"), { private: true });
     writeJson(path.join(cwd, "tsconfig.json"), TSCONFIG);
+    writeFileSync(path.join(cwd, "data-loss.mjs"), DATA_LOSS_PROGRAM);
     await npmInstall([tarball, "@types/node@22"], cwd, node);
     return [
       ...(await commandProblems(project, blockInGuide("cp "))),
       ...(await commandProblems(project, `"${toolFile("tsc")}"`)),
       ...(await suiteProblems({ ...project, env: { TMPDIR } })),
+      ...(await commandProblems({ ...project, env: { TMPDIR } }, "node data-loss.mjs")),
       ...(await configurationProblems(project)),
     ];
   } finally {
