@@ -121,9 +121,13 @@ function startService(): Holdfast {
 }
 
 /** Unlike the other recipes, a script inherits its caller's variables. */
-function runScript(heading: string, setup = ""): Promise<Finished> {
+function inPipeline(script: string): Promise<Finished> {
   const env = { ...options.env, HOLDFAST_ENV: "production", CI_PIPELINE_ID: "7" };
-  return shell(`${setup}\n${recipe(heading)}`, { ...options, env });
+  return shell(script, { ...options, env });
+}
+
+function runScript(heading: string, setup = ""): Promise<Finished> {
+  return inPipeline(`${setup}\n${recipe(heading)}`);
 }
 
 test.for([
@@ -180,6 +184,33 @@ describe.each(["set +e", "set -e"])("with %s", (mode) => {
     const { code, stdout } = await runScript(heading, mode);
     expect(stdout.match(/^[a-z]+$/gm)).toEqual([step]);
     expect(code).toBe(76);
+  });
+});
+
+describe("after a cancelled script", () => {
+  async function cancel(heading: string): Promise<void> {
+    writeProgram("deploy.sh", 'kill -TERM "$PPID"');
+    expect((await runScript(heading)).signal).toBe("SIGTERM");
+    writeProgram("deploy.sh", "echo deploy");
+  }
+
+  function release(heading: string): Promise<Finished> {
+    return inPipeline(capture(recipe(heading), /^(holdfast release .+?) \|\|/m));
+  }
+
+  test.each(["Owners", "Tickets"])("the release under %s frees the kept lock", async (heading) => {
+    await cancel(heading);
+    expect(await isHeld("deploy")).toBe(true);
+    expect((await release(heading)).code).toBe(0);
+    expect((await runScript(heading, "CI_PIPELINE_ID=8")).code).toBe(0);
+  });
+
+  test("the ticket of an ended lock stops the next script until it is released", async () => {
+    await cancel("Tickets");
+    await inPipeline("holdfast break deploy --yes");
+    expect(await runScript("Tickets")).toMatchObject({ code: 64, stdout: "" });
+    expect((await release("Tickets")).code).toBe(76);
+    expect((await runScript("Tickets")).code).toBe(0);
   });
 });
 
