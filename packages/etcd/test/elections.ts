@@ -12,6 +12,22 @@ export async function successorOf(cluster: EtcdCluster, former: EtcdServer): Pro
   return await leaderThat(cluster, (member) => member !== former);
 }
 
+/** Holds an election without closing a connection, and waits until every member serves requests again. */
+export async function transferLeadership(cluster: EtcdCluster): Promise<void> {
+  const leader = await leaderOf(cluster);
+  const next = cluster.members.find((member) => member !== leader);
+  const status = await next?.ask("/v3/maintenance/status", {});
+  const targetID: unknown = Object(status?.["header"]).member_id;
+  await leader.ask("/v3/maintenance/transfer-leadership", { targetID });
+  for (const member of cluster.members) await untilServing(member);
+}
+
+/** Waits for a linearizable read, which fails while the member changes its leader. */
+export async function untilServing(member: EtcdServer): Promise<void> {
+  const isServing = () => member.ask("/v3/kv/range", { key: "AA==" }).then(Boolean, () => false);
+  await until("the member serves reads", isServing, ELECTION_MS_MAX);
+}
+
 async function leaderThat(
   cluster: EtcdCluster,
   isWanted: (member: EtcdServer) => boolean,

@@ -22,7 +22,7 @@ export class EtcdContents {
 
   /** Every lease, as `lease <id>`. */
   async leases(): Promise<readonly string[]> {
-    return (await this.#leaseIds()).map((id) => `lease ${id}`);
+    return (await this.leaseIds()).map((id) => `lease ${id}`);
   }
 
   /** Returns the number of watchers. */
@@ -44,7 +44,7 @@ export class EtcdContents {
   /** Simulates data loss by deleting every key and lease. The revision is not reset. */
   async clear(): Promise<void> {
     await this.#server.ask("/v3/kv/deleterange", EVERYTHING);
-    for (const ID of await this.#leaseIds()) await this.revoke(ID);
+    for (const ID of await this.leaseIds()) await this.revoke(ID);
   }
 
   /** Revokes a lease, as an operator would. */
@@ -52,7 +52,16 @@ export class EtcdContents {
     await this.#server.ask("/v3/lease/revoke", { ID });
   }
 
-  async #leaseIds(): Promise<readonly string[]> {
+  /** Revokes those of the leases that still exist, as a paused and replaced leader does when it continues. */
+  async revokeRemaining(ids: readonly string[]): Promise<void> {
+    for (const id of ids) {
+      await this.revoke(id).catch((error: unknown) => {
+        if (!String(error).includes("lease not found")) throw error;
+      });
+    }
+  }
+
+  async leaseIds(): Promise<readonly string[]> {
     const { leases = [] } = (await this.#server.ask("/v3/lease/leases", {})) as {
       readonly leases?: readonly { readonly ID: string }[];
     };

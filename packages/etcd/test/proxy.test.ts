@@ -1,3 +1,4 @@
+import { createLocks } from "@holdfast/core";
 import { startEtcd, startEtcdProxy, until } from "@holdfast/test-servers";
 import { expect, test } from "vitest";
 import { etcd } from "../src/index.ts";
@@ -33,4 +34,20 @@ test("G-02 G-07 through a proxy, each deletion is reported immediately for the r
   await contents.deleteKeysOf("d");
   await until("the loss is told", () => lost.length > 0);
   expect(lost).toEqual(["d"]);
+});
+
+test("G-01 through a proxy, a lock leaves its lease only after an election", async () => {
+  await using server = await startEtcd();
+  await using proxy = await startEtcdProxy(server);
+  const provider = etcd({ hosts: `${proxy.host}:${proxy.port}` });
+  await using locks = createLocks({ provider, ttlMs: 120_000 });
+  const contents = new EtcdContents(server);
+  const oldLeaseIds = await locks.using("a", () => contents.leaseIds());
+  expect(oldLeaseIds).toHaveLength(1);
+  await server.kill();
+  await server.restart({ keepData: true });
+  await until("it responds", () => locks.inspect("a").then(Boolean, () => false), 60_000);
+  const lease = await locks.acquire("a");
+  await contents.revokeRemaining(oldLeaseIds);
+  expect(await lease.release()).toBe("released");
 });

@@ -135,6 +135,27 @@ describe("users", () => {
     expect(await releaseLock(provider, other)).toBe("released");
   });
 
+  test("a role limited to the prefix can move a key to a new lease after an election", async () => {
+    await using server = await startEtcd();
+    await withUsers(server);
+    const auth = { username: "app", password: PASSWORD };
+    const provider = etcd({ hosts: server.url, auth, prefix: "locks" });
+    await using locks = createLocks({ provider, ttlMs: 120_000 });
+    await using _earlier = await locks.acquire("a");
+    await server.kill();
+    await server.restart({ keepData: true });
+    await until("it responds", () => locks.inspect("a").then(Boolean, () => false));
+    const later = await locks.acquire("b");
+    const driver = new Etcd3({ hosts: server.url, auth });
+    const { kvs } = await driver
+      .getAll()
+      .prefix("locks/")
+      .exec()
+      .finally(() => driver.close());
+    expect(new Set(kvs.map(({ lease }) => lease)).size).toBe(2);
+    expect(await later.release()).toBe("released");
+  });
+
   test("unauthorized and unknown users are rejected permanently, without revealing the password", async () => {
     await using server = await startEtcd();
     await withUsers(server);

@@ -52,11 +52,12 @@ export class Attempts {
     forgetOldest(this.#open, () => false);
     this.#answered.delete(holderId);
     void isAnswered.then((isKnown) => {
-      if (isKnown) this.#settle(holderId);
+      if (isKnown) this.settle(holderId);
     });
   }
 
-  #settle(holderId: string): void {
+  /** Records that the holder's last request has been answered, so that its cleanup needs no tombstone. */
+  settle(holderId: string): void {
     this.#open.delete(holderId);
     this.#remember(this.#answered, holderId);
   }
