@@ -20,6 +20,7 @@ const LOCK_KEEPING_FAULT_IDS: ReadonlySet<string | undefined> = new Set([
     .map(({ id }) => id)
     .filter((id) => id !== "worker-suspended"),
   "server-paused",
+  "follower-paused",
   "clients-killed",
 ]);
 
