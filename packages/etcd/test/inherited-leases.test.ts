@@ -33,7 +33,7 @@ afterAll(() => cluster?.stop());
 /** Returns locks that have been used once, and therefore have a shared etcd lease. */
 async function usedLocks(provider: LockProvider) {
   const locks = createLocks({ provider, ttlMs: TTL_MS });
-  onTestFinished(() => locks.close());
+  onTestFinished(() => locks[Symbol.asyncDispose]());
   await locks.using("earlier", () => undefined);
   return locks;
 }

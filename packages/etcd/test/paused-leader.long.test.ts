@@ -26,7 +26,7 @@ test(
     const followers = cluster.members.filter((member) => member !== paused);
     const open = () => {
       const locks = createLocks({ provider: etcd({ hosts: followers.map(({ url }) => url) }) });
-      onTestFinished(() => locks.close());
+      onTestFinished(() => locks[Symbol.asyncDispose]());
       return locks;
     };
 
