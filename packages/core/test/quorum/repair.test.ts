@@ -25,6 +25,23 @@ async function splitWin(isCompetitorGone: boolean, fencing = true) {
   return { clock, members, lease, first, third, leave, succeed };
 }
 
+test.each(["a restart", "a split vote"])(
+  "the repair after %s stores the description",
+  async (cause) => {
+    const { clock, members, provider } = testQuorum(3);
+    const third = at(members, 2);
+    const competitor = attempt("competitor", { proposal: BigInt(clock.wallMs() + 5) * 1_000n });
+    if (cause === "a split vote") await granted(third.inner.tryAcquire(competitor));
+    await using _ = await createLocks({ provider }).acquire("a", { description: "replica 1" });
+    await clock.advance(0);
+    if (cause === "a restart") third.restartEmpty();
+    else await third.inner.release(releaseOf(competitor));
+    expect(await holders(members)).toEqual([1, 2]);
+    await clock.advance((third.joins.at(-1)?.restartGuardMs ?? 0) + 10_000);
+    expect(await third.inspect("a")).toMatchObject({ held: true, description: "replica 1" });
+  },
+);
+
 describe("after a split vote", () => {
   test.each(["down", "silent", "restarted"] as const)(
     "G-03 the lease survives when a member that voted for it is %s",
