@@ -1,4 +1,4 @@
-import type { LockError, Outcome, Timer } from "@holdfast/core";
+import type { Clock, LockError, Outcome, Timer } from "@holdfast/core";
 import {
   type AcquireRequest,
   faultError,
@@ -19,6 +19,7 @@ import type { TryCall } from "./try-call.ts";
 /** The parts of the provider that an attempt uses. */
 export interface AttemptHost {
   readonly address: string | undefined;
+  readonly clock: Clock;
   readonly table: LockTable;
   readonly sessions: LockSessions;
   readonly answers: TimeLimit;
@@ -79,6 +80,12 @@ export class Attempt implements TryCall {
     if (position === null) {
       this.#host.table.end(lock, "absent");
       if (!this.isSettled) this.#done(() => this.#settle.resolve(HELD));
+      return;
+    }
+    const { fault } = host.session;
+    // An expired grant is harmless, and core repeats its request. A fault would report a blocked event loop as an outage.
+    if (fault !== undefined && this.#host.clock.monotonicMs() < sentAtMs + host.validMs) {
+      this.failed(fault);
       return;
     }
     this.#host.table.grant(lock, host, tokenOf(position, host.session.facts.timeline));

@@ -62,7 +62,12 @@ export class LockTable {
     if (sharing.size === 0) this.#shared.delete(key);
   }
 
-  /** Records a grant. The server has ruled out conflicting holders, so the key is claimed without a check. */
+  /**
+   * Records a grant. The server has ruled out conflicting holders, so the key is claimed without a check.
+   *
+   * Check `session.fault` first, with no `await` in between. The end of a session can arrive together with a grant,
+   * and is reported only to the holders that are already recorded.
+   */
   grant(lock: HeldLock, host: LockHost, fencingToken: bigint | undefined): void {
     lock.state = "held";
     lock.host = host;

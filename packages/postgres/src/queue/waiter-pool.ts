@@ -7,7 +7,7 @@ import {
   type TimeLimit,
 } from "@holdfast/core/provider";
 import type { ConnectionBudget } from "../driver/connection-budget.ts";
-import type { Session, StatementFault } from "../driver/session.ts";
+import { type Session, StatementFault } from "../driver/session.ts";
 import { tokenOf } from "../locks/grant.ts";
 import type { HeldLock } from "../locks/held-lock.ts";
 import type { LockSessions } from "../locks/lock-sessions.ts";
@@ -228,16 +228,20 @@ export class WaiterPool {
       hasBacklog: () => this.#backlog.size > 0,
       isShortOfSessions: () => this.#backlog.size > this.#openingCount,
     };
-    const turn = await waitInSlices(waiter, group, host).catch(
+    let turn = await waitInSlices(waiter, group, host).catch(
       (error: unknown) => error as StatementFault,
     );
     group.cancel = undefined;
     for (const wait of group.waits) wait.cancel = undefined;
-    if ("status" in turn && turn.status === "granted") return this.#granted(waiter, group, turn);
+    if ("status" in turn && turn.status === "granted") {
+      const { fault } = waiter.session;
+      if (fault === undefined) return this.#granted(waiter, group, turn);
+      turn = new StatementFault(fault);
+    }
     // A blocked event loop can leave the session idle between two slices. That is not a fault of the server.
-    const hasFailed = turn instanceof Error && turn.fault.reason !== IDLE_TIMEOUT;
+    const failure = turn instanceof Error && turn.fault.reason !== IDLE_TIMEOUT ? turn : undefined;
     for (const wait of group.waits) {
-      if (hasFailed) this.#failed(wait, turn);
+      if (failure !== undefined) this.#failed(wait, failure);
       else if (wait.isOver) this.#end(wait, leftOn(waiter.session));
       else this.#backlog.add(wait);
     }
@@ -371,8 +375,10 @@ export class WaiterPool {
       const session = await sessions.get(classMs).catch((error) => this.#notOpened(error));
       const grant = session && !wait.isOver ? await tryOn(session, wait) : undefined;
       if (!session || !grant) return table.unclaim(lock);
+      const { fault, facts } = session.session;
+      if (fault !== undefined) throw waitFault(lock, fault);
       this.#backlog.delete(wait);
-      table.grant(lock, session, tokenOf(grant.position, session.session.facts.timeline));
+      table.grant(lock, session, tokenOf(grant.position, facts.timeline));
       if (lock.isUnwanted) this.#host.startRelease(lock);
       else wait.granted(session, grant.sentAtMs);
       this.vacated(lock);
