@@ -41,6 +41,9 @@ interface Caller {
   readonly callSite: CallSite | undefined;
 }
 
+/** A loss may concern another `Locks` on the same provider, in which case no grant ever removes its record. */
+const EARLY_LOSS_COUNT_MAX = 1_024;
+
 /** The locks that one `Locks` holds on one name. It opens and closes their leases. */
 export class HeldLocks implements LeaseOwner, HoldingOwner, ReleasesOwner {
   readonly holdings: HoldingList = new HoldingList();
@@ -48,6 +51,7 @@ export class HeldLocks implements LeaseOwner, HoldingOwner, ReleasesOwner {
   readonly #owner: HeldLocksOwner;
   readonly #services: LeaseServices;
   #leaseCount = 0;
+  #earlyLosses: Set<string> | undefined;
   #onChange: (() => void) | undefined;
 
   constructor(owner: HeldLocksOwner, services: LeaseServices) {
@@ -80,6 +84,18 @@ export class HeldLocks implements LeaseOwner, HoldingOwner, ReleasesOwner {
   /** False if no caller holds a lease. A lock may still be held for its `minHoldMs`. */
   get hasLeases(): boolean {
     return this.#leaseCount > 0;
+  }
+
+  /** Records a loss that matches no holding. Listeners are called synchronously, so a loss can overtake its grant. */
+  recordEarlyLoss(holderId: string): void {
+    this.#earlyLosses ??= new Set();
+    const [oldest = holderId] = this.#earlyLosses.add(holderId);
+    if (this.#earlyLosses.size > EARLY_LOSS_COUNT_MAX) this.#earlyLosses.delete(oldest);
+  }
+
+  /** True if the loss of this grant has already been reported. */
+  takeEarlyLoss({ holderId }: Holding): boolean {
+    return this.#earlyLosses?.delete(holderId) === true;
   }
 
   /** Starts renewing a grant and opens its first lease. */

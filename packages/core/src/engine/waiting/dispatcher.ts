@@ -228,6 +228,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, ResultInfere
   }
 
   onGrant(holding: Holding): boolean {
+    if (this.#owner.held.takeEarlyLoss(holding)) return false;
     const { status } = this;
     const error = this.leaseLimitError();
     if (error !== undefined) this.#reject({ error, share: holding.share });
