@@ -38,7 +38,7 @@ async function usedLocks(provider: LockProvider) {
   return locks;
 }
 
-async function open(options: Pick<EtcdOptions, "clock" | "commandTimeoutMs"> = {}) {
+async function open(options: Pick<EtcdOptions, "commandTimeoutMs"> = {}) {
   const client = new GatedClient(server.url);
   onTestFinished(() => client.close());
   const provider = etcd({ client, commandTimeoutMs: COMMAND_TIMEOUT_MS, ...options });
@@ -224,7 +224,9 @@ describe("during the move to a new lease", () => {
   test("G-06 a NOSPACE alarm fails a waiter with its cause and leaves no key, also after a long wait", async () => {
     let skippedMs = 0;
     const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + skippedMs };
-    const [holder, { locks }] = [await open(), await open({ clock })];
+    const holder = await open();
+    // The circuit breaker of a supplied client would delay the cleanup.
+    const locks = await usedLocks(etcd({ hosts: server.url, clock }));
     const held = await holder.locks.acquire("a");
     const failing = faultOf(locks.acquire("a"));
     await until("it waits", async () => (await contents.watchers()) > 0);
