@@ -11,7 +11,14 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { type EtcdOptions, etcd } from "../src/index.ts";
 import { leaderOf, transferLeadership } from "./elections.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { delayNext, GatedClient, isMove, isRead } from "./gated-client.ts";
+import {
+  delayNext,
+  GatedClient,
+  isDeletion,
+  isMove,
+  isRead,
+  nextResponse,
+} from "./gated-client.ts";
 import { faultOf, releaseLock, request, take } from "./requests.ts";
 
 /** No lease is renewed or expires during a test. Like the default, this TTL is rounded up by 60%. */
@@ -221,6 +228,22 @@ describe("during the move to a new lease", () => {
     });
   });
 
+  test("G-09 an abort revokes the new lease if the key has already moved to it", async () => {
+    const { client, locks } = await open();
+    await elect();
+    const controller = new AbortController();
+    const moving = delayNext(client, "onTxn", isMove);
+    const failing = faultOf(locks.acquire("a", { signal: controller.signal }));
+    const move = await moving;
+    const deleting = nextResponse(client, isDeletion);
+    controller.abort();
+    await Promise.all([failing, deleting]);
+    const id = String(move.txn.success?.[0]?.request_put?.lease);
+    expect(await contents.leaseIds()).toContain(id);
+    await move.deliver();
+    await until("the lease is revoked", async () => !(await contents.leaseIds()).includes(id));
+  });
+
   test("G-06 a NOSPACE alarm fails a waiter with its cause and leaves no key, also after a long wait", async () => {
     let skippedMs = 0;
     const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + skippedMs };
@@ -228,9 +251,9 @@ describe("during the move to a new lease", () => {
     // The circuit breaker of a supplied client would delay the cleanup.
     const locks = await usedLocks(etcd({ hosts: server.url, clock }));
     const held = await holder.locks.acquire("a");
+    await until("earlier watches have ended", async () => (await contents.watchers()) === 0);
     const failing = faultOf(locks.acquire("a"));
     await until("it waits", async () => (await contents.watchers()) > 0);
-    await untilKeyCount(2);
     // After a minute, another call makes the provider forget that the waiter's request was answered.
     skippedMs = 61_000;
     await locks.using("other", () => undefined);
@@ -283,4 +306,13 @@ describe("G-01 a copy of a request gets the same grant after an election", () =>
     expect(await slow).toMatchObject({ fencingToken });
     expect(await releaseLock(provider, asked)).toBe("released");
   });
+});
+
+test("G-01 a copy of a request also stays with a key that an extension has moved", async () => {
+  const { provider } = await open();
+  const asked = request("a", { ttlMs: TTL_MS });
+  const { fencingToken } = await take(provider, asked);
+  await provider.renew([{ ...asked, ttlMs: 2 * TTL_MS }]);
+  expect(await take(provider, asked)).toMatchObject({ fencingToken });
+  expect(await releaseLock(provider, asked)).toBe("released");
 });
