@@ -28,7 +28,10 @@ async function openScene({ server, open }: Subject, connectionCountMax = 8) {
   const name = randomUUID();
   const proxy = await EndingProxy.start(server());
   const locks = createLocks({ provider: await open(proxy, connectionCountMax), ttlMs: TTL_MS });
-  const rival = createLocks({ provider: providerOf(server()), ttlMs: TTL_MS });
+  const rival = createLocks({
+    provider: providerOf(server(), { commandTimeoutMs: 30_000 }),
+    ttlMs: TTL_MS,
+  });
   return {
     name,
     proxy,
@@ -68,37 +71,41 @@ function use({ locks, name, work }: Scene, options: AcquireOptions): Promise<voi
 
 /** Ends a session together with each kind of grant. The call must acquire the lock again before its callback starts. */
 export function testEndedSessions(subject: Subject): void {
-  describe.concurrent.for(KINDS)("G-02 $kind is requested again", ({ options, attempt }) => {
-    test("if its session ends with an attempt", async () => {
-      await using scene = await openScene(subject);
-      scene.proxy.endAfter({ name: scene.name, statement: attempt });
-      await use(scene, { ...options, waitMs: 0 });
-    });
+  describe.for(KINDS)(
+    "G-02 $kind is requested again",
+    { concurrent: true },
+    ({ options, attempt }) => {
+      test("if its session ends with an attempt", async () => {
+        await using scene = await openScene(subject);
+        scene.proxy.endAfter({ name: scene.name, statement: attempt });
+        await use(scene, { ...options, waitMs: 0 });
+      });
 
-    test.for([
-      { wait: "a short wait", waiting: WAIT, last: WAIT, renew: true },
-      // Like a long wait, a wait for an unrenewed lease ends with a heartbeat.
-      { wait: "the heartbeat after a wait", waiting: WAIT, last: HEARTBEAT, renew: false },
-      { wait: "a parked wait", waiting: "_ticket_before", last: "_return_ticket", renew: true },
-    ])("if its session ends with $wait", async ({ renew, ...statements }) => {
-      await using scene = await openScene(subject);
-      await endWait(scene, statements, () => use(scene, { ...options, renew }));
-    });
+      test.for([
+        { wait: "a short wait", waiting: WAIT, last: WAIT, renew: true },
+        // Like a long wait, a wait for an unrenewed lease ends with a heartbeat.
+        { wait: "the heartbeat after a wait", waiting: WAIT, last: HEARTBEAT, renew: false },
+        { wait: "a parked wait", waiting: "_ticket_before", last: "_return_ticket", renew: true },
+      ])("if its session ends with $wait", async ({ renew, ...statements }) => {
+        await using scene = await openScene(subject);
+        await endWait(scene, statements, () => use(scene, { ...options, renew }));
+      });
 
-    test("if its session ends with a poll", async () => {
-      await using scene = await openScene(subject, 2);
-      // This lock occupies the only session for waiters.
-      const other = await scene.rival.acquire(randomUUID());
-      const occupying = scene.locks.acquire(other.name);
-      await untilQueued(scene, other.name);
-      await other.release();
-      await using _ = await occupying;
-      const held = await scene.rival.acquire(scene.name);
-      scene.proxy.endAfter({ name: scene.name, statement: attempt });
-      const isPolling = until("the call polls", () => scene.proxy.refusalCount > 1);
-      await Promise.all([use(scene, options), isPolling.then(() => held.release())]);
-    });
-  });
+      test("if its session ends with a poll", async () => {
+        await using scene = await openScene(subject, 2);
+        // This lock occupies the only session for waiters.
+        const other = await scene.rival.acquire(randomUUID());
+        const occupying = scene.locks.acquire(other.name);
+        await untilQueued(scene, other.name);
+        await other.release();
+        await using _ = await occupying;
+        const held = await scene.rival.acquire(scene.name);
+        scene.proxy.endAfter({ name: scene.name, statement: attempt });
+        const isPolling = until("the call polls", () => scene.proxy.refusalCount > 1);
+        await Promise.all([use(scene, options), isPolling.then(() => held.release())]);
+      });
+    },
+  );
 
   describe.concurrent("G-02 no callback starts on an ended session", () => {
     test.for([

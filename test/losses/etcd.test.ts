@@ -1,0 +1,8 @@
+import { afterAll } from "vitest";
+import { startEtcd } from "../../tools/test-servers/dist/index.js";
+import { testBrokenGrants } from "./broken-grants.ts";
+
+const server = await startEtcd();
+afterAll(() => server.stop());
+
+testBrokenGrants(`etcd://${server.host}:${server.port}`);

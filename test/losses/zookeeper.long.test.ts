@@ -1,0 +1,8 @@
+import { afterAll } from "vitest";
+import { startZookeeper } from "../../tools/test-servers/dist/index.js";
+import { testBrokenGrants } from "./broken-grants.ts";
+
+const server = await startZookeeper();
+afterAll(() => server.stop());
+
+testBrokenGrants(`zookeeper://${server.host}:${server.port}`);
