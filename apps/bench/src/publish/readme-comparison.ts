@@ -1,4 +1,5 @@
 import { counted, markdownTable } from "@holdfast/command-line";
+import { libraryOf } from "../harness/library.ts";
 import { oneCaller, severalNames } from "../scenarios/plans/named-variants.ts";
 import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
 import { BY_TITLE } from "../workload/naming.ts";
@@ -57,7 +58,9 @@ function costTexts(report: Figures): readonly string[] {
   const free = timeRatio(report, FREE_LOCK);
   if (free === undefined) return [];
   const several = timeRatio(report, SEVERAL_NAMES);
-  const rest = several ? ` Locking 20 names takes ${several.text} as long.` : "";
+  const rest = several
+    ? ` Locking 20 names takes ${several.text} as long as with ${several.rival}.`
+    : "";
   return [
     `On Redis over loopback, a free lock takes ${free.text} as long as with the fastest other library, or ${differenceText(free.matchup)}.${rest}`,
   ];
@@ -74,11 +77,17 @@ function differenceText({ own, peers, metric }: Matchup): string {
 function timeRatio(
   report: Figures,
   measure: Measure,
-): { readonly matchup: Matchup; readonly text: string } | undefined {
+): { readonly matchup: Matchup; readonly text: string; readonly rival: string } | undefined {
   const matchup = matchupsOf(report, measure).find(({ own }) => own.strategy === HEADLINE);
-  const ratio = matchup && ratioOf(matchup, matchup.peers[0]);
-  if (matchup === undefined || ratio === undefined) return undefined;
+  const peer = matchup?.peers[0];
+  if (matchup === undefined || peer === undefined) return undefined;
+  const ratio = ratioOf(matchup, peer);
+  if (ratio === undefined) return undefined;
   const value = isRate(measure) ? 1 / ratio.median : ratio.median;
   const about = noiseOf(report, measure.namedVariant).length > 0 ? "roughly " : "";
-  return { matchup, text: `${about}${value.toFixed(1)} times` };
+  return {
+    matchup,
+    text: `${about}${value.toFixed(1)} times`,
+    rival: libraryOf(peer.strategy).title,
+  };
 }
