@@ -1,13 +1,12 @@
 import { spreadText } from "../harness/figures/format-number.ts";
 import { warmCycleCountOf } from "../scenarios/building-blocks/warm-up.ts";
 import { isOf } from "../scenarios/plans/named-variants.ts";
-import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
+import { NOISY, type ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import { HEADLINE_ROWS, type HeadlineRow } from "./headline.ts";
 
 /** Two equal libraries have the same winner in all of seven rounds once in 64 comparisons. */
 export const ROUNDS_MIN = 7;
 const NODE_MAJOR_MIN = 24;
-const NOISY = "failed its noise check";
 
 /** A reason not to publish a run. */
 export interface Flaw {

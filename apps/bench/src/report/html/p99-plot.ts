@@ -64,6 +64,7 @@ export function p99Plot(result: WorkloadResult, bars: readonly P99Bar[], layout:
   const axisMs = HEADROOM * Math.max(1, ...timesMs.filter(Number.isFinite));
   const marginBottom = result.settings.p99Ms === undefined ? 24 : 44;
   const rows = bars.map((bar, index) => ({ ...bar, y: MARGIN_TOP + (index + 1) * rowHeight - 14 }));
+  const labels = bars.map(({ label }) => label);
   const figures = [
     ...bars.map(({ label, figure }) => `${label}: ${figure}`),
     ...references.map(({ label }) => label),
@@ -87,7 +88,7 @@ export function p99Plot(result: WorkloadResult, bars: readonly P99Bar[], layout:
       }),
       ...rows.map((row) => barMarks(row, axisMs)),
       ...references.map((one) => referenceMarks(one, axisMs)),
-      ...rows.map((row) => textMarks(row, layout)),
+      ...rows.map((row) => textMarks(row, layout, labels)),
     ],
   });
 }
@@ -141,13 +142,17 @@ function barMarks({ state, p99Ms, roundsMs, y }: Row, axisMs: number): Markish {
   ];
 }
 
-function textMarks({ label, figure, state, y }: Row, layout: Layout): Markish {
+function textMarks(
+  { label, figure, state, y }: Row,
+  layout: Layout,
+  labels: readonly string[],
+): Markish {
   const places = LAYOUTS[layout];
   const lengthMax = Math.min(LABEL_LENGTH_MAX, places.textLengthMax - figure.length);
   // The outline hides a reference line behind the text.
   const shared = { y, stroke: "var(--paper)", strokeWidth: 8 };
   return [
-    text([shortened(label, lengthMax)], {
+    text([shortened(label, lengthMax, labels)], {
       ...shared,
       ...places.label,
       frameAnchor: "left",

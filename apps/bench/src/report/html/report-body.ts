@@ -1,10 +1,11 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { allFindings } from "../sections/findings.ts";
-import { noteSections, tableSections, warningsOf } from "../sections/report-sections.ts";
+import { noteSections, tableSections } from "../sections/report-sections.ts";
 import { sideBySide } from "../sections/side-by-side.ts";
 import { backendSection } from "./backend-section.ts";
 import { findingSection } from "./finding-section.ts";
+import { pageWarnings } from "./page-warnings.ts";
 import { foldOf, sectionOf } from "./section-markup.ts";
 
 const LIBRARIES = html`<section aria-labelledby="libraries"><h2 id="libraries">Libraries on each backend</h2>
@@ -17,7 +18,7 @@ export function reportBody(report: ScenarioResult): Markup {
   const backends = sideBySide(report);
   const tables = tableSections(report);
   return html`<div class="report">
-${warningsOf(report).map((warning) => html`<p class="warning" role="note">${warning}</p>`)}
+${pageWarnings(report).map((warning) => html`<p class="warning" role="note">${warning}</p>`)}
 ${backends && backendSection(backends)}
 ${findings.length === 0 ? undefined : LIBRARIES}
 ${findings.map(findingSection)}

@@ -268,3 +268,35 @@ test("a user's servers are named, and the repeating command has no usable URL", 
     "npm run -s bench -- --url '<your URL for redis at cache:6379>' --url '<your URL for postgres at db>'",
   );
 });
+
+test("the page of a noisy run names its rough figures, and only other flaws make it unpublishable", () => {
+  const control = {
+    scenario: "contended",
+    strategy: "verrou",
+    ratios: { switchesPerSecond: spread(1, 0.8, 1.4) },
+  };
+  const noise = [
+    { ...control, variant: "noisy", tooNoisy: ["switchesPerSecond"] },
+    { ...control, variant: "quiet", tooNoisy: [] },
+  ];
+  const noisy = report([], { noise, refused: ["This run failed its noise check: a ratio."] });
+  expect(reportPage(noisy).match(/The figures for .*?</g)).toEqual([
+    expect.stringMatching(
+      /“Throughput under contention” \(noisy\) are rough, .* verrou .*0\.80–1\.40/,
+    ),
+  ]);
+  expect(reportPage(noisy)).not.toContain("Not publishable");
+  // The terminal must explain the exit code of --publish.
+  expect(reportText(noisy, false)).toContain("Not publishable");
+  expect(reportPage({ ...noisy, refused: ["This run is a rehearsal."] })).toContain(
+    "Not publishable",
+  );
+});
+
+test("the page warns of a selected strategy without any figures", () => {
+  const gap = { scenario: "local", variant: "v", why: "a reason", kind: "absent" } as const;
+  const notMeasured = ["mongodb", "postgres"].map((strategy) => ({ ...gap, strategy }));
+  expect(reportPage(report([cycle("postgres", 900)], { notMeasured }))).toContain(
+    'role="note">No figures for mongodb;',
+  );
+});

@@ -40,12 +40,13 @@ export function waitChart(result: WorkloadResult, { rows, layout, labelOf }: Cha
   ].toSorted((a, b) => (b.p99Ms ?? Number.MAX_VALUE) - (a.p99Ms ?? Number.MAX_VALUE));
   const width = legend.x + legend.width + 2 * MARGIN;
   const height = Math.max(plot.height, legend.y + entries.length * ENTRY_HEIGHT) + 3 * MARGIN;
+  const labels = entries.map(({ label }) => label);
   const figures = entries.map((entry) => `${entry.label} ${entry.figure}`);
   return html`<svg xmlns="http://www.w3.org/2000/svg" class="chart ${layout}" width="${width}" height="${height}" viewBox="-${MARGIN} -${MARGIN} ${width} ${height}" font-family="system-ui, sans-serif" role="img" aria-label="Wait by percentile. At p99: ${figures.join(", ")}.">
 <g aria-hidden="true">${waitPlot(result, lines, plot)}</g>
 <g transform="translate(${legend.x},${legend.y})" font-size="12" fill="var(--ink)"><text x="${legend.width}" text-anchor="end" fill="var(--quiet)">p99</text>${entries.map(
     (entry, index) => html`
-<g transform="translate(0,${(index + 1) * ENTRY_HEIGHT})">${entry.swatch}<text x="32">${shortened(entry.label, LABEL_LENGTH_MAX)}</text><text x="${legend.width}" text-anchor="end" fill="var(--${entry.colour})">${entry.figure}</text></g>`,
+<g transform="translate(0,${(index + 1) * ENTRY_HEIGHT})">${entry.swatch}<text x="32">${shortened(entry.label, LABEL_LENGTH_MAX, labels)}</text><text x="${legend.width}" text-anchor="end" fill="var(--${entry.colour})">${entry.figure}</text></g>`,
   )}</g></svg>`;
 }
 

@@ -12,13 +12,13 @@ export function workloadBody(result: WorkloadResult, downloads?: Markup): Markup
   const own = result.rows.filter(({ isPeer }) => !isPeer);
   // Without Holdfast's rows, the other libraries are the answer.
   const shown = own.length > 0 ? own : result.rows;
-  const { title, load, table, conclusion, notes } = workloadSection(
+  const { title, load, table, conclusion, caveats, notes } = workloadSection(
     result,
     pageNaming(result),
     shown,
   );
   return html`<div class="report workload"><section aria-labelledby="waits"><h2 id="waits">${title}</h2>
-<div class="conclusion">${markupOf(conclusion)}</div>
+<div class="conclusion">${[conclusion, ...caveats].map(markupOf)}</div>
 ${markupOf(load)}
 ${p99Figure(result)}
 ${downloads}

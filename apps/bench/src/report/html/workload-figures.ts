@@ -1,4 +1,5 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
+import { PAIRED_ROUNDS_MIN } from "../../workload/conclusion.ts";
 import { pageNaming } from "../../workload/naming.ts";
 import type { WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
 import { libraryTitleOf } from "../sections/workload-section.ts";
@@ -8,6 +9,7 @@ import { waitChart } from "./wait-chart.ts";
 
 /** The stylesheet shows one of the two layouts. */
 const LAYOUTS = ["wide", "narrow"] as const;
+const PAIRED_NOTE = `With ${PAIRED_ROUNDS_MIN} or more rounds, backends are compared round by round on the same requests, so a backend can be fastest although the lines overlap.`;
 
 /** Charts the p99 of Holdfast's rows. Undefined if there are none. */
 export function p99Figure(result: WorkloadResult): Markup | undefined {
@@ -16,6 +18,7 @@ export function p99Figure(result: WorkloadResult): Markup | undefined {
   const hasDoubts = bars.some(({ state }) => state === "inconclusive" || state === "failed");
   const notes = [
     "Shorter is better. The thin line on a bar spans the p99 of its rounds.",
+    ...(bars.length > 1 ? [PAIRED_NOTE] : []),
     ...(hasDoubts ? ["A dashed bar has no reliable p99."] : []),
   ];
   const charts = LAYOUTS.map((layout) => p99Plot(result, bars, layout));

@@ -67,7 +67,9 @@ test("Holdfast's failures and the run's warnings are visible, and other librarie
   ];
   const notMeasured = [{ id: "mysql", why: "install it" }];
   const result = sampleWorkload(rows, { complete: false, notMeasured });
-  expect(visibleText(result)).toMatch(/Interrupted.*Redis: 2 requests failed.*MySQL: install it/);
+  expect(visibleText(result)).toMatch(
+    /A conclusion\.Interrupted.*MySQL: install it.*p99 wait.*Redis: 2 requests failed/s,
+  );
   expect(visibleText(result)).not.toContain("verrou");
   expect(workloadPage(result)).toContain("verrou on Redis: 3 requests failed");
   expect(visibleText(sampleWorkload(rows.slice(1)))).toContain(
@@ -155,3 +157,31 @@ test("a backend's name is displayed as text", () => {
   expect(page).not.toContain("<img");
   expect(page).toContain("&lt;img src=x&gt;</text>");
 });
+
+test.each([
+  [{}, ", or raise --hot"],
+  [{ hot: 0, hotPercent: 0 }, ", or raise --names"],
+  [{ names: 4, hotPercent: 10 }, ", or raise --names"],
+  [{ names: 5 }, ""],
+])("if an ideal lock misses the target of the load %j, the advice ends with '%s'", (load, end) => {
+  const settings = { ...WORKLOAD_DEFAULTS, ...load, p99Ms: 10 };
+  const result = concluded(sampleWorkload([sampleRow("redis", 60)], { settings }));
+  expect(visibleText(result)).toContain(`lower --hold or --rate${end}.`);
+});
+
+test("the caption explains how several backends are compared", () => {
+  const rows = [sampleRow("redis", 60), sampleRow("etcd", 65)];
+  expect(visibleText(sampleWorkload(rows))).toContain("backends are compared round by round");
+  expect(visibleText(sampleWorkload(rows.slice(1)))).not.toContain("round by round");
+});
+
+test.each([".p99 .wide", ".p99 .narrow", "details .wide", "details .narrow"])(
+  "the chart %s shows where two long names differ",
+  (chart) => {
+    const rows = ["east", "west"].map((zone) =>
+      sampleRow(`production-payments-${zone}-primary-lock-cluster`, 60),
+    );
+    const { document } = parseHTML(workloadPage(sampleWorkload(rows)));
+    expect(document.querySelector(chart)?.textContent).toMatch(/payments-east.*payments-west/s);
+  },
+);

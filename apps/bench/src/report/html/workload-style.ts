@@ -4,6 +4,7 @@ import { paletteStyle } from "./wait-lines.ts";
 export const workloadStyle: string = `
 ${paletteStyle}
 .conclusion p { max-width: none; font-size: 1.1rem; font-weight: 600; overflow-wrap: anywhere; }
+.conclusion p + p { font-size: 1rem; font-weight: 400; }
 .waits { margin: 16px 0; padding: 14px 16px 8px; border: 1px solid var(--line); border-radius: 10px; }
 .waits figcaption { margin-bottom: 8px; font-weight: 600; overflow-wrap: anywhere; }
 .waits figcaption small { display: block; }

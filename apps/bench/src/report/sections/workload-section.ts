@@ -32,6 +32,8 @@ interface WorkloadSection {
   /** Undefined without rows. */
   readonly table: Table | undefined;
   readonly conclusion: StyledText;
+  /** The limits of the conclusion, which belong beside it. */
+  readonly caveats: readonly StyledText[];
   readonly notes: readonly StyledText[];
 }
 
@@ -41,15 +43,17 @@ export function workloadSection(
   naming: Naming = BY_ID,
   rows: readonly WorkloadRow[] = result.rows,
 ): WorkloadSection {
-  const { settings, conclusion } = result;
+  const { settings, conclusion, cleanup } = result;
   const shown = { ...result, rows };
+  const warnings = [...rowWarnings(shown, naming), ...(cleanup?.failures ?? [])];
   return {
     title: "Wait for a lock",
     load: loadText(settings),
     table: rows.length === 0 ? undefined : workloadTable(shown, naming),
     conclusion: { text: conclusionText(result, naming), tone: TONES[conclusion.kind] },
+    caveats: caveatsOf(result, naming).map((text) => ({ text, tone: "doubt" })),
     notes: [
-      ...warningsOf(shown, naming).map((text): StyledText => ({ text, tone: "doubt" })),
+      ...warnings.map((text): StyledText => ({ text, tone: "doubt" })),
       ...notesOf(result, naming).map((text): StyledText => ({ text, tone: "quiet" })),
     ],
   };
@@ -126,18 +130,16 @@ function verdictCells(row: Pick<WorkloadRow, "meetsTarget" | "inconclusive">): S
   return [row.meetsTarget ? { text: "met", tone: "holds" } : { text: "missed", tone: "misses" }];
 }
 
-function warningsOf(result: WorkloadResult, naming: Naming): readonly string[] {
-  const { notMeasured, cleanup, complete, rounds, machine } = result;
+function caveatsOf(result: WorkloadResult, naming: Naming): readonly string[] {
+  const { notMeasured, complete, rounds, machine } = result;
   const gaps = byReason(notMeasured).map(([why, same]) => {
     const names = same.map(({ id }) => naming.row({ id, isPeer: false, group: id }));
     return `Not measured: ${[...new Set(names)].join(", ")}: ${why}`;
   });
   return [
     ...(complete ? [] : [`Interrupted after ${counted(rounds, "complete round")}.`]),
-    ...busyWarnings(machine),
-    ...rowWarnings(result, naming),
     ...gaps,
-    ...(cleanup?.failures ?? []),
+    ...busyWarnings(machine),
   ];
 }
 

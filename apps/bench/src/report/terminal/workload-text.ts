@@ -11,11 +11,12 @@ type Cell = StyledText | string;
 
 /** Formats the result for a terminal of 80 columns. */
 export function workloadText(result: WorkloadResult): string {
-  const { title, load, table, conclusion, notes } = workloadSection(result);
+  const { title, load, table, conclusion, caveats, notes } = workloadSection(result);
   const figures = [wrapped(load), ...(table === undefined ? [] : [narrowed(table)])];
   const isAlarm = ["overlaps", "nothing"].includes(result.conclusion.kind);
   const main = isAlarm ? [wrapped(conclusion), ...figures] : [...figures, wrapped(conclusion)];
-  return `${sectionText({ title, content: [...main, ...notes.map((note) => wrapped(note))] })}\n`;
+  const remarks = [...caveats, ...notes].map((note) => wrapped(note));
+  return `${sectionText({ title, content: [...main, ...remarks] })}\n`;
 }
 
 /**

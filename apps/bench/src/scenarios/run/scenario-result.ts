@@ -57,3 +57,6 @@ export interface ScenarioResult extends Outcome {
   /** Present with `--compare`. */
   readonly comparison?: Comparison;
 }
+
+/** Identifies noise among the reasons in `refused`. Saved results contain this text. */
+export const NOISY = "failed its noise check";
