@@ -31,10 +31,19 @@ const commands = {
     defaultArgs: ["file:"],
     onlyPackage: "@holdfast/example-balance",
   },
-  bench: { script: "apps/bench/dist/main.js", servers: (rest) => serversFor("bench", rest) },
+  bench: {
+    script: "apps/bench/dist/main.js",
+    servers: (rest) => serversFor("apps/bench/dist/cli", rest),
+  },
   "bench:readme": { script: "apps/bench/dist/publish/write-docs.js" },
-  "bench:web": { script: "apps/bench/dist/web/web-main.js", servers: () => ensureServers() },
-  chaos: { script: "apps/chaos/dist/main.js", servers: (rest) => serversFor("chaos", rest) },
+  "bench:web": {
+    script: "apps/bench/dist/web/web-main.js",
+    servers: (rest) => serversFor("apps/bench/dist/web", rest),
+  },
+  chaos: {
+    script: "apps/chaos/dist/main.js",
+    servers: (rest) => serversFor("apps/chaos/dist/cli", rest),
+  },
   sim: { script: "tools/simulation/dist/main.js" },
   history: { script: "tools/history/dist/cli.js" },
   check: { script: CHECK },
@@ -85,11 +94,11 @@ async function test(suite, rest) {
 /**
  * Finds only the servers that the app needs for these arguments.
  *
- * @param {"bench" | "chaos"} app
+ * @param {string} folder Contains the app's `needed-servers.js`. Relative to the root.
  * @param {string[]} rest
  */
-async function serversFor(app, rest) {
-  const file = path.join(rootFolder, "apps", app, "dist", "cli", "needed-servers.js");
+async function serversFor(folder, rest) {
+  const file = path.join(rootFolder, folder, "needed-servers.js");
   const { neededServers, planWarning } = await import(pathToFileURL(file).href);
   const warning = planWarning?.(rest);
   if (warning !== undefined) progress(warning);
