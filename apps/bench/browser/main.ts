@@ -1,4 +1,5 @@
 import { Idiomorph } from "idiomorph";
+import { persistValues } from "./form-storage.ts";
 
 /** The state that the server sends after every change. */
 interface View {
@@ -10,10 +11,10 @@ interface View {
 }
 
 const token = new URLSearchParams(location.search).get("token") ?? "";
-const scenarioForm = element("choices") as HTMLFormElement;
+/** Null if the scenarios cannot run on the user's backends. */
+const scenarioForm = document.querySelector<HTMLFormElement>("#choices");
 const workloadForm = element("workload") as HTMLFormElement;
 const start = element("start") as HTMLButtonElement;
-const startScenarios = element("start-scenarios") as HTMLButtonElement;
 const stop = element("stop") as HTMLButtonElement;
 let resultsVersion: string | undefined;
 
@@ -69,7 +70,9 @@ async function refresh(): Promise<void> {
 }
 
 function allowStart(isAllowed: boolean): void {
-  for (const button of [start, startScenarios]) button.disabled = !isAllowed;
+  for (const button of document.querySelectorAll<HTMLButtonElement>("button.start")) {
+    button.disabled = !isAllowed;
+  }
 }
 
 function applyView(view: View): void {
@@ -93,8 +96,8 @@ function workloadSelection(): object {
   return { workload: { ...Object.fromEntries(values), backends } };
 }
 
-function scenarioSelection(): object {
-  const data = new FormData(scenarioForm);
+function scenarioSelection(form: HTMLFormElement): object {
+  const data = new FormData(form);
   const numberOf = (name: string): number | null => Number(data.get(name)) || null;
   const latencyMs = numberOf("latency");
   return {
@@ -109,6 +112,7 @@ function scenarioSelection(): object {
 
 /** Makes a form start a run, and show the duration of its latest selection, or the validation error, in `status`. */
 function connect(form: HTMLFormElement, selection: () => object, status: HTMLElement): void {
+  persistValues(form);
   let choiceCount = 0;
   const showDuration = async (): Promise<void> => {
     choiceCount += 1;
@@ -131,7 +135,7 @@ function connect(form: HTMLFormElement, selection: () => object, status: HTMLEle
     void attempt(async () => {
       await send("/api/run", selection());
       // Collapse the form and deselect any older result, so that the new result is shown.
-      element("choose").removeAttribute("open");
+      document.getElementById("choose")?.removeAttribute("open");
       history.replaceState(null, "", `/?token=${token}`);
     });
   });
@@ -139,8 +143,8 @@ function connect(form: HTMLFormElement, selection: () => object, status: HTMLEle
 }
 
 connect(workloadForm, workloadSelection, element("workload-length"));
-connect(scenarioForm, scenarioSelection, element("length"));
-scenarioForm.addEventListener("click", ({ target }) => {
+if (scenarioForm) connect(scenarioForm, () => scenarioSelection(scenarioForm), element("length"));
+scenarioForm?.addEventListener("click", ({ target }) => {
   if (!(target instanceof HTMLButtonElement) || target.type !== "button") return;
   for (const box of scenarioForm.querySelectorAll<HTMLInputElement>(
     "input[value][type=checkbox]",

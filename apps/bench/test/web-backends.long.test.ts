@@ -1,16 +1,19 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { startRedis } from "@holdfast/test-servers";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { expectAccessible, openBrowser } from "./browser.ts";
 import { WebProcess } from "./web-process.ts";
+import { sampleRow, sampleWorkload } from "./workload-sample.ts";
 
 const WAIT_MS_MAX = 120_000;
 const PAGE_HEIGHT_MAX = 2_000;
 const SHORT = { "Client processes": "1", "Seconds per slice": "0.2", Rounds: "2" };
 
 let browser: Browser;
+let folder: string;
 
 beforeAll(async () => {
   browser = await openBrowser();
@@ -20,11 +23,12 @@ afterAll(() => browser?.close(), WAIT_MS_MAX);
 
 /** Starts the app without saved results, and opens its page. */
 async function openApp(args: readonly string[] = [], env: NodeJS.ProcessEnv = {}): Promise<Page> {
-  const folder = await mkdtemp(join(tmpdir(), "holdfast-web-"));
+  folder = await mkdtemp(join(tmpdir(), "holdfast-web-"));
   const server = await WebProcess.start(folder, args, env);
-  const page = await browser.newPage({ viewport: { width: 1_280, height: 800 } });
+  const context = await browser.newContext({ viewport: { width: 1_280, height: 800 } });
+  const page = await context.newPage();
   onTestFinished(async () => {
-    await page.close();
+    await context.close();
     await server.end();
     await rm(folder, { recursive: true, force: true });
   }, WAIT_MS_MAX);
@@ -53,7 +57,7 @@ async function measure(page: Page): Promise<readonly string[]> {
     await page.getByRole("spinbutton", { name }).fill(value);
   }
   await page.keyboard.press("Enter");
-  await page.locator("#shown", { hasNotText: "published" }).waitFor();
+  await page.getByRole("heading", { name: "Result of this run" }).waitFor();
   const chart = page.locator("#result").getByRole("img");
   const labels = await chart.locator(".label").allTextContents();
   expect(await chart.locator(".bar rect").count()).toBe(labels.length);
@@ -94,15 +98,101 @@ test("an empty selection is refused, and the form keeps its values", async () =>
   expect(await page.getByRole("checkbox", { checked: true }).count()).toBe(0);
 });
 
-test("a backend without a server has a remedy, and the others still run", async () => {
+test("a backend without a server is named beside the conclusion with a remedy, and the others still run", async () => {
   const page = await openApp([], { HOLDFAST_SERVERS: "none" });
   await select(page, ["mysql", "file"]);
   expect(await measure(page)).toEqual(["Local files"]);
-  await page.getByText(/^Not measured: MySQL: .*unset HOLDFAST_SERVERS/).waitFor();
+  await page
+    .locator(".conclusion")
+    .getByText(/^Not measured: MySQL: .*unset HOLDFAST_SERVERS/)
+    .waitFor();
 });
 
 test("a user's backend keeps its number when an earlier one is not selected", async () => {
   const page = await openApp(["--url", "memory:", "--url", "memory:?ttlMs=9000"]);
   await select(page, ["memory #2"]);
   expect(await measure(page)).toEqual(["memory #2"]);
+});
+
+test("the form keeps its values after a reload, with another result, and in a new tab", async () => {
+  const page = await openApp(["--url", "memory:", "--url", "memory:?ttlMs=9000"]);
+  const expectKept = async (tab: Page): Promise<void> => {
+    expect(await tab.getByLabel("memory #2").isChecked()).toBe(false);
+    expect(await tab.getByLabel("Requests per second").inputValue()).toBe("50");
+    expect(await tab.getByLabel("Rounds").isVisible()).toBe(true);
+    await tab.locator("#workload-length", { hasText: "takes 28 s or more" }).waitFor();
+  };
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await page.getByLabel("memory #2").uncheck();
+  await page.getByLabel("Requests per second").fill("50");
+  await page.getByText("Other libraries, latency and duration").click();
+  await page.getByLabel("Rounds").fill("7");
+  // This tab still has both backends selected.
+  await other.getByLabel("Client processes").fill("2");
+  await page.reload();
+  await expectKept(page);
+  await page.getByRole("link", { name: /^Published example/ }).click();
+  await page.waitForURL(/result=/);
+  await expectKept(page);
+  await other.goto(page.url());
+  await expectKept(other);
+});
+
+test("the scenarios keep a selection that a button made, until Defaults resets it", async () => {
+  const page = await openApp();
+  const selected = page.locator("#choices :checked");
+  const defaultCount = await selected.count();
+  for (const [name, count] of [
+    ["Select none", 0],
+    ["Defaults", defaultCount],
+  ] as const) {
+    await page.locator("#choose summary").click();
+    await page.getByRole("button", { name }).click();
+    await page.reload();
+    expect(await selected.count()).toBe(count);
+  }
+});
+
+test.each(["Failed", "Stopped"])(
+  "below the status %s, an older result is not attributed to the run",
+  async (status) => {
+    const redis = await startRedis();
+    onTestFinished(() => redis.stop());
+    const page = await openApp(["--url", redis.url]);
+    await page.getByRole("heading", { name: "Published example, not your run" }).waitFor();
+    await measure(page);
+    if (status === "Failed") await redis.stop();
+    await page.getByRole("spinbutton", { name: "Seconds per slice" }).fill("600");
+    await page.keyboard.press("Enter");
+    if (status === "Stopped") await page.getByRole("button", { name: "Stop" }).click();
+    await page.locator("#phase", { hasText: status }).waitFor();
+    const heading = page.getByRole("heading", {
+      name: "Result of an earlier run, not the run above",
+    });
+    await heading.waitFor();
+    await page.reload();
+    await heading.waitFor();
+  },
+);
+
+test("a saved result has its own version, and warns of a busy machine beside the conclusion", async () => {
+  const page = await openApp();
+  const result = sampleWorkload([sampleRow("redis", 60)]);
+  const busy = { ...result, machine: { ...result.machine, cores: 2, loadBefore: 9 } };
+  await writeFile(join(folder, "20010203T040506Z-0a0b0c0d.json"), JSON.stringify(busy));
+  await page.reload();
+  expect(await page.locator("#origin").textContent()).toBe("Result of an earlier run");
+  expect(await page.locator("#shown").textContent()).toContain("with Holdfast 1.2.3.");
+  expect(await page.locator(".conclusion").textContent()).toContain("The machine was busy");
+});
+
+test("scenarios that finish without figures show the reason instead of an older result", async () => {
+  const page = await openApp([], { HOLDFAST_SERVERS: "none" });
+  await page.locator("#choose summary").click();
+  await page.getByRole("button", { name: "Select none" }).click();
+  for (const id of ["mongodb", "uncontended"]) await page.check(`#choices [value=${id}]`);
+  await page.getByRole("button", { name: "Run the scenarios" }).click();
+  await page.getByRole("heading", { name: "Result of this run" }).waitFor();
+  await page.getByRole("note").getByText("No figures for mongodb").waitFor();
 });

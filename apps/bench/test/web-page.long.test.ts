@@ -5,7 +5,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { ScenarioResult } from "../src/scenarios/run/scenario-result.ts";
 import { expectAccessible, openBrowser } from "./browser.ts";
-import { firstFigure } from "./published.ts";
+import { firstFigure, published } from "./published.ts";
 import { WebProcess } from "./web-process.ts";
 
 /** A generous timeout for a busy machine. */
@@ -105,7 +105,11 @@ test("the page shows the published results before any local run", async () => {
   const summary = page.getByRole("article").first();
   await summary.getByText(`Holdfast: ${firstFigure}`).waitFor();
   await summary.getByRole("img", { name: `Holdfast: ${firstFigure}` }).waitFor();
-  expect(await page.locator("#shown").textContent()).toContain("published with Holdfast");
+  expect(await page.locator("#shown").textContent()).toContain(
+    `with Holdfast ${published.versions["@holdfast/core"]}.`,
+  );
+  await page.getByRole("heading", { name: "Published example" }).waitFor();
+  expect(await page.getByText("Not publishable").count()).toBe(0);
   // The form is collapsed by default.
   expect(await page.locator("#choose").getByRole("checkbox").count()).toBe(0);
 });
@@ -144,6 +148,7 @@ test(
     expect(await startOf(page).isDisabled()).toBe(true);
     await stop(page);
     // No round finished, so the published workload is shown.
+    await page.getByRole("heading", { name: "Published example" }).waitFor();
     await page.getByRole("figure", { name: "p99 wait with Holdfast" }).waitFor();
   },
   TEST_MS_MAX,

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type RedisServer, startRedis } from "@holdfast/test-servers";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { expectAccessible, openBrowser } from "./browser.ts";
 import { WebProcess } from "./web-process.ts";
 
@@ -37,14 +37,16 @@ beforeAll(async () => {
     "staging",
   ]);
   browser = await openBrowser();
-  page = await browser.newPage();
-  page.setDefaultTimeout(TEST_MS_MAX / 2);
 }, TEST_MS_MAX);
 
 beforeEach(async () => {
+  page = await browser.newPage();
+  page.setDefaultTimeout(TEST_MS_MAX / 2);
   await page.goto(server.url);
   await page.getByText("Other libraries, latency and duration").click();
 }, TEST_MS_MAX);
+
+afterEach(() => page.close());
 
 afterAll(async () => {
   await browser?.close();
@@ -70,6 +72,10 @@ test("the page names only the backends of its command line, and has no text fiel
   expect(named).toMatch(new RegExp(`redis .*:${redis.port}.*staging `));
   expect(named).not.toContain("production");
   expect(await page.getByRole("textbox", { includeHidden: true }).count()).toBe(0);
+});
+
+test("with --config, the page offers no scenarios", async () => {
+  expect(await page.getByText("Run the scenarios").count()).toBe(0);
 });
 
 test("a load that no lock can serve is refused with the arithmetic", async () => {
@@ -120,9 +126,10 @@ test(
     }
     await page.getByRole("button", { name: "Stop" }).click();
     await page
-      .locator("#result")
+      .locator(".conclusion")
       .getByText(/Interrupted after \d+ complete round/)
       .waitFor();
+    expect(await page.locator("#origin").textContent()).toBe("Result of this run");
   },
   TEST_MS_MAX,
 );

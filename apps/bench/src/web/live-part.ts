@@ -13,7 +13,7 @@ const PHASES: Readonly<Record<RunView["phase"], string>> = {
   running: "Measuring",
   stopping: "Stopping and saving completed rounds",
   finished: "Finished",
-  stopped: "Stopped: the results contain only completed rounds",
+  stopped: "Stopped",
   failed: "Failed",
 };
 const HEAD = ["name", "strategy", "holder", "token", "time left", "waiting", "server's queue"];

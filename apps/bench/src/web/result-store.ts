@@ -11,9 +11,9 @@ export interface StoredResult {
   readonly report: SavedResult;
 }
 
-/** A finished workload without figures still explains why it has none. */
+/** A finished run without figures still explains why it has none. */
 export function isWorthShowing({ report }: StoredResult): boolean {
-  return "kind" in report ? report.complete || report.rows.length > 0 : report.results.length > 0;
+  return report.complete || ("kind" in report ? report.rows : report.results).length > 0;
 }
 
 /** Older results stay in the folder but are not listed. */

@@ -1,5 +1,7 @@
 import { strategies } from "@holdfast/backends/bench/strategies";
 import { html, type Markup } from "@holdfast/command-line/markup";
+import { ScenarioUserServers } from "../harness/servers/scenario-user-servers.ts";
+import type { ServerUrl } from "../harness/servers/server-url.ts";
 import { groupOf } from "../report/sections/backend-group.ts";
 import { familyOf } from "../report/sections/family.ts";
 import { scenarios } from "../scenarios/all.ts";
@@ -11,11 +13,15 @@ const usualStrategies = quickStrategies(strategies).filter(({ id }) => familyOf(
 const usualScenarios = scenarios.filter(({ variants }) => variants.some(({ quick }) => quick));
 const usualIds = new Set([...usualStrategies, ...usualScenarios].map(({ id }) => id));
 
-/** Renders the folded form for the scenarios. */
-export function scenarioForm(): Markup {
-  const groups = new Set(strategies.map(({ id }) => groupOf(id)?.title ?? ""));
+/** Renders the folded form for the scenarios. With `urls`, it offers only what can run on those servers. */
+export function scenarioForm(urls: readonly ServerUrl[]): Markup {
+  const given = urls.length > 0 ? new ScenarioUserServers(urls) : undefined;
+  const usableStrategies = strategies.filter((strategy) => !given?.missing(strategy));
+  const usableScenarios = scenarios.filter(({ destructive }) => !(given && destructive));
+  const groups = new Set(usableStrategies.map(({ id }) => groupOf(id)?.title ?? ""));
   return html`<details id="choose"><summary>Scenarios: free locks, contention, crashes and more</summary>
-<form id="choices">
+<form id="choices" autocomplete="off">
+${given && html`<p>The scenarios ignore the selection of backends above, and can use ${given.note.urls.join(", ")}.</p>`}
 <p class="row"><button id="start-scenarios" class="start">Run the scenarios</button> <small id="length" role="status"></small></p>
 <p class="row"><button type="reset">Defaults</button> <button type="button" value="all">Select all</button> <button type="button" value="">Select none</button></p>
 <fieldset><legend>Duration</legend>
@@ -28,12 +34,12 @@ export function scenarioForm(): Markup {
 <label>Added latency (ms) <input type="number" name="latency" min="0" max="100" step="any"></label>
 <small>Added to every round trip between a client and a server. Strategies without a server are skipped.</small>
 </fieldset>
-${boxes("Scenarios", "scenarios", scenarios)}
+${boxes("Scenarios", "scenarios", usableScenarios)}
 ${[...groups].map((title) =>
   boxes(
     title,
     "strategies",
-    strategies.filter(({ id }) => groupOf(id)?.title === title),
+    usableStrategies.filter(({ id }) => groupOf(id)?.title === title),
   ),
 )}</form></details>`;
 }

@@ -1,8 +1,9 @@
 import { UsageError } from "@holdfast/command-line";
-import { type CommandLine, parseCommandLine } from "../cli/command-line.ts";
+import { type CommandLine, parseCommandLine, parseRun } from "../cli/command-line.ts";
 import { itemsOf } from "../cli/run-command.ts";
 import { durationText } from "../harness/figures/duration-text.ts";
 import { sliceSeconds } from "../harness/rounds/plan.ts";
+import type { ServerUrl } from "../harness/servers/server-url.ts";
 import { startedStrategies } from "../workload/workload-request.ts";
 import { type GivenBackends, selectBackends } from "./backend-choices.ts";
 import type { RunOrder } from "./run-view.ts";
@@ -47,6 +48,16 @@ export function jobOf(flags: readonly string[]): Job {
   const job = parseCommandLine(flags);
   if (job.command === "run" || job.command === "workload") return job;
   throw new UsageError("choose something to measure");
+}
+
+/** Returns the servers that the flags name, or undefined if only the workload accepts the flags. */
+export function scenarioUrlsOf(sourceFlags: readonly string[]): readonly ServerUrl[] | undefined {
+  try {
+    return parseRun(["--quick", ...sourceFlags]).urls;
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
 }
 
 /** Formats the estimated duration that is shown beside a start button. */

@@ -27,7 +27,7 @@ import type { RunManager } from "./run-manager.ts";
 import { isRunning } from "./run-view.ts";
 import { type WebView, webPage } from "./web-page.ts";
 
-export interface WebParts extends Pick<WebView, "backends"> {
+export interface WebParts extends Pick<WebView, "backends" | "scenarioUrls"> {
   readonly guard: Guard;
   readonly manager: RunManager;
   readonly store: ResultStore;
@@ -54,7 +54,7 @@ const HEADERS: Readonly<Record<string, string>> = {
 };
 
 /** Creates the HTTP routes. Every request passes through the guard. */
-export function webApp({ guard, manager, store, backends }: WebParts): Hono {
+export function webApp({ guard, manager, store, backends, scenarioUrls }: WebParts): Hono {
   const app = new Hono();
   const naming = backends.length === 0 ? BY_TITLE : BY_ID;
   app.use(async (context, next) => {
@@ -87,7 +87,7 @@ export function webApp({ guard, manager, store, backends }: WebParts): Hono {
       results.find((one) => isWorthShowing(one) && one.id !== unfinishedId);
     return shown === undefined
       ? context.notFound()
-      : context.html(webPage({ token, shown, results, backends }));
+      : context.html(webPage({ token, shown, results, backends, scenarioUrls, run: manager.run }));
   });
   app.get("/assets/page.js", (context) =>
     context.body(built("page.js"), 200, typed("text/javascript")),

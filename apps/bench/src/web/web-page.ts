@@ -1,5 +1,6 @@
 import { counted } from "@holdfast/command-line";
 import { html, type Markup } from "@holdfast/command-line/markup";
+import type { ServerUrl } from "../harness/servers/server-url.ts";
 import { reportBody } from "../report/html/report-body.ts";
 import { workloadBody } from "../report/html/workload-body.ts";
 import type { SavedResult } from "../report/json/read-result.ts";
@@ -8,6 +9,7 @@ import { pageNaming } from "../workload/naming.ts";
 import type { RowLabel, WorkloadResult } from "../workload/workload-result.ts";
 import { backendChoices } from "./backend-choices.ts";
 import { isWorthShowing, PUBLISHED_IDS, type StoredResult } from "./result-store.ts";
+import { isRunning, type RunView } from "./run-view.ts";
 import { scenarioForm } from "./scenario-form.ts";
 import { workloadForm } from "./workload-form.ts";
 
@@ -22,6 +24,10 @@ export interface WebView {
   readonly results: readonly StoredResult[];
   /** The backends that the server's command line names. */
   readonly backends: readonly Pick<RowLabel, "id" | "about">[];
+  /** The user's servers for the scenarios. Undefined if the scenarios cannot run on `backends`. */
+  readonly scenarioUrls: readonly ServerUrl[] | undefined;
+  /** The current or most recent run. */
+  readonly run: RunView | undefined;
 }
 
 /** Renders the page: the controls for a new run, and the selected result. */
@@ -49,7 +55,7 @@ ${workloadForm(backendChoices(view.backends))}
 <small id="workload-length" role="status"></small></p>
 <p id="problem" role="alert"></p>
 <div id="live"></div>
-${scenarioForm()}
+${view.scenarioUrls && scenarioForm(view.scenarioUrls)}
 </section>
 <div id="result">${resultPart(view)}</div>
 </main>
@@ -67,18 +73,28 @@ function serversOf({ backends }: WebView): Markup {
 }
 
 /** Renders the part of the page that depends on the selected result. */
-function resultPart({ token, shown, results }: WebView): Markup {
+function resultPart(view: WebView): Markup {
+  const { token, shown, results } = view;
   const { id, report } = shown;
+  const version = report.versions["@holdfast/core"];
   const others = results.filter((one) => one.id !== id && isWorthShowing(one));
   const file = (kind: string): Markup =>
     html`<a href="/api/results/${id}.${kind}?token=${token}" download="holdfast-bench-${id}.${kind}">Download ${kind.toUpperCase()}</a>`;
   const downloads = html`<p class="row">${file("json")} ${file("html")} <a href="#results">Other results</a></p>`;
-  return html`<p id="shown" data-id="${id}">Measured ${timeOf(report)} on ${counted(report.machine.cores, "core")} of ${report.machine.cpu}${PUBLISHED_IDS.includes(id) ? ", and published with Holdfast" : undefined}.</p>
+  return html`<h2 id="origin">${headingOf(view)}</h2>
+<p id="shown" data-id="${id}">Measured ${timeOf(report)} on ${counted(report.machine.cores, "core")} of ${report.machine.cpu}${version && `, with Holdfast ${version}`}.</p>
 ${"kind" in report ? workloadBody(report, downloads) : [downloads, reportBody(report)]}
 <section aria-labelledby="results"><h2 id="results">Other results</h2>
 ${"kind" in report ? undefined : compareControls(others.filter((one) => !("kind" in one.report)))}
 <div id="comparison" class="report" role="status"></div>
 <ul>${others.map((other) => html`<li><a href="/?token=${token}&amp;result=${other.id}">${titleOf(other)}</a></li>`)}</ul></section>`;
+}
+
+/** Names the source of the result, because the status above it can belong to another run. */
+function headingOf({ shown, run }: WebView): string {
+  if (shown.id === run?.id) return `Result of this run${isRunning(run) ? ", so far" : ""}`;
+  if (PUBLISHED_IDS.includes(shown.id)) return "Published example, not your run";
+  return `Result of an earlier run${run ? ", not the run above" : ""}`;
 }
 
 function compareControls(others: readonly StoredResult[]): Markup {
@@ -88,8 +104,9 @@ function compareControls(others: readonly StoredResult[]): Markup {
 }
 
 /** Describes a result in one line. */
-function titleOf({ report }: StoredResult): string {
+function titleOf({ id, report }: StoredResult): string {
   return [
+    ...(PUBLISHED_IDS.includes(id) ? ["Published example"] : []),
     timeOf(report),
     ...("kind" in report ? workloadFacts(report) : scenarioFacts(report)),
     ...(report.latency ? [`${report.latency.requestedMs} ms latency`] : []),
@@ -113,6 +130,7 @@ function workloadFacts(result: WorkloadResult): readonly string[] {
 }
 
 function scenarioFacts({ results }: ScenarioResult): readonly string[] {
+  if (results.length === 0) return ["scenarios without figures"];
   const locks = [...new Set(results.map(({ strategy }) => strategy))];
   const scenarioIds = [...new Set(results.map(({ scenario }) => scenario))];
   return [

@@ -9,6 +9,7 @@ import { describeUserBackends } from "../workload/user-backends.ts";
 import { Guard } from "./guard.ts";
 import { ResultStore } from "./result-store.ts";
 import { RunManager } from "./run-manager.ts";
+import { scenarioUrlsOf } from "./selection.ts";
 import { webApp } from "./web-app.ts";
 import type { WebRequest } from "./web-flags.ts";
 
@@ -30,7 +31,8 @@ export async function startServer(request: WebRequest): Promise<WebServer> {
   const left = sessionIn(sessionFile);
   const token = request.token ?? left.token ?? randomBytes(TOKEN_BYTES).toString("base64url");
   const manager = new RunManager(store, { backends, flags: sourceFlags });
-  const app = webApp({ guard: new Guard(token, host), manager, store, backends });
+  const scenarioUrls = scenarioUrlsOf(sourceFlags);
+  const app = webApp({ guard: new Guard(token, host), manager, store, backends, scenarioUrls });
   const server = createAdaptorServer({ fetch: app.fetch }) as Server;
   const preferredPort = port ?? left.port ?? 0;
   await listen(server, preferredPort, host).catch((error: unknown) => {

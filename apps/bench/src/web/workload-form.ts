@@ -33,7 +33,7 @@ const RUN: readonly Field[] = [
 export function workloadForm(choices: readonly BackendChoice[]): Markup {
   const backends = choices.filter(({ isVariant }) => !isVariant);
   const variants = choices.filter(({ isVariant }) => isVariant);
-  return html`<form id="workload" aria-label="Your workload">
+  return html`<form id="workload" aria-label="Your workload" autocomplete="off">
 <div class="fields">${LOAD.map(fieldOf)}</div>
 ${checkboxes("Backends", "backends", backends)}
 ${variants.length === 0 ? undefined : html`<details><summary>Variants: other drivers, settings and a server down</summary>${checkboxes("Variants", "backends", variants)}</details>`}

@@ -17,7 +17,7 @@ export class ScenarioUserServers extends Servers {
   override note: GivenServersNote;
   readonly #urls: readonly ServerUrl[];
 
-  private constructor(urls: readonly ServerUrl[]) {
+  constructor(urls: readonly ServerUrl[]) {
     super();
     this.#urls = urls;
     const shown = urls.map((server) => server.shown);
