@@ -1,12 +1,12 @@
 /**
  * Restores a form's values and saves every change, so that a deselected backend stays deselected. It uses local storage,
- * because a result that opens in a new tab has no session storage.
+ * because a result that opens in a new tab has no session storage. Each `scope` has its own values.
  */
-export function persistValues(form: HTMLFormElement): void {
+export function persistValues(form: HTMLFormElement, scope: string): void {
   const storage = availableStorage();
   if (storage === undefined) return;
   for (const input of form.querySelectorAll("input")) {
-    const key = `${form.id} ${input.name} ${input.defaultValue}`;
+    const key = `${scope} ${form.id} ${input.name} ${input.defaultValue}`;
     const saved = storage.getItem(key);
     if (saved !== null && saved !== stateOf(input)) restore(input, saved);
     form.addEventListener("input", ({ target }) => {

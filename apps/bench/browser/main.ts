@@ -14,6 +14,8 @@ const token = new URLSearchParams(location.search).get("token") ?? "";
 /** Null if the scenarios cannot run on the user's backends. */
 const scenarioForm = document.querySelector<HTMLFormElement>("#choices");
 const workloadForm = element("workload") as HTMLFormElement;
+/** Names and locations, without secrets. After a restart on the same port, a name such as "redis #2" can mean another server. */
+const offeredBackends = workloadForm.querySelector("fieldset")?.textContent ?? "";
 const start = element("start") as HTMLButtonElement;
 const stop = element("stop") as HTMLButtonElement;
 let resultsVersion: string | undefined;
@@ -112,7 +114,7 @@ function scenarioSelection(form: HTMLFormElement): object {
 
 /** Makes a form start a run, and show the duration of its latest selection, or the validation error, in `status`. */
 function connect(form: HTMLFormElement, selection: () => object, status: HTMLElement): void {
-  persistValues(form);
+  persistValues(form, offeredBackends);
   let choiceCount = 0;
   const showDuration = async (): Promise<void> => {
     choiceCount += 1;

@@ -14,6 +14,7 @@ const SHORT = { "Client processes": "1", "Seconds per slice": "0.2", Rounds: "2"
 
 let browser: Browser;
 let folder: string;
+let server: WebProcess;
 
 beforeAll(async () => {
   browser = await openBrowser();
@@ -24,7 +25,7 @@ afterAll(() => browser?.close(), WAIT_MS_MAX);
 /** Starts the app without saved results, and opens its page. */
 async function openApp(args: readonly string[] = [], env: NodeJS.ProcessEnv = {}): Promise<Page> {
   folder = await mkdtemp(join(tmpdir(), "holdfast-web-"));
-  const server = await WebProcess.start(folder, args, env);
+  server = await WebProcess.start(folder, args, env);
   const context = await browser.newContext({ viewport: { width: 1_280, height: 800 } });
   const page = await context.newPage();
   onTestFinished(async () => {
@@ -137,6 +138,23 @@ test("the form keeps its values after a reload, with another result, and in a ne
   await expectKept(page);
   await other.goto(page.url());
   await expectKept(other);
+});
+
+test("saved values contain no password, and do not apply to other servers with the same names", async () => {
+  const staging = ["--url", "redis://:secret@127.0.0.1:1"];
+  const production = ["--url", "redis://:secret@127.0.0.1:2"];
+  const page = await openApp([...staging, ...production]);
+  await page.getByLabel("redis #2").uncheck();
+  await page.getByLabel("Requests per second").fill("5000");
+  const saved = JSON.stringify(await page.context().storageState());
+  expect(saved).toContain("redis #2");
+  expect(saved).not.toContain("secret");
+  const { port } = new URL(server.url);
+  await server.end();
+  server = await WebProcess.start(folder, [...production, ...staging, "--port", port]);
+  await page.goto(server.url);
+  expect(await page.getByLabel("redis #2").isChecked()).toBe(true);
+  expect(await page.getByLabel("Requests per second").inputValue()).toBe("100");
 });
 
 test("the scenarios keep a selection that a button made, until Defaults resets it", async () => {

@@ -9,7 +9,7 @@ import { waitChart } from "./wait-chart.ts";
 
 /** The stylesheet shows one of the two layouts. */
 const LAYOUTS = ["wide", "narrow"] as const;
-const PAIRED_NOTE = `With ${PAIRED_ROUNDS_MIN} or more rounds, backends are compared round by round on the same requests, so a backend can be fastest although the lines overlap.`;
+const PAIRED_NOTE = `With ${PAIRED_ROUNDS_MIN} or more rounds, backends are compared round by round on the same requests, so a backend can be fastest even if the lines overlap.`;
 
 /** Charts the p99 of Holdfast's rows. Undefined if there are none. */
 export function p99Figure(result: WorkloadResult): Markup | undefined {
