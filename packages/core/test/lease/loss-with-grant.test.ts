@@ -118,3 +118,25 @@ test("G-02 a waiter whose grant is broken at once does not hold the lock beside 
   await clock.advance(0);
   expect(leases).toHaveLength(2);
 });
+
+test.for([0, 200])(
+  "G-02 with a waitMs of %i, a call whose second grant is also lost rejects without starting its work",
+  async (waitMs) => {
+    const provider = memory({ clock: manualClock() });
+    const send = provider.tryAcquire.bind(provider);
+    const breakGrant = async (request: AcquireRequest) => {
+      const response = await send(request);
+      await provider.breakLock?.("a", { incarnation: "any" });
+      return response;
+    };
+    vi.spyOn<LockProvider, "tryAcquire">(provider, "tryAcquire")
+      .mockImplementationOnce(breakGrant)
+      .mockImplementationOnce(breakGrant);
+    const locks = createLocks({ provider });
+    const work = vi.fn();
+    const [lost, next] = [locks.using("a", work, { waitMs }), locks.using("a", () => "done")];
+    await expect(lost).rejects.toMatchObject({ code: "LEASE_LOST", why: "broken by an operator" });
+    expect(work).not.toHaveBeenCalled();
+    expect(await next).toBe("done");
+  },
+);

@@ -51,7 +51,8 @@ export class HeldLocks implements LeaseOwner, HoldingOwner, ReleasesOwner {
   readonly #owner: HeldLocksOwner;
   readonly #services: LeaseServices;
   #leaseCount = 0;
-  #earlyLosses: Set<string> | undefined;
+  /** The reason of each loss, by holder ID. */
+  #earlyLosses: Map<string, string> | undefined;
   #onChange: (() => void) | undefined;
 
   constructor(owner: HeldLocksOwner, services: LeaseServices) {
@@ -87,15 +88,17 @@ export class HeldLocks implements LeaseOwner, HoldingOwner, ReleasesOwner {
   }
 
   /** Records a loss that matches no holding. Listeners are called synchronously, so a loss can overtake its grant. */
-  recordEarlyLoss(holderId: string): void {
-    this.#earlyLosses ??= new Set();
-    const [oldest = holderId] = this.#earlyLosses.add(holderId);
+  recordEarlyLoss(holderId: string, why: string): void {
+    this.#earlyLosses ??= new Map();
+    const [oldest = holderId] = this.#earlyLosses.set(holderId, why).keys();
     if (this.#earlyLosses.size > EARLY_LOSS_COUNT_MAX) this.#earlyLosses.delete(oldest);
   }
 
-  /** True if the loss of this grant has already been reported. */
-  takeEarlyLoss({ holderId }: Holding): boolean {
-    return this.#earlyLosses?.delete(holderId) === true;
+  /** Returns the reason if the loss of this grant has already been reported. */
+  takeEarlyLoss({ holderId }: Holding): string | undefined {
+    const why = this.#earlyLosses?.get(holderId);
+    this.#earlyLosses?.delete(holderId);
+    return why;
   }
 
   /** Starts renewing a grant and opens its first lease. */

@@ -44,7 +44,7 @@ export interface AcquireLoopOwner {
   /** Returns an error if another lease would exceed `limits.leasesMax`. */
   leaseLimitError(): LockError | undefined;
   /** Returns false if no waiter can use the grant. */
-  onGrant(holding: Holding): boolean;
+  onGrant(holding: Holding, loop: AcquireLoop): boolean;
   onRefusal(refusal: Refusal, share: Share | undefined): void;
   onFault(error: LockError, share: Share | undefined): void;
   onLoopEnd(loop: AcquireLoop): void;
@@ -58,6 +58,8 @@ export interface AcquireLoopOwner {
 export class AcquireLoop {
   /** The mode of the current request. */
   share: Share | undefined = undefined;
+  /** True once a grant was discarded because its loss had overtaken it. */
+  hasLostGrant = false;
   readonly #owner: AcquireLoopOwner;
   #state: "idle" | "attempting" | "queued" | Pause = "idle";
   #controller: AbortController | undefined;
@@ -123,7 +125,7 @@ export class AcquireLoop {
     // Most requests are granted at once, so the first one avoids the cost of an async function.
     this.#send(waiter, (result) => {
       if (!(result instanceof Holding)) void this.#run(result);
-      else if (owner.onGrant(result)) this.#end();
+      else if (owner.onGrant(result, this)) this.#end();
       else void owner.acquirer.discard(result).then(() => this.#run("cancelled"));
     });
   }
@@ -177,7 +179,7 @@ export class AcquireLoop {
     const owner = this.#owner;
     for (let result = first; ; ) {
       if (!(result instanceof Holding)) await this.#prepareRetry(result);
-      else if (owner.onGrant(result)) break;
+      else if (owner.onGrant(result, this)) break;
       else await owner.acquirer.discard(result);
       const waiter = owner.waiterFor(this);
       if (waiter === undefined) {

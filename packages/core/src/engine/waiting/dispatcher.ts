@@ -227,8 +227,13 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, ResultInfere
     return this.#eligibleAt(this.#loops.indexOf(loop));
   }
 
-  onGrant(holding: Holding): boolean {
-    if (this.#owner.held.takeEarlyLoss(holding)) return false;
+  onGrant(holding: Holding, loop: AcquireLoop): boolean {
+    const lossWhy = this.#owner.held.takeEarlyLoss(holding);
+    // The request is repeated only once, so that the call settles even if every grant is lost.
+    if (lossWhy !== undefined && !loop.hasLostGrant) {
+      loop.hasLostGrant = true;
+      return false;
+    }
     const { status } = this;
     const error = this.leaseLimitError();
     if (error !== undefined) this.#reject({ error, share: holding.share });
@@ -246,6 +251,7 @@ export class Dispatcher implements WaitLineOwner, AcquireLoopOwner, ResultInfere
     const lease = this.#owner.held.add(holding, 0, waiter);
     lease.delayedBy = delay;
     this.line.serve(waiter, lease);
+    if (lossWhy !== undefined) this.#owner.held.renewer.lose(holding, lossWhy);
     return true;
   }
 
