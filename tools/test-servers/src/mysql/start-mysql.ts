@@ -1,5 +1,6 @@
 import { realpathSync } from "node:fs";
 import { basename } from "node:path";
+import type { Connection } from "mysql2/promise";
 import type { Certificate } from "../harness/certificate.ts";
 import type { ServerAddress } from "../harness/launch-plan.ts";
 import { launchServer } from "../harness/launch-server.ts";
@@ -80,6 +81,9 @@ const SETTINGS = {
   "loose-mysqlx": "0",
 };
 
+/** The entries of its transaction pool that InnoDB initializes at startup (`ut0pool.h` in MySQL's source). */
+const INITIAL_TRANSACTION_COUNT = 16;
+
 /** A MySQL or MariaDB server with the database `app`, and the administrator `app` without a password. */
 export class MysqlServer extends ServerHandle {
   get url(): string {
@@ -130,12 +134,45 @@ export async function startMysql(
     ],
     isReady: async (address) => (await query(address, "SELECT 1", [])).length === 1,
   });
+  try {
+    if (kind.name === mysqlKind.name) await fillTransactionPool(launched.address);
+  } catch (error) {
+    await launched.stop();
+    throw error;
+  }
   return new MysqlServer(launched);
 }
 
-async function query({ host, port }: ServerAddress, sql: string, values: unknown[]): Promise<Rows> {
+/**
+ * When the initial entries are all in use, MySQL initializes thousands more, and every new connection waits for it. On a
+ * loaded machine, that can take seconds, which is an outage that a test does not expect. MariaDB needs only milliseconds.
+ */
+async function fillTransactionPool(address: ServerAddress): Promise<void> {
+  const connections: Connection[] = [];
+  try {
+    while (connections.length <= INITIAL_TRANSACTION_COUNT) {
+      const connection = await connect(address);
+      connections.push(connection);
+      await connection.query("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+    }
+  } finally {
+    for (const connection of connections) connection.destroy();
+  }
+}
+
+async function query(address: ServerAddress, sql: string, values: unknown[]): Promise<Rows> {
+  const connection = await connect(address);
+  try {
+    const [rows] = await connection.query(sql, values);
+    return rows as Rows;
+  } finally {
+    connection.destroy();
+  }
+}
+
+async function connect({ host, port }: ServerAddress): Promise<Connection> {
   const { createConnection } = await import("mysql2/promise");
-  const connection = await createConnection({
+  return await createConnection({
     host,
     port,
     user: "app",
@@ -144,10 +181,4 @@ async function query({ host, port }: ServerAddress, sql: string, values: unknown
     // The default of 10 seconds is too short beside twenty other servers on two cores.
     connectTimeout: 60_000,
   });
-  try {
-    const [rows] = await connection.query(sql, values);
-    return rows as Rows;
-  } finally {
-    connection.destroy();
-  }
 }
