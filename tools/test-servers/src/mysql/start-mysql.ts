@@ -81,7 +81,7 @@ const SETTINGS = {
   "loose-mysqlx": "0",
 };
 
-/** The entries of its transaction pool that InnoDB initializes at startup (`ut0pool.h` in MySQL's source). */
+/** The initial size of InnoDB's transaction pool. See `ut0pool.h` in the MySQL source. */
 const INITIAL_TRANSACTION_COUNT = 16;
 
 /** A MySQL or MariaDB server with the database `app`, and the administrator `app` without a password. */
@@ -144,8 +144,8 @@ export async function startMysql(
 }
 
 /**
- * When the initial entries are all in use, MySQL initializes thousands more, and every new connection waits for it. On a
- * loaded machine, that can take seconds, which is an outage that a test does not expect. MariaDB needs only milliseconds.
+ * Forces InnoDB to initialize its whole transaction pool. Otherwise, MySQL does so during the first burst of connections,
+ * which can block their statements for seconds on a loaded machine. On MariaDB, the delay is negligible.
  */
 async function fillTransactionPool(address: ServerAddress): Promise<void> {
   const connections: Connection[] = [];
