@@ -146,6 +146,7 @@ export async function startMysql(
 /**
  * Forces InnoDB to initialize its whole transaction pool. Otherwise, MySQL does so during the first burst of connections,
  * which can block their statements for seconds on a loaded machine. On MariaDB, the delay is negligible.
+ * A restart resets the pool.
  */
 async function fillTransactionPool(address: ServerAddress): Promise<void> {
   const connections: Connection[] = [];
