@@ -1,5 +1,6 @@
 import { counted } from "@holdfast/command-line";
 import { formatNumber } from "../../harness/figures/format-number.ts";
+import { medianOf } from "../../harness/figures/spread.ts";
 import { libraryOf } from "../../harness/library.ts";
 import { conclusionText, DOUBTS, waitText } from "../../workload/conclusion.ts";
 import { holdsVary } from "../../workload/holds.ts";
@@ -24,6 +25,9 @@ const TONES: Readonly<Record<Conclusion["kind"], Tone>> = {
   met: "holds",
   fastest: "holds",
 };
+
+/** The median lag of the rows is 1.4 ms in the published run, and was 11 to 86 ms in runs that lacked CPU time. */
+const IDLE_LAG_MS_MAX = 10;
 
 /** The pieces of a workload's result, which a terminal and a page order differently. */
 interface WorkloadSection {
@@ -140,6 +144,18 @@ function caveatsOf(result: WorkloadResult, naming: Naming): readonly string[] {
     ...(complete ? [] : [`Interrupted after ${counted(rounds, "complete round")}.`]),
     ...gaps,
     ...busyWarnings(machine),
+    ...lagWarnings(result),
+  ];
+}
+
+/** The limit is absolute, because queues multiply lag, which then seems small beside the p99 that it inflated. */
+function lagWarnings({ rows }: WorkloadResult): readonly string[] {
+  // The rows of a saved result are not validated.
+  const lagsMs = rows.map(({ lagP99Ms }) => lagP99Ms).filter(Number.isFinite);
+  const lagMs = lagsMs.length === 0 ? 0 : medianOf(lagsMs);
+  if (lagMs <= IDLE_LAG_MS_MAX) return [];
+  return [
+    `The machine was busy during the run: the clients sent requests ${waitText(lagMs)} late (p99), so the waits and the differences between backends are overstated. Stop other work, use a machine with dedicated cores, or lower --rate.`,
   ];
 }
 
