@@ -6,8 +6,8 @@ import { workloadBody } from "../report/html/workload-body.ts";
 import type { SavedResult } from "../report/json/read-result.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import { pageNaming } from "../workload/naming.ts";
-import type { RowLabel, WorkloadResult } from "../workload/workload-result.ts";
-import { backendChoices } from "./backend-choices.ts";
+import type { WorkloadResult } from "../workload/workload-result.ts";
+import type { GivenBackends } from "./backend-choices.ts";
 import { isWorthShowing, PUBLISHED_IDS, type StoredResult } from "./result-store.ts";
 import { isRunning, type RunView } from "./run-view.ts";
 import { scenarioForm } from "./scenario-form.ts";
@@ -23,7 +23,7 @@ export interface WebView {
   /** Newest first. */
   readonly results: readonly StoredResult[];
   /** The backends that the server's command line names. */
-  readonly backends: readonly Pick<RowLabel, "id" | "about">[];
+  readonly backends: GivenBackends["backends"];
   /** The user's servers for the scenarios. Undefined if the scenarios cannot run on `backends`. */
   readonly scenarioUrls: readonly ServerUrl[] | undefined;
   /** The current or most recent run. */
@@ -49,7 +49,7 @@ export function webPage(view: WebView): string {
 <p id="connection" role="status"></p></header>
 <main>
 <section aria-label="Measure here">
-${workloadForm(backendChoices(view.backends))}
+${workloadForm(view.backends)}
 <p id="servers">${serversOf(view)}</p>
 <p class="row"><button form="workload" id="start" class="start">Measure this workload</button> <button id="stop" type="button" hidden>Stop</button>
 <small id="workload-length" role="status"></small></p>

@@ -1,7 +1,7 @@
 import { UsageError } from "@holdfast/command-line";
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { WORKLOAD_DEFAULTS } from "../workload/workload-settings.ts";
-import type { BackendChoice } from "./backend-choices.ts";
+import { backendChoices, type GivenBackends } from "./backend-choices.ts";
 import { checkboxes } from "./checkboxes.ts";
 
 /** A number that the form passes to a flag. The command line's parser checks its range. */
@@ -30,15 +30,18 @@ const RUN: readonly Field[] = [
 ];
 
 /** Renders the form. Each field shows its flag, because error messages name flags. */
-export function workloadForm(choices: readonly BackendChoice[]): Markup {
+export function workloadForm(given: GivenBackends["backends"]): Markup {
+  const choices = backendChoices(given);
   const backends = choices.filter(({ isVariant }) => !isVariant);
   const variants = choices.filter(({ isVariant }) => isVariant);
+  // Other libraries cannot use a backend of --config.
+  const offersPeers = given.length === 0 || given.some(({ source }) => "url" in source);
   return html`<form id="workload" aria-label="Your workload" autocomplete="off">
 <div class="fields">${LOAD.map(fieldOf)}</div>
 ${checkboxes("Backends", "backends", backends)}
 ${variants.length === 0 ? undefined : html`<details><summary>Variants: other drivers, settings and a server down</summary>${checkboxes("Variants", "backends", variants)}</details>`}
-<details><summary>Other libraries, latency and duration</summary>
-<label><input type="checkbox" name="peers"> <span>Include other libraries</span></label>
+<details><summary>${offersPeers ? "Other libraries, latency" : "Latency"} and duration</summary>
+${offersPeers ? html`<label><input type="checkbox" name="peers"> <span>Include other libraries</span></label>` : undefined}
 <div class="fields">${RUN.map(fieldOf)}</div></details></form>`;
 }
 
