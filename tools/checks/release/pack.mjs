@@ -17,10 +17,11 @@ export async function assemble(sources) {
 /**
  * @param {string[]} folders From `assemble`.
  * @param {string} target The folder for the tarballs, which is created if necessary.
+ * @param {string[]} [flags] More flags for npm.
  */
-export async function pack(folders, target) {
+export async function pack(folders, target, flags = []) {
   mkdirSync(target, { recursive: true });
-  await runStep(["npm", "pack", ...folders, "--pack-destination", target]);
+  await runStep(["npm", "pack", ...folders, "--pack-destination", target, ...flags]);
   return folders.map((folder) => {
     const { name, version } = readJson(path.join(folder, "package.json"));
     // Without the version, so that the commands in the manual stay valid.

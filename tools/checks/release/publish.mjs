@@ -20,7 +20,8 @@ async function packAll() {
   const target = path.join(rootFolder, "tarballs");
   rmSync(target, { recursive: true, force: true });
   const sources = [...publishedPackages().map(({ folder }) => folder), rootFolder];
-  return await pack(await assemble(sources), target);
+  // A dry run of a release needs the tarballs too, and `npm run --dry-run` passes that setting to `npm pack`.
+  return await pack(await assemble(sources), target, ["--no-dry-run"]);
 }
 
 /**
@@ -28,13 +29,17 @@ async function packAll() {
  *
  * @param {string} registry
  * @param {string[]} flags More flags for npm.
+ * @param {Awaited<ReturnType<typeof packAll>>} [packages] Default: all packages.
  */
-export async function publish(registry, flags) {
+export async function publish(registry, flags, packages) {
   // A registry that the user configured for the scope would override `--registry`.
   const target = [`--registry=${registry}`, `--@holdfast:registry=${registry}`, ...flags];
-  for (const { spec, tarball } of await packedPackages()) {
+  // npm also reads this setting from abbreviated flags, the environment and `.npmrc`.
+  const isDryRun = /^true\b/m.test(await runStep(["npm", "config", "get", "dry-run", ...target]));
+  const outcome = isDryRun ? "dry run, nothing was uploaded" : "published";
+  for (const { spec, tarball } of packages ?? (await packedPackages())) {
     const { code } = await runProcess("npm", ["view", spec, ...target], { capture: true });
     if (code !== 0) await runStep(["npm", "publish", tarball, "--access=public", ...target]);
-    progress(`${spec}: ${code === 0 ? "already published" : "published"}`);
+    progress(`${spec}: ${code === 0 ? "skipped, because the registry has this version" : outcome}`);
   }
 }
