@@ -36,7 +36,7 @@ describe.each(["inherits", "separate"])("the login %s, which has a default role,
   }
 
   test("finds and terminates its own sessions, and keeps its role afterwards", async () => {
-    const limits = { idleTimeoutMs: 60_000, limitMs: 30_000 };
+    const limits = { validMs: 60_000, limitMs: 30_000 };
     const settings = postgresSettings({ url: url() });
     const [control, other] = [
       await Session.open(settings, limits),

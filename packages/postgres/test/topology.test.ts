@@ -95,7 +95,7 @@ describe.runIf(pooler?.available)("a pooler", () => {
     async (_, next) => {
       await using bouncer = await startPgBouncer({ server, poolMode: "transaction" });
       const settings = postgresSettings({ url: bouncer.url, pooling: "session" });
-      const session = await Session.open(settings, { idleTimeoutMs: 60_000, limitMs: 10_000 });
+      const session = await Session.open(settings, { validMs: 60_000, limitMs: 10_000 });
       expect((await session.run(tryLocks(["1"], "alone", "none"))).result.rows).toEqual([[""]]);
       // Another client's transaction takes over the server session.
       const other = await bouncer.connect();
@@ -154,7 +154,7 @@ describe.runIf(pooler?.available)("a pooler", () => {
     await using strict = await startPostgres({ settings: defaults });
     await using bouncer = await startPgBouncer({ server: strict, poolMode: "transaction" });
     const settings = postgresSettings({ url: bouncer.url, pooling: "session" });
-    const session = await Session.open(settings, { idleTimeoutMs: 60_000, limitMs: 10_000 });
+    const session = await Session.open(settings, { validMs: 60_000, limitMs: 10_000 });
     const text =
       "SELECT current_setting('statement_timeout') || ' ' || current_setting('synchronous_commit') AS value";
     for (const statement of [

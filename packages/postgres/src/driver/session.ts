@@ -48,7 +48,8 @@ export function inTime<Value>(answers: TimeLimit, asked: Promise<Value>): Promis
 }
 
 interface OpenOptions {
-  readonly idleTimeoutMs: number;
+  /** How long the server keeps the session of a silent client. */
+  readonly validMs: number;
   readonly limitMs: number;
   /** Verifies that the pooler is in session mode before anything is set. */
   readonly probesPooler?: boolean;
@@ -117,7 +118,7 @@ export class Session {
    */
   static async open(
     settings: PostgresSettings,
-    { idleTimeoutMs, limitMs, probesPooler, signal }: OpenOptions,
+    { validMs, limitMs, probesPooler, signal }: OpenOptions,
   ): Promise<Session> {
     const { clock } = settings;
     const client = await createClient(settings.client).catch((error: unknown) => {
@@ -139,7 +140,7 @@ export class Session {
           .then(async () => {
             if (probesPooler) await probePooler(client, settings);
             const mark = settings.isPooled ? settings.random.holderId() : undefined;
-            return readFacts(client, { idleTimeoutMs, mark, minting: settings.minting });
+            return readFacts(client, { validMs, mark, minting: settings.minting });
           })
           .then(resolve, reject);
       });

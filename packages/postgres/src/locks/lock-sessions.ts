@@ -243,7 +243,7 @@ export class LockSessions {
       if (lock.validMs < classMs) await lock.raise(classMs);
       return lock;
     } catch (cause) {
-      const message = `postgres: could not raise the session's idle timeout to ${classMs} ms: ${redactedMessage(cause)}`;
+      const message = `postgres: could not raise the session's timeouts to ${classMs} ms: ${redactedMessage(cause)}`;
       throw new LockError("BACKEND_UNAVAILABLE", message, { cause });
     }
   }

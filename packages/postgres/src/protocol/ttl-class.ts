@@ -4,7 +4,7 @@ export const TTL_MS_MIN = 1_000;
 export const TTL_MS_MAX = 131_072_000;
 
 /**
- * Rounds a TTL up to a power of two seconds, in milliseconds. A session has a single idle timeout, so
+ * Rounds a TTL up to a power of two seconds, in milliseconds. A session has one set of timeouts, so
  * rounding lets locks with similar TTLs share a session.
  */
 export function ttlClassMs(ttlMs: number): number {

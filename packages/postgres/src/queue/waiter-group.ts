@@ -6,7 +6,7 @@ import type { Wait } from "./wait.ts";
 /** The requests that wait on one session: a single writer or semaphore request, or any number of readers. */
 export class WaiterGroup {
   readonly lock: HeldLock;
-  /** The TTL class, which becomes the session's idle timeout. */
+  /** The TTL class, which sets the session's timeouts. */
   readonly classMs: number;
   /** Cancels the blocking statement. Undefined after the wait has ended. */
   cancel: (() => void) | undefined;
