@@ -7,6 +7,7 @@ import { rootFolder } from "../../../scripts/workspace.mjs";
 const PROGRAMS = [
   "packages/redis/test/latest-drivers.mjs",
   "packages/postgres/test/latest-drivers.mjs",
+  "packages/etcd/test/latest-drivers.mjs",
 ];
 const RUN_MS_MAX = 120_000;
 

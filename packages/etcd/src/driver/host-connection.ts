@@ -6,6 +6,7 @@ import { classifyError } from "../protocol/classify-error.ts";
 import type { CallOptions, EtcdClient } from "../protocol/etcd-client.ts";
 import { cancelLater } from "./cancel-later.ts";
 import { CONNECTING, type HostChannels, hasChannelIn, READY } from "./channel-state.ts";
+import { OpeningSockets } from "./opening-sockets.ts";
 
 /** TCP keepalive stops a NAT gateway from silently dropping an idle connection. */
 const KEEP_ALIVE_DELAY_MS = 30_000;
@@ -14,6 +15,7 @@ const SPARE_COUNT_MAX = 2;
 const SPARE_INTERVAL_MS = 500;
 
 interface AuthService {
+  getChannel(): object;
   waitForReady(deadline: number, done: (error?: Error) => void): void;
   close(): void;
   authenticate(
@@ -32,6 +34,8 @@ interface Connector {
 
 /** The private method through which grpc-js 1.13 and later pass each new socket. */
 interface Credentials {
+  /** Added by Holdfast, for the channels that are created with these credentials. */
+  openingSockets?: OpeningSockets;
   _createSecureConnector(...values: unknown[]): Connector;
 }
 
@@ -73,7 +77,9 @@ export function manageConnection(client: EtcdClient, timing: Timing): void {
   const getServiceClient = host.getServiceClient.bind(host);
   const close = host.close.bind(host);
   host.getServiceClient = (name) => {
+    const isNew = host.cachedServices[name] === undefined;
     const service = getServiceClient(name);
+    if (isNew) host.channelCredentials.openingSockets?.watch(service.getChannel());
     connection.onUse();
     return service;
   };
@@ -94,6 +100,7 @@ export function manageConnection(client: EtcdClient, timing: Timing): void {
 
 /** One gRPC connection and its sockets. There are several sockets only while the addresses of a name compete. */
 class Connection {
+  readonly openingSockets = new OpeningSockets();
   readonly #sockets = new Set<Socket>();
   #isDestroyed = false;
 
@@ -109,6 +116,7 @@ class Connection {
   destroy(): void {
     this.#isDestroyed = true;
     for (const socket of this.#sockets) cancelLater(() => socket.destroy());
+    this.openingSockets.abort();
   }
 }
 
@@ -261,6 +269,7 @@ class HostConnection {
     const connection = new Connection();
     const credentials = this.#credentials;
     const observed: Credentials = Object.create(credentials);
+    observed.openingSockets = connection.openingSockets;
     observed._createSecureConnector = (...values) => {
       const connector = credentials._createSecureConnector(...values);
       omitAddressAsServerName(connector);
