@@ -23,8 +23,8 @@ jobs:
           node-version: 24
       # The runner's image provides PostgreSQL and a C compiler.
       - name: Install the programs that do not run in Testcontainers
-        run: sudo apt-get update && sudo apt-get install -y busybox-static tini pgbouncer etcd-client etcd-server redis-server
-      - name: Allow the user namespaces in which tests replace /bin/sh and run as PID 1
+        run: sudo apt-get update && sudo apt-get install -y busybox-static tini nftables iproute2 pgbouncer etcd-client etcd-server redis-server
+      - name: Allow the user namespaces in which tests replace /bin/sh, run as PID 1 and drop packets
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Install micromamba, which provides the Kubernetes API server
         uses: mamba-org/setup-micromamba@v2
@@ -32,6 +32,7 @@ jobs:
       - run: npm test
       - run: npm run test:ci
 
+  # npm trusts this job by the names of the file and the environment, so renaming either one stops releases.
   publish:
     needs: test
     runs-on: ubuntu-latest
@@ -39,20 +40,16 @@ jobs:
     timeout-minutes: 20
     permissions:
       contents: write # for the tag
-      id-token: write # for provenance
+      id-token: write # for trusted publishing and provenance
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
-      - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
+          node-version: ^24.5.0 # the first with npm 11.5.1, which trusted publishing needs
+      # Provenance needs this repository's exact URL. Setting the whole field also replaces a shorthand string.
+      - run: npm pkg set --json "repository={\"type\":\"git\",\"url\":\"git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git\"}"
       - name: Publish
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-        run: |
-          registry=$(npm config get registry)
-          npm config set "//${registry#*://}:_authToken" "$NPM_TOKEN"
-          npm run release -- "$registry" --provenance
+        run: npm run release -- "$(npm config get registry)" --provenance
       - name: Tag
         run: |
           version=$(node -p 'require("./package.json").version')
