@@ -1,14 +1,12 @@
-import { copyFileSync } from "node:fs";
+import { copyFileSync, existsSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { runProcess } from "../../../scripts/run-process.mjs";
-import { rootFolder } from "../../../scripts/workspace.mjs";
+import { adapters, rootFolder } from "../../../scripts/workspace.mjs";
 
-const PROGRAMS = [
-  "packages/redis/test/latest-drivers.mjs",
-  "packages/postgres/test/latest-drivers.mjs",
-  "packages/etcd/test/latest-drivers.mjs",
-];
+const PROGRAMS = adapters()
+  .map((adapter) => `${adapter.path}/test/latest-drivers.mjs`)
+  .filter((file) => existsSync(path.join(rootFolder, file)));
 const RUN_MS_MAX = 120_000;
 
 /**
