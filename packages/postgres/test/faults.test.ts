@@ -138,7 +138,8 @@ describe("loss", () => {
       await using other = providerOf(server);
       proxy.blackHole();
       const [asked] = waiting("a");
-      const grant = await other.enqueue(asked);
+      // If the server kept the session, the wait would never end.
+      const grant = await other.enqueue({ ...asked, signal: AbortSignal.timeout(30_000) });
       isToldFirst = lease.signal.aborted;
       expect(lease.validForMs).toBe(0);
       await until("it is told", () => lease.signal.aborted);
