@@ -13,8 +13,8 @@ interface Channel {
 }
 
 /**
- * Aborts the sockets of one connection before their host has accepted them. A socket to a host that answers no packet
- * would keep the process alive until the kernel gives up, which takes two minutes on Linux.
+ * Aborts the sockets of one connection, even if their host has not accepted them yet. A socket to a host that answers no
+ * packet would keep the process alive until the kernel gives up, which takes two minutes on Linux.
  *
  * grpc-js reveals a socket only once TCP has connected, and has no public way to abort it. It does pass a subchannel's
  * address to `net.connect` as the options, so the address can carry a signal.
