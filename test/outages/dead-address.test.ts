@@ -40,10 +40,7 @@ const LAYOUTS = {
   "the last host": (live, dead) => [...live.slice(0, 2), ...dead.slice(0, 1)],
 } satisfies Record<string, (live: readonly string[], dead: readonly string[]) => readonly string[]>;
 
-/**
- * The time from `close()` to the exit, by docs/internals/outage-limits.md. For backends without a stated limit, the
- * longest default of `commandTimeoutMs` applies, as on etcd.
- */
+/** The time from `close()` to the exit, by docs/internals/outage-limits.md. */
 function exitMsOf({ id }: BackendFixture, driver: string | undefined): number {
   if (driver === "redis") return 9_000;
   if (id.startsWith("red")) return 3_000;
