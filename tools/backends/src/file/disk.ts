@@ -3,8 +3,8 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { until } from "@holdfast/test-servers";
 
-/** Large enough for the locks of a run, and small enough to fill quickly. */
-const SIZE = "size=1m,nr_inodes=4096";
+/** Small enough to fill quickly. Each held lock takes 4 KiB, and `test/released` holds about 20 per release. */
+const SIZE = "size=4m,nr_inodes=4096";
 
 /** A private file system that faults can break without affecting anything else. */
 export interface Disk {
