@@ -54,9 +54,13 @@ test("G-01 a record written by a process without access to the uptime expires by
   expect([9_000, 10_100].map((ageMs) => isHeld(record, DAY_MS, ageMs))).toEqual([true, false]);
 });
 
-test("G-01 a record without a boot id expires by the uptime", () => {
+test("G-01 a record of a Mac lasts for its TTL in a container with another uptime", ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux");
   const record = { ...heldSince(500_000), clockId: "0" };
-  expect([500_000, 30_000].map((bootMs) => isHeld(record, bootMs))).toEqual([true, false]);
+  for (const bootMs of [509_000, 1_000, DAY_MS]) {
+    expect(isHeld(record, bootMs, 9_000)).toBe(true);
+    expect(isHeld(record, bootMs + 1_100, 10_100)).toBe(false);
+  }
 });
 
 test("G-01 G-08 with a whole-second uptime, a record expires on time even if the wall clock is set", ({

@@ -63,14 +63,13 @@ export class Expiry {
       if (!mayHaveExpired) return byUptimeMs;
       return Math.min(byUptimeMs, Math.max(0, ttlMs + CLOCK_STEP_MS - this.#minimumAgeMs(file)));
     }
-    const clockIds = [clockId, this.#clockId];
-    const bothUseUptime = !clockIds.includes(HRTIME);
-    if (bothUseUptime && clockIds.includes(UNKNOWN_BOOT)) return byUptimeMs;
-
+    const haveBootIds = [clockId, this.#clockId].every(
+      (id) => id !== HRTIME && id !== UNKNOWN_BOOT,
+    );
     // A record with a different boot id comes from an earlier boot or from a running container. The file's age
     // distinguishes the two, because every renewal updates its ctime.
     const ageMs = this.#wallMs - orElse(0, () => lstatSync(file).ctimeMs);
-    if (bothUseUptime && ageMs > Math.max(this.#now.latestMs, REBOOT_AGE_MS_MIN)) return 0;
+    if (haveBootIds && ageMs > Math.max(this.#now.latestMs, REBOOT_AGE_MS_MIN)) return 0;
     return Math.max(byUptimeMs, plausibleMs(ttlMs + CLOCK_STEP_MS - ageMs, ttlMs));
   }
 
