@@ -152,3 +152,15 @@ describe("on Windows", () => {
     );
   });
 });
+
+test("G-01 on Windows, a loser does not take its removed record for a grant while it is still listed", () => {
+  modelPlatform("win32");
+  vi.spyOn(fs, "unlinkSync").mockReturnValue(undefined);
+  applySpies();
+  let winner: bigint | undefined;
+  const loser = store.acquire(request("1"), (records) => {
+    winner ??= acquire("2");
+    return records.length === 0;
+  });
+  expect([typeof winner, loser]).toEqual(["bigint", undefined]);
+});

@@ -1,9 +1,9 @@
-import { existsSync, linkSync, writeFileSync } from "node:fs";
+import { existsSync, linkSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { faultError } from "../../provider/fault.ts";
 import type { Clock } from "../../time/clock.ts";
 import { Expiry } from "./expiry.ts";
-import { discard, filesIn, readOrEmpty, remove, winsRace } from "./file-calls.ts";
+import { discard, filesIn, orElse, readOrEmpty, remove, winsRace } from "./file-calls.ts";
 import { formatRecord, hashOf, type LockRecord, parseRecord } from "./lock-record.ts";
 import { abandonedFiles, ownerLine } from "./owner-process.ts";
 import { readVersion, type Version } from "./version-counter.ts";
@@ -140,7 +140,7 @@ export class RecordStore {
   /** Writes and commits the changes. On a conflict, rolls them back and returns false. */
   #apply(changes: readonly Change[], version: Version): boolean {
     const expiry = new Expiry(this.#clock);
-    let obsolete: string[] = [];
+    let uncommitted: string[] = [];
     try {
       for (const { request, token, replaced } of changes) {
         const { holder, units, ttlMs } = request;
@@ -156,14 +156,15 @@ export class RecordStore {
             : duplicate(source.file, file))
         )
           return false;
-        obsolete.push(file);
+        uncommitted.push(file);
         this.lastFile = file;
       }
       if (!version.commit()) return false;
-      obsolete = changes.flatMap(({ replaced }) => replaced.map(({ file }) => file));
+      uncommitted = [];
+      for (const { file } of changes.flatMap(({ replaced }) => replaced)) remove(file, "unknown");
       return true;
     } finally {
-      for (const file of obsolete) remove(file, "unknown");
+      for (const file of uncommitted) rollBack(file);
     }
   }
 }
@@ -202,6 +203,16 @@ function create(file: string, content: string): boolean {
     if (existsSync(file)) remove(file, "unknown");
     throw error;
   }
+}
+
+/**
+ * Windows can keep listing a removed file while another process has it open, and the next attempt would take that
+ * record for its own grant. A rename takes effect at once.
+ */
+function rollBack(file: string): void {
+  const doomed = process.platform === "win32" ? `${file}.void` : file;
+  if (doomed !== file) orElse(undefined, () => renameSync(file, doomed), { failure: "unknown" });
+  remove(doomed, "unknown");
 }
 
 /** Prefers a hard link, which needs no disk space. Android, exFAT and links to other users' files require a copy. */
