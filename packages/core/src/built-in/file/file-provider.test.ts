@@ -60,7 +60,8 @@ test("G-01 a network folder is refused before anything in it is changed", async 
   expect(lockFile()).toBe(held);
 });
 
-test("a watch reports each release once, and does not report acquisitions", async () => {
+test("a watch reports each release once, and does not report acquisitions", async ({ skip }) => {
+  skip(process.platform === "darwin", "macOS starts a watch after an unknown delay");
   await ask("a", { atMost: 2, units: 1 });
   const provider = file({ folder, clock });
   let hintCount = 0;
