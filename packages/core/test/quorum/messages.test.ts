@@ -311,7 +311,8 @@ describe("the doctor", () => {
       {
         severity: "warning",
         what: `A quorum of ${count} tolerates no more failures than one of ${as}.`,
-        remedy: "Use an odd number of members, three or five.",
+        remedy:
+          "Use an odd number of members, three or five. Stop all clients before you change the members, or a lock can have two holders.",
       },
     ]);
   });
@@ -326,12 +327,14 @@ describe("the doctor", () => {
       {
         severity: "error",
         what: "faulty 1 cannot vote: BACKEND_UNAVAILABLE: reset",
-        remedy: "Restore the connection to this member, or remove it from the quorum.",
+        remedy:
+          "Restore the connection to this member, or replace it. Stop all clients before you change the members, or a lock can have two holders.",
       },
       {
         severity: "error",
         what: "faulty 2 cannot vote: CONFIG_INVALID: another n",
-        remedy: "Use the same quorum options in all clients, or use a different prefix.",
+        remedy:
+          "Use the same quorum options in all clients. Use a different prefix only for unrelated locks, because different prefixes do not exclude each other.",
       },
     ]);
   });
@@ -347,14 +350,16 @@ describe("the doctor", () => {
       {
         severity: "error",
         what: "faulty 3: its clock is 3600000 ms from the members' median, so it abstains",
-        remedy: "Synchronise the clocks of all members.",
+        remedy:
+          "Synchronise the clocks of all members gradually, because a forward jump expires locks and other data early.",
       },
       {
         severity: "error",
         what:
           "faulty 1 and faulty 2 are the same server; " +
           "each member of a quorum must be a separate server",
-        remedy: "Use a separate server for each member.",
+        remedy:
+          "Use a separate server for each member. Stop all clients before you change the members, or a lock can have two holders.",
       },
     ]);
   });

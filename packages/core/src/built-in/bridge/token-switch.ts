@@ -56,7 +56,7 @@ export class TokenSwitch {
     }
     const digits = RECORD.exec(state.description)?.[1];
     if (digits === undefined) {
-      const message = `lock ${JSON.stringify(this.#name)} is not a token switch that this version can read; upgrade Holdfast or use another bridge id`;
+      const message = `lock ${JSON.stringify(this.#name)} is not a token switch that this version can read; upgrade Holdfast, or use another bridge id if no process has switched tokens with this one`;
       throw new LockError("BACKEND_REJECTED", message);
     }
     this.#offset = BigInt(digits);

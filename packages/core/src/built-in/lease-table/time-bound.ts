@@ -77,7 +77,7 @@ export class TimeBound {
     if (this.#nameToWarn === undefined) return;
     const message =
       `${this.#nameToWarn}: the time of a response is about ${Math.round(behindMs / 1_000)} s behind an earlier response. ` +
-      "Clocks that differ by more than skewMs can cause two holders; synchronize the servers' clocks, or raise skewMs";
+      "Clocks that differ by more than skewMs can cause two holders; raise skewMs, or synchronize the servers' clocks";
     this.#nameToWarn = undefined;
     process.emitWarning(message, { type: "HoldfastWarning", code: "HOLDFAST_CLOCK_SKEW" });
   }

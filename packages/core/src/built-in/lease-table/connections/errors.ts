@@ -30,7 +30,7 @@ export function missingDateError(backend: string): LockError {
 
 export function staleReadError(backend: string): LockError {
   const text =
-    "a read did not reflect the preceding write; send all statements to the primary and run holdfast doctor";
+    "a read did not reflect the preceding write; connect Holdfast directly to the primary and run holdfast doctor";
   return faultError(backend, { kind: "unknown", reason: "STALE_READ", text });
 }
 

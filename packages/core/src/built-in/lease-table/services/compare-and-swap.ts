@@ -24,7 +24,7 @@ const CONTENDED: Fault = {
 const RESENT: Fault = {
   kind: "unknown",
   reason: "RESENT",
-  text: "the write was applied but reported as a conflict; disable retries in the proxy",
+  text: "the write was applied but reported as a conflict; connect directly, or disable the proxy's retries for lock requests",
 };
 
 /** A row, and the value with which the service detects a concurrent change. */

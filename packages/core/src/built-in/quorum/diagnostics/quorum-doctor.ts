@@ -6,6 +6,10 @@ import type { RoundHost } from "../members/round-context.ts";
 import { sameServer } from "../members/same-server.ts";
 import { bounded } from "./quorum-queries.ts";
 
+/** A majority of the old members and a majority of the new ones need not overlap. */
+const STOP_CLIENTS_FIRST =
+  "Stop all clients before you change the members, or a lock can have two holders.";
+
 /** Returns each member's findings, prefixed with its name, and findings about the whole quorum. */
 export async function examineMembers(
   host: RoundHost,
@@ -34,7 +38,8 @@ async function examineMember(host: RoundHost, member: QuorumMember): Promise<Fin
     findings.push({
       severity: "error",
       what: `${label}: its clock is ${Math.round(strayMs)} ms from the members' median, so it abstains`,
-      remedy: "Synchronise the clocks of all members.",
+      remedy:
+        "Synchronise the clocks of all members gradually, because a forward jump expires locks and other data early.",
     });
   }
   return findings;
@@ -46,7 +51,7 @@ function sizeFindings(count: number): Finding[] {
     {
       severity: "warning",
       what: `A quorum of ${count} tolerates no more failures than one of ${Math.max(count - 1, 1)}.`,
-      remedy: "Use an odd number of members, three or five.",
+      remedy: `Use an odd number of members, three or five. ${STOP_CLIENTS_FIRST}`,
     },
   ];
 }
@@ -54,11 +59,12 @@ function sizeFindings(count: number): Finding[] {
 function duplicates(members: readonly QuorumMember[]): Finding[] {
   const message = sameServer(members);
   if (message === undefined) return [];
-  return [{ severity: "error", what: message, remedy: "Use a separate server for each member." }];
+  const remedy = `Use a separate server for each member. ${STOP_CLIENTS_FIRST}`;
+  return [{ severity: "error", what: message, remedy }];
 }
 
 function remedyOf(error: unknown): string {
   return LockError.is(error) && error.code === "CONFIG_INVALID"
-    ? "Use the same quorum options in all clients, or use a different prefix."
-    : "Restore the connection to this member, or remove it from the quorum.";
+    ? "Use the same quorum options in all clients. Use a different prefix only for unrelated locks, because different prefixes do not exclude each other."
+    : `Restore the connection to this member, or replace it. ${STOP_CLIENTS_FIRST}`;
 }
