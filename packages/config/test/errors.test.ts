@@ -26,6 +26,11 @@ test.each<[string, unknown, string]>([
   ["a misspelt scheme", "redsi://a", "url has an unknown scheme"],
   ["the scheme that was meant", "redsi://a", "did you mean redis? Expected one of"],
   ["no URL at all", "localhost", 'url is "localhost"; expected a URL'],
+  [
+    "options after a variable",
+    inBackend({ url: "${LOCKS_URL}?prefix=shop:" }),
+    "expected a variable to be the whole URL; to add options, use an object with a url",
+  ],
   ["another type", 42, "config is 42; expected a URL, or an object with a url"],
   ["an object without a url", { backends: { a: {} } }, "config.backends.a has no url"],
   ["a misspelt option in a URL", "redis://a?tlMs=5", "url.tlMs is not an option of redis"],

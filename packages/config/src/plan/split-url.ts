@@ -16,6 +16,7 @@ export interface SplitUrl {
 const LENGTH_MAX = 8_192;
 const SCHEME = /^([a-z][a-z0-9+.-]{0,31}):/i;
 const ACCEPTED = "a URL such as redis://host:6379 or memory:";
+const WHOLE_VARIABLE = "a variable to be the whole URL; to add options, use an object with a url";
 /** Matches a URL without an address, such as `quorum:`, whose query can contain other URLs. */
 const QUERY_ALONE = /^[a-z][a-z0-9+.-]*:(?:\/\/)?$/i;
 /** Parameters in which hosted services print an unencoded @. Elsewhere, it suggests a ? in a password. */
@@ -30,7 +31,9 @@ export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
   if (text.length > LENGTH_MAX) {
     throw configPath.error(`has ${text.length} characters; expected at most ${LENGTH_MAX}`);
   }
-  if (scheme === undefined) throw configPath.invalid(text, ACCEPTED);
+  if (scheme === undefined) {
+    throw configPath.invalid(text, text.startsWith("${") ? WHOLE_VARIABLE : ACCEPTED);
+  }
   if (/[\p{Cc}\p{Cs}\s]/u.test(text)) {
     throw configPath.error(
       "contains whitespace or a control character; percent-encode it (a space is %20)",

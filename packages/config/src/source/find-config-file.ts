@@ -48,6 +48,6 @@ export function assertTrusted(file: string): void {
   if ([uid, ROOT_UID, folder.uid].includes(owner)) return;
   throw new ConfigError(
     `${file} was not loaded: it belongs to another user (uid ${owner}) and its folder is world-writable. ` +
-      "Change its owner if you trust it, restrict the folder (chmod o-w) or set HOLDFAST_URL",
+      "Change its owner if you trust it, or set HOLDFAST_URL",
   );
 }
