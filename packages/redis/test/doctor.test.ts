@@ -44,6 +44,21 @@ describe("doctor", () => {
     expect(words.includes("autoResendUnfulfilledCommands")).toBe(driver.name.startsWith("io"));
   });
 
+  test.each(drivers)("advises options only for a $name client that takes locks", async (driver) => {
+    await using server = await startRedis({ persistence: "always" });
+    for (const keyPrefix of ["", "x:"]) {
+      await using opened = await driver.open(server, { keyPrefix });
+      await using provider = redis({ client: opened.client });
+      const findings = await provider.doctor();
+      expect(findings).not.toEqual([]);
+      for (const { remedy } of findings) {
+        expect(remedy).toContain("on a client that is used only for locks");
+        // A url would drop the prefix, and so move the locks.
+        expect(remedy.includes("pass url")).toBe(keyPrefix === "");
+      }
+    }
+  });
+
   test("reports options that resend after errors or change keys", async () => {
     await using server = await startRedis({ persistence: "always" });
     const replying = (response: number) => (error: Error) =>
@@ -168,7 +183,9 @@ describe("doctor", () => {
       await using provider = redis({ client: opened.client });
       for (const wanted of pasted) {
         const { remedy = "" } = (await lacks(provider)) ?? {};
-        const [line = ""] = remedy.split("\n");
+        // The command line prints a newline as an escape, which would become part of the pasted command.
+        expect(remedy).not.toContain("\n");
+        const line = remedy.replace(/^run this command, .*?: /, "");
         expect(line.startsWith("ACL SETUSER weak ")).toBe(true);
         expect(line.slice("ACL SETUSER weak ".length)).toEqual(wanted);
         expect(await server.command(...(line.split(" ") as [string]))).toBe("OK");

@@ -298,7 +298,9 @@ describe.each(["ioredis", "redis"] as const)("advice about permissions with %s",
     await using renamed = await startRedis({ args: ["--rename-command", "EVALSHA", ""] });
     const config = { url: renamed.url, driver };
     await expectAdvice(config, "NOCOMMAND");
-    expect(await doctorOf(config)).toContain("EVALSHA: remove their rename-command settings");
+    expect(await doctorOf(config)).toContain(
+      "EVALSHA: use another server for locks, or ask the server's operator to remove their rename-command settings",
+    );
     // The setting cannot be changed while a server runs.
     await using restored = await startRedis();
     await expectSuccess({ url: restored.url, driver });

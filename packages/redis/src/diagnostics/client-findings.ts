@@ -16,7 +16,7 @@ function ioredisFindings(options: Options): readonly Finding[] {
     findings.push(
       warning(
         "ioredis buffers commands while disconnected (enableOfflineQueue)",
-        "set enableOfflineQueue: false, so that no command runs after it has timed out",
+        onDedicatedClient("set enableOfflineQueue: false", options),
       ),
     );
   }
@@ -24,7 +24,7 @@ function ioredisFindings(options: Options): readonly Finding[] {
     findings.push(
       warning(
         "ioredis resends unanswered commands after a reconnect (autoResendUnfulfilledCommands)",
-        "set autoResendUnfulfilledCommands: false, so that no command runs twice",
+        onDedicatedClient("set autoResendUnfulfilledCommands: false", options),
       ),
     );
   }
@@ -32,7 +32,7 @@ function ioredisFindings(options: Options): readonly Finding[] {
     findings.push(
       warning(
         "ioredis retries commands across reconnects (maxRetriesPerRequest)",
-        "set maxRetriesPerRequest: 0",
+        onDedicatedClient("set maxRetriesPerRequest: 0", options),
       ),
     );
   }
@@ -40,7 +40,7 @@ function ioredisFindings(options: Options): readonly Finding[] {
     findings.push(
       warning(
         "ioredis resends commands after an error reply (reconnectOnError)",
-        "make reconnectOnError return false or 1, never 2",
+        onDedicatedClient("make reconnectOnError return false or 1", options),
       ),
     );
   }
@@ -54,7 +54,7 @@ function keyPrefixFindings(keyPrefix: unknown): readonly Finding[] {
   return [
     warning(
       what,
-      "use the same keyPrefix in every process; different prefixes do not exclude each other",
+      "use the same keyPrefix in every process; different prefixes do not exclude each other. Change it only on a client that is used only for locks, or the application will not find its keys",
     ),
   ];
 }
@@ -70,9 +70,20 @@ function nodeRedisFindings(options: Options): readonly Finding[] {
   return [
     warning(
       "node-redis buffers commands while disconnected (disableOfflineQueue is not set)",
-      "set disableOfflineQueue: true, so that no command runs after it has timed out",
+      onDedicatedClient("set disableOfflineQueue: true", options),
     ),
   ];
+}
+
+/**
+ * These changes would make the application's own commands fail during every reconnect. A `url` has no `keyPrefix`,
+ * so it would move the locks of a client that has one.
+ */
+function onDedicatedClient(change: string, { keyPrefix }: Options): string {
+  const remedy = `${change} on a client that is used only for locks`;
+  return keyPrefix
+    ? `${remedy}, with the same keyPrefix`
+    : `pass url instead of client, or ${remedy}`;
 }
 
 function warning(what: string, remedy: string): Finding {

@@ -149,7 +149,8 @@ function evictionFindings(info: ReadonlyMap<string, string>): readonly Finding[]
     {
       severity: "error",
       what: `maxmemory-policy is ${policy}: a lock can be evicted while it is held`,
-      remedy: "CONFIG SET maxmemory-policy noeviction, or use a dedicated server for locks",
+      remedy:
+        "use a dedicated server for locks. If this server is not a cache, you can instead run CONFIG SET maxmemory-policy noeviction. A full server then refuses every client's writes",
     },
   ];
 }
@@ -164,7 +165,7 @@ async function persistenceFindings(
         severity: "warning",
         what: "no append-only file: a restart loses every lock, and holders find out only at their next renewal",
         remedy:
-          "if locks must survive a restart, set appendonly yes and appendfsync always; use CONFIG SET first, because a restart with only a changed configuration file can lose all data",
+          "if locks must survive a restart, set appendonly yes and appendfsync always. They slow every client's writes, so prefer a dedicated server. Use CONFIG SET first, and wait until INFO shows no AOF rewrite. A restart with only a changed configuration file can lose all data",
       },
     ];
   }
@@ -174,7 +175,8 @@ async function persistenceFindings(
     {
       severity: "warning",
       what: `appendfsync is ${policy}: a crash can lose the last second of locks`,
-      remedy: "set appendfsync always if locks must survive a crash",
+      remedy:
+        "if locks must survive a crash, set appendfsync always. It slows every client's writes, so prefer a dedicated server",
     },
   ];
 }
@@ -214,7 +216,7 @@ async function clockFindings(
       severity: "warning",
       what: `the server's clock differs from this host's by ${differenceMs} ms`,
       remedy:
-        "synchronize the clocks; after data loss, fencing tokens continue from the server's time",
+        "synchronize the clocks, because fencing tokens continue from the server's time after data loss. Adjust the server's clock gradually, because a forward jump expires locks and other keys early",
     },
   ];
 }

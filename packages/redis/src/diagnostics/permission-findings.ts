@@ -85,11 +85,14 @@ export async function permissionFindings(
   return [
     ...missingFindings(permissions, {
       what: "the user lacks permissions",
-      remedy: areKeysKnown ? line : `${line}\n  then run doctor again to check the key permissions`,
+      remedy: areKeysKnown
+        ? line
+        : `run this command, and then doctor again to check the key permissions: ${line}`,
     }),
     ...missingFindings(missing("command"), {
       what: "the server lacks commands",
-      remedy: "remove their rename-command settings, or ask the server's operator to enable them",
+      remedy:
+        "use another server for locks, or ask the server's operator to remove their rename-command settings. Other clients can then run these commands too, but not under a changed name",
     }),
   ];
 }

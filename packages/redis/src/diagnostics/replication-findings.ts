@@ -10,7 +10,7 @@ function replicaOf(info: ReadonlyMap<string, string>): Finding {
     return {
       severity: "error",
       what: "the server is a writable replica: it grants locks that its master also grants, so two clients can hold one lock",
-      remedy: `connect to ${master}, and set replica-read-only yes on every server`,
+      remedy: `connect to ${master}. To rule this out, set replica-read-only yes on every server. Replicas then refuse every client's writes`,
     };
   }
   return {
@@ -25,7 +25,8 @@ function replicaOf(info: ReadonlyMap<string, string>): Finding {
 const TWO_MASTERS: Finding = {
   severity: "error",
   what: "the server is an active replica: two servers accept writes, so two clients can hold one lock",
-  remedy: "connect all clients to the same server, or disable active replication",
+  remedy:
+    "connect every process that takes locks to the same server, or use a server without active replication for locks",
 };
 
 function mayNotWait({ current }: CommandRunner): Finding {
@@ -55,8 +56,8 @@ export async function replicationFindings(
       severity: "warning",
       what: `${replicas(count)}: replication is asynchronous, so a failover can lose locks`,
       remedy:
-        `set replicas: ${count} to wait for their acknowledgement, check fencing tokens in the protected resource, or use a ` +
-        "quorum of independent servers",
+        "check fencing tokens in the protected resource, or use a quorum of independent servers. " +
+        `You can also set replicas: ${count}, but no lock is then granted or renewed while a replica is down`,
     },
   ];
 }

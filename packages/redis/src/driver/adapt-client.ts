@@ -51,6 +51,6 @@ function connectionOf(client: unknown): RedisConnection {
 function unknownClientError(client: object): TypeError {
   if (client instanceof Promise) return new TypeError("client is a promise; await it");
   return new TypeError(
-    `${CLIENT_WANTED}; in tests, use memory() instead of a mock such as ioredis-mock`,
+    `${CLIENT_WANTED}; with any other client, pass a redis:// or rediss:// URL instead. In tests, use memory() instead of a mock such as ioredis-mock`,
   );
 }

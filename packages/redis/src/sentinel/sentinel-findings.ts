@@ -28,7 +28,7 @@ export async function sentinelFindings(
   if (master !== undefined && !isSameMaster(report, master)) {
     warn(
       `reports master ${describeReport(report)} instead of ${describeReport(master)}`,
-      "unless a failover is in progress, reconfigure it with SENTINEL REMOVE and SENTINEL MONITOR",
+      "unless a failover is in progress, reconfigure it with SENTINEL REMOVE and SENTINEL MONITOR. That discards its settings for this master, such as auth-pass, so restore them with SENTINEL SET",
     );
   }
   if (report.configEpoch === EPOCH_UNKNOWN) {
