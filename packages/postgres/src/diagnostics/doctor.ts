@@ -53,7 +53,7 @@ const RULES: readonly Rule[] = [
     error(
       fsync !== "on",
       "fsync is off: fencing tokens may repeat after an operating system crash or power loss",
-      "set fsync to on",
+      "set fsync = on, which slows every client's commits",
     ),
   ({ standbyNames, standbyCount }) =>
     warning(
@@ -65,13 +65,13 @@ const RULES: readonly Rule[] = [
     warning(
       lockCount >= lockTableSize * FULL_SHARE,
       `${lockCount} advisory locks are in use, and the lock table has ${lockTableSize} entries for all lock types`,
-      "raise max_locks_per_transaction and restart the server, or hold fewer locks",
+      "hold fewer locks, or raise max_locks_per_transaction, which needs a restart. Raise it on standbys first, or they stop replaying",
     ),
   ({ connectionCount, connectionMax }) =>
     warning(
       connectionCount >= connectionMax * CONNECTED_SHARE,
       `${connectionCount} of ${connectionMax} connections are in use`,
-      "raise max_connections, or lower connectionCountMax in each process",
+      "lower connectionCountMax in each process, or raise max_connections, which needs a restart. Raise it on standbys first, or they stop replaying",
     ),
   ({ database, otherDatabases }) =>
     warning(
@@ -83,7 +83,7 @@ const RULES: readonly Rule[] = [
     warning(
       hasIdleTimeout && checkIntervalMs === 0,
       "the server cannot detect that a waiting client has disconnected (client_connection_check_interval is unavailable)",
-      "run the server on a platform that supports it, such as Linux, or limit waits with waitMs",
+      "limit waits with waitMs, or run the server on a platform that supports it, such as Linux",
     ),
   ({ statementTimeoutMs }) =>
     warning(
@@ -101,7 +101,7 @@ const RULES: readonly Rule[] = [
     warning(
       timeline >= TIMELINE_WARNING,
       `the server is on timeline ${timeline}; a BIGINT column holds tokens up to timeline 511`,
-      "widen columns with fencing tokens to NUMERIC(20), or move to a new database cluster with fenceBase",
+      "widen columns with fencing tokens to NUMERIC(20), which blocks their tables during the rewrite, or move to a new database cluster with fenceBase",
     ),
 ];
 

@@ -24,7 +24,7 @@ const SHARED = describeProblem(SHARED_SESSIONS);
 export const TOO_MANY_CONNECTIONS: Fault = {
   kind: "passing",
   reason: "53300",
-  text: "the server has too many connections; raise max_connections or lower connectionCountMax",
+  text: "the server has too many connections; lower connectionCountMax, or raise max_connections (on standbys first) and restart the server",
 };
 
 /** A cancellation that arrived during the commit. The statement's token may not be durable, so its locks are released. */
@@ -46,7 +46,7 @@ const MEANINGS: Readonly<Record<string, Meaning>> = {
   "53300": [TOO_MANY_CONNECTIONS.kind, TOO_MANY_CONNECTIONS.text],
   "53200": [
     "permanent",
-    "the server's lock table is full; raise max_locks_per_transaction or hold fewer locks",
+    "the server's lock table is full; hold fewer locks, or raise max_locks_per_transaction (on standbys first) and restart the server",
     "LIMIT_EXCEEDED",
   ],
   "53100": ["passing", "the server's disk is full"],

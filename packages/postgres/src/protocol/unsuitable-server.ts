@@ -7,7 +7,7 @@ type Problem = Pick<Finding, "what" | "remedy">;
 export const SHARED_SESSIONS: Problem = {
   what: "the pooler shares sessions between clients, but advisory locks need a dedicated session",
   remedy:
-    "connect directly to the server, or set the pool to session mode with a server_reset_query; behind a transaction pooler, use postgresTable() or postgres+table:// in every process",
+    "connect directly to the server, or give locks a separate pool in session mode with a server_reset_query; behind a transaction pooler, use postgresTable() or postgres+table:// in every process",
 };
 
 const problems = new WeakMap<LockError, Problem>();

@@ -13,7 +13,7 @@ const CHECKS: readonly (Finding & { readonly when: string })[] = [
     when: "current_setting('fsync') = 'off'",
     severity: "warning",
     what: "fsync is off, so a power failure can lose held locks",
-    remedy: "set fsync = on",
+    remedy: "set fsync = on, which slows every client's commits",
   },
   {
     when: "current_setting('server_encoding') NOT IN ('UTF8', 'SQL_ASCII')",
@@ -25,33 +25,35 @@ const CHECKS: readonly (Finding & { readonly when: string })[] = [
     when: "c.relpersistence <> 'p'",
     severity: "error",
     what: "the lock table is unlogged, so a crash or failover loses all held locks",
-    remedy: "run ALTER TABLE ... SET LOGGED",
+    remedy:
+      "run ALTER TABLE ... SET LOGGED. If a publication would include the table, create it on every subscriber first, or their replication stops",
   },
   {
     when: "current_setting('synchronous_standby_names') = '' AND EXISTS (SELECT FROM pg_stat_replication)",
     severity: "warning",
     what: "replication is asynchronous, so a failover can lose held locks",
-    remedy: "set synchronous_standby_names, or check fencing tokens at the resource",
+    remedy:
+      "check fencing tokens at the resource, or set synchronous_standby_names. Locking then stops while the standby is down. So does every other commit, unless you first set synchronous_commit = local",
   },
   {
     when: "EXISTS (SELECT FROM pg_subscription_rel WHERE srrelid = c.oid)",
     severity: "error",
     what: "the lock table receives logical replication, so two servers can grant the same lock",
-    remedy: "connect every process to the publisher",
+    remedy: "connect every process that takes locks to the publisher",
   },
   {
     when: "current_setting('transaction_isolation') IN ('repeatable read', 'serializable')",
     severity: "warning",
     what: "the isolation level is above read committed, so contended writes must be retried and renewals can fail",
     remedy:
-      "run ALTER ROLE ... IN DATABASE ... SET default_transaction_isolation = 'read committed', and remove that setting from the connection's options",
+      "give locks their own role, so that the application keeps its isolation level. For that role, run ALTER ROLE ... IN DATABASE ... SET default_transaction_isolation = 'read committed'. Also remove that setting from the connection's options",
   },
   {
     when: `EXISTS (SELECT FROM pg_attribute a JOIN pg_collation o ON o.oid = a.attcollation
       WHERE a.attrelid = c.oid AND a.attname = 'name' AND o.collname NOT IN ('C', 'POSIX'))`,
     severity: "error",
     what: "the name column is not compared by bytes, so names can be merged or missing from listings",
-    remedy: 'run ALTER TABLE ... ALTER name TYPE text COLLATE "C"',
+    remedy: 'if the table stores only locks, run ALTER TABLE ... ALTER name TYPE text COLLATE "C"',
   },
   {
     when: `EXISTS (SELECT FROM unnest('{SELECT,INSERT,UPDATE,DELETE}'::text[]) AS privilege
@@ -66,7 +68,7 @@ const CHECKS: readonly (Finding & { readonly when: string })[] = [
     severity: "error",
     what: "the lock table does not exist, and the role cannot create it",
     remedy:
-      "as an administrator, create the schema if it is missing, run the output of holdfast schema, and grant the role SELECT, INSERT, UPDATE and DELETE on the table and USAGE on its schema",
+      "as an administrator, create the schema if it is missing, and run the output of holdfast schema. Then grant the role SELECT, INSERT, UPDATE and DELETE on the table and USAGE on its schema",
   },
   {
     when: `c.oid IS NULL AND ${IS_PUBLISHED}`,

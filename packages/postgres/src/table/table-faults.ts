@@ -10,7 +10,7 @@ const IN_TRANSACTION = {
 } as const;
 const CONFLICT = {
   kind: "passing",
-  text: "concurrent writes kept conflicting; set default_transaction_isolation to read committed for these connections",
+  text: "concurrent writes kept conflicting; give locks their own role, and set default_transaction_isolation to read committed for that role only",
   recovery: "retry",
 } as const;
 const PREPARED = {

@@ -88,7 +88,7 @@ function checkQuery(query: unknown, prepare: boolean): void {
   // The `sql` object of postgres.js is a function too, but it takes a template.
   if (typeof query !== "function" || "unsafe" in query) {
     throw new TypeError(
-      "query must be a function such as (text, values) => sql.unsafe(text, values)",
+      "query must be a function such as (text, values) => sql.unsafe(text, values), or sql.query(text, values) on Neon and PGlite",
     );
   }
   if (prepare) throw new TypeError("prepare does not apply to query; configure the driver instead");

@@ -116,7 +116,7 @@ function checkHeld({ isHeld, isolation }: Taken, request: TransactionRequest): v
     throw new LockError(
       "CONFIG_INVALID",
       "postgres: a REPEATABLE READ transaction would not see the previous holder's changes; " +
-        "use READ COMMITTED, or take the lock with locks.using() before the transaction begins",
+        "take the lock with locks.using() before the transaction begins, or use READ COMMITTED if this transaction needs no stable snapshot",
     );
   }
   if (!isHeld) {
@@ -135,8 +135,8 @@ function warnOfSerializable(): void {
   hasWarnedOfSerializable = true;
   process.emitWarning(
     "postgres: a SERIALIZABLE transaction may not see the changes of a transaction lock's previous holder, and " +
-      "PostgreSQL detects this only if that holder was SERIALIZABLE too; use READ COMMITTED, or set " +
-      "allSerializable: true if every holder is SERIALIZABLE",
+      "PostgreSQL detects this only if that holder was SERIALIZABLE too; set allSerializable: true if every holder " +
+      "is SERIALIZABLE, or use READ COMMITTED if this transaction does not rely on SERIALIZABLE",
     { type: "HoldfastWarning", code: "HOLDFAST_SERIALIZABLE" },
   );
 }
