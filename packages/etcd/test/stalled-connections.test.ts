@@ -178,6 +178,17 @@ test("G-15 TCP keepalive starts after 30 seconds, before a gateway drops an idle
   expect(setKeepAlive).toHaveBeenCalledWith(true, 30_000);
 });
 
+test("a timeout that is divided among the hosts is reported in whole milliseconds", async () => {
+  const gateways = await Promise.all([1, 2, 3].map(() => startGateway(plain)));
+  for (const gateway of gateways) gateway.stall();
+  const { locks } = open({
+    hosts: gateways.map(({ port }) => `127.0.0.1:${port}`),
+    commandTimeoutMs: 100,
+    connectTimeoutMs: 1_000,
+  });
+  await expect(locks.ping()).rejects.toThrow("no response within 333 ms");
+});
+
 test("G-15 only the first call after a pause waits connectTimeoutMs for a silent server", async () => {
   const gateway = await startGateway(plain);
   let skippedMs = 0;

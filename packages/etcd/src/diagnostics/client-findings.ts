@@ -10,8 +10,8 @@ interface WithPolicies {
 }
 
 const REMEDY =
-  "use new Etcd3({ hosts, faultHandling: { host: () => noop, global: noop } }) with noop from cockatiel, " +
-  "or pass hosts to etcd() instead of a client";
+  "pass hosts to etcd() instead of a client, or create a client that is used only for locks: " +
+  "new Etcd3({ hosts, faultHandling: { host: () => noop, global: noop } }), with noop from cockatiel";
 
 /** Reports retry and circuit-breaker policies on a user-supplied client. */
 export function clientFindings(client: EtcdClient): readonly Finding[] {

@@ -69,7 +69,7 @@ function stateFindings({ errors, isLearner, leader }: StatusResponse): readonly 
   const findings: Finding[] = [];
   if (errors.some((each) => each.includes("NOSPACE"))) {
     const remedy =
-      "raise --quota-backend-bytes, or compact and defragment, which discards the history of all keys; then disarm the alarm";
+      "raise --quota-backend-bytes, or compact and defragment; then disarm the alarm. Compacting discards the history of all keys, and defragmenting blocks the member for every client";
     findings.push(error("the database is full (alarm NOSPACE): no lock can be taken", remedy));
   }
   if (errors.some((each) => each.includes("CORRUPT"))) {
@@ -125,7 +125,8 @@ async function leaseFindings({ caller }: DoctorTarget): Promise<readonly Finding
   });
   if (Number(TTL) * 1_000 <= TTL_MS_MIN) return [];
   const what = `the server's minimum lease TTL is ${TTL} s, so a crashed holder keeps its lock at least that long`;
-  const remedy = "lower --election-timeout if the latency between members allows it";
+  const remedy =
+    "accept this delay, or lower --election-timeout on every member. A slow disk or network then causes more elections, which interrupt every client's writes";
   return [{ severity: "warning", what, remedy }];
 }
 
