@@ -36,7 +36,8 @@ function* timeoutFindings(timeoutMs: number): Iterable<Finding> {
   yield {
     severity: "warning",
     what: `sessions are limited to ${timeoutMs} ms, so leases can be valid for less than the default TTL`,
-    remedy: "set maxSessionTimeout on the servers to at least twice the longest ttlMs",
+    remedy:
+      "raise maxSessionTimeout on the servers to at least twice the longest ttlMs. Other clients that request long sessions then get them too, and keep their ephemeral nodes longer after a crash",
   };
 }
 
@@ -71,7 +72,7 @@ function* tickFindings(address: string, config: string): Iterable<Finding> {
     yield {
       severity: "error",
       what: `minSessionTimeout on ${address} is below two ticks, so a short session can expire before its leases`,
-      remedy: `set minSessionTimeout to at least ${2 * tickMs}, or lower tickTime`,
+      remedy: `raise minSessionTimeout to at least ${2 * tickMs}. Other clients that request shorter sessions then keep their ephemeral nodes longer after a crash`,
     };
   }
 }

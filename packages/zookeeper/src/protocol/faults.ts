@@ -30,7 +30,7 @@ export const SILENT: Fault = {
 export const SESSION_EXPIRED: Fault = transient("SESSION_EXPIRED", "the session has expired");
 export const AUTH_FAILED: Fault = permanent(
   "AUTH_FAILED",
-  "authentication failed, and SASL is not supported; set a user name and password, and on the servers enable digest authentication, list digest in enforce.auth.schemes and unset sessionRequireClientSASLAuth",
+  "authentication failed, and SASL is not supported; set a user name and password, and enable digest authentication on the servers. If they require SASL, use another ensemble or backend. If you instead list digest in enforce.auth.schemes and unset sessionRequireClientSASLAuth, anyone can connect with any password",
 );
 
 /** By `KeeperException.Code`. */
@@ -51,7 +51,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   "-115": AUTH_FAILED,
   "-120": permanent(
     "LOCAL_SESSION",
-    "local sessions cannot hold locks; set localSessionsUpgradingEnabled=true on the servers",
+    "local sessions cannot hold locks; set localSessionsUpgradingEnabled=true on the servers, which lets every client create ephemeral nodes",
   ),
   "-124": AUTH_FAILED,
   "-125": permanent("QUOTA_EXCEEDED", "the path has reached its hard quota; raise the quota"),
