@@ -26,7 +26,7 @@ const CHECKS: readonly (Finding & { when(fact: Fact): boolean })[] = [
     when: (fact) => !["", "InnoDB"].includes(fact("engine")),
     severity: "error",
     what: "the lock table does not use InnoDB, so a crash can lose held locks",
-    remedy: "run ALTER TABLE ... ENGINE = InnoDB",
+    remedy: "if the table stores only locks, run ALTER TABLE ... ENGINE = InnoDB",
   },
   {
     when: (fact) => !["", "varbinary"].includes(fact("name_type")),
@@ -45,7 +45,8 @@ const CHECKS: readonly (Finding & { when(fact: Fact): boolean })[] = [
     when: (fact) => fact("innodb_flush_log_at_trx_commit") === "0",
     severity: "error",
     what: "innodb_flush_log_at_trx_commit is 0, so a server crash can lose held locks",
-    remedy: "set innodb_flush_log_at_trx_commit = 1",
+    remedy:
+      "set innodb_flush_log_at_trx_commit = 1. It slows every client's commits, so consider a separate server for locks",
   },
   {
     when: (fact) =>
@@ -53,21 +54,22 @@ const CHECKS: readonly (Finding & { when(fact: Fact): boolean })[] = [
       (fact("log_bin") === "ON" && fact("sync_binlog") !== "1"),
     severity: "warning",
     what: "commits are not flushed to disk, so a power failure can lose held locks",
-    remedy: "set innodb_flush_log_at_trx_commit = 1 and sync_binlog = 1",
+    remedy:
+      "set innodb_flush_log_at_trx_commit = 1 and sync_binlog = 1. They slow every client's commits, so consider a separate server for locks",
   },
   {
     when: (fact) => Number(fact("replica_count")) > 0 && !isSemisynchronous(fact),
     severity: "warning",
     what: "replication is asynchronous, so a failover can lose held locks",
     remedy:
-      "enable semisynchronous replication with the wait point AFTER_SYNC, or check fencing tokens at the resource",
+      "check fencing tokens at the resource, or enable semisynchronous replication with the wait point AFTER_SYNC. While no replica is up, every client's commits then wait until its timeout",
   },
   {
     when: (fact) =>
       fact("wsrep_on") === "ON" || fact("group_replication_single_primary_mode") === "OFF",
     severity: "warning",
     what: "the cluster has several primaries, so a node whose clock is ahead can end leases early",
-    remedy: "connect every process to the same node",
+    remedy: "connect every process that takes locks to the same node",
   },
 ];
 
