@@ -19,7 +19,7 @@ const CHECKS: readonly (Finding & { when(facts: Document): boolean })[] = [
     when: ({ msg }) => msg === "isdbgrid",
     severity: "warning",
     what: "expiry uses the clocks of the mongos routers, so a router whose clock is ahead can end leases early",
-    remedy: "synchronize the routers' clocks, and set marginMs above their skew",
+    remedy: "set marginMs above the routers' skew, and synchronize their clocks gradually",
   },
   {
     when: ({ collation }) => collation !== undefined,
@@ -32,13 +32,13 @@ const CHECKS: readonly (Finding & { when(facts: Document): boolean })[] = [
     when: ({ isUnauthorized }) => isUnauthorized === true,
     severity: "warning",
     what: "the user cannot list collections, so the lock collection was not checked",
-    remedy: "grant the readWrite role on the database",
+    remedy: "grant the user a role with the listCollections action on the database",
   },
   {
     when: ({ poolSize }) => poolSize === 1,
     severity: "warning",
     what: "the client has maxPoolSize 1, so a blocked lock command stops your queries, and a slow query delays renewals",
-    remedy: "set maxPoolSize to at least 2, or pass url instead of client",
+    remedy: "pass url instead of client, or set maxPoolSize to at least 2",
   },
 ];
 

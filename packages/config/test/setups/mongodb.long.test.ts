@@ -139,15 +139,20 @@ describe("advice", () => {
     await expectSuccess(`${urlOf("root:pw@")}?authSource=admin`);
   });
 
-  test("the four actions that the error lists are enough, and readWrite satisfies doctor", async () => {
+  test("the four actions that the error lists are enough, and listCollections satisfies doctor", async () => {
     await asRoot({ createUser: "guest", pwd: "pw", roles: [] });
     await expectAdvice(urlOf("guest:pw@"), "find, insert, update and remove");
     await asRoot({ grantRolesToUser: "guest", roles: ["locks"] });
     await expectSuccess(urlOf("guest:pw@"));
     expect(await doctorOf(urlOf("guest:pw@"))).toContain(
-      "grant the readWrite role on the database",
+      "grant the user a role with the listCollections action on the database",
     );
-    await asRoot({ grantRolesToUser: "guest", roles: ["readWrite"] });
+    await asRoot({
+      createRole: "lister",
+      privileges: [{ resource: { db: "app", collection: "" }, actions: ["listCollections"] }],
+      roles: [],
+    });
+    await asRoot({ grantRolesToUser: "guest", roles: ["lister"] });
     expect(await doctorOf(urlOf("guest:pw@"))).toBe("");
   });
 
