@@ -31,7 +31,8 @@ function deniedFinding(namespace: string, verbs: readonly string[]): Finding {
   return {
     severity: "error",
     what: `the account lacks these verbs on Leases in the namespace ${namespace}: ${verbs.join(", ")}`,
-    remedy: "apply the Role that holdfast schema prints, and bind it to the account",
+    remedy:
+      "apply the Role that holdfast schema prints, and bind it to an account that only this service uses. The Role covers every Lease in the namespace",
   };
 }
 

@@ -3,7 +3,7 @@ export const VERBS: readonly string[] = ["get", "list", "create", "update", "del
 
 /** The manifest that `holdfast schema` prints. */
 export function roleManifest(namespace: string): string {
-  return `# Apply this Role, and bind it to the service account of your pods:
+  return `# Apply this Role, and bind it to a service account that only your service uses:
 #   kubectl create rolebinding holdfast-locks --namespace ${namespace} --role holdfast-locks --serviceaccount ${namespace}:ACCOUNT
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
