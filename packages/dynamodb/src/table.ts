@@ -118,12 +118,16 @@ export async function findingsOf(
   const what = "the table has provisioned capacity, so throttled renewals can lose leases";
   return [
     ...findings,
-    { severity: "warning", what, remedy: "switch the table to on-demand billing" },
+    {
+      severity: "warning",
+      what,
+      remedy: "switch the table to on-demand billing, which charges for each request",
+    },
   ];
 }
 
 async function timeToLiveFindings(requests: Requests): Promise<readonly Finding[]> {
-  const remedy = `if the table stores only locks, enable Time to Live on the attribute ${TTL_ATTRIBUTE}; it would delete other items too, so otherwise stop all holders and then use a separate table`;
+  const remedy = `if the table stores only locks, enable Time to Live on the attribute ${TTL_ATTRIBUTE}. It would delete other items too, so otherwise stop all holders and then use a separate table`;
   try {
     const { TimeToLiveDescription: setting } = await requests.send<{
       TimeToLiveDescription?: { TimeToLiveStatus?: string; AttributeName?: string };
