@@ -1,5 +1,5 @@
 /** One of the processes that `main.ts` starts. It runs each task that it receives, and replies with the result. */
-import { readFile, rename, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connectLocks } from "@holdfast/config";
 
@@ -10,8 +10,8 @@ const locks = await connectLocks(); // The URL is in HOLDFAST_URL.
 async function deposit(): Promise<void> {
   const balance = Number(await readFile(balanceFile, "utf8"));
   await sleep(2);
-  await writeFile(`${balanceFile}.${process.pid}`, String(balance + 1));
-  await rename(`${balanceFile}.${process.pid}`, balanceFile);
+  // In place and with a fixed width: Windows cannot replace a file that another process is reading.
+  await writeFile(balanceFile, String(balance + 1).padStart(3), { flag: "r+" });
 }
 
 export type Task = "ping" | "deposit" | "depositUnderLock" | "hold" | "close";
