@@ -56,6 +56,10 @@ function blocksOf(page: string): { info: string; text: string }[] {
   return [...markdown.matchAll(BLOCK)].map(([, info = "", text = ""]) => ({ info, text }));
 }
 
+function needsMissingShell(page: string): boolean {
+  return process.platform === "win32" && blocksOf(page).some(({ info }) => info === "sh");
+}
+
 /** Saves an `app` block under the name in its first line. */
 function save(text: string): void {
   writeFileSync(path.join(project, text.slice("// ".length, text.indexOf("\n"))), text);
@@ -105,12 +109,14 @@ describe("the guide", () => {
     await run(`node "${tsc}" --strict --module nodenext --types node --skipLibCheck server.mts`);
   });
 
-  test.each([
+  test.for([
     { scheme: "redis:", start: () => startRedis() },
     { scheme: "postgres+table:", start: () => startPostgres() },
   ])(
     "two servers on $scheme take turns, finish their work at SIGTERM and report an outage",
-    async ({ scheme, start }) => {
+    { timeout: 60_000 },
+    async ({ scheme, start }, { skip }) => {
+      skip(process.platform === "win32", "needs POSIX signals");
       const backend = await start();
       onTestFinished(() => backend.stop());
       const url = backend.url.replace(/^\w+:/, scheme);
@@ -133,7 +139,6 @@ describe("the guide", () => {
       await backend.stop();
       expect(await second.ship()).toBe("503 ");
     },
-    60_000,
   );
 
   test("G-04 the SQL statements reject an earlier holder after a later holder's read", async () => {
@@ -165,17 +170,21 @@ describe("the introductory pages", () => {
     return () => server.stop();
   });
 
-  test.each(PAGES)("the examples of %s run and print their documented output", async (page) => {
-    let output = "";
-    for (const { info, text: original } of blocksOf(page)) {
-      const text = original.replaceAll("redis://localhost:6379", url);
-      if (info === "js app") save(text);
-      else if (info === "js") {
-        writeFileSync(path.join(project, "example.mjs"), text);
-        output = await run("node example.mjs", { HOLDFAST_URL: "memory:" });
-      } else if (info === "sh") await runLines(text);
-      else if (info === "text") expect(output).toBe(text);
-      else expect(info, "Node.js cannot run this block").toBe("sql");
-    }
-  });
+  test.for(PAGES)(
+    "the examples of %s run and print their documented output",
+    async (page, { skip }) => {
+      skip(needsMissingShell(page), "needs a POSIX shell");
+      let output = "";
+      for (const { info, text: original } of blocksOf(page)) {
+        const text = original.replaceAll("redis://localhost:6379", url);
+        if (info === "js app") save(text);
+        else if (info === "js") {
+          writeFileSync(path.join(project, "example.mjs"), text);
+          output = await run("node example.mjs", { HOLDFAST_URL: "memory:" });
+        } else if (info === "sh") await runLines(text);
+        else if (info === "text") expect(output).toBe(text);
+        else expect(info, "Node.js cannot run this block").toBe("sql");
+      }
+    },
+  );
 });

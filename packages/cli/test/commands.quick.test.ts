@@ -6,11 +6,23 @@ import path from "node:path";
 import { pipeline } from "node:stream";
 import { setTimeout } from "node:timers/promises";
 import { type ConnectedLocks, connectLocks } from "@holdfast/config";
-import { freePort, type RedisServer, startRedis, startRedisCluster } from "@holdfast/test-servers";
+import {
+  freePort,
+  type RedisServer,
+  skipNote,
+  startRedis,
+  startRedisCluster,
+} from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { COMMANDS } from "../src/command-line/command-specs.ts";
 import { commandHelpText } from "../src/command-line/help-text.ts";
 import { Holdfast, holdfast, inTerminal, MAIN, start } from "./holdfast.ts";
+
+/** Windows has no signals that a process can handle, no `in-terminal` and no `holdfast run`. */
+const isPosix = process.platform !== "win32";
+const onPosix = test.runIf(isPosix);
+const POSIX_NOTE = skipNote(isPosix, "a POSIX system");
+const INTERRUPTED_CODE = isPosix ? 0 : null;
 
 let server: RedisServer;
 let url: string;
@@ -65,7 +77,7 @@ describe("inspect", () => {
     await watcher.prints('"held":true');
     watcher.kill("SIGINT");
     const { code, stdout } = await watcher.finished();
-    expect(code).toBe(0);
+    expect(code).toBe(INTERRUPTED_CODE);
     const states = stdout
       .trimEnd()
       .split("\n")
@@ -98,7 +110,7 @@ describe("list", () => {
     await table.prints("no held locks found");
     for (const watcher of [json, table]) {
       watcher.kill("SIGINT");
-      expect((await watcher.finished()).code).toBe(0);
+      expect((await watcher.finished()).code).toBe(INTERRUPTED_CODE);
     }
     expect(json.stdout.trimEnd().split("\n")).toHaveLength(2);
   });
@@ -143,12 +155,17 @@ describe("break", () => {
   });
 });
 
-test.each(["inspect", "list"])("%s shows on a terminal where it found nothing", async (command) => {
-  const terminal = inTerminal(`'${process.execPath}' '${MAIN}' ${command} nothing`, { url });
-  expect((await terminal.finished()).stdout).toContain(`looked in ${server.url} (default prefix)`);
-});
+onPosix.each(["inspect", "list"])(
+  `%s shows on a terminal where it found nothing${POSIX_NOTE}`,
+  async (command) => {
+    const terminal = inTerminal(`'${process.execPath}' '${MAIN}' ${command} nothing`, { url });
+    expect((await terminal.finished()).stdout).toContain(
+      `looked in ${server.url} (default prefix)`,
+    );
+  },
+);
 
-test("a wait prints the current holder on a terminal", async () => {
+onPosix(`a wait prints the current holder on a terminal${POSIX_NOTE}`, async () => {
   await using lease = await locks.acquire("queued");
   const line = `'${process.execPath}' '${MAIN}' run queued -- echo mine`;
   const terminal = inTerminal(line, { url });
@@ -238,7 +255,7 @@ describe("help", () => {
   });
 });
 
-test("only the selected backend's modules are loaded", async () => {
+onPosix(`only the selected backend's modules are loaded${POSIX_NOTE}`, async () => {
   const folder = mkdtempSync(path.join(tmpdir(), "holdfast-loaded-"));
   try {
     // V8 coverage records every script that Node.js loads.

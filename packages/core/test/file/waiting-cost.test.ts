@@ -3,7 +3,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { createLocks, file, manualClock } from "../../src/index.ts";
 import { temporaryFolder } from "./modelled-platform.ts";
 
-const WAITER_COUNT = 20;
+/** On Windows, more waiters overflow the buffer for file system events in one step, which wakes them all. */
+const WAITER_COUNT = process.platform === "win32" ? 2 : 20;
 const STEP_MS = 250;
 
 test.each([

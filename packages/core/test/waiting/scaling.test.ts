@@ -6,6 +6,8 @@ import { faultyProvider, settled } from "../support/faulty-provider.ts";
 /** The operations that each case times, after it has set up `size` other callers. */
 const OPERATION_COUNT = 1_000;
 const SHARED = { shared: true };
+/** Windows counts CPU time in steps of 15.6 ms. */
+const MARGIN_MICROS = process.platform === "win32" ? 20_000 : 10_000;
 
 function many<Value>(count: number, make: () => Value): Value[] {
   return Array.from({ length: count }, make);
@@ -60,7 +62,7 @@ test.each(Object.entries(CASES))(
   async (_, prepare) => {
     const few = await cpuMicrosOf(() => prepare(100));
     const manyOthers = await cpuMicrosOf(() => prepare(10_000));
-    expect(manyOthers).toBeLessThan(4 * few + 10_000);
+    expect(manyOthers).toBeLessThan(4 * few + MARGIN_MICROS);
   },
 );
 
