@@ -10,13 +10,13 @@ permissions:
 
 jobs:
   all:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     env:
       HOLDFAST_SERVERS: docker
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
       # The runner's image provides PostgreSQL, Chromium and a C compiler.
@@ -25,7 +25,7 @@ jobs:
       - name: Allow the user namespaces in which tests replace /bin/sh and run as PID 1
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Install micromamba, which provides the Kubernetes API server
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
       - name: Install MongoDB and ZooKeeper, whose clusters do not run in Testcontainers
         run: |
           sudo apt-get install -y libzookeeper-java default-jre-headless
@@ -34,13 +34,13 @@ jobs:
       - run: npm run check
 
   newest-node:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     env:
       HOLDFAST_SERVERS: docker
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: latest
       - name: Install the programs that do not run in Testcontainers

@@ -12,13 +12,13 @@ jobs:
   # A separate job, because the checks run the latest version of every driver, which must not get the right to publish.
   test:
     if: github.ref == 'refs/heads/main'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:
       HOLDFAST_SERVERS: docker
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
       # The runner's image provides PostgreSQL and a C compiler.
@@ -27,7 +27,7 @@ jobs:
       - name: Allow the user namespaces in which tests replace /bin/sh, run as PID 1 and drop packets
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Install micromamba, which provides the Kubernetes API server
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
       - run: npm run check
       - run: npm test
       - run: npm run test:ci
@@ -35,15 +35,15 @@ jobs:
   # npm trusts this job by the names of the file and the environment, so renaming either one stops releases.
   publish:
     needs: test
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment: npm
     timeout-minutes: 20
     permissions:
       contents: write # for the tag
       id-token: write # for trusted publishing and provenance
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: ^24.5.0 # the first with npm 11.5.1, which trusted publishing needs
       # Provenance needs this repository's exact URL. Setting the whole field also replaces a shorthand string.
