@@ -32,6 +32,21 @@ test("a busy run has its caveat beside the conclusion, in the terminal and on th
   expect(document.querySelector(".conclusion")?.textContent).toContain(caveat);
 });
 
+test("on Windows, the caveat attributes the lag to the timers instead of a busy machine", () => {
+  const caveatsOn = (os: string, lagMs: number) => {
+    const result = resultWith([lagMs]);
+    const { caveats } = workloadSection({ ...result, machine: { ...result.machine, os } });
+    return caveats.map(({ text }) => text).join(" ");
+  };
+  const windows = "win32 (win32 10.0.26100)";
+  expect(caveatsOn(windows, 15)).toContain(
+    "15.0 ms late (p99), so the waits are overstated. Timers on Windows",
+  );
+  expect(caveatsOn(windows, 15)).not.toContain(BUSY);
+  expect(caveatsOn(windows, 10)).not.toContain("Timers on Windows");
+  expect(caveatsOn("darwin (darwin 25.0.0)", 15)).toContain(BUSY);
+});
+
 test.each([
   { lagsMs: [11], isBusy: true },
   { lagsMs: [1, 11, 12], isBusy: true },

@@ -149,11 +149,16 @@ function caveatsOf(result: WorkloadResult, naming: Naming): readonly string[] {
 }
 
 /** The limit is absolute, because queues multiply lag, which then seems small beside the p99 that it inflated. */
-function lagWarnings({ rows }: WorkloadResult): readonly string[] {
+function lagWarnings({ rows, machine }: WorkloadResult): readonly string[] {
   // The rows of a saved result are not validated.
   const lagsMs = rows.map(({ lagP99Ms }) => lagP99Ms).filter(Number.isFinite);
   const lagMs = lagsMs.length === 0 ? 0 : medianOf(lagsMs);
   if (lagMs <= IDLE_LAG_MS_MAX) return [];
+  if (machine.os.startsWith("win32")) {
+    return [
+      `The clients sent requests ${waitText(lagMs)} late (p99), so the waits are overstated. Timers on Windows fire only every 16 ms, which also lengthens the holds; measure in WSL or on Linux.`,
+    ];
+  }
   return [
     `The machine was busy during the run: the clients sent requests ${waitText(lagMs)} late (p99), so the waits and the differences between backends are overstated. Stop other work, use a machine with dedicated cores, or lower --rate.`,
   ];
