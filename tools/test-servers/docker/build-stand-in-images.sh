@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds a stand-in for each server image, for an engine that cannot pull. A stand-in runs Debian's or
-# conda-forge's build of the server, with the user, volumes and paths of the published image.
+# conda-forge's build of the server, with the user, volumes, paths and variables of the published image.
 # Requires root, mmdebstrap, micromamba and a running engine. Existing images are kept.
 set -eu
 
@@ -73,6 +73,7 @@ $unconfigured
 END
 
 stand_in mongo:8 mongodb <<END
+ENV GLIBC_TUNABLES=glibc.pthread.rseq=0
 VOLUME /data/db /data/configdb
 END
 

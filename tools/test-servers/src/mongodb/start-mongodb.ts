@@ -87,6 +87,9 @@ async function startMember(isLocalOnly: boolean): Promise<MongodbServer> {
     isLocalOnly,
     files: {},
     command: ({ host, port, dataDir }, program) => [
+      // The image's value selects an allocator mode in which MongoDB 8 refuses to start on Linux 6.19 and 7.0 (SERVER-121912).
+      "env",
+      "GLIBC_TUNABLES=",
       program,
       "--bind_ip",
       host,
