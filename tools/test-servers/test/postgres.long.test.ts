@@ -1,7 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import pg from "pg";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { launchServer } from "../src/harness/launch-server.ts";
 import { startFaultProxy, startPostgres, until } from "../src/index.ts";
+import { postgresPlan } from "../src/postgres/plan.ts";
 import { isAlive } from "./is-alive.ts";
 import { postgresSource } from "./sources.ts";
 
@@ -141,5 +143,30 @@ describe.runIf(postgresSource)("faults of a Postgres server", () => {
     }
     await server.stop();
     await expect(server.restart({ keepData: true })).rejects.toThrow(/stopped permanently/);
+  });
+
+  // On Linux, they are only shared memory. On macOS, the same shutdown also removes semaphores.
+  test.for([false, true])(
+    "at stop(), the server itself frees its System V resources (paused: %s)",
+    async (isPaused, { skip }) => {
+      skip(
+        postgresSource !== "local" || !existsSync(SHARED_MEMORY_LIST),
+        "needs a local server on Linux",
+      );
+      const server = await launchServer({ ...postgresPlan({}), discard: () => {} });
+      onTestFinished(() => server.stop());
+      const { pid } = server;
+      expect(sharedMemoryCreators()).toContain(pid);
+      if (isPaused) await server.pause();
+      await server.stop();
+      expect(sharedMemoryCreators()).not.toContain(pid);
+    },
+  );
+
+  test("kill() is a crash, in which the server frees nothing", async ({ skip }) => {
+    skip(postgresSource !== "local", "needs a local server");
+    await using server = await startPostgres();
+    await server.kill();
+    expect(existsSync(`${server.dataDir}/postmaster.pid`)).toBe(true);
   });
 });

@@ -35,6 +35,11 @@ export interface LaunchPlan {
   /** Probes the server once. Both false and a rejection mean that it is not ready yet. */
   readonly isReady: (target: ProbeTarget) => Promise<boolean>;
   /**
+   * Sent to a local server's main process by `stop()`, so that it can free resources outside its folders. Its children
+   * are killed first, so clients see the same as after a crash. Default: SIGKILL.
+   */
+  readonly stopSignal?: NodeJS.Signals;
+  /**
    * Frees resources that a killed local server leaves outside its folders. It is synchronous because it also runs in
    * the `exit` handler.
    */

@@ -9,7 +9,13 @@ import { PortTakenError, startOnFreePort } from "./free-port.ts";
 import type { LaunchPlan, ServerAddress, ServerLocation } from "./launch-plan.ts";
 import type { LaunchedServer, RestartOptions } from "./launched-server.ts";
 import { findProgram } from "./local-binary.ts";
-import { descendantsOf, isPaused, isRunning, signalTree } from "./process-tree.ts";
+import {
+  descendantsOf,
+  isPaused,
+  isRunning,
+  killDescendantsAndSignal,
+  signalTree,
+} from "./process-tree.ts";
 import { type ServerClock, withClock } from "./server-clock.ts";
 import { createServerFolder } from "./server-folder.ts";
 import { until } from "./until.ts";
@@ -91,14 +97,21 @@ class LocalServer implements LaunchedServer {
     await this.#start();
   }
 
-  async kill(): Promise<void> {
+  kill(): Promise<void> {
+    return this.#end(undefined);
+  }
+
+  async #end(stopSignal: NodeJS.Signals | undefined): Promise<void> {
     const child = this.#child;
     if (child === undefined) return;
     const exited = once(child, "exit");
     // Pause a multi-process server first, so that it cannot fork while its processes are being killed.
     if (descendantsOf(child).length > 0) await this.pause();
-    const killed = signalTree(child, "SIGKILL");
-    await exited;
+    const killed = stopSignal
+      ? killDescendantsAndSignal(child, stopSignal)
+      : signalTree(child, "SIGKILL");
+    const timer = setTimeout(() => signalTree(child, "SIGKILL"), STOPPED_TIMEOUT_MS);
+    await exited.finally(() => clearTimeout(timer));
     await until(
       "all server processes have exited",
       () => !killed.some(isRunning),
@@ -138,7 +151,7 @@ class LocalServer implements LaunchedServer {
 
   async stop(): Promise<void> {
     this.#stopped = true;
-    await this.kill();
+    await this.#end(this.#plan.stopSignal);
     this.#discard();
     await removeFolder(this.#folder);
     this.#unguard();

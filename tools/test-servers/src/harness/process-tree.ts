@@ -21,6 +21,18 @@ export function signalTree(root: ChildProcess, signal: NodeJS.Signals): readonly
   return descendants;
 }
 
+/** Kills the descendants of a process, and sends it `signal`, even if it is paused. Returns the descendants' pids. */
+export function killDescendantsAndSignal(
+  root: ChildProcess,
+  signal: NodeJS.Signals,
+): readonly number[] {
+  const descendants = descendantsOf(root);
+  for (const pid of descendants) signalIfRunning(pid, "SIGKILL");
+  root.kill(signal);
+  root.kill("SIGCONT");
+  return descendants;
+}
+
 /** Whether the process exists and is not a zombie. */
 export function isRunning(pid: number): boolean {
   const state = stateOf(pid);

@@ -106,6 +106,8 @@ export function postgresPlan(
       }).flatMap(([name, value]) => ["-c", `${name}=${value}`]),
     ],
     isReady,
+    // An immediate shutdown removes the System V semaphores that the server uses on macOS.
+    stopSignal: "SIGQUIT",
     discard: removeSharedMemory,
   };
 }
