@@ -20,6 +20,9 @@ import {
 const WAIT_MS_MAX = 20_000;
 /** Discards the command's output, so that the command does not keep the pipes open. */
 const QUIET = ">/dev/null 2>&1";
+/** Without /proc, the command of a nested run is also signalled by the outer run. */
+const lacksProc = process.platform !== "linux";
+const NESTED_NOTE = "needs /proc to recognize a nested run";
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-endings-"));
 let server: RedisServer;
 let url: string;
@@ -131,7 +134,8 @@ describeInShells("without a terminal", () => {
     process.kill(daemon, "SIGKILL");
   });
 
-  test("a nested run forwards a signal to its command only once", async () => {
+  test("a nested run forwards a signal to its command only once", async ({ skip }) => {
+    skip(lacksProc, NESTED_NOTE);
     const count = `let count = 0; process.on("SIGTERM", () => {
     count += 1; globalThis.setTimeout(() => { console.log("count=" + count); process.exit(0); }, 500); });
     console.log("worker", process.pid); globalThis.setTimeout(() => {}, 60000);`;
@@ -242,12 +246,13 @@ describeInShells("at a terminal with piped input", () => {
     expect(await countOf("SIGINT")).toBe(1);
   });
 
-  test.each([
+  test.for<[string, string, string]>([
     ["SIGINT", "the command", DIRECT],
     ["SIGQUIT", "the command", DIRECT],
     ["SIGHUP", "a worker", `bash -c "trap : HUP; \\"\\$@\\"; true" - ${DIRECT}`],
     ["SIGTERM", "the command of a nested run", NESTED],
-  ])("a supervisor's %s to holdfast reaches %s once", async (signal, _what, command) => {
+  ])("a supervisor's %s to holdfast reaches %s once", async ([signal, , command], { skip }) => {
+    skip(lacksProc && command === NESTED, NESTED_NOTE);
     const { terminal, countOf } = await listening(command);
     process.kill(await pidOf(terminal, "guard"), signal);
     expect(await countOf(signal)).toBe(1);
