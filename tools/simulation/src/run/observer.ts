@@ -20,7 +20,7 @@ export interface SeedViolation {
    * - `ghost`, `not-applied`, `released`: a provider's results match the state of its servers, then and later.
    * - `re-created`: no renewal restores a lock that is gone.
    * - `unreported-holder`, `false-loss`: after a split vote, a release reports a second holder, and no other loss.
-   * - `closed`: a quorum sends no repair to a member that it has closed.
+   * - `closed`: a quorum does not join a member that it has closed, and sends it no acquire or renewal.
    * - `using`, `release`, `error`, `unhandled`, `stuck`: every call settles once, with an allowed result.
    * - `progress`: every lock can be acquired after all faults have ended.
    * - `leftover`: no timer or key remains after all clients have closed.

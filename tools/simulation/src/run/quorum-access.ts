@@ -39,6 +39,10 @@ function audited(
   { server, index, observer, sabotage }: MemberParts,
 ): LockProvider {
   let isClosed = false;
+  const expectOpen = (request: string): void => {
+    if (isClosed)
+      observer.violate("closed", `${request} goes to ${server.host.name} after close()`);
+  };
   const watch = (part: LockProvider): LockProvider =>
     server.auditor.watch(sabotage.provider?.(part, index) ?? part);
   return delegate(watch(provider), {
@@ -47,19 +51,19 @@ function audited(
       return provider[Symbol.asyncDispose]();
     },
     asMember: async (membership) => {
+      expectOpen("a request to join");
       const member = await provider.asMember?.(membership);
       if (member === undefined) throw new TypeError(`${server.host.name} cannot be a member`);
       const joined = watch(member.provider);
       return {
         provider: delegate(joined, {
           tryAcquire: (request) => {
-            if (isClosed && request.restore !== undefined) {
-              observer.violate(
-                "closed",
-                `${request.holderId} repairs ${server.host.name} after close()`,
-              );
-            }
+            expectOpen(`the request of ${request.holderId} for a vote`);
             return joined.tryAcquire(request);
+          },
+          renew: (requests) => {
+            expectOpen("a renewal");
+            return joined.renew(requests);
           },
         }),
         get identity(): string {

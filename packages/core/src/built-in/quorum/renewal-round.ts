@@ -12,7 +12,7 @@ import {
   renewalsOf,
   type Seat,
 } from "./members/quorum-holding.ts";
-import type { Joined } from "./members/quorum-member.ts";
+import type { Joined, QuorumMember } from "./members/quorum-member.ts";
 import { reasonOf } from "./members/reason.ts";
 import type { RoundHost } from "./members/round-context.ts";
 import { memberTimeoutMs } from "./quorum-options.ts";
@@ -56,21 +56,22 @@ export class RenewalRound {
       const { clock } = this.#host.settings;
       this.#timer = startPatientTimer(clock, this.#timeoutMs(), () => this.#end());
       const members = this.#tallies[0]?.lease.holding.seats.map(({ member }) => member) ?? [];
-      for (const [index, member] of members.entries()) {
+      for (const member of members) {
         const { joined } = member;
         // A member that has not joined may still hold a lease adopted from another process.
         const joining = joined === undefined ? member.join() : Promise.resolve(joined);
         this.#pending += 1;
-        void this.#ask(index, joining);
+        void this.#ask(member, joining);
       }
       if (this.#pending === 0) this.#end();
     });
   }
 
-  async #ask(index: number, joining: Promise<Joined>): Promise<void> {
+  async #ask(member: QuorumMember, joining: Promise<Joined>): Promise<void> {
+    const { index } = member;
     const joined = await joining.catch(() => undefined);
     const requests = this.#tallies.map((tally) => tally.request(index));
-    const isAsked = joined !== undefined && !this.#isOver;
+    const isAsked = joined !== undefined && !this.#isOver && !member.isDisposed;
     if (isAsked) for (const tally of this.#tallies) tally.beginRequest(index);
     const outcomes = isAsked ? await renewAt(joined.provider, requests) : [];
     for (const [at, tally] of this.#tallies.entries()) {

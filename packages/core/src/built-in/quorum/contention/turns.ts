@@ -233,7 +233,7 @@ export class Turns {
 
 async function isWriterWaiting(lead: Seat, name: string): Promise<boolean> {
   await lead.answer;
-  if (lead.isGranted) return false;
+  if (lead.isGranted || lead.member.isDisposed) return false;
   // A refusal does not prove that a writer is waiting: the lead may still store a finished writer's lock.
   const turn = await lead.member.turnQueue?.queue.inspect?.(name);
   return turn?.held === true && !turn.units;

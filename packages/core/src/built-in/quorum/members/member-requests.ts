@@ -1,4 +1,5 @@
 import { LockError } from "../../../api/lock-error.ts";
+import { closedError } from "../../../provider/common-errors.ts";
 import type {
   AcquireRequest,
   Claim,
@@ -37,6 +38,10 @@ export function requestVote(
   provider: LockProvider,
   request: AcquireRequest,
 ): Promise<Grant | Refusal> {
+  // A late response can trigger this request after `close()`, when nothing would release the vote.
+  if (seat.member.isDisposed) {
+    return Promise.reject(closedError(seat.member.label, { outcome: "not-applied" }));
+  }
   seat.member.recordRequest(seat);
   seat.requestCount += 1;
   const number = seat.requestCount;

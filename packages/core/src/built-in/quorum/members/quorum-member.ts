@@ -1,6 +1,7 @@
 import { LockError } from "../../../api/lock-error.ts";
 import { InDoubt } from "../../../engine/lease/in-doubt.ts";
 import { Releaser } from "../../../engine/lease/releaser.ts";
+import { closedError } from "../../../provider/common-errors.ts";
 import type { Member } from "../../../provider/membership.ts";
 import type { Claim, LockProvider, ReleaseOutcome, Reply } from "../../../provider/provider.ts";
 import { ChurnSet } from "../../../support/churn-map.ts";
@@ -256,6 +257,7 @@ export class QuorumMember {
   async #join(): Promise<Joined> {
     const { provider, label } = this;
     const { membership, fencing } = this.#settings;
+    if (this.isDisposed) throw closedError(label, { outcome: "not-applied" });
     if (provider.asMember === undefined) {
       // Without `asMember`, only the position in the list identifies a member.
       this.#joined = { provider, identity: `${this.index} ${label}` };
