@@ -1,11 +1,12 @@
 import fs, { statSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { applySpies, temporaryFolder } from "../../../test/file/modelled-platform.ts";
 import { systemClock } from "../../time/clock.ts";
 import { Expiry } from "./expiry.ts";
 import { formatRecord, type LockRecord, parseRecord } from "./lock-record.ts";
+import * as ownerProcess from "./owner-process.ts";
 
 const TTL_MS = 10_000;
 const DAY_MS = 86_400_000;
@@ -23,6 +24,11 @@ function heldSince(bootMs: number, ttlMs = TTL_MS): LockRecord {
 
 function isHeld(record: LockRecord, bootMs: number, ageMs = 0): boolean {
   return expiryAt(bootMs, ageMs).remainingMs(record, FILE) > 0;
+}
+
+function modelBootId(id: string): void {
+  const spy = vi.spyOn(ownerProcess, "bootId").mockReturnValue(id);
+  onTestFinished(() => spy.mockRestore());
 }
 
 test("G-01 a record lasts for its whole TTL, however the clock rounds", () => {
@@ -54,13 +60,25 @@ test("G-01 a record written by a process without access to the uptime expires by
   expect([9_000, 10_100].map((ageMs) => isHeld(record, DAY_MS, ageMs))).toEqual([true, false]);
 });
 
-test("G-01 a record of a Mac lasts for its TTL in a container with another uptime", ({ skip }) => {
-  skip(process.platform !== "linux", "needs Linux");
-  const record = { ...heldSince(500_000), clockId: "0" };
-  for (const bootMs of [509_000, 1_000, DAY_MS]) {
-    expect(isHeld(record, bootMs, 9_000)).toBe(true);
-    expect(isHeld(record, bootMs + 1_100, 10_100)).toBe(false);
-  }
+test.each([
+  { writer: "a Mac", reader: "its container", clockId: "0", readerBootId: "abad1dea" },
+  { writer: "a container", reader: "its Mac", clockId: "abad1dea", readerBootId: "" },
+])(
+  "G-01 a record of $writer lasts for its TTL in $reader, which has another uptime",
+  ({ clockId, readerBootId }) => {
+    modelBootId(readerBootId);
+    const record = { ...heldSince(500_000), clockId };
+    for (const bootMs of [509_000, 1_000, DAY_MS]) {
+      expect(isHeld(record, bootMs, 9_000)).toBe(true);
+      expect(isHeld(record, bootMs + 1_100, 10_100)).toBe(false);
+    }
+  },
+);
+
+test("G-08 among processes without a boot id, a record expires by the uptime", () => {
+  modelBootId("");
+  const record = heldSince(500_000);
+  expect([500_000, 30_000].map((bootMs) => isHeld(record, bootMs))).toEqual([true, false]);
 });
 
 test("G-01 G-08 with a whole-second uptime, a record expires on time even if the wall clock is set", ({

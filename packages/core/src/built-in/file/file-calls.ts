@@ -31,26 +31,35 @@ export function readOrEmpty(file: string): string {
   }
 }
 
-/** Removes a file if it exists. */
-export function remove(file: string, failure?: Fault["kind"]): void {
-  orElse(undefined, () => unlinkSync(file), { failure });
+/** Reads a file, or returns undefined if it is gone. Another user's file can be unreadable, and counts as empty. */
+export function readIfPresent(file: string): string | undefined {
+  const read = (): string => {
+    try {
+      return readFileSync(file, "utf8");
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === "EACCES") return "";
+      throw error;
+    }
+  };
+  return orElse(undefined, read);
 }
 
 /** Removes a file that is harmless if it stays. */
 export function discard(file: string): void {
   try {
-    remove(file);
+    retryWhileBusy(() => unlinkSync(file));
   } catch {
     // A later operation on this folder tries again.
   }
 }
 
 /** Runs a file operation. Returns false if it lost a race with another process. */
-export function winsRace(operation: () => void): boolean {
-  return orElse(false, () => {
+export function winsRace(operation: () => void, failure?: Fault["kind"]): boolean {
+  const run = (): boolean => {
     operation();
     return true;
-  });
+  };
+  return orElse(false, run, { failure });
 }
 
 /** Runs a file operation. Returns `fallback` for expected error codes and converts other system errors to `LockError`. */

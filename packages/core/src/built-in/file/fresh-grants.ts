@@ -1,6 +1,5 @@
-import { unlinkSync } from "node:fs";
 import type { Claim } from "../../provider/provider.ts";
-import { winsRace } from "./file-calls.ts";
+import { removeRecord } from "./record-removal.ts";
 
 /** Bounds the memory for grants that expire or are detached instead of being released. */
 const COUNT_MAX = 4_096;
@@ -12,7 +11,7 @@ interface FreshGrant {
 }
 
 /**
- * The grants of one provider that were never renewed. Releasing such a grant takes a single `unlink`.
+ * The grants of one provider that were never renewed. Releasing such a grant only removes its file.
  *
  * A release commits only to make a concurrent renewal fail, and these grants have none. Another process needs a ticket
  * to renew a lock, and a detached lock must be adopted, and thereby renewed, before it can be released here.
@@ -34,6 +33,6 @@ export class FreshGrants {
     const grant = this.#byHolderId.get(holderId);
     this.forget(holderId);
     if (grant?.name !== name || nowMs >= grant.validUntilMs) return false;
-    return winsRace(() => unlinkSync(grant.file));
+    return removeRecord(grant.file);
   }
 }

@@ -5,9 +5,10 @@
  *
  * Each record has a unique file name, so that no request confirms or rolls back the file of another.
  */
-import { appendFileSync, closeSync, constants, fchmodSync, openSync, readFileSync } from "node:fs";
-import { orElse, remove } from "./file-calls.ts";
+import { appendFileSync, closeSync, constants, fchmodSync, openSync } from "node:fs";
+import { orElse, readIfPresent } from "./file-calls.ts";
 import { identityOf, isHolder, uniqueHolder } from "./lock-record.ts";
+import { removeRecord } from "./record-removal.ts";
 import {
   ATTEMPTS_MAX,
   type RecordRequest,
@@ -61,7 +62,9 @@ export function extendOwned(store: RecordStore, request: RecordRequest): bigint 
  * be another request of the refused owner.
  */
 export function isUndecided(records: readonly StoredRecord[]): boolean {
-  const holders = records.filter(isHolder).map((record) => ({ record, text: contentOf(record) }));
+  const holders = records
+    .filter(isHolder)
+    .map((record) => ({ record, text: readIfPresent(record.file) }));
   if (holders.some(({ text }) => text?.endsWith(`\n${CONFIRMATION}`))) return false;
   return holders.some(
     ({ record, text }) =>
@@ -103,7 +106,7 @@ function replaceRecords(
     confirmed !== undefined &&
     own.every((record) => record.token === token) &&
     store.list().some(({ file }) => file === confirmed.file);
-  for (const { file } of own) remove(file, "unknown");
+  for (const { file } of own) removeRecord(file, "unknown");
   return { token, isFinal };
 }
 
@@ -111,26 +114,13 @@ function readOwnerRecords(records: readonly StoredRecord[], identity: string): O
   const own = records.filter((record) => identityOf(record) === identity);
   let isStale = false;
   for (const record of own) {
-    const content = contentOf(record);
+    const content = readIfPresent(record.file);
     isStale ||= content === undefined;
     if (!content?.endsWith(`\n${CONFIRMATION}`)) continue;
     const note = content.slice(0, -CONFIRMATION.length).split("\n", NOTE_LINES).join("\n");
     return { own, confirmed: { ...record, note }, isStale: false };
   }
   return { own, isStale };
-}
-
-/** Returns undefined if the file is gone. A record that root has not confirmed can be unreadable, and counts as empty. */
-function contentOf({ file }: StoredRecord): string | undefined {
-  const read = (): string => {
-    try {
-      return readFileSync(file, "utf8");
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === "EACCES") return "";
-      throw error;
-    }
-  };
-  return orElse(undefined, read);
 }
 
 /** Does nothing if the record has been replaced or released, or has expired. */

@@ -1,11 +1,12 @@
-import { existsSync, linkSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, linkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { faultError } from "../../provider/fault.ts";
 import type { Clock } from "../../time/clock.ts";
 import { Expiry } from "./expiry.ts";
-import { discard, filesIn, orElse, readOrEmpty, remove, winsRace } from "./file-calls.ts";
+import { discard, filesIn, readIfPresent, winsRace } from "./file-calls.ts";
 import { formatRecord, hashOf, type LockRecord, parseRecord } from "./lock-record.ts";
 import { abandonedFiles, ownerLine } from "./owner-process.ts";
+import { discardRecord, isRemovedRecord, removeRecord } from "./record-removal.ts";
 import { readVersion, type Version } from "./version-counter.ts";
 
 /** Attempts to commit one change before it fails with a transient error. */
@@ -65,7 +66,7 @@ export class RecordStore {
   /** Removes the records that opted in to ending with their process, if it has exited. Returns the remaining records. */
   removeAbandoned(records: readonly StoredRecord[]): readonly StoredRecord[] {
     const abandoned = new Set(abandonedFiles(records.map(({ file }) => file)));
-    for (const file of abandoned) remove(file);
+    for (const file of abandoned) removeRecord(file);
     return records.filter(({ file }) => !abandoned.has(file));
   }
 
@@ -125,7 +126,7 @@ export class RecordStore {
       const version = readVersion(this.folder, this.#clock);
       if (version === undefined) continue;
       const records = this.list().filter(matches);
-      for (const { file } of records) remove(file);
+      for (const { file } of records) removeRecord(file);
       isReleased ||= records.length > 0;
       // The commit makes a concurrent renewal of these records fail.
       if (records.length === 0 || version.commit()) return isReleased;
@@ -161,10 +162,11 @@ export class RecordStore {
       }
       if (!version.commit()) return false;
       uncommitted = [];
-      for (const { file } of changes.flatMap(({ replaced }) => replaced)) remove(file, "unknown");
+      for (const { file } of changes.flatMap(({ replaced }) => replaced))
+        removeRecord(file, "unknown");
       return true;
     } finally {
-      for (const file of uncommitted) rollBack(file);
+      for (const file of uncommitted) removeRecord(file, "unknown");
     }
   }
 }
@@ -175,11 +177,14 @@ export function readShard(folder: string, prefix: string, clock: Clock): readonl
   let expiry: Expiry | undefined;
   for (const name of filesIn(folder)) {
     const record = parseRecord(name.slice(PREFIX_LENGTH));
-    if (record === undefined) continue;
+    if (record === undefined) {
+      if (isRemovedRecord(name)) discard(folder + path.sep + name);
+      continue;
+    }
     expiry ??= new Expiry(clock);
     const file = folder + path.sep + name;
     const remainingMs = expiry.remainingMs(record, file);
-    if (remainingMs === 0) discard(file);
+    if (remainingMs === 0) discardRecord(file);
     else if (name.startsWith(prefix)) records.push(Object.assign(record, { file, remainingMs }));
   }
   return records;
@@ -200,19 +205,9 @@ function create(file: string, content: string): boolean {
   } catch (error) {
     // A full disk leaves an empty file, which would count as a holder. A read-only disk rejects even the removal of a
     // missing file, which would hide the first error.
-    if (existsSync(file)) remove(file, "unknown");
+    if (existsSync(file)) removeRecord(file, "unknown");
     throw error;
   }
-}
-
-/**
- * Windows can keep listing a removed file while another process has it open, and the next attempt would take that
- * record for its own grant. A rename takes effect at once.
- */
-function rollBack(file: string): void {
-  const doomed = process.platform === "win32" ? `${file}.void` : file;
-  if (doomed !== file) orElse(undefined, () => renameSync(file, doomed), { failure: "unknown" });
-  remove(doomed, "unknown");
 }
 
 /** Prefers a hard link, which needs no disk space. Android, exFAT and links to other users' files require a copy. */
@@ -220,8 +215,10 @@ function duplicate(source: string, file: string): boolean {
   try {
     return winsRace(() => linkSync(source, file));
   } catch {
+    // Windows also refuses to link a deleted file that is still listed. The read then fails, so no copy revives it.
+    const content = readIfPresent(source);
     // A failed copy is not removed: its name may belong to another process that is renewing the same holder.
-    return winsRace(() => writeFileSync(file, readOrEmpty(source), { flag: "wx" }));
+    return content !== undefined && winsRace(() => writeFileSync(file, content, { flag: "wx" }));
   }
 }
 

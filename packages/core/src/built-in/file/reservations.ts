@@ -3,8 +3,9 @@ import type { AcquireRequest, Share } from "../../provider/provider.ts";
 import type { Clock } from "../../time/clock.ts";
 import { isShared } from "./admission.ts";
 import { Expiry } from "./expiry.ts";
-import { discard, winsRace } from "./file-calls.ts";
+import { winsRace } from "./file-calls.ts";
 import { isWaiter, waiterId } from "./lock-record.ts";
+import { discardRecord } from "./record-removal.ts";
 import { contentOf, type RecordStore, type StoredRecord } from "./record-store.ts";
 
 /** How long a paused or killed waiter can delay later requests, unless it polls slowly. */
@@ -79,7 +80,7 @@ export class Reservations {
     });
     winsRace(() => writeFileSync(file, contentOf({ freeOnExit: true }, expiry), { flag: "wx" }));
     previous?.unsubscribe();
-    if (previous !== undefined && previous.file !== file) discard(previous.file);
+    if (previous !== undefined && previous.file !== file) discardRecord(previous.file);
     const onAbort = () => this.#remove(key);
     signal?.addEventListener("abort", onAbort);
     const unsubscribe = () => signal?.removeEventListener("abort", onAbort);
@@ -100,7 +101,7 @@ export class Reservations {
     if (reservation === undefined) return;
     this.#byShare.delete(key);
     reservation.unsubscribe();
-    discard(reservation.file);
+    discardRecord(reservation.file);
   }
 
   /** Positions follow the wall clock, so a waiter whose record expired during a pause regains its position. */
