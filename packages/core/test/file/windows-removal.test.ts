@@ -2,9 +2,10 @@ import fs, { readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createLocks, file, manualClock } from "../../src/index.ts";
+import { type Clock, systemClock } from "../../src/time/clock.ts";
 import { applySpies, modelPlatform, temporaryFolder } from "./modelled-platform.ts";
 
-const TTL_MS = 10_000;
+const TTL_MS = 60_000;
 const real = { ...fs };
 const PATH_CALLS = [
   "linkSync",
@@ -24,7 +25,7 @@ function isVersion(name: string): boolean {
  * Models Windows with a program, such as an indexer, that keeps every record open. A deleted record stays listed, and
  * every call on it fails with `EPERM`, until `closeFiles` is called.
  */
-function setUp() {
+function setUp(clock: Clock = systemClock) {
   const folder = temporaryFolder();
   const deleted = new Set<string>();
   const hooks: { beforeWrite?: ((name: string) => void) | undefined } = {};
@@ -50,18 +51,20 @@ function setUp() {
       .filter((entry) => entry.isFile())
       .map((entry) => path.join(entry.parentPath, entry.name))
       .filter((name) => !isVersion(name));
-  const clock = manualClock();
   const provider = () => file({ folder, clock });
   const open = () => {
     const locks = createLocks({ provider: provider(), ttlMs: TTL_MS });
-    onTestFinished(async () => void (await locks.close()));
+    onTestFinished(async () => {
+      closeFiles();
+      await locks.close();
+    });
     return locks;
   };
-  return { clock, hooks, closeFiles, files, provider, one: open(), other: open() };
+  return { hooks, closeFiles, files, provider, one: open(), other: open() };
 }
 
-function requestOf(holderId: string, name = "a") {
-  return { name, holderId, ttlMs: TTL_MS, mode: "exclusive", renewable: true } as const;
+function requestOf(holderId: string) {
+  return { name: "a", holderId, ttlMs: TTL_MS, mode: "exclusive", renewable: true } as const;
 }
 
 test("G-01 the loser of a race does not take its rolled-back record for a grant", async () => {
@@ -79,20 +82,21 @@ test("G-01 the loser of a race does not take its rolled-back record for a grant"
 });
 
 test("G-03 a renewal succeeds after it has lost several commits within one clock step", async () => {
-  const { hooks, provider, one } = setUp();
-  const lease = await one.acquire("a", { shared: true });
+  const { hooks, provider } = setUp(manualClock());
+  const share = { units: 1, atMost: Number.POSITIVE_INFINITY };
+  const holder = provider();
+  await holder.tryAcquire({ ...requestOf("holder"), share });
   let conflictCount = 0;
   const overtake = (name: string): void => {
     if (!isVersion(name) || conflictCount === 3) return;
     conflictCount += 1;
     hooks.beforeWrite = undefined;
-    const share = { units: 1, atMost: Number.POSITIVE_INFINITY };
     void provider().tryAcquire({ ...requestOf(`reader ${conflictCount}`), share });
     hooks.beforeWrite = overtake;
   };
   hooks.beforeWrite = overtake;
-  await lease.extend(2 * TTL_MS);
-  expect([conflictCount, lease.signal.aborted]).toEqual([3, false]);
+  const outcomes = await holder.renew([{ ...requestOf("holder"), share }]);
+  expect([conflictCount, outcomes]).toMatchObject([3, [{ status: "renewed" }]]);
 });
 
 test.each([0, 1, 2])("a lock is free after %i renewals and a release", async (count) => {
@@ -105,7 +109,8 @@ test.each([0, 1, 2])("a lock is free after %i renewals and a release", async (co
 });
 
 test("a renewal with a shorter TTL ends the lock earlier", async () => {
-  const { clock, provider, other } = setUp();
+  const clock = manualClock();
+  const { provider, other } = setUp(clock);
   const holder = provider();
   await holder.tryAcquire(requestOf("holder"));
   const outcomes = await holder.renew([{ ...requestOf("holder"), ttlMs: 1_000 }]);
@@ -141,7 +146,8 @@ test("G-04 an owner cannot extend a released lock, and its next grant has a larg
 });
 
 test("G-09 the reservations of a writer that has stopped waiting block no reader", async () => {
-  const { clock, one, other } = setUp();
+  const clock = manualClock();
+  const { one, other } = setUp(clock);
   await one.acquire("a", { shared: true });
   const waiting = other.acquire("a", { waitMs: 600 }).catch((error: unknown) => error);
   await clock.advance(500);
