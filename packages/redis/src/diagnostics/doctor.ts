@@ -165,7 +165,7 @@ async function persistenceFindings(
         severity: "warning",
         what: "no append-only file: a restart loses every lock, and holders find out only at their next renewal",
         remedy:
-          "if locks must survive a restart, set appendonly yes and appendfsync always. They slow every client's writes, so prefer a dedicated server. Use CONFIG SET first, and wait until INFO shows no AOF rewrite. A restart with only a changed configuration file can lose all data",
+          "if locks must survive a restart, set appendonly yes and appendfsync always. They slow every client's writes, so prefer a dedicated server. Use CONFIG SET first, and let the AOF rewrite finish. A restart with only a changed configuration file can lose all data",
       },
     ];
   }
