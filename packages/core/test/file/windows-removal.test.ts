@@ -172,10 +172,22 @@ test("G-09 a later request deletes the file that a process killed during a relea
   await (await one.acquire("a")).release();
   const leftovers = files();
   closeFiles();
-  for (const name of leftovers) writeFileSync(name, "");
-  expect(files()).toHaveLength(1);
+  expect(leftovers).toHaveLength(1);
+  const unrelated = leftovers.map((name) => path.join(path.dirname(name), "notes.removed"));
+  for (const name of [...leftovers, ...unrelated]) writeFileSync(name, "");
 
   expect(await other.inspect("a")).toEqual({ name: "a", held: false });
+  closeFiles();
+  expect(files()).toEqual(unrelated);
+});
+
+test("a release succeeds if the disk is too full for a rename", async () => {
+  const { closeFiles, files, one } = setUp();
+  const lease = await one.acquire("a");
+  vi.mocked(fs.renameSync).mockImplementation(() => {
+    throw Object.assign(new Error("ENOSPC: no space left on device"), { code: "ENOSPC" });
+  });
+  expect(await lease.release()).toBe("released");
   closeFiles();
   expect(files()).toEqual([]);
 });

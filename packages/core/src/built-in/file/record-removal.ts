@@ -9,16 +9,24 @@ import type { Fault } from "../../provider/fault.ts";
 import { systemRandom } from "../../support/random.ts";
 import { discard, winsRace } from "./file-calls.ts";
 
-const REMOVED_SUFFIX = ".removed";
+const REMOVED_NAME = /^[\w-]{22}\.removed$/;
 
 /** Removes a record from all later listings. Returns false if it was already gone. */
 export function removeRecord(file: string, failure?: Fault["kind"]): boolean {
   if (process.platform !== "win32") return winsRace(() => unlinkSync(file), failure);
   // The name is random because an earlier record with the same name may still be open.
-  const removed = path.join(path.dirname(file), systemRandom.holderId() + REMOVED_SUFFIX);
-  const isRenamed = winsRace(() => renameSync(file, removed), failure);
-  if (isRenamed) discard(removed);
-  return isRenamed;
+  const removed = path.join(path.dirname(file), `${systemRandom.holderId()}.removed`);
+  const renameAndDelete = (): void => {
+    try {
+      renameSync(file, removed);
+    } catch (error) {
+      // A release must succeed on a full disk, which may have no room for the new name.
+      if ((error as NodeJS.ErrnoException).code !== "ENOSPC") throw error;
+      unlinkSync(file);
+    }
+    discard(removed);
+  };
+  return winsRace(renameAndDelete, failure);
 }
 
 /** Removes a record that is harmless if it stays. */
@@ -32,5 +40,5 @@ export function discardRecord(file: string): void {
 
 /** Whether a file is a renamed record. It remains if its process is killed before the deletion. */
 export function isRemovedRecord(name: string): boolean {
-  return name.endsWith(REMOVED_SUFFIX);
+  return REMOVED_NAME.test(name);
 }
