@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { rankMembers } from "../../src/built-in/quorum/contention/contention.ts";
 import { manualClock, quorum } from "../../src/index.ts";
-import { refusedConnection } from "../support/faulty-provider.ts";
+import { refusedConnection, settled } from "../support/faulty-provider.ts";
 import {
   at,
   attempt,
@@ -90,6 +90,62 @@ test("a reader whose lead refuses after close() does not inspect the lead's turn
   refuse();
   await reading;
   expect(inspections.flatMap(({ mock }) => mock.calls)).toEqual([]);
+});
+
+test("grants with different tokens that arrive after close() start no second round", async () => {
+  const { clock, members, provider } = testQuorum(3);
+  for (const [index, { faults }] of members.entries()) {
+    faults.acquire = async (_request, real) => {
+      const grant = await granted(real());
+      await new Promise<void>((resolve) => void clock.setTimer(10, resolve));
+      return { ...grant, fencingToken: (grant.fencingToken ?? 0n) + BigInt(index) };
+    };
+  }
+  const acquiring = settled(provider.tryAcquire(attempt("mine")));
+  await clock.advance(0);
+  await provider[Symbol.asyncDispose]();
+
+  await clock.advance(10_000);
+  expect((await acquiring).value?.granted).not.toBe(true);
+  expect(members.flatMap(({ renewals }) => renewals)).toEqual([]);
+});
+
+test("an attempt that is breaking a tie stops inspecting the members after close()", async () => {
+  const { clock, members, provider } = testQuorum(3);
+  const others = members.filter((member) => member !== leadOf(members));
+  let inspectionCount = 0;
+  for (const member of others) {
+    await granted(member.inner.tryAcquire(attempt(`crashed on ${member.identity}`)));
+    member.inspect = async (name) => {
+      inspectionCount += 1;
+      return { name, held: true, incarnation: member.identity };
+    };
+  }
+  const acquiring = settled(provider.tryAcquire(attempt("mine")));
+  await clock.advance(10);
+  expect(inspectionCount).toBeGreaterThan(0);
+  await provider[Symbol.asyncDispose]();
+
+  inspectionCount = 0;
+  await clock.advance(10_000);
+  expect((await acquiring).value?.granted).not.toBe(true);
+  expect(inspectionCount).toBe(0);
+});
+
+test("a waiter whose members join after close() does not queue for a turn", async () => {
+  const clock = manualClock();
+  const members = membersWithTurns(clock);
+  const provider = quorum(members);
+  const requests = members.map(({ turns }) => vi.spyOn(turns, "enqueue"));
+  const joins = members.map(delayJoin);
+  const { signal } = new AbortController();
+  const waiting = provider.enqueue?.({ ...attempt("mine"), signal }).catch(() => undefined);
+  await clock.advance(0);
+  await provider[Symbol.asyncDispose]();
+
+  for (const join of joins) join.resolve();
+  await waiting;
+  expect(requests.flatMap(({ mock }) => mock.calls)).toEqual([]);
 });
 
 function leadOf(members: readonly FaultyMember[]): FaultyMember {

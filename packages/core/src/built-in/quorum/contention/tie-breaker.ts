@@ -119,11 +119,11 @@ export class TieBreaker {
 
   /** Returns undefined if the member cannot identify its holder in a way that others can match. */
   async #inspect({ seat }: Ballot): Promise<LockState | undefined> {
-    const { provider } = seat.member;
+    const { provider, isDisposed } = seat.member;
     const isOneBackend = this.#ranked.every(
       (other) => other.seat.member.provider.name === provider.name,
     );
-    if (!isOneBackend || provider.asMember === undefined) return undefined;
+    if (isDisposed || !isOneBackend || provider.asMember === undefined) return undefined;
     try {
       return await provider.inspect?.(this.#round.claim.name);
     } catch {

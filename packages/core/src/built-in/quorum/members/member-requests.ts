@@ -83,12 +83,13 @@ export function raiseToken(
 ): void {
   const { member, state } = seat;
   renewalsOf(seat).begin(request.ttlMs);
-  void renewOne(member.voter, state === undefined ? request : { ...request, state }).then(
-    (outcome) => {
-      renewalsOf(seat).end(request.ttlMs, outcome);
-      settle(outcome);
-    },
-  );
+  const reply: Promise<RenewOutcome> = member.isDisposed
+    ? Promise.resolve({ status: "unknown", cause: closedError(member.label) })
+    : renewOne(member.voter, state === undefined ? request : { ...request, state });
+  void reply.then((outcome) => {
+    renewalsOf(seat).end(request.ttlMs, outcome);
+    settle(outcome);
+  });
 }
 
 /** Converts a synchronous exception into a rejection. */

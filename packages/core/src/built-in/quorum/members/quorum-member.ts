@@ -96,8 +96,9 @@ export class QuorumMember {
     return this.#inDoubt.unknownCount >= IN_DOUBT_MAX;
   }
 
-  /** True if the member has not joined, has requests with an unknown outcome, or was recently unreachable. */
+  /** True if the member is closed, has not joined, has requests with an unknown outcome, or was recently unreachable. */
   get isSilent(): boolean {
+    if (this.isDisposed) return true;
     return this.#joined === undefined || this.#inDoubt.unknownCount > 0 || this.#isUnreachable;
   }
 
