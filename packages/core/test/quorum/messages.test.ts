@@ -312,7 +312,7 @@ describe("the doctor", () => {
         severity: "warning",
         what: `A quorum of ${count} tolerates no more failures than one of ${as}.`,
         remedy:
-          "Use an odd number of members, three or five. Stop all clients before you change the members, or a lock can have two holders.",
+          "Use an odd number of members, three or five. Before you change the members, stop all clients and wait for ttlMsMax, or a lock can have two holders.",
       },
     ]);
   });
@@ -328,7 +328,7 @@ describe("the doctor", () => {
         severity: "error",
         what: "faulty 1 cannot vote: BACKEND_UNAVAILABLE: reset",
         remedy:
-          "Restore the connection to this member, or replace it. Stop all clients before you change the members, or a lock can have two holders.",
+          "Restore the connection to this member, or replace it. Before you change the members, stop all clients and wait for ttlMsMax, or a lock can have two holders.",
       },
       {
         severity: "error",
@@ -359,7 +359,7 @@ describe("the doctor", () => {
           "faulty 1 and faulty 2 are the same server; " +
           "each member of a quorum must be a separate server",
         remedy:
-          "Use a separate server for each member. Stop all clients before you change the members, or a lock can have two holders.",
+          "Use a separate server for each member. Before you change the members, stop all clients and wait for ttlMsMax, or a lock can have two holders.",
       },
     ]);
   });

@@ -65,7 +65,7 @@ const RULES: readonly Rule[] = [
     warning(
       lockCount >= lockTableSize * FULL_SHARE,
       `${lockCount} advisory locks are in use, and the lock table has ${lockTableSize} entries for all lock types`,
-      "hold fewer locks, or raise max_locks_per_transaction, which needs a restart. Raise it on standbys first, or they stop replaying",
+      "hold fewer locks, use the PostgreSQL table in every process, or raise max_locks_per_transaction, which needs a restart. Raise it on standbys first, or they stop replaying",
     ),
   ({ connectionCount, connectionMax }) =>
     warning(

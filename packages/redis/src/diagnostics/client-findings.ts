@@ -82,8 +82,8 @@ function nodeRedisFindings(options: Options): readonly Finding[] {
 function onDedicatedClient(change: string, { keyPrefix }: Options): string {
   const remedy = `${change} on a client that is used only for locks`;
   return keyPrefix
-    ? `${remedy}, with the same keyPrefix`
-    : `pass url instead of client, or ${remedy}`;
+    ? `${remedy}, with the same database and keyPrefix`
+    : `pass url instead of client, or ${remedy}. Keep the same database`;
 }
 
 function warning(what: string, remedy: string): Finding {

@@ -8,7 +8,7 @@ import { bounded } from "./quorum-queries.ts";
 
 /** A majority of the old members and a majority of the new ones need not overlap. */
 const STOP_CLIENTS_FIRST =
-  "Stop all clients before you change the members, or a lock can have two holders.";
+  "Before you change the members, stop all clients and wait for ttlMsMax, or a lock can have two holders.";
 
 /** Returns each member's findings, prefixed with its name, and findings about the whole quorum. */
 export async function examineMembers(
