@@ -106,7 +106,7 @@ test("grants with different tokens that arrive after close() start no second rou
   await provider[Symbol.asyncDispose]();
 
   await clock.advance(10_000);
-  expect((await acquiring).value?.granted).not.toBe(true);
+  expect(await acquiring).not.toMatchObject({ value: { granted: true } });
   expect(members.flatMap(({ renewals }) => renewals)).toEqual([]);
 });
 
@@ -128,7 +128,7 @@ test("an attempt that is breaking a tie stops inspecting the members after close
 
   inspectionCount = 0;
   await clock.advance(10_000);
-  expect((await acquiring).value?.granted).not.toBe(true);
+  expect(await acquiring).not.toMatchObject({ value: { granted: true } });
   expect(inspectionCount).toBe(0);
 });
 
