@@ -123,8 +123,9 @@ test("inspect and doctor reject a folder whose parent is missing", async () => {
 
 test("G-06 the outcome is unknown if a replaced record cannot be removed", async () => {
   await ask("writer");
-  vi.spyOn(fs, "unlinkSync").mockImplementation(() => {
-    throw Object.assign(new Error("EROFS: read-only file system, unlink"), { code: "EROFS" });
+  const removal = process.platform === "win32" ? "renameSync" : "unlinkSync";
+  vi.spyOn(fs, removal).mockImplementation(() => {
+    throw Object.assign(new Error("EROFS: read-only file system"), { code: "EROFS" });
   });
   syncBuiltinESMExports();
   await expect(ask("writer")).rejects.toMatchObject({ outcome: "unknown" });
