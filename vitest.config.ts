@@ -19,12 +19,14 @@ const ONLINE = [
   "test/{frameworks/*,released/objects}.long.test.ts",
   "packages/postgres/test/query-builders.long.test.ts",
 ];
-/** These files run last, one at a time, because the load of other files makes their leases expire. */
+/** These files run last, one at a time, because the load of other files makes their leases or calls time out. */
 const ALONE = [
   // Leases of 3 seconds must survive a failure.
   "test/outages/failures.long.test.ts",
   // Over 100 clients share one event loop. On a saturated machine, one iteration can take two seconds.
   "test/api/documented-examples.long.test.ts",
+  // About 80 clients share one event loop, and `extend` on the slow etcd has only a second to spare in every version.
+  "test/released/slow-servers.long.test.ts",
 ];
 const OUTAGES = ["test/outages/*.test.ts"];
 /** Node 20 parses these certificates at startup, which adds about 50 ms to every process that a test starts. */
