@@ -46,7 +46,7 @@ const MEANINGS: Readonly<Record<string, Meaning>> = {
   "53300": [TOO_MANY_CONNECTIONS.kind, TOO_MANY_CONNECTIONS.text],
   "53200": [
     "permanent",
-    "the server's lock table is full; hold fewer locks, use the PostgreSQL table in every process, or raise max_locks_per_transaction (on standbys first) and restart the server",
+    "the server's lock table is full; hold fewer locks, or raise max_locks_per_transaction (on standbys first) and restart the server",
     "LIMIT_EXCEEDED",
   ],
   "53100": ["passing", "the server's disk is full"],
