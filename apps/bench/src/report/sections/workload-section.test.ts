@@ -32,7 +32,7 @@ test("a busy run has its caveat beside the conclusion, in the terminal and on th
   expect(document.querySelector(".conclusion")?.textContent).toContain(caveat);
 });
 
-test("on Windows, the caveat attributes the lag to the timers instead of a busy machine", () => {
+test("on Windows, the caveat attributes a short lag to the timers, and a long lag to a busy machine", () => {
   const caveatsOn = (os: string, lagMs: number) => {
     const result = resultWith([lagMs]);
     const { caveats } = workloadSection({ ...result, machine: { ...result.machine, os } });
@@ -44,6 +44,7 @@ test("on Windows, the caveat attributes the lag to the timers instead of a busy 
   );
   expect(caveatsOn(windows, 15)).not.toContain(BUSY);
   expect(caveatsOn(windows, 10)).not.toContain("Timers on Windows");
+  expect(caveatsOn(windows, 200)).toContain(BUSY);
   expect(caveatsOn("darwin (darwin 25.0.0)", 15)).toContain(BUSY);
 });
 

@@ -28,6 +28,8 @@ const TONES: Readonly<Record<Conclusion["kind"], Tone>> = {
 
 /** The median lag of the rows is 1.4 ms in the published run, and was 11 to 86 ms in runs that lacked CPU time. */
 const IDLE_LAG_MS_MAX = 10;
+/** Two ticks of the Windows timer. The timer does not explain a longer lag. */
+const WINDOWS_TIMER_LAG_MS_MAX = 32;
 
 /** The pieces of a workload's result, which a terminal and a page order differently. */
 interface WorkloadSection {
@@ -154,7 +156,7 @@ function lagWarnings({ rows, machine }: WorkloadResult): readonly string[] {
   const lagsMs = rows.map(({ lagP99Ms }) => lagP99Ms).filter(Number.isFinite);
   const lagMs = lagsMs.length === 0 ? 0 : medianOf(lagsMs);
   if (lagMs <= IDLE_LAG_MS_MAX) return [];
-  if (machine.os.startsWith("win32")) {
+  if (machine.os.startsWith("win32") && lagMs <= WINDOWS_TIMER_LAG_MS_MAX) {
     return [
       `The clients sent requests ${waitText(lagMs)} late (p99), so the waits are overstated. Timers on Windows fire only every 16 ms, which also lengthens the holds; measure in WSL or on Linux.`,
     ];
