@@ -21,7 +21,7 @@ export function signalTree(root: ChildProcess, signal: NodeJS.Signals): readonly
   return descendants;
 }
 
-/** Kills the descendants of a process, and sends it `signal`, even if it is paused. Returns the descendants' pids. */
+/** Kills the descendants of `root`, sends `signal` to `root`, and resumes `root` in case it is paused. Returns the descendants' pids. */
 export function killDescendantsAndSignal(
   root: ChildProcess,
   signal: NodeJS.Signals,

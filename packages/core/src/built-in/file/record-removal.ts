@@ -38,7 +38,7 @@ export function discardRecord(file: string): void {
   }
 }
 
-/** Whether a file is a renamed record. It remains if its process is killed before the deletion. */
+/** Whether a file is a renamed record. Such a file remains if a process is killed between the rename and the deletion. */
 export function isRemovedRecord(name: string): boolean {
   return REMOVED_NAME.test(name);
 }
