@@ -310,3 +310,9 @@ test("on Windows, run is refused before the backend is opened", async () => {
   expect(code).toBe(64);
   expect(stderr).toContain("run is not supported on Windows");
 });
+
+test("the bundle rejects a variable with invalid percent-encoding", async () => {
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: this is how configurations write variables.
+  const { stderr } = await holdfast(["ping"], { url: "file:${LOCKS}", env: { LOCKS: "%TEMP%" } });
+  expect(stderr).toContain("invalid percent-encoding");
+});

@@ -32,6 +32,11 @@ export class ConfigPath {
     return new ConfigPath(this.path, this.secrets, placeholder);
   }
 
+  /** Like `showing`, but keeps an earlier placeholder, such as the name of a variable. */
+  hiding(placeholder: string): ConfigPath {
+    return this.showing(this.#placeholder ?? placeholder);
+  }
+
   /** The error for an invalid value. An undefined or empty value usually comes from an unset variable. */
   invalid(given: unknown, accepted: string, nearest?: string): ConfigError {
     const predicate = `is ${this.#placeholder ?? formatValue(given)}; ${formatExpected(accepted, nearest)}`;

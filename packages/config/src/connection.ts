@@ -6,6 +6,7 @@ import {
   systemClock,
   systemRandom,
 } from "@holdfast/core";
+import { redactedMessage } from "@holdfast/core/provider";
 import { ConfigError } from "./config-error.ts";
 import { ConfigPath } from "./config-path.ts";
 import type { ConnectOptions } from "./connect-options.ts";
@@ -198,7 +199,7 @@ function serversOf({ addresses, url, members }: BackendPlan): readonly string[] 
     host === null
       ? addresses.filter((address) => !address.includes("//"))
       : [[host, ...query.getAll("port")].join(":")];
-  return [...own, ...members.flatMap(serversOf)];
+  return [...own.map(redactedMessage), ...members.flatMap(serversOf)];
 }
 
 function checkedWorkerFile(given: unknown, configPath: ConfigPath): string | URL | undefined {

@@ -3,19 +3,17 @@ const NAMES_SHOWN_MAX = 30;
 const PLAIN_KEY = /^[A-Za-z_$][\w$-]{0,39}$/;
 /** A Java property, such as `zookeeper.client.secure`. */
 const DOTTED_KEY = /^[a-z]{1,20}(?:\.[a-z][A-Za-z]{0,29}){2,4}$/;
-const SCHEME = /^[a-z][a-z0-9+.-]{0,19}:/i;
-const HOST = /(?:[\w.-]+|\[[\da-f:.]+\])(?::\d{1,5})?/.source;
-/**
- * Matches only hosts, ports and a path, which cannot contain a password. The separator between hosts
- * must stay unambiguous to avoid catastrophic backtracking.
- */
-const PLAIN_ADDRESS = new RegExp(`^(?://(?:${HOST}(?:,${HOST})*,?)?)?(?:/[\\w.-]*)?$`, "i");
+/** A number with an optional unit, a word for a boolean, or nothing. */
+const SCALAR_TEXT = /^(?:-?[\d._,]{1,16} ?(?:ms|s|m|h|d)?|true|false|yes|no|on|off|)$/i;
 
-/** Formats a value for an error message, without object contents or URL credentials. */
+/**
+ * Formats a rejected value for an error message. It quotes only scalars, because text that could not be parsed can
+ * have a password anywhere.
+ */
 export function formatValue(value: unknown): string {
   switch (typeof value) {
     case "string":
-      return formatText(value);
+      return SCALAR_TEXT.test(value) ? JSON.stringify(value) : "invalid";
     case "object":
       if (value === null) return "null";
       return Array.isArray(value) ? "a list" : "an object";
@@ -27,27 +25,6 @@ export function formatValue(value: unknown): string {
     default:
       return `${value}`.slice(0, TEXT_LENGTH_MAX);
   }
-}
-
-function formatText(text: string): string {
-  if (/[@]|:\/\//.test(text)) return formatUrl(text);
-  const short = text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}…` : text;
-  return JSON.stringify(short);
-}
-
-/**
- * Formats a URL without credentials or query. It keeps only parts that are certainly a scheme, host or
- * port, because an unencoded password can resemble any part of a URL.
- */
-function formatUrl(text: string): string {
-  const scheme = SCHEME.exec(text)?.[0] ?? "";
-  const [address = "", ...query] = text.slice(scheme.length).split(/[?#]/);
-  if (query.join("").includes("@")) return `"${scheme}…"`;
-  const at = address.lastIndexOf("@");
-  const rest = at === -1 ? address : `//${address.slice(at + 1)}`;
-  if (!PLAIN_ADDRESS.test(rest)) return `"${scheme}…"`;
-  const hosts = at === -1 ? rest : `//***@${rest.slice(2)}`;
-  return `"${scheme}${hosts}${query.length > 0 ? "?…" : ""}"`;
 }
 
 /** Formats a key for an error message. An unusual key is redacted: it could be part of a password. */

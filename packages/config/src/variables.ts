@@ -41,10 +41,7 @@ export function expandUrl(template: string, env: Environment, configPath: Config
   });
   const login = credentials === undefined ? "" : `${part(credentials, encodeURIComponent)}@`;
   const text = `${scheme}${login}${host}${part(rest, encodeURIComponent)}`;
-  return {
-    text,
-    configPath: text === template ? configPath : configPath.showing(JSON.stringify(template)),
-  };
+  return { text, configPath: namingVariables(template, configPath) };
 }
 
 interface Expansion {
@@ -65,8 +62,14 @@ function expandWith(template: string, { env, configPath, encode }: Expansion): E
     configPath.secrets.add(encodeURIComponent(value), variable);
     return encode(value);
   });
-  return {
-    text,
-    configPath: text === template ? configPath : configPath.showing(JSON.stringify(template)),
-  };
+  return { text, configPath: namingVariables(template, configPath) };
+}
+
+/** Errors omit the text around the variables, which can contain a password. */
+function namingVariables(template: string, configPath: ConfigPath): ConfigPath {
+  const variables = template.match(VARIABLE)?.join(", ");
+  if (variables === undefined) return configPath;
+  return configPath.showing(
+    WHOLE.test(template) ? JSON.stringify(template) : `invalid after expanding ${variables}`,
+  );
 }

@@ -25,7 +25,7 @@ test.each<[string, unknown, string]>([
   ],
   ["a misspelt scheme", "redsi://a", "url has an unknown scheme"],
   ["the scheme that was meant", "redsi://a", "did you mean redis? Expected one of"],
-  ["no URL at all", "localhost", 'url is "localhost"; expected a URL'],
+  ["no URL at all", "localhost", "url is not a URL; expected a URL"],
   [
     "options after a variable",
     inBackend({ url: "${LOCKS_URL}?prefix=shop:" }),
@@ -49,7 +49,7 @@ test.each<[string, unknown, string]>([
   [
     "a choice",
     "redis://a?driver=pg",
-    'url.driver is "pg"; expected "ioredis" or "redis" or "iovalkey"',
+    'url.driver is invalid; expected "ioredis" or "redis" or "iovalkey"',
   ],
   ["an option twice", "redis://a?ttlMs=5&ttlMs=6", "url.ttlMs is given twice; remove one"],
   [

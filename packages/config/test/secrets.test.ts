@@ -67,8 +67,17 @@ test.each<[string, readonly string[]]>([
 
 describe("a password appears in no error", () => {
   test.each<[string, unknown]>([
+    ["of libpq's keywords", "dbname=shop password=cAn4ry"],
+    ["in place of the URL", "cAn4ry"],
     ["of a URL with a wrong option", `redis://:${ENCODED}@a?tlMs=5`],
     ["of a URL with a wrong value", `postgres://u:${ENCODED}@a/db?ttlMs=10s`],
+    ["in place of the backends", { backends: "Server=a;Uid=u;Pwd=cAn4ry" }],
+    ["in place of an object", { url: "rediss://a", tls: "cAn4ry" }],
+    ["after a variable that is the URL", "${PW}?password=cAn4ry"],
+    ["beside a variable", "redis://a?driver=${PW};password=cAn4ry"],
+    ["after a missing &", "redis://a?fencing=truepassword=cAn4ry"],
+    ["of a parameter, with & and =", "redis://a?password=Z&cAn4ry=1"],
+    ["after a second ?", "redis://a?ttlMs=5000?password=cAn4ry"],
     ["of a URL with a wrong host", `redis://:${ENCODED}@a b`],
     ["of a URL with a wrong scheme", `redsi://:${ENCODED}@a`],
     ["that was not percent-encoded", `redis://:${CANARY}@a`],
@@ -112,9 +121,43 @@ describe("a password appears in no error", () => {
   });
 });
 
+test.each([
+  ["postgres://a/db&password=cAn4ry", "postgres://a/db&password=…"],
+  ["postgres://a/db%20pwd%3DcAn4ry", "postgres://a/db%20pwd%3D…"],
+  ["postgres://a/db&password=Z@cAn4ry", "postgres://…"],
+  ["postgres:///u:cAn4ry@a/db", "postgres:///u:…"],
+  ["postgres:///db?host=a;password=cAn4ry", 'host "a;password=…"'],
+  ["redis://a?prefix=shop;password=cAn4ry", 'prefix "shop;password=…"'],
+  ["redis+unix:///s&password=cAn4ry", "redis+unix:///s&password=…"],
+])("the location and the servers of %s have no password", async (url, shown) => {
+  const { provider, location, servers } = await connectProvider(url, { env: {} });
+  await provider[Symbol.asyncDispose]();
+  expect(location).toContain(shown);
+  expectNoCanary(`${location} ${servers}`);
+});
+
+test.each([
+  "redis+unix:///missing&password=cAn4ry",
+  "postgres:///db?host=/missing?password=cAn4ry",
+  "redlock:?urls=redis+unix:///a;password=cAn4ry&urls=redis+unix:///b&urls=redis+unix:///c",
+])("a failed connection to %s shows no password", async (url) => {
+  await using provider = (await connectProvider(url, { env: {} })).provider;
+  const seen = await provider.ping?.().catch(everythingOf);
+  expect(seen).toContain("password=***");
+  expectNoCanary(String(seen));
+});
+
+test("a variable that is not a URL is still named", async () => {
+  expect(await refused({ backends: { a: "${PW}" } }, { env })).toContain('is "${PW}"; expected');
+});
+
 test("a misspelled option between members with passwords is still named", async () => {
   const url = "quorum:?member=redis://:pw@a&tlMs=5&member=redis://:pw@b";
   expect(await refused(url)).toContain("did you mean ttlMs?");
+});
+
+test("a misspelled option after a password parameter still gets a suggestion", async () => {
+  expect(await refused("redis://a?password=pw&tlMs=5")).toContain("did you mean ttlMs?");
 });
 
 test("an option after a member may contain an @", async () => {

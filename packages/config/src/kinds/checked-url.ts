@@ -35,7 +35,7 @@ export function hostsUrl(url: string, configPath: ConfigPath): HostsUrl {
       "contains more than one @; write an @ in a user name or password as %40",
     );
   }
-  checkEncoding(`${login ?? ""}${path}`, configPath);
+  decoded(`${login ?? ""}${path}`, configPath);
   const hosts = hostList.split(",");
   const wrong = hosts.findIndex((host) => !isHost(host));
   if (wrong !== -1) {
@@ -78,9 +78,13 @@ function isHost(text: string): boolean {
   return whole !== undefined && Number(port) >= 1 && Number(port) <= PORT_MAX;
 }
 
-export function checkEncoding(text: string, configPath: ConfigPath): void {
+/**
+ * Unlike form decoding, this preserves `+`, which occurs in passwords and in `redis+unix:`. It must return the result,
+ * because bundlers remove a call of `decodeURIComponent` whose result is unused.
+ */
+export function decoded(text: string, configPath: ConfigPath): string {
   try {
-    decodeURIComponent(text);
+    return decodeURIComponent(text);
   } catch {
     throw configPath.error("has invalid percent-encoding; write a literal % as %25");
   }

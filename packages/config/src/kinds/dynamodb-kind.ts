@@ -1,7 +1,7 @@
 import type { LockProvider } from "@holdfast/core";
 import type { ConfigPath } from "../config-path.ts";
 import type { BackendKind } from "./backend-kind.ts";
-import { checkEncoding } from "./checked-url.ts";
+import { decoded } from "./checked-url.ts";
 import { COMMAND_FIELDS } from "./command-fields.ts";
 import { LEASE_TABLE_FIELDS } from "./table-fields.ts";
 
@@ -63,7 +63,7 @@ function urlOptionsOf(url: string, configPath: ConfigPath): object {
     );
   }
   if (key === undefined) return { table };
-  checkEncoding(`${key}:${secret}`, configPath);
+  decoded(`${key}:${secret}`, configPath);
   const [accessKeyId, secretAccessKey] = [key, secret].map(decodeURIComponent);
   return { table, credentials: { accessKeyId, secretAccessKey } };
 }

@@ -3,7 +3,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { file, withPrefix } from "@holdfast/core";
 import type { ConfigPath } from "../config-path.ts";
 import type { BackendKind } from "./backend-kind.ts";
-import { checkEncoding, isBare } from "./checked-url.ts";
+import { decoded, isBare } from "./checked-url.ts";
 
 /** Options of the file backend. */
 export const FILE_FIELDS = {
@@ -35,7 +35,7 @@ export const fileKind: BackendKind = {
     if (!isBare(url) && /^file:\/\/(?!\/.)/i.test(url)) {
       throw configPath.error("is not a local path; expected file:, file:./path or file:///path");
     }
-    checkEncoding(url, configPath);
+    decoded(url, configPath);
     return [];
   },
   resolveUrl: (url, { options: { folder }, baseFolder, configPath }) => {

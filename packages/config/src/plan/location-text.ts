@@ -1,8 +1,15 @@
 import type { BackendPlan } from "./backend-plan.ts";
 import { LOCATING_PARAMETERS } from "./location-id.ts";
 
-/** Matches the credentials of a URL. An @ in the path of a `file:///` URL is not part of any. */
-const CREDENTIALS = /:\/\/(?!\/).*@/s;
+/** Matches an address with an @ after its host. Any part of it can belong to an unencoded password. */
+const AMBIGUOUS_ADDRESS = /:\/\/[^/?]+[/?].*@.*/s;
+/** Matches the credentials of a URL. */
+const CREDENTIALS = /:\/\/[^/]*@/;
+/**
+ * Matches from the first place where a typing error can have left a password: after the = of `/db&password=…`, or after
+ * the user name of `postgres:///user:…@host`. The colon of a scheme or a drive starts no password.
+ */
+const STRAY_PASSWORD = /(=|%3D|:(?![/\\])(?=.*@)).*/is;
 
 /** Describes where a backend keeps its locks, such as `redis://host:6379/1 (prefix "shop:")`. It has no credentials. */
 export function locationText({ kind, scheme, url, options, members }: BackendPlan): string {
@@ -29,8 +36,10 @@ export function locationText({ kind, scheme, url, options, members }: BackendPla
   return details.length === 0 ? publicPart(url) : `${publicPart(url)} (${details.join(", ")})`;
 }
 
-/** Removes the credentials and query of a URL. Returns other text unchanged. */
+/** Removes the credentials and query of a URL, also if a typing error has made them part of a path or a value. */
 function publicPart(text: string): string {
-  if (!text.includes("://")) return text;
-  return text.replace(/\?.*/s, "").replace(CREDENTIALS, "://");
+  const address = text.includes("://")
+    ? text.replace(AMBIGUOUS_ADDRESS, "://…").replace(/\?.*/s, "")
+    : text;
+  return address.replace(CREDENTIALS, "://").replace(STRAY_PASSWORD, "$1…");
 }

@@ -1,4 +1,4 @@
-import { nearestWord } from "@holdfast/core/provider";
+import { nearestOption, nearestWord } from "@holdfast/core/provider";
 import type { ConfigPath } from "../config-path.ts";
 import { formatExpected, formatNames } from "../format-value.ts";
 import type { BackendKind } from "../kinds/backend-kind.ts";
@@ -154,8 +154,9 @@ function checkKeys(
   for (const [key, { configPath }] of given) {
     if (known.includes(key)) continue;
     if (url.secretKeys.has(key)) {
+      const expected = formatExpected(`one of ${formatNames(known)}`, nearestOption(key, known));
       throw url.configPath.error(
-        "has an unknown option, or an & in a nested URL's password; percent-encode each nested URL",
+        `has an unknown option after a password; ${expected}. Write an & in a password as %26, and percent-encode each nested URL`,
       );
     }
     throw configPath.isNot(`an option of ${kind.name}`, key, known);

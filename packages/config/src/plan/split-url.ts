@@ -1,5 +1,6 @@
 import type { ConfigPath } from "../config-path.ts";
 import { formatKey } from "../format-value.ts";
+import { decoded } from "../kinds/checked-url.ts";
 import { plainUrl } from "../source/normalize-text.ts";
 
 /** A backend URL split into its address and its query parameters. */
@@ -9,7 +10,7 @@ export interface SplitUrl {
   readonly base: string;
   /** The values of each parameter, in order. */
   readonly query: ReadonlyMap<string, readonly string[]>;
-  /** The parameter names that may be part of a nested URL's unencoded password. Errors must not quote them. */
+  /** The parameter names that may be part of an unencoded password. Errors must not quote them. */
   readonly secretKeys: ReadonlySet<string>;
 }
 
@@ -23,6 +24,8 @@ const QUERY_ALONE = /^[a-z][a-z0-9+.-]*:(?:\/\/)?$/i;
 const FREE_TEXT = /(?:^|&)(?:app(?:lication)?_?name|user|password)=[^&]*/gi;
 /** Matches from the start of a nested URL to the last @ before the next nested URL. */
 const NESTED_LOGIN = /:\/\/(?:(?!:\/\/).)*@/g;
+/** Matches from a password parameter to the end, unless its value is a variable. */
+const FROM_PASSWORD = /password=(?!\$\{).*/gi;
 
 /** Splits a URL. Rejects syntax that a URL parser would ignore or misinterpret. */
 export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
@@ -32,7 +35,9 @@ export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
     throw configPath.error(`has ${text.length} characters; expected at most ${LENGTH_MAX}`);
   }
   if (scheme === undefined) {
-    throw configPath.invalid(text, text.startsWith("${") ? WHOLE_VARIABLE : ACCEPTED);
+    if (text.startsWith("${")) throw configPath.invalid(text, WHOLE_VARIABLE);
+    // Even a number is not quoted, because it can be a password in place of the URL.
+    throw (text === "" ? configPath : configPath.hiding("not a URL")).invalid(text, ACCEPTED);
   }
   if (/[\p{Cc}\p{Cs}\s]/u.test(text)) {
     throw configPath.error(
@@ -49,13 +54,16 @@ export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
   if (query.replace(FREE_TEXT, "").includes("@") && !QUERY_ALONE.test(base)) {
     throw configPath.error("has an @ in its query; in a password, write ? as %3F and @ as %40");
   }
-  const secretKeys = new Set(QUERY_ALONE.test(base) ? keysInLogins(query, configPath) : []);
+  const secretKeys = new Set([
+    ...(QUERY_ALONE.test(base) ? keysIn(query, NESTED_LOGIN, configPath) : []),
+    ...keysIn(query, FROM_PASSWORD, configPath),
+  ]);
   return { scheme, base, query: queryOf(query, secretKeys, configPath), secretKeys };
 }
 
-function keysInLogins(query: string, configPath: ConfigPath): readonly string[] {
-  return (query.match(NESTED_LOGIN) ?? [])
-    .flatMap((login) => login.match(/(?<=&)[^&=]*/g) ?? [])
+function keysIn(query: string, parts: RegExp, configPath: ConfigPath): readonly string[] {
+  return (query.match(parts) ?? [])
+    .flatMap((part) => part.match(/(?<=&)[^&=]*/g) ?? [])
     .map((name) => decoded(name, configPath));
 }
 
@@ -75,13 +83,4 @@ function queryOf(
     query.set(key, [...(query.get(key) ?? []), decoded(value ?? "", valuePath)]);
   }
   return query;
-}
-
-/** Unlike form decoding, this preserves `+`, which occurs in passwords and in `redis+unix:`. */
-function decoded(text: string, configPath: ConfigPath): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    throw configPath.error("has invalid percent-encoding; write a literal % as %25");
-  }
 }

@@ -24,6 +24,8 @@ export interface Fault {
   readonly retryAfterMs?: number | undefined;
 }
 
+const PASSWORD_VALUE = /(?<=password=)('[^']*'|\S*)/gi;
+
 /** The `cause` of the resulting `LockError`. */
 class BackendFault extends Error {
   override readonly name: string = "BackendFault";
@@ -32,9 +34,10 @@ class BackendFault extends Error {
   declare readonly retryAfterMs?: number;
 
   constructor({ reason, text, address, retryAfterMs }: Fault) {
-    super(`${reason}: ${text}`);
+    // After a mistyped separator in a URL, a password is part of the name of a host, socket or database.
+    super(`${reason}: ${text}`.replaceAll(PASSWORD_VALUE, "***"));
     this.code = reason;
-    if (address !== undefined) this.address = address;
+    if (typeof address === "string") this.address = address.replaceAll(PASSWORD_VALUE, "***");
     if (retryAfterMs !== undefined) this.retryAfterMs = retryAfterMs;
   }
 }
@@ -153,7 +156,7 @@ export function redactedMessage(error: unknown): string {
   return (messages.find(isText) ?? "")
     .replaceAll(/(?<=:\/\/)\S*@/g, "***@")
     .replaceAll(/\?\S+=\S*/g, "?***")
-    .replaceAll(/(?<=password=)('[^']*'|\S*)/gi, "***")
+    .replaceAll(PASSWORD_VALUE, "***")
     .replaceAll(/\p{Cc}+/gu, " ")
     .trim();
 }
