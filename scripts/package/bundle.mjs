@@ -28,6 +28,8 @@ export async function writeBundles(layout, dist) {
     preserveEntrySignatures: "allow-extension",
     plugins: [workspacePlugin(layout)],
     checks: { pluginTimings: false },
+    // Tree shaking and `minify` each remove calls whose result is unused, even if they can throw.
+    treeshake: false,
   };
   // One chunk per package, because Node spends most of an import on finding files.
   const groups = layout.members.map(({ id, folder }) => ({
@@ -46,6 +48,7 @@ export async function writeBundles(layout, dist) {
     },
     // TSDoc ships in the declarations. Annotations for the user's bundler must stay.
     comments: { jsdoc: false },
+    minify: false,
   };
   const input = { ...entries, ...layout.programs };
   await build({ ...options, input, output: { ...output, dir: dist } });
