@@ -43,6 +43,7 @@ pause · ttl 2 s
     schemes: ["http", "https"],
     defaultPort: 443,
     rejectsCredentials: true,
+    setsTls: (url) => url.startsWith("https:"),
     versionOf: (url) =>
       withClient(url, async (client) => (await client.maintenance.status()).version),
     /** Every strategy stores a lock under its name, so `part` begins each key. */

@@ -43,6 +43,7 @@ pause · ttl 2 s
   userServer: {
     schemes: ["redis", "rediss"],
     defaultPort: 6379,
+    setsTls: (url) => url.startsWith("rediss:"),
     versionOf: (url) =>
       withClient(url, async (client) => {
         // Cleanup needs SCAN, so check the permission before writing anything.

@@ -20,6 +20,11 @@ test.each([
     ["redis://b", "redis://a", "redis://c"],
   ],
   ["REDISS://u:Pw@a", ["rediss://u:Pw@a"]],
+  ["postgres://a?sslaccept=strict&sslcert=c", ["postgres://a?sslaccept=strict&sslcert=c"]],
+  [
+    "postgres://a/db?sslmode=require&channel_binding=require",
+    ["postgres://a/db?sslmode=require&channel_binding=require"],
+  ],
 ])("the drivers receive %j as %j", (input, urls) => {
   expect(readServerUrls(input).map(({ url }) => url)).toEqual(urls);
 });
@@ -27,6 +32,10 @@ test.each([
 test.each([
   ["etcd://u:secret@a,b", /takes no credentials for etcd/],
   ["redlock://u:secret@a,b,c?prefix=x", /without options; remove them from URL 1/],
+  ["redis://:secret@a?ssl=true", /would ignore the TLS parameter of URL 1/],
+  ["postgres://u:secret@a/db?sslaccept=strict", /would ignore the TLS parameter of URL 1/],
+  ["postgres://a?sslmode=&channel_binding=require", /would ignore the TLS parameter/],
+  ["postgres://a?sslMode=no-verify", /would ignore the TLS parameter/],
   [true, /--url takes redis:\/\/host:port, .*; value 1 is not a URL/],
   ["secret", /value 1 is not a URL/],
   [["redis://one", "mongo://u:secret@two"], /URL 2 begins with mongo:\/\//],
