@@ -61,9 +61,7 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
     return fault("passing", "DynamoDB throttled the request; check the table's capacity");
   }
   if (name === "AccessDeniedException") return fault("permanent", denialOf(message, operation));
-  if (BAD_CREDENTIALS.test(name)) {
-    return fault("permanent", "DynamoDB rejected the credentials; check them and the region");
-  }
+  if (BAD_CREDENTIALS.test(name)) return { reason, ...signatureFault(message) };
   if (/^ExpiredToken/.test(name)) {
     const advice = "renew them, or use a credential provider that refreshes them";
     return fault("passing", `the AWS credentials have expired; ${advice}`);
@@ -77,6 +75,13 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
     isRejected ? "permanent" : "passing",
     `${operation} failed with HTTP status ${status}`,
   );
+}
+
+/** The SDK learns the time from a rejected signature, but does not always repeat the request. */
+function signatureFault(message: string): Pick<StoreFault, "kind" | "text"> {
+  return /^Signature (expired|not yet current)/.test(message)
+    ? { kind: "passing", text: "DynamoDB rejected the signature's time; check this host's clock" }
+    : { kind: "permanent", text: "DynamoDB rejected the credentials; check them and the region" };
 }
 
 function denialOf(message: string, operation: Operation): string {

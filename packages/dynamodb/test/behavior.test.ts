@@ -292,6 +292,16 @@ describe("the SDK's retries", () => {
     await expect(open().tryAcquire(request("encrypted"))).rejects.toThrow("kms:Decrypt");
   });
 
+  test("a signature's time is not reported as wrong credentials", async () => {
+    const { status, body } = rejection("InvalidSignatureException");
+    const UpdateItem = { status, body: { ...body, message: "Signature not yet current: …" } };
+    await server.behave({ replies: { UpdateItem } });
+    await expect(open().tryAcquire(request("early"))).rejects.toMatchObject({
+      code: "BACKEND_UNAVAILABLE",
+      message: expect.stringContaining("clock"),
+    });
+  });
+
   test.each([
     ["ProvisionedThroughputExceededException", "BACKEND_UNAVAILABLE", /throttled/],
     ["AccessDeniedException", "BACKEND_REJECTED", /dynamodb:UpdateItem/],
