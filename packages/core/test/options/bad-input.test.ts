@@ -188,6 +188,8 @@ test("malformed tickets and targets are rejected", async () => {
     { name: "" },
     { localIndex: 63 },
     { serverToken: "x" },
+    { serverToken: { toString: 1 } },
+    { minHold: { toString: 1 } },
     { holderId: "" },
     { holderId: "two words" },
     { ttlMs: 1.5 },

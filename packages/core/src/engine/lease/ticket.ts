@@ -94,14 +94,14 @@ function checkTicket(ticket: Ticket, settings: Settings): void {
   const { ttlMsMax } = settings.provider.capabilities;
   checkInteger(ttlMs, "ticket.ttlMs", { min: 1, max: Math.min(ttlMsMax, settings.ttlMsMax) });
   checkBoolean(renewable, "ticket.renewable");
-  if (serverToken !== undefined && !/^\d{1,40}$/.test(String(serverToken))) {
+  if (serverToken !== undefined && !matches(serverToken, /^\d{1,40}$/)) {
     throw new TypeError("ticket.serverToken must be a decimal number");
   }
   if (ticket.share !== undefined) {
     checkKeys(ticket.share, "ticket.share", ["atMost", "units"]);
     checkShare(shareOf(ticket.share), "ticket.share");
   }
-  if (ticket.minHold !== undefined && !MIN_HOLD.test(ticket.minHold)) {
+  if (ticket.minHold !== undefined && !matches(ticket.minHold, MIN_HOLD)) {
     throw new TypeError(
       "ticket.minHold is malformed; pass the ticket exactly as detach() returned it",
     );
@@ -109,5 +109,14 @@ function checkTicket(ticket: Ticket, settings: Settings): void {
   if (state === undefined) return;
   if (typeof state !== "string" || state.length > STATE_LENGTH_MAX) {
     throw new TypeError(`ticket.state must be a string of at most ${STATE_LENGTH_MAX} characters`);
+  }
+}
+
+/** Converting an object to a string can throw. */
+function matches(value: unknown, pattern: RegExp): boolean {
+  try {
+    return pattern.test(String(value));
+  } catch {
+    return false;
   }
 }
