@@ -53,7 +53,7 @@ describe.each(DRIVERS)("through %s", (driver) => {
       const url = `redis://127.0.0.1:${port}`;
       await using provider = redis({ url, driver, connectTimeoutMs: 1_000 });
       const { message } = await faultOf(provider.ping());
-      expect(message).toContain("if the server requires TLS, use rediss://");
+      expect(message).toContain("may still be starting; if the server requires TLS, use rediss://");
     }
     other.close();
   });

@@ -76,7 +76,7 @@ const MESSAGES: readonly (readonly [RegExp, ...Classification])[] = [
     /Last error: (Failed to connect|.*before secure TLS|.*ECONNRESET)/,
     "unsent",
     "UNAVAILABLE",
-    "the server closed the connection immediately; use https:// if it requires TLS and http:// otherwise (in a URL, etcds:// and etcd://)",
+    "the server closed the connection immediately and may still be starting; if this persists, use https:// if it requires TLS and http:// otherwise (in a URL, etcds:// and etcd://)",
   ],
   [
     /No connection established|Name resolution failed|ECONNREFUSED/,

@@ -53,7 +53,7 @@ export function firstFaultAt(connection: RedisConnection, fault: RedisFault): Re
   if (!isTls && wasEnded && MAY_WANT_TLS.test(reason)) {
     return {
       ...located,
-      text: `${located.text}; if the server requires TLS, use rediss:// (or rediss+cluster://, rediss+sentinel://)`,
+      text: `${located.text}; the server may still be starting; if the server requires TLS, use rediss:// (or rediss+cluster://, rediss+sentinel://)`,
     };
   }
   return located;
