@@ -239,6 +239,7 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
     if (!(runner instanceof CommandRunner)) throw notOneServer();
     return await joinAsMember(membership, {
       provider: this,
+      examine: () => this.#examine({ hasRestartGuard: membership.restartGuardMs > 0 }),
       runner,
       keyspace: this.#keyspace,
       settings: this.#settings,
@@ -285,7 +286,16 @@ class RedisLockProvider implements RedisProvider<"none" | "monotonic"> {
   }
 
   doctor(): Promise<readonly Finding[]> {
+    return this.#examine({ hasRestartGuard: false });
+  }
+
+  #examine({
+    hasRestartGuard,
+  }: {
+    readonly hasRestartGuard: boolean;
+  }): Promise<readonly Finding[]> {
     return examine(this.#runner, {
+      hasRestartGuard,
       waitQueue: this.#waitQueue,
       keyspace: this.#keyspace,
       settings: this.#settings,

@@ -109,6 +109,14 @@ describe("doctor", () => {
     expect(await diagnose(slack)).toContain("appendfsync is everysec");
   });
 
+  test("warns when a server without eviction is full", async () => {
+    await using server = await startRedis({ persistence: "always" });
+    await server.command("CONFIG", "SET", "maxmemory", "1gb");
+    expect(await diagnose(server, ioredis6, SAFE_IOREDIS)).toBe("");
+    await server.command("CONFIG", "SET", "maxmemory", "100kb");
+    expect(await diagnose(server, ioredis6, SAFE_IOREDIS)).toMatch(/^warning: .*% of maxmemory.*$/);
+  });
+
   test("reports a replica, a master with replicas, and a cluster", async () => {
     await using master = await startRedis();
     await using replica = await startRedis({ replicaOf: master });

@@ -72,6 +72,17 @@ describe("the doctor", () => {
     expect(findings.filter(({ severity }) => severity === "error")).toEqual([]);
   });
 
+  test.each(["none", "everysec"] as const)(
+    "accepts the persistence %s with the restart guard",
+    async (persistence) => {
+      servers = await Servers.start(3, { persistence });
+      const findings = await examined(servers.provider({ ...PATIENT, restartGuardMs: 61_000 }));
+      expect(findings.map(({ what }) => what)).toEqual(
+        Array(3).fill(expect.stringContaining("abstains")),
+      );
+    },
+  );
+
   test("reports no findings if every write is durable before it is acknowledged", async () => {
     servers = await Servers.start(3, { persistence: "always" });
     expect(await examined(servers.provider(PATIENT))).toEqual([]);

@@ -16,12 +16,16 @@ import { serverInfo } from "./server-info.ts";
 /** With more clock skew than this, fencing tokens may decrease after a failover. */
 const CLOCK_DIFFERENCE_MS_MAX = 1_000;
 const VERSION_MAJOR_MIN = 6;
+/** The share of `maxmemory` from which a server counts as nearly full. */
+const MEMORY_SHARE_MAX = 0.9;
 
 interface DoctorParts {
   readonly runner: CommandRunner;
   readonly keyspace: Keyspace;
   readonly waitQueue: WaitQueue;
   readonly settings: RedisSettings;
+  /** True for a quorum member whose restart guard makes a restart safe without persistence. */
+  readonly hasRestartGuard: boolean;
 }
 
 /** Reported alone, because no other check can run if SELECT is denied. */
@@ -60,12 +64,8 @@ export async function examine(
   return [...found.values()];
 }
 
-async function examineServer({
-  runner,
-  keyspace,
-  waitQueue,
-  settings,
-}: DoctorParts): Promise<readonly Finding[]> {
+async function examineServer(parts: DoctorParts): Promise<readonly Finding[]> {
+  const { runner, keyspace, waitQueue, settings } = parts;
   let connection: RedisConnection;
   try {
     connection = await runner.ready();
@@ -77,15 +77,15 @@ async function examineServer({
   return [
     ...clientFindings(connection),
     ...(await permissionFindings(runner, keyspace, waitQueue)),
-    ...(await serverFindings(runner, { mayBeCluster, settings })),
+    ...(await serverFindings(parts, mayBeCluster)),
     ...(await clockFindings(runner, settings)),
     ...(await runner.discoveryFindings()),
   ];
 }
 
 async function serverFindings(
-  runner: CommandRunner,
-  { mayBeCluster, settings }: { readonly mayBeCluster: boolean; readonly settings: RedisSettings },
+  { runner, settings, hasRestartGuard }: DoctorParts,
+  mayBeCluster: boolean,
 ): Promise<readonly Finding[]> {
   let info: ReadonlyMap<string, string>;
   try {
@@ -108,7 +108,7 @@ async function serverFindings(
     ...evictionFindings(info),
     ...(await replicationFindings(info, runner, settings.replicas)),
     ...(info.get("cluster_enabled") === "1" && !mayBeCluster ? [CLUSTER] : []),
-    ...(await persistenceFindings(runner, info)),
+    ...(hasRestartGuard ? [] : await persistenceFindings(runner, info)),
   ];
 }
 
@@ -144,13 +144,28 @@ function versionFindings(version = ""): readonly Finding[] {
 /** Every lock has a TTL, so the `volatile-*` policies also evict locks. */
 function evictionFindings(info: ReadonlyMap<string, string>): readonly Finding[] {
   const policy = info.get("maxmemory_policy") ?? "noeviction";
-  if (policy === "noeviction") return [];
+  if (policy === "noeviction") return memoryFindings(info);
   return [
     {
       severity: "error",
       what: `maxmemory-policy is ${policy}: a lock can be evicted while it is held`,
       remedy:
         "use a dedicated server for locks. If this server is not a cache, you can instead run CONFIG SET maxmemory-policy noeviction. A full server then refuses every client's writes",
+    },
+  ];
+}
+
+/** A `maxmemory` of 0 is no limit. The buffers for replicas and the AOF do not count towards it. */
+function memoryFindings(info: ReadonlyMap<string, string>): readonly Finding[] {
+  const bytes = (field: string): number => Number(info.get(field) ?? 0);
+  const share = (bytes("used_memory") - bytes("mem_not_counted_for_evict")) / bytes("maxmemory");
+  if (!Number.isFinite(share) || share < MEMORY_SHARE_MAX) return [];
+  return [
+    {
+      severity: "warning",
+      what: `the server uses ${Math.floor(share * 100)}% of maxmemory: a full server refuses new locks`,
+      remedy:
+        "raise maxmemory if the host has free memory, or use a dedicated server for locks. Keep noeviction, because other policies evict held locks",
     },
   ];
 }

@@ -3,7 +3,7 @@ import type { RedisSettings } from "../redis-options.ts";
 import { type MemberParts, RedisMember } from "./redis-member.ts";
 import { RestartGuard } from "./restart-guard.ts";
 
-interface JoinParts extends Pick<MemberParts, "provider" | "runner" | "keyspace"> {
+interface JoinParts extends Pick<MemberParts, "provider" | "examine" | "runner" | "keyspace"> {
   readonly settings: RedisSettings;
 }
 
@@ -13,14 +13,14 @@ interface JoinParts extends Pick<MemberParts, "provider" | "runner" | "keyspace"
  * the server.
  */
 export async function joinAsMember(membership: Membership, parts: JoinParts): Promise<Member> {
-  const { provider, runner, keyspace, settings } = parts;
+  const { provider, examine, runner, keyspace, settings } = parts;
   checkMembership(membership);
   // A vote ends before its command times out, so a single attempt would otherwise fail on a dead idle connection.
   runner.probeEarly();
   const { clock } = settings;
   const guard = new RestartGuard({ runner, clock, markerKey: keyspace.member, membership });
   await guard.verified();
-  const member = new RedisMember({ provider, runner, keyspace, guard, membership });
+  const member = new RedisMember({ provider, examine, runner, keyspace, guard, membership });
   return {
     get identity() {
       return guard.runId;

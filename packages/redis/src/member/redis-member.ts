@@ -28,6 +28,8 @@ type ServerProvider = Omit<RedisMember, "tryAcquire" | "renew">;
 
 export interface MemberParts {
   readonly provider: ServerProvider;
+  /** Runs the checks of `doctor` that apply to a member. */
+  readonly examine: () => Promise<readonly Finding[]>;
   readonly runner: CommandRunner;
   readonly keyspace: Keyspace;
   readonly guard: RestartGuard;
@@ -171,9 +173,9 @@ export class RedisMember implements LockProvider {
 
   /** Returns the server's findings, plus a warning if the member is abstaining. */
   async doctor(): Promise<readonly Finding[]> {
-    const { guard, provider } = this.#parts;
+    const { guard, examine } = this.#parts;
     const { abstainMs } = guard;
-    const own = await provider.doctor();
+    const own = await examine();
     return abstainMs > 0 ? [abstains(abstainMs), ...own] : own;
   }
 
