@@ -18,6 +18,8 @@ export interface DoctorTarget {
 
 /** By minor version, the first patch release with the fix for https://github.com/etcd-io/etcd/issues/15247. */
 const LEASES_FIXED_IN: Readonly<Record<number, number>> = { 4: 31, 5: 13 };
+/** Locks alone fill about 140 MB with this many revisions. */
+const UNCOMPACTED_REVISION_COUNT_MAX = 1_000_000;
 
 /** Reports settings that make locks unsafe or slow. Its only write is one lease, which it revokes. */
 export async function examine(target: DoctorTarget): Promise<readonly Finding[]> {
@@ -27,7 +29,14 @@ export async function examine(target: DoctorTarget): Promise<readonly Finding[]>
   // The remaining checks would fail on a server that rejects writes.
   if (ofMember.some(({ severity }) => severity === "error")) return [...ofClient, ...ofMember];
   const ofPermission = await permissionFindings(target);
-  return [...ofClient, ...ofMember, ...ofPermission, ...(await leaseFindings(target))];
+  const ofHistory = await historyFindings(target);
+  return [
+    ...ofClient,
+    ...ofMember,
+    ...ofPermission,
+    ...ofHistory,
+    ...(await leaseFindings(target)),
+  ];
 }
 
 /** Checks the version and alarms. Skipped if the server restricts its status to `root`. */
@@ -113,6 +122,22 @@ async function permissionFindings({ caller, keyspace }: DoctorTarget): Promise<r
       ];
     throw cause;
   }
+}
+
+/** Any compaction discards revision 1. This counts revisions, because only `root` may read the database's size. */
+async function historyFindings({ caller, keyspace }: DoctorTarget): Promise<readonly Finding[]> {
+  const range = { key: keyspace.tombstone("doctor"), revision: "1" };
+  const { response } = await caller.run({
+    // A rejection is expected after a compaction, and must not make later calls avoid this member. The other checks
+    // report missing permissions and outages.
+    send: ({ client, options }) => client.kv.range(range, options).catch(() => undefined),
+  });
+  const count = Number(response?.header.revision ?? 0);
+  if (count < UNCOMPACTED_REVISION_COUNT_MAX) return [];
+  const what = `the history of ${count} revisions has never been compacted; when it fills the quota, etcd refuses every client's writes`;
+  const remedy =
+    "set --auto-compaction-retention on every member, for example to 1h. It discards the older history of all keys, so choose a retention that covers the revisions that other clients read or watch";
+  return [{ severity: "warning", what, remedy }];
 }
 
 async function leaseFindings({ caller }: DoctorTarget): Promise<readonly Finding[]> {
