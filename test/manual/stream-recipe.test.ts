@@ -17,7 +17,7 @@ const WORK = `try {
     if (command === "more") yield "more";
     if (command === "more") await nextCommand();
     if (command === "throw") throw new Error("the work failed");
-    if (command === "lose") await locks.breakLock("conversations/7", { any: true });
+    if (command.startsWith("lose")) await locks.breakLock("conversations/7", { any: true });
     if (command === "lose" && !signal.aborted) await once(signal, "abort");
     yield "last";
   } finally {
@@ -153,6 +153,7 @@ test("a disconnect stops the work at its next yield, and only then frees the loc
 test.each([
   { fault: "the work throws", command: "throw", error: "the work failed" },
   { fault: "the lock is lost", command: "lose", error: "LEASE_LOST" },
+  { fault: "the lock is lost unnoticed", command: "lose unnoticed", error: "LEASE_LOST" },
 ])(
   "if $fault in mid-stream, the client gets an error and the lock is free",
   async ({ command, error }) => {
