@@ -111,6 +111,27 @@ test.each(pages)("$path links to existing files and headings", (page) => {
   expect(broken).toEqual([]);
 });
 
+// At the prompt of an unconfigured zsh, # starts no comment, so the command would receive the comment as arguments.
+test("no shell block has a comment, unless it is a script that starts with #!", () => {
+  const commented = pages.flatMap((page) =>
+    shellBlocksOf(page.path)
+      .filter((block) => !block.trimStart().startsWith("#!"))
+      .flatMap((block) => block.split("\n"))
+      .filter((line) => /(?:^|\s)#/.test(line.replaceAll(/"[^"]*"|'[^']*'/g, '""')))
+      .map((line) => `${page.path}: ${line}`),
+  );
+  expect(commented, "explain the command in the prose").toEqual([]);
+});
+
+test.each(["README.md", "docs/getting-started/installation.md"])(
+  "the shell blocks of %s have no &&, which Windows PowerShell 5.1 lacks",
+  (page) => {
+    const blocks = shellBlocksOf(page);
+    expect(blocks).not.toEqual([]);
+    expect(blocks.filter((block) => block.includes("&&"))).toEqual([]);
+  },
+);
+
 test("the pages in the package link only to files in the package", () => {
   const shipped = manualFiles();
   const dead = shipped
@@ -164,6 +185,10 @@ function filesNamedIn(page: string): string[] {
 /** The first group of every match. */
 function captures(text: string, pattern: RegExp): string[] {
   return [...text.matchAll(pattern)].map(([, found = ""]) => found);
+}
+
+function shellBlocksOf(page: string): string[] {
+  return captures(read(page), /^ *```(?:sh|bash|zsh|shell|console)\n([\s\S]*?)^ *```$/gm);
 }
 
 function proseOf(page: string): string {

@@ -10,11 +10,12 @@ const USER_PAGE = /^(?:README|docs\/(?!internals\/).+)\.md$/;
 /** The first words of the blocks that need not stop at a failed command. */
 const EXEMPT = [
   // Lists of independent commands.
-  "npm start",
   "npm run bench",
   "npx holdfast run",
   "npx holdfast ping",
   "NODE_ENV=test node",
+  // If `cd` fails, npm finds no tarball, which `tools/checks/test/vendor-plan.test.ts` tests.
+  "cd ../my-app",
   // Starts two servers in the background of the reader's terminal.
   "npm install ioredis tsx",
   // These release their lock after a failure, which `packages/cli/test/recipes.test.ts` tests.

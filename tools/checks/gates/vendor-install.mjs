@@ -12,7 +12,9 @@ import {
   startRecordingRegistry,
 } from "./vendored-adapters.mjs";
 
-const COMMANDS = /^npm run vendor .*\ncd .* && npm install .*\/holdfast\.tgz.*$/m;
+/** Captures the block for the clone and the next block, which is for the project. */
+const COMMANDS =
+  /^(npm run vendor .*)\n```\n(?:(?!```).*\n)+```sh\n(cd .*\nnpm install .*\/holdfast\.tgz)$/m;
 
 const PROGRAM = `import { connectLocks } from "holdfast";
 const locks = await connectLocks("memory:");
@@ -71,7 +73,7 @@ function commandsIn(clone) {
   const text = INSTALLATION_PAGES.map((page) => readFileSync(path.join(clone, page), "utf8")).join(
     "\n",
   );
-  const commands = COMMANDS.exec(text)?.[0];
+  const commands = COMMANDS.exec(text)?.slice(1).join("\n");
   if (commands === undefined)
     throw new Error(`npm run vendor is not in ${INSTALLATION_PAGES.join(" or ")}`);
   return commands;

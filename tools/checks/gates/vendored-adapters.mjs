@@ -56,7 +56,7 @@ export async function installAdapters(clone, project, registry) {
   /** @param {string[]} names */
   const install = async (names) => {
     const output = await runStep(["npm", "run", "vendor", "--", project, ...names], { cwd: clone });
-    const command = /^cd .* && npm install .*/m.exec(output)?.[0];
+    const command = /^cd .*\nnpm install .*/m.exec(output)?.[0];
     if (command === undefined) throw new Error(`vendor printed no command:\n${output}`);
     await runStep(["sh", "-ec", command], { cwd: clone });
   };

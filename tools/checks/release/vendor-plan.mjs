@@ -42,8 +42,9 @@ export function vendorPlan(project, names) {
 }
 
 /**
- * The shell command that installs tarballs and drivers into a project. It runs npm in the project's folder, because
- * `--prefix` would ignore the root of an npm workspace.
+ * The two lines that install tarballs and drivers into a project. They run npm in the project's folder, because
+ * `--prefix` would ignore the root of an npm workspace. Windows PowerShell 5.1 has no `&&`, but if `cd` fails, npm
+ * finds no tarball and installs nothing.
  *
  * @param {{ project: string, tarballs: string[], drivers: string[] }} installation With absolute paths.
  * @param {string} cwd Where the user will run the command.
@@ -51,7 +52,7 @@ export function vendorPlan(project, names) {
 export function installCommand({ project, tarballs, drivers }, cwd) {
   const files = tarballs.map((file) => explicitPath(project, file));
   const install = ["npm", "install", ...files, ...drivers].map(quoted).join(" ");
-  return `cd ${quoted(explicitPath(cwd, project))} && ${install}`;
+  return `cd ${quoted(explicitPath(cwd, project))}\n${install}`;
 }
 
 /**

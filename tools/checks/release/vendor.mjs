@@ -36,7 +36,7 @@ export async function vendor([folder, ...names]) {
   const assembled = await assemble(packages.map((it) => it.folder));
   for (const each of assembled) relaxOwnPeers(each);
   const tarballs = await writeTarballs(assembled, project);
-  progress("install them with this command, and commit the files with your project:");
+  progress("install them with these commands, and commit the files with your project:");
   process.stdout.write(`${installCommand({ project, tarballs, drivers }, cwd)}\n`);
 }
 

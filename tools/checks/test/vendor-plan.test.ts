@@ -81,7 +81,9 @@ async function installBelow(manifest: object): Promise<string> {
   if ("workspaces" in manifest) writeJson(path.join(project, "package.json"), { name: "app" });
   ensureManifest(project);
   const env = { ...process.env, npm_config_offline: "true", npm_config_audit: "false" };
-  execSync(installCommand({ project, tarballs, drivers: [] }, source), { cwd: source, env });
+  // On Windows, `execSync` runs only the first line.
+  const command = installCommand({ project, tarballs, drivers: [] }, source).replace("\n", " && ");
+  execSync(command, { cwd: source, env });
   return root;
 }
 
@@ -95,4 +97,13 @@ test("in a new folder inside another project, the command leaves that project al
   const root = await installBelow({});
   expect(existsSync(path.join(root, "app/node_modules/sample"))).toBe(true);
   expect(readdirSync(root)).toEqual(["app", "package.json"]);
+});
+
+test("the second line installs nothing into the clone if the first has failed", async () => {
+  const clone = projectWith(JSON.stringify({ name: "sample", version: "1.0.0" }));
+  const project = projectWith("{}");
+  const tarballs = (await pack([clone], project)).map(({ tarball }) => tarball);
+  const [, install = ""] = installCommand({ project, tarballs, drivers: [] }, clone).split("\n");
+  expect(() => execSync(`${install} --offline`, { cwd: clone, stdio: "pipe" })).toThrow("ENOENT");
+  expect(readdirSync(clone)).toEqual(["package.json"]);
 });
