@@ -12,6 +12,9 @@ import { snippetsOf } from "../manual/snippet.ts";
 
 export const STEP_MS_MAX = 300_000;
 
+/** The signals that every shutdown recipe handles. */
+export const SIGNALS = ["SIGINT", "SIGTERM"] as const;
+
 /** Retries `check` until it passes. */
 export function eventually<Result>(check: () => Result | Promise<Result>): Promise<Result> {
   return vi.waitFor(check, { timeout: STEP_MS_MAX / 2, interval: 250 });
@@ -60,12 +63,12 @@ export function useApplication(pages: string[], packages: string[]) {
         output += chunk;
       });
     }
-    async function stop() {
-      child.kill();
+    async function stop(signal: NodeJS.Signals = "SIGTERM") {
+      child.kill(signal);
       const timer = setTimeout(() => child.kill("SIGKILL"), 30_000);
       return exited.finally(() => clearTimeout(timer));
     }
-    onTestFinished(stop);
+    onTestFinished(() => stop());
     return { pid: child.pid, output: () => output, exited, stop };
   }
 

@@ -56,7 +56,7 @@ test("one of three replicas consumes the queue, also after a lost lock and a shu
   await eventually(() => expect(countLines(first, "stepped down")).toBe(1));
   const second = await findConsumer(replicas);
 
-  expect(await second.stop()).toBe(0);
+  expect(await second.stop("SIGINT")).toBe(0);
   expect(second.output()).toMatch(/stepped down\n$/);
   const remaining = replicas.filter((replica) => replica !== second);
   const third = await findConsumer(remaining);

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { freePort } from "../../tools/test-servers/dist/index.js";
-import { eventually, STEP_MS_MAX, useApplication } from "./application.ts";
+import { eventually, SIGNALS, STEP_MS_MAX, useApplication } from "./application.ts";
 
 const { cwd, run, serve, start } = useApplication(
   ["docs/guides/frameworks.md"],
@@ -35,7 +35,7 @@ async function linesOf(code: string) {
 }
 
 describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
-  test("Express responds with 409 while the order is locked, and exits at SIGTERM", async () => {
+  test.each(SIGNALS)("Express responds with 409 while locked, and exits at %s", async (signal) => {
     const server = await serve(["express-app.mjs"]);
     const holder = start(["--input-type=module", "--eval", HOLDER]);
     await eventually(() => expect(holder.output()).toBe("held\n"));
@@ -45,7 +45,7 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
     );
     await holder.stop();
     expect(await ship()).toEqual({ status: 200, text: '{"shipped":"2"}' });
-    expect(await server.stop()).toBe(0);
+    expect(await server.stop(signal)).toBe(0);
   });
 
   test("Express responds with 503 without its backend", async () => {
@@ -110,6 +110,13 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
     expect(Number(postponed)).toBeLessThan(40);
   });
 
+  test.each(["report-job.mjs", "sync-worker.mjs"])("%s exits cleanly at SIGINT", async (file) => {
+    const module = `import "./${file}"; console.log("started");`;
+    const { output, stop } = start(["--input-type=module", "--eval", module]);
+    await eventually(() => expect(output()).toContain("started"));
+    expect(await stop("SIGINT"), output()).toBe(0);
+  });
+
   test("a serverless function leaves no lock held, and stops waiting at its deadline", async () => {
     const lines = await linesOf(`import { handler } from "./handler.mjs";
       const invoke = (ms) => handler({ id: 2 }, { getRemainingTimeInMillis: () => ms });
@@ -119,7 +126,7 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
     expect(lines).toEqual(["{ shipped: 2 } false", "ABORTED"]);
   });
 
-  test("the health check follows a change of leader", async () => {
+  test.each(SIGNALS)("the health check follows a change of leader at %s", async (signal) => {
     const first = await serve(["health.mjs"]);
     const reports = (server: typeof first, leader: typeof first) =>
       eventually(async () => {
@@ -132,7 +139,7 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
     await reports(first, first);
     const second = await serve(["health.mjs"]);
     await reports(second, first);
-    expect(await first.stop()).toBe(0);
+    expect(await first.stop(signal)).toBe(0);
     await reports(second, second);
   });
 

@@ -110,12 +110,12 @@ describe("the guide", () => {
   });
 
   test.for([
-    { scheme: "redis:", start: () => startRedis() },
-    { scheme: "postgres+table:", start: () => startPostgres() },
+    { scheme: "redis:", signal: "SIGINT" as const, start: () => startRedis() },
+    { scheme: "postgres+table:", signal: "SIGTERM" as const, start: () => startPostgres() },
   ])(
-    "two servers on $scheme take turns, finish their work at SIGTERM and report an outage",
+    "two servers on $scheme take turns, finish their work at $signal and report an outage",
     { timeout: 60_000 },
-    async ({ scheme, start }, { skip }) => {
+    async ({ scheme, signal, start }, { skip }) => {
       skip(process.platform === "win32", "needs POSIX signals");
       const backend = await start();
       onTestFinished(() => backend.stop());
@@ -131,7 +131,7 @@ describe("the guide", () => {
       first.child.kill("SIGSTOP");
       await expect.poll(() => second.ship("?retry=1"), POLL).toBe("409 ");
       first.child.kill("SIGCONT");
-      first.child.kill("SIGTERM");
+      first.child.kill(signal);
       const firstToken = tokenIn(await shipped);
       expect(await first.exited).toEqual([0, null]);
       expect(tokenIn(await second.ship())).toBeGreaterThan(firstToken);
