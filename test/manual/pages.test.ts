@@ -82,6 +82,21 @@ test("the manual starts with the installation, which leads to the guide", () => 
   expect(read("docs/getting-started/installation.md")).toMatch(/^Next: \[[^\]]+\]\(guide\.md\)/m);
 });
 
+test.each(["redis", "redlock", "postgres", "postgres-table", "etcd"])(
+  "the page of %s has the common outline, and links to its setup page",
+  (name) => {
+    const page = `docs/backends/${name}.md`;
+    expect(captures(proseOf(page), /^##+ (.+)$/gm)).toEqual([
+      "Using your own client",
+      "Before production",
+      "When a server fails",
+      "What can cause two holders",
+      "Options",
+    ]);
+    expect(linksOf(page).map(({ target }) => target)).toContain(`docs/backends/${name}-setup.md`);
+  },
+);
+
 test("the changelog starts with the current version, and dates every release", () => {
   const { version } = JSON.parse(read("packages/core/package.json"));
   const headings = captures(read("CHANGELOG.md"), /^## (.+)$/gm);

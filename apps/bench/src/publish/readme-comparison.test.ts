@@ -55,10 +55,10 @@ test("the table has a row for exactly the measured backends", () => {
 
 test.each([
   [
-    200,
-    /takes 2\.0 times as long .*, or 0\.1 ms more\. Locking 20 names takes 4\.0 times as long as with verrou\.$/m,
+    199,
+    /takes 2\.0 times as long .*, or about 0\.1 ms more\. Locking 20 names takes 4\.0 times as long as with verrou\.$/m,
   ],
-  [50, /^On Redis .* takes 0\.5 times as long .*, or 0\.05 ms less\./m],
+  [50, /^On Redis .* takes 0\.5 times as long .*, or about 0\.05 ms less\./m],
 ])("a free lock of %i µs against 100 µs is stated as %s", (ownUs, text) => {
   const results = [
     ...pairOf(oneCaller, "p50Us", [ownUs, 100]),

@@ -23,7 +23,7 @@ export function readmeComparison(workload: WorkloadResult, scenarios: Figures): 
 function leadText({ settings: { rate, holdMs, hot }, ideal }: WorkloadResult): string {
   return (
     `At ${counted(rate, "request")} per second, with holds of ${holdMs} ms and ${counted(hot, "busy name")}, ` +
-    `a queue without any cost would have a p99 wait of ${timeText(ideal?.p99Ms ?? null)}.`
+    `even a fair lock with no overhead would have a p99 wait of ${timeText(ideal?.p99Ms ?? null)}.`
   );
 }
 
@@ -69,8 +69,8 @@ function costTexts(report: Figures): readonly string[] {
 /** The difference between the median times, which are in microseconds. */
 function differenceText({ own, peers, metric }: Matchup): string {
   const extraUs = Number(own.metrics[metric]?.median) - Number(peers[0]?.metrics[metric]?.median);
-  const differenceMs = Number((Math.abs(extraUs) / 1_000).toPrecision(2));
-  return `${differenceMs} ms ${extraUs < 0 ? "less" : "more"}`;
+  const differenceMs = Number((Math.abs(extraUs) / 1_000).toPrecision(1));
+  return `about ${differenceMs} ms ${extraUs < 0 ? "less" : "more"}`;
 }
 
 /** Holdfast's time over that of the fastest other library. Omitting a noisy ratio could hide a loss, so it is called rough. */

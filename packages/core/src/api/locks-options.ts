@@ -59,7 +59,7 @@ export interface LocksOptions<Provider extends LockProvider = LockProvider> exte
   readonly marginMs?: number;
   /**
    * Maximum number of consecutive hand-offs to waiters in this process before a lock returns to the backend, from 0 to
-   * 63. Use 0 for FIFO order across processes. Default: 16.
+   * 63. With 0, the lock returns after every hold. Default: 16.
    */
   readonly localHandoffMax?: number;
   /**

@@ -53,7 +53,7 @@ export function traitTable({ backends, recovery }: SideBySide): PlainTable {
 export function traitNotes({ recovery }: SideBySide): readonly string[] {
   return [
     ...(recovery ? [`${recovery.title}: ${recovery.about}.`] : []),
-    "FIFO: processes are served in the order of their requests, but callers in the holder's process can go first.",
+    "FIFO: waiting processes take turns, but callers in the holder's process can go first.",
     "The failover column applies to default options.",
   ];
 }
