@@ -11,7 +11,7 @@ permissions:
 jobs:
   all:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 240
     env:
       HOLDFAST_SERVERS: docker
     steps:
@@ -32,6 +32,7 @@ jobs:
           micromamba create -qy -p ~/.cache/holdfast/mongodb --override-channels -c conda-forge mongodb
       - run: npm run test:all
       - run: npm run check
+      - run: npm run red
 
   newest-node:
     runs-on: ubuntu-24.04

@@ -1,6 +1,6 @@
 name: Release
 
-# Tests, publishes and tags the version that is committed on main. See "Releasing" in CONTRIBUTING.md.
+# Tests, publishes and tags the version that is committed on main. That commit needs a green Nightly run; see RELEASING.md.
 on: workflow_dispatch
 
 permissions:

@@ -157,12 +157,13 @@ test("the pages in the package link only to files in the package", () => {
         .map(({ target }) => `${page} links to ${target}`),
     );
   expect(shipped).toContain("docs/getting-started/guide.md");
+  expect(shipped).not.toContain("RELEASING.md");
   expect(dead, "write the path in backticks, or add the page to `files` in package.json").toEqual(
     [],
   );
 });
 
-test.each(["docs/internals/testing.md", "CONTRIBUTING.md"])(
+test.each(["docs/internals/testing.md", "CONTRIBUTING.md", "RELEASING.md"])(
   "every file that %s names by its path exists",
   (page) => {
     const named = filesNamedIn(page).filter((file) => file.includes("/") && !file.includes("<"));

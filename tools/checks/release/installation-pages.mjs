@@ -22,6 +22,6 @@ export function checkInstallationPages(registry, folder = rootFolder) {
   if (outdated.length === 0) return;
   throw new Error(
     `nothing was published, because "not yet on npm" is still in ${outdated.join(" and ")}; ` +
-      'follow "Releasing" in CONTRIBUTING.md',
+      'follow "Before the first release" in RELEASING.md',
   );
 }

@@ -32,7 +32,7 @@ test("after step 1 has reserved holdfast, the owner's loop reserves every packag
   context.skip(process.platform === "win32", "the loop needs a POSIX shell");
   const folder = mkdtempSync(path.join(tmpdir(), "holdfast-trust-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const page = readFileSync(path.join(rootFolder, "CONTRIBUTING.md"), "utf8");
+  const page = readFileSync(path.join(rootFolder, "RELEASING.md"), "utf8");
   const loop = /```sh\n([^`]*npm trust[^`]*)```/.exec(page)?.[1];
   const reservation = /```sh\n([^`]*"name":"holdfast"[^`]*)```/.exec(page)?.[1];
   const output = execFileSync("sh", ["-c", `${STAND_INS}\n${reservation}\n${loop}`], {
