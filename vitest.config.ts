@@ -25,7 +25,7 @@ const ALONE = [
   "test/outages/failures.long.test.ts",
   // Over 100 clients share one event loop. On a saturated machine, one iteration can take two seconds.
   "test/api/documented-examples.long.test.ts",
-  // About 80 clients share one event loop, and `extend` on the slow etcd has only a second to spare in every version.
+  // `extend` on the slow etcd has only a second to spare in every version.
   "test/released/slow-servers.long.test.ts",
 ];
 const OUTAGES = ["test/outages/*.test.ts"];
