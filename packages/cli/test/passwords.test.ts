@@ -11,6 +11,7 @@ describe("a misplaced URL is reported without its password", () => {
     [["doctor", `--ur=${URL}`]],
     [["doctor", "--url postgres://app:canary==@127.0.0.1:1/app"]],
     [["doctor", "postgres://127.0.0.1:1/app?password=canary"]],
+    [["doctor", "Server=127.0.0.1;Pwd=canary"]],
     [["doctor", "host=127.0.0.1 password=canary"]],
     [["doctor", "--env", URL]],
     [["completion", URL]],

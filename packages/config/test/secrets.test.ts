@@ -128,6 +128,8 @@ test.each([
   ["postgres:///u:cAn4ry@a/db", "postgres:///u:…"],
   ["postgres:///db?host=a;password=cAn4ry", 'host "a;password=…"'],
   ["redis://a?prefix=shop;password=cAn4ry", 'prefix "shop;password=…"'],
+  ["postgres:///db?host=a;pwd=cAn4ry", 'host "a;pwd=…"'],
+  ["redis+unix:///:cAn4ry@/s", "redis+unix:///:…"],
   ["redis+unix:///s&password=cAn4ry", "redis+unix:///s&password=…"],
 ])("the location and the servers of %s have no password", async (url, shown) => {
   const { provider, location, servers } = await connectProvider(url, { env: {} });
@@ -137,18 +139,20 @@ test.each([
 });
 
 test.each([
+  "redis+unix:///:cAn4ry@/missing",
   "redis+unix:///missing&password=cAn4ry",
   "postgres:///db?host=/missing?password=cAn4ry",
   "redlock:?urls=redis+unix:///a;password=cAn4ry&urls=redis+unix:///b&urls=redis+unix:///c",
 ])("a failed connection to %s shows no password", async (url) => {
   await using provider = (await connectProvider(url, { env: {} })).provider;
   const seen = await provider.ping?.().catch(everythingOf);
-  expect(seen).toContain("password=***");
+  expect(seen).toContain("***");
   expectNoCanary(String(seen));
 });
 
 test("a variable that is not a URL is still named", async () => {
   expect(await refused({ backends: { a: "${PW}" } }, { env })).toContain('is "${PW}"; expected');
+  expect(await refused("${PW}?prefix=a", { env })).toContain('is "${PW}…"; expected');
 });
 
 test("a misspelled option between members with passwords is still named", async () => {

@@ -8,6 +8,7 @@ test.each<[readonly string[], string]>([
   [["--env", "on call", "--ttl", "5s"], "holdfast inspect job --env 'on call'"],
   [["--url", "redis://host:7/1"], "holdfast inspect job --url redis://host:7/1"],
   [["--url", "redis://u:secret@host"], "holdfast inspect job --url …"],
+  [["--url", "postgres://host/db;pwd=secret"], "holdfast inspect job --url …"],
   [["--url", "postgres://host/db?password=secret"], "holdfast inspect job --url …"],
 ])("a hint after run job %j targets the same backend, without a password", (flags, text) => {
   const line = parseCommandLine(["run", "job", ...flags, "--", "true"]) as CommandLine;

@@ -4,8 +4,8 @@ import type { CommandLine } from "./parse-command-line.ts";
 import { redactArguments } from "./redact-arguments.ts";
 import { shellWord } from "./shell-word.ts";
 
-/** Matches a URL without credentials or a query, either of which can contain a password. */
-const PLAIN_URL = /^[^@?#]*$/;
+/** Matches a URL without credentials or parameters, either of which can contain a password. */
+const PLAIN_URL = /^[^@?#=]*$/;
 
 /**
  * Formats another `holdfast` command for the same lock and backend, ready to paste into a shell. Omits

@@ -35,7 +35,9 @@ export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
     throw configPath.error(`has ${text.length} characters; expected at most ${LENGTH_MAX}`);
   }
   if (scheme === undefined) {
-    if (text.startsWith("${")) throw configPath.invalid(text, WHOLE_VARIABLE);
+    const [variable] = /^\$\{(?:\w+\})?/.exec(text) ?? [];
+    if (variable !== undefined)
+      throw configPath.hiding(`"${variable}…"`).invalid(text, WHOLE_VARIABLE);
     // Even a number is not quoted, because it can be a password in place of the URL.
     throw (text === "" ? configPath : configPath.hiding("not a URL")).invalid(text, ACCEPTED);
   }

@@ -24,7 +24,14 @@ export interface Fault {
   readonly retryAfterMs?: number | undefined;
 }
 
-const PASSWORD_VALUE = /(?<=password=)('[^']*'|\S*)/gi;
+/** Matches the value of a password parameter, without the parenthesis that can close an address. */
+const PASSWORD_VALUE = /(?<=(?:password|\b(?:pass|passwd|pwd))=)(?:'[^']*'|\S*?(?=\)?(?:\s|$)))/gi;
+/** Matches the password of credentials at the start of a path, which a URL with one slash too many produces. */
+const PASSWORD_IN_PATH = /(?<=(?:^|[\s(])\/[\w.-]*:)[^\s/]\S*(?=@)/g;
+
+function withoutPasswords(text: string): string {
+  return text.replaceAll(PASSWORD_VALUE, "***").replaceAll(PASSWORD_IN_PATH, "***");
+}
 
 /** The `cause` of the resulting `LockError`. */
 class BackendFault extends Error {
@@ -35,9 +42,9 @@ class BackendFault extends Error {
 
   constructor({ reason, text, address, retryAfterMs }: Fault) {
     // After a mistyped separator in a URL, a password is part of the name of a host, socket or database.
-    super(`${reason}: ${text}`.replaceAll(PASSWORD_VALUE, "***"));
+    super(withoutPasswords(`${reason}: ${text}`));
     this.code = reason;
-    if (typeof address === "string") this.address = address.replaceAll(PASSWORD_VALUE, "***");
+    if (typeof address === "string") this.address = withoutPasswords(address);
     if (retryAfterMs !== undefined) this.retryAfterMs = retryAfterMs;
   }
 }
@@ -153,10 +160,10 @@ export function redactedMessage(error: unknown): string {
   const messages = causeChain(error)
     .filter(({ errors }) => !Array.isArray(errors))
     .map(({ message }) => message);
-  return (messages.find(isText) ?? "")
+  const withoutUrls = (messages.find(isText) ?? "")
     .replaceAll(/(?<=:\/\/)\S*@/g, "***@")
-    .replaceAll(/\?\S+=\S*/g, "?***")
-    .replaceAll(PASSWORD_VALUE, "***")
+    .replaceAll(/\?\S+=\S*/g, "?***");
+  return withoutPasswords(withoutUrls)
     .replaceAll(/\p{Cc}+/gu, " ")
     .trim();
 }
