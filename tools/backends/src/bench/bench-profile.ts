@@ -71,7 +71,7 @@ export interface UserServer {
   readonly rejectsCredentials?: boolean;
   /** How a scenario, by its id, can harm the server. Such a scenario never runs on it. */
   readonly hazards?: Readonly<Record<string, string>>;
-  /** Whether the plain drivers take a TLS setting from the URL or the environment. */
+  /** Whether the plain drivers enable TLS for the URL, in the current environment. */
   setsTls(url: string): boolean;
   /** Connects once and returns the server's version. Rejects if the server is unusable. */
   versionOf(url: string): Promise<string>;

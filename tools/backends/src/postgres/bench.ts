@@ -128,8 +128,9 @@ loss · session terminated
     defaultPort: 5432,
     hazards: { holding: "can fill the lock table that all databases of the server share" },
     setsTls: (url) =>
-      /[?&]ssl((mode|rootcert|cert|key)=[^&]|=(true|1|no-verify))/.test(url) ||
-      /^(prefer|require|verify-ca|verify-full|no-verify)$/.test(process.env["PGSSLMODE"] ?? ""),
+      !/[?&]sslmode=disable/.test(url) &&
+      (/[?&]ssl((mode|rootcert|cert|key)=[^&]|negotiation=direct|=(true|1|no-verify))/.test(url) ||
+        /^(prefer|require|verify-ca|verify-full|no-verify)$/.test(process.env["PGSSLMODE"] ?? "")),
     async versionOf(url) {
       const { default: pg } = await import("pg");
       const client = new pg.Client({

@@ -36,6 +36,8 @@ test.each([
   ["postgres://u:secret@a/db?sslaccept=strict", /would ignore the TLS parameter of URL 1/],
   ["postgres://a?sslmode=&channel_binding=require", /would ignore the TLS parameter/],
   ["postgres://a?sslMode=no-verify", /would ignore the TLS parameter/],
+  ["postgres://a?sslmode=disable&ssl=true", /would ignore the TLS parameter/],
+  ["redis://a?db=0?ssl=true", /would ignore the TLS parameter/],
   [true, /--url takes redis:\/\/host:port, .*; value 1 is not a URL/],
   ["secret", /value 1 is not a URL/],
   [["redis://one", "mongo://u:secret@two"], /URL 2 begins with mongo:\/\//],

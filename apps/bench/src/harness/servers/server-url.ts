@@ -29,9 +29,9 @@ const EXPECTED = `--url takes ${DRIVER_SCHEMES.map((scheme) => `${scheme}//host:
 /** A Holdfast URL that lists its hosts: scheme, credentials, hosts, path and options. */
 const HOST_LIST = /^(redlock|etcds?):\/\/([^/?#]*@)?([^@/?#]+)(\/\d*)?(\?.*)?$/i;
 const ETCD_PORT = 2379;
-/** Holdfast enables TLS for these parameters, but the drivers in the scenarios ignore them. */
+/** These parameters ask for encryption, but the drivers in the scenarios ignore them. */
 const ASKS_FOR_TLS =
-  /[?&](ssl_cert_reqs=|sslaccept=strict|channel_?binding=require|(use|require)?(ssl|tls)=(true|1|no-verify)|ssl[-_]?mode=(require|verify|no-verify))/i;
+  /[?&](ssl_cert_reqs=|sslaccept=strict|(channel_?binding|gssencmode)=require|(use|require)?(ssl|tls)=(true|1|yes|on|no-verify)|ssl[-_]?mode=(require|verify|no-verify))/i;
 
 /** Parses all `--url` flags. A {@link UsageError} never echoes the value, which may contain a password. */
 export function readServerUrls(input: unknown): readonly ServerUrl[] {
@@ -101,7 +101,10 @@ function readOne(input: unknown, position: number): ServerUrl {
   }
   // ioredis and etcd3 enable TLS only for a scheme in lower case.
   const url = input.replace(/^[^:]+:/, protocol);
-  if (ASKS_FOR_TLS.test(`?${searchParams}`) && !userServerOf(backend).setsTls(url)) {
+  if (
+    ASKS_FOR_TLS.test(decodeURIComponent(`?${searchParams}`)) &&
+    !userServerOf(backend).setsTls(url)
+  ) {
     throw new UsageError(
       `--url: the scenarios would ignore the TLS parameter of URL ${position}; use rediss:// or sslmode=verify-full`,
     );
