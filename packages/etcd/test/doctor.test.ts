@@ -77,13 +77,16 @@ test("warns about a long history until it is compacted", async () => {
   await using server = await startEtcd();
   const client = new Etcd3({ hosts: server.url });
   const range = client.kv.range.bind(client.kv);
+  let revision = "999999";
   using _range = vi.spyOn(client.kv, "range").mockImplementation(async (...call) => {
     const response = await range(...call);
-    return { ...response, header: { ...response.header, revision: "1000000" } };
+    return { ...response, header: { ...response.header, revision } };
   });
   await using provider = etcd({ client });
   const ofHistory = async () =>
     (await provider.doctor()).filter(({ what }) => what.includes("compacted"));
+  expect(await ofHistory()).toEqual([]);
+  revision = "1000000";
   expect(await ofHistory()).toMatchObject([{ severity: "warning" }]);
   const { header } = await client.put("a").value("");
   await client.kv.compact({ revision: header.revision });
