@@ -160,8 +160,14 @@ test("a misspelled option between members with passwords is still named", async 
   expect(await refused(url)).toContain("did you mean ttlMs?");
 });
 
-test("a misspelled option after a password parameter still gets a suggestion", async () => {
-  expect(await refused("redis://a?password=pw&tlMs=5")).toContain("did you mean ttlMs?");
+test("a misspelled option after a password parameter is still named", async () => {
+  expect(await refused("redis://a?password=pw&tlMs=5")).toContain("url.tlMs is not");
+});
+
+test("Redlock accepts distinct sockets whose redacted names are equal", async () => {
+  const urls = ["a", "b", "c"].map((name) => `redis+unix:///pass=1/${name}`);
+  await using provider = (await connectProvider({ url: "redlock:", urls }, { env: {} })).provider;
+  expect(provider.name).toBe("redlock");
 });
 
 test("an option after a member may contain an @", async () => {

@@ -7,6 +7,7 @@ import {
   type LockState,
   quorum,
 } from "@holdfast/core";
+import { redactedMessage } from "@holdfast/core/provider";
 import { memberAt } from "./member-at.ts";
 import { memberName } from "./member-name.ts";
 import { type RedlockOptions, type RedlockPlan, redlockPlan } from "./redlock-options.ts";
@@ -60,12 +61,14 @@ export function redlock<const F extends boolean = true>(
 /** Names the members by address if URLs were given, and rejects duplicate addresses. */
 function memberNamesOf({ members }: RedlockPlan): { memberNames?: readonly string[] } {
   const names = members.flatMap(({ url }) => (url === undefined ? [] : [memberName(url)]));
+  // After a mistyped separator, a socket's path can contain a password.
+  const memberNames = names.map(redactedMessage);
   for (const [index, name] of names.entries()) {
     const first = names.indexOf(name);
     if (first === index) continue;
     throw new TypeError(
-      `urls[${index}] is the same server as urls[${first}] (${name}); list each server once`,
+      `urls[${index}] is the same server as urls[${first}] (${memberNames[index]}); list each server once`,
     );
   }
-  return names.length === 0 ? {} : { memberNames: names };
+  return names.length === 0 ? {} : { memberNames };
 }

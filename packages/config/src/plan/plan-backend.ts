@@ -153,10 +153,10 @@ function checkKeys(
   const known = [...new Set([...Object.keys(kind.fields), ...Object.keys(LOCKS_FIELDS)])];
   for (const [key, { configPath }] of given) {
     if (known.includes(key)) continue;
-    if (url.secretKeys.has(key)) {
-      const expected = formatExpected(`one of ${formatNames(known)}`, nearestOption(key, known));
+    // A key that resembles an option is a misspelling, and not part of a password.
+    if (url.secretKeys.has(key) && nearestOption(key, known) === undefined) {
       throw url.configPath.error(
-        `has an unknown option after a password; ${expected}. Write an & in a password as %26, and percent-encode each nested URL`,
+        `has an unknown option after a password; expected one of ${formatNames(known)}. Write an & in a password as %26, and percent-encode each nested URL`,
       );
     }
     throw configPath.isNot(`an option of ${kind.name}`, key, known);
