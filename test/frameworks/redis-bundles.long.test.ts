@@ -4,7 +4,8 @@ import { describe, expect, test } from "vitest";
 import { writeText } from "../../scripts/workspace.mjs";
 import { STEP_MS_MAX, useApplication } from "./application.ts";
 
-const { cwd, run } = useApplication([], ["ioredis@6", "redis@6", "esbuild"]);
+// The size limit includes ioredis, so its version is fixed. Otherwise, its growth would count as Holdfast's.
+const { cwd, run } = useApplication([], ["ioredis@6.0.0", "redis@6", "esbuild"]);
 
 const BUNDLE_BYTES_MAX = 600_000;
 const LOCK = `locks.using("a", () => "locked").then(async (text) => { await locks.close(); console.log(text); process.exit(); });`;
