@@ -1,4 +1,5 @@
 import { fork } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { get, type IncomingMessage } from "node:http";
@@ -17,8 +18,13 @@ const WORK = `try {
     if (command === "more") yield "more";
     if (command === "more") await nextCommand();
     if (command === "throw") throw new Error("the work failed");
-    if (command.startsWith("lose")) await locks.breakLock("conversations/7", { any: true });
+    if (command === "lose") await locks.breakLock("conversations/7", { any: true });
     if (command === "lose" && !signal.aborted) await once(signal, "abort");
+    if (command === "lose unnoticed") {
+      // A manager notices its own breakLock at once, but another manager's only at its next request.
+      const other = await connectLocks();
+      await other.breakLock("conversations/7", { any: true }).finally(() => other.close());
+    }
     yield "last";
   } finally {
     process.send("stopped");
@@ -85,8 +91,10 @@ async function read(url: string): Promise<string> {
 }
 
 async function startServer() {
-  const child = fork(program(), {
-    env: { ...process.env, HOLDFAST_URL: "memory:" },
+  const file = program();
+  const child = fork(file, {
+    cwd: path.dirname(file),
+    env: { ...process.env, HOLDFAST_URL: `file:./${randomUUID()}` },
     execArgv: ["--unhandled-rejections=strict"],
     silent: true,
   });
