@@ -69,7 +69,6 @@ export async function tryPatch(patch) {
   try {
     if (!(await applyIn(folder, patch))) return { problem: "no longer applies" };
     const { tests, problem } = await runTests([patch], {
-      flags: ["--bail=1"],
       timeoutMs: PATCHED_RUN_MS_MAX,
       env: { HOLDFAST_RED_FOLDER: folder },
     });
@@ -102,12 +101,12 @@ async function applyIn(folder, { file }) {
 /**
  * @param {readonly RedPatch[]} patches Patches that name the same test file. Only the tests they name are run.
  * @param {object} options
- * @param {readonly string[]} options.flags
+ * @param {readonly string[]} [options.flags]
  * @param {number} options.timeoutMs
  * @param {Record<string, string>} [options.env]
  * @returns {Promise<TestRun>}
  */
-async function runTests(patches, { flags, timeoutMs, env }) {
+async function runTests(patches, { flags = [], timeoutMs, env }) {
   const titles = new Set(patches.map(({ title }) => title.replaceAll(/[()?.*+]/g, "\\$&")));
   const runId = randomUUID();
   const resultFile = path.join(tmpdir(), `holdfast-red-${runId}.json`);

@@ -43,6 +43,7 @@ export default defineConfig({
     pool: "forks",
     maxWorkers: 1,
     execArgv: ["--unhandled-rejections=strict", "--expose-gc"],
+    setupFiles: patchedFolder === "" ? [] : ["tools/checks/red/skip-after-failure.ts"],
     testTimeout: TEST_MS_MAX,
     hookTimeout: 60_000,
   },
