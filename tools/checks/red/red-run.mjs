@@ -9,7 +9,7 @@ import { toolFile } from "../tool.mjs";
 
 /**
  * @typedef {import("./red-patch.mjs").RedPatch} RedPatch
- * @typedef {{ file: string, fullName: string, status: string }} TestResult
+ * @typedef {{ file: string, fullName: string, status: string, failureMessages: string[] }} TestResult
  * @typedef {object} TestRun
  * @property {TestResult[]} tests The tests that ran.
  * @property {string | undefined} problem Why the run has no usable result.
@@ -40,7 +40,9 @@ export async function baselineProblems(patches) {
   if (problem !== undefined) return [`without a patch: ${problem}`];
   const failed = tests
     .filter(({ status }) => status === "failed")
-    .map(({ file, fullName }) => `fails without a patch: ${file} ${fullName}`);
+    .map(({ file, fullName, failureMessages }) =>
+      [`fails without a patch: ${file} ${fullName}`, ...failureMessages].join("\n"),
+    );
   const unnamed = patches
     .filter((patch) => !tests.some((test) => notices(test, patch)))
     .map(
