@@ -123,6 +123,7 @@ describe("a password appears in no error", () => {
 
 test.each([
   ["postgres://a/db&password=cAn4ry", "postgres://a/db&password=…"],
+  ["postgres://a/db&password:cAn4ry", "postgres://a/db&password:…"],
   ["postgres://a/db%20pwd%3DcAn4ry", "postgres://a/db%20pwd%3D…"],
   ["postgres://a/db&password=Z@cAn4ry", "postgres://…"],
   ["postgres:///u:cAn4ry@a/db", "postgres:///u:…"],

@@ -9,7 +9,8 @@ const CREDENTIALS = /:\/\/[^/]*@/;
  * Matches from the first place where a typing error can have left a password: after a stray parameter (`/db&key=…`), after
  * a password's name (`/db/pwd=…`), or after a user name (`///user:…@host`). A scheme or a drive is no user name.
  */
-const STRAY_PASSWORD = /([?&;,][\w.-]+=|(?:pass(?:word|wd)?|pwd)(?:=|%3D)|:(?![/\\])(?=.*@)).*/is;
+const STRAY_PASSWORD =
+  /([?&;,](?:[\w.-]+=|(?:password|pwd):)|(?:pass(?:word|wd)?|pwd)(?:=|%3D)|:(?![/\\])(?=.*@)).*/is;
 
 /** Describes where a backend keeps its locks, such as `redis://host:6379/1 (prefix "shop:")`. It has no credentials. */
 export function locationText({ kind, scheme, url, options, members }: BackendPlan): string {
