@@ -165,6 +165,12 @@ test("a misspelled option after a password parameter is still named", async () =
   expect(await refused("redis://a?password=pw&tlMs=5")).toContain("url.tlMs is not");
 });
 
+test("a part of a member's password is hidden even if it resembles an option", async () => {
+  const seen = await refused("quorum:?member=redis://u:Z&Tt1Ms=x@a");
+  expect(seen).toContain("has an unknown option after a password");
+  expect(seen).not.toContain("Tt1Ms");
+});
+
 test("Redlock accepts distinct sockets whose redacted names are equal", async () => {
   const urls = ["a", "b", "c"].map((name) => `redis+unix:///pass=1/${name}`);
   await using provider = (await connectProvider({ url: "redlock:", urls }, { env: {} })).provider;

@@ -74,7 +74,7 @@ function planned(
   const addresses = kind?.addressesOf(base, configPath) ?? [];
   const { url, rest } = urlOf(base, queryOptions(split, configPath), { kind, env });
   const given = translated(merged(inObject, rest), kind);
-  if (kind !== undefined) checkKeys(kind, given, { secretKeys: split.secretKeys, configPath });
+  if (kind !== undefined) checkKeys(kind, given, { ...split, configPath });
   const own = kind === undefined ? {} : readOptions(kind.fields, given, env);
   return {
     kind,
@@ -148,13 +148,14 @@ function merged(
 function checkKeys(
   kind: BackendKind,
   given: ReadonlyMap<string, GivenOption>,
-  url: Pick<SplitUrl, "secretKeys"> & { readonly configPath: ConfigPath },
+  url: Pick<SplitUrl, "secretKeys" | "loginKeys"> & { readonly configPath: ConfigPath },
 ): void {
   const known = [...new Set([...Object.keys(kind.fields), ...Object.keys(LOCKS_FIELDS)])];
   for (const [key, { configPath }] of given) {
     if (known.includes(key)) continue;
-    // A key that resembles an option is a misspelling, and not part of a password.
-    if (url.secretKeys.has(key) && nearestOption(key, known) === undefined) {
+    // Outside a nested URL's credentials, a key that resembles an option is a misspelling, and not part of a password.
+    const isMisspelled = !url.loginKeys.has(key) && nearestOption(key, known) !== undefined;
+    if (url.secretKeys.has(key) && !isMisspelled) {
       throw url.configPath.error(
         `has an unknown option after a password; expected one of ${formatNames(known)}. Write an & in a password as %26, and percent-encode each nested URL`,
       );

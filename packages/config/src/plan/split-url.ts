@@ -10,8 +10,10 @@ export interface SplitUrl {
   readonly base: string;
   /** The values of each parameter, in order. */
   readonly query: ReadonlyMap<string, readonly string[]>;
-  /** The parameter names that may be part of an unencoded password. Errors must not quote them. */
+  /** The parameter names that may be part of an unencoded password. */
   readonly secretKeys: ReadonlySet<string>;
+  /** The `secretKeys` that are inside a nested URL's credentials. Errors must never quote them. */
+  readonly loginKeys: ReadonlySet<string>;
 }
 
 const LENGTH_MAX = 8_192;
@@ -56,11 +58,9 @@ export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
   if (query.replace(FREE_TEXT, "").includes("@") && !QUERY_ALONE.test(base)) {
     throw configPath.error("has an @ in its query; in a password, write ? as %3F and @ as %40");
   }
-  const secretKeys = new Set([
-    ...(QUERY_ALONE.test(base) ? keysIn(query, NESTED_LOGIN, configPath) : []),
-    ...keysIn(query, FROM_PASSWORD, configPath),
-  ]);
-  return { scheme, base, query: queryOf(query, secretKeys, configPath), secretKeys };
+  const loginKeys = new Set(QUERY_ALONE.test(base) ? keysIn(query, NESTED_LOGIN, configPath) : []);
+  const secretKeys = new Set([...loginKeys, ...keysIn(query, FROM_PASSWORD, configPath)]);
+  return { scheme, base, query: queryOf(query, secretKeys, configPath), secretKeys, loginKeys };
 }
 
 function keysIn(query: string, parts: RegExp, configPath: ConfigPath): readonly string[] {
