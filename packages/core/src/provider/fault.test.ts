@@ -53,6 +53,8 @@ test.each([
   ["cannot reach redis://app:p@ss@db:6379/0", "cannot reach redis://***@db:6379/0"],
   ["bad URL mysql://db/shop?token=secret&a=b here", "bad URL mysql://db/shop?*** here"],
   ["host=db password='two words' user=app", "host=db password=*** user=app"],
+  ["host=db password=secret)", "host=db password=***"],
+  ["pwd=secret;password='two words'", "pwd=***"],
   ["first\r\nsecond\n", "first second"],
 ])("the message %j is redacted to %j", (message, redacted) => {
   expect(redactedMessage(new Error(message))).toBe(redacted);

@@ -160,10 +160,12 @@ export function redactedMessage(error: unknown): string {
   const messages = causeChain(error)
     .filter(({ errors }) => !Array.isArray(errors))
     .map(({ message }) => message);
-  const withoutUrls = (messages.find(isText) ?? "")
+  const redacted = (messages.find(isText) ?? "")
     .replaceAll(/(?<=:\/\/)\S*@/g, "***@")
-    .replaceAll(/\?\S+=\S*/g, "?***");
-  return withoutPasswords(withoutUrls)
+    .replaceAll(/\?\S+=\S*/g, "?***")
+    // `withoutPasswords` keeps a closing parenthesis, which can be part of the password here.
+    .replaceAll(/(?<=password=)('[^']*'|\S*)/gi, "***");
+  return withoutPasswords(redacted)
     .replaceAll(/\p{Cc}+/gu, " ")
     .trim();
 }
