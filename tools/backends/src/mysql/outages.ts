@@ -60,8 +60,13 @@ async function shareClient(url: string): Promise<SharedClient> {
   return {
     provider: mysql({ pool }),
     use: () => pool.query("SELECT 1"),
-    [Symbol.asyncDispose]: () => pool.end(),
+    [Symbol.asyncDispose]: () => pool.end().catch(ignoreLostConnection),
   };
+}
+
+/** A pool that is ended during an outage rejects with the error of a connection that it was still opening. */
+function ignoreLostConnection(error: { readonly fatal?: boolean }): void {
+  if (!error.fatal) throw error;
 }
 
 /** On MySQL, holds the table lock of `mysqldump`. On MariaDB, keeps a transaction open that has locked every row. */
