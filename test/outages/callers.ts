@@ -229,18 +229,8 @@ async function waiters(
 
 const COMPETITOR_OPTIONS = { ttlMs: COMPETITOR_TTL_MS, unavailableMs: PATIENT_MS };
 
-/** As the manual says, a pause can start another burst of retries, so a count that includes one is taken again. */
-async function checkConnectionRate(cell: Cell): Promise<void> {
-  const { pauseCount } = cell.lag;
-  let excess = await excessConnections(cell);
-  if (excess !== undefined && cell.lag.pauseCount > pauseCount) {
-    excess = await excessConnections(cell);
-  }
-  assert(excess === undefined, `G-21 the waiter must back off: ${excess}`);
-}
-
-/** Counts the connections after the backoff has reached its limit. Describes them if they exceed the documented rate. */
-async function excessConnections({ route, plan, limits, lag }: Cell): Promise<string | undefined> {
+/** A pause of more than a second can start another burst of retries, which fails this check. The report shows the lag. */
+async function checkConnectionRate({ route, plan, limits, lag }: Cell): Promise<void> {
   const providerRetriesMs = fixtureOf(plan.fixtureId).outages?.limits.providerRetriesMs ?? 0;
   // Lag delays the prompt retries that precede the backoff.
   await lag.sleep(providerRetriesMs + BACKOFF_MS);
@@ -249,8 +239,10 @@ async function excessConnections({ route, plan, limits, lag }: Cell): Promise<st
   await sleep(COUNTING_MS);
   const count = Math.max(0, ...route.connectionCounts().map((now, at) => now - (before[at] ?? 0)));
   const seconds = (performance.now() - startedAtMs) / 1_000;
-  if (count <= Math.ceil(limits.connectionsPerSecond * seconds)) return undefined;
-  return `${count} connections in ${seconds.toFixed(1)} s`;
+  assert(
+    count <= Math.ceil(limits.connectionsPerSecond * seconds),
+    `G-21 the waiter must back off: ${count} connections in ${seconds.toFixed(1)} s`,
+  );
 }
 
 /** Runs `call` when the failure is as the test intends: after an election, and otherwise at once. */

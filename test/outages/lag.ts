@@ -3,27 +3,18 @@ import { setTimeout as sleep } from "node:timers/promises";
 const TICK_MS = 50;
 /** A timer is this late on an idle machine too. */
 const NORMAL_MS = 10;
-/** A timer that is this late shows a pause, as opposed to a busy machine. */
-const PAUSE_MS = 1_000;
 
 /** Sums up the time for which this process did not run, which time limits must allow for. */
 export class Lag implements AsyncDisposable {
   #totalMs = 0;
-  #pauseCount = 0;
   #dueAtMs = performance.now() + TICK_MS;
   readonly #timer = setInterval(() => {
-    if (performance.now() - this.#dueAtMs >= PAUSE_MS) this.#pauseCount += 1;
     this.#totalMs = this.totalMs;
     this.#dueAtMs = performance.now() + TICK_MS;
   }, TICK_MS);
 
   get totalMs(): number {
     return this.#totalMs + Math.max(0, performance.now() - this.#dueAtMs - NORMAL_MS);
-  }
-
-  /** How often this process has not run for a second or longer. */
-  get pauseCount(): number {
-    return this.#pauseCount;
   }
 
   /** Resolves once `durationMs` plus the lag since this call has passed. */
