@@ -31,3 +31,17 @@ test("G-09 a lost lock is released on a session member that still has it", async
   expect(lease.signal.aborted).toBe(true);
   expect(await members[2]?.inspect?.("a")).toMatchObject({ held: false });
 });
+
+test("G-02 closing one manager ends another's lease if the members free their locks", async () => {
+  const members = [memory(), memory(), memory()].map((member) =>
+    Object.assign(member, {
+      [Symbol.asyncDispose]: async () =>
+        void (await member.breakLock?.("a", { incarnation: "any" })),
+    }),
+  );
+  const provider = quorum(members, { fencing: false });
+  await using busy = createLocks({ provider });
+  const lease = await busy.acquire("a");
+  await createLocks({ provider }).close();
+  expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
+});
