@@ -3,7 +3,7 @@ import { type EtcdServer, startEtcd, until } from "@holdfast/test-servers";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { type EtcdProvider, etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
-import { GatedClient } from "./gated-client.ts";
+import { delayNext, GatedClient, isRead } from "./gated-client.ts";
 import { faultOf, openOn, releaseLock, request, take } from "./requests.ts";
 import { shortTimerClock } from "./short-timer-clock.ts";
 
@@ -146,6 +146,20 @@ test("G-09 a lease that is granted while the provider closes is revoked", async 
   await closing;
   await asking;
   expect(await contents.leases()).toEqual([]);
+});
+
+test("G-01 a lock that is granted while the provider closes stays held", async () => {
+  const [earlier, later] = [request("earlier", { ttlMs: TTL_MS }), request("a", { ttlMs: TTL_MS })];
+  await take(provider, earlier);
+  const check = delayNext(client, "beforeTxn", isRead);
+  const closing = provider[Symbol.asyncDispose]();
+  const { deliver } = await check;
+  await releaseLock(provider, earlier);
+  await take(provider, later);
+  await deliver();
+  await closing;
+  expect(await isHeld("a")).toBe(true);
+  await until("its lease has expired", async () => (await contents.leases()).length === 0);
 });
 
 test("G-07 without watch events, each waiter is granted within a third of its TTL, and events resume", async () => {
