@@ -87,6 +87,35 @@ describe("once", () => {
     expect(warn.mock.calls).toEqual([warning("was not confirmed by the backend")]);
   });
 
+  test("settles and warns if close() gives up on its hold", async () => {
+    const warn = spyOnWarnings();
+    const provider = faultyProvider();
+    provider.faults.renew = () => new Promise(() => undefined);
+    const locks = createLocks({ provider });
+    const onResult = vi.fn();
+    void locks.once("a", () => 1, { everyMs }).then(onResult);
+    await provider.clock.advance(10);
+    void locks.close({ timeoutMs: 100 });
+    await provider.clock.advance(100);
+    expect(onResult.mock.calls).toEqual([[ran]]);
+    expect(warn.mock.calls).toEqual([warning("was not confirmed by the backend")]);
+  });
+
+  test("does not warn if its hold is confirmed while the provider closes", async () => {
+    const warn = spyOnWarnings();
+    const provider = faultyProvider();
+    const { clock } = provider;
+    provider.faults.renew = (_, real) => sleep(clock, 50).then(real);
+    provider[Symbol.asyncDispose] = () => sleep(clock, 80);
+    const locks = createLocks({ provider });
+    const result = locks.once("a", () => 1, { everyMs });
+    await clock.advance(10);
+    void locks.close({ timeoutMs: 0 });
+    await clock.advance(100);
+    expect(await result).toEqual(ran);
+    expect(warn).not.toHaveBeenCalled();
+  });
+
   test("warns if a session lock is lost during its hold", async () => {
     const warn = spyOnWarnings();
     const { clock, locks, other } = twoClients({}, "session");

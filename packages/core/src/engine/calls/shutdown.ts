@@ -66,6 +66,7 @@ export async function shutDown(
   const unconfirmed = [...new Set([...inDoubt.names(), ...namesOf(services.all())])];
   for (const service of [inDoubt, renewer, releaser, minimumHold]) service.stop();
   await waitAtMost(clock, Math.max(leftMs(), DISPOSAL_MS_MIN), dispose(provider));
+  minimumHold.abandon();
   return { inDoubt: unconfirmed, ...(interrupted.length > 0 && { interrupted }) };
 }
 

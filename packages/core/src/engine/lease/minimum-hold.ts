@@ -64,10 +64,14 @@ export class MinimumHold {
     for (const end of this.#kept.values()) end();
   }
 
-  /** Ends retries and cancels the timer. */
+  /** Ends retries. The provider can still confirm a final renewal while it closes. */
   stop(): void {
     this.#state = "stopped";
-    this.#limit.stop();
+  }
+
+  /** Resolves every release that still waits for its final renewal with `unknown`. */
+  abandon(): void {
+    this.#limit.endAll();
   }
 
   /**
