@@ -102,6 +102,48 @@ describeInShells("a descendant in a separate process group is terminated", () =>
   });
 });
 
+describeInShells("a command that is killed on its own", () => {
+  const DAEMON = `new-session sh -c 'echo daemon $$; exec sleep 60 ${QUIET}'`;
+  const SCRIPT = `ulimit -c 0; echo script $$; ${DAEMON} & ${WORKER}; echo never`;
+
+  /** Signals only the script. Resolves, after `ended`, with whether its step and its daemon are alive. */
+  async function survivors(run: Holdfast, signal: string, ended: () => Promise<unknown>) {
+    const [step, daemon] = [await pidOf(run, "worker"), await pidOf(run, "daemon")];
+    process.kill(await pidOf(run, "script"), signal);
+    await ended();
+    const alive = { step: isAlive(step), daemon: isAlive(daemon) };
+    for (const pid of [step, daemon].filter(isAlive)) process.kill(pid, "SIGKILL");
+    return alive;
+  }
+
+  test.each(["SIGTERM", "SIGKILL", "SIGABRT"])(
+    "by %s loses its step before the release, but not its daemon",
+    async (signal) => {
+      const run = runScript("killed", SCRIPT);
+      const alive = await survivors(run, signal, () => run.finished());
+      expect(alive).toEqual({ step: false, daemon: true });
+    },
+  );
+
+  test("by SIGPIPE loses no process", async () => {
+    const run = runScript("pipe", SCRIPT);
+    const alive = await survivors(run, "SIGPIPE", () => run.finished());
+    expect(alive).toEqual({ step: true, daemon: true });
+  });
+
+  test.skipIf(lacksProc)("at a terminal loses only its step (needs /proc)", async () => {
+    const env = { ...options().env, SCRIPT, NODE: process.execPath, MAIN };
+    const neighbour = `sh -c 'echo neighbour $$; exec sleep 60 ${QUIET}'`;
+    const line = `${neighbour} & "$NODE" "$MAIN" run tty -- sh -c "$SCRIPT"; echo over; read -r line`;
+    const terminal = inTerminal(line, { ...options(), env });
+    const alive = await survivors(terminal, "SIGTERM", () => terminal.prints("over"));
+    expect(alive).toEqual({ step: false, daemon: true });
+    expect(isAlive(await pidOf(terminal, "neighbour"))).toBe(true);
+    terminal.child.stdin?.write("\n");
+    await terminal.finished();
+  });
+});
+
 describeInShells("without a terminal", () => {
   test("cleanup processes that a command starts can finish", async () => {
     const tidy = "new-session sh -c 'sleep 0.5; echo tidy'";
@@ -117,7 +159,7 @@ describeInShells("without a terminal", () => {
 
   test("descendants are terminated if the signal reaches holdfast after it has ended the command", async () => {
     const late = "while kill -0 $$; do :; done; kill $PPID; exec sleep 60";
-    const run = runScript("late", `(${late}) ${QUIET} & echo worker $!; kill $$`);
+    const run = runScript("late", `new-session sh -c "${late}" ${QUIET} & echo worker $!; kill $$`);
     const worker = await pidOf(run, "worker");
     expect((await run.finished()).code).toBe(143);
     expect(isAlive(worker)).toBe(false);

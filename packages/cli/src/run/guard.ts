@@ -90,9 +90,9 @@ export async function guard(lease: Lease, options: GuardOptions): Promise<number
   const exitCode = isTimedOut ? EXIT.timedOut : exitCodeOf(status);
   if (!isLost) await signals.awaitCauseOf(exitCode);
   const isInterrupted = isTimedOut || wasEnded(exitCode, signals.received);
-  // Daemons that the command started survive a normal exit, but not an interruption or a lost lock.
+  // Daemons that the command started survive its own exit, but not an interruption or a lost lock.
   if (isLost || isInterrupted) await watchdog.end();
-  else watchdog[Symbol.dispose]();
+  else await stopStepsIfKilled(status, watchdog);
   lease.signal.removeEventListener("abort", onLoss);
   if (isInterrupted && skipsHold(exitCode, options.locks)) cancelMinHold(lease);
   const outcome = await releaseAfterHold(lease, options);
@@ -210,6 +210,13 @@ function wasEnded(exitCode: number, received: ReadonlySet<NodeJS.Signals>): bool
   return [...received].some(
     (signal) => ENDING.includes(signal) || exitCode === exitCodeOfSignal(signal),
   );
+}
+
+/** A killed command leaves its current step or its workers running. SIGPIPE only means that a reader has gone. */
+async function stopStepsIfKilled(status: ExitStatus, watchdog: Watchdog): Promise<void> {
+  const isKilled = "signal" in status && status.signal !== "SIGPIPE";
+  if (isKilled) await watchdog.end({ sparesDaemons: true });
+  else watchdog[Symbol.dispose]();
 }
 
 function exitCodeOf(ending: ExitStatus): number {

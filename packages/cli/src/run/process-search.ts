@@ -45,7 +45,8 @@ END {
  * ID in their environment. It adds their children and the groups that they lead. Without awk, or with neither /proc nor
  * `ps`, it finds only the starting points.
  *
- * Inputs: `proc` (the path of /proc), `id` (the run ID) and `target` (a PID, or a negated process group ID).
+ * Inputs: `proc` (the path of /proc), `id` (the run ID), `target` (a PID, or a negated process group ID) and `session`
+ * (if not empty, the run ID counts only in this session).
  */
 export const PROCESS_SEARCH: string = `
 found= all= own=
@@ -55,6 +56,10 @@ having() {
   # Some minimal greps reject -z, but treat NUL as a line end anyway.
   if echo a | grep -qz a; then by_zero=-z; else by_zero=-s; fi
   echo $(timeout -s KILL ${SEARCH_S_MAX} grep "$by_zero" -lsF -e "$2" "$proc"/[0-9]*/"$1" | tr -dc '0-9\\n')
+}
+
+in_session() {
+  for member in "$@"; do grep -qs ") . [0-9]* [0-9]* $session " "$proc/$member/stat" && echo "$member"; done
 }
 
 process_table() {
@@ -76,6 +81,7 @@ is_zombie_group() {
 # Arguments: the text in the environment, the known processes, and the watchdogs of the runs to skip.
 look() {
   marked=$(having environ "$1")
+  [ -z "$session" ] || marked=$(echo $(in_session $marked))
   found=$(process_table |
     awk -v target="$target" -v marked="$marked" -v known="$(echo $2)" -v watchdogs="$3" '${DESCENDANTS}')
   status=$?

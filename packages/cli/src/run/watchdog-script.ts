@@ -10,7 +10,7 @@ const KILL_COUNT_MAX = 50;
  * - `watch TARGET`: the command has started, with this PID or negated process group ID.
  * - `tell SIGNAL [group]`: forward a signal. With `group`, holdfast's process group has already received it.
  * - `leave`: exit and leave any daemons running.
- * - `end`: stop the command and its descendants.
+ * - `end [session]`: stop the command and its descendants. With `session`, spare daemons that have left its session.
  *
  * End of input, even after `end`, means that holdfast was killed. The lock is no longer renewed, so the command is
  * stopped.
@@ -28,6 +28,8 @@ group_of() {
     ps -o pgid= -p "$1" | tr -d ' '
   fi
 }
+
+session_of() { read -r stat <"$proc/$1/stat" && set -- \${stat##*) } && echo "$4"; }
 
 # Signals each found process that has not been signalled yet.
 pass_on() {
@@ -51,7 +53,7 @@ tell() {
 pause() { sleep "$1" || sleep "\${1%.*}"; }
 is_in_grace() { kill -s 0 "$timer" && kill -s 0 "$death_timer"; }
 
-order= target= lead= group= last= told=' '
+order= target= lead= group= session= last= told=' '
 while read -r order value sender; do
   case $order in
     watch)
@@ -59,7 +61,9 @@ while read -r order value sender; do
       [ "$target" = "$lead" ] || group=$lead ;;
     tell) tell "$value" "$sender" ;;
     leave) exit 0 ;;
-    end) break ;;
+    end)
+      [ "$value" != session ] || session=\${group:-$(session_of "$PPID")}
+      break ;;
   esac
 done
 

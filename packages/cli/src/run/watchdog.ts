@@ -70,14 +70,14 @@ export class Watchdog implements Disposable {
   }
 
   /** Stops the command and its descendants, and resolves when they have exited. */
-  end(): Promise<void> {
-    this.#ended ??= this.#end();
+  end({ sparesDaemons = false }: { readonly sparesDaemons?: boolean } = {}): Promise<void> {
+    this.#ended ??= this.#end(sparesDaemons ? "end session" : "end");
     return this.#ended;
   }
 
-  async #end(): Promise<void> {
+  async #end(order: string): Promise<void> {
     // The pipe stays open, so that the watchdog notices if this process dies during the grace period.
-    this.#pipe.write("end\n");
+    this.#pipe.write(`${order}\n`);
     let timer: Timer | undefined;
     const bound = new Promise<void>((resolve) => {
       timer = systemClock.setTimer(this.#graceMs + END_MS_MAX, resolve);
