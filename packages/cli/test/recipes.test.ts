@@ -195,7 +195,8 @@ describe("after a cancelled script", () => {
   }
 
   function release(heading: string): Promise<Finished> {
-    return inPipeline(capture(recipe(heading), /^(holdfast release .+?) \|\|/m));
+    const command = capture(recipe(heading), /^(holdfast release .+?) \|\|/m);
+    return inPipeline(`ticket=$(echo deploy.*.ticket)\n${command}`);
   }
 
   test.each(["Owners", "Tickets"])("the release under %s frees the kept lock", async (heading) => {
@@ -205,12 +206,11 @@ describe("after a cancelled script", () => {
     expect((await runScript(heading, "CI_PIPELINE_ID=8")).code).toBe(0);
   });
 
-  test("the ticket of an ended lock stops the next script until it is released", async () => {
+  test("the ticket of an ended lock does not stop the next script", async () => {
     await cancel("Tickets");
     await inPipeline("holdfast break deploy --yes");
-    expect(await runScript("Tickets")).toMatchObject({ code: 64, stdout: "" });
-    expect((await release("Tickets")).code).toBe(76);
     expect((await runScript("Tickets")).code).toBe(0);
+    expect((await release("Tickets")).code).toBe(76);
   });
 });
 

@@ -10,7 +10,7 @@ import {
   until,
 } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { holdfast, shell } from "./holdfast.ts";
+import { holdfast, shell, start } from "./holdfast.ts";
 
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-tickets-"));
 const servers: (RedisServer | EtcdServer)[] = [];
@@ -133,7 +133,7 @@ holdfast renew --ticket-fd 3 3<${file} && holdfast release --ticket-fd 3 3<${fil
     writeFileSync(ticket, "of another lock");
     const { code, stderr } = await acquire("over", ticket);
     expect(code).toBe(64);
-    expect(stderr).toContain("EEXIST");
+    expect(stderr).toMatch(/EEXIST\s+another run may be using this ticket/);
     expect(readFileSync(ticket, "utf8")).toBe("of another lock");
     expect((await locks.inspect("over")).held).toBe(false);
   });
@@ -159,6 +159,23 @@ holdfast renew --ticket-fd 3 3<${file} && holdfast release --ticket-fd 3 3<${fil
     const args = ["acquire", lease.name, "--wait", "2s", "--ticket", ticket];
     expect((await holdfast(args, { url: url() })).code).toBe(75);
     expect(existsSync(ticket)).toBe(false);
+  });
+
+  test.each([
+    ["a new file", false],
+    ["an empty file", true],
+  ])("of another run survives a cancelled wait for %s", async (what, exists) => {
+    await using lease = await locks.acquire(what);
+    const ticket = newFile();
+    if (exists) writeFileSync(ticket, "");
+    const loser = start(["acquire", lease.name, "--ticket", ticket], { url: url() });
+    await until("it waits", async () => (await locks.inspect(lease.name)).waiters === 1, 20_000);
+    // A placeholder could not be deleted safely, because a ticket can replace it at any moment.
+    expect(existsSync(ticket)).toBe(exists);
+    expect((await acquire(`other than ${what}`, ticket)).code).toBe(0);
+    loser.kill("SIGTERM");
+    await loser.finished();
+    expect((await holdfast(["release", "--ticket", ticket], { url: url() })).code).toBe(0);
   });
 
   test.each([

@@ -7,7 +7,14 @@ import { jsonLine, print } from "../print.ts";
 import type { SelectedBackend } from "../selected-backend.ts";
 import { withInterruptibleLocks } from "../with-interruptible-locks.ts";
 import { recordOrigin } from "./ticket-origin.ts";
-import { discard, reserve, type TicketStore, ticketStore, writeTicket } from "./ticket-store.ts";
+import {
+  assertWritable,
+  discard,
+  isEmptyFile,
+  type TicketStore,
+  ticketStore,
+  writeTicket,
+} from "./ticket-store.ts";
 import { assertSupportsTickets } from "./use-ticket.ts";
 
 const STDOUT = 1;
@@ -42,7 +49,7 @@ async function acquireInto(
   { name, ...options }: AcquireOptions & { readonly name: string },
 ): Promise<{ readonly lease: Lease; readonly ticket: Ticket }> {
   assertSupportsTickets(locks);
-  reserve(store);
+  assertWritable(store);
   try {
     const lease = await acquireWithNotice(locks, name, options);
     await renewIfShort(lease);
@@ -55,7 +62,7 @@ async function acquireInto(
     }
     return { lease, ticket };
   } catch (error) {
-    discard(store);
+    if (isEmptyFile(store)) discard(store);
     throw error;
   }
 }

@@ -46,20 +46,26 @@ export function ticketStore({ spec, flags }: CommandLine): TicketStore {
 
 /**
  * Checks that the ticket can be written before the lock is acquired. Rejects an existing file, which
- * may be the ticket of a held lock, unless it is empty (as created by `mktemp`).
+ * may be the ticket of a held lock, unless it is empty (as created by `mktemp`). Does not create the
+ * file, because deleting it after a refusal could delete the ticket of another run.
  */
-export function reserve(store: TicketStore): void {
+export function assertWritable(store: TicketStore): void {
+  const problem = `cannot write the ticket to ${nameOf(store)}`;
   try {
     if ("fd" in store) writeSync(store.fd, "");
-    else if (isEmptyFile(store.file)) chmodSync(store.file, MODE);
-    else closeSync(openSync(store.file, "wx", MODE));
+    else if (isEmptyFile(store)) chmodSync(store.file, MODE);
+    else if (lstatSync(store.file, { throwIfNoEntry: false }) === undefined) {
+      closeSync(openSync(partialOf(store.file), "wx", MODE));
+      rmSync(partialOf(store.file));
+    } else {
+      throw new UsageError(
+        `${problem}: EEXIST`,
+        "another run may be using this ticket; once that run has stopped, use holdfast release to release its lock and delete the file",
+      );
+    }
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    const hint =
-      code === "EEXIST"
-        ? "if the file is a ticket, use holdfast release to release its lock and delete it"
-        : undefined;
-    throw new UsageError(`cannot write the ticket to ${nameOf(store)}: ${code}`, hint);
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(`${problem}: ${(error as NodeJS.ErrnoException).code}`);
   }
 }
 
@@ -70,7 +76,7 @@ export function writeTicket(store: TicketStore, ticket: Ticket): void {
     writeAll(store.fd, text);
     return;
   }
-  const partial = `${store.file}.${process.pid}`;
+  const partial = partialOf(store.file);
   const fd = openSync(partial, "wx", MODE);
   try {
     writeAll(fd, text);
@@ -81,8 +87,12 @@ export function writeTicket(store: TicketStore, ticket: Ticket): void {
   renameSync(partial, store.file);
 }
 
-function isEmptyFile(file: string): boolean {
-  const found = lstatSync(file, { throwIfNoEntry: false });
+function partialOf(file: string): string {
+  return `${file}.${process.pid}`;
+}
+
+export function isEmptyFile(store: TicketStore): boolean {
+  const found = "file" in store ? lstatSync(store.file, { throwIfNoEntry: false }) : undefined;
   return found?.isFile() === true && found.size === 0;
 }
 
