@@ -19,8 +19,8 @@ catalogs:
       specifier: 4.10.2
       version: 4.10.2
     ioredis:
-      specifier: 6.0.0
-      version: 6.0.0
+      specifier: 6.2.0
+      version: 6.2.0
     iovalkey:
       specifier: 0.4.0
       version: 0.4.0
@@ -37,8 +37,8 @@ catalogs:
       specifier: 8.23.1
       version: 8.23.1
     redis:
-      specifier: 6.3.1
-      version: 6.3.1
+      specifier: 6.4.0
+      version: 6.4.0
 
 importers:
 
@@ -129,7 +129,7 @@ importers:
         version: 8.23.1
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -190,7 +190,7 @@ importers:
         version: link:../../packages/redis
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
 
   examples/redlock:
     dependencies:
@@ -205,7 +205,7 @@ importers:
         version: link:../../packages/redlock
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
 
   examples/shell:
     dependencies:
@@ -223,7 +223,7 @@ importers:
         version: link:../../packages/redis
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
 
   examples/switching:
     dependencies:
@@ -238,7 +238,7 @@ importers:
         version: link:../../packages/redis
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
 
   examples/third-party-provider:
     dependencies:
@@ -305,7 +305,7 @@ importers:
         version: 1.1.2
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
       iovalkey:
         specifier: 'catalog:'
         version: 0.4.0
@@ -323,7 +323,7 @@ importers:
         version: 8.23.1
       redis:
         specifier: 'catalog:'
-        version: 6.3.1(@opentelemetry/api@1.9.0)
+        version: 6.4.0(@opentelemetry/api@1.9.0)
     publishDirectory: .package
 
   packages/config:
@@ -378,7 +378,7 @@ importers:
         version: 4.10.2
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
       iovalkey:
         specifier: 'catalog:'
         version: 0.4.0
@@ -396,7 +396,7 @@ importers:
         version: 8.23.1
       redis:
         specifier: 'catalog:'
-        version: 6.3.1(@opentelemetry/api@1.9.0)
+        version: 6.4.0(@opentelemetry/api@1.9.0)
     publishDirectory: .package
 
   packages/conformance:
@@ -590,7 +590,7 @@ importers:
         version: 4.10.2
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
       ioredis5:
         specifier: npm:ioredis@^5.9.2
         version: ioredis@5.11.1
@@ -599,10 +599,10 @@ importers:
         version: 0.4.0
       redis:
         specifier: 'catalog:'
-        version: 6.3.1(@opentelemetry/api@1.9.0)
+        version: 6.4.0(@opentelemetry/api@1.9.0)
       redis-semaphore:
         specifier: 5.8.0
-        version: 5.8.0(ioredis@6.0.0)
+        version: 5.8.0(ioredis@6.2.0)
       redis4:
         specifier: npm:redis@^4.7.1
         version: redis@4.7.1
@@ -633,10 +633,10 @@ importers:
         version: link:../../tools/test-servers
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
       redis:
         specifier: 'catalog:'
-        version: 6.3.1(@opentelemetry/api@1.9.0)
+        version: 6.4.0(@opentelemetry/api@1.9.0)
     publishDirectory: .package
 
   packages/zookeeper:
@@ -710,7 +710,7 @@ importers:
         version: 1.4.0(bare-buffer@3.7.1)
       '@verrou/core':
         specifier: 0.5.2
-        version: 0.5.2(@aws-sdk/client-dynamodb@3.1189.0)(ioredis@6.0.0)
+        version: 0.5.2(@aws-sdk/client-dynamodb@3.1189.0)(ioredis@6.2.0)
       advisory-lock:
         specifier: 2.0.0
         version: 2.0.0
@@ -725,7 +725,7 @@ importers:
         version: 1.1.2
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
       iovalkey:
         specifier: 'catalog:'
         version: 0.4.0
@@ -752,10 +752,10 @@ importers:
         version: 4.1.2
       redis:
         specifier: 'catalog:'
-        version: 6.3.1(@opentelemetry/api@1.9.0)
+        version: 6.4.0(@opentelemetry/api@1.9.0)
       redis-semaphore:
         specifier: 5.8.0
-        version: 5.8.0(ioredis@6.0.0)
+        version: 5.8.0(ioredis@6.2.0)
       redlock-4:
         specifier: npm:redlock@4.2.0
         version: redlock@4.2.0
@@ -764,10 +764,10 @@ importers:
         version: redlock@5.0.0-beta.2
       redlock-universal:
         specifier: 0.8.5
-        version: 0.8.5(ioredis@6.0.0)(redis@6.3.1(@opentelemetry/api@1.9.0))
+        version: 0.8.5(ioredis@6.2.0)(redis@6.4.0(@opentelemetry/api@1.9.0))
       simple-redis-mutex:
         specifier: 3.0.0
-        version: 3.0.0(redis@6.3.1(@opentelemetry/api@1.9.0))
+        version: 3.0.0(redis@6.4.0(@opentelemetry/api@1.9.0))
     devDependencies:
       '@types/async-lock':
         specifier: ^1.4.2
@@ -878,7 +878,7 @@ importers:
         version: 4.10.2
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
 
   tools/table-tests:
     dependencies:
@@ -924,7 +924,7 @@ importers:
         version: 8.23.1
       ioredis:
         specifier: 'catalog:'
-        version: 6.0.0
+        version: 6.2.0
 
   tools/toolchain:
     devDependencies:
@@ -1265,8 +1265,8 @@ packages:
   '@ioredis/commands@1.10.0':
     resolution: {integrity: sha512-UmeW7z4LfctwoQ5wkhVzgq8tXkreED2xZGpX+Bg+zA+WJFZCT6c062AfCK/Dfk81xZnnwdhJCUMkitihRaoC2Q==}
 
-  '@ioredis/commands@2.0.0':
-    resolution: {integrity: sha512-vrx0AE/T0h7cRZwfo1M39Cr+ZhZrkf0V8mQN75wucKCxCLD9l/VX6no3gFvrLqD1IlG/1LtzWovqEw3t0Vr9zg==}
+  '@ioredis/commands@2.4.0':
+    resolution: {integrity: sha512-fyu7ZM5RvtsYZ3pz4DFlPqSGB3aoVD9ir0vL6/TLtRo8EMuC7f0Z+qGBskDkUL/gJs5fzelxityZAfNNUCrVrQ==}
 
   '@iovalkey/commands@0.1.0':
     resolution: {integrity: sha512-/B9W4qKSSITDii5nkBCHyPkIkAi+ealUtr1oqBJsLxjSRLka4pxun2VvMNSmcwgAMxgXtQfl0qRv7TE+udPJzg==}
@@ -1785,11 +1785,11 @@ packages:
     peerDependencies:
       '@redis/client': ^5.12.1
 
-  '@redis/bloom@6.3.1':
-    resolution: {integrity: sha512-dpF9j2yJDoPzSCaZn0MSB3xzmnXQVJeTSAWJcQVcgbmluwhpFeemmII0cF1t+WYfoVS+shEFq79+MmUItgzJLg==}
+  '@redis/bloom@6.4.0':
+    resolution: {integrity: sha512-haBv1OKeJoKxoAxwKEHPDKdoZaLIuWAKNr4VFRF2C3Rjjn7Ese5fijEW6295rMBIyddZfuIOcvH1aZ/yKzy8vQ==}
     engines: {node: '>= 20.0.0'}
     peerDependencies:
-      '@redis/client': ^6.3.1
+      '@redis/client': ^6.4.0
 
   '@redis/client@1.6.1':
     resolution: {integrity: sha512-/KCsg3xSlR+nCK8/8ZYSknYxvXHwubJrU82F3Lm1Fp6789VQ0/3RJKfsmRXjqfaTA++23CvC3hqmqe/2GEt6Kw==}
@@ -1807,8 +1807,8 @@ packages:
       '@opentelemetry/api':
         optional: true
 
-  '@redis/client@6.3.1':
-    resolution: {integrity: sha512-masbfVKULdoAofwddepZxRhWa4w6zvBHn6TRn90TRPrRkVIlGCur3pFqwWaCbMxtYI9twepkz63e/T/tEH8GjA==}
+  '@redis/client@6.4.0':
+    resolution: {integrity: sha512-XEFSX0W1BUVFwtWC41vk5P/U5CqvacBWypFbmYHdF1gJeIYWWmEzsM2R5mPb+65SdODFQk7xuuMPFP6s1t9nhw==}
     engines: {node: '>= 20.0.0'}
     peerDependencies:
       '@node-rs/xxhash': ^1.1.0
@@ -1835,11 +1835,11 @@ packages:
     peerDependencies:
       '@redis/client': ^5.12.1
 
-  '@redis/json@6.3.1':
-    resolution: {integrity: sha512-fMz4kUwJzEftcU9EMaqsjZcUwzpTQLOYRqhQsAD6uKvZWeamblK13ZhgO5SzVSZVk31jmwLeTRpU5GAl5egfUw==}
+  '@redis/json@6.4.0':
+    resolution: {integrity: sha512-Dtxn3c2u5H5r3MA6kMrFI6iSOo4BIwibwkep94BMBD5ba1Eik1UYIwInX9lZ10RdUT4+BD7ZS9lAoORBvXUEYg==}
     engines: {node: '>= 20.0.0'}
     peerDependencies:
-      '@redis/client': ^6.3.1
+      '@redis/client': ^6.4.0
 
   '@redis/search@1.2.0':
     resolution: {integrity: sha512-tYoDBbtqOVigEDMAcTGsRlMycIIjwMCgD8eR2t0NANeQmgK/lvxNAvYyb6bZDD4frHRhIHkJu2TBRvB0ERkOmw==}
@@ -1852,11 +1852,11 @@ packages:
     peerDependencies:
       '@redis/client': ^5.12.1
 
-  '@redis/search@6.3.1':
-    resolution: {integrity: sha512-T67pvPUpW82VrZLvihO8O2DFMC7eY2oMAzMzapCbiPZn7mdWqHMEIlohYim12gIawT5kn6qT/Cvmm4WulKB+kQ==}
+  '@redis/search@6.4.0':
+    resolution: {integrity: sha512-B4L2OD5BMwbOYewQ9KGJfukLUkRQz1gc91TEOxz76KLeJsLbHB0XXa7sKMNoB3JURPWvhuY0PE04fHQVYZPZKg==}
     engines: {node: '>= 20.0.0'}
     peerDependencies:
-      '@redis/client': ^6.3.1
+      '@redis/client': ^6.4.0
 
   '@redis/time-series@1.1.0':
     resolution: {integrity: sha512-c1Q99M5ljsIuc4YdaCwfUEXsofakb9c8+Zse2qxTadu8TalLXuAESzLvFAvNVbkmSlvlzIQOLpBCmWI9wTOt+g==}
@@ -1869,11 +1869,11 @@ packages:
     peerDependencies:
       '@redis/client': ^5.12.1
 
-  '@redis/time-series@6.3.1':
-    resolution: {integrity: sha512-MNDgrm+i63M/1a+XA+HcDsScwt4uBh/fGGJ84swTQZTFK5K5wMmxdlTRa4ZgmNJzjxMaszW/ipPScMUGV3aAMg==}
+  '@redis/time-series@6.4.0':
+    resolution: {integrity: sha512-5QpeIlX/r0h0//JfJ8h4/Il9i0SGHhnOkdcocOhFDp0pb8VgVCEkxeCkUx8IR3g3rlq+uiPIf4NCueveHS9Vbw==}
     engines: {node: '>= 20.0.0'}
     peerDependencies:
-      '@redis/client': ^6.3.1
+      '@redis/client': ^6.4.0
 
   '@rolldown/binding-android-arm-eabi@1.2.19':
     resolution: {integrity: sha512-e+Ebe0WT+9tbXmNKPIiC8YrWAHYwug3m6i4p3rZGGulfZri1jtI4HslT+OZnFf/OIHowWF71DTlHwXBP2SiA7A==}
@@ -3199,8 +3199,8 @@ packages:
     resolution: {integrity: sha512-ehuGcf94bQXhfagULNXrJdfnWO38v070jxSx/qE87Kjzmu2fU7ro5EFAb+OPituLqgfyuQaym5DlrNydW2sJ9A==}
     engines: {node: '>=12.22.0'}
 
-  ioredis@6.0.0:
-    resolution: {integrity: sha512-f+Dtubxfpf6KYFq7WVXJoOLn0bk4TJrMrN9SzeE+jrWrCWj7XX3fA6vkryafhADX+GMymRxgDJDOI33COkJc0w==}
+  ioredis@6.2.0:
+    resolution: {integrity: sha512-83CkI1bvtxX/Cw02kXUpLe4vrc5UX1N4q3iQawwXTiM2/+G0zSzkvUrTxn8fW4dCuWe5yDOd/HoYfmGLtk4Nfg==}
     engines: {node: '>=20.0.0'}
 
   iovalkey@0.4.0:
@@ -3949,8 +3949,8 @@ packages:
     resolution: {integrity: sha512-LDsoVvb/CpoV9EN3FXvgvSHNJWuCIzl9MiO3ppOevuGLpSGJhwfQjpEwfFJcQvNSddHADDdZaWx0HnmMxRXG7g==}
     engines: {node: '>= 18.19.0'}
 
-  redis@6.3.1:
-    resolution: {integrity: sha512-mV96ZKxQ4CGn3SyEGaY0Lb9YA443mdVey3c+mdr0NAUaBxiOZGoYCWX8PoM55kictSOmxlJRtZJxIsmZm3jL+w==}
+  redis@6.4.0:
+    resolution: {integrity: sha512-8Xk9zRovBNDzIO3xRi036QFgijIZKeIPjQJ5VhgxV8nxkxDP5GlE5se71G1I4TnUTojbCtmfKzXpioxlDhHJvg==}
     engines: {node: '>= 20.0.0'}
 
   redlock-universal@0.8.5:
@@ -5045,7 +5045,7 @@ snapshots:
 
   '@ioredis/commands@1.10.0': {}
 
-  '@ioredis/commands@2.0.0': {}
+  '@ioredis/commands@2.4.0': {}
 
   '@iovalkey/commands@0.1.0': {}
 
@@ -5525,9 +5525,9 @@ snapshots:
     dependencies:
       '@redis/client': 5.12.1(@opentelemetry/api@1.9.0)
 
-  '@redis/bloom@6.3.1(@redis/client@6.3.1(@opentelemetry/api@1.9.0))':
+  '@redis/bloom@6.4.0(@redis/client@6.4.0(@opentelemetry/api@1.9.0))':
     dependencies:
-      '@redis/client': 6.3.1(@opentelemetry/api@1.9.0)
+      '@redis/client': 6.4.0(@opentelemetry/api@1.9.0)
 
   '@redis/client@1.6.1':
     dependencies:
@@ -5541,7 +5541,7 @@ snapshots:
     optionalDependencies:
       '@opentelemetry/api': 1.9.0
 
-  '@redis/client@6.3.1(@opentelemetry/api@1.9.0)':
+  '@redis/client@6.4.0(@opentelemetry/api@1.9.0)':
     optionalDependencies:
       '@opentelemetry/api': 1.9.0
 
@@ -5557,9 +5557,9 @@ snapshots:
     dependencies:
       '@redis/client': 5.12.1(@opentelemetry/api@1.9.0)
 
-  '@redis/json@6.3.1(@redis/client@6.3.1(@opentelemetry/api@1.9.0))':
+  '@redis/json@6.4.0(@redis/client@6.4.0(@opentelemetry/api@1.9.0))':
     dependencies:
-      '@redis/client': 6.3.1(@opentelemetry/api@1.9.0)
+      '@redis/client': 6.4.0(@opentelemetry/api@1.9.0)
 
   '@redis/search@1.2.0(@redis/client@1.6.1)':
     dependencies:
@@ -5569,9 +5569,9 @@ snapshots:
     dependencies:
       '@redis/client': 5.12.1(@opentelemetry/api@1.9.0)
 
-  '@redis/search@6.3.1(@redis/client@6.3.1(@opentelemetry/api@1.9.0))':
+  '@redis/search@6.4.0(@redis/client@6.4.0(@opentelemetry/api@1.9.0))':
     dependencies:
-      '@redis/client': 6.3.1(@opentelemetry/api@1.9.0)
+      '@redis/client': 6.4.0(@opentelemetry/api@1.9.0)
 
   '@redis/time-series@1.1.0(@redis/client@1.6.1)':
     dependencies:
@@ -5581,9 +5581,9 @@ snapshots:
     dependencies:
       '@redis/client': 5.12.1(@opentelemetry/api@1.9.0)
 
-  '@redis/time-series@6.3.1(@redis/client@6.3.1(@opentelemetry/api@1.9.0))':
+  '@redis/time-series@6.4.0(@redis/client@6.4.0(@opentelemetry/api@1.9.0))':
     dependencies:
-      '@redis/client': 6.3.1(@opentelemetry/api@1.9.0)
+      '@redis/client': 6.4.0(@opentelemetry/api@1.9.0)
 
   '@rolldown/binding-android-arm-eabi@1.2.19':
     optional: true
@@ -5857,14 +5857,14 @@ snapshots:
   '@typescript/typescript-win32-x64@7.0.2':
     optional: true
 
-  '@verrou/core@0.5.2(@aws-sdk/client-dynamodb@3.1189.0)(ioredis@6.0.0)':
+  '@verrou/core@0.5.2(@aws-sdk/client-dynamodb@3.1189.0)(ioredis@6.2.0)':
     dependencies:
       '@julr/utils': 1.9.0
       '@poppinss/utils': 6.10.1
       async-mutex: 0.5.0
     optionalDependencies:
       '@aws-sdk/client-dynamodb': 3.1189.0
-      ioredis: 6.0.0
+      ioredis: 6.2.0
 
   '@vitest/expect@4.1.12':
     dependencies:
@@ -6839,10 +6839,9 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
-  ioredis@6.0.0:
+  ioredis@6.2.0:
     dependencies:
-      '@ioredis/commands': 2.0.0
-      cluster-key-slot: 1.1.1
+      '@ioredis/commands': 2.4.0
       debug: 4.4.3
       denque: 2.1.0
       redis-errors: 1.2.0
@@ -7516,11 +7515,11 @@ snapshots:
     dependencies:
       redis-errors: 1.2.0
 
-  redis-semaphore@5.8.0(ioredis@6.0.0):
+  redis-semaphore@5.8.0(ioredis@6.2.0):
     dependencies:
       debug: 4.4.3
     optionalDependencies:
-      ioredis: 6.0.0
+      ioredis: 6.2.0
     transitivePeerDependencies:
       - supports-color
 
@@ -7544,21 +7543,21 @@ snapshots:
       - '@node-rs/xxhash'
       - '@opentelemetry/api'
 
-  redis@6.3.1(@opentelemetry/api@1.9.0):
+  redis@6.4.0(@opentelemetry/api@1.9.0):
     dependencies:
-      '@redis/bloom': 6.3.1(@redis/client@6.3.1(@opentelemetry/api@1.9.0))
-      '@redis/client': 6.3.1(@opentelemetry/api@1.9.0)
-      '@redis/json': 6.3.1(@redis/client@6.3.1(@opentelemetry/api@1.9.0))
-      '@redis/search': 6.3.1(@redis/client@6.3.1(@opentelemetry/api@1.9.0))
-      '@redis/time-series': 6.3.1(@redis/client@6.3.1(@opentelemetry/api@1.9.0))
+      '@redis/bloom': 6.4.0(@redis/client@6.4.0(@opentelemetry/api@1.9.0))
+      '@redis/client': 6.4.0(@opentelemetry/api@1.9.0)
+      '@redis/json': 6.4.0(@redis/client@6.4.0(@opentelemetry/api@1.9.0))
+      '@redis/search': 6.4.0(@redis/client@6.4.0(@opentelemetry/api@1.9.0))
+      '@redis/time-series': 6.4.0(@redis/client@6.4.0(@opentelemetry/api@1.9.0))
     transitivePeerDependencies:
       - '@node-rs/xxhash'
       - '@opentelemetry/api'
 
-  redlock-universal@0.8.5(ioredis@6.0.0)(redis@6.3.1(@opentelemetry/api@1.9.0)):
+  redlock-universal@0.8.5(ioredis@6.2.0)(redis@6.4.0(@opentelemetry/api@1.9.0)):
     optionalDependencies:
-      ioredis: 6.0.0
-      redis: 6.3.1(@opentelemetry/api@1.9.0)
+      ioredis: 6.2.0
+      redis: 6.4.0(@opentelemetry/api@1.9.0)
 
   redlock@4.2.0:
     dependencies:
@@ -7674,9 +7673,9 @@ snapshots:
 
   signal-exit@4.1.0: {}
 
-  simple-redis-mutex@3.0.0(redis@6.3.1(@opentelemetry/api@1.9.0)):
+  simple-redis-mutex@3.0.0(redis@6.4.0(@opentelemetry/api@1.9.0)):
     dependencies:
-      redis: 6.3.1(@opentelemetry/api@1.9.0)
+      redis: 6.4.0(@opentelemetry/api@1.9.0)
 
   skin-tone@2.0.0:
     dependencies:

@@ -8,13 +8,13 @@ catalog:
   "@kubernetes/client-node": 1.4.0
   etcd3: 1.1.2
   fast-check: 4.10.2
-  ioredis: 6.0.0
+  ioredis: 6.2.0
   iovalkey: 0.4.0
   mongodb: 7.10.1
   mysql2: 3.27.0
   node-zookeeper-client: 1.1.3
   pg: 8.23.1
-  redis: 6.3.1
+  redis: 6.4.0
 ignoredBuiltDependencies:
   - classic-level
   - cpu-features
