@@ -1,27 +1,40 @@
-import { readFileSync, renameSync } from "node:fs";
+import { renameSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { writeText } from "../../scripts/workspace.mjs";
 import { STEP_MS_MAX, useApplication } from "./application.ts";
 
-// The size limit includes ioredis, so its version is fixed. Otherwise, its growth would count as Holdfast's.
-const { cwd, run } = useApplication([], ["ioredis@6.0.0", "redis@6", "esbuild"]);
+const { cwd, run } = useApplication([], ["ioredis@6", "redis@6", "esbuild"]);
 
-const BUNDLE_BYTES_MAX = 600_000;
+/** Limits Holdfast's own share of a bundle, so that a driver's growth does not count. */
+const HOLDFAST_BYTES_MAX = 400_000;
 const LOCK = `locks.using("a", () => "locked").then(async (text) => { await locks.close(); console.log(text); process.exit(); });`;
 
-/** Bundles a program, runs it without `node_modules`, and returns its size in bytes. */
+type Shares = Record<string, { readonly bytesInOutput: number }>;
+
+/** Bundles a program, runs it without `node_modules`, and returns the bytes that each input file contributes. */
 async function bundleAndRun(file: string, program: string, external: string[] = []) {
   writeText(path.join(cwd, file), program);
   const outfile = `out/${file}.cjs`;
   const options = { entryPoints: [file], outfile, external, bundle: true, minify: true };
-  const build = JSON.stringify({ ...options, platform: "node", logLevel: "error" });
-  await run(["-e", `require("esbuild").buildSync(${build})`]);
+  const build = JSON.stringify({ ...options, platform: "node", logLevel: "error", metafile: true });
+  const inputs = `require("esbuild").buildSync(${build}).metafile.outputs["${outfile}"].inputs`;
+  const shares: Shares = JSON.parse(await run(["-p", `JSON.stringify(${inputs})`]));
   const [modules, hidden] = [path.join(cwd, "node_modules"), path.join(cwd, "hidden")];
   renameSync(modules, hidden);
   using _restore = { [Symbol.dispose]: () => renameSync(hidden, modules) };
   expect(await run([outfile])).toBe("locked\n");
-  return readFileSync(path.join(cwd, outfile)).length;
+  return shares;
+}
+
+function expectSmall(shares: Shares): void {
+  const bytesOf = (name: string): number =>
+    Object.entries(shares)
+      .filter(([file]) => file.startsWith(`node_modules/${name}/`))
+      .reduce((sum, [, { bytesInOutput }]) => sum + bytesInOutput, 0);
+  expect(bytesOf("@redis")).toBe(0);
+  expect(bytesOf("holdfast")).toBeGreaterThan(0);
+  expect(bytesOf("holdfast")).toBeLessThanOrEqual(HOLDFAST_BYTES_MAX);
 }
 
 function withClient(entry: string): string {
@@ -31,13 +44,11 @@ function withClient(entry: string): string {
 
 describe("an esbuild bundle with both Redis drivers installed", { timeout: STEP_MS_MAX }, () => {
   test("leaves out node-redis if the program imports holdfast/redis/client", async () => {
-    const size = await bundleAndRun("client.mjs", withClient("holdfast/redis/client"));
-    expect(size).toBeLessThanOrEqual(BUNDLE_BYTES_MAX);
+    expectSmall(await bundleAndRun("client.mjs", withClient("holdfast/redis/client")));
   });
 
   test("leaves out node-redis if it is marked as external", async () => {
-    const size = await bundleAndRun("external.mjs", withClient("holdfast/redis"), ["redis"]);
-    expect(size).toBeLessThanOrEqual(BUNDLE_BYTES_MAX);
+    expectSmall(await bundleAndRun("external.mjs", withClient("holdfast/redis"), ["redis"]));
   });
 
   test.for(["ioredis", "redis"])("opens a URL through %s", async (driver) => {
