@@ -1,3 +1,4 @@
+/// <reference types="node" preserve="true" />
 import { offerAdapter } from "@holdfast/core/provider";
 import { loadDriver } from "./mysql-client.ts";
 import { mysql } from "./mysql-provider.ts";
