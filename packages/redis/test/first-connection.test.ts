@@ -171,6 +171,13 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
     expect(await run()).toBe("ran");
   });
 
+  test("asks for no maintenance notices, after which a driver would stop using the URL", async () => {
+    await using relay = await startRelay(guarded, ["MAINT_NOTIFICATIONS"]);
+    const url = `redis://:right@${relay.host}:${relay.port}`;
+    await using locks = createLocks({ provider: redis({ url, driver }), unavailableMs: 2_000 });
+    expect(await locks.using(name, () => relay.connectionCount())).toBe(1);
+  });
+
   test("waits for the first reply as long as for a connection", async () => {
     await using proxy = await startFaultProxy({ target: open });
     proxy.delay("to-client", 300);

@@ -59,10 +59,12 @@ const IGNORED_DELAY_MS_MAX = 100;
 /** ioredis 5 leaves TCP keepalive to the system, which waits for hours. A NAT gateway drops idle connections sooner. */
 const KEEP_ALIVE_DELAY_MS = 30_000;
 
-const NODE_REDIS_WITHOUT_HANDSHAKE = {
-  disableClientInfo: true,
-  maintNotifications: "disabled",
-} as const;
+/**
+ * On a maintenance notice from Redis Cloud, ioredis and node-redis replace the URL's host with one node's address, and never
+ * return to the host. Without notices, the server closes the connection, and the next one resolves the host again.
+ * Drivers without the feature ignore the option.
+ */
+const WITHOUT_HANDOFFS = { maintNotifications: "disabled" } as const;
 
 /**
  * For each copy of node-redis, a client that never connects. `createClient` of node-redis 5 and later builds a class with every command whenever its
@@ -146,6 +148,7 @@ function openIoredis({ Redis }: IoredisModule, options: OpenOptions): OwnClient 
     autoResendUnfulfilledCommands: false,
     maxRetriesPerRequest: 0,
     retryStrategy: reconnectMs ?? null,
+    ...WITHOUT_HANDOFFS,
     ...(options.ownHandshake && ioredisWithoutHandshake(target, Redis.defaultOptions)),
   });
   return withHandshake(ownIoredis(client), client, options);
@@ -193,7 +196,8 @@ function openNodeRedis(
     ...(target.password === undefined ? {} : { password: target.password }),
     database: target.database,
     disableOfflineQueue: true,
-    ...(skipsHandshake && NODE_REDIS_WITHOUT_HANDSHAKE),
+    ...WITHOUT_HANDOFFS,
+    ...(skipsHandshake && { disableClientInfo: true }),
     ...(skipsHandshake && defaultsToResp3 && { RESP: 2 }),
   });
   client.on("ready", () => {
