@@ -88,6 +88,25 @@ describe("the doctor", () => {
     expect(await examined(servers.provider(PATIENT))).toEqual([]);
   });
 
+  test("stores no options, so that a client with other options can lock, and then reports the mismatch", async () => {
+    servers = await Servers.start(3, { persistence: "always" });
+    expect(await examined(servers.provider(PATIENT))).toEqual([]);
+    for (const server of servers.all) expect(await server.command("DBSIZE")).toBe(0);
+    await take(servers.provider({ ...PATIENT, ttlMsMax: 30_000 }), request("a"));
+    const findings = await examined(servers.provider(PATIENT));
+    expect(findings[0]?.what).toMatch(/cannot vote: CONFIG_INVALID.*different settings/);
+  });
+
+  test("G-01 a client that ran it stores its options when it locks", async () => {
+    servers = await Servers.start(3);
+    const provider = servers.provider(PATIENT);
+    await examined(provider);
+    await take(provider, request("a"));
+    const other = servers.provider({ ...PATIENT, ttlMsMax: 30_000 });
+    const error = await faultOf(Promise.resolve(other.tryAcquire(request("b"))));
+    expect(error).toMatchObject({ code: "CONFIG_INVALID" });
+  });
+
   test("reports a member that cannot vote and still checks the others", async () => {
     servers = await Servers.start(3, { persistence: "always" });
     await servers.at(1).kill();

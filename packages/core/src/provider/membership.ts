@@ -73,6 +73,8 @@ export interface Membership {
   readonly proposalSlackMs: number;
   /** Minimum time that a member keeps the last fencing token of a name, in milliseconds. */
   readonly fenceTtlMs: number;
+  /** True if `doctor` causes the join. The member should not store a new fingerprint before it has to vote. */
+  readonly isForDoctor?: boolean;
 }
 
 /**

@@ -19,7 +19,7 @@ export async function joinAsMember(membership: Membership, parts: JoinParts): Pr
   runner.probeEarly();
   const { clock } = settings;
   const guard = new RestartGuard({ runner, clock, markerKey: keyspace.member, membership });
-  await guard.verified();
+  await (membership.isForDoctor ? guard.examine() : guard.verified());
   const member = new RedisMember({ provider, examine, runner, keyspace, guard, membership });
   return {
     get identity() {

@@ -110,6 +110,14 @@ export class RestartGuard {
     return await this.#verifying;
   }
 
+  /**
+   * Verifies the server without creating a marker, whose fingerprint would shut out clients with other options.
+   * It does update an existing marker, so that the guard of a server that restarted with its data starts to run.
+   */
+  async examine(): Promise<void> {
+    await this.#verify(["XX"]);
+  }
+
   /** Forces a new verification before the next vote. */
   invalidate(): void {
     this.#verification = undefined;
@@ -125,7 +133,7 @@ export class RestartGuard {
     return true;
   }
 
-  async #verify(): Promise<Verification> {
+  async #verify(setFlags: readonly string[] = []): Promise<Verification> {
     const { runner, clock, markerKey, membership } = this.#parts;
     const connection = await runner.ready();
     const { epoch } = connection;
@@ -141,7 +149,7 @@ export class RestartGuard {
     const share = scriptOfServer(SHARE_AS_MEMBER, runId);
     const batch = scriptOfServer(BATCH_AS_MEMBER, runId);
     const [{ marker, abstainMs, response }] = await Promise.all([
-      this.#join(runId, isMarkerExpected ? this.#marker : ""),
+      this.#join(runId, isMarkerExpected ? this.#marker : "", setFlags),
       this.#loadScript(acquire, 4),
       this.#loadScript(batch, 1),
       this.#loadScript(share, 6),
@@ -160,6 +168,8 @@ export class RestartGuard {
     const untilMs = clock.monotonicMs() + Math.max(abstainMs, bootMs);
     this.#abstainUntilMs = Math.max(this.#abstainUntilMs, untilMs);
     this.#runId = runId;
+    // Without a marker, the first vote must verify the server again.
+    if (marker === "") return verification;
     this.#marker = marker;
     this.#markerKeptMs = response.sentAtMs;
     this.#verification = verification;
@@ -190,14 +200,15 @@ export class RestartGuard {
   async #join(
     runId: string,
     known: string,
+    setFlags: readonly string[],
   ): Promise<{ marker: string; abstainMs: number; response: CommandResponse }> {
     const { runner, markerKey, membership } = this.#parts;
     const { fingerprint, restartGuardMs, fenceTtlMs } = membership;
     const guardUs = String(restartGuardMs * 1_000);
-    const fenceTtl = String(fenceTtlMs);
+    const args = [fingerprint, String(fenceTtlMs), guardUs, known, runId, ...setFlags];
     return await runner.run({
       script: JOIN,
-      command: evalsha(JOIN, "1", markerKey, fingerprint, fenceTtl, guardUs, known, runId),
+      command: evalsha(JOIN, "1", markerKey, ...args),
       decode: (response) => {
         if (!Array.isArray(response.reply)) {
           throw settingsMismatch(fingerprint, textOf(response.reply).slice(1), markerKey);

@@ -144,6 +144,7 @@ return '+' .. token .. '@' .. time[1] .. '.' .. time[2]`);
  * Creates or refreshes a member's marker, "fingerprint:run_id:createdUs:abstainUntilUs".
  *
  * KEYS: marker. ARGV: fingerprint fenceTtlMs guardUs, the last marker that this client saw ('' for none), run_id.
+ * With a further 'XX', a missing marker is not created, and is returned as ''.
  *
  * If a marker that the client saw is gone or was recreated, data was lost and all clients abstain until createdUs
  * + guardUs. That deadline is fixed, so clients cannot keep invalidating each other's markers. A different run_id
@@ -169,7 +170,7 @@ if known ~= '' and marker ~= known then
   end
 end
 marker = string.format('%s:%s:%.0f:%.0f', ARGV[1], ARGV[5], createdUs, untilUs)
-redis.call('SET', KEYS[1], marker, 'PX', ARGV[2])
+if not redis.call('SET', KEYS[1], marker, 'PX', ARGV[2], unpack(ARGV, 6)) then marker = '' end
 return {marker, string.format('%.0f', math.max(0, untilUs - nowUs))}`);
 
 /**

@@ -23,7 +23,8 @@ async function examineMember(host: RoundHost, member: QuorumMember): Promise<Fin
   const { label } = member;
   const findings: Finding[] = [];
   try {
-    const { provider } = await bounded(host, Promise.resolve(member.joined ?? member.join()));
+    const joined = member.joined ?? member.join({ isForDoctor: true });
+    const { provider } = await bounded(host, Promise.resolve(joined));
     const own = await bounded(host, provider.doctor?.() ?? Promise.resolve([]));
     for (const finding of own) findings.push({ ...finding, what: `${label}: ${finding.what}` });
   } catch (error) {

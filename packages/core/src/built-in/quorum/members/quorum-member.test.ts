@@ -59,6 +59,22 @@ describe("a member's handshake (join)", () => {
     expect(joins).toHaveLength(1);
   });
 
+  test("for doctor is shared with a concurrent attempt, which then prepares the member", async () => {
+    const { member, joins, script, settings, provider } = scene();
+    let isReady = false;
+    const prepare = async () => {
+      isReady = true;
+    };
+    script.join = async () => ({
+      identity: "server 1",
+      provider,
+      readiness: { isReady: () => isReady, prepare },
+    });
+    await Promise.all([member.join({ isForDoctor: true }), member.prepare()]);
+    expect(joins).toEqual([{ ...settings.membership, isForDoctor: true }]);
+    expect(member.isReady).toBe(true);
+  });
+
   test("that failed is retried by the next call", async () => {
     const { member, joins, script } = scene();
     script.join = () => Promise.reject(new Error("not yet"));

@@ -2,7 +2,7 @@ import { LockError } from "../../../api/lock-error.ts";
 import { InDoubt } from "../../../engine/lease/in-doubt.ts";
 import { Releaser } from "../../../engine/lease/releaser.ts";
 import { closedError } from "../../../provider/common-errors.ts";
-import type { Member } from "../../../provider/membership.ts";
+import type { Member, Membership } from "../../../provider/membership.ts";
 import type { Claim, LockProvider, ReleaseOutcome, Reply } from "../../../provider/provider.ts";
 import { ChurnSet } from "../../../support/churn-map.ts";
 import { memberTimeoutMs, type QuorumSettings } from "../quorum-options.ts";
@@ -31,6 +31,8 @@ interface DeferredRelease {
 
 /** A member that has joined the quorum. */
 export type Joined = Member;
+
+type Purpose = Pick<Membership, "isForDoctor">;
 
 /**
  * Wraps a provider as a quorum member. The member joins on first use, and again on each use until
@@ -150,8 +152,8 @@ export class QuorumMember {
 
   /** Joins, or does the work that must precede the next vote. */
   async prepare(): Promise<void> {
-    if (this.#joined === undefined) await this.join();
-    else if (!this.isReady) await this.#joined.readiness?.prepare();
+    const { readiness } = this.#joined ?? (await this.join());
+    if (!this.isReady) await readiness?.prepare();
   }
 
   /** Joins if necessary. Rejects if the member has too many unknown outcomes. */
@@ -166,11 +168,11 @@ export class QuorumMember {
   }
 
   /** Joins the quorum. Concurrent callers share one attempt, and a later call retries a failure. */
-  join(): Promise<Joined> {
+  join(purpose?: Purpose): Promise<Joined> {
     if (this.#joining !== undefined) return this.#joining;
     // An old failure does not predict the result of this attempt.
     this.#wasDisconnected &&= this.#isUnreachable;
-    this.#joining = this.#join().finally(() => {
+    this.#joining = this.#join(purpose).finally(() => {
       this.#joining = undefined;
       this.#wasDisconnected = this.#joined === undefined;
       this.#setUnreachable(this.#wasDisconnected);
@@ -255,7 +257,7 @@ export class QuorumMember {
     await this.provider[Symbol.asyncDispose]();
   }
 
-  async #join(): Promise<Joined> {
+  async #join(purpose: Purpose | undefined): Promise<Joined> {
     const { provider, label } = this;
     const { membership, fencing } = this.#settings;
     if (this.isDisposed) throw closedError(label, { outcome: "not-applied" });
@@ -264,7 +266,7 @@ export class QuorumMember {
       this.#joined = { provider, identity: `${this.index} ${label}` };
       return this.#joined;
     }
-    const joined = await provider.asMember(membership);
+    const joined = await provider.asMember({ ...membership, ...purpose });
     if (typeof joined?.provider?.tryAcquire !== "function") {
       throw new LockError("CONFIG_INVALID", `${label}: asMember() did not return a provider`);
     }
