@@ -15,7 +15,8 @@ test("omitted options get their defaults", () => {
   });
 });
 
-const NOT_ONE_SOURCE = /^TypeError: etcd\(\) requires either client or hosts, but not both/;
+const NOT_ONE_SOURCE =
+  /^TypeError: etcd\(\) requires either client or hosts, but (?:not both|both are undefined)$/;
 const BAD_PREFIX = /^TypeError: prefix must not contain control characters, a double slash, or/;
 
 function errorOf(options: unknown): string | undefined {

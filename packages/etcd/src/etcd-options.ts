@@ -112,7 +112,8 @@ const KNOWN = [
 export function etcdSettings(options: EtcdOptions): EtcdSettings {
   checkKeys(options, "etcd(options)", KNOWN);
   if ((options.client === undefined) === (options.hosts === undefined)) {
-    throw new TypeError("etcd() requires either client or hosts, but not both");
+    const problem = options.hosts === undefined ? "both are undefined" : "not both";
+    throw new TypeError(`etcd() requires either client or hosts, but ${problem}`);
   }
   if (options.client !== undefined && ("auth" in options || "tls" in options)) {
     throw new TypeError(

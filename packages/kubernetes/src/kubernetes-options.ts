@@ -69,7 +69,8 @@ export function checkedOptions(given: KubernetesOptions): CheckedOptions {
 
 function namespaceOf({ namespace, url }: KubernetesOptions): string {
   if ((url === undefined) === (namespace === undefined)) {
-    throw new TypeError("kubernetes() requires either namespace or url, but not both");
+    const problem = url === undefined ? "both are undefined" : "not both";
+    throw new TypeError(`kubernetes() requires either namespace or url, but ${problem}`);
   }
   const name = url === undefined ? namespace : /^kubernetes:\/\/([^/?]*)\/?$/i.exec(url)?.[1];
   if (name === undefined) {

@@ -37,7 +37,7 @@ export function checkedOptions(
 ): MongodbOptions & { readonly collection: string } {
   checkKeys(given, "mongodb(options)", KEYS);
   const options = withUrlOptions(given, ["database", "collection", "prefix"]);
-  const { url, client, tls, database, collection = "holdfast_locks" } = options;
+  const { database, collection = "holdfast_locks" } = options;
   checkIdentifier(collection, "collection");
   if (/\$|^system\./.test(collection)) {
     throw new RangeError('collection must not contain "$" or begin with "system."');
@@ -46,8 +46,14 @@ export function checkedOptions(
   if (/[/\\. "$]/.test(database ?? "")) {
     throw new RangeError('database must not contain a space or any of / \\ . " $');
   }
+  checkSource(options);
+  return { ...options, collection };
+}
+
+function checkSource({ url, client, tls }: MongodbOptions): void {
   if ((url === undefined) === (client === undefined)) {
-    throw new TypeError("mongodb() requires either url or client, but not both");
+    const problem = url === undefined ? "both are undefined" : "not both";
+    throw new TypeError(`mongodb() requires either url or client, but ${problem}`);
   }
   if (url === undefined) {
     if (typeof client?.db !== "function") {
@@ -59,5 +65,4 @@ export function checkedOptions(
   } else if (!/^mongodb(\+srv)?:\/\/[^/]/.test(url)) {
     throw new TypeError("url must begin with mongodb:// or mongodb+srv://, followed by a host");
   }
-  return { ...options, collection };
 }

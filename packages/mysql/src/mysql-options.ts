@@ -49,7 +49,8 @@ export function mysqlSettings(options: MysqlOptions): MysqlSettings {
   } = withUrlOptions(options, ["table", "prefix"]);
   checkIdentifier(table, "table");
   if ((url === undefined) === (pool === undefined)) {
-    throw new TypeError("mysql() requires either url or pool, but not both");
+    const problem = url === undefined ? "both are undefined" : "not both";
+    throw new TypeError(`mysql() requires either url or pool, but ${problem}`);
   }
   if (url !== undefined)
     return { ...common, table, source: { config: connectionConfig(url, tls) } };

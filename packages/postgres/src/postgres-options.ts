@@ -167,7 +167,8 @@ export function postgresSettings(options: PostgresOptions): PostgresSettings {
 function connectionOf(options: PostgresOptions, prefix: string): object {
   const { url, connection } = options;
   if ((url === undefined) === (connection === undefined)) {
-    throw new TypeError("postgres() requires either url or connection, but not both");
+    const problem = url === undefined ? "both are undefined" : "not both";
+    throw new TypeError(`postgres() requires either url or connection, but ${problem}`);
   }
   if (connection !== undefined) {
     if (typeof connection !== "object" || connection === null) {

@@ -13,8 +13,8 @@ const wrong = (options: object): (() => unknown) => {
 
 describe("invalid options are rejected", () => {
   test.each([
-    [{}, TypeError, /one of client and url/],
-    [{ url, client: {} }, TypeError, /exactly one/],
+    [{}, TypeError, /both are undefined/],
+    [{ url, client: {} }, TypeError, /not both/],
     [{ client: {} }, TypeError, /client must be/],
     [{ client: { status: "ready" } }, TypeError, /use memory\(\) instead of a mock/],
     [{ client: null }, TypeError, /client must be .* not null/],

@@ -129,7 +129,8 @@ const KNOWN: readonly string[] = [
 export function redisSettings(options: RedisOptions): RedisSettings {
   checkKeys(options, "redis(options)", KNOWN);
   if ((options.client === undefined) === (options.url === undefined)) {
-    throw new TypeError("redis() requires exactly one of client and url, as in redis({ client })");
+    const problem = options.url === undefined ? "both are undefined" : "not both";
+    throw new TypeError(`redis() requires either client or url, but ${problem}`);
   }
   if (options.client !== undefined && ("driver" in options || "tls" in options)) {
     throw new TypeError("driver and tls apply only with url; configure TLS on the client instead");

@@ -74,7 +74,8 @@ export interface RedlockPlan {
 export function redlockPlan(options: RedlockOptions): RedlockPlan {
   checkKeys(options, "redlock(options)", KNOWN);
   if ((options.clients === undefined) === (options.urls === undefined)) {
-    throw new TypeError("redlock() requires either clients or urls; set exactly one of them");
+    const problem = options.urls === undefined ? "both are undefined" : "not both";
+    throw new TypeError(`redlock() requires either clients or urls, but ${problem}`);
   }
   const common = picked(options, REDIS_KEYS);
   const quorum = { name: "redlock", ...picked(options, QUORUM_KEYS) };

@@ -38,8 +38,8 @@ function loosely(options: unknown): () => unknown {
 describe("redlock() immediately rejects", () => {
   test.each([
     ["no options", undefined, /^TypeError: .*clients.*urls/],
-    ["neither clients nor urls", {}, /^TypeError: .*exactly one of them/],
-    ["both", { clients: [{}], urls: URLS }, /^TypeError: .*exactly one of them/],
+    ["neither clients nor urls", {}, /^TypeError: .*both are undefined/],
+    ["both", { clients: [{}], urls: URLS }, /^TypeError: .*not both/],
     ["no urls", { urls: [] }, /^TypeError: .*urls must be an array/],
     ["no clients", { clients: [] }, /^TypeError: .*clients must be an array/],
     ["a single url", { urls: URLS[0] }, /^TypeError: .*urls must be an array/],

@@ -68,8 +68,10 @@ export function checkedTableOptions(given: PostgresTableOptions): CheckedOptions
   checkIdentifier(table, "table");
   checkIdentifier(schema, "schema");
   checkBoolean(prepare, "prepare");
-  if ([url, pool, query].filter((source) => source !== undefined).length !== 1) {
-    throw new TypeError("postgresTable() requires exactly one of url, pool and query");
+  const sourceCount = [url, pool, query].filter((source) => source !== undefined).length;
+  if (sourceCount !== 1) {
+    const problem = sourceCount === 0 ? ", but all are undefined" : "";
+    throw new TypeError(`postgresTable() requires exactly one of url, pool and query${problem}`);
   }
   if (tls !== undefined && url === undefined) {
     throw new TypeError("tls applies only to url; configure the pool or driver instead");
