@@ -146,7 +146,7 @@ describe("the source", () => {
     [
       "holdfast.config.mjs",
       "\n\nthrow new RangeError();",
-      "cannot be loaded: RangeError at line 3",
+      "cannot be loaded: RangeError at line 3; run the file with node",
     ],
     ["holdfast.config.mjs", "export const config = 1;", "has no default export"],
     [

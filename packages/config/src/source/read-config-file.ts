@@ -11,6 +11,7 @@ import { plainJson, textOf } from "./normalize-text.ts";
 import { checkFile, isJson, readLimited } from "./read-limited.ts";
 
 const AS_MODULE = '; use the extension .mjs or .mts, or set "type": "module" in package.json';
+const SEE_ERROR = "; run the file with node to see the error";
 
 /**
  * Loads a configuration file. Errors name the file and line but never quote the contents, which can
@@ -32,7 +33,7 @@ export async function readConfigFile(file: string, configPath: ConfigPath): Prom
     if (error instanceof ImportUnavailableError)
       throw configPath.error(`cannot be loaded: ${error.message} (.cjs) or .json`);
     const problem = `cannot be loaded: ${nameOf(error)}${lineOf(error, file)}`;
-    throw configPath.error(`${problem}${isTakenForCommonJs(error) ? AS_MODULE : ""}`);
+    throw configPath.error(`${problem}${isTakenForCommonJs(error) ? AS_MODULE : SEE_ERROR}`);
   }
   const config = defaultExport(module);
   if (config === undefined) {
