@@ -5,6 +5,8 @@ const PLAIN_KEY = /^[A-Za-z_$][\w$-]{0,39}$/;
 const DOTTED_KEY = /^[a-z]{1,20}(?:\.[a-z][A-Za-z]{0,29}){2,4}$/;
 /** A number with an optional unit, a word for a boolean, or nothing. */
 const SCALAR_TEXT = /^(?:-?[\d._,]{1,16} ?(?:ms|s|m|h|d)?|true|false|yes|no|on|off|)$/i;
+/** What a template leaves in place of a value. Only capitals count as a variable, because `${…}` can enclose a password. */
+const UNFILLED_TEXT = /^(?:undefined|null|NaN|\$\{[A-Z_]{1,64}\})$/;
 
 /**
  * Formats a rejected value for an error message. It quotes only scalars, because text that could not be parsed can
@@ -13,7 +15,9 @@ const SCALAR_TEXT = /^(?:-?[\d._,]{1,16} ?(?:ms|s|m|h|d)?|true|false|yes|no|on|o
 export function formatValue(value: unknown): string {
   switch (typeof value) {
     case "string":
-      return SCALAR_TEXT.test(value) ? JSON.stringify(value) : "invalid";
+      return SCALAR_TEXT.test(value) || UNFILLED_TEXT.test(value)
+        ? JSON.stringify(value)
+        : "invalid";
     case "object":
       if (value === null) return "null";
       return Array.isArray(value) ? "a list" : "an object";

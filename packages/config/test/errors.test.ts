@@ -26,6 +26,8 @@ test.each<[string, unknown, string]>([
   ["a misspelt scheme", "redsi://a", "url has an unknown scheme"],
   ["the scheme that was meant", "redsi://a", "did you mean redis? Expected one of"],
   ["no URL at all", "localhost", "url is not a URL; expected a URL"],
+  ["a URL that was never filled in", "undefined", 'url is "undefined"; expected a URL'],
+  ["an option that was never filled in", "memory:?ttlMs=NaN", 'ttlMs is "NaN"'],
   [
     "options after a variable",
     inBackend({ url: "${LOCKS_URL}?prefix=shop:" }),

@@ -41,7 +41,8 @@ export function splitUrl(given: string, configPath: ConfigPath): SplitUrl {
     if (variable !== undefined)
       throw configPath.hiding(`"${variable}…"`).invalid(text, WHOLE_VARIABLE);
     // Even a number is not quoted, because it can be a password in place of the URL.
-    throw (text === "" ? configPath : configPath.hiding("not a URL")).invalid(text, ACCEPTED);
+    const isUnset = ["", "undefined", "null"].includes(text);
+    throw (isUnset ? configPath : configPath.hiding("not a URL")).invalid(text, ACCEPTED);
   }
   if (/[\p{Cc}\p{Cs}\s]/u.test(text)) {
     throw configPath.error(
