@@ -78,7 +78,7 @@ function stateFindings({ errors, isLearner, leader }: StatusResponse): readonly 
   const findings: Finding[] = [];
   if (errors.some((each) => each.includes("NOSPACE"))) {
     const remedy =
-      "raise --quota-backend-bytes, or compact and defragment; then disarm the alarm. Compacting discards the history of all keys, and defragmenting blocks the member for every client";
+      "raise --quota-backend-bytes, or compact and defragment; then disarm the alarm. Also enable auto-compaction, or the database fills again. Compacting discards the history of all keys, and defragmenting blocks the member for every client";
     findings.push(error("the database is full (alarm NOSPACE): no lock can be taken", remedy));
   }
   if (errors.some((each) => each.includes("CORRUPT"))) {
@@ -136,7 +136,7 @@ async function historyFindings({ caller, keyspace }: DoctorTarget): Promise<read
   if (count < UNCOMPACTED_REVISION_COUNT_MAX) return [];
   const what = `the history of ${count} revisions has never been compacted; when it fills the quota, etcd refuses every client's writes`;
   const remedy =
-    "set --auto-compaction-retention on every member, for example to 1h. It discards the older history of all keys, so choose a retention that covers the revisions that other clients read or watch";
+    "set --auto-compaction-mode=periodic and --auto-compaction-retention (for example, 1h) on every member. Compaction discards the older history of all keys, so choose a retention that covers the revisions that other clients read or watch";
   return [{ severity: "warning", what, remedy }];
 }
 
