@@ -80,3 +80,20 @@ test("close rejects each waiter with a separate error", async () => {
   expect(second?.error?.code).toBe("PROVIDER_CLOSED");
   expect(first?.error).not.toBe(second?.error);
 });
+
+test("G-09 close releases a grant that arrives after its caller has aborted", async () => {
+  const provider = faultyProvider();
+  const locks = createLocks({ provider });
+  provider.faults.acquire = (_, real) => {
+    const grant = real();
+    return new Promise((resolve) => void provider.clock.setTimer(100, () => resolve(grant)));
+  };
+  const controller = new AbortController();
+  const call = settled(locks.acquire("a", { signal: controller.signal }));
+  await provider.clock.advance(1);
+  controller.abort();
+  const closing = locks.close().then(() => provider.releases.length);
+  await provider.clock.advance(200);
+  expect((await call).error?.code).toBe("ABORTED");
+  expect(await closing).toBe(1);
+});

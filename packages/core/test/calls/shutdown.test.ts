@@ -92,3 +92,18 @@ test("a waiter whose signal belongs to an expired lease is aborted exactly once"
   await (await next).release();
   expect(await locks.tryAcquire("a")).toBeDefined();
 });
+
+test("a reentrant call rejects with PROVIDER_CLOSED once close has interrupted its outer call", async () => {
+  const { locks } = twoClients();
+  let nested: ReturnType<typeof settled> | undefined;
+  const work = async ({ signal }: { readonly signal: AbortSignal }): Promise<void> => {
+    const aborted = new Promise((resolve) => signal.addEventListener("abort", resolve));
+    void locks.close();
+    await aborted;
+    nested = settled(locks.using("a", () => "nested", { reentrant: true }));
+    await nested;
+  };
+  await settled(locks.using("a", work, { reentrant: true }));
+  expect((await nested)?.error?.code).toBe("PROVIDER_CLOSED");
+  await locks.close();
+});
