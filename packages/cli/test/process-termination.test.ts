@@ -125,6 +125,38 @@ describeInShells("a command that is killed on its own", () => {
     },
   );
 
+  test("keeps a daemon whose parent is the step", async () => {
+    const step = `${DAEMON} & echo worker $$; exec sleep 60 ${QUIET}`;
+    const env = { ...options().env, STEP: step };
+    const script = 'echo script $$; sh -c "$STEP"; echo never';
+    const run = start(["run", "parent", "--", "sh", "-c", script], { ...options(), env });
+    const alive = await survivors(run, "SIGKILL", () => run.finished());
+    expect(alive).toEqual({ step: false, daemon: true });
+  });
+
+  test.skipIf(lacksProc)(
+    "loses a step that has its own group and no run ID (needs /proc)",
+    async () => {
+      const step = `env -u HOLDFAST_COMMAND_IDS new-group ${WORKER}`;
+      const run = runScript("unmarked", `echo script $$; ${DAEMON} & ${step}; echo never`);
+      const alive = await survivors(run, "SIGKILL", () => run.finished());
+      expect(alive).toEqual({ step: false, daemon: true });
+    },
+  );
+
+  test("keeps its lock until a step that ignores the signal has been killed", async () => {
+    const step = `sh -c 'trap "echo signalled" TERM; echo worker $$; while :; do sleep 0.1; done'`;
+    const run = runScript("stubborn", `echo script $$; ${step}; echo never`, ["--grace", "1s"]);
+    const worker = await pidOf(run, "worker");
+    const wasAlive = locks.using("stubborn", () => isAlive(worker), { waitMs: WAIT_MS_MAX });
+    process.kill(await pidOf(run, "script"), "SIGKILL");
+    expect(await wasAlive).toBe(false);
+    expect(await run.finished()).toMatchObject({
+      code: 137,
+      stdout: expect.stringContaining("signalled"),
+    });
+  });
+
   test("by SIGPIPE loses no process", async () => {
     const run = runScript("pipe", SCRIPT);
     const alive = await survivors(run, "SIGPIPE", () => run.finished());

@@ -9,7 +9,7 @@ const SEARCH_S_MAX = 5;
 /**
  * An awk program that reads the process table and prints `PID/START` for each of the command's processes. The start time
  * guards against PID reuse. Parents are first, so that a script is signalled before its current step ends. A line of
- * input comes from /proc/PID/stat or from `ps`.
+ * input comes from /proc/PID/stat or from `ps`, which shows no session ID on macOS, but marks the leader of a session.
  */
 const DESCENDANTS = String.raw`
 function lists(list, item) { return index(" " list " ", " " item " ") }
@@ -18,13 +18,15 @@ function show(pid) {
   if (parent[pid] in work) show(parent[pid])
   print name[pid]
 }
-{ start = sub(/\/stat:.*\) /, " ") ? $21 : $5 $6 $7 $8 $9 }
+{ has_proc = sub(/\/stat:.*\) /, " "); start = has_proc ? $21 : $5 $6 $7 $8 $9 }
+lists(watchdogs, $1) { nested[$3] = 1 }
+session != "" && (has_proc ? $5 != session : $2 ~ /s/) { next }
 $2 !~ /^[ZX]/ {
   parent[$1] = $3
   group_of[$1] = $4
   name[$1] = $1 "/" start
   if ($1 == target || "-" $4 == target || lists(marked, $1) || lists(known, name[$1])) work[$1] = 1
-  if (lists(watchdogs, $1)) nested[$3] = 1
+  if (has_proc && session != "" && session == lead) work[$1] = 1
 }
 END {
   do {
@@ -45,8 +47,9 @@ END {
  * ID in their environment. It adds their children and the groups that they lead. Without awk, or with neither /proc nor
  * `ps`, it finds only the starting points.
  *
- * Inputs: `proc` (the path of /proc), `id` (the run ID), `target` (a PID, or a negated process group ID) and `session`
- * (if not empty, the run ID counts only in this session).
+ * Inputs: `proc` (the path of /proc), `id` (the run ID), `lead` (the command's PID), `target` (that PID, or its negated
+ * process group ID) and `session`. If `session` is not empty, the search stays in that session, and finds all of its
+ * members if the command created it.
  */
 export const PROCESS_SEARCH: string = `
 found= all= own=
@@ -56,10 +59,6 @@ having() {
   # Some minimal greps reject -z, but treat NUL as a line end anyway.
   if echo a | grep -qz a; then by_zero=-z; else by_zero=-s; fi
   echo $(timeout -s KILL ${SEARCH_S_MAX} grep "$by_zero" -lsF -e "$2" "$proc"/[0-9]*/"$1" | tr -dc '0-9\\n')
-}
-
-in_session() {
-  for member in "$@"; do grep -qs ") . [0-9]* [0-9]* $session " "$proc/$member/stat" && echo "$member"; done
 }
 
 process_table() {
@@ -81,13 +80,14 @@ is_zombie_group() {
 # Arguments: the text in the environment, the known processes, and the watchdogs of the runs to skip.
 look() {
   marked=$(having environ "$1")
-  [ -z "$session" ] || marked=$(echo $(in_session $marked))
   found=$(process_table |
-    awk -v target="$target" -v marked="$marked" -v known="$(echo $2)" -v watchdogs="$3" '${DESCENDANTS}')
+    awk -v target="$target" -v lead="$lead" -v session="$session" \\
+      -v marked="$marked" -v known="$(echo $2)" -v watchdogs="$3" '${DESCENDANTS}')
   status=$?
   # Once the process or group is gone, its ID can be reused. With "-s 0", dash needs a "--", and BusyBox rejects it.
   kill -0 "$target" || target=
   [ "$status" != 0 ] || return 0
+  [ -z "$session" ] || marked=
   if is_zombie_group "$target"; then found=$marked; else found=$(echo $marked $target); fi
 }
 
