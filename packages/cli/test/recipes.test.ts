@@ -196,7 +196,7 @@ describe("after a cancelled script", () => {
 
   function release(heading: string): Promise<Finished> {
     const command = capture(recipe(heading), /^(holdfast release .+?) \|\|/m);
-    return inPipeline(`ticket=$(echo deploy.*.ticket)\n${command}`);
+    return inPipeline(`ticket=$(echo deploy.ticket.??????)\n${command}`);
   }
 
   test.each(["Owners", "Tickets"])("the release under %s frees the kept lock", async (heading) => {

@@ -1,4 +1,12 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type ConnectedLocks, connectLocks } from "@holdfast/config";
@@ -30,6 +38,19 @@ afterAll(async () => {
   await locks?.close();
   await Promise.all(servers.map((server) => server.stop()));
 });
+
+/** Fills the file `$TICKET` immediately before the process deletes or moves it. */
+const WRITE_BEFORE_REMOVAL = `
+const fs = require("node:fs");
+for (const name of ["rmSync", "renameSync"]) {
+  const real = fs[name];
+  fs[name] = (file, ...rest) => {
+    if (file === process.env.TICKET) fs.writeFileSync(file, "of another run");
+    return real(file, ...rest);
+  };
+}
+require("node:module").syncBuiltinESMExports();
+`;
 
 let fileCount = 0;
 function newFile(): string {
@@ -153,12 +174,29 @@ holdfast renew --ticket-fd 3 3<${file} && holdfast release --ticket-fd 3 3<${fil
     expect(JSON.parse(readFileSync(ticket, "utf8")).name).toBe("empty");
   });
 
-  test("file is not left behind by an unsuccessful wait", async () => {
+  test.each([
+    ["a new file", false],
+    ["an empty file", true],
+  ])("file is not left behind by an unsuccessful wait for %s", async (_what, exists) => {
     await using lease = await locks.acquire("waited");
     const ticket = newFile();
+    if (exists) writeFileSync(ticket, "");
     const args = ["acquire", lease.name, "--wait", "2s", "--ticket", ticket];
     expect((await holdfast(args, { url: url() })).code).toBe(75);
-    expect(existsSync(ticket)).toBe(false);
+    expect(readdirSync(folder).filter((name) => name.startsWith(path.basename(ticket)))).toEqual(
+      [],
+    );
+  });
+
+  test("of another run survives if it replaces the empty file just before its deletion", async () => {
+    await using lease = await locks.acquire("raced");
+    const [ticket, preload] = [newFile(), `${newFile()}.cjs`];
+    writeFileSync(ticket, "");
+    writeFileSync(preload, WRITE_BEFORE_REMOVAL);
+    const args = ["acquire", lease.name, "--wait", "0s", "--ticket", ticket];
+    const env = { NODE_OPTIONS: `--require ${JSON.stringify(preload)}`, TICKET: ticket };
+    expect((await holdfast(args, { url: url(), env })).code).toBe(75);
+    expect(readFileSync(ticket, "utf8")).toBe("of another run");
   });
 
   test.each([

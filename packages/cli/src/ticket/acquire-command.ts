@@ -9,8 +9,7 @@ import { withInterruptibleLocks } from "../with-interruptible-locks.ts";
 import { recordOrigin } from "./ticket-origin.ts";
 import {
   assertWritable,
-  discard,
-  isEmptyFile,
+  discardIfEmpty,
   type TicketStore,
   ticketStore,
   writeTicket,
@@ -62,7 +61,7 @@ async function acquireInto(
     }
     return { lease, ticket };
   } catch (error) {
-    if (isEmptyFile(store)) discard(store);
+    discardIfEmpty(store);
     throw error;
   }
 }

@@ -53,7 +53,7 @@ export function assertWritable(store: TicketStore): void {
   const problem = `cannot write the ticket to ${nameOf(store)}`;
   try {
     if ("fd" in store) writeSync(store.fd, "");
-    else if (isEmptyFile(store)) chmodSync(store.file, MODE);
+    else if (isEmptyFile(store.file)) chmodSync(store.file, MODE);
     else if (lstatSync(store.file, { throwIfNoEntry: false }) === undefined) {
       closeSync(openSync(partialOf(store.file), "wx", MODE));
       rmSync(partialOf(store.file));
@@ -91,8 +91,8 @@ function partialOf(file: string): string {
   return `${file}.${process.pid}`;
 }
 
-export function isEmptyFile(store: TicketStore): boolean {
-  const found = "file" in store ? lstatSync(store.file, { throwIfNoEntry: false }) : undefined;
+function isEmptyFile(file: string): boolean {
+  const found = lstatSync(file, { throwIfNoEntry: false });
   return found?.isFile() === true && found.size === 0;
 }
 
@@ -141,6 +141,24 @@ export function discard(store: TicketStore): void {
   if ("fd" in store) return;
   rmSync(store.file, { force: true });
   removeOrigin(store.file);
+}
+
+/**
+ * Deletes the empty file that a script created for a ticket. Another run's ticket can replace that file at any moment,
+ * so the file is checked again under a private name.
+ */
+export function discardIfEmpty(store: TicketStore): void {
+  if ("fd" in store) return;
+  const partial = partialOf(store.file);
+  try {
+    if (!isEmptyFile(store.file)) return;
+    renameSync(store.file, partial);
+  } catch {
+    // Another run has deleted the file, or it cannot be moved. An empty file blocks no later run.
+    return;
+  }
+  if (isEmptyFile(partial)) rmSync(partial);
+  else renameSync(partial, store.file);
 }
 
 function nameOf(store: TicketStore): string {
