@@ -113,9 +113,11 @@ export class RestartGuard {
   /**
    * Verifies the server without creating a marker, whose fingerprint would shut out clients with other options.
    * It does update an existing marker, so that the guard of a server that restarted with its data starts to run.
+   * The first vote verifies the server again, as in a client that has not examined it, so this can only add abstentions.
    */
   async examine(): Promise<void> {
     await this.#verify(["XX"]);
+    this.invalidate();
   }
 
   /** Forces a new verification before the next vote. */
@@ -168,8 +170,6 @@ export class RestartGuard {
     const untilMs = clock.monotonicMs() + Math.max(abstainMs, bootMs);
     this.#abstainUntilMs = Math.max(this.#abstainUntilMs, untilMs);
     this.#runId = runId;
-    // Without a marker, the first vote must verify the server again.
-    if (marker === "") return verification;
     this.#marker = marker;
     this.#markerKeptMs = response.sentAtMs;
     this.#verification = verification;
