@@ -32,7 +32,7 @@ test("G-09 a lost lock is released on a session member that still has it", async
   expect(await members[2]?.inspect?.("a")).toMatchObject({ held: false });
 });
 
-test("G-02 closing one manager ends another's lease if the members free their locks", async () => {
+test("G-01 closing one manager ends another's lease if the members free their locks", async () => {
   const members = [memory(), memory(), memory()].map((member) =>
     Object.assign(member, {
       [Symbol.asyncDispose]: async () =>
