@@ -90,11 +90,16 @@ describe("the doctor", () => {
 
   test("stores no options, so that a client with other options can lock, and then reports the mismatch", async () => {
     servers = await Servers.start(3, { persistence: "always" });
-    expect(await examined(servers.provider(PATIENT))).toEqual([]);
+    const provider = servers.provider(PATIENT);
+    expect(await examined(provider)).toEqual([]);
     for (const server of servers.all) expect(await server.command("DBSIZE")).toBe(0);
     await take(servers.provider({ ...PATIENT, ttlMsMax: 30_000 }), request("a"));
-    const findings = await examined(servers.provider(PATIENT));
-    expect(findings[0]?.what).toMatch(/cannot vote: CONFIG_INVALID.*different settings/);
+    for (const client of [provider, servers.provider(PATIENT)]) {
+      const findings = await examined(client);
+      expect(findings[0]?.what).toMatch(/cannot vote: CONFIG_INVALID.*different settings/);
+    }
+    const error = await faultOf(Promise.resolve(provider.tryAcquire(request("b"))));
+    expect(error).toMatchObject({ code: "CONFIG_INVALID" });
   });
 
   test("G-01 a client that ran it stores its options when it locks", async () => {

@@ -175,7 +175,8 @@ export class RedisMember implements LockProvider {
   async doctor(): Promise<readonly Finding[]> {
     const { guard, examine } = this.#parts;
     const { abstainMs } = guard;
-    const own = await examine();
+    // Another quorum can have stored its options since this member joined without storing any.
+    const [own] = await Promise.all([examine(), guard.checkFingerprint()]);
     return abstainMs > 0 ? [abstains(abstainMs), ...own] : own;
   }
 

@@ -39,6 +39,8 @@ interface GuardParts {
   readonly membership: Membership;
 }
 
+/** The format that the `JOIN` script writes. The group is the fingerprint. */
+const MARKER = /^(.*):[^:]*:\d+:\d+$/s;
 /** After this fraction of its TTL, a missing marker may simply have expired. */
 const MARKER_TRUSTED_SHARE = 0.9;
 /** After this fraction of its TTL, the next request refreshes the marker, which must outlive every lease. */
@@ -118,6 +120,17 @@ export class RestartGuard {
   async examine(): Promise<void> {
     await this.#verify(["XX"]);
     this.invalidate();
+  }
+
+  /** Rejects with `CONFIG_INVALID` if the server has the marker of a quorum with other options. Changes nothing. */
+  async checkFingerprint(): Promise<void> {
+    const { runner, markerKey, membership } = this.#parts;
+    const marker = await runner.run({ command: ["GET", markerKey], decode: ({ reply }) => reply });
+    if (marker === null) return;
+    const stored = MARKER.exec(textOf(marker))?.[1] ?? "";
+    if (stored !== membership.fingerprint) {
+      throw settingsMismatch(membership.fingerprint, stored, markerKey);
+    }
   }
 
   /** Forces a new verification before the next vote. */
