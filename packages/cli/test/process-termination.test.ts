@@ -163,10 +163,13 @@ describeInShells("a command that is killed on its own", () => {
     expect(alive).toEqual({ step: true, daemon: true });
   });
 
-  test.skipIf(lacksProc)("at a terminal loses only its step (needs /proc)", async () => {
+  test.skipIf(lacksProc).each([
+    ["the terminal's session", ""],
+    ["its own session", "new-session"],
+  ])("at a terminal, in %s, loses only its step (needs /proc)", async (_where, wrapper) => {
     const env = { ...options().env, SCRIPT, NODE: process.execPath, MAIN };
     const neighbour = `sh -c 'echo neighbour $$; exec sleep 60 ${QUIET}'`;
-    const line = `${neighbour} & "$NODE" "$MAIN" run tty -- sh -c "$SCRIPT"; echo over; read -r line`;
+    const line = `${neighbour} & "$NODE" "$MAIN" run tty -- ${wrapper} sh -c "$SCRIPT"; echo over; read -r line`;
     const terminal = inTerminal(line, { ...options(), env });
     const alive = await survivors(terminal, "SIGTERM", () => terminal.prints("over"));
     expect(alive).toEqual({ step: false, daemon: true });

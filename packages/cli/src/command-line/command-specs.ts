@@ -66,10 +66,10 @@ const ACQUIRE: CommandSpec = {
     ...GENERAL_FLAGS,
   },
   notes:
-    "The lock is not renewed automatically. Set --ttl above the longest time between calls to holdfast renew.\nWith --owner, extend the lock by repeating this command.",
+    "The lock is not renewed automatically. Set --ttl above the longest time between calls to holdfast renew.\nGive each run its own ticket file, as with ticket=$(mktemp).\nWith --owner, extend the lock by repeating this command.",
   examples: [
-    "holdfast acquire deploy --ttl 5m --ticket /run/deploy.ticket",
-    "holdfast acquire deploy --ttl 5m --ticket-fd 3 3>/run/deploy.ticket",
+    'holdfast acquire deploy --ttl 5m --ticket "$ticket"',
+    'holdfast acquire deploy --ttl 5m --ticket-fd 3 3>"$ticket"',
     "holdfast acquire deploy --ttl 5m --owner run-4711",
   ],
 };
@@ -81,7 +81,7 @@ const RENEW: CommandSpec = {
   wordCount: 0,
   flags: { ...TICKET_FLAGS, ...JSON_FLAG, ...BACKEND_FLAGS, ...GENERAL_FLAGS },
   notes: "Exits with 76 if the lock was lost.",
-  examples: ["holdfast renew --ticket /run/deploy.ticket"],
+  examples: ['holdfast renew --ticket "$ticket"'],
 };
 
 const RELEASE: CommandSpec = {
@@ -92,10 +92,7 @@ const RELEASE: CommandSpec = {
   areWordsOptional: true,
   flags: { ...TICKET_FLAGS, ...OWNER_FLAG, ...JSON_FLAG, ...BACKEND_FLAGS, ...GENERAL_FLAGS },
   notes: "Exits with 76 if the lock was already lost.",
-  examples: [
-    "holdfast release --ticket /run/deploy.ticket",
-    "holdfast release deploy --owner run-4711",
-  ],
+  examples: ['holdfast release --ticket "$ticket"', "holdfast release deploy --owner run-4711"],
 };
 
 const LIST: CommandSpec = {

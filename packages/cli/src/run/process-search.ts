@@ -20,13 +20,14 @@ function show(pid) {
 }
 { has_proc = sub(/\/stat:.*\) /, " "); start = has_proc ? $21 : $5 $6 $7 $8 $9 }
 lists(watchdogs, $1) { nested[$3] = 1 }
-session != "" && (has_proc ? $5 != session : $2 ~ /s/) { next }
+{ in_own_session = session != "" && has_proc && $5 == lead }
+session != "" && !in_own_session && (has_proc ? $5 != session : $2 ~ /s/) { next }
 $2 !~ /^[ZX]/ {
   parent[$1] = $3
   group_of[$1] = $4
   name[$1] = $1 "/" start
   if ($1 == target || "-" $4 == target || lists(marked, $1) || lists(known, name[$1])) work[$1] = 1
-  if (has_proc && session != "" && session == lead) work[$1] = 1
+  if (in_own_session) work[$1] = 1
 }
 END {
   do {
@@ -48,8 +49,8 @@ END {
  * `ps`, it finds only the starting points.
  *
  * Inputs: `proc` (the path of /proc), `id` (the run ID), `lead` (the command's PID), `target` (that PID, or its negated
- * process group ID) and `session`. If `session` is not empty, the search stays in that session, and finds all of its
- * members if the command created it.
+ * process group ID) and `session`. If `session` is not empty, the search stays in that session, except that it finds
+ * every member of a session that the command leads.
  */
 export const PROCESS_SEARCH: string = `
 found= all= own=
