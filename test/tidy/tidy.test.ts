@@ -5,6 +5,7 @@ import { rootFolder, workspaceGroups, workspacePackages } from "../../scripts/wo
 import { dependencyProblems, driverTypeProblems } from "./dependency-rule.ts";
 import { nameProblems, remarkProblems, silenceProblems } from "./file-rules.ts";
 import { backendListProblems, layerProblems } from "./layout-rules.ts";
+import { entryPointsWithoutNodeTypes } from "./node-types-rule.ts";
 import {
   adapterProblems,
   type PackageFacts,
@@ -50,6 +51,11 @@ describe("every package", () => {
 
   test("leaves the driver out of its public types", () => {
     expect(declarationFiles().flatMap(driverTypeProblems)).toEqual([]);
+  });
+
+  // TypeScript 7 loads @types/node only if a file or the project asks for it.
+  test("references the Node.js types in each entry point whose declarations use them", () => {
+    expect(entryPointsWithoutNodeTypes()).toEqual([]);
   });
 
   test("is in a folder that both pnpm and the scripts list", () => {
