@@ -15,8 +15,7 @@ test("omitted options get their defaults", () => {
   });
 });
 
-const NOT_ONE_SOURCE =
-  /^TypeError: etcd\(\) requires either client or hosts, but (?:not both|both are undefined)$/;
+const NOT_ONE_SOURCE = "TypeError: etcd() requires either client or hosts";
 const BAD_PREFIX = /^TypeError: prefix must not contain control characters, a double slash, or/;
 
 function errorOf(options: unknown): string | undefined {
@@ -30,8 +29,8 @@ function errorOf(options: unknown): string | undefined {
 
 test.each([
   ["missing options", undefined, "TypeError: etcd(options) must be an object, not undefined"],
-  ["neither client nor hosts", {}, NOT_ONE_SOURCE],
-  ["both client and hosts", { client: {}, hosts: HOSTS }, NOT_ONE_SOURCE],
+  ["neither client nor hosts", {}, `${NOT_ONE_SOURCE}, but both are undefined`],
+  ["both client and hosts", { client: {}, hosts: HOSTS }, `${NOT_ONE_SOURCE}, but not both`],
   [
     "auth with a client",
     { client: {}, auth: {} },

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { checkedOptions } from "./kubernetes-options.ts";
 
 test.each<[object, string]>([
-  [{}, "either namespace or url"],
-  [{ namespace: "a", url: "kubernetes://a" }, "either namespace or url"],
+  [{}, "either namespace or url, but both are undefined"],
+  [{ namespace: "a", url: "kubernetes://a" }, "either namespace or url, but not both"],
   [{ namespace: "Shop" }, "lowercase letters"],
   [{ url: "kubernetes://" }, "lowercase letters"],
   [{ url: "kubernetes://a/b" }, "url must be kubernetes://NAMESPACE"],

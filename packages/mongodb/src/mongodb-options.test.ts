@@ -4,7 +4,8 @@ import { type MongodbOptions, mongodb } from "./index.ts";
 const url = "mongodb://app:secret@localhost/app";
 
 test.each([
-  [{}, "either url or client"],
+  [{}, "either url or client, but both are undefined"],
+  [{ url, client: {} }, "either url or client, but not both"],
   [{ client: {} }, "must be a MongoClient"],
   [{ url: "mysql://app:secret@localhost" }, "url must begin"],
   [{ url, collection: "$cmd" }, "collection must not"],

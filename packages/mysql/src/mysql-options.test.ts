@@ -4,7 +4,8 @@ import { type MysqlOptions, mysqlSettings } from "./mysql-options.ts";
 const url = "mysql://app:secret@localhost/app";
 
 test.each([
-  [{}, "either url or pool"],
+  [{}, "either url or pool, but both are undefined"],
+  [{ url, pool: {} }, "either url or pool, but not both"],
   [{ pool: {} }, "must be a mysql2 pool"],
   [{ url: "mysql://app:secret@localhost" }, "/database"],
   [{ url: `${url}?ssl-mode=SOMETIMES` }, "unsupported TLS mode"],

@@ -7,8 +7,8 @@ const url = "postgres://user:secret@127.0.0.1:1/db";
 
 test.each([
   ["nothing", undefined, /must be an object.*url, connection/],
-  ["neither", {}, /either url or connection/],
-  ["both", { url, connection: {} }, /either url or connection/],
+  ["neither", { url: undefined }, /either url or connection, but both are undefined/],
+  ["both", { url, connection: {} }, /either url or connection, but not both/],
   ["an unknown option", { url, size: 3 }, /unknown option "size"/],
   ["a pool", { pool: new pg.Pool() }, /set url or connection, or .* postgresTable\(\{ pool \}\)/],
   ["the driver's name for the URL", { connectionString: url }, /did you mean url\?/],

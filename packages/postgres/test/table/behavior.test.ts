@@ -202,6 +202,7 @@ test("the pooler error of advisory locks points to the table", async () => {
 
 test.each([
   [{}, "exactly one of url, pool and query, but all are undefined"],
+  [{ url, query: () => {} }, /exactly one of url, pool and query$/],
   [{ pool: new pg.Client() }, "must be a pg.Pool"],
   [{ url: "redis://localhost" }, "url must be"],
   [{ url, table: "x".repeat(64) }, "1 to 63 bytes"],
