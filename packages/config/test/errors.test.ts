@@ -28,6 +28,12 @@ test.each<[string, unknown, string]>([
   ["no URL at all", "localhost", "url is not a URL; expected a URL"],
   ["a URL that was never filled in", "undefined", 'url is "undefined"; expected a URL'],
   ["an option that was never filled in", "memory:?ttlMs=NaN", 'ttlMs is "NaN"'],
+  ["a URL that a template left as null", "null", 'url is "null"; expected a URL'],
+  [
+    "a variable in an option that is not text",
+    inBackend({ ttlMs: "${LOCK_TTL_MS}" }),
+    'ttlMs is "${LOCK_TTL_MS}"; expected a number',
+  ],
   [
     "options after a variable",
     inBackend({ url: "${LOCKS_URL}?prefix=shop:" }),

@@ -156,6 +156,19 @@ test("a variable that is not a URL is still named", async () => {
   expect(await refused("${PW}?prefix=a", { env })).toContain('is "${PW}…"; expected');
 });
 
+test.each([
+  "${password}",
+  "${cAn4ry}",
+  "${CAN4RY}",
+  "${PW}cAn4ry",
+  "cAn4ry${PW}",
+  "undefined-cAn4ry",
+])("the invalid value %s is hidden, because it can be a password", async (ttlMs) => {
+  const seen = await refused({ url: "memory:", ttlMs }, { env });
+  expect(seen).toContain("ttlMs is invalid; expected a number");
+  expect(seen).not.toContain(ttlMs);
+});
+
 test("a misspelled option between members with passwords is still named", async () => {
   const url = "quorum:?member=redis://:pw@a&tlMs=5&member=redis://:pw@b";
   expect(await refused(url)).toContain("did you mean ttlMs?");
