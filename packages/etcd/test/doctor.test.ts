@@ -5,6 +5,9 @@ import { etcd } from "../src/index.ts";
 import { EtcdContents } from "./etcd-contents.ts";
 import { faultOf, findingsOf, openOn, request } from "./requests.ts";
 
+/** A single compaction frees the space only until the history has grown again. */
+const ENABLE_COMPACTION = /enable auto-compaction.*discards the history of all keys/;
+
 test("doctor finds nothing on a healthy server and leaves no data behind", async () => {
   await using server = await startEtcd();
   await using provider = openOn(server);
@@ -44,12 +47,16 @@ test("a full database is an error, and acquires fail permanently", async () => {
   await server.ask("/v3/maintenance/alarm", { action: "ACTIVATE", memberID: 0, alarm: "NOSPACE" });
   await using provider = openOn(server);
   expect(await findingsOf(provider)).toEqual([
-    expect.objectContaining({ severity: "error", what: expect.stringContaining("NOSPACE") }),
+    expect.objectContaining({
+      severity: "error",
+      what: expect.stringContaining("NOSPACE"),
+      remedy: expect.stringMatching(ENABLE_COMPACTION),
+    }),
   ]);
   expect(await faultOf(provider.tryAcquire(request("a")))).toMatchObject({
     code: "BACKEND_REJECTED",
     outcome: "not-applied",
-    message: expect.stringContaining("NOSPACE"),
+    message: expect.stringMatching(new RegExp(`NOSPACE.*${ENABLE_COMPACTION.source}`)),
   });
 });
 
@@ -87,7 +94,10 @@ test("warns about a long history until it is compacted", async () => {
     (await provider.doctor()).filter(({ what }) => what.includes("compacted"));
   expect(await ofHistory()).toEqual([]);
   revision = "1000000";
-  expect(await ofHistory()).toMatchObject([{ severity: "warning" }]);
+  const remedy = expect.stringMatching(
+    /--auto-compaction-mode=periodic and --auto-compaction-retention/,
+  );
+  expect(await ofHistory()).toMatchObject([{ severity: "warning", remedy }]);
   const { header } = await client.put("a").value("");
   await client.kv.compact({ revision: header.revision });
   expect(await ofHistory()).toEqual([]);

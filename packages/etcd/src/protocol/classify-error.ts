@@ -28,7 +28,7 @@ const MESSAGES: readonly (readonly [RegExp, ...Classification])[] = [
     /database space exceeded/,
     "permanent",
     "NOSPACE",
-    "the server's database is full (NOSPACE); raise its quota, or compact and defragment it, which discards the history of all keys; then disarm the alarm",
+    "the server's database is full (NOSPACE); raise its quota, or compact and defragment it; then disarm the alarm, and enable auto-compaction. Compacting discards the history of all keys",
   ],
   [
     /permission denied/,
