@@ -66,6 +66,15 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
     expect(lines).toEqual(["200", "409", "PROVIDER_CLOSED"]);
   });
 
+  test("node-cron stops once if a signal arrives twice", async () => {
+    const lines = await linesOf(`import { task } from "./report-job.mjs";
+      const stop = task.stop.bind(task);
+      task.stop = () => (console.log("stopping"), stop());
+      process.emit("SIGINT");
+      process.emit("SIGINT");`);
+    expect(lines.filter((line) => line === "stopping")).toHaveLength(1);
+  });
+
   test("node-cron runs the job in one of two processes", async () => {
     const code = `import { task } from "./report-job.mjs";
       await task.execute();
@@ -115,6 +124,17 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
     const { output, stop } = start(["--input-type=module", "--eval", module]);
     await eventually(() => expect(output()).toContain("started"));
     expect(await stop("SIGINT"), output()).toBe(0);
+  });
+
+  test("the BullMQ worker exits at its deadline if a step hangs", async () => {
+    const module = `import "./sync-worker.mjs";
+      const { setTimeout: original } = globalThis;
+      globalThis.setTimeout = (call, ms, ...rest) => original(call, ms === 30_000 ? 500 : ms, ...rest);
+      (await import("bullmq")).Worker.prototype.close = () => new Promise(() => {});
+      console.log("started");`;
+    const { output, stop } = start(["--input-type=module", "--eval", module]);
+    await eventually(() => expect(output()).toContain("started"));
+    expect(await stop("SIGINT"), output()).toBe(1);
   });
 
   test("a serverless function leaves no lock held, and stops waiting at its deadline", async () => {

@@ -97,6 +97,17 @@ test.each(["redis", "redlock", "postgres", "postgres-table", "etcd"])(
   },
 );
 
+test("every signal handler in the manual runs once and has a deadline", () => {
+  const handler =
+    /function shutDown\(\) \{\n {2}if \(isShuttingDown\) return;.*\n {2}isShuttingDown = true;\n {2}setTimeout\(.*\)\.unref\(\);/g;
+  for (const page of manual) {
+    const text = read(page);
+    const registrations = text.match(/^.*process\.on(?:ce)?\(.*$/gm) ?? [];
+    const signalLines = registrations.filter((line) => line.includes('"SIG'));
+    expect(text.match(handler) ?? [], page).toHaveLength(signalLines.length);
+  }
+});
+
 test("the changelog starts with the current version, and dates every release", () => {
   const { version } = JSON.parse(read("packages/core/package.json"));
   const headings = captures(read("CHANGELOG.md"), /^## (.+)$/gm);
