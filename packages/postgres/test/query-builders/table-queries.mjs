@@ -1,4 +1,4 @@
-// The `query` functions of docs/backends/postgres-table.md. Each entry connects, and returns the function.
+// The `query` functions of docs/backends/postgres-table-setup.md. Each entry connects, and returns the function.
 /** @typedef {import("@holdfast/postgres").PostgresQuery} PostgresQuery */
 /** @type {Record<string, (url: string) => Promise<PostgresQuery>>} */
 export const queries = {
