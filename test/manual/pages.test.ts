@@ -97,14 +97,26 @@ test.each(["redis", "redlock", "postgres", "postgres-table", "etcd"])(
   },
 );
 
-test("every signal handler in the manual runs once and has a deadline", () => {
-  const handler =
-    /function shutDown\(\) \{\n {2}if \(isShuttingDown\) return;.*\n {2}isShuttingDown = true;\n {2}setTimeout\(.*\)\.unref\(\);/g;
-  for (const page of manual) {
-    const text = read(page);
-    const registrations = text.match(/^.*process\.on(?:ce)?\(.*$/gm) ?? [];
-    const signalLines = registrations.filter((line) => line.includes('"SIG'));
-    expect(text.match(handler) ?? [], page).toHaveLength(signalLines.length);
+test("every recipe that handles a signal uses the same shutDown function", () => {
+  const opening = [
+    "function shutDown() {",
+    "  if (isShuttingDown) return; // A signal can arrive twice.",
+    "  isShuttingDown = true;",
+    "  setTimeout(() => process.exit(1), 30_000).unref();",
+  ].join("\n");
+  const registration = 'process.on("SIGINT", shutDown).on("SIGTERM", shutDown);';
+  const signal = /["'`]SIG(?:INT|TERM)["'`]/;
+  const recipes = files.flatMap((file) =>
+    recipesOf(file)
+      .filter((code) => signal.test(code))
+      .map((code) => ({ path: file.path, code })),
+  );
+  expect(recipes.map((recipe) => recipe.path)).toContain("docs/guides/graceful-shutdown.md");
+  for (const recipe of recipes) {
+    expect(recipe.code, recipe.path).toContain("let isShuttingDown = false;");
+    expect(recipe.code, recipe.path).toContain(opening);
+    expect(recipe.code, recipe.path).toContain(registration);
+    expect(recipe.code.replace(registration, ""), recipe.path).not.toMatch(signal);
   }
 });
 
@@ -212,6 +224,15 @@ function filesNamedIn(page: string): string[] {
 /** The first group of every match. */
 function captures(text: string, pattern: RegExp): string[] {
   return [...text.matchAll(pattern)].map(([, found = ""]) => found);
+}
+
+/** The code that a reader copies: a page's `js` and `ts` blocks, or a package's `@example` comments. */
+function recipesOf(file: { path: string; text: string }): string[] {
+  if (file.path.endsWith(".md")) return captures(file.text, /^ *```[jt]s\b.*\n([\s\S]*?)^ *```$/gm);
+  if (!/^packages\/[^/]+\/src\//.test(file.path)) return [];
+  return captures(file.text, /@example([\s\S]*?)\*\//g).map((code) =>
+    code.replaceAll(/^ *\* ?/gm, ""),
+  );
 }
 
 function shellBlocksOf(page: string): string[] {
