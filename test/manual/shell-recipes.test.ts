@@ -20,7 +20,7 @@ const EXEMPT = [
   "npm install ioredis tsx",
   // These release their lock after a failure, which `packages/cli/test/recipes.test.ts` tests.
   "holdfast acquire deploy",
-  'ticket="deploy.',
+  "ticket=$(mktemp",
 ];
 
 /** Replaces every program. It counts its calls in a file, and fails in the call numbered `FAILING_STEP`. */
