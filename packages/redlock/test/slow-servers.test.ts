@@ -54,6 +54,15 @@ test("servers that are 200 ms away vote on the first request after a pause, and 
   await take(provider, request("after"));
 });
 
+test("a client that has only run doctor adopts a lock on servers that are 200 ms away", async () => {
+  const [holder, adopter] = [await newClient(), servers.locks({ provider: open() })];
+  await adopter.doctor();
+  const ticket = (await holder.acquire("job")).detach();
+  for (const proxy of proxies) proxy.delay("to-client", 200);
+  const lease = await adopter.adopt(ticket);
+  expect(await lease.release()).toBe("released");
+});
+
 test("G-07 readers do not overtake a writer whose lead responds after the member timeout", async () => {
   const [holder, writer, reader] = await Promise.all([newClient(), newClient(), newClient()]);
   const held = await holder.acquire("document", { shared: true });

@@ -26,7 +26,7 @@ export class Preparation {
 
   /** True if a majority of the members has joined. */
   get isJoined(): boolean {
-    const joinedCount = this.#members.filter(({ joined }) => joined !== undefined).length;
+    const joinedCount = this.#members.filter(({ isJoined }) => isJoined).length;
     return joinedCount >= this.#host.majority;
   }
 

@@ -64,6 +64,8 @@ export class QuorumMember {
   #wasDisconnected = false;
   #joined: Joined | undefined;
   #joining: Promise<Joined> | undefined;
+  /** True from a join for `doctor` until the next preparation has ended. */
+  #isOnlyExamined = false;
 
   constructor(index: number, provider: LockProvider, settings: QuorumSettings) {
     this.index = index;
@@ -81,6 +83,11 @@ export class QuorumMember {
   /** Undefined until the member has joined. */
   get joined(): Joined | undefined {
     return this.#joined;
+  }
+
+  /** True if the member has joined. A join for `doctor` does not count if it left work for {@link prepare}. */
+  get isJoined(): boolean {
+    return this.#isOnlyExamined ? this.isReady : this.#joined !== undefined;
   }
 
   /** The provider that receives acquires and renewals. */
@@ -153,7 +160,11 @@ export class QuorumMember {
   /** Joins, or does the work that must precede the next vote. */
   async prepare(): Promise<void> {
     const { readiness } = this.#joined ?? (await this.join());
-    if (!this.isReady) await readiness?.prepare();
+    try {
+      if (!this.isReady) await readiness?.prepare();
+    } finally {
+      this.#isOnlyExamined = false;
+    }
   }
 
   /** Joins if necessary. Rejects if the member has too many unknown outcomes. */
@@ -277,6 +288,7 @@ export class QuorumMember {
       );
     }
     this.#joined = joined;
+    this.#isOnlyExamined = purpose?.isForDoctor === true && !this.isReady;
     return joined;
   }
 }
