@@ -26,13 +26,13 @@ afterAll(() => installations.remove());
 
 interface Scene {
   readonly servers: readonly RedisServer[];
-  open(version: Version): Core.Locks;
+  open(version: Version): Core.LockManager;
 }
 
 /** Starts three servers, and resolves when their guard has passed. */
 async function startScene({ onTestFinished }: TestContext): Promise<Scene> {
   const servers = await startRedisMany(3, { persistence: "always" });
-  const clients: Core.Locks[] = [];
+  const clients: Core.LockManager[] = [];
   onTestFinished(async () => {
     await Promise.all(clients.map((locks) => locks.close()));
     await Promise.all(servers.map((server) => server.stop()));
@@ -71,7 +71,7 @@ async function restart({ servers }: Scene, keepData: boolean): Promise<void> {
 }
 
 /** Makes one attempt on a new name, and returns `granted`, `abstaining` or an unexpected error. */
-async function vote(locks: Core.Locks): Promise<unknown> {
+async function vote(locks: Core.LockManager): Promise<unknown> {
   try {
     return await locks.using(crypto.randomUUID(), () => "granted", { waitMs: 0 });
   } catch (error) {
@@ -81,13 +81,13 @@ async function vote(locks: Core.Locks): Promise<unknown> {
 }
 
 /** Locks with the released client, and resolves when every server has its marker. */
-async function lockWith(released: Core.Locks, scene: Scene): Promise<void> {
+async function lockWith(released: Core.LockManager, scene: Scene): Promise<void> {
   await released.using("released", () => {});
   const hasMarkers = async () => !(await onEach(scene, "GET", MARKER)).includes(null);
   await until("every server has the marker", hasMarkers);
 }
 
-const EVENTS: [string, string, (scene: Scene, released: Core.Locks) => Promise<unknown>][] = [
+const EVENTS: [string, string, (scene: Scene, released: Core.LockManager) => Promise<unknown>][] = [
   ["no failure", "granted", async () => {}],
   ["a restart without data", "abstaining", (scene) => restart(scene, false)],
   ["a restart with data", "abstaining", (scene) => restart(scene, true)],

@@ -55,7 +55,9 @@ test("servers that are 200 ms away vote on the first request after a pause, and 
 });
 
 test("a client that has only run doctor adopts a lock on servers that are 200 ms away", async () => {
-  const [holder, adopter] = [await newClient(), servers.locks({ provider: open() })];
+  const holder = await newClient();
+  const adopter = createLocks({ provider: open() });
+  servers.defer(() => adopter.close({ timeoutMs: 100 }));
   await adopter.doctor();
   const ticket = (await holder.acquire("job")).detach();
   for (const proxy of proxies) proxy.delay("to-client", 200);
