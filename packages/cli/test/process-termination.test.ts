@@ -193,8 +193,10 @@ describeInShells("without a terminal", () => {
   });
 
   test("descendants are terminated if the signal reaches holdfast after it has ended the command", async () => {
-    const late = "while kill -0 $$; do :; done; kill $PPID; exec sleep 60";
-    const run = runScript("late", `new-session sh -c "${late}" ${QUIET} & echo worker $!; kill $$`);
+    // Only the late signal stops a daemon. Its parent stays alive, so that it is also found without /proc.
+    const late = "kill $$; while kill -0 $$; do :; done; kill $PPID; exec sleep 60";
+    const daemon = `new-session sh -c "echo worker \\$\\$; exec ${QUIET}; ${late}"`;
+    const run = runScript("late", `(${daemon} & wait) & wait`);
     const worker = await pidOf(run, "worker");
     expect((await run.finished()).code).toBe(143);
     expect(isAlive(worker)).toBe(false);
