@@ -130,7 +130,9 @@ export function redisSettings(options: RedisOptions): RedisSettings {
   checkKeys(options, "redis(options)", KNOWN);
   if ((options.client === undefined) === (options.url === undefined)) {
     const problem = options.url === undefined ? "both are undefined" : "not both";
-    throw new TypeError(`redis() requires either client or url, but ${problem}`);
+    throw new TypeError(
+      `redis() requires either client or url, as in redis({ client }), but ${problem}`,
+    );
   }
   if (options.client !== undefined && ("driver" in options || "tls" in options)) {
     throw new TypeError("driver and tls apply only with url; configure TLS on the client instead");
