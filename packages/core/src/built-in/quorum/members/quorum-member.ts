@@ -64,7 +64,7 @@ export class QuorumMember {
   #wasDisconnected = false;
   #joined: Joined | undefined;
   #joining: Promise<Joined> | undefined;
-  /** True from a join for `doctor` until the next preparation has ended. */
+  /** True if `doctor` made the member join, and {@link prepare} has not finished since then. */
   #isOnlyExamined = false;
 
   constructor(index: number, provider: LockProvider, settings: QuorumSettings) {
@@ -85,7 +85,7 @@ export class QuorumMember {
     return this.#joined;
   }
 
-  /** True if the member has joined. A join for `doctor` does not count if it left work for {@link prepare}. */
+  /** True if the member has joined. If `doctor` made it join, it must also be ready to vote. */
   get isJoined(): boolean {
     return this.#isOnlyExamined ? this.isReady : this.#joined !== undefined;
   }
