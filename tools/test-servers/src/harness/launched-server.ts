@@ -20,7 +20,7 @@ export interface LaunchedServer {
   readonly clock?: ServerClock | undefined;
   /** Undefined while the server is not running. */
   readonly pid: number | undefined;
-  /** Sends SIGKILL and resolves when the process has exited. */
+  /** Sends SIGKILL and resolves when the server's processes have exited. */
   kill(): Promise<void>;
   /** Sends SIGSTOP and resolves when the process is paused. Connections stay open but get no responses. */
   pause(): Promise<void>;

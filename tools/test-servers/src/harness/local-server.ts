@@ -24,6 +24,7 @@ const HOST = "127.0.0.1";
 /** PostgreSQL's `initdb` can take 30 seconds on a busy machine. */
 const READY_TIMEOUT_MS = 45_000;
 const STOPPED_TIMEOUT_MS = 5_000;
+const REMOVAL_ATTEMPTS_MAX = 5;
 /** Enough for a stack trace. */
 const CRASH_LOG_CHARS_MAX = 10_000;
 const LOG_TAIL_CHARS_MAX = 2_000;
@@ -54,6 +55,8 @@ class LocalServer implements LaunchedServer {
   readonly #location: ServerLocation;
   readonly #unguard: () => void;
   #child: ChildProcess | undefined;
+  /** The server gets an unused pipe, which stays open until every process that inherited it has exited. */
+  #isPipeOpen = false;
   #stopped = false;
 
   constructor(plan: LaunchPlan, binaryPath: string, port: number) {
@@ -71,8 +74,7 @@ class LocalServer implements LaunchedServer {
     this.#unguard = guardExit(() => {
       if (this.#child !== undefined) signalTree(this.#child, "SIGKILL");
       this.#discard();
-      // Retries because a killed process may write one more file before it exits.
-      rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
+      removeFolderAtExit(this.#folder);
     });
   }
 
@@ -101,9 +103,23 @@ class LocalServer implements LaunchedServer {
     return this.#end(undefined);
   }
 
+  /**
+   * A process can outlive the main one and still write to the data folder. For example, PostgreSQL starts a new log
+   * collector during its shutdown.
+   */
   async #end(stopSignal: NodeJS.Signals | undefined): Promise<void> {
+    const killed = await this.#endMainProcess(stopSignal);
+    await until(
+      "all server processes have exited",
+      () => !this.#isPipeOpen && !killed.some(isRunning),
+      STOPPED_TIMEOUT_MS,
+    );
+  }
+
+  /** Also kills the descendants, and returns their pids. */
+  async #endMainProcess(stopSignal: NodeJS.Signals | undefined): Promise<readonly number[]> {
     const child = this.#child;
-    if (child === undefined) return;
+    if (child === undefined) return [];
     const exited = once(child, "exit");
     // Pause a multi-process server first, so that it cannot fork while its processes are being killed.
     if (descendantsOf(child).length > 0) await this.pause();
@@ -112,11 +128,7 @@ class LocalServer implements LaunchedServer {
       : signalTree(child, "SIGKILL");
     const timer = setTimeout(() => signalTree(child, "SIGKILL"), STOPPED_TIMEOUT_MS);
     await exited.finally(() => clearTimeout(timer));
-    await until(
-      "all server processes have exited",
-      () => !killed.some(isRunning),
-      STOPPED_TIMEOUT_MS,
-    );
+    return killed;
   }
 
   async pause(): Promise<void> {
@@ -167,6 +179,10 @@ class LocalServer implements LaunchedServer {
     };
     child.once("exit", onExit);
     child.once("error", onExit);
+    this.#isPipeOpen = true;
+    child.once("close", () => {
+      this.#isPipeOpen = false;
+    });
     await until(
       `${this.#plan.kind.name} on port ${this.address.port} is ready`,
       async () => hasExited || (await this.#isReady(child)),
@@ -184,13 +200,13 @@ class LocalServer implements LaunchedServer {
     // A separate process group keeps Ctrl-C from reaching the server, so the program can stop it last. This is safe
     // only if the server dies with its parent.
     const detached = program !== command[0];
-    // Unlike a pipe, a file needs no reader, and it can be quoted if the start fails.
+    // The output goes to a file, which never fills up as a pipe does, and can be quoted if the start fails.
     const log = openSync(this.#logPath, "w");
     try {
       return spawn(program, args, {
         cwd: this.#location.dataDir,
         detached,
-        stdio: ["ignore", log, log],
+        stdio: ["ignore", log, log, "pipe"],
       });
     } finally {
       closeSync(log);
@@ -233,4 +249,16 @@ async function removeFolder(folder: string): Promise<void> {
   // If the last file that `rm` examined was the server's socket, the module loader would stop resolving symbolic links:
   // https://github.com/nodejs/node/issues/51142. Examining a folder resets that state.
   statSync(dirname(folder));
+}
+
+/** A killed process may create one more file. The `maxRetries` option would miss it, because it lists a folder only once. */
+function removeFolderAtExit(folder: string): void {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      rmSync(folder, { recursive: true, force: true });
+      return;
+    } catch (error) {
+      if (attempt === REMOVAL_ATTEMPTS_MAX) throw error;
+    }
+  }
 }
