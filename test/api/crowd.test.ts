@@ -3,6 +3,7 @@ import { RandomStream } from "../../tools/command-line/dist/random-stream.js";
 import { hasServer, type Outcomes, runCrowd } from "./crowd/crowd.ts";
 import { behindJitter } from "./crowd/jitter.ts";
 import { KINDS } from "./crowd/kinds.ts";
+import { LateVotes } from "./crowd/late-votes.ts";
 import { backends, memoryFixture, PATIENCE_MS, selectedBackends, usePackage } from "./subject.ts";
 
 /** Runs many concurrent callers on a healthy server. README.md describes the variables. */
@@ -32,9 +33,12 @@ describe.each(fixtures)("G-01 G-04 G-09 G-13 on $id", { timeout }, (fixture) => 
   async function check(url: string, defaultSeed: number): Promise<void> {
     const seed = Number(HOLDFAST_API_SEED ?? defaultSeed);
     expect([seed, durationMs].filter(Number.isFinite), "the seed and the duration").toHaveLength(2);
-    const outcomes = await runCrowd(subject, fixture, { url, seed, durationMs });
+    const lateVotes = fixture.id === "redlock" ? new LateVotes(subject) : undefined;
+    const options = { url, seed, durationMs };
+    const outcomes = await runCrowd(lateVotes?.subject ?? subject, fixture, options);
     if (HOLDFAST_API_SECONDS)
       console.info(fixture.id, JSON.stringify(outcomes, Object.keys(outcomes).sort()));
+    await lateVotes?.remove();
     await expect.poll(leftovers).toEqual([]);
   }
 
