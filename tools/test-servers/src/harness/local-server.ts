@@ -55,7 +55,7 @@ class LocalServer implements LaunchedServer {
   readonly #location: ServerLocation;
   readonly #unguard: () => void;
   #child: ChildProcess | undefined;
-  /** The server gets an unused pipe, which stays open until every process that inherited it has exited. */
+  /** True until every process that inherited the server's file descriptor 3 has exited. That pipe carries no data. */
   #isPipeOpen = false;
   #stopped = false;
 
@@ -104,8 +104,8 @@ class LocalServer implements LaunchedServer {
   }
 
   /**
-   * A process can outlive the main one and still write to the data folder. For example, PostgreSQL starts a new log
-   * collector during its shutdown.
+   * Ends the server and waits for all of its processes, because a child process can outlive its parent and write to
+   * the data folder. For example, PostgreSQL starts a new log collector during its shutdown.
    */
   async #end(stopSignal: NodeJS.Signals | undefined): Promise<void> {
     const killed = await this.#endMainProcess(stopSignal);
@@ -200,7 +200,7 @@ class LocalServer implements LaunchedServer {
     // A separate process group keeps Ctrl-C from reaching the server, so the program can stop it last. This is safe
     // only if the server dies with its parent.
     const detached = program !== command[0];
-    // The output goes to a file, which never fills up as a pipe does, and can be quoted if the start fails.
+    // The output is written to a file, because an unread pipe would block the server. Errors include the last lines.
     const log = openSync(this.#logPath, "w");
     try {
       return spawn(program, args, {
@@ -251,7 +251,10 @@ async function removeFolder(folder: string): Promise<void> {
   statSync(dirname(folder));
 }
 
-/** A killed process may create one more file. The `maxRetries` option would miss it, because it lists a folder only once. */
+/**
+ * Repeats the whole removal, because a killed process can create a file before it exits. The `maxRetries` option is
+ * not sufficient: `rmSync` does not list the folder again when it retries.
+ */
 function removeFolderAtExit(folder: string): void {
   for (let attempt = 1; ; attempt += 1) {
     try {
