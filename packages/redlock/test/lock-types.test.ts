@@ -86,6 +86,20 @@ test.each([
   },
 );
 
+test.each([
+  ["exclusive", {}],
+  ["shared", { shared: true }],
+])("a minimum hold ends on every server that granted the lock: %s", async (kind, options) => {
+  const name = `everywhere ${kind}`;
+  const lease = await newClient().acquire(name, { ...options, ttlMs: 60_000, minHoldMs: 1_000 });
+  await until(
+    "every server has the lock",
+    async () => !(await servers.stored(name)).includes(null),
+  );
+  await lease.release();
+  await servers.nothingStored(name);
+});
+
 test("a holder that waited releases its turn in the queue when its minimum hold begins", async () => {
   const first = await newClient().acquire("job");
   const second = newClient().using("job", () => {}, { minHoldMs: 5_000 });

@@ -4,13 +4,14 @@ import type { Subject } from "../subject.ts";
 type Renewal = Parameters<LockProvider["renew"]>[0][number];
 
 /**
- * After a minimum hold or a transfer, a slow member of a quorum can keep the lock for its TTL, as
- * `docs/internals/edge-cases.md` states. This class removes the votes of those holders, and of no others.
+ * Releases each lock that had a minimum hold or was adopted by several providers. A slow Redlock server can keep
+ * such a lock for its TTL; see `docs/internals/edge-cases.md`.
  */
 export class LateVotes {
   /** The subject, with providers that report their renewals to this object. */
   readonly subject: Subject;
   readonly #renewalsByHolder = new Map<string, Renewal>();
+  readonly #adoptersByHolder = new Map<string, LockProvider>();
 
   constructor(subject: Subject) {
     const openProvider = async (url: string) => this.#watch(await subject.openProvider(url));
@@ -27,12 +28,16 @@ export class LateVotes {
   #watch(provider: LockProvider): LockProvider {
     const renew = provider.renew.bind(provider);
     provider.renew = (renewals) => {
-      for (const renewal of renewals) {
-        if (renewal.isFinal || renewal.isAdoption)
-          this.#renewalsByHolder.set(renewal.holderId, renewal);
-      }
+      for (const renewal of renewals) this.#record(renewal, provider);
       return renew(renewals);
     };
     return provider;
+  }
+
+  #record(renewal: Renewal, provider: LockProvider): void {
+    const { holderId, isFinal, isAdoption } = renewal;
+    const previousAdopter = this.#adoptersByHolder.get(holderId) ?? provider;
+    if (isAdoption) this.#adoptersByHolder.set(holderId, provider);
+    if (isFinal || previousAdopter !== provider) this.#renewalsByHolder.set(holderId, renewal);
   }
 }

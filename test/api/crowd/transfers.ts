@@ -31,7 +31,10 @@ export async function transfer(call: Call, first: Lease): Promise<"ran"> {
   if (ticket === undefined || options.minHoldMs !== undefined || call.client.isClosing)
     return "ran";
   const { locks } = random.pick(scene.clients.lasting);
-  const again = await unless("LEASE_LOST", locks.adopt(ticket));
+  const adoption = unless("LEASE_LOST", locks.adopt(ticket));
+  // On Redlock, the outcome can be unknown until the release has reached every server.
+  const mayBeUnknown = scene.backend.id === "redlock";
+  const again = await (mayBeUnknown ? unless("BACKEND_UNAVAILABLE", adoption) : adoption);
   call.require(again === undefined, "adoption", "adopted a ticket after its lock was released");
   return "ran";
 }
