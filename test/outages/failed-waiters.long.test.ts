@@ -36,13 +36,14 @@ const BACKENDS = [
 ];
 const cases = BACKENDS.flatMap((id) => FAILURES.map((failure) => ({ id, ...failure })));
 
-/** Reads the table of recovery times, in the row that links to the backend's page. */
+/** Reads the table of recovery times, in the row that links to the backend's page or its setup page. */
 function documentedMs(id: string, column: string): number {
   const rows = readFileSync(PAGE, "utf8")
     .split("\n")
     .map((line) => line.split(/\s*\|\s*/));
   const index = rows.find((cells) => cells.includes(column))?.indexOf(column) ?? -1;
-  const cell = rows.find(([, backend]) => backend?.includes(`/${id}.md`))?.[index] ?? "";
+  const link = new RegExp(`/${id}(-setup)?\\.md`);
+  const cell = rows.find(([, backend = ""]) => link.test(backend))?.[index] ?? "";
   expect(cell).toMatch(/^(No delay|\d+ second)/);
   return cell === "No delay" ? 0 : Number.parseInt(cell, 10) * 1_000;
 }
