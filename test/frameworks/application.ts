@@ -20,6 +20,11 @@ export function eventually<Result>(check: () => Result | Promise<Result>): Promi
   return vi.waitFor(check, { timeout: STEP_MS_MAX / 2, interval: 250 });
 }
 
+/** Returns the URL of a Redis server that no longer runs. */
+export async function stoppedRedisUrl(): Promise<string> {
+  return `redis://127.0.0.1:${await freePort()}`;
+}
+
 /** Gives a test file a Redis server, and a project with `holdfast`, `packages` and the `app` blocks of `pages`. */
 export function useApplication(pages: string[], packages: string[]) {
   const cwd = mkdtempSync(path.join(tmpdir(), "holdfast-app-"));

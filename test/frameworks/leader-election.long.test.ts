@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { eventually, STEP_MS_MAX, useApplication } from "./application.ts";
+import { eventually, STEP_MS_MAX, stoppedRedisUrl, useApplication } from "./application.ts";
 
 const { run, start } = useApplication(
   ["docs/lock-types/leader-election.md"],
@@ -63,4 +63,21 @@ test("one of three replicas consumes the queue, also after a lost lock and a shu
 
   expect(await remaining.find((replica) => replica !== third)?.stop()).toBe(0);
   expect(await third.stop()).toBe(0);
+});
+
+const SIGNALLED_WHEN_ELECTED = [
+  "--input-type=module",
+  "--eval",
+  `import { subscribe } from "node:diagnostics_channel";
+  subscribe("holdfast:granted", () => setImmediate(() => process.emit("SIGINT")));
+  await import("./consumer.mjs");`,
+];
+
+test("a leader exits cleanly at a signal that arrives while its worker connects", async () => {
+  expect(await run(SIGNALLED_WHEN_ELECTED)).toBe("elected\nstepped down\n");
+});
+
+test("a leader exits cleanly at a signal while the Redis server of its queue is down", async () => {
+  const output = await run(SIGNALLED_WHEN_ELECTED, { REDIS_URL: await stoppedRedisUrl() });
+  expect(output).toContain("stepped down");
 });

@@ -2,7 +2,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { freePort } from "../../tools/test-servers/dist/index.js";
-import { eventually, SIGNALS, STEP_MS_MAX, useApplication } from "./application.ts";
+import {
+  eventually,
+  SIGNALS,
+  STEP_MS_MAX,
+  stoppedRedisUrl,
+  useApplication,
+} from "./application.ts";
 
 const { cwd, run, serve, start } = useApplication(
   ["docs/guides/frameworks.md"],
@@ -125,6 +131,11 @@ describe("the framework recipes", { timeout: STEP_MS_MAX }, () => {
       "--eval",
       'import "./sync-worker.mjs"; process.emit("SIGINT");',
     ]);
+  });
+
+  test("the BullMQ worker exits cleanly at a signal while its Redis server is down", async () => {
+    const module = 'import "./sync-worker.mjs"; process.emit("SIGINT");';
+    await run(["--input-type=module", "--eval", module], { REDIS_URL: await stoppedRedisUrl() });
   });
 
   test("the BullMQ worker exits at its deadline if a step hangs", async () => {
