@@ -218,7 +218,7 @@ describe.each<[string, Recipe]>(Object.entries(RECIPES))(
       // The server accepts connections in order, so it has this one before the request.
       const silent = await connectTo(port);
       const result = await signalDuring(client(false));
-      // As the manual states, NestJS itself can wait for this client, but not with a held lock.
+      // As the manual states, NestJS itself can wait for this client. The request's lock must not wait too.
       if (recipe === RECIPES.NestJS) {
         expect(await isHeld()).toBe(false);
         silent.destroy();
