@@ -136,10 +136,9 @@ describe("the forms that other tools print", () => {
       "encrypted",
       { tls: TRUST },
     ],
-    [
-      `mysql2://worker:pw@${address}?encoding=utf8mb4&pool=5`,
-      /^CONFIG_INVALID: .*did you mean mysql/,
-    ],
+    // Rails
+    [`mysql2://worker:pw@${address}?encoding=utf8mb4&pool=5`, "plain"],
+    [`trilogy://worker:pw@${address}?encoding=utf8mb4&pool=5`, "plain"],
     // PlanetScale, and Aiven or DigitalOcean
     [`mysql://worker:pw@${address}?sslaccept=strict`, "encrypted", { tls: TRUST }],
     [`mysql://worker:pw@${address}?ssl-mode=REQUIRED`, "encrypted"],
