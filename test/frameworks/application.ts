@@ -20,7 +20,7 @@ export function eventually<Result>(check: () => Result | Promise<Result>): Promi
   return vi.waitFor(check, { timeout: STEP_MS_MAX / 2, interval: 250 });
 }
 
-/** Returns the URL of a Redis server that no longer runs. */
+/** Returns the URL of an unused port, which refuses connections as a stopped Redis server does. */
 export async function stoppedRedisUrl(): Promise<string> {
   return `redis://127.0.0.1:${await freePort()}`;
 }
