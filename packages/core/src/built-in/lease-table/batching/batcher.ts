@@ -72,7 +72,7 @@ export class Batcher {
     { needsLatest = false }: Partial<Pick<ReadCall, "needsLatest">> = {},
   ): Promise<Reading> {
     return this.#backoff.run(name, () =>
-      this.#submit<Reading>(name, (queue, call) => queue.addRead(name, { ...call, needsLatest })),
+      this.#submit<Reading>(name, (queue, call) => queue.addRead(name, { needsLatest, ...call })),
     );
   }
 
@@ -106,8 +106,8 @@ export class Batcher {
   }
 
   #append(name: string, request: WriteRequest, isUrgent: boolean): Promise<Receipt> {
-    return this.#submit(name, (queue, call) =>
-      queue.addWrite(name, { ...call, ...request }, isUrgent),
+    return this.#submit(name, (queue, { resolve, reject }) =>
+      queue.addWrite(name, { resolve, reject, ...request }, isUrgent),
     );
   }
 

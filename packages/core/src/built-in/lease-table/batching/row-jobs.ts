@@ -124,10 +124,10 @@ export class RowJobs {
   #writeOf(name: string, id: string, { seen, calls }: Omit<BatchEntry, "write">): ItemWrite {
     const operations = calls.map((call) => (isWithdrawn(call) ? NO_OPERATION : call.operation));
     return {
-      ...rowWrite(name, seen, { id, operations }),
-      ...hintsOf(this.#backend, calls),
       replacement: () =>
         calls.some(isWithdrawn) ? this.#writeOf(name, id, { seen, calls }) : undefined,
+      ...rowWrite(name, seen, { id, operations }),
+      ...hintsOf(this.#backend, calls),
     };
   }
 
@@ -146,9 +146,9 @@ export class RowJobs {
       if (results === undefined && view.stamp <= seen.stamp) throw staleReadError(this.#backend);
     }
     this.views.set(write.name, view);
-    const receipt = { ...reading, ...sent, dateMs, isSkipped, operationCount: calls.length };
+    const receipt = { dateMs, isSkipped, operationCount: calls.length, ...reading, ...sent };
     for (const [at, call] of calls.entries()) {
-      call.resolve({ ...receipt, result: results?.[at], lease: reading.leases[at] });
+      call.resolve({ result: results?.[at], lease: reading.leases[at], ...receipt });
     }
   }
 
