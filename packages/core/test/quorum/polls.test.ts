@@ -38,6 +38,16 @@ describe.each([3, 1, 0])("with %i turn queues", (queueCount) => {
     expect(members.flatMap(({ acquires }) => acquires)).toEqual([]);
   });
 
+  test("a wait that times out after a poll reports every member", async () => {
+    const { clock, open } = await contended({ queueCount });
+    const waiting = settled(open().acquire("a", { ...LONG, waitMs: 1_000 }));
+    await clock.advance(1_000);
+    const { error } = await waiting;
+    expect(error?.code).toBe("WAIT_TIMEOUT");
+    expect(error?.votes?.map(({ member }) => member)).toHaveLength(3);
+    expect(error?.votes?.filter(({ answer }) => answer === "held").length).toBeGreaterThan(1);
+  });
+
   test.each([0, 1, 2])("a release that misses member %i does not delay a waiter", async (index) => {
     const { clock, members, lease, waiter } = await contended({ queueCount });
     at(members, index).behave("silent", "release");

@@ -1,3 +1,4 @@
+import type { Vote } from "../../../provider/membership.ts";
 import type { AcquireRequest, Claim, LockState, Refusal } from "../../../provider/provider.ts";
 import { startPatientTimer } from "../../../time/patient-timer.ts";
 import type { RoundHost } from "../majority/majority.ts";
@@ -30,7 +31,7 @@ export class Polls {
     // Reading a session's lock can scan the server's whole lock table, so it waits until another member lacks the lock.
     const unread = members.filter(({ provider }) => provider.capabilities.endsBy === "session");
     const pending = new Set<QuorumMember>();
-    const blocking: LockState[] = [];
+    const blocking = new Map<QuorumMember, LockState>();
     let freeCount = 0;
     let wake = (): void => undefined;
     const read = async (member: QuorumMember): Promise<void> => {
@@ -38,7 +39,7 @@ export class Polls {
       const state = await this.#read(member, request);
       pending.delete(member);
       if (state === "free") freeCount += 1;
-      else if (state !== "unknown") blocking.push(state);
+      else if (state !== "unknown") blocking.set(member, state);
       wake();
     };
     for (const member of members) if (!unread.includes(member)) void read(member);
@@ -46,7 +47,8 @@ export class Polls {
       if (freeCount > 0) for (const member of unread.splice(0)) void read(member);
       const likelyCount = [...pending].filter((each) => this.isResponsive(each, request)).length;
       const mayWin = freeCount + unread.length + likelyCount >= majority;
-      if (!mayWin && freeCount + blocking.length >= majority) return refusalOf(blocking);
+      if (!mayWin && freeCount + blocking.size >= majority)
+        return refusalOf(this.#members, blocking);
       if (likelyCount === 0) break;
       await new Promise<void>((resolve) => {
         wake = resolve;
@@ -87,7 +89,23 @@ export class Polls {
   }
 }
 
-function refusalOf(blocking: readonly LockState[]): Refusal {
-  const retryAfterMs = Math.min(...blocking.flatMap(({ remainingMs }) => remainingMs ?? []));
-  return { granted: false, why: "held", ...(Number.isFinite(retryAfterMs) && { retryAfterMs }) };
+function refusalOf(
+  members: readonly QuorumMember[],
+  blocking: ReadonlyMap<QuorumMember, LockState>,
+): Refusal {
+  const votes = members.map(
+    (each): Vote =>
+      blocking.has(each)
+        ? { member: each.label, answer: "held" }
+        : { member: each.label, answer: "unknown", why: "no vote was requested" },
+  );
+  const retryAfterMs = Math.min(
+    ...[...blocking.values()].flatMap(({ remainingMs }) => remainingMs ?? []),
+  );
+  return {
+    granted: false,
+    why: "held",
+    votes,
+    ...(Number.isFinite(retryAfterMs) && { retryAfterMs }),
+  };
 }
