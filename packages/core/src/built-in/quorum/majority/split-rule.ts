@@ -6,6 +6,8 @@ export type BallotView = Readonly<Pick<Ballot, "state" | "member" | "hasRefused"
 /** An attempt that a member has refused. A rule can ask that member again or give up, and neither can cause a grant. */
 export interface SplitVote {
   readonly claim: Claim;
+  /** When the attempt and its member timeout began, on the monotonic clock. */
+  readonly sentAtMs: number;
   readonly ballots: readonly BallotView[];
   /** Repeats the request to a member that refused it. */
   askAgain(member: number): void;
