@@ -31,10 +31,13 @@ const GUARD_SHARE = 0.05;
  * Injects each kind of fault repeatedly at random times, until `heal` is called. Faults use their own random stream.
  */
 export class Faults {
+  /** The furthest that a member's clock has been ahead. Its correction extends a lock on that member by this time. */
+  aheadMsMax = 0;
   readonly #run: Run;
   readonly #random: RandomStream;
   readonly #heals = new Set<Heal>();
   readonly #replace: (dead: string) => void;
+  readonly #aheadMs = new Map<Server, number>();
   #setBackMs = 0;
   #isOver = false;
 
@@ -209,7 +212,18 @@ export class Faults {
     const byMs = this.#random.between(1, 2 * ttlMsMax);
     const { clock } = server.host;
     clock.jumpWall(byMs);
-    return memberCount > 1 ? () => setClockBack(server, byMs) : NOTHING;
+    if (memberCount === 1) return NOTHING;
+    this.#recordAhead(server, byMs);
+    return () => {
+      this.#recordAhead(server, -byMs);
+      setClockBack(server, byMs);
+    };
+  }
+
+  #recordAhead(server: Server, byMs: number): void {
+    const aheadMs = (this.#aheadMs.get(server) ?? 0) + byMs;
+    this.#aheadMs.set(server, aheadMs);
+    this.aheadMsMax = Math.max(this.aheadMsMax, aheadMs);
   }
 
   #setBack(server: Server): Heal {

@@ -95,7 +95,7 @@ class SeedRun {
       else startSplitVotes(run, { faults, track: (client, work) => this.#track(client, work) });
       await this.#until(SAFETY_MS_MAX, () => world.scheduler.eventCount >= scenario.eventCountMin);
       faults.heal();
-      await this.#heal();
+      await this.#heal(faults);
       await this.#closeAll();
     } finally {
       process.off("unhandledRejection", onRejection);
@@ -154,7 +154,7 @@ class SeedRun {
   }
 
   /** After the faults have ended, checks that all work finishes and that every client can acquire every lock. */
-  async #heal(): Promise<void> {
+  async #heal({ aheadMsMax }: Faults): Promise<void> {
     const run = this.#run;
     run.isHealing = true;
     run.world.trace.add("run", "all faults have ended");
@@ -162,7 +162,10 @@ class SeedRun {
     if (!this.#isWorkOver()) this.#reportPending("after all faults ended");
     await this.#until(this.#calmMs, () => false);
     await this.#takeAll();
-    if (run.scenario.memberCount > 1) await this.#takeAllWithoutMinority();
+    if (run.scenario.memberCount === 1) return;
+    // Without a minority, every remaining member must vote, including one whose corrected clock has extended a lock.
+    await this.#until(aheadMsMax, () => false);
+    await this.#takeAllWithoutMinority();
   }
 
   /** Runs the first `clientCount` clients concurrently, each acquiring every lock in turn. */
