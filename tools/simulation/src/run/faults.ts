@@ -31,7 +31,10 @@ const GUARD_SHARE = 0.05;
  * Injects each kind of fault repeatedly at random times, until `heal` is called. Faults use their own random stream.
  */
 export class Faults {
-  /** The furthest that a member's clock has been ahead. Its correction extends a lock on that member by this time. */
+  /**
+   * The largest amount by which a member's clock has been ahead. When the clock is set back, the locks on that member
+   * expire later by up to this amount.
+   */
   aheadMsMax = 0;
   readonly #run: Run;
   readonly #random: RandomStream;
