@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { rankMembers } from "../../src/built-in/quorum/contention/rank.ts";
 import { createLocks, quorum } from "../../src/index.ts";
 import { settled } from "../support/faulty-provider.ts";
-import { at, attempt, granted, holders, scatter, testQuorum } from "./members.ts";
+import { at, attempt, granted, holders, releaseOf, scatter, testQuorum } from "./members.ts";
 
 test.each([
   [3, "up"],
@@ -51,4 +52,38 @@ test.each([0, 1, 2])("a lock held on all members but %i is refused without delay
     await granted(inner.tryAcquire(attempt("holder")));
   }
   expect(await createLocks({ provider }).tryAcquire("a")).toBeUndefined();
+});
+
+/** Only a majority is up. A competitor releases the second-ranked member just after an inspection, whose response takes 20 ms. */
+async function splitBesideFailedMembers(memberCount: number) {
+  const { clock, members, provider } = testQuorum(memberCount);
+  const ranked = rankMembers("a", members).map((index) => at(members, index));
+  for (const member of ranked.slice((memberCount + 1) / 2)) member.behave("down");
+  const contested = at(ranked, 1);
+  const { inner, inspect } = contested;
+  await granted(inner.tryAcquire(attempt("loser")));
+  contested.inspect = (name) => {
+    const state = inspect(name);
+    void inner.release(releaseOf(attempt("loser")));
+    return new Promise((resolve) => clock.setTimer(20, () => resolve(state)));
+  };
+  return { clock, ranked, provider };
+}
+
+test("the winner of a split vote collects a released vote without waiting for an inspection", async () => {
+  const { clock, provider } = await splitBesideFailedMembers(3);
+  const startedAtMs = clock.monotonicMs();
+  const grant = granted(provider.tryAcquire(attempt("winner")));
+  const waitedMs = grant.then(() => clock.monotonicMs() - startedAtMs);
+  await clock.advance(100);
+  expect(await waitedMs).toBe(0);
+});
+
+test("an inspection of a member that has since voted for the attempt does not count as a competitor's vote", async () => {
+  const { clock, ranked, provider } = await splitBesideFailedMembers(5);
+  await granted(at(ranked, 2).inner.tryAcquire(attempt("holder")));
+  const answer = provider.tryAcquire(attempt("late"));
+  await clock.advance(3_000);
+  // The holder may have a majority with the two members that are down.
+  expect(await answer).toMatchObject({ granted: false, why: "held" });
 });
