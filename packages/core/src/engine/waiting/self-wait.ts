@@ -32,7 +32,7 @@ export function warnOfSelfWait(
   }
 }
 
-/** Records what {@link warnOfLongWait} needs about a call that starts while local callers hold the lock. */
+/** Records when a call joins local holders, and whether one runs a callback, for hand-offs and {@link warnOfLongWait}. */
 export function recordHolders({ held }: NameQueue, waiter: Waiter): void {
   waiter.joinedHolderAtMs = held.settings.elapsed.nowMs();
   waiter.joinedCallback = held.holdings.find(hasCallback, CHECKED_COUNT_MAX) !== undefined;
