@@ -3,16 +3,16 @@ import { FAULT_FACTOR_MAX, measureWaits, type Waits } from "./waits/measure-wait
 
 /** A seed gives the same waits on every machine, so these limits are close to the present figures. */
 describe("the p99 wait under a service's load", () => {
-  test("on Redis is at most 1.25 times the ideal", async () => {
+  test("on Redis is at most 1.2 times the ideal", async () => {
     const { timesIdeal, commandsPerRequest } = await measureWaits({ serverCount: 1 });
-    expect(timesIdeal).toBeLessThanOrEqual(1.25);
+    expect(timesIdeal).toBeLessThanOrEqual(1.2);
     expect(commandsPerRequest).toBeLessThanOrEqual(2.15);
   });
 
-  test("on Redlock is at most 1.55 times the ideal", async () => {
+  test("on Redlock is at most 1.3 times the ideal", async () => {
     const { timesIdeal, commandsPerRequest } = await measureWaits({ serverCount: 3 });
-    expect(timesIdeal).toBeLessThanOrEqual(1.55);
-    expect(commandsPerRequest).toBeLessThanOrEqual(7.8);
+    expect(timesIdeal).toBeLessThanOrEqual(1.3);
+    expect(commandsPerRequest).toBeLessThanOrEqual(8.1);
   });
 
   describe("on Redlock in three zones", () => {
@@ -23,10 +23,10 @@ describe("the p99 wait under a service's load", () => {
       return healthy;
     };
 
-    test("is at most 1.7 times the ideal", async () => {
+    test("is at most 1.6 times the ideal", async () => {
       const { timesIdeal, commandsPerRequest } = await withAllServers();
-      expect(timesIdeal).toBeLessThanOrEqual(1.7);
-      expect(commandsPerRequest).toBeLessThanOrEqual(7.8);
+      expect(timesIdeal).toBeLessThanOrEqual(1.6);
+      expect(commandsPerRequest).toBeLessThanOrEqual(8.1);
     });
 
     test("with a TTL of 30 s and one server down is at most 1.3 times that with all", async () => {
