@@ -87,3 +87,35 @@ test("an inspection of a member that has since voted for the attempt does not co
   // The holder may have a majority with the two members that are down.
   expect(await answer).toMatchObject({ granted: false, why: "held" });
 });
+
+/** A different competitor holds each member but the arbiter. Requests and responses of votes take `delayMs` each. */
+async function splitThreeWays(delayMs: number) {
+  const { clock, members, provider } = testQuorum(3);
+  const contested = rankMembers("a", members)
+    .slice(1)
+    .map((index) => ({ member: at(members, index), request: attempt(`competitor-${index}`) }));
+  for (const member of members) scatter(member, clock, () => delayMs);
+  for (const { member, request } of contested) await granted(member.inner.tryAcquire(request));
+  return { clock, contested, provider };
+}
+
+test("an attempt does not count its own votes as a competitor's if they overtake the inspections", async () => {
+  const { clock, contested, provider } = await splitThreeWays(2);
+  const answer = provider.tryAcquire(attempt("winner"));
+  await clock.advance(3);
+  for (const { member, request } of contested) {
+    const { inner, inspect } = member;
+    await inner.release(releaseOf(request));
+    member.inspect = (name) =>
+      new Promise((resolve) => clock.setTimer(3, () => resolve(inspect(name))));
+  }
+  await clock.advance(100);
+  expect(await answer).toMatchObject({ granted: true });
+});
+
+test("the error of an unresolved split vote reports a member as held while it is asked again", async () => {
+  const { clock, provider } = await splitThreeWays(24);
+  const call = settled(createLocks({ provider }).tryAcquire("a"));
+  await clock.advance(4_000);
+  expect((await call).error?.message).toMatch(/no quorum \(faulty \d, faulty \d: held\)/);
+});
