@@ -5,7 +5,7 @@ const GAP_MS_MAX = 100;
 /** The interval at which a process that keeps reacquiring a lock joins the backend's queue. */
 const STREAK_MS_MAX = 1_000;
 /** A queue whose server has just failed delays its waiters, which must not make a caller time out on a free lock. */
-const WAIT_MS_MIN = 5_000;
+export const QUEUE_WAIT_MS_MIN = 5_000;
 
 /**
  * Detects that this process acquires a lock again immediately after each release. Where the first waiter of the
@@ -29,7 +29,7 @@ export class Streak {
     const nowMs = this.#clock.monotonicMs();
     const isContinued = nowMs - this.#releasedAtMs <= GAP_MS_MAX;
     const isTooLong = isContinued && nowMs - this.#startedAtMs >= STREAK_MS_MAX;
-    const joins = isTooLong && waitMs >= WAIT_MS_MIN;
+    const joins = isTooLong && waitMs >= QUEUE_WAIT_MS_MIN;
     if (!isContinued || joins) this.#startedAtMs = nowMs;
     return joins;
   }

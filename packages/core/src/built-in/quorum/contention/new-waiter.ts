@@ -5,8 +5,8 @@ import type { QuorumMember } from "../members/quorum-member.ts";
 
 /**
  * The rule for a caller that is about to queue. It gives up a split vote, because it could otherwise overtake the waiter
- * with the turn. `next` decides while a member that is not known to be failing has not responded: if that member is the
- * lead, all competitors would queue there while the lock is free.
+ * with the turn. `next` decides while a member has neither voted nor abstained and is not known to be failing: if that
+ * member is the lead, all competitors would queue there while the lock is free.
  */
 export class NewWaiter implements SplitRule {
   readonly #members: readonly QuorumMember[];
