@@ -4,31 +4,29 @@ packages:
   - apps/*
   - examples/*
 catalog:
-  "@aws-sdk/client-dynamodb": 3.1189.0
-  "@kubernetes/client-node": 1.4.0
+  "@aws-sdk/client-dynamodb": 3.1200.0
+  "@kubernetes/client-node": 2.0.3
   etcd3: 1.1.2
-  fast-check: 4.10.2
+  fast-check: 5.0.1
   ioredis: 6.2.0
   iovalkey: 0.4.0
-  mongodb: 7.10.1
+  mongodb: 8.0.0
   mysql2: 3.27.0
   node-zookeeper-client: 1.1.3
   pg: 8.23.1
   redis: 6.4.0
-ignoredBuiltDependencies:
-  - classic-level
-  - cpu-features
-  - protobufjs
-  - ssh2
+allowBuilds:
+  classic-level: false
+  cpu-features: false
+  protobufjs: false
+  ssh2: false
 strictPeerDependencies: true
 autoInstallPeers: false
-peerDependencyRules:
-  # mysql2 declares it as a peer; here it is hoisted from `tools/toolchain`.
-  ignoreMissing:
-    - "@types/node"
-  allowedVersions:
-    # Measured by the benchmark; it works with the newer driver although it does not say so yet.
-    "@verrou/core>ioredis": "6"
+overrides:
+  # Here it is hoisted from `tools/toolchain`.
+  "mysql2>@types/node:peer": "-"
+  # Measured by the benchmark; it works with the newer driver although it does not say so yet.
+  "@verrou/core>ioredis:peer": "6"
 # The root's own dependencies are installed by whoever installs `holdfast` from git, so these are of `tools/toolchain`.
 publicHoistPattern:
   - "@biomejs/biome"

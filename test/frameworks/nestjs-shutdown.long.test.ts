@@ -54,7 +54,7 @@ describe.each([
       "rxjs@7",
       "ioredis@5",
       "typescript@5.9",
-      "@types/node@20",
+      "@types/node@26",
     ],
   );
   let building: Promise<string> | undefined;

@@ -19,9 +19,10 @@ const { cwd, run, serve } = useApplication(
     "jest@30",
     "ts-jest@29",
     "@types/jest@30",
-    "@types/node@20",
+    "@types/node@26",
     "@opentelemetry/api@1",
-    "@opentelemetry/sdk-trace-node@2",
+    "@opentelemetry/context-async-hooks@3",
+    "@opentelemetry/sdk-trace@3",
   ],
 );
 

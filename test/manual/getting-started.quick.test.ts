@@ -123,7 +123,7 @@ describe("the guide", () => {
       const [first, second] = await Promise.all([startService(url), startService(url)]);
       const locks = await connectLocks(url);
       onTestFinished(async () => void (await locks.close()));
-      await locks.using("orders/42", () => expect.poll(first.ship, POLL).toBe("409 "));
+      await locks.using("orders/42", () => expect.poll(() => first.ship(), POLL).toBe("409 "));
 
       const shipped = first.ship();
       await expect.poll(() => locks.inspect("orders/42"), POLL).toMatchObject({ held: true });

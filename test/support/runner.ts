@@ -1,4 +1,10 @@
-import { type RunnerTask, type RunnerTestCase, type RunnerTestSuite, TestRunner } from "vitest";
+import {
+  type RunnerTask,
+  type RunnerTestCase,
+  type RunnerTestSuite,
+  TestRunner,
+  type TestTryOptions,
+} from "vitest";
 import { relativePath, rootFolder } from "../../scripts/workspace.mjs";
 import { isQuickFile } from "./quick-files.ts";
 import { Repetition } from "./repetition.ts";
@@ -52,14 +58,15 @@ export default class Runner extends TestRunner {
     await super.onBeforeRunTask(test);
   }
 
-  override onBeforeTryTask(test: RunnerTask): void {
+  override onBeforeTryTask(test: RunnerTask, options: TestTryOptions): void {
     this.#repetitions.get(test)?.startTry();
-    super.onBeforeTryTask(test);
+    super.onBeforeTryTask(test, options);
   }
 
   /** Vitest does not call `onAfterRunTask` for a test that skips itself, so a try must end here. */
-  onAfterRetryTask(test: RunnerTask): void {
+  override async onAfterRetryTask(test: RunnerTestCase, options: TestTryOptions): Promise<void> {
     this.#repetitions.get(test)?.endTry();
+    await super.onAfterRetryTask(test, options);
   }
 
   override onAfterRunTask(test: RunnerTestCase): void {

@@ -3,8 +3,7 @@ import type { ReportStore } from "./report-store.ts";
 
 /** A message from a host: a line to print, or a write with its fencing token. */
 export type HostMessage =
-  | { readonly line: string }
-  | { readonly writes: true; readonly fencingToken: bigint };
+  { readonly line: string } | { readonly writes: true; readonly fencingToken: bigint };
 
 /** Simulates a host with a child process. */
 export class Host {

@@ -22,4 +22,4 @@ try {
   send({ line: `lost the lock: ${LockError.is(error) ? error.code : error}` });
 }
 
-process.disconnect();
+process.disconnect?.();

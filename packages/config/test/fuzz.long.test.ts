@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { LockError } from "@holdfast/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { type ConfigInput, connectLocks } from "../src/index.ts";
 
@@ -93,7 +93,7 @@ describe("the only error is CONFIG_INVALID for", () => {
       fc.array(piece).map((parts) => parts.join("")),
     );
     await fc.assert(
-      fc.asyncProperty(text, (input) => check(input, { A: input })),
+      fc.property(text, (input) => check(input, { A: input })),
       { numRuns: RUNS.text },
     );
   });
@@ -110,7 +110,7 @@ describe("the only error is CONFIG_INVALID for", () => {
       )
       .map(([start, parts, count, end]) => `${start}${parts.join("").repeat(count)}${end}`);
     await fc.assert(
-      fc.asyncProperty(text, (input) => check(input, { A: input })),
+      fc.property(text, (input) => check(input, { A: input })),
       { numRuns: RUNS.repeated },
     );
   });
@@ -120,7 +120,7 @@ describe("the only error is CONFIG_INVALID for", () => {
   }, async () => {
     let connected = 0;
     await fc.assert(
-      fc.asyncProperty(url, fc.boolean(), fc.string({ maxLength: 5 }), async (text, isGiven, a) => {
+      fc.property(url, fc.boolean(), fc.string({ maxLength: 5 }), async (text, isGiven, a) => {
         const env = { A: a, ...(isGiven ? {} : { HOLDFAST_URL: text }) };
         if (await tryToConnect(isGiven ? text : undefined, env)) connected += 1;
       }),
@@ -145,7 +145,7 @@ describe("the only error is CONFIG_INVALID for", () => {
       })
       .filter((value) => value !== undefined);
     await fc.assert(
-      fc.asyncProperty(anything, (input) => check(input)),
+      fc.property(anything, (input) => check(input)),
       { numRuns: RUNS.anything },
     );
   });
@@ -181,7 +181,7 @@ describe("the only error is CONFIG_INVALID for", () => {
       { requiredKeys: ["backends"] },
     );
     await fc.assert(
-      fc.asyncProperty(fc.oneof(config, backend), (input) =>
+      fc.property(fc.oneof(config, backend), (input) =>
         check(input, { NODE_ENV: "test", A: "a", B: "memory:" }),
       ),
       { numRuns: RUNS.nearly },

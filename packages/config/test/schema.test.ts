@@ -8,7 +8,7 @@ import { type PostgresUrlOptions, postgres } from "@holdfast/postgres";
 import { type RedisUrlOptions, redis } from "@holdfast/redis";
 import { type RedlockUrlsOptions, redlock } from "@holdfast/redlock";
 import { Ajv2020 } from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, expectTypeOf, test } from "vitest";
 import {
   type BackendOptions,
@@ -135,7 +135,7 @@ test("the JSON schema and runtime validation agree on every backend option", asy
   // Many generated cases are equal, and connecting takes most of the time.
   const results = new Map<string, boolean>();
   await fc.assert(
-    fc.asyncProperty(one, async ([url, key, value]) => {
+    fc.property(one, async ([url, key, value]) => {
       const config = { backends: { main: { url, [key]: value } } };
       const says = isValid(config);
       if (says) valid += 1;

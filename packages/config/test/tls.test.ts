@@ -128,7 +128,7 @@ describe.each(["ioredis", "redis"] as const)("ssl_cert_reqs=none with %s", (driv
     const listener = createServer((socket) =>
       socket
         .on("error", () => {})
-        .once("data", (chunk) => received.push(chunk) && socket.destroy()),
+        .once("data", (chunk: Buffer) => received.push(chunk) && socket.destroy()),
     );
     onTestFinished(() => void listener.close());
     await once(listener.listen(0, "127.0.0.1"), "listening");

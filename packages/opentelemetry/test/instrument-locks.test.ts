@@ -2,12 +2,13 @@ import { channel, hasSubscribers } from "node:diagnostics_channel";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { createLocks, manualClock, memory } from "@holdfast/core";
 import { context, metrics, SpanStatusCode, trace } from "@opentelemetry/api";
+import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
 import { MeterProvider, MetricReader } from "@opentelemetry/sdk-metrics";
 import {
   InMemorySpanExporter,
-  NodeTracerProvider,
   SimpleSpanProcessor,
-} from "@opentelemetry/sdk-trace-node";
+  TracerProvider,
+} from "@opentelemetry/sdk-trace";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { type InstrumentOptions, instrumentLocks } from "../src/index.ts";
 
@@ -20,8 +21,9 @@ class PullReader extends MetricReader {
 function setUp(options?: InstrumentOptions) {
   const instrumentation = instrumentLocks(options);
   const exporter = new InMemorySpanExporter();
-  const tracing = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
-  tracing.register({ propagator: null });
+  const tracing = new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] });
+  trace.setGlobalTracerProvider(tracing);
+  context.setGlobalContextManager(new AsyncLocalStorageContextManager());
   const reader = new PullReader();
   metrics.setGlobalMeterProvider(new MeterProvider({ readers: [reader] }));
   const clock = manualClock();

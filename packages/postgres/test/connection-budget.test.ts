@@ -44,7 +44,7 @@ test("G-14 replacing unresponsive sessions stays within connectionCountMax", asy
   await using proxy = await startFaultProxy({ target: server });
   await using provider = providerOf(proxy, { connectionCountMax: 2, commandTimeoutMs: 200 });
   proxy.hold("to-server", "holdfast_try");
-  for (let sentCount = 0; sentCount < 5; ) {
+  for (let sentCount = 0; sentCount < 5;) {
     const { outcome } = await faultOf(provider.tryAcquire(request(crypto.randomUUID())));
     if (outcome === "unknown") sentCount += 1;
   }

@@ -17,7 +17,7 @@ export async function loseUnflushed(server: PostgresServer): Promise<number> {
   await server.kill();
   const [flushed, inserted] = [Number(row?.["flushed"]), Number(row?.["inserted"])];
   const folder = path.join(String(server.dataDir), "pg_wal");
-  for (let at = flushed; at < inserted; ) {
+  for (let at = flushed; at < inserted;) {
     const segment = Math.floor(at / SEGMENT_BYTES);
     const end = (segment + 1) * SEGMENT_BYTES;
     // The file name is the timeline followed by the segment number, which is split at 4 GiB boundaries.

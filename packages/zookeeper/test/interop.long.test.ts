@@ -52,7 +52,7 @@ async function foreignMutex(kind: ProgramKind & { args: string[] }, patterns: re
     await closed;
   });
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
-  return async (command: "try" | "acquire" | "release"): Promise<string> => {
+  return async (command: "try" | "acquire" | "release"): Promise<string | undefined> => {
     child.stdin.write(`${command}\n`);
     return (await lines.next()).value;
   };

@@ -17,20 +17,17 @@ export interface SeedResults {
 export async function checkSeeds(subject: Subject, seeds: readonly number[]): Promise<SeedResults> {
   const { failures, outcomes }: SeedResults = { failures: [], outcomes: {} };
   await using operator = await subject.open("createLocks");
-  const property = fc.asyncProperty(programs, async (program) => {
+  const property = fc.property(programs, async (program) => {
     const calls = await runProgram(program, { subject, operator });
     for (const { outcome = "pending" } of calls) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   });
   const remaining = seeds.values();
   const worker = async () => {
     for (const seed of remaining) {
-      const result = await fc.check(property, {
-        seed,
-        numRuns: 1,
-        unbiased: true,
-        endOnFailure: seeds.length > 1,
-      });
-      if (result.failed) failures.push({ seed, message: (result.errorInstance as Error).message });
+      const plugins = [fc.unbiased()];
+      await fc
+        .assert(property, { seed, numRuns: 1, plugins, endOnFailure: seeds.length > 1 })
+        .catch((error) => failures.push({ seed, message: (error.cause ?? error).message }));
     }
   };
   await Promise.all(Array.from({ length: CONCURRENCY[operator.capabilities.scope] }, worker));

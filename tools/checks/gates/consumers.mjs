@@ -152,7 +152,7 @@ async function install({ isCombined, ids, drivers, installer }, cwd, { url, flag
   for (const [file, text] of Object.entries(files)) writeText(path.join(cwd, file), text);
   // The cache can have an outdated `latest` tag.
   const cache = installer ? ["--no-prefer-offline", "--prefer-online"] : [];
-  await npmInstall([...drivers, "@types/node@20", ...cache], cwd, installer);
+  await npmInstall([...drivers, "@types/node@26", ...cache], cwd, installer);
   const scoped = ["core", "config", "cli", "conformance", ...ids].map((id) => `@holdfast/${id}`);
   const source = isCombined ? `--registry=${url}` : `--@holdfast:registry=${url}`;
   await npmInstall([...(isCombined ? ["holdfast"] : scoped), source, ...flags], cwd, installer);

@@ -6,8 +6,8 @@ import path from "node:path";
 import { cacheFolder, writeJson } from "../../../scripts/workspace.mjs";
 import { npmInstall } from "./nodes.mjs";
 
-/** The last version that runs on Node 20. Installed on demand, because only this check needs it. */
-const VERDACCIO = "verdaccio@6.8.0";
+/** Installed on demand, because only this check needs it. */
+const VERDACCIO = "verdaccio@6.10.4";
 const START_MS_MAX = 60_000;
 
 /**

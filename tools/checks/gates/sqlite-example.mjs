@@ -53,7 +53,7 @@ export async function sqliteExampleProblems() {
     writeJson(path.join(cwd, "package.json"), { private: true });
     writeJson(path.join(cwd, "tsconfig.json"), TSCONFIG);
     writeFileSync(path.join(cwd, "data-loss.mjs"), DATA_LOSS_PROGRAM);
-    await npmInstall([tarball, "@types/node@22"], cwd, node);
+    await npmInstall([tarball, "@types/node@26"], cwd, node);
     return [
       ...(await commandProblems(project, blockInGuide("cp "))),
       ...(await commandProblems(project, `"${toolFile("tsc")}"`)),

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { html } from "./markup.ts";
 
-test("interpolated values are escaped", () => {
+test("interpolated values are escaped", async () => {
   const name = `<script>alert("x")</script>' onload='`;
   expect(String(html`<b title="${name}">${name}</b>`)).not.toMatch(/<script|"x"|' onload/);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), (text) => {
       expect(String(html`${text}`)).not.toMatch(/[<>"']|&(?!\w+;|#39;)/);
     }),

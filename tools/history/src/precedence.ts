@@ -21,7 +21,7 @@ export function inversions<Item extends Ranked>(
   let largestExclusive: Item | undefined;
   let next = 0;
   for (const later of starts) {
-    for (let ended = ends[next]; ended !== undefined && ended.endNs < later.startNs; ) {
+    for (let ended = ends[next]; ended !== undefined && ended.endNs < later.startNs;) {
       largest = larger(largest, ended);
       if (ended.isShared !== true) largestExclusive = larger(largestExclusive, ended);
       next += 1;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { holdsOf } from "../src/hold.ts";
 import { searchLinearization } from "../src/linearizability/search.ts";
@@ -96,9 +96,9 @@ function linesOf(holds: readonly RandomHold[]): string {
 }
 
 describe("the search for a linearization", () => {
-  test("finds an order exactly when trying all orders finds one", () => {
+  test("finds an order exactly when trying all orders finds one", async () => {
     const results = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryHolds, (holds) => {
         const steps = stepsOf(holdsOf(history(linesOf(holds))));
         const result = resultOf(steps);

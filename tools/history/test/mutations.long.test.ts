@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkAll } from "../src/check-all.ts";
 import type { HistoryEvent } from "../src/history-event.ts";
@@ -255,7 +255,7 @@ function waitsForRelease(one: Granted, other: Granted): boolean {
 test.each(mutations)("$noticedBy reports a violation if $what", async (mutation) => {
   const { scenario = SCENARIO, noticedBy, change } = mutation;
   let changedCount = 0;
-  const property = fc.asyncProperty(fc.nat(), fc.nat(), async (seed, chance) => {
+  const property = fc.property(fc.nat(), fc.nat(), async (seed, chance) => {
     const changed = change(new Mutable(await runScenario(seed, scenario)), chance);
     if (changed === undefined) return;
     changedCount += 1;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { held, loseLock, TTL_MS } from "../../../packages/core/test/quorum/held-lock.ts";
 import { at } from "../../../packages/core/test/quorum/members.ts";
@@ -19,7 +19,7 @@ describe.each([2, 100])("with round trips of %i ms", (roundTripMs) => {
       });
       // The waiters start before the first renewal of the lease.
       const startMs = fc.nat(3_000);
-      const property = fc.asyncProperty(
+      const property = fc.property(
         ranks,
         startMs,
         fc.boolean(),

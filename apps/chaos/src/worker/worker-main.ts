@@ -60,7 +60,7 @@ async function close(): Promise<void> {
   if (isClosing) return;
   isClosing = true;
   await worker?.close();
-  process.disconnect();
+  process.disconnect?.();
   setTimeout(() => {
     process.stderr.write(`${process.getActiveResourcesInfo().join(", ")}\n`);
     process.exit(LEFTOVER_EXIT_CODE);

@@ -4,12 +4,7 @@
  * dependency of every user and add at least 30 ms to CLI startup.
  */
 export type Schema =
-  | BooleanSchema
-  | NumberSchema
-  | StringSchema
-  | ArraySchema
-  | ObjectSchema
-  | BackendSchema;
+  BooleanSchema | NumberSchema | StringSchema | ArraySchema | ObjectSchema | BackendSchema;
 
 interface Described {
   /** Help text shown by editors. */

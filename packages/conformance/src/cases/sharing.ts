@@ -61,7 +61,7 @@ export const sharingCases: readonly ConformanceCase[] = [
       let isOver = false;
       const first = await Promise.all(readers.map((each) => each.acquire(name, { shared: true })));
       const overlapping = readers.map(async (locks, index) => {
-        for (let held: ManagedLease | undefined = first[index]; held !== undefined; ) {
+        for (let held: ManagedLease | undefined = first[index]; held !== undefined;) {
           const next: ManagedLease | undefined = isOver
             ? undefined
             : await locks.acquire(name, { shared: true, waitMs: 30 }).catch(() => undefined);

@@ -5,8 +5,7 @@ export interface TryUsingOptions extends TryAcquireOptions, Pick<UsingOptions, "
 
 /** Whether the call ran its callback, and the callback's result if it did. */
 export type TryUsingResult<Result> =
-  | { readonly ran: true; readonly value: Result }
-  | { readonly ran: false };
+  { readonly ran: true; readonly value: Result } | { readonly ran: false };
 
 /** Options for `once`. */
 export interface OnceOptions

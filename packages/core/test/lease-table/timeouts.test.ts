@@ -78,7 +78,7 @@ test("G-19 a renewal behind a slow statement does not wait for a second connecti
 
 /** Runs for `durationMs` in synchronous batches, or idles if `batchMs` is 0. */
 async function work({ clock }: DatedService, durationMs: number, batchMs: number): Promise<void> {
-  for (const endMs = clock.monotonicMs() + durationMs; clock.monotonicMs() < endMs; ) {
+  for (const endMs = clock.monotonicMs() + durationMs; clock.monotonicMs() < endMs;) {
     clock.stall(batchMs);
     await clock.advance(batchMs === 0 ? 50 : 0);
     await nextTurn();

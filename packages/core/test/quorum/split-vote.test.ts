@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { rankMembers } from "../../src/built-in/quorum/contention/rank.ts";
 import { createLocks, quorum } from "../../src/index.ts";
@@ -14,11 +14,11 @@ test.each([
 ] as const)(
   "exactly one of five simultaneous callers wins, with %i members of which the first is %s",
   async (memberCount, behaviour) => {
-    const delays = fc.infiniteStream(fc.integer({ min: 0, max: 20 }));
-    const property = fc.asyncProperty(delays, fc.nat(), async (stream, job) => {
+    const delays = fc.iterator(fc.integer({ min: 0, max: 20 }));
+    const property = fc.property(delays, fc.nat(), async (stream, job) => {
       const { clock, members } = testQuorum(memberCount);
       at(members, 0).behave(behaviour);
-      for (const member of members) scatter(member, clock, () => stream.next().value);
+      for (const member of members) scatter(member, clock, () => stream.next().value as number);
       const calls = Array.from({ length: 5 }, () =>
         settled(createLocks({ provider: quorum(members) }).tryAcquire(`job/${job}`)),
       );

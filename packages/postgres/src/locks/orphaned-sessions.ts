@@ -55,7 +55,7 @@ export class OrphanedSessions {
 
   async #end(facts: SessionFacts): Promise<void> {
     const { clock } = this.#host;
-    for (let delayMs = RETRY_MS_MIN; this.#untilMs.has(facts); ) {
+    for (let delayMs = RETRY_MS_MIN; this.#untilMs.has(facts);) {
       const isOver = clock.monotonicMs() >= (this.#untilMs.get(facts) ?? 0);
       if (isOver || (await this.#isGone(facts))) break;
       await sleep(clock, delayMs, { ref: false });

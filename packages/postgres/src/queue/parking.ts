@@ -159,7 +159,7 @@ export class Parking {
     const passed = await this.#untilFirst(wait, ticket);
     const before = await this.#holders(wait);
     const slice = awaitLock(this.#wanted, ticket, SLICE_MS);
-    for (let holders = before; this.#isQuiet(before, holders) && !wait.shouldLeave(); ) {
+    for (let holders = before; this.#isQuiet(before, holders) && !wait.shouldLeave();) {
       const result = await wait.waiter.runShort(slice);
       // An older wait can be parked after this one.
       if ((previousOf(result) ?? passed) !== passed) return await this.#untilNext(wait, ticket);

@@ -26,8 +26,7 @@ export interface Endpoint {
 
 /** The type of `natMap` in ioredis and `nodeAddressMap` in node-redis. */
 export type AddressMap =
-  | Readonly<Record<string, Endpoint>>
-  | ((address: string) => Endpoint | null | undefined);
+  Readonly<Record<string, Endpoint>> | ((address: string) => Endpoint | null | undefined);
 
 const PORT_DEFAULT = 6379;
 

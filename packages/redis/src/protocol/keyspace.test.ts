@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Keyspace, nameFenceKey, tombstoneKey } from "./keyspace.ts";
 
@@ -19,12 +19,12 @@ describe("Keyspace", () => {
     expect(keyspace.lock("a}b%7Dc{d")).toBe("holdfast:{a%7Db%257Dc{d}");
   });
 
-  test("all keys of a name share a hash tag that no other name has", () => {
+  test("all keys of a name share a hash tag that no other name has", async () => {
     const names = fc.string({
       minLength: 1,
       unit: fc.constantFrom("a", "{", "}", "%", "7", "D", ":"),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(names, names, (one, other) => {
         const key = keyspace.lock(one);
         expect(hashTag(nameFenceKey(key))).toBe(hashTag(key));
@@ -34,9 +34,9 @@ describe("Keyspace", () => {
     );
   });
 
-  test("keys of different kinds or names never collide", () => {
+  test("keys of different kinds or names never collide", async () => {
     const names = fc.string({ minLength: 1, unit: fc.constantFrom("a", "}", "%", ":", "t", "f") });
-    fc.assert(
+    await fc.assert(
       fc.property(names, names, (one, other) => {
         const lock = keyspace.lock(one);
         expect(keyspace.lock(other)).not.toBe(nameFenceKey(lock));

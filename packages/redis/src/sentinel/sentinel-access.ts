@@ -34,8 +34,7 @@ export function formatAddress({ host, port }: Address): string {
 
 /** `natMap` of ioredis, or `nodeAddressMap` of node-redis. */
 export type AddressMap =
-  | Readonly<Record<string, Address>>
-  | ((address: string) => Address | null | undefined);
+  Readonly<Record<string, Address>> | ((address: string) => Address | null | undefined);
 
 export function mapAddress(address: Address, map: AddressMap | undefined): Address {
   const key = `${address.host}:${address.port}`;

@@ -72,7 +72,7 @@ class Search {
 
   run(stepsMax: number): Verdict {
     this.#path.push(this.#frame(BEGINNING));
-    for (let count = 0; count < stepsMax; ) {
+    for (let count = 0; count < stepsMax;) {
       if (this.#path.length > this.#steps.length) return { result: "linearizable" };
       const frame = this.#path.at(-1);
       if (frame === undefined) return this.#impossible();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { faults, type Scenario } from "./scenario.ts";
 
 /** Random scenarios that are small enough to run quickly. */

@@ -18,8 +18,7 @@ export interface Selection {
 }
 
 export type CommandLine =
-  | { readonly command: "help" }
-  | { readonly command: "run"; readonly selection: Selection };
+  { readonly command: "help" } | { readonly command: "run"; readonly selection: Selection };
 
 /** Keeps every seed of a run below `Number.MAX_SAFE_INTEGER`. */
 const SEED_MAX: number = 2 ** 48;

@@ -44,7 +44,7 @@ export class UndoLog<Value> {
   #dropBefore(atUs: number): void {
     const writes = this.#writes;
     let oldest = this.#oldest;
-    for (let write = writes[oldest]; write !== undefined && write.atUs < atUs; ) {
+    for (let write = writes[oldest]; write !== undefined && write.atUs < atUs;) {
       oldest += 1;
       write = writes[oldest];
     }

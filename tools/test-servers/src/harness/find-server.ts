@@ -27,8 +27,7 @@ export interface FindServerOptions {
 
 /** The result of searching one source. */
 type Finding =
-  | { readonly source: ServerSource; readonly detail: string }
-  | { readonly miss: string };
+  { readonly source: ServerSource; readonly detail: string } | { readonly miss: string };
 
 /**
  * Looks for a Docker engine, then a local program, and then installs packages if that is allowed.

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { jainIndex } from "./jain-index.ts";
 
 const shares = fc.array(fc.nat({ max: 1000 }), { minLength: 1, maxLength: 64 });
 
-test("Jain's fairness index is between 1/n and 1", () => {
-  fc.assert(
+test("Jain's fairness index is between 1/n and 1", async () => {
+  await fc.assert(
     fc.property(shares, (list) => {
       const index = jainIndex(list);
       expect(index).toBeGreaterThanOrEqual(1 / list.length - 1e-9);
@@ -14,8 +14,8 @@ test("Jain's fairness index is between 1/n and 1", () => {
   );
 });
 
-test("Jain's fairness index is independent of order and scale", () => {
-  fc.assert(
+test("Jain's fairness index is independent of order and scale", async () => {
+  await fc.assert(
     fc.property(shares, fc.integer({ min: 1, max: 100 }), (list, factor) => {
       expect(jainIndex(list.toReversed())).toBeCloseTo(jainIndex(list));
       expect(jainIndex(list.map((share) => share * factor))).toBeCloseTo(jainIndex(list));

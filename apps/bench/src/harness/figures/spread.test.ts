@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { medianOf, spreadOf } from "./spread.ts";
 
 const values = fc.array(fc.double({ min: -1e9, max: 1e9, noNaN: true }), { minLength: 1 });
 
-test("half of the values are at or below the median and half at or above it", () => {
-  fc.assert(
+test("half of the values are at or below the median and half at or above it", async () => {
+  await fc.assert(
     fc.property(values, (list) => {
       const median = medianOf(list);
       const half = list.length / 2;
@@ -15,8 +15,8 @@ test("half of the values are at or below the median and half at or above it", ()
   );
 });
 
-test("the median is independent of order and does not modify its input", () => {
-  fc.assert(
+test("the median is independent of order and does not modify its input", async () => {
+  await fc.assert(
     fc.property(values, (list) => {
       const before = [...list];
       expect(medianOf(list)).toBe(medianOf(list.toReversed()));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Metric } from "../scenario.ts";
 import { ratios, summarise } from "./summary.ts";
@@ -15,12 +15,12 @@ test("each round is divided by the same round of the other strategy", () => {
   expect(ratios(metrics, own, other)["p50Us"]).toEqual({ median: 2, min: 2, max: 2, rounds: 3 });
 });
 
-test("ratios are unaffected by a machine that is slower in some rounds", () => {
+test("ratios are unaffected by a machine that is slower in some rounds", async () => {
   const round = fc.record({
     slowness: fc.double({ min: 0.01, max: 100, noNaN: true }),
     otherUs: fc.double({ min: 1, max: 1000, noNaN: true }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(round, { minLength: 1 }), (rounds) => {
       const own = rounds.map(({ slowness, otherUs }) => ({ p50Us: 3 * otherUs * slowness }));
       const other = rounds.map(({ slowness, otherUs }) => ({ p50Us: otherUs * slowness }));

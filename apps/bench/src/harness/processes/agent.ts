@@ -29,8 +29,7 @@ export type AgentRequest =
 
 /** A response or a lock report. Errors are sent as text, because driver errors cannot be serialized. */
 export type AgentMessage =
-  | { readonly value?: unknown; readonly error?: string }
-  | { readonly locks: readonly LockSight[] };
+  { readonly value?: unknown; readonly error?: string } | { readonly locks: readonly LockSight[] };
 
 /** The parent's handle for an agent process. */
 export class Agent {

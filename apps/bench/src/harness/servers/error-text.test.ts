@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { errorText } from "./error-text.ts";
 
-test("a URL's password is removed in both encoded and decoded form", () => {
+test("a URL's password is removed in both encoded and decoded form", async () => {
   const password = fc.string({ minLength: 1, unit: "grapheme" }).filter((word) => word !== "*");
-  fc.assert(
+  await fc.assert(
     fc.property(password, fc.string(), (secret, around) => {
       const encoded = encodeURIComponent(secret);
       const url = `redis://user:${encoded}@host:6379`;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { medianOf, type Spread, spreadOf } from "../../harness/figures/spread.ts";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
@@ -79,9 +79,9 @@ describe("a comparison of two runs", () => {
     expect(changes({ ratio: low }, { ratio: between })).toEqual([]);
   });
 
-  test("is symmetric, and finds no changes between identical runs", () => {
+  test("is symmetric, and finds no changes between identical runs", async () => {
     const rounds = fc.array(fc.double({ min: 0.1, max: 9, noNaN: true }), { minLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(rounds, rounds, (one, other) => {
         const [first, second] = [{ ratio: spreadOf(one) }, { ratio: spreadOf(other) }];
         expect(changes(first, first)).toEqual([]);

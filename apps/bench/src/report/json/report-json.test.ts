@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { reportJson } from "./report-json.ts";
 
-test("any JSON value survives a round trip", () => {
-  fc.assert(
+test("any JSON value survives a round trip", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const report = { results: value };
       expect(JSON.parse(reportJson(report))).toEqual(JSON.parse(JSON.stringify(report)));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { sparkline, supportsSparklines } from "./sparkline.ts";
 
@@ -10,8 +10,8 @@ test("each value is drawn as a block of proportional height", () => {
   expect(sparkline([])).toBe("");
 });
 
-test("a sparkline has one character per value", () => {
-  fc.assert(
+test("a sparkline has one character per value", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.option(fc.float({ noNaN: true, noDefaultInfinity: true }))),
       (values) => {
