@@ -1,11 +1,9 @@
 /** The entry point of the root's npm scripts. It needs only Node and npm, and installs the rest. */
-const FLOOR_MAJOR = 20;
-const FLOOR_MINOR = 19;
+const NODE_MAJOR_MIN = 26;
 
-const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-if (major < FLOOR_MAJOR || (major === FLOOR_MAJOR && minor < FLOOR_MINOR)) {
+if (Number.parseInt(process.versions.node, 10) < NODE_MAJOR_MIN) {
   process.stderr.write(
-    `holdfast: Node ${FLOOR_MAJOR}.${FLOOR_MINOR} or newer is needed, this is ${process.versions.node}. ` +
+    `holdfast: Node ${NODE_MAJOR_MIN} or newer is needed, this is ${process.versions.node}. ` +
       "See https://nodejs.org/en/download.\n",
   );
   process.exitCode = 1;

@@ -1,5 +1,5 @@
 /**
- * A lease table in one SQLite file, for the processes of one host. Node.js 22.18 and later run it without a build.
+ * A lease table in one SQLite file, for the processes of one host. Node.js runs it without a build.
  * The manual's "Writing a backend" shows how to test and configure it.
  */
 import { isAbsolute } from "node:path";

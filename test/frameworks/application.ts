@@ -6,7 +6,7 @@ import path from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, vi } from "vitest";
 import { rootFolder, writeText } from "../../scripts/workspace.mjs";
 import { fixtureOf } from "../../tools/backends/dist/index.js";
-import { npmInstall } from "../../tools/checks/gates/nodes.mjs";
+import { npmInstall } from "../../tools/checks/gates/npm-install.mjs";
 import { freePort } from "../../tools/checks/gates/registry.mjs";
 import { snippetsOf } from "../manual/snippet.ts";
 

@@ -13,7 +13,7 @@ const TSCONFIG = {
   include: ["src"],
 };
 
-/** `npm run check -- sqlite` tests the guide's other example, which needs a newer Node.js. */
+/** `npm run check -- sqlite` tests the guide's other example. */
 test("the provider in the previous release's guide compiles and locks unchanged", async () => {
   const installations = new Installations();
   onTestFinished(() => installations.remove());

@@ -7,7 +7,6 @@ import { cloneProblems } from "./gates/clone.mjs";
 import { consumerProblems, latestDriverProblems } from "./gates/consumers.mjs";
 import { gitInstallProblems } from "./gates/git-install.mjs";
 import { packageProblems } from "./gates/packages.mjs";
-import { simulationProblems } from "./gates/simulation.mjs";
 import { sqliteExampleProblems } from "./gates/sqlite-example.mjs";
 import { vendorInstallProblems } from "./gates/vendor-install.mjs";
 import { mapConcurrently } from "./map-concurrently.mjs";
@@ -64,7 +63,7 @@ const gates = {
     passes: async () => reportProblems(await vendorInstallProblems()),
   },
   sqlite: {
-    what: "the SQLite example and its guide, on the newest Node",
+    what: "the SQLite example and its guide",
     runsAlone: true,
     readsBuilds: true,
     readsTarballs: true,
@@ -80,11 +79,6 @@ const gates = {
     readsBuilds: true,
     readsTarballs: true,
     passes: async () => reportProblems(await packageProblems()),
-  },
-  "sim-nodes": {
-    what: "identical simulation traces on every Node version",
-    readsBuilds: true,
-    passes: async () => reportProblems(await simulationProblems(isQuick)),
   },
   lint: { what: "lint and format", passes: () => taskPasses("lint") },
   knip: { what: "unused files, exports and dependencies", passes: checkUnused },

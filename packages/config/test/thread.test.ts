@@ -265,12 +265,10 @@ describe("configuration", () => {
   });
 
   test("the permission model gives CONFIG_INVALID with the flag that is missing", async () => {
-    const flags = ["--permission", "--experimental-permission"];
-    const flag = flags.find((each) => process.allowedNodeEnvironmentFlags.has(each)) as string;
     const program = `
       import { connectLocks } from "@holdfast/config";
       await connectLocks("memory:?blockedMsMax=1000").catch((it) => console.log(it.code, it.message));`;
-    const args = [flag, "--allow-fs-read=*", "--input-type=module", "-e", program];
+    const args = ["--permission", "--allow-fs-read=*", "--input-type=module", "-e", program];
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd });
     expect(stdout).toMatch(/^CONFIG_INVALID .* --allow-worker$/m);
   });

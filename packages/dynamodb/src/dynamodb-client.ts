@@ -1,4 +1,4 @@
-import { driverError, driverExport, loadedDriver } from "@holdfast/core/provider";
+import { driverError, driverExport } from "@holdfast/core/provider";
 
 export type Operation =
   | "CreateTable"
@@ -37,8 +37,7 @@ export interface Driver {
 /** Rejects with `CONFIG_INVALID` if the SDK cannot be loaded. */
 export async function loadDriver(): Promise<Driver> {
   try {
-    const sdk =
-      loadedDriver("@aws-sdk/client-dynamodb") ?? (await import("@aws-sdk/client-dynamodb"));
+    const sdk = await import("@aws-sdk/client-dynamodb");
     const DynamoDBClient = driverExport<new (options: object) => Client>(sdk, "DynamoDBClient");
     return {
       createClient: (configuration) => new DynamoDBClient(configuration),

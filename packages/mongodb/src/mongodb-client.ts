@@ -1,5 +1,5 @@
 import { LockError } from "@holdfast/core";
-import { driverError, driverExport, loadedDriver } from "@holdfast/core/provider";
+import { driverError, driverExport } from "@holdfast/core/provider";
 
 export type Document = Readonly<Record<string, unknown>>;
 
@@ -36,7 +36,7 @@ export function isUnauthorized(error: unknown): boolean {
 /** Rejects with `CONFIG_INVALID` if the driver cannot be loaded. */
 export async function loadDriver(): Promise<new (url: string, options: object) => Client> {
   try {
-    return driverExport(loadedDriver("mongodb") ?? (await import("mongodb")), "MongoClient");
+    return driverExport(await import("mongodb"), "MongoClient");
   } catch (cause) {
     throw driverError("mongodb", "mongodb", cause);
   }

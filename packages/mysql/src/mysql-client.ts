@@ -1,6 +1,6 @@
 import type { EventEmitter } from "node:events";
 import { LockError } from "@holdfast/core";
-import { driverError, driverExport, loadedDriver } from "@holdfast/core/provider";
+import { driverError, driverExport } from "@holdfast/core/provider";
 import { type ConnectionConfig, isTlsOptional } from "./mysql-url.ts";
 
 type Callback<Result> = (error: unknown, result: Result) => void;
@@ -25,7 +25,7 @@ export interface CallbackPool {
 /** Rejects with `CONFIG_INVALID` if mysql2 cannot be loaded. */
 export async function loadDriver(): Promise<(config: object) => MysqlClient> {
   try {
-    return driverExport(loadedDriver("mysql2") ?? (await import("mysql2")), "createConnection");
+    return driverExport(await import("mysql2"), "createConnection");
   } catch (cause) {
     throw driverError("mysql", "mysql2", cause);
   }

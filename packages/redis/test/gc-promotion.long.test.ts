@@ -4,14 +4,8 @@ import { promisify } from "node:util";
 import { type RedisServer, startRedis } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-/**
- * Measured with Node 20: 280 through ioredis, 330 through node-redis. There, reading `signal` adds about 2,000.
- * With Node 24 and later, the command objects of ioredis raise its figure to between 1,500 and 1,800.
- */
-const BYTES_MAX = {
-  ioredis: Number.parseInt(process.versions.node, 10) >= 24 ? 2_500 : 1_000,
-  redis: 1_000,
-};
+/** The command objects of ioredis raise its figure to between 1,500 and 1,800. */
+const BYTES_MAX = { ioredis: 2_500, redis: 1_000 };
 
 let server: RedisServer;
 

@@ -10,7 +10,7 @@ import { publish } from "../release/publish.mjs";
 import { toolFile } from "../tool.mjs";
 import { deadLinks } from "./contents.mjs";
 import { driverBehaviorProblems } from "./driver-behavior.mjs";
-import { installNewestNode, installNodes, npmInstall } from "./nodes.mjs";
+import { npmInstall } from "./npm-install.mjs";
 import { startRegistry } from "./registry.mjs";
 
 const RUN_MS_MAX = 60_000;
@@ -25,7 +25,7 @@ let everyServer;
  * @property {boolean} isCombined
  * @property {string[]} ids
  * @property {string[]} drivers
- * @property {import("./nodes.mjs").Node} [installer] The Node that runs npm.
+ * @property {boolean} [isLatest] The drivers are named by the `latest` tag.
  * @property {(cwd: string) => Promise<string[]>} [moreProblems] Further checks of the installed project.
  */
 
@@ -37,42 +37,33 @@ const BODY = `(async () => {
     if (typeof token !== "bigint") throw new Error("no fencing token");
     await locks.close();
   }
-  // holdfast.config.ts is read if this Node strips types, and rejected otherwise.
-  const ttlMs = await connectLocks().then(
-    (locks) => locks.using("a", (lease) => lease.ttlMs),
-    (error) => error.code,
-  );
-  const expected = Reflect.get(process.features, "typescript") ? 5_000 : "CONFIG_INVALID";
-  if (ttlMs !== expected) throw new Error("holdfast.config.ts: " + ttlMs);
+  const ttlMs = await (await connectLocks()).using("a", (lease) => lease.ttlMs);
+  if (ttlMs !== 5_000) throw new Error("holdfast.config.ts: " + ttlMs);
 })();`;
 
 /**
  * Publishes to a local registry, installs `holdfast` and the scoped packages into empty projects,
- * and takes locks on real servers from ES modules and CommonJS, on every supported Node.
+ * and takes locks on real servers from ES modules and CommonJS.
  *
- * @param {boolean} isQuick Skip the projects with a single driver, and intermediate Node versions.
+ * @param {boolean} isQuick Skip the projects with a single driver.
  */
 export async function consumerProblems(isQuick) {
-  return projectProblems(pinnedProjects(isQuick), await installNodes(isQuick), isQuick);
+  return projectProblems(pinnedProjects(isQuick), isQuick);
 }
 
-/** Does the same for `holdfast` beside the latest version of every driver, which may need the newest Node. */
+/** Does the same for `holdfast` beside the latest version of every driver. */
 export async function latestDriverProblems() {
-  const installer = await installNewestNode();
   const ids = adapters().map(({ id }) => id);
   const drivers = adapters().flatMap((it) => it.drivers.map((name) => `${name}@latest`));
-  /** @param {string} cwd */
-  const moreProblems = (cwd) => driverBehaviorProblems(cwd, installer);
-  const project = { isCombined: true, ids, drivers, installer, moreProblems };
-  return projectProblems([project], [installer], false);
+  const project = { isCombined: true, ids, drivers, isLatest: true };
+  return projectProblems([{ ...project, moreProblems: driverBehaviorProblems }], false);
 }
 
 /**
  * @param {Project[]} projects
- * @param {import("./nodes.mjs").Node[]} nodes
  * @param {boolean} isQuick Start only the servers of `npm test`.
  */
-async function projectProblems(projects, nodes, isQuick) {
+async function projectProblems(projects, isQuick) {
   await (isQuick ? ensureServers() : ensureEveryServer());
   const backends = pathToFileURL(path.join(rootFolder, "tools/backends/dist/index.js"));
   const { fixtures, testFixtures } = await import(backends.href);
@@ -92,7 +83,7 @@ async function projectProblems(projects, nodes, isQuick) {
       await install(project, cwd, registry);
       const urls = project.ids.flatMap((id) => deployments.get(id)?.url ?? []);
       const failed = [...deadLinks(cwd), ...(await typeErrors(cwd))];
-      for (const node of nodes) failed.push(...(await failedPrograms(cwd, node, urls)));
+      failed.push(...(await failedPrograms(cwd, urls)));
       if (project.moreProblems) failed.push(...(await project.moreProblems(cwd)));
       const title = `${project.isCombined ? "holdfast" : "@holdfast/*"} with ${project.drivers}`;
       progress(`${title}: ${urls.length} backends, ${failed.length} problems`);
@@ -132,7 +123,7 @@ function pinnedProjects(isQuick) {
  * @param {string} cwd
  * @param {{ url: string, flags: string[] }} registry
  */
-async function install({ isCombined, ids, drivers, installer }, cwd, { url, flags }) {
+async function install({ isCombined, ids, drivers, isLatest }, cwd, { url, flags }) {
   const prefix = isCombined ? "holdfast" : "@holdfast";
   const [core, config] = ["core", "config"].map((id) => (isCombined ? prefix : `${prefix}/${id}`));
   const imports = Object.entries({
@@ -151,32 +142,35 @@ async function install({ isCombined, ids, drivers, installer }, cwd, { url, flag
   };
   for (const [file, text] of Object.entries(files)) writeText(path.join(cwd, file), text);
   // The cache can have an outdated `latest` tag.
-  const cache = installer ? ["--no-prefer-offline", "--prefer-online"] : [];
-  await npmInstall([...drivers, "@types/node@26", ...cache], cwd, installer);
+  const cache = isLatest ? ["--no-prefer-offline", "--prefer-online"] : [];
+  await npmInstall([...drivers, "@types/node@26", ...cache], cwd);
   const scoped = ["core", "config", "cli", "conformance", ...ids].map((id) => `@holdfast/${id}`);
   const source = isCombined ? `--registry=${url}` : `--@holdfast:registry=${url}`;
-  await npmInstall([...(isCombined ? ["holdfast"] : scoped), source, ...flags], cwd, installer);
+  await npmInstall([...(isCombined ? ["holdfast"] : scoped), source, ...flags], cwd);
 }
 
 /**
  * @param {string} cwd
- * @param {import("./nodes.mjs").Node} node
  * @param {string[]} urls
  */
-async function failedPrograms(cwd, { program, version }, urls) {
+async function failedPrograms(cwd, urls) {
   // The Kubernetes driver is only an ES module, so it cannot be loaded where `require` accepts only CommonJS.
   const commonJsUrls = urls.filter((url) => !url.startsWith("kubernetes:"));
   const programs = {
     import: ["app.mjs", ...urls],
     require: ["app.cjs", ...urls],
-    "the CommonJS build": ["--no-experimental-require-module", "app.cjs", ...commonJsUrls],
+    "the CommonJS build": ["--no-require-module", "app.cjs", ...commonJsUrls],
     "holdfast run": ["node_modules/.bin/holdfast", "run", "a", "--url", "memory:", "--", "true"],
   };
   /** @type {string[]} */
   const failed = [];
   for (const [title, args] of Object.entries(programs)) {
-    const { code } = await runProcess(program, args, { cwd, quiet: true, timeoutMs: RUN_MS_MAX });
-    if (code !== 0) failed.push(`${title} fails on Node ${version}`);
+    const { code } = await runProcess(process.execPath, args, {
+      cwd,
+      quiet: true,
+      timeoutMs: RUN_MS_MAX,
+    });
+    if (code !== 0) failed.push(`${title} fails`);
   }
   return failed;
 }

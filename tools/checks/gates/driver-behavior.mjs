@@ -13,9 +13,8 @@ const RUN_MS_MAX = 120_000;
  * Tests tracing, and the behavior for which adapters read private fields of a driver.
  *
  * @param {string} cwd A project in which `holdfast` and the drivers are installed.
- * @param {import("./nodes.mjs").Node} node
  */
-export async function driverBehaviorProblems(cwd, { program, version }) {
+export async function driverBehaviorProblems(cwd) {
   /** @type {AsyncDisposable[]} */
   const started = [];
   try {
@@ -25,8 +24,12 @@ export async function driverBehaviorProblems(cwd, { program, version }) {
     for (const file of PROGRAMS) {
       copyFileSync(path.join(rootFolder, file), path.join(cwd, path.basename(file)));
       const options = { cwd, quiet: true, timeoutMs: RUN_MS_MAX };
-      const { code } = await runProcess(program, [path.basename(file), addresses], options);
-      if (code !== 0) problems.push(`${file} fails on Node ${version}`);
+      const { code } = await runProcess(
+        process.execPath,
+        [path.basename(file), addresses],
+        options,
+      );
+      if (code !== 0) problems.push(`${file} fails`);
     }
     return problems;
   } finally {

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { createServer } from "node:net";
 import path from "node:path";
 import { cacheFolder, writeJson } from "../../../scripts/workspace.mjs";
-import { npmInstall } from "./nodes.mjs";
+import { npmInstall } from "./npm-install.mjs";
 
 /** Installed on demand, because only this check needs it. */
 const VERDACCIO = "verdaccio@6.10.4";

@@ -6,7 +6,7 @@ import { runProcess } from "../../../scripts/run-process.mjs";
 import { rootFolder, writeJson } from "../../../scripts/workspace.mjs";
 import { packedPackages } from "../release/publish.mjs";
 import { toolFile } from "../tool.mjs";
-import { installNewestNode, installNodes, npmInstall } from "./nodes.mjs";
+import { npmInstall } from "./npm-install.mjs";
 
 const GUIDE = "docs/guides/writing-a-backend.md";
 const STEP_MS_MAX = 300_000;
@@ -31,11 +31,10 @@ for (let run = 0; run < 300; run += 1) await runCase(dataLoss, facts, harness);
 await harness.close();
 `;
 
-/** @typedef {{ cwd: string, node: import("./nodes.mjs").Node, env?: Record<string, string> }} Project */
+/** @typedef {{ cwd: string, env?: Record<string, string> }} Project */
 
 /**
- * Follows the guide in an empty project. The example is no workspace package, because the oldest supported Node and
- * its types lack `node:sqlite`.
+ * Follows the guide in an empty project.
  *
  * @returns {Promise<string[]>} The problems found.
  */
@@ -43,9 +42,8 @@ export async function sqliteExampleProblems() {
   const { tarball } =
     (await packedPackages()).find(({ spec }) => spec.startsWith("holdfast@")) ?? {};
   if (tarball === undefined) return ["the holdfast package was not packed"];
-  const node = await installNewestNode();
   const cwd = mkdtempSync(path.join(tmpdir(), "holdfast-sqlite-"));
-  const project = { cwd, node };
+  const project = { cwd };
   // The harness creates its database in TMPDIR. After an installation, one commit to disk can outlast a case's TTL.
   const parent = memoryFolder(DATABASES_BYTES) ?? tmpdir();
   const TMPDIR = mkdtempSync(path.join(parent, `holdfast-sqlite-${process.pid}-`));
@@ -53,7 +51,7 @@ export async function sqliteExampleProblems() {
     writeJson(path.join(cwd, "package.json"), { private: true });
     writeJson(path.join(cwd, "tsconfig.json"), TSCONFIG);
     writeFileSync(path.join(cwd, "data-loss.mjs"), DATA_LOSS_PROGRAM);
-    await npmInstall([tarball, "@types/node@26"], cwd, node);
+    await npmInstall([tarball, "@types/node@26"], cwd);
     return [
       ...(await commandProblems(project, blockInGuide("cp "))),
       ...(await commandProblems(project, `"${toolFile("tsc")}"`)),
@@ -69,16 +67,12 @@ export async function sqliteExampleProblems() {
 
 /** @param {Project} project */
 async function suiteProblems(project) {
-  const [oldest = project.node] = await installNodes(true);
   const command = blockInGuide("node --test").replace("--test", "--test --test-reporter=tap");
   const runs = PARTS.map((initials) => {
     const part = command.replace("--test", `--test --test-name-pattern='G-.. [${initials}]'`);
     return commandProblems(project, part, { prints: /^# pass \d{2,}$/m });
   });
-  const skip = commandProblems({ ...project, node: oldest }, command, {
-    prints: /SKIP needs Node/,
-  });
-  return (await Promise.all([...runs, skip])).flat();
+  return (await Promise.all(runs)).flat();
 }
 
 /** @param {Project} project */
@@ -124,17 +118,14 @@ function blockInGuide(start) {
  * @param {string} command
  * @param {{ prints?: RegExp, fails?: boolean }} [expected]
  */
-async function commandProblems({ cwd, node, env }, command, { prints = /^/, fails = false } = {}) {
-  const PATH = path.dirname(node.program) + path.delimiter + process.env["PATH"];
+async function commandProblems({ cwd, env }, command, { prints = /^/, fails = false } = {}) {
   const options = {
     cwd,
-    env: { ...env, PATH, HOLDFAST_URL: "" },
+    env: { ...env, HOLDFAST_URL: "" },
     capture: true,
     timeoutMs: STEP_MS_MAX,
   };
   const { code, output } = await runProcess("sh", ["-c", `exec ${command}`], options);
   if ((code !== 0) === fails && prints.test(output)) return [];
-  return [
-    `${output}\nNode ${node.version}: unexpected output or exit code (${code}) of ${command}`,
-  ];
+  return [`${output}\nUnexpected output or exit code (${code}) of ${command}`];
 }

@@ -77,7 +77,6 @@ test.each<[string, ScenarioResult]>([
   ["no result for verrou in “free lock”", withResult("verrou", "1 caller", { strategy: "memory" })],
   ["no control was measured", { ...sound, noise: sound.noise.slice(1) }],
   ["it did not finish", { ...sound, complete: false }],
-  ["used Node.js 22.1.0", { ...sound, versions: { node: "22.1.0" } }],
 ])("--publish refuses a run with the reason '%s'", (reason, report) => {
   const judged = withVerdicts(report, parseRun(["--publish"]));
   expect(judged.refused).toEqual([expect.stringContaining(reason)]);

@@ -6,7 +6,6 @@ import { HEADLINE_ROWS, type HeadlineRow } from "./headline.ts";
 
 /** Two equal libraries have the same winner in all of seven rounds once in 64 comparisons. */
 export const ROUNDS_MIN = 7;
-const NODE_MAJOR_MIN = 24;
 
 /** A reason not to publish a run. */
 export interface Flaw {
@@ -17,7 +16,7 @@ export interface Flaw {
 
 /** Returns the reasons not to publish a run, the most serious first. */
 export function flawsOf(report: ScenarioResult): readonly Flaw[] {
-  const { complete, results, versions } = report;
+  const { complete, results } = report;
   const short = results.filter(({ values }) =>
     Object.values(values).some(({ length }) => length < ROUNDS_MIN),
   );
@@ -33,28 +32,14 @@ export function flawsOf(report: ScenarioResult): readonly Flaw[] {
       ...HEADLINE_ROWS.flatMap((row) => missingIn(report, row)),
     ],
   };
-  return [
-    ...Object.entries(details).flatMap(([summary, found]) =>
-      found.length === 0 ? [] : [{ summary, detail: found.join("; ") }],
-    ),
-    ...nodeFlaws(versions["node"] ?? "unknown"),
-  ];
+  return Object.entries(details).flatMap(([summary, found]) =>
+    found.length === 0 ? [] : [{ summary, detail: found.join("; ") }],
+  );
 }
 
 /** True if noise is the only reason why the run was refused. Its other rows can still be published. */
 export function isOnlyNoisy(report: ScenarioResult): boolean {
   return report.refused?.length === 1 && flawsOf(report)[0]?.summary === NOISY;
-}
-
-/** The flaw of a run on this version of Node.js, if any. */
-export function nodeFlaws(version: string): readonly Flaw[] {
-  if (Number.parseInt(version, 10) >= NODE_MAJOR_MIN) return [];
-  return [
-    {
-      summary: `used Node.js ${version}`,
-      detail: `publishing needs Node.js ${NODE_MAJOR_MIN} or later`,
-    },
-  ];
 }
 
 export function flawText({ summary, detail }: Flaw): string {

@@ -40,7 +40,7 @@ class PeerClient implements SubjectClient {
   readonly #hangMs: number;
   readonly #onHang: (call: string) => void;
   readonly #closing = new AbortController();
-  readonly #closed = withResolvers<"unknown">();
+  readonly #closed = Promise.withResolvers<"unknown">();
   readonly #held = new Set<Holding>();
   /** Pending releases. */
   readonly #releases = new Set<Promise<unknown>>();
@@ -148,7 +148,7 @@ class WaitLimit implements Disposable {
   readonly #ending = new AbortController();
 
   constructor({ waitMs, signals }: WaitLimitOptions) {
-    const { promise, resolve } = withResolvers<string>();
+    const { promise, resolve } = Promise.withResolvers<string>();
     this.over = promise;
     this.#end = (why) => {
       this.#ending.abort();
@@ -179,18 +179,6 @@ class WaitLimit implements Disposable {
 interface WaitLimitOptions {
   readonly waitMs: number | undefined;
   readonly signals: readonly (AbortSignal | undefined)[];
-}
-
-/** `Promise.withResolvers` is missing in the oldest supported Node.js version. */
-function withResolvers<Value>(): {
-  readonly promise: Promise<Value>;
-  readonly resolve: (value: Value) => void;
-} {
-  let resolve: (value: Value) => void = () => {};
-  const promise = new Promise<Value>((settle) => {
-    resolve = settle;
-  });
-  return { promise, resolve };
 }
 
 function refusal(error: unknown): Refused {

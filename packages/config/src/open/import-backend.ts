@@ -58,7 +58,7 @@ async function importFile(file: string, configPath: ConfigPath): Promise<Exports
   return await loadModule(file).catch((error: unknown) => {
     const [reason = ""] = String(error).split("\n");
     const remedy = /Unknown file extension "\.[cm]?ts"/.test(reason)
-      ? "; use Node.js 22.18 or later, or name the compiled file"
+      ? "; type stripping is turned off, so name the compiled file"
       : "";
     throw configPath.wrap(`cannot load ${file}: ${reason}${remedy}`);
   });

@@ -3,7 +3,7 @@ import { Etcd3 } from "etcd3";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { doctorOf, expectAdvice, expectSuccess } from "./advice.ts";
 import { CERTIFICATE, IDENTITY, TRUST } from "./certificates.ts";
-import { rowsOf, testRows, testTlsRows } from "./table.ts";
+import { rowsOf, testRows } from "./table.ts";
 
 let plain: EtcdServer;
 let secure: EtcdServer;
@@ -40,7 +40,7 @@ describe("parameters", () => {
 });
 
 describe("a private authority", () => {
-  testTlsRows({ base: "", server: () => secure.address }, [
+  testRows({ base: "", server: () => secure.address }, [
     [BY_ADDRESS, /^BACKEND_REJECTED: .*untrusted authority; set tls\.ca/],
     [BY_ADDRESS, "encrypted", { tls: TRUST }],
     [BY_NAME, "encrypted", { tls: TRUST }],
@@ -48,7 +48,7 @@ describe("a private authority", () => {
 });
 
 describe("a required client certificate", () => {
-  testTlsRows({ base: "", server: () => strict.address }, [
+  testRows({ base: "", server: () => strict.address }, [
     [BY_ADDRESS, /^BACKEND_REJECTED: .*set tls\.cert and tls\.key/, { tls: TRUST }],
     [BY_ADDRESS, /^CONFIG_INVALID: .*tls\.key must be/, { tls: { ...IDENTITY, key: "none" } }],
     [BY_ADDRESS, "encrypted", { tls: IDENTITY }],

@@ -2,7 +2,7 @@ import { type KubernetesServer, startKubernetes } from "@holdfast/test-servers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { doctorOf, expectAdvice, expectSuccess, schemaOf } from "./advice.ts";
 import { FILES, NAME_CERTIFICATE, TRUST, writeFile } from "./certificates.ts";
-import { rowsOf, testRows, testTlsRows } from "./table.ts";
+import { rowsOf, testRows } from "./table.ts";
 import { startTlsProxy } from "./tls-proxy.ts";
 
 let api: KubernetesServer;
@@ -49,7 +49,7 @@ describe("parameters", () => {
 });
 
 describe("a private authority", () => {
-  testTlsRows(
+  testRows(
     target,
     rowsOf(
       "encrypted",
@@ -59,7 +59,7 @@ describe("a private authority", () => {
 });
 
 describe("a client certificate", () => {
-  testTlsRows(
+  testRows(
     { ...target, base: `kubernetes://locks?kubeconfig=${writeFile("certified", "")}` },
     rowsOf("encrypted", "server=https://127.0.0.1:<PORT> server=https://localhost:<PORT>"),
   );

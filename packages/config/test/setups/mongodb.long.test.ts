@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { connectLocks } from "../../src/index.ts";
 import { doctorOf, expectAdvice, expectSuccess } from "./advice.ts";
 import { FILES, IDENTITY, TRUST } from "./certificates.ts";
-import { rowsOf, testRows, testTlsRows } from "./table.ts";
+import { rowsOf, testRows } from "./table.ts";
 
 const UNTRUSTED = /^BACKEND_REJECTED: .*untrusted authority; set tls\.ca/;
 
@@ -108,7 +108,7 @@ describe("parameters", () => {
 });
 
 describe("a private authority", () => {
-  testTlsRows(target, [
+  testRows(target, [
     ...rowsOf(
       "encrypted",
       `tls=true&tlsCAFile=<CA> tlsCAFile=<CA> tls=true&tlsInsecure=true tls=true&tlsAllowInvalidCertificates=true
@@ -124,7 +124,7 @@ describe("a private authority", () => {
 });
 
 describe("a required client certificate", () => {
-  testTlsRows({ ...target, base: at(""), server: () => strict.address }, [
+  testRows({ ...target, base: at(""), server: () => strict.address }, [
     ["tls=true&tlsCAFile=<CA>&tlsCertificateKeyFile=<BOTH>", "encrypted"],
     ["tls=true", "encrypted", { tls: IDENTITY }],
     ["tls=true", /^BACKEND_REJECTED: .*tls\.key must be/, { tls: { ...IDENTITY, key: "none" } }],

@@ -9,7 +9,7 @@ import {
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { doctorOf, expectAdvice, expectSuccess, schemaOf } from "./advice.ts";
 import { CERTIFICATE, IDENTITY, NAME_CERTIFICATE, TRUST } from "./certificates.ts";
-import { rowsOf, testRows, testTlsRows } from "./table.ts";
+import { rowsOf, testRows } from "./table.ts";
 
 const UNTRUSTED = /^BACKEND_REJECTED: .*untrusted authority; set tls\.ca/;
 const NO_FILES = "needs a local server, because a container does not expose its socket and files";
@@ -65,7 +65,7 @@ describe("parameters", () => {
 });
 
 describe("a private authority", () => {
-  testTlsRows(target, [
+  testRows(target, [
     ...rowsOf(
       "encrypted",
       `ssl-mode=REQUIRED ssl-mode=PREFERRED sslMode=REQUIRED sslmode=require sslaccept=accept_invalid_certs ssl-ca=<CA>
@@ -84,7 +84,7 @@ describe("a private authority", () => {
 });
 
 describe("a required client certificate", () => {
-  testTlsRows({ ...target, base: at("certified") }, [
+  testRows({ ...target, base: at("certified") }, [
     ["ssl-mode=REQUIRED", /^BACKEND_REJECTED: .*or a client certificate/],
     ["ssl-mode=REQUIRED", "encrypted", { tls: IDENTITY }],
     ["ssl-ca=<CA>", "encrypted", { tls: { cert: IDENTITY.cert, key: IDENTITY.key } }],

@@ -7,7 +7,7 @@ import {
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { doctorOf, errorOf, expectAdvice, expectSuccess, schemaOf } from "./advice.ts";
 import { CERTIFICATE, IDENTITY, NAME_CERTIFICATE, TRUST } from "./certificates.ts";
-import { rowsOf, testRows, testTlsRows } from "./table.ts";
+import { rowsOf, testRows } from "./table.ts";
 import { startTlsProxy } from "./tls-proxy.ts";
 
 const RULES = [
@@ -92,7 +92,7 @@ describe.each([
   });
 
   describe("a private authority", () => {
-    testTlsRows(target, [
+    testRows(target, [
       ...rowsOf(
         "encrypted",
         `sslrootcert=<CA> sslmode=verify-full&sslrootcert=<CA> sslmode=verify-ca&sslrootcert=<CA> sslmode=no-verify
@@ -114,7 +114,7 @@ describe.each([
   });
 
   describe("a required client certificate", () => {
-    testTlsRows({ ...target, base: at("certified") }, [
+    testRows({ ...target, base: at("certified") }, [
       ["sslrootcert=<CA>", /^BACKEND_REJECTED: .*check the user name, TLS settings/],
       ["sslrootcert=<CA>&sslcert=<CA>&sslkey=<KEY>", "encrypted"],
       ["sslcert=<CA>&sslkey=<KEY>", "encrypted", { tls: TRUST }],

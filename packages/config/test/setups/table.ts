@@ -1,7 +1,7 @@
-import { type ServerAddress, skipNote } from "@holdfast/test-servers";
-import { afterAll, describe, expect, test } from "vitest";
+import type { ServerAddress } from "@holdfast/test-servers";
+import { afterAll, expect, test } from "vitest";
 import { FILES } from "./certificates.ts";
-import { type Attempt, RUNTIMES, Runtime } from "./runtime.ts";
+import { type Attempt, Runtime } from "./runtime.ts";
 import { startTap } from "./tap.ts";
 
 /**
@@ -33,22 +33,8 @@ export function rowsOf(outcome: Outcome, queries: string): readonly Row[] {
     .map((query) => [query, outcome]);
 }
 
-/** Runs the rows on the current version of Node.js. */
 export function testRows(target: Target, rows: readonly Row[]): void {
-  defineTests(new Runtime("Node.js", process.execPath), target, rows);
-}
-
-/** Runs the rows on the oldest and the newest version of Node.js. */
-export function testTlsRows(target: Target, rows: readonly Row[]): void {
-  for (const runtime of RUNTIMES) {
-    const isInstalled = runtime.program !== undefined;
-    describe.runIf(isInstalled)(`on ${runtime.name}${skipNote(isInstalled, runtime.name)}`, () => {
-      defineTests(runtime, target, rows);
-    });
-  }
-}
-
-function defineTests(runtime: Runtime, target: Target, rows: readonly Row[]): void {
+  const runtime = new Runtime();
   afterAll(() => runtime.stop());
   for (const [text, outcome, options = {}] of rows) {
     const given = Object.entries(options).map(([key, value]) =>

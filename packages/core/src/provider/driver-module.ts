@@ -59,33 +59,3 @@ export function driverError(backend: string, driver: string, cause: unknown): Lo
   const message = `${backend}: cannot load the driver ${driver} (${reason}); ${advice}`;
   return new LockError("CONFIG_INVALID", message, { cause });
 }
-
-let driverLoader: ((name: string) => object | undefined) | undefined;
-
-/**
- * Sets the function behind {@link loadedDriver} for this process. The command line uses it to load drivers with `require`.
- *
- * Not for new code: this helper is exported for Holdfast's own packages.
- *
- * @example
- * ```ts
- * setDriverLoader((name) => (name === "pg" ? pgModule : undefined));
- * ```
- */
-export function setDriverLoader(loader: (name: string) => object | undefined): void {
-  driverLoader = loader;
-}
-
-/**
- * Returns a driver from the loader that {@link setDriverLoader} set, or undefined if the adapter must import the driver.
- *
- * Not for new code: this helper is exported for Holdfast's own packages.
- *
- * @example
- * ```ts
- * const module = loadedDriver("pg") ?? (await import("pg"));
- * ```
- */
-export function loadedDriver(name: string): object | undefined {
-  return driverLoader?.(name);
-}

@@ -11,13 +11,6 @@ for (const key of Object.getOwnPropertySymbols(root)) {
   if (STORE_KEYS.includes(key.description ?? "")) Reflect.set(root, key, undefined);
 }
 
-/** Before Node.js 24, `enterWith` modifies the current resource, so calls that shared the root would share its stores. */
-const needsOwnScope = Number.parseInt(process.versions.node, 10) < 24;
-
-function newScope(): typeof root {
-  return new AsyncResource("holdfast");
-}
-
 /**
  * Calls `work` synchronously outside the caller's async context, and returns its result. Timers, connections and
  * promises that `work` creates see no `AsyncLocalStorage` store, so they join neither a trace nor a reentrant lease. It
@@ -32,6 +25,5 @@ function newScope(): typeof root {
  * ```
  */
 export function withoutAsyncContext<Result>(work: () => Result): Result {
-  const scope = needsOwnScope ? root.runInAsyncScope(newScope) : root;
-  return scope.runInAsyncScope(work);
+  return root.runInAsyncScope(work);
 }

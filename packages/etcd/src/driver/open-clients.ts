@@ -1,5 +1,5 @@
 import { LockError } from "@holdfast/core";
-import { driverError, driverExport, loadedDriver, TimeLimit } from "@holdfast/core/provider";
+import { driverError, driverExport, TimeLimit } from "@holdfast/core/provider";
 import type { EtcdHostsOptions, EtcdSettings } from "../etcd-options.ts";
 import type { EtcdClient } from "../protocol/etcd-client.ts";
 import { manageConnection } from "./host-connection.ts";
@@ -68,10 +68,7 @@ export type Etcd3Constructor = new (options: object) => EtcdClient;
 export async function loadDriver(): Promise<Etcd3Constructor> {
   try {
     // etcd3 reads .proto files next to its sources, so it cannot be bundled.
-    return driverExport(
-      loadedDriver("etcd3") ?? (await import(/* webpackIgnore: true */ "etcd3")),
-      "Etcd3",
-    );
+    return driverExport(await import(/* webpackIgnore: true */ "etcd3"), "Etcd3");
   } catch (cause) {
     throw driverError("etcd", "etcd3", cause);
   }

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import type { Clock, Random } from "@holdfast/core";
-import { driverError, driverExport, isModuleMissing, loadedDriver } from "@holdfast/core/provider";
+import { driverError, driverExport, isModuleMissing } from "@holdfast/core/provider";
 import type { RedisUrlOptions } from "../redis-options.ts";
 import { NODE_REDIS_TOO_OLD } from "./adapt-client.ts";
 import { CheckedConnection, LOADING_POLL_MS } from "./checked-connection.ts";
@@ -90,17 +90,17 @@ export async function loadDriver(
     try {
       if (name === "ioredis") {
         const module: IoredisModule = {
-          Redis: ioredisClassOf(loadedDriver("ioredis") ?? (await import("ioredis"))),
+          Redis: ioredisClassOf(await import("ioredis")),
         };
         return (options) => openIoredis(module, options);
       }
       if (name === "iovalkey") {
         const module: IoredisModule = {
-          Redis: driverExport(loadedDriver("iovalkey") ?? (await import("iovalkey")), "Redis"),
+          Redis: driverExport(await import("iovalkey"), "Redis"),
         };
         return (options) => openIoredis(module, options);
       }
-      const module = nodeRedisModuleOf(loadedDriver("redis") ?? (await import("redis")));
+      const module = nodeRedisModuleOf(await import("redis"));
       return (options) => openNodeRedis(module, options);
     } catch (cause) {
       if (!isModuleMissing(cause)) throw driverError("redis", name, cause);

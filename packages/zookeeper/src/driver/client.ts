@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import { driverError, driverExport, loadedDriver } from "@holdfast/core/provider";
+import { driverError, driverExport } from "@holdfast/core/provider";
 import type { ResolvedServer } from "./servers.ts";
 
 /** The driver represents 64-bit integers as big-endian buffers. */
@@ -66,9 +66,8 @@ const OPCODE_OFFSET = 8;
 /** Rejects with `CONFIG_INVALID` if the driver cannot be loaded. */
 export async function loadDriver(): Promise<Driver> {
   try {
-    const loaded = loadedDriver("node-zookeeper-client");
     // @ts-expect-error The driver has no type declarations.
-    const module: unknown = loaded ?? (await import("node-zookeeper-client"));
+    const module: unknown = await import("node-zookeeper-client");
     return { createClient: driverExport(module, "createClient"), ACL: driverExport(module, "ACL") };
   } catch (cause) {
     throw driverError("zookeeper", "node-zookeeper-client", cause);
