@@ -1,9 +1,11 @@
-import path from "node:path";
-
 /** The files of `npm test`: the unit tests of `packages`, and every file that is named quick. */
 export const QUICK = ["packages/{*/src,core/test}/**/*.test.ts", "**/*.quick.test.ts"];
 
+/** The same files as a regular expression, because Node.js 20 has no stable function that matches a glob. */
+const QUICK_PATH =
+  /^packages\/(?:[^/]+\/src|core\/test)\/.*(?<!\.long)\.test\.ts$|\.quick\.test\.ts$/;
+
 /** `file` is relative to the repository's root. */
 export function isQuickFile(file: string): boolean {
-  return !file.endsWith(".long.test.ts") && QUICK.some((glob) => path.matchesGlob(file, glob));
+  return QUICK_PATH.test(file);
 }

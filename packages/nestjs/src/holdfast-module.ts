@@ -10,6 +10,7 @@ import type { HoldfastModuleAsyncOptions, HoldfastModuleOptions } from "./module
 import { SharedLocks } from "./shared-locks.ts";
 import { HoldfastSharedModule } from "./shared-module.ts";
 import { Shutdown } from "./shutdown/shutdown.ts";
+import { HoldfastShutdownModule } from "./shutdown-module.ts";
 import { checkLockedMethods } from "./startup-check.ts";
 
 /** The injection token of the application's `LockManager`. */
@@ -58,7 +59,7 @@ export class HoldfastModule {
     return {
       module: HoldfastModule,
       global: true,
-      imports: [...imports, HoldfastSharedModule],
+      imports: [...imports, HoldfastSharedModule, HoldfastShutdownModule],
       providers: [
         { provide: OPTIONS, inject, useFactory },
         { provide: HOLDFAST_LOCKS, inject: [SharedLocks, OPTIONS], useFactory: openLocks },

@@ -15,9 +15,5 @@ Module({
 })(HoldfastSharedModule);
 
 function createShutdown(modules: ModulesContainer, http: HttpAdapterHost): Shutdown {
-  // NestJS calls shutdown hooks in order of distance from the root module, and has no option to run a hook first.
-  for (const module of modules.values()) {
-    if (module.metatype === HoldfastSharedModule) module.distance = -1;
-  }
   return new Shutdown(modules, http);
 }

@@ -1,5 +1,4 @@
 import type { LockManager } from "@holdfast/core";
-import type { OnApplicationShutdown, OnModuleInit } from "@nestjs/common";
 import type { HttpAdapterHost, ModulesContainer } from "@nestjs/core";
 import type { HoldfastModuleOptions } from "../module-options.ts";
 import { closeBullWorkers } from "./bullmq-workers.ts";
@@ -17,10 +16,10 @@ const TIMEOUT_MS_DEFAULT = 5_000;
  * 2. `beforeApplicationShutdown`. {@link begin} runs here, because a request that waits for a lock can delay the next
  *    step forever.
  * 3. The HTTP server and microservices close, and wait for their requests. The locks must still be open.
- * 4. `onApplicationShutdown`, in which other modules close the clients that locks and locked work use. This class
+ * 4. `onApplicationShutdown`, in which other modules close the clients that locks and locked work use. {@link finish}
  *    must therefore come first in that step.
  */
-export class Shutdown implements OnModuleInit, OnApplicationShutdown {
+export class Shutdown {
   readonly #modules: ModulesContainer;
   readonly #http: HttpAdapterHost;
   readonly #keepAlive = new KeepAlive();
@@ -48,7 +47,7 @@ export class Shutdown implements OnModuleInit, OnApplicationShutdown {
     return [...this.#limits.keys()];
   }
 
-  onModuleInit(): void {
+  watchServer(): void {
     // Workers and microservices have no adapter, and other adapters need not use a Node.js server.
     const server = this.#http.httpAdapter?.getHttpServer();
     if (typeof server?.prependListener === "function") this.#keepAlive.watch(server);
@@ -65,11 +64,12 @@ export class Shutdown implements OnModuleInit, OnApplicationShutdown {
     this.#closed = Promise.all(
       [...this.#limits].map(([locks, limits]) => closeLocks(locks, limits, workStopped)),
     );
-    // `onApplicationShutdown` reports a failure, but may run much later.
+    // `finish` reports a failure, but may run much later.
     this.#closed.catch(() => {});
   }
 
-  async onApplicationShutdown(): Promise<void> {
+  /** Call once the servers have closed. Resolves when the locks are closed. */
+  async finish(): Promise<void> {
     this.#onServersClosed?.();
     await this.#closed;
   }
