@@ -29,7 +29,7 @@ export function publishedProblems({ path, manifest, files }: PackageFacts): stri
     "the license MIT": manifest.license === "MIT",
     'an ESM entry (`"type": "module"`, `exports`)': isEsm && manifest.exports !== undefined,
     "`publishConfig.directory`": manifest.publishConfig?.directory === ".package",
-    "the Node floor in `engines`": manifest.engines?.node === ">=20.19",
+    "the Node floor in `engines`": manifest.engines?.node === ">=26",
     "only peer dependencies": manifest.dependencies === undefined,
   };
   return Object.entries(wanted)

@@ -14,7 +14,9 @@ test.each([
 ] as const)(
   "exactly one of five simultaneous callers wins, with %i members of which the first is %s",
   async (memberCount, behaviour) => {
-    const delays = fc.iterator(fc.integer({ min: 0, max: 20 }));
+    const delays = fc.iterator(fc.integer({ min: 0, max: 20 }), {
+      minLength: Number.POSITIVE_INFINITY,
+    });
     const property = fc.property(delays, fc.nat(), async (stream, job) => {
       const { clock, members } = testQuorum(memberCount);
       at(members, 0).behave(behaviour);
