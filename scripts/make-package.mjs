@@ -66,7 +66,7 @@ async function writeScoped(folder) {
   const target = path.join(folder, ".package");
   const layout = scopedLayout(member);
   const { scripts, devDependencies, holdfast, publishConfig, ...manifest } = member.manifest;
-  // The workspace leaves peer ranges open, or Changesets could turn a minor release into a major.
+  // The workspace leaves peer ranges open. A published package needs its own version of its peers, or a later one.
   const peers = Object.entries(manifest.peerDependencies ?? {}).map(([name, range]) => [
     name,
     range.startsWith("workspace:") ? `^${manifest.version}` : range,

@@ -18,6 +18,7 @@ const CASES = [
   { driver: "pg", backend: "postgres", kind: "transaction" },
   { driver: "mysql2", backend: "mysql", kind: "lease" },
   { driver: "mongodb", backend: "mongodb", kind: "lease" },
+  { driver: "@kubernetes/client-node", backend: "kubernetes", kind: "lease" },
 ];
 const DRIVERS = [...new Set(CASES.map(({ driver }) => driver))];
 const PROGRAM = "driver-program.mjs";

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import getReleasePlan from "@changesets/get-release-plan";
+import { getReleasePlan } from "@changesets/get-release-plan";
 import { sync } from "../../../scripts/sync.mjs";
 import { rootFolder } from "../../../scripts/workspace.mjs";
 import { toolPasses } from "../tool.mjs";

@@ -1,6 +1,6 @@
 import { ACQUIRE, evalInFull } from "@holdfast/redis/scripts";
 import { type RedisServer, startRedis } from "@holdfast/test-servers";
-import { assert, asyncProperty } from "fast-check";
+import { assert, property } from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { SimulatedRedis } from "../src/redis/simulated-redis.ts";
 import { batchSteps, steps } from "./differential/steps.ts";
@@ -36,18 +36,18 @@ afterAll(async () => {
 describe("the simulated server", () => {
   test("matches a real server's replies and data for any commands", async () => {
     await using client = await server.connect();
-    const property = asyncProperty(steps, async (sequence) => {
+    const claim = property(steps, async (sequence) => {
       expect(await difference(client, sequence)).toBe(undefined);
     });
-    await assert(property, { numRuns: RUNS });
+    await assert(claim, { numRuns: RUNS });
   }, 120_000);
 
   test("matches a real server on batches of shared locks and of votes", async () => {
     await using client = await server.connect();
-    const property = asyncProperty(batchSteps, async (sequence) => {
+    const claim = property(batchSteps, async (sequence) => {
       expect(await difference(client, sequence)).toBe(undefined);
     });
-    await assert(property, { numRuns: BATCH_RUNS });
+    await assert(claim, { numRuns: BATCH_RUNS });
   }, 120_000);
 
   test("reads the same clock that TIME reports", async () => {

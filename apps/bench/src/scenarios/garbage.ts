@@ -28,7 +28,7 @@ export const garbage: Scenario = {
 
 /**
  * Returns the growth of the old generation during young collections, or no value if there was no such collection. It
- * omits `using`, which reads `signal`: on Node.js 20, every `AbortSignal` is promoted, which would hide a regression.
+ * omits `using`, which reads `signal`: the garbage of an `AbortSignal` for each call could hide a regression.
  */
 async function promoted({ using: _using, ...client }: LockClient, callers: number) {
   const profiler = new GCProfiler();

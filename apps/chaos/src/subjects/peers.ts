@@ -32,7 +32,7 @@ const PEERS: readonly Peer[] = [
   },
   {
     id: "redis-semaphore",
-    about: "package redis-semaphore 5.8",
+    about: "package redis-semaphore 6.0",
     strategies: { redis: "redis-semaphore", redlock: "redis-semaphore-x5-tuned" },
   },
   { id: "verrou", about: "package @verrou/core 0.5", strategies: { redis: "verrou" } },

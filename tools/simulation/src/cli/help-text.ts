@@ -18,7 +18,7 @@ Usage: npm run sim -- [flags]
   --json FILE      also write the result to this file
   --help           show this help
 
-A seed gives the same run on every machine and Node.js version. A failing seed is printed with its
+A seed gives the same run on every machine. A failing seed is printed with its
 violations and the command that reproduces it, and the exit code is 1. Ctrl-C ends the
 run early and prints the totals so far.
 `;

@@ -21,7 +21,7 @@ interface Holding {
  * every 2 ms on one server, and three refreshes per TTL. It has no jitter.
  */
 const peer = {
-  about: "package redis-semaphore 5.8",
+  about: "package redis-semaphore 6.0",
   abilities: {
     fencing: false,
     waitsWithoutPolling: false,
