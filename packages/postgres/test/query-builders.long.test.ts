@@ -11,19 +11,21 @@ import { providerOf, releaseLock, request, take } from "./requests.ts";
 /** Installed in a temporary project, because they are too large to add to every checkout. */
 const PACKAGES = [
   "knex@3.3.0",
-  "kysely@0.28",
+  "kysely@0.29",
   "drizzle-orm@0.45.4",
-  "prisma@6.19.3",
-  "@prisma/client@6.19.3",
-  "@prisma/adapter-pg@6.19.3",
+  // Prisma 8 replaces `@prisma/client` with another API, which has no `$queryRawUnsafe`.
+  "prisma@7.10.1",
+  "@prisma/client@7.10.1",
+  "@prisma/adapter-pg@7.10.1",
   "sequelize@6.37",
-  "typeorm@0.3",
-  "@mikro-orm/core@6.6.17",
-  "@mikro-orm/postgresql@6.6.17",
-  "postgres@3.4",
+  "typeorm@1",
+  // The driver requires exactly its own version of the core.
+  "@mikro-orm/core@7.2.16",
+  "@mikro-orm/postgresql@7.2.16",
+  "postgres@4",
   "pg@8",
   "@types/pg@8",
-  "typescript@5.9",
+  "typescript@7",
 ];
 const TIMEOUT_MS = 600_000;
 const HAS_BUN = spawnSync("bun", ["--version"]).status === 0;
@@ -32,12 +34,8 @@ let server: PostgresServer;
 let cwd: string;
 
 async function run(command: string): Promise<string> {
-  // Generating the client does not use Prisma's native engines. Naming any file stops their download.
-  const prisma = {
-    CHECKPOINT_DISABLE: "1",
-    PRISMA_SCHEMA_ENGINE_BINARY: process.execPath,
-    PRISMA_QUERY_ENGINE_LIBRARY: process.execPath,
-  };
+  // Generating the client does not use Prisma's native engine. Naming any file stops its download.
+  const prisma = { CHECKPOINT_DISABLE: "1", PRISMA_SCHEMA_ENGINE_BINARY: process.execPath };
   return (await promisify(exec)(command, { cwd, env: { ...process.env, ...prisma } })).stdout;
 }
 
