@@ -9,7 +9,7 @@ import { STEP_MS_MAX, useApplication } from "./application.ts";
 
 const { cwd, run, start } = useApplication(
   [],
-  ["ioredis@5", "pg@8", "jest@30", "jest-29@npm:jest@29", "esbuild"],
+  ["ioredis@6", "pg@8", "jest@30", "jest-29@npm:jest@29", "esbuild"],
 );
 
 /** The project of "Test, development and production", in CommonJS and with the separate packages. */

@@ -17,15 +17,15 @@ const REQUEST_COUNT_MAX = 1_000;
 const { cwd, redisUrl, run, serve } = useApplication(
   ["docs/getting-started/guide.md", "docs/guides/frameworks.md", "docs/guides/nestjs.md"],
   [
-    ...["common", "core", "platform-express", "bullmq"].map((name) => `@nestjs/${name}@11`),
-    "@nestjs/schedule@6",
-    "bullmq@5",
+    ...["common", "core", "platform-express", "bullmq"].map((name) => `@nestjs/${name}@12`),
+    "@nestjs/schedule@12",
+    "bullmq@6",
     "reflect-metadata@0.2",
     "rxjs@7",
     "express@5",
     "fastify@5",
-    "ioredis@5",
-    "typescript@5.9",
+    "ioredis@6",
+    "typescript@7",
   ],
 );
 

@@ -23,7 +23,7 @@ const REPORTING_LOSSES = [
 describe.each(["bullmq@5", "bullmq@6"])("with %s", (bullmq) => {
   const { run, start } = useApplication(
     ["docs/lock-types/leader-election.md"],
-    ["ioredis@5", bullmq],
+    ["ioredis@6", bullmq],
   );
 
   /** Runs `code` beside the replicas, with `locks` and their `queue`, and returns its output. */

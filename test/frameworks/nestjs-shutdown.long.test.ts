@@ -9,6 +9,7 @@ const compilerOptions = {
   module: "nodenext",
   target: "ES2023",
   types: ["node"],
+  rootDir: "src",
   outDir: "dist",
   strict: true,
   skipLibCheck: true,
@@ -52,8 +53,8 @@ describe.each([
       ...others,
       "reflect-metadata@0.2",
       "rxjs@7",
-      "ioredis@5",
-      "typescript@5.9",
+      "ioredis@6",
+      "typescript@7",
       "@types/node@26",
     ],
   );

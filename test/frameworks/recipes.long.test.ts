@@ -13,11 +13,11 @@ import {
 const { cwd, run, serve, start } = useApplication(
   ["docs/guides/frameworks.md"],
   [
-    "ioredis@5",
+    "ioredis@6",
     "express@5",
     "fastify@5",
     "node-cron@4",
-    "bullmq@5",
+    "bullmq@6",
     "next@16.5.3",
     "react@19",
     "react-dom@19",

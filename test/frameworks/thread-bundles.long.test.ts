@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { writeText } from "../../scripts/workspace.mjs";
 import { STEP_MS_MAX, useApplication } from "./application.ts";
 
-const { cwd, run } = useApplication([], ["ioredis@5", "esbuild", "webpack@5"]);
+const { cwd, run } = useApplication([], ["ioredis@6", "esbuild", "webpack@5"]);
 
 const PROGRAM = `import { connectLocks } from "holdfast";
 async function main() {

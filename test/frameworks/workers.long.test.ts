@@ -10,7 +10,7 @@ import { eventually, STEP_MS_MAX, useApplication } from "./application.ts";
 
 const { cwd, run } = useApplication(
   ["docs/guides/frameworks.md"],
-  ["ioredis@5", "pg@8", "esbuild", "workerd@1.20261211.1"],
+  ["ioredis@6", "pg@8", "esbuild", "workerd@1.20270101.1"],
 );
 
 const BUNDLE = `import { build } from "esbuild";
