@@ -45,10 +45,16 @@ function firstRow([row = {}]: readonly Row[] = []): Row {
 /** Adapts the user's transaction object. Throws a `TypeError` if it has no supported method. */
 export function runnerOf(client: TransactionClient | QueryBuilderTransaction): RunStatement {
   // A Sequelize transaction has no method of its own for statements.
-  const { sequelize, afterCommit } = Object(client);
+  const { sequelize, afterCommit, raw, toSql } = Object(client);
   if (typeof sequelize?.query === "function" && typeof afterCommit === "function") {
     const options = { ...SEQUELIZE_OPTIONS, transaction: client };
     return async (sql) => firstRow((await sequelize.query(sql, options))[0]);
+  }
+  // Its `query` method takes a query plan, and would fail on SQL text as if the connection had.
+  if (typeof toSql === "function" && typeof raw?.sql === "function") {
+    throw new TypeError(
+      "client is a Prisma 8 transaction, which runs no SQL text; take the lock with locks.using() before the transaction begins",
+    );
   }
   for (const [name, argumentsOf] of Object.entries(ARGUMENTS)) {
     const method: unknown = Reflect.get(Object(client), name);
