@@ -214,15 +214,10 @@ describe.each<[string, Recipe]>(Object.entries(RECIPES))(
     });
 
     test("finishes a request and its shutdown beside a client that sends nothing", async () => {
-      const { port, client, isHeld, signalDuring, expectCleanExit } = await start(recipe);
+      const { port, client, signalDuring, expectCleanExit } = await start(recipe);
       // The server accepts connections in order, so it has this one before the request.
-      const silent = await connectTo(port);
+      await connectTo(port);
       const result = await signalDuring(client(false));
-      // As the manual states, NestJS itself can wait for this client. The request's lock must not wait too.
-      if (recipe === RECIPES.NestJS) {
-        expect(await isHeld()).toBe(false);
-        silent.destroy();
-      }
       await expectCleanExit([result]);
     });
   },

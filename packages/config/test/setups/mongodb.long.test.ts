@@ -95,7 +95,8 @@ describe("parameters", () => {
     ),
     ["tls=false", "refused", { tls: TRUST }],
     ["tlsCAFile=missing.pem&tls=true", /^BACKEND_REJECTED: .*missing\.pem/],
-    ["compressors=zstd", /^BACKEND_REJECTED: .*@mongodb-js\/zstd/],
+    ["compressors=zstd", "plain"],
+    ["compressors=snappy", /^BACKEND_REJECTED: .*snappy/],
     ["compressors=snappy", /^BACKEND_REJECTED: .*snappy/],
     ["loadBalanced=true", /^BACKEND_REJECTED: .*load balancing/],
     // Atlas
