@@ -1,8 +1,9 @@
 // Runs in a project that has `holdfast` and its drivers. Prints the versions of the packages that the locks loaded.
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
+import { createRequire, registerHooks } from "node:module";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 import { connectLocks } from "holdfast";
 import { tryWithTransactionLock, withTransactionLock } from "holdfast/postgres";
 
@@ -12,6 +13,15 @@ const POLL_MS = 20;
 
 const load = createRequire(import.meta.url);
 const [kind, url = "", ...drivers] = process.argv.slice(2);
+
+/** @type {string[]} */
+const loadedFiles = [];
+registerHooks({
+  load(moduleUrl, context, next) {
+    if (moduleUrl.startsWith("file:")) loadedFiles.push(fileURLToPath(moduleUrl));
+    return next(moduleUrl, context);
+  },
+});
 
 // Callers of one instance would exclude each other without the server.
 const observer = await connectLocks(url);
@@ -73,11 +83,11 @@ async function untilQueued(request) {
   while (!(await Promise.race([settled, observer.inspect(NAME)])).waiters);
 }
 
-/** Reads the manifest of every copy of a driver that has a file in the module cache. */
+/** Reads the manifest of every copy of a driver from which a file was loaded. */
 function loadedVersions() {
   const loaded = drivers.flatMap((driver) => {
     const part = path.join(path.sep, "node_modules", driver, path.sep);
-    return Object.keys(load.cache)
+    return loadedFiles
       .filter((file) => file.includes(part))
       .map((file) => `${file.slice(0, file.lastIndexOf(part))}${part}package.json`)
       .map((manifest) => `${driver}@${load(manifest).version}`);

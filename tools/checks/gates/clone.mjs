@@ -40,7 +40,9 @@ export async function cloneProblems() {
     await run("npm", "start");
 
     // As if the user had begun with `pnpm install`.
-    rmSync(path.join(cwd, "package-lock.json"));
+    for (const made of ["package-lock.json", "node_modules"]) {
+      rmSync(path.join(cwd, made), { recursive: true });
+    }
     await pnpmInstall();
     await npmInstall();
     const { packages } = readJson(path.join(cwd, "package-lock.json"));
