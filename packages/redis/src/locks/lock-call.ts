@@ -7,9 +7,9 @@ import type {
   ReleaseRequest,
 } from "@holdfast/core/provider";
 import type { BatchHeader } from "../protocol/batch-script.ts";
-import { type Keyspace, type NameKeys, tombstoneKey } from "../protocol/keyspace.ts";
+import { type Keyspace, queueKey, tombstoneKey, waitersKey } from "../protocol/keyspace.ts";
 import { acquireReply } from "../protocol/reply.ts";
-import { ACQUIRE_UNFENCED, evalsha, type Script } from "../protocol/scripts.ts";
+import type { Script } from "../protocol/scripts.ts";
 import { doubtfulRefusal, RedisGrant, refusalOf, tombstoned, valueTail } from "./grant.ts";
 import { releaseReply } from "./release-reply.ts";
 import type { Call, CommandResponse } from "./sent-command.ts";
@@ -39,68 +39,61 @@ export interface AcquireParts {
   readonly proposals: TokenProposals;
 }
 
+/** Builds the command of a call that is sent alone. A batch has the same operands, except the fence counter. */
+function commandOf(
+  call: AcquireCall | ReleaseCall,
+  keyspace: Keyspace,
+  keyCount: string,
+): string[] {
+  const fence = keyspace.fence(call.lock);
+  const command = ["evalsha", call.script.sha, keyCount, fence];
+  call.addKeys(command);
+  if (!keyspace.isFenceFirst) command.splice(3, 2, call.lock, fence);
+  call.addArgs(command);
+  return command;
+}
+
 /** A single attempt to acquire an exclusive lock. `proposal` is undefined if fencing is disabled. */
 export class AcquireCall implements LockCall<Grant | Refusal> {
+  readonly script: Script;
+  readonly batch: BatchHeader;
+  readonly letter: "a" | "u";
+  readonly lockName: string;
+  readonly signal: AbortSignal | undefined;
+  readonly lock: string;
   readonly #parts: AcquireParts;
   readonly #request: AcquireRequest;
   readonly #proposal: Proposal | undefined;
-  readonly #keys: NameKeys;
 
   constructor(parts: AcquireParts, request: AcquireRequest, proposal: Proposal | undefined) {
+    const { keyspace } = parts;
+    // An owner's grant always has a token, because nothing else distinguishes it from the owner's next grant.
+    this.letter = proposal !== undefined || request.isOwned ? "a" : "u";
+    this.script = keyspace.single[this.letter];
+    this.batch = keyspace.batch;
+    this.lockName = request.name;
+    this.signal = request.signal;
+    this.lock = keyspace.lock(request.name);
     this.#parts = parts;
     this.#request = request;
-    this.#keys = parts.keyspace.keysOf(request.name);
     this.#proposal = proposal;
   }
 
-  /** An owner's grant always has a token, because nothing else distinguishes it from the owner's next grant. */
-  get #hasToken(): boolean {
-    return this.#proposal !== undefined || this.#request.isOwned === true;
-  }
-
-  get script(): Script {
-    return this.#hasToken ? this.#parts.keyspace.scripts.acquire : ACQUIRE_UNFENCED;
-  }
-
-  get batch(): BatchHeader {
-    return this.#parts.keyspace.batch;
-  }
-
-  get letter(): string {
-    return this.#hasToken ? "a" : "u";
-  }
-
-  get lockName(): string {
-    return this.#request.name;
-  }
-
-  get signal(): AbortSignal | undefined {
-    return this.#request.signal;
-  }
-
   get command(): string[] {
-    const [lock, fence, queue, waiters] = this.#keys;
-    const tombstone = tombstoneKey(this.#parts.keyspace.stem(lock), this.#request.holderId);
-    const command = evalsha(this.script, "5", lock, fence, tombstone, queue, waiters);
-    this.addArgs(command);
-    return command;
+    return commandOf(this, this.#parts.keyspace, "5");
   }
 
   addKeys(operands: string[]): void {
-    const [lock, , queue, waiters] = this.#keys;
-    operands.push(
-      lock,
-      tombstoneKey(this.#parts.keyspace.stem(lock), this.#request.holderId),
-      queue,
-      waiters,
-    );
+    const stem = this.#parts.keyspace.stem(this.lock);
+    const tombstone = tombstoneKey(stem, this.#request.holderId);
+    operands.push(this.lock, tombstone, queueKey(stem), waitersKey(stem));
   }
 
   addArgs(operands: string[]): void {
     const request = this.#request;
     const tail = valueTail(request, this.#parts.clock);
     operands.push(`${request.holderId}:`, String(request.ttlMs), tail);
-    if (this.#hasToken) operands.push(this.#proposal?.text ?? "");
+    if (this.letter === "a") operands.push(this.#proposal?.text ?? "");
   }
 
   decode(response: CommandResponse): Grant | Refusal {
@@ -125,29 +118,29 @@ export class AcquireCall implements LockCall<Grant | Refusal> {
 /** Releases a lock whose acquisition was confirmed. */
 export class ReleaseCall implements LockCall<ReleaseOutcome> {
   readonly script: Script;
-  readonly #keys: NameKeys;
   readonly batch: BatchHeader;
   readonly letter = "r";
+  readonly lockName: string;
+  readonly lock: string;
+  readonly #keyspace: Keyspace;
   readonly #request: ReleaseRequest;
 
   constructor(keyspace: Keyspace, request: ReleaseRequest) {
-    this.script = keyspace.scripts.release;
+    this.script = keyspace.single.r;
     this.batch = keyspace.batch;
+    this.lockName = request.name;
+    this.lock = keyspace.lock(request.name);
+    this.#keyspace = keyspace;
     this.#request = request;
-    this.#keys = keyspace.keysOf(request.name);
-  }
-
-  get lockName(): string {
-    return this.#request.name;
   }
 
   get command(): string[] {
-    return evalsha(this.script, "4", ...this.#keys, `${this.#request.holderId}:`);
+    return commandOf(this, this.#keyspace, "4");
   }
 
   addKeys(operands: string[]): void {
-    const [lock, , queue, waiters] = this.#keys;
-    operands.push(lock, queue, waiters);
+    const stem = this.#keyspace.stem(this.lock);
+    operands.push(this.lock, queueKey(stem), waitersKey(stem));
   }
 
   addArgs(operands: string[]): void {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { RedisConnection } from "../driver/redis-connection.ts";
 import { textOf } from "../protocol/reply.ts";
 import { SentBatch } from "./sent-batch.ts";
-import { PendingCall, SendContext, SentCommand } from "./sent-command.ts";
+import { PendingCall, SendContext } from "./sent-command.ts";
 
 /** Creates a batch of `count` requests and records each caller's result. */
 function batchOf(count: number): { batch: SentBatch; told: unknown[]; landed: () => number } {
@@ -21,7 +21,9 @@ function batchOf(count: number): { batch: SentBatch; told: unknown[]; landed: ()
       told[at] = outcome;
     };
     const departure = new SendContext(0, connection, limit);
-    return new SentCommand(departure, new PendingCall(call, record, record), landed);
+    const item = Object.assign(new PendingCall(call), { resolve: record, reject: record });
+    item.markSent(departure, landed);
+    return item;
   });
   return { batch: new SentBatch(items), told, landed: () => landedCount };
 }

@@ -1,11 +1,11 @@
 import { textOf } from "../protocol/reply.ts";
 import type { Script } from "../protocol/scripts.ts";
 import type { LockCall } from "./lock-call.ts";
-import type { PendingCall, Sent, SentCommand } from "./sent-command.ts";
+import type { PendingCall, Sent } from "./sent-command.ts";
 
 /** One call in a batch, with any result type. */
 type Item = Pick<
-  SentCommand<unknown>,
+  PendingCall<unknown>,
   "isSettled" | "succeed" | "fail" | "failTogether" | "expire"
 >;
 
@@ -27,11 +27,11 @@ export class SentBatch implements Sent {
 
   succeed(reply: unknown): void {
     const replies: readonly unknown[] = Array.isArray(reply) ? reply : [];
-    for (const [at, item] of this.#items.entries()) {
+    this.#items.forEach((item, at) => {
       const problem = problemOf(replies[at]);
       if (problem === undefined) item.succeed(replies[at]);
       else item.fail(problem);
-    }
+    });
   }
 
   fail(error: unknown): void {

@@ -2,7 +2,7 @@ import { LockError, type Random } from "@holdfast/core";
 import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
 import { textOf } from "../protocol/reply.ts";
-import type { CommandRunner } from "./command-runner.ts";
+import type { Sender } from "./sent-command.ts";
 
 const RUN_ID = "return string.match(redis.call('INFO', 'server'), 'run_id:(%w+)') or ''";
 /** The chance of missing a server with a tenth of the keys is about one in a million. */
@@ -28,7 +28,7 @@ export class ShardCheck {
   }
 
   /** Returns the latest result, initially false. Checks a new connection in the background. */
-  isOneServer(runner: CommandRunner): boolean {
+  isOneServer(runner: Sender): boolean {
     const connection = runner.current;
     if (connection !== undefined && this.#checked.get(connection) !== connection.epoch) {
       this.#checked.set(connection, connection.epoch);
@@ -38,7 +38,7 @@ export class ShardCheck {
     return this.#isOneServer;
   }
 
-  async #check(runner: CommandRunner, connection: RedisConnection): Promise<void> {
+  async #check(runner: Sender, connection: RedisConnection): Promise<void> {
     const runIdAt = (key: string): Promise<string> => {
       if (runner.current !== connection)
         throw new LockError("BACKEND_UNAVAILABLE", "redis: closed");

@@ -30,3 +30,8 @@ export function routed(
   const head = [name, name === "eval" ? variant.text : variant.sha, `${Number(keyCount) + 1}`];
   return { command: head.concat(routingKey, command.slice(KEY_AT)), script: variant };
 }
+
+/** Returns a variant of the script that takes its first two keys in the opposite order. */
+export function fenceFirst({ text }: Script): Script {
+  return script(text.replaceAll(/KEYS\[([12])\]/g, (_, at) => `KEYS[${3 - at}]`));
+}
