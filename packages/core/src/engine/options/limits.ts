@@ -57,14 +57,25 @@ function defaultLeasesMax(heapBytes: number): number {
   return Math.max(SMALL_COUNT, Math.min(LEASE_COUNT_DEFAULT, count));
 }
 
-/** Infinite on a runtime that reports no limit. */
+/** The room for long-lived objects. Infinite on a runtime that reports no limit. */
 function heapLimitBytes(): number {
   // Bun's heap has no limit, and its figure follows the present memory use.
   if (process.versions["bun"] !== undefined) return Number.POSITIVE_INFINITY;
   try {
     const { heap_size_limit } = process.getBuiltinModule("node:v8").getHeapStatistics();
-    return heap_size_limit || Number.POSITIVE_INFINITY;
+    return Math.min(heap_size_limit || Number.POSITIVE_INFINITY, chosenOldSpaceMb() * 2 ** 20);
   } catch {
     return Number.POSITIVE_INFINITY;
   }
+}
+
+/**
+ * V8 reports only the sum of both generations. The young one is a small part of a heap that V8 has sized, but keeps its
+ * 96 MB or so beside an old space that the user has sized. The last flag wins, also over the limit of a worker.
+ */
+function chosenOldSpaceMb(): number {
+  const flags = [process.env["NODE_OPTIONS"], ...process.execArgv].join(" ");
+  const flag = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1);
+  const { resourceLimits } = process.getBuiltinModule("node:worker_threads");
+  return Number(flag?.[1]) || resourceLimits?.maxOldGenerationSizeMb || Number.POSITIVE_INFINITY;
 }
