@@ -1,10 +1,12 @@
 import type { ManagedLease } from "./lease.ts";
 
-/** Leases on several names that are held and released together. */
-export interface LeaseSet<Token extends bigint | undefined = bigint | undefined>
-  extends AsyncDisposable {
+/** Leases on several names that are held and released together. If `Names` is a tuple, so is `leases`. */
+export interface LeaseSet<
+  Token extends bigint | undefined = bigint | undefined,
+  Names extends readonly string[] = readonly string[],
+> extends AsyncDisposable {
   /** The leases, in the order in which the names were given. */
-  readonly leases: readonly ManagedLease<Token>[];
+  readonly leases: { readonly [Index in keyof Names]: ManagedLease<Token> };
   /** Aborts when any of the leases is lost. */
   readonly signal: AbortSignal;
   /** Throws `LEASE_LOST` unless all leases are valid now. */
