@@ -87,7 +87,14 @@ export class StandbyRenewer {
     postedAtMs: number,
   ): Promise<readonly RenewalRecord[]> {
     const nowMs = this.#context.mainClock.nowMs();
-    for (const { isOverdue: _overdue, isAdoption: _adoption, ...request } of requests) {
+    for (const marked of requests) {
+      // The marks apply to core's renewal only. A later one that only read the lock would let it expire.
+      const {
+        isOverdue: _overdue,
+        isAdoption: _adoption,
+        isHandOff: _handOff,
+        ...request
+      } = marked;
       const lock = this.#locks.get(request.holderId);
       if (lock === undefined) continue;
       lock.request = request;
