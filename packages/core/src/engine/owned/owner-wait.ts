@@ -1,5 +1,6 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { OwnedGrant } from "../../api/owned-lock.ts";
+import { BacklogPlace } from "../../time/backlog.ts";
 import { Backoff } from "../../time/backoff.ts";
 import type { Timer } from "../../time/clock.ts";
 import { FaultBackoff } from "../../time/outage.ts";
@@ -35,6 +36,8 @@ export class OwnerWait {
   /** The transient error of the last request, unless the backend has responded since. */
   #fault: LockError | undefined;
   #timeout: Timer | undefined;
+  /** Defined from a fault until the next response. */
+  #place: BacklogPlace | undefined;
 
   constructor(settings: Settings, requests: OwnerRequests, call: AcquireSettings) {
     this.#settings = settings;
@@ -75,6 +78,8 @@ export class OwnerWait {
       // The provider may still be working on a request that timed out.
       this.#stop.abort("the call has ended");
       this.#timeout?.cancel();
+      this.#place?.wake();
+      this.#place?.endRetry(false);
       signal?.removeEventListener("abort", onAbort);
     }
   }
@@ -106,14 +111,25 @@ export class OwnerWait {
     if (outage.isLasting) await sleep(clock, outage.firstDelayMs(waitMs), { signal });
     for (;;) {
       const result = await this.#attempt();
+      this.#place?.endRetry(!LockError.is(result));
       if (result !== undefined && !LockError.is(result)) return result;
       const nowMs = clock.monotonicMs();
       faults = result && (faults ?? new WaitOutage(this.#settings, limits));
       if (nowMs >= endsAtMs) return undefined;
       if (result !== undefined && faults?.endsWith(result)) throw result;
       const delayMs = nextDelayMs(backoff, faultBackoff, result);
-      await sleep(clock, Math.min(delayMs, endsAtMs - nowMs), { signal });
+      await this.#pause(delayMs, endsAtMs, faults);
     }
+  }
+
+  /** Waits until the next request, at most until `endsAtMs`. After a fault, that request needs a slot of the backlog. */
+  async #pause(delayMs: number, endsAtMs: number, faults: WaitOutage | undefined): Promise<void> {
+    const { clock, backlog } = this.#settings;
+    const { signal } = this.#stop;
+    const leftMs = (): number => endsAtMs - clock.monotonicMs();
+    this.#place = faults && (this.#place ?? new BacklogPlace(backlog));
+    await sleep(clock, Math.min(delayMs, leftMs()), { signal });
+    if (faults && !signal.aborted) await this.#place?.wait(Math.min(faults.retryDueMs, leftMs()));
   }
 
   /** Ends a wait whose request is not answered. */

@@ -30,6 +30,11 @@ export class ResultInference {
     this.#owner = owner;
   }
 
+  /** True while an attempt waits for the next response. */
+  get isPending(): boolean {
+    return this.#pending !== undefined;
+  }
+
   /** Undefined unless the waiters depend on a backend that has not responded to their last request. */
   forAttempt(): Promise<InferredResult> | undefined {
     const { line, status, hasRequestInFlight } = this.#owner;

@@ -4,6 +4,8 @@ import { guardOf, type RestartGuard } from "./refusal-error.ts";
 
 /** A quorum's default restart guard, rounded up. */
 const GUARD_MS_MAX = 62_000;
+/** A wait sleeps in the backlog for at most this time, however long its `unavailableMs` is. */
+const SLEEP_MS_MAX = 120_000;
 
 type Limits = Pick<AcquireSettings, "ttlMs" | "waitMs" | "unavailableMs">;
 type Manager = Pick<Settings, "elapsed">;
@@ -22,6 +24,8 @@ export class WaitOutage {
   readonly #limits: Limits;
   readonly #startedAtMs: number;
   #failingSinceMs: number;
+  /** Defined if the last fault was a guard that extends the wait. */
+  #guardEndsAtMs: number | undefined;
 
   /** Create it at the first fault. */
   constructor(manager: Manager, limits: Limits) {
@@ -31,14 +35,33 @@ export class WaitOutage {
     this.#failingSinceMs = this.#startedAtMs;
   }
 
+  /**
+   * The time until the next fault could end the wait. In a guard, it counts from the first fault and not from the end of
+   * the guard, at which all waits would be due together.
+   */
+  get retryDueMs(): number {
+    const { ttlMs, unavailableMs = ttlMs } = this.#limits;
+    const sinceMs =
+      this.#guardEndsAtMs === undefined ? this.#failingSinceMs : this.#startedAtMs + GUARD_MS_MAX;
+    return Math.min(sinceMs + unavailableMs - this.#manager.elapsed.nowMs(), SLEEP_MS_MAX);
+  }
+
   /** Records a fault, and returns true if it ends the wait. */
   endsWith(error: LockError): boolean {
     const { ttlMs, unavailableMs, waitMs = Number.POSITIVE_INFINITY } = this.#limits;
     const nowMs = this.#manager.elapsed.nowMs();
     const guard = guardOf(error);
     const leftMs = this.#startedAtMs + (unavailableMs ?? GUARD_MS_MAX + ttlMs) - nowMs;
+    // The call may have slept since it was refused, so the first fault that is not a guard also starts the time again.
+    if (guard === undefined && this.#guardEndsAtMs !== undefined) {
+      this.#failingSinceMs = Math.min(nowMs, this.#guardEndsAtMs);
+    }
+    this.#guardEndsAtMs = undefined;
     if (guard !== undefined && guard.leftMs < leftMs) {
-      if (unavailableMs === undefined) this.#failingSinceMs = nowMs;
+      if (unavailableMs === undefined) {
+        this.#failingSinceMs = nowMs;
+        this.#guardEndsAtMs = nowMs + guard.leftMs;
+      }
       if (guard.leftMs < waitMs) this.#warn(error, guard, nowMs);
     }
     return nowMs - this.#failingSinceMs >= (unavailableMs ?? ttlMs);
