@@ -26,7 +26,10 @@ const BY_CODE: Readonly<Record<LockErrorCode, Report>> = {
   WAIT_TIMEOUT: { exitCode: EXIT.held, suggest: ["inspect", "shows the current holder"] },
   LEASE_LOST: { exitCode: EXIT.lost },
   ABORTED: { exitCode: EXIT.held },
-  BACKEND_UNAVAILABLE: { exitCode: EXIT.unavailable, suggest: ["ping", "checks the connection"] },
+  BACKEND_UNAVAILABLE: {
+    exitCode: EXIT.unavailable,
+    suggest: ["doctor", "checks the connection and the server"],
+  },
   BACKEND_REJECTED: {
     exitCode: EXIT.unavailable,
     suggest: ["doctor", "reports missing permissions and unsafe settings"],
@@ -79,7 +82,6 @@ function reportOf(error: unknown): Report {
   return { exitCode: EXIT.defect, hint: "this is a bug in holdfast; --debug prints a stack trace" };
 }
 
-/** `ping` writes nothing, so it succeeds on a full disk. */
 function isDiskFull(error: unknown): boolean {
   if (!LockError.is(error) || error.code !== "BACKEND_UNAVAILABLE") return false;
   const { code } = (error.cause ?? {}) as NodeJS.ErrnoException;

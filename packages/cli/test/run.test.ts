@@ -237,7 +237,7 @@ describe("the exit code", () => {
     const url = `redis://127.0.0.1:1${flags.length === 0 ? "?unavailableMs=300" : ""}`;
     const { code, stderr } = await holdfast(["run", "a", ...flags, "--", "true"], { url });
     expect(code).toBe(69);
-    expect(stderr).toMatch(/^holdfast: .*redis.*\n {2}holdfast ping .+\n$/);
+    expect(stderr).toMatch(/^holdfast: .*redis.*\n {2}holdfast doctor .+\n$/);
   });
 
   test.each<[string, readonly string[], string]>([
