@@ -24,6 +24,11 @@ export interface ConnectOptions extends LocksSettings {
    * working directory. Default: the file in the installed package.
    */
   readonly workerFile?: string | URL | undefined;
+  /**
+   * Refuse a `postgres://` URL if its database has a lock table, as the CLI does. The backend's own option of this name
+   * takes precedence. Default: false.
+   */
+  readonly refuseLockTable?: boolean | undefined;
   /** Time source, for tests. Default: the system clock. */
   readonly clock?: Clock | undefined;
   /** Source of holder IDs and jitter, for tests. Default: the system's random generator. */
