@@ -1,8 +1,10 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
 import { createLocks } from "@holdfast/core";
 import { type PostgresServer, startFaultProxy, startPostgres, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { advisoryLocks } from "./harness.ts";
 import { faultOf, providerOf, releaseLock, request, sessionsOn, signal, take } from "./requests.ts";
 
 let server: PostgresServer;
@@ -38,6 +40,38 @@ test("G-14 unresponsive server processes are limited to twice connectionCountMax
 
   await resumeAll();
   expect(await locks.using("after", () => "locked")).toBe("locked");
+});
+
+test("G-12 a wait that has no connection rejects if its lock keeps passing to others, but not behind one long holder", async () => {
+  const open = (options = {}) => createLocks({ provider: providerOf(server, options) });
+  const untilWaiting = (count: number) =>
+    until("the calls wait", async () => {
+      return (await advisoryLocks(server)).filter((lock) => lock.endsWith("false")).length >= count;
+    });
+  await using other = open();
+  await using rival = open();
+  await using worker = open({ connectionCountMax: 2 });
+  const [first, long] = [await other.acquire("occupying"), await other.acquire("long")];
+  const occupying = worker.acquire("occupying");
+  await untilWaiting(1);
+  await first.release();
+  await occupying;
+
+  const stop = new AbortController();
+  const loops = Array.from({ length: 4 }, async () => {
+    await using locks = open();
+    while (!stop.signal.aborted) await locks.using("busy", () => sleep(150));
+  });
+  const rivalTurn = rival.using("long", () => undefined);
+  await untilWaiting(4);
+  const patient = worker.using("long", () => "served");
+  const error = await faultOf(worker.acquire("busy", { waitMs: 60_000 })).finally(() =>
+    stop.abort(),
+  );
+  expect(error).toMatchObject({ code: "LIMIT_EXCEEDED", lockName: "busy" });
+  expect(error.message).toContain("raise connectionCountMax");
+  await Promise.all([long.release(), rivalTurn, ...loops]);
+  expect(await patient).toBe("served");
 });
 
 test("G-14 replacing unresponsive sessions stays within connectionCountMax", async () => {

@@ -1,18 +1,24 @@
 import type { Answer } from "../driver/session.ts";
 import type { LockSessions } from "../locks/lock-sessions.ts";
-import { checkWaits } from "../protocol/sql.ts";
+import { checkWaits, contendedHolders } from "../protocol/sql.ts";
 import type { PostgresStatement } from "../protocol/statement.ts";
+import type { Wait } from "./wait.ts";
 import type { WaiterGroup } from "./waiter-group.ts";
 import type { WaiterSession } from "./waiter-session.ts";
 
 /** The waits that are in the server's queue, by their sessions. */
 type Queued = ReadonlyMap<WaiterSession, WaiterGroup>;
 
-/** Watches the waits that are in the server's queue from a lock session, and interrupts them when necessary. */
+/** A polled request is starved once checks have found its lock passed on this many times. */
+const PASSED_COUNT_MAX = 10;
+
+/** Watches waits from a lock session, and interrupts them when necessary. */
 export class WaitMonitor {
   readonly #sessions: LockSessions;
   /** The index builds that were waiting for older statements at the last check. */
   #builds: ReadonlySet<unknown> = new Set();
+  /** The successive holders of each polled request's lock. Clear it when a session becomes free. */
+  holdersSeen: WeakMap<Wait, readonly unknown[]> = new WeakMap();
 
   constructor(sessions: LockSessions) {
     this.#sessions = sessions;
@@ -23,6 +29,18 @@ export class WaitMonitor {
     const checks = [this.#checkStatements(queued)];
     if (mayPark) checks.push(...[...queued.values()].map((group) => this.#parkIfQuiet(group)));
     await Promise.allSettled(checks);
+  }
+
+  /** Finds the polled requests whose lock keeps passing straight to another waiter, so that no poll finds it free. */
+  async starved(polled: readonly Wait[]): Promise<readonly Wait[]> {
+    const { result } = await this.#query(contendedHolders(polled.map(({ lock }) => lock.key)));
+    return polled.filter((wait) => {
+      const seen = this.holdersSeen.get(wait) ?? [];
+      const holders = result.rows.find(([key]) => key === wait.lock.key)?.[1];
+      if (!holders || holders === seen.at(-1)) return false;
+      this.holdersSeen.set(wait, [...seen, holders]);
+      return seen.length >= PASSED_COUNT_MAX;
+    });
   }
 
   /**

@@ -16,7 +16,7 @@ import type { PostgresSettings } from "../postgres-options.ts";
 import { faultAt, noAnswer, notOpened } from "../protocol/classify-error.ts";
 import { Backlog } from "./backlog.ts";
 import { Gates } from "./gates.ts";
-import { tryOn, waitFault } from "./poll.ts";
+import { starvedError, tryOn, waitFault } from "./poll.ts";
 import { waitInSlices } from "./slices.ts";
 import { Wait } from "./wait.ts";
 import { WaitMonitor } from "./wait-monitor.ts";
@@ -277,6 +277,7 @@ export class WaiterPool {
 
   #freed(waiter: WaiterSession): void {
     this.#busy.delete(waiter);
+    this.#monitor.holdersSeen = new WeakMap();
     if (!waiter.session.isEnded && !waiter.isListener) this.#idle.push(waiter);
     this.#serve();
   }
@@ -293,6 +294,7 @@ export class WaiterPool {
     const check = (): void => {
       this.#endSilent();
       this.#checkBusy();
+      void this.#failStarved();
       this.#closeUnused();
       const isInUse = this.#busy.size + this.#idle.length + this.#backlog.size > 0;
       this.#checkTimer = isInUse ? this.#scheduleCheck() : undefined;
@@ -325,6 +327,16 @@ export class WaiterPool {
     // Without PL/pgSQL, every slice of a parked wait would write an error to the server's log.
     const hasBlocks = queued.every(([{ session }]) => session.facts.hasBlocks);
     void this.#monitor.check(new Map(queued), hasBlocks && this.#backlog.size === 0);
+  }
+
+  /** While every session holds a lock, the backlog cannot join the server's queue. */
+  async #failStarved(): Promise<void> {
+    const isAnyWaiting = this.#busy.values().some(({ cancel }) => cancel !== undefined);
+    if (this.#backlog.size === 0 || this.#host.budget.left > 0 || isAnyWaiting) return;
+    const polled = [...this.#backlog].slice(0, TRY_COUNT_MAX);
+    for (const wait of await this.#monitor.starved(polled).catch(() => [])) {
+      if (this.#backlog.has(wait)) this.#failInBacklog(wait, starvedError(wait.lock));
+    }
   }
 
   #closeUnused(): void {
