@@ -279,6 +279,9 @@ describe("postgres", () => {
     await using locks = await connectLocks({ url: url(), tls }, thread);
     expect(await locks.using("secret", isEncrypted)).toContain(true);
     expect(pg.types.getTypeParser(pg.types.builtins.INT8)).toBe(BigInt);
+    // With this setting, the driver throws when the check removes the default TLS settings.
+    pg.defaults.sslnegotiation = "direct";
+    await expect(connectLocks(url(), thread)).rejects.toThrow("cannot use pg.defaults");
   });
 
   test("rejects tls beside sslmode=disable", async () => {

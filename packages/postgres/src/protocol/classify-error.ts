@@ -27,6 +27,14 @@ export const TOO_MANY_CONNECTIONS: Fault = {
   text: "the server has too many connections; lower connectionCountMax, or raise max_connections (on standbys first) and restart the server",
 };
 
+/** The provider disconnects while the server is responding, so the session ends as it does after `close()`. */
+export const BECAME_READ_ONLY: PostgresFault = {
+  kind: "passing",
+  reason: "READONLY",
+  text: "the server became read-only, so another server may have replaced it and grant the same locks; connect to the primary",
+  isEnd: true,
+};
+
 /** A cancellation that arrived during the commit. The statement's token may not be durable, so its locks are released. */
 export const UNCONFIRMED: PostgresFault = {
   kind: "passing",
