@@ -13,10 +13,11 @@ const PACKAGES = [
   "knex@3.3.0",
   "kysely@0.29",
   "drizzle-orm@0.45.4",
-  // Prisma 8 replaces `@prisma/client` with another API, which has no `$queryRawUnsafe`.
   "prisma@7.10.1",
   "@prisma/client@7.10.1",
   "@prisma/adapter-pg@7.10.1",
+  // Prisma 8, which replaces `@prisma/client`.
+  "@prisma/orm-postgres@8",
   "sequelize@6.37",
   "typeorm@1",
   // The driver requires exactly its own version of the core.
@@ -35,7 +36,11 @@ let cwd: string;
 
 async function run(command: string): Promise<string> {
   // Generating the client does not use Prisma's native engine. Naming any file stops its download.
-  const prisma = { CHECKPOINT_DISABLE: "1", PRISMA_SCHEMA_ENGINE_BINARY: process.execPath };
+  const prisma = {
+    CHECKPOINT_DISABLE: "1",
+    DO_NOT_TRACK: "1",
+    PRISMA_SCHEMA_ENGINE_BINARY: process.execPath,
+  };
   return (await promisify(exec)(command, { cwd, env: { ...process.env, ...prisma } })).stdout;
 }
 
@@ -62,7 +67,18 @@ afterAll(async () => {
   await rm(cwd, { recursive: true, force: true });
 }, TIMEOUT_MS);
 
-test.each(["knex", "kysely", "drizzle", "prisma", "sequelize", "typeorm", "mikro"])(
+// "cursors" is Prisma 8 with its option `cursor`.
+test.each([
+  "knex",
+  "kysely",
+  "drizzle",
+  "prisma",
+  "prisma8",
+  "cursors",
+  "sequelize",
+  "typeorm",
+  "mikro",
+])(
   "G-01 withTransactionLock works inside a %s transaction",
   async (library) => {
     await using provider = providerOf(server);
@@ -75,11 +91,25 @@ test.each(["knex", "kysely", "drizzle", "prisma", "sequelize", "typeorm", "mikro
       waitMs: ["WAIT_TIMEOUT", "granted"],
       parallel: ["granted", "WAIT_TIMEOUT", "granted"],
       signal: "ABORTED",
-      lockTimeout: "WAIT_TIMEOUT",
+      ...(library !== "prisma" && { lockTimeout: "WAIT_TIMEOUT" }),
     });
     expect(await server.query(`SELECT DISTINCT number FROM ${library}`)).toHaveLength(20);
     await releaseLock(provider, held);
     expect(await advisoryLocks(server)).toEqual([]);
+  },
+  TIMEOUT_MS,
+);
+
+test(
+  "G-01 Prisma 7 requires waitMs, and no work starts after a transaction of Prisma 7 or 8 has timed out",
+  async () => {
+    expect(JSON.parse(await run(`node timeout-program.mjs "${server.url}"`))).toEqual({
+      refusals: Array(3).fill(
+        expect.stringMatching(/^TypeError: .*waitMs.*fit within that timeout/),
+      ),
+      statuses: ["rejected", "rejected", "rejected"],
+      startedCount: 0,
+    });
   },
   TIMEOUT_MS,
 );
@@ -108,7 +138,7 @@ test(
   "each library's transaction type and query function is accepted without a cast",
   async () => {
     const command =
-      "npx tsc --noEmit --strict --checkJs --skipLibCheck --module nodenext program.mjs table-queries.mjs";
+      "npx tsc --noEmit --strict --checkJs --skipLibCheck --module nodenext program.mjs timeout-program.mjs table-queries.mjs";
     expect(await run(command).catch((error) => error.stdout || error.message)).toBe("");
   },
   TIMEOUT_MS,

@@ -6,14 +6,22 @@ export interface TransactionClient {
   ): Promise<{ readonly rows: readonly Readonly<Record<string, unknown>>[] }>;
 }
 
-/** The transaction object of Prisma, Kysely, Knex, Drizzle or MikroORM, postgres.js, and Sequelize, in that order. */
-export type QueryBuilderTransaction =
-  | { $queryRawUnsafe(sql: string): PromiseLike<unknown> }
+/**
+ * A transaction that has no timeout by default: that of `pg` or TypeORM, Prisma 8, Kysely, Knex, Drizzle or MikroORM,
+ * postgres.js, and Sequelize, in that order.
+ */
+export type TransactionWithoutTimeout =
+  | TransactionClient
+  | { readonly toSql: unknown; readonly raw: { readonly sql: unknown } }
   | { executeQuery(query: object): PromiseLike<unknown> }
   | { raw(sql: string): PromiseLike<unknown> }
   | { execute(sql: string): PromiseLike<unknown> }
   | { unsafe(sql: string): PromiseLike<unknown> }
   | { readonly LOCK: object; afterCommit(hook: () => void): unknown };
+
+/** The transaction object of a supported library. That of Prisma 7 always has a timeout, so a wait in it needs `waitMs`. */
+export type QueryBuilderTransaction =
+  TransactionWithoutTimeout | { $queryRawUnsafe(sql: string): PromiseLike<unknown> };
 
 export type Row = Readonly<Record<string, unknown>>;
 
@@ -42,19 +50,30 @@ function firstRow([row = {}]: readonly Row[] = []): Row {
   return Object.fromEntries(Object.entries(row).map(([key, value]) => [key.toLowerCase(), value]));
 }
 
+/** Prisma 7 does not expose a transaction's timeout, but every transaction has one. */
+export function hasTimeout(client: QueryBuilderTransaction): boolean {
+  return typeof Object(client).$queryRawUnsafe === "function";
+}
+
+/** Prisma 8 runs query plans, which must declare their columns, so the row is read as one column of JSON. */
+async function runInPrisma8(client: object, sql: string): Promise<Row> {
+  const tx = Object(client);
+  if (!sql.startsWith("SELECT")) return await tx.execute(tx.raw.sql([sql]).affectedCount().build());
+  const select = tx.raw.sql([`SELECT to_json(r)::text AS json FROM (${sql}) AS r LIMIT 1`]);
+  const [row] = await tx.query(select.returnsRow({ json: "pg/text@1" }).build());
+  return JSON.parse(row.json);
+}
+
 /** Adapts the user's transaction object. Throws a `TypeError` if it has no supported method. */
-export function runnerOf(client: TransactionClient | QueryBuilderTransaction): RunStatement {
+export function runnerOf(client: QueryBuilderTransaction): RunStatement {
   // A Sequelize transaction has no method of its own for statements.
   const { sequelize, afterCommit, raw, toSql } = Object(client);
   if (typeof sequelize?.query === "function" && typeof afterCommit === "function") {
     const options = { ...SEQUELIZE_OPTIONS, transaction: client };
     return async (sql) => firstRow((await sequelize.query(sql, options))[0]);
   }
-  // Its `query` method takes a query plan, and would fail on SQL text as if the connection had.
   if (typeof toSql === "function" && typeof raw?.sql === "function") {
-    throw new TypeError(
-      "client is a Prisma 8 transaction, which runs no SQL text; take the lock with locks.using() before the transaction begins",
-    );
+    return (sql) => runInPrisma8(client, sql);
   }
   for (const [name, argumentsOf] of Object.entries(ARGUMENTS)) {
     const method: unknown = Reflect.get(Object(client), name);

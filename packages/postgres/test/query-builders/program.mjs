@@ -9,6 +9,7 @@ import { CamelCasePlugin, Kysely, ParseJSONResultsPlugin, PostgresDialect, sql }
 import pg from "pg";
 import { Sequelize } from "sequelize";
 import { DataSource } from "typeorm";
+import { prisma8 } from "./prisma-8.mjs";
 
 const [library, connectionString] = process.argv.slice(2);
 const pool = new pg.Pool({ connectionString });
@@ -24,6 +25,7 @@ const kysely = new Kysely({
 });
 const db = drizzle(pool);
 const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString }) });
+const db8 = prisma8({ url: connectionString, ...(library === "cursors" && { cursor: {} }) });
 const sequelize = new Sequelize(connectionString, {
   logging: false,
   query: { raw: true, nest: true, plain: true, type: "SELECT" },
@@ -34,7 +36,7 @@ const mikro = await MikroORM.init({
   discovery: { warnWhenNoEntities: false },
 });
 
-/** @typedef {Parameters<typeof withTransactionLock>[0]} Client */
+/** @typedef {import("@holdfast/postgres").QueryBuilderTransaction} Client */
 /** @typedef {(client: Client, run: (text: string) => PromiseLike<unknown>) => Promise<unknown>} Body */
 /** @type {Record<string, [Client, (body: Body) => Promise<unknown>]>} */
 const libraries = {
@@ -52,6 +54,20 @@ const libraries = {
         timeout: 60_000,
       }),
   ],
+  prisma8: [
+    db8,
+    (body) =>
+      db8.transaction((tx) =>
+        body(tx, (text) =>
+          tx.execute(
+            tx.raw
+              .sql(Object([text]))
+              .affectedCount()
+              .build(),
+          ),
+        ),
+      ),
+  ],
   sequelize: [
     // The types reject a Sequelize instance, but JavaScript can pass one.
     Object(sequelize),
@@ -64,18 +80,27 @@ const libraries = {
   ],
   mikro: [mikro.em, (body) => mikro.em.transactional((tx) => body(tx, (text) => tx.execute(text)))],
 };
-const [outside, transaction] = libraries[library];
+const [outside, transaction] = libraries[library === "cursors" ? "prisma8" : library];
+/** @type {{ waitMs: number }} Only Prisma 7 needs this option. */
+const required = Object(library === "prisma" ? { waitMs: 30_000 } : {});
 
 /** @type {(client: Client, name: string, options?: object) => Promise<string>} */
 const attempt = (client, name, options) =>
-  withTransactionLock(client, name, () => "granted", options).catch((error) => error.code);
+  withTransactionLock(client, name, () => "granted", { ...required, ...options }).catch(
+    (error) => error.code,
+  );
 
 // Without the lock, concurrent transactions would insert the same number.
 const NEXT = `INSERT INTO ${library} SELECT count(*) FROM ${library}`;
 await Promise.all(
   Array.from({ length: 20 }, (_, index) =>
     transaction((tx, run) =>
-      withTransactionLock(tx, "numbers", () => run(NEXT), index % 2 ? { waitMs: 60_000 } : {}),
+      withTransactionLock(
+        tx,
+        "numbers",
+        () => run(NEXT),
+        index % 2 ? { waitMs: 60_000 } : required,
+      ),
     ),
   ),
 );
@@ -94,11 +119,14 @@ const results = {
     Promise.all(["a", "held", "b"].map((name) => attempt(tx, name, { waitMs: 50 }))),
   ),
   signal: await transaction((tx) => attempt(tx, "held", { signal: AbortSignal.timeout(50) })),
-  lockTimeout: await transaction(async (tx, run) => {
-    await run("SET LOCAL lock_timeout = 50");
-    await withTransactionLock(tx, "held", () => undefined);
-  }).catch((error) => error.code),
+  // In Prisma 7, the required waitMs replaces this setting.
+  ...(library !== "prisma" && {
+    lockTimeout: await transaction(async (tx, run) => {
+      await run("SET LOCAL lock_timeout = 50");
+      await withTransactionLock(tx, "held", () => undefined, required);
+    }).catch((error) => error.code),
+  }),
 };
 process.stdout.write(JSON.stringify(results));
 await Promise.all([knex.destroy(), prisma.$disconnect(), pool.end()]);
-await Promise.all([sequelize.close(), typeorm.destroy(), mikro.close()]);
+await Promise.all([sequelize.close(), typeorm.destroy(), mikro.close(), db8.close()]);
