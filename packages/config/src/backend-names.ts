@@ -1,5 +1,8 @@
 import path from "node:path";
 import { ConfigPath } from "./config-path.ts";
+import type { ConnectOptions } from "./connect-options.ts";
+import { Connection } from "./connection.ts";
+import type { BackendPlan } from "./plan/backend-plan.ts";
 import { planConfig } from "./plan/config-plan.ts";
 import { Secrets } from "./secrets.ts";
 import { namedSource } from "./source/config-source.ts";
@@ -21,4 +24,14 @@ export async function backendNamesIn(configFile: string): Promise<readonly strin
     cwd,
   });
   return [...plan.backends.keys()];
+}
+
+/** Returns what the selected backend passes to its driver, including secrets. For the benchmark; not published. */
+export async function driverSettingsOf(
+  input: string | undefined,
+  options: ConnectOptions,
+): Promise<{ readonly url: string; readonly tls: object | undefined }> {
+  const { plan, name } = await Connection.read(input, options);
+  const backend = plan.backends.get(name) as BackendPlan;
+  return { url: backend.url, tls: backend.options["tls"] as object | undefined };
 }
