@@ -15,7 +15,7 @@ export class IoredisConnection extends DriverConnection<IoredisClient> implement
   readonly #database: SelectedDatabase;
   /** Set only if the driver would leave lost commands pending. */
   readonly #lost: LostReplies | undefined;
-  readonly #onClose = (): void => this.#lost?.lost();
+  readonly #interruptListeners = new Set<() => void>();
 
   constructor(client: IoredisClient) {
     super(client);
@@ -23,8 +23,13 @@ export class IoredisConnection extends DriverConnection<IoredisClient> implement
     const { autoResendUnfulfilledCommands, maxRetriesPerRequest } = this.clientOptions;
     if (autoResendUnfulfilledCommands === false && maxRetriesPerRequest !== 0) {
       this.#lost = new LostReplies();
-      client.on("close", this.#onClose);
     }
+  }
+
+  protected override onDisconnected(): void {
+    this.#lost?.lost();
+    if (this.clientOptions["autoResendUnfulfilledCommands"] === false) return;
+    for (const listener of this.#interruptListeners) listener();
   }
 
   get isReady(): boolean {
@@ -56,6 +61,11 @@ export class IoredisConnection extends DriverConnection<IoredisClient> implement
     return this.track(subscribeByIoredis(this.client, channels, handlers));
   }
 
+  onInterrupt(listener: () => void): () => void {
+    this.#interruptListeners.add(listener);
+    return () => void this.#interruptListeners.delete(listener);
+  }
+
   override onceReady(done: (error?: unknown) => void): () => void {
     let isWanted = true;
     let stop = (): void => {};
@@ -71,11 +81,5 @@ export class IoredisConnection extends DriverConnection<IoredisClient> implement
       isWanted = false;
       stop();
     };
-  }
-
-  override detach(): boolean {
-    const isLast = super.detach();
-    if (isLast) this.client.off("close", this.#onClose);
-    return isLast;
   }
 }

@@ -24,12 +24,16 @@ interface Duplicable extends IoredisClient {
 /** A user-supplied client, which Holdfast never closes, reconnects or replaces. */
 export class SuppliedClient implements ConnectionSource {
   onConnect?: ConnectListener;
+  onInterrupt?: ConnectListener;
   readonly #connection: RedisConnection;
-  readonly #stopWatching: () => void;
+  readonly #stopWatching: readonly ((() => void) | undefined)[];
 
   constructor(client: unknown) {
     this.#connection = adaptClient(client);
-    this.#stopWatching = this.#connection.onConnect(() => this.onConnect?.(this.#connection));
+    this.#stopWatching = [
+      this.#connection.onConnect(() => this.onConnect?.(this.#connection)),
+      this.#connection.onInterrupt?.(() => this.onInterrupt?.(this.#connection)),
+    ];
   }
 
   get keyPrefix(): string {
@@ -52,7 +56,7 @@ export class SuppliedClient implements ConnectionSource {
 
   close(): void {
     this.giveUp();
-    this.#stopWatching();
+    for (const stop of this.#stopWatching) stop?.();
     this.#connection.detach();
   }
 }

@@ -1,5 +1,6 @@
 import type { RedisConnection } from "../driver/redis-connection.ts";
 import type { CommandRunner } from "./command-runner.ts";
+import type { CommandResponse } from "./sent-command.ts";
 
 /** The masters of a cluster, identified by `host:port`. */
 export interface Masters {
@@ -9,6 +10,8 @@ export interface Masters {
   ready(address: string): Promise<RedisConnection>;
   /** Calls `listener` with all masters each time the slot map has been read. */
   onRefresh(listener: (addresses: readonly string[]) => void): void;
+  /** Reports the value of a name's fence counter in a reply to a waiter, for the restart guard. */
+  recordCounter(fence: string, counter: bigint, response: CommandResponse): void;
 }
 
 /** Sends commands to a single server, or routes them to the nodes of a cluster. */
