@@ -1,4 +1,7 @@
 import { randomBytes } from "node:crypto";
+import { mkdirSync, mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { type ContainerRuntimeClient, getContainerRuntimeClient, Wait } from "testcontainers";
 import { sharedNetwork } from "./container-network.ts";
 import { guardExit } from "./exit-guard.ts";
@@ -105,11 +108,29 @@ class ContainerServer implements LaunchedServer {
       if (this.#container)
         removeAtExit(this.#client, `/containers/${this.#container.id}?force=1&v=1`);
     });
+    // Testcontainers creates a directory only as a copy of a local one.
+    using parent = mkdtempDisposableSync(path.join(tmpdir(), "holdfast-container-"));
+    mkdirSync(path.join(parent.path, path.posix.basename(LOCATION.dataDir)));
+    const target = path.posix.dirname(LOCATION.dataDir);
+    let exitError: Error | undefined;
+    const onCreated = (containerId: string): void => {
+      const container = this.#client.container.getById(containerId);
+      this.#container = container;
+      // Testcontainers removes a container that fails to start, so its log must be read first.
+      container
+        .wait({ condition: "next-exit" })
+        .then(async () => {
+          exitError = await this.#exitError(container);
+        })
+        .catch(() => undefined);
+    };
     try {
-      await this.#describe(network).start();
+      await this.#describe(network, onCreated)
+        .withCopyDirectoriesToContainer([{ source: parent.path, target, mode: DATA_MODE }])
+        .start();
     } catch (cause) {
-      // If the server exited at startup, `#awaitReady` throws a more useful error that includes its log.
-      if (!(await this.#hasExited())) throw cause;
+      this.#container = undefined;
+      throw isPortTaken(cause) ? cause : (exitError ?? cause);
     }
     await this.#awaitReady();
   }
@@ -174,25 +195,17 @@ class ContainerServer implements LaunchedServer {
       },
       READY_TIMEOUT_MS,
     );
-    if (hasExited)
-      throw new Error(
-        `${this.#plan.kind.name} exited during startup:\n${await logTail(container)}`,
-      );
+    if (hasExited) throw await this.#exitError(container);
     this.#pid = (await container.inspect()).State.Pid;
   }
 
-  #describe(networkName: string): LoopbackContainer {
+  #describe(networkName: string, onCreated: (containerId: string) => void): LoopbackContainer {
     const { kind, files, command } = this.#plan;
     const { port } = this.address;
-    const container = new LoopbackContainer(kind.image, (containerId) => {
-      // Recorded before the start, so that the container is also removed if the start fails.
-      this.#container = this.#client.container.getById(containerId);
-    });
+    const container = new LoopbackContainer(kind.image, onCreated);
     const contents = Object.entries(files).map(([name, content]) => {
       return { content, target: `${LOCATION.filesDir}/${name}`, mode: FILE_MODE };
     });
-    // A trailing slash creates a directory.
-    contents.push({ content: "", target: `${LOCATION.dataDir}/`, mode: DATA_MODE });
     const [program = "", ...args] = command({ ...LOCATION, port }, kind.binary);
     return (
       container
@@ -208,8 +221,9 @@ class ContainerServer implements LaunchedServer {
     );
   }
 
-  async #hasExited(): Promise<boolean> {
-    return (await this.#container?.inspect())?.State.Status === "exited";
+  async #exitError(container: Container): Promise<Error> {
+    const log = await container.logs({ stdout: true, stderr: true, tail: LOG_LINE_COUNT_MAX });
+    return new Error(`${this.#plan.kind.name} exited during startup:\n${log.toString("utf8")}`);
   }
 
   async #isReady(): Promise<boolean> {
@@ -244,9 +258,4 @@ async function isPaused(container: Container): Promise<boolean> {
 async function processStates(container: Container): Promise<readonly string[]> {
   const { Processes: processes } = await container.top({ ps_args: "-o pid,stat" });
   return processes.map(([, state = ""]) => state);
-}
-
-async function logTail(container: Container): Promise<string> {
-  const log = await container.logs({ stdout: true, stderr: true, tail: LOG_LINE_COUNT_MAX });
-  return log.toString("utf8");
 }
