@@ -5,7 +5,7 @@
 set -eu
 
 base=holdfast-stand-in-base
-packages=redis-server,postgresql,pgbouncer,etcd-server,mariadb-server-core,mariadb-client-core
+packages=pgbouncer,etcd-server,mariadb-server-core,mariadb-client-core
 packages=$packages,libzookeeper-java,default-jre-headless,busybox
 
 work=$(mktemp -d)
@@ -32,7 +32,8 @@ stand_in() {
     [ $# = 1 ] || echo "COPY conda /opt/conda"
     cat
   } >"$context/Dockerfile"
-  [ $# = 1 ] || micromamba create -qy -p "$context/conda" --override-channels -c conda-forge "$2" >&2
+  [ $# = 1 ] || micromamba create -qy -p "$context/conda" --relocate-prefix /opt/conda \
+    --override-channels -c conda-forge "$2" >&2
   DOCKER_BUILDKIT=0 docker build --quiet --network none --tag "$1" "$context" >/dev/null
 }
 
@@ -40,14 +41,14 @@ stand_in() {
 # replace the entry point, so these stand-ins only reproduce that failure.
 unconfigured='ENTRYPOINT ["sh", "-c", "echo the entry point is not configured >&2; exit 1"]'
 
-stand_in redis:7 <<END
+stand_in redis:8 'redis-server=8' <<END
 VOLUME /data
 WORKDIR /data
 END
 
-stand_in postgres:15 <<END
-ENV PATH=\$PATH:/usr/lib/postgresql/15/bin PGDATA=/var/lib/postgresql/data
-VOLUME /var/lib/postgresql/data
+stand_in postgres:18 'postgresql=18' <<END
+ENV PGDATA=/var/lib/postgresql/18/docker
+VOLUME /var/lib/postgresql
 $unconfigured
 END
 

@@ -14,7 +14,7 @@ export const postgresKind: ServerKind = {
   binary: "postgres",
   folders: debianFolders,
   debianPackages: ["postgresql"],
-  image: "postgres:15",
+  image: "postgres:18",
 };
 
 /** Timeout of one readiness probe. It is short because the probe is retried. */

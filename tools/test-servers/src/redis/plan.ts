@@ -8,7 +8,7 @@ export const redisKind: ServerKind = {
   name: "redis",
   binary: "redis-server",
   debianPackages: ["redis-server"],
-  image: "redis:7",
+  image: "redis:8",
 };
 
 /** Name of the Unix socket in the server's data directory. */
