@@ -20,6 +20,8 @@ export {
 } from "./built-in/lease-table/services/compare-and-swap.ts";
 export { parseRetryAfter } from "./built-in/lease-table/services/retry-after.ts";
 export type {
+  Blocker,
+  Durability,
   ItemConnection,
   ItemWrite,
   LeaseStore,

@@ -1,6 +1,14 @@
-import type { Row, RowKey, RowWrite, StoreConnection } from "@holdfast/core/lease-table";
+import type {
+  Blocker,
+  Row,
+  RowFailure,
+  RowKey,
+  RowWrite,
+  StoreConnection,
+} from "@holdfast/core/lease-table";
 import type { Finding } from "@holdfast/core/provider";
 import { isStatementError } from "../protocol/severity.ts";
+import type { LockedRows } from "./locked-rows.ts";
 import { doctorSql, tableFindings } from "./table-doctor.ts";
 import { codedError, type TableSession, type TextRow } from "./table-session.ts";
 import { IS_PUBLISHED, SHAPE_SQL, shapeDefect } from "./table-shape.ts";
@@ -15,22 +23,34 @@ const AGE_MS_MIN = 250;
  * reports each of these before it executes the statement.
  */
 const UNUSABLE_STATEMENT = ["26000", "42P05", "0A000"];
+const LOCK_TIMEOUT = "55P03";
 
-/** How a connection prepares its write of one row. */
-export interface PreparedWrite {
-  readonly name: string;
-  /** True if `prepare` is not set. If the statement becomes unusable, the connection continues without it. */
+/** How a connection prepares its statements for one row. */
+export interface Preparation {
+  /** The start of their names. */
+  readonly prefix: string;
+  /** True if `prepare` is not set. If a statement becomes unusable, the connection continues without them. */
   readonly isOptional: boolean;
+}
+
+/** What the connections of one provider share. */
+export interface LockTable {
+  readonly sql: TableSql;
+  /** False for `query`, whose statements have no parameter for the durability. */
+  readonly skipsFlushes: boolean;
+  readonly lockedRows: LockedRows;
 }
 
 export class TableConnection implements StoreConnection {
   readonly #session: TableSession;
   readonly #sql: TableSql;
-  #prepared: PreparedWrite | undefined;
+  readonly #table: LockTable;
+  #prepared: Preparation | undefined;
 
-  constructor(session: TableSession, sql: TableSql, prepared: PreparedWrite | undefined) {
+  constructor(session: TableSession, table: LockTable, prepared: Preparation | undefined) {
     this.#session = session;
-    this.#sql = sql;
+    this.#sql = table.sql;
+    this.#table = table;
     this.#prepared = prepared;
   }
 
@@ -38,18 +58,59 @@ export class TableConnection implements StoreConnection {
     return this.#session.isOpen;
   }
 
-  async write(writes: readonly RowWrite[]): Promise<readonly Row[]> {
-    const columns = WRITE_PARAMETERS.map(([field]) => writes.map((write) => write[field]));
-    const rows =
-      writes.length === 1
-        ? await this.#writeOne(columns.flat())
-        : await this.#session.query(this.#sql.writeMany, columns);
+  async write(writes: readonly RowWrite[]): Promise<readonly (Row | RowFailure)[]> {
+    const { lockedRows } = this.#table;
+    const avoidsLocks = lockedRows.includesAny(writes);
+    try {
+      return await (avoidsLocks ? this.#writeUnlocked(writes) : this.#write(writes));
+    } catch (error) {
+      if (Object(error).code !== LOCK_TIMEOUT) throw error;
+      for (const { name } of writes) lockedRows.add(name);
+      throw avoidsLocks ? error : codedError("ROW_LOCKED");
+    }
+  }
+
+  async #write(writes: readonly RowWrite[]): Promise<readonly Row[]> {
+    const columns = columnsOf(writes);
+    const [only] = writes.length === 1 ? writes : [];
+    if (typeof only?.durability === "object") {
+      const polled = await this.#poll(only, only.durability);
+      if (polled !== undefined) return polled;
+    }
+    const durability = this.#table.skipsFlushes ? [durabilityOf(writes)] : [];
+    const rows = only
+      ? await this.#queryOne("writeOne", [...columns.flat(), ...durability])
+      : await this.#session.query(this.#sql.writeMany, [...columns, ...durability]);
     return rows.map(rowOf);
   }
 
-  async #writeOne(values: readonly unknown[]): Promise<readonly TextRow[]> {
+  /** Unprepared, the conditional write costs the server twice as much as a read, so the row is only read, if it exists. */
+  async #poll(write: RowWrite, { entry, release }: Blocker): Promise<readonly Row[] | undefined> {
+    if (this.#prepared !== undefined) {
+      const values = [...columnsOf([write]).flat(), entry, release];
+      return (await this.#queryOne("poll", values)).map(rowOf);
+    }
+    const [row] = await this.read([write.name], false);
+    return row && [{ ...row, isSkipped: true }];
+  }
+
+  async #writeUnlocked(writes: readonly RowWrite[]): Promise<readonly (Row | RowFailure)[]> {
+    const { lockedRows } = this.#table;
+    const values = [...columnsOf(writes), lockedRows.stampsOf(writes)];
+    const rows = await this.#session.query(this.#sql.writeUnlocked, values);
+    for (const { name } of writes) lockedRows.delete(name);
+    return rows.map((text) => {
+      const row = rowOf(text);
+      if (text["outcome"] !== "locked") return row;
+      lockedRows.add(row.name, row.nowUs);
+      return { name: row.name, error: codedError(LOCK_TIMEOUT), isBusy: true };
+    });
+  }
+
+  async #queryOne(key: keyof TableSql, values: readonly unknown[]): Promise<readonly TextRow[]> {
+    const name = this.#prepared && `${this.#prepared.prefix}_${key}`;
     try {
-      return await this.#session.query(this.#sql.writeOne, values, this.#prepared?.name);
+      return await this.#session.query(this.#sql[key], values, name);
     } catch (error) {
       const isUnusable = UNUSABLE_STATEMENT.includes(Object(error).code);
       if (!isUnusable || !this.#prepared?.isOptional) throw error;
@@ -59,8 +120,11 @@ export class TableConnection implements StoreConnection {
   }
 
   async read(names: readonly string[], isAfterWrite: boolean): Promise<readonly Row[]> {
-    const { read, readLatest } = this.#sql;
-    return (await this.#session.query(isAfterWrite ? readLatest : read, [names])).map(rowOf);
+    const rows =
+      names.length === 1
+        ? await this.#queryOne(isAfterWrite ? "readOneLatest" : "readOne", names)
+        : await this.#session.query(this.#sql[isAfterWrite ? "readLatest" : "read"], [names]);
+    return rows.map(rowOf);
   }
 
   async scan(from: string, limit: number): Promise<readonly RowKey[]> {
@@ -93,8 +157,8 @@ export class TableConnection implements StoreConnection {
    * alternative: one that times out can crash PgBouncer 1.18.
    */
   async hasAbandonedStatement(ageMs: number): Promise<boolean> {
-    const { writeOne, writeMany, read, scan, remove, create } = this.#sql;
-    const values = [[writeOne, writeMany, read, scan, remove, create], Math.max(ageMs, AGE_MS_MIN)];
+    const { table: _name, ...statements } = this.#sql;
+    const values = [Object.values(statements), Math.max(ageMs, AGE_MS_MIN)];
     try {
       return (await this.#session.query(RUNNING_SQL, values)).length > 0;
     } catch (error) {
@@ -118,6 +182,23 @@ export class TableConnection implements StoreConnection {
   }
 }
 
-function rowOf({ name = "", format, body = "", now }: TextRow): Row {
-  return { name, format: Number(format), body, nowUs: Number(now) };
+function columnsOf(writes: readonly RowWrite[]): unknown[][] {
+  return WRITE_PARAMETERS.map(([field]) => writes.map((write) => write[field]));
+}
+
+/** The rows of a statement share one commit, so only a single row can make its flush depend on what it finds. */
+function durabilityOf(writes: readonly RowWrite[]): string {
+  if (writes.every(({ durability }) => durability === "never")) return "never";
+  return writes.length === 1 && writes[0]?.durability === "if-free" ? "if-free" : "always";
+}
+
+function rowOf({ name = "", format, body = "", now, outcome = "" }: TextRow): Row {
+  return {
+    name,
+    format: Number(format),
+    body,
+    nowUs: Number(now),
+    isSkipped: outcome === "skipped",
+    mayBeUndone: outcome.startsWith("off"),
+  };
 }

@@ -18,6 +18,11 @@ const PREPARED = {
   text: "the pooler does not support prepared statements; set prepare: false",
 } as const;
 
+const LOCKED = {
+  kind: "passing",
+  text: "another transaction has locked the lock table or its rows",
+} as const;
+
 const FAULTS: Readonly<Record<string, Omit<StoreFault, "reason">>> = {
   IN_TRANSACTION,
   "25P02": IN_TRANSACTION,
@@ -54,7 +59,8 @@ const FAULTS: Readonly<Record<string, Omit<StoreFault, "reason">>> = {
     text: "the role cannot create or use the lock table; run the output of holdfast schema, and grant SELECT, INSERT, UPDATE and DELETE on the table and USAGE on its schema. If the table has row-level security, the role also needs a policy for all rows",
   },
   "53300": { kind: "passing", text: "the server has too many connections" },
-  "55P03": { kind: "passing", text: "another transaction has locked the lock table or its rows" },
+  "55P03": LOCKED,
+  ROW_LOCKED: { ...LOCKED, recovery: "retry" },
 };
 
 export function classifyTableError(error: unknown): StoreFault {

@@ -6,12 +6,13 @@ import { type UrlSettings, urlFindings, urlSettings } from "../driver/url-settin
 import { invalidConnection } from "../protocol/classify-error.ts";
 import { serverAddress } from "../server-address.ts";
 import { FunctionSession } from "./function-session.ts";
+import { LockedRows } from "./locked-rows.ts";
 import { PgSession, type TableClient } from "./pg-session.ts";
-import { type PreparedWrite, TableConnection } from "./table-connection.ts";
+import { type Preparation, TableConnection } from "./table-connection.ts";
 import { classifyQueryError, classifyTableError } from "./table-faults.ts";
 import { checkedTableOptions, type PostgresTableOptions } from "./table-options.ts";
 import { borrowClient, unusedCount } from "./table-pool.ts";
-import { tableSql, textParameter, typedParameter } from "./table-sql.ts";
+import { type TableSql, tableSql } from "./table-sql.ts";
 
 /**
  * Creates a provider that stores leases in a PostgreSQL table, which it creates on first use. It works behind poolers
@@ -28,8 +29,9 @@ export function postgresTable(options: PostgresTableOptions): LeaseTableProvider
   const { pool, query, prepare, random = systemRandom } = checked;
   const ofUrl = urlSettings(checked.url?.replace(/^[^:]+/, "postgres") ?? "", checked.tls);
   const session = query && new FunctionSession(query);
-  const sql = tableSql(checked.schema, checked.table, query ? textParameter : typedParameter);
-  const requested = prepare ? requestedWrite(sql.writeOne) : undefined;
+  const sql = tableSql(checked.schema, checked.table, query !== undefined);
+  const table = { sql, skipsFlushes: query === undefined, lockedRows: new LockedRows() };
+  const requested = prepare ? requestedPreparation(sql) : undefined;
   const store: LeaseStore = {
     name: "postgres-table",
     address: query
@@ -37,29 +39,31 @@ export function postgresTable(options: PostgresTableOptions): LeaseTableProvider
       : serverAddress(pool ? Object(pool).options : { connectionString: checked.url }),
     schema: sql.create,
     isPooled: pool !== undefined,
+    skipsBlockedWrites: true,
     ...(pool && { unusedConnectionCount: () => unusedCount(pool) }),
     classify: query ? classifyQueryError : classifyTableError,
     async connect(signal) {
-      if (session !== undefined) return new TableConnection(await session.verify(), sql, undefined);
+      if (session !== undefined)
+        return new TableConnection(await session.verify(), table, undefined);
       if (pool !== undefined) {
         const borrowed = await borrowClient(pool, signal);
-        return new TableConnection(new PgSession(borrowed), sql, requested);
+        return new TableConnection(new PgSession(borrowed), table, requested);
       }
       const { client, isDirect } = await openClient(ofUrl, signal);
-      // The name is unique, because an embedded server such as PGlite gives every connection the same session.
+      // The names are unique, because an embedded server such as PGlite gives every connection the same session.
       const prepared =
         prepare === undefined && isDirect
-          ? { name: `holdfast_${random.holderId()}`, isOptional: true }
+          ? { prefix: `holdfast_${random.holderId()}`, isOptional: true }
           : requested;
-      return new TableConnection(new PgSession(client, urlFindings(checked.url)), sql, prepared);
+      return new TableConnection(new PgSession(client, urlFindings(checked.url)), table, prepared);
     },
   };
   return leaseTable(store, checked);
 }
 
-function requestedWrite(text: string): PreparedWrite {
-  const hash = createHash("sha256").update(text).digest("hex");
-  return { name: `holdfast_${hash.slice(0, 16)}`, isOptional: false };
+function requestedPreparation(sql: TableSql): Preparation {
+  const hash = createHash("sha256").update(JSON.stringify(sql)).digest("hex");
+  return { prefix: `holdfast_${hash.slice(0, 16)}`, isOptional: false };
 }
 
 async function openClient(

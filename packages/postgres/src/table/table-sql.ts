@@ -1,15 +1,27 @@
 import { ROW_FORMAT, type RowWrite } from "@holdfast/core/lease-table";
 import { asLoginOf } from "../protocol/sql.ts";
 
-/** Each statement is its own transaction and leaves no session state, so it works behind any pooler. */
-export type TableSql = Readonly<
-  Record<
-    "table" | "create" | "writeOne" | "writeMany" | "read" | "readLatest" | "scan" | "remove",
-    string
-  >
->;
+/** Each takes {@link WRITE_PARAMETERS} first, and returns an `outcome` with every row. */
+interface WriteSql {
+  /** `$8` is the durability, except through `query`, which always flushes. */
+  readonly writeOne: string;
+  /** As `writeOne`, with one durability for all rows. */
+  readonly writeMany: string;
+  /** Returns the row as `skipped` while its body contains `$8` and lacks `$9`. Otherwise, it is a durable `writeOne`. */
+  readonly poll: string;
+  /**
+   * A durable `writeMany` that returns a row as `locked`, with its stamp, instead of waiting for it. `$8` has a stamp or 0
+   * for each row. The statement does wait for a row whose stamp differs, because its writers are making progress.
+   */
+  readonly writeUnlocked: string;
+}
 
-/** The parameters of a write, in order. `writeMany` takes an array for each. */
+type ReadSql = Record<`read${"" | "One"}${"" | "Latest"}` | "scan", string>;
+
+/** Each statement is its own transaction and leaves no session state, so it works behind any pooler. */
+export type TableSql = WriteSql & Readonly<ReadSql & Record<"table" | "create" | "remove", string>>;
+
+/** The parameters of a write, in order. A statement for many rows takes an array for each. */
 export const WRITE_PARAMETERS: readonly (readonly [field: keyof RowWrite, type: string])[] = [
   ["name", "text"],
   ["seenMark", "text"],
@@ -33,37 +45,31 @@ export const RUNNING_SQL: string = `SELECT 1 AS found
   AND a.query_start < statement_timestamp() - $2::text::float8 * interval '1 millisecond'`;
 
 const NOW = "(date_part('epoch', statement_timestamp()) * 1000000)::bigint";
-/**
- * Makes this commit wait for the disk and for synchronous standbys, and warn if that wait is cancelled, whatever the
- * session's settings are.
- */
-const DURABLE = `set_config('synchronous_commit', 'on', true) ||
-    set_config('client_min_messages', 'warning', true) AS durable`;
+/** After a write, this shows that nothing of the old body was kept: the new body starts with its only note. */
+const WAS_FREE = "strpos(substr(body, 2), chr(10)) = 0";
+/** How long a statement waits for a row before the provider looks for one that another transaction keeps locked. */
+const FIRST_ROW_WAIT = "500ms";
+/** Limits every wait for a row, so that a statement that the client has abandoned does not keep occupying a connection. */
+const ROW_WAIT_MAX = "5s";
 
 /** Returns the expression for the parameter with this number and type. */
 type Parameter = (number: number, type: string) => string;
 
-export const typedParameter: Parameter = (number, type) => `$${number}::${type}`;
+const typedParameter: Parameter = (number, type) => `$${number}::${type}`;
 
 /** For drivers that are sent only strings. The subquery parses an array once instead of once per row. */
-export const textParameter: Parameter = (number, type) =>
+const textParameter: Parameter = (number, type) =>
   type.endsWith("[]") ? `(SELECT $${number}::text::${type})::${type}` : `$${number}::text::${type}`;
 
-export function tableSql(schema: string, name: string, parameter: Parameter): TableSql {
+/** `isQuery` selects the statements for the user's `query` function. */
+export function tableSql(schema: string, name: string, isQuery: boolean): TableSql {
   const table = `${quote(schema)}.${quote(name)}`;
-  // Limits waits for row locks, so that a statement that the client has abandoned does not keep occupying a connection.
-  const bounded = `set_config('lock_timeout', '5s', true) IS NOT NULL`;
-  const scalars = WRITE_PARAMETERS.map(([, type], at) => parameter(at + 1, type));
-  const arrays = WRITE_PARAMETERS.map(([, type], at) => parameter(at + 1, `${type}[]`));
+  const parameter = isQuery ? textParameter : typedParameter;
   const names = parameter(1, "text[]");
-  const columns = WRITE_PARAMETERS.map(([field]) => `w.${field}`);
-  const writes = `unnest(${arrays.join()}) AS w(${WRITE_PARAMETERS.map(([field]) => field).join()})`;
-  const upsert = (source: string, update: string): string =>
-    `INSERT INTO ${table} AS t (name, format, stamp, free_at, body) ${source} WHERE ${bounded}
-    ON CONFLICT (name) DO UPDATE SET (stamp, free_at, body) = (${update}) WHERE t.format = ${ROW_FORMAT}
-    RETURNING name, format, body, stamp AS now, ${DURABLE}`;
-  const elements = arrays.map((array) => `(${array})[at]`);
-  const read = `SELECT name, format, body, ${NOW} AS now FROM ${table} WHERE name = ANY(${names})`;
+  const select = `SELECT name, format, body, ${NOW} AS now FROM ${table} WHERE name =`;
+  const [read, readOne] = [`${select} ANY(${names})`, `${select} ${parameter(1, "text")}`];
+  // A standby may lag, so it returns no rows. The write that follows then reports that the server is read-only.
+  const isPrimary = "current_setting('transaction_read_only') = 'off'";
   return {
     table,
     create: `CREATE TABLE IF NOT EXISTS ${table} (
@@ -73,20 +79,85 @@ export function tableSql(schema: string, name: string, parameter: Parameter): Ta
   free_at bigint NOT NULL,
   body text NOT NULL
 ) WITH (fillfactor = 50, vacuum_truncate = false);`,
-    writeOne: upsert(newRow(scalars), updatedColumns(scalars)),
-    writeMany: upsert(
-      `${newRow(columns)} FROM ${writes}`,
-      `SELECT ${updatedColumns(elements)} FROM array_position(${names}, t.name) AS at`,
-    ),
+    ...writeSql(table, isQuery),
     read,
-    // A standby may lag, so it returns no rows. The write that follows then reports that the server is read-only.
-    readLatest: `${read} AND current_setting('transaction_read_only') = 'off'`,
+    readLatest: `${read} AND ${isPrimary}`,
+    readOne,
+    readOneLatest: `${readOne} AND ${isPrimary}`,
     scan: `SELECT name, ${NOW} - free_at AS idle FROM ${table} WHERE name >= $1
       ORDER BY name LIMIT ${parameter(2, "bigint")}`,
     remove: `DELETE FROM ${table} WHERE name = ANY(ARRAY(SELECT name FROM ${table}
       WHERE name = ANY(${names}) AND free_at < ${NOW} - ${parameter(2, "bigint")} FOR UPDATE SKIP LOCKED))`,
   };
 }
+
+function writeSql(table: string, isQuery: boolean): WriteSql {
+  const parameter = isQuery ? textParameter : typedParameter;
+  const scalars = WRITE_PARAMETERS.map(([, type], at) => parameter(at + 1, type));
+  const arrays = WRITE_PARAMETERS.map(([, type], at) => parameter(at + 1, `${type}[]`));
+  const names = parameter(1, "text[]");
+  const fields = WRITE_PARAMETERS.map(([field]) => field);
+  const upsert = (source: string, update: string) => (guard: string, durability?: string) =>
+    `INSERT INTO ${table} AS t (name, format, stamp, free_at, body) ${source} WHERE ${guard}
+    ON CONFLICT (name) DO UPDATE SET (stamp, free_at, body) = (${update}) WHERE t.format = ${ROW_FORMAT}
+    RETURNING name, format, body, stamp AS now, ${isQuery ? QUERY_COMMIT : commitOf(durability)} AS outcome`;
+  const one = upsert(newRow(scalars), updatedColumns(scalars));
+  const many = upsert(
+    `${newRow(fields.map((field) => `w.${field}`))} FROM unnest(${arrays.join()}) AS w(${fields.join()})`,
+    `SELECT ${updatedColumns(arrays.map((array) => `(${array})[at]`))} FROM array_position(${names}, t.name) AS at`,
+  );
+  const waitsBriefly = `${setLocal("lock_timeout", `'${FIRST_ROW_WAIT}'`)} IS NOT NULL`;
+  const waitsLong = `${setLocal("lock_timeout", `'${ROW_WAIT_MAX}'`)} IS NOT NULL`;
+  const eighth = parameter(8, "text");
+  return {
+    writeOne: one(waitsBriefly, eighth),
+    writeMany: many(waitsBriefly, eighth),
+    // A plain read takes neither a row lock nor a transaction ID, unlike an upsert whose condition fails.
+    poll: `WITH skipped AS (SELECT name, format, body, ${NOW} AS now, 'skipped'::text AS outcome FROM ${table}
+      WHERE name = ${scalars[0]} AND strpos(body, ${eighth}) > 0 AND strpos(body, ${parameter(9, "text")}) = 0),
+    written AS (${one(`NOT EXISTS (TABLE skipped) AND ${waitsBriefly}`)})
+    TABLE skipped UNION ALL TABLE written`,
+    writeUnlocked: `WITH unmoved AS (SELECT name, format, stamp FROM ${table}
+      WHERE name = ANY(${names}) AND (${parameter(8, "bigint[]")})[array_position(${names}, name)] IN (0, stamp)),
+    locked AS (SELECT name, format, ''::text AS body, stamp AS now, 'locked'::text AS outcome FROM unmoved
+      WHERE name <> ALL(ARRAY(SELECT name FROM ${table}
+        WHERE name = ANY(ARRAY(SELECT name FROM unmoved)) FOR NO KEY UPDATE SKIP LOCKED))),
+    written AS (${many(`w.name <> ALL(ARRAY(SELECT name FROM locked)) AND ${waitsLong}`)})
+    TABLE locked UNION ALL TABLE written`,
+  };
+}
+
+/** Changes a setting until the end of the transaction. The expression's value is the new setting. */
+function setLocal(setting: string, value: string): string {
+  return `set_config('${setting}', ${value}, true)`;
+}
+
+/** Makes the server warn if a wait for synchronous standbys is cancelled. */
+const WARN = setLocal("client_min_messages", "'warning'");
+
+/**
+ * Makes the commit wait for the disk and for synchronous standbys, whatever the session's settings are, unless the
+ * parameter `durability` allows otherwise. The value then starts with `off`.
+ */
+function commitOf(durability?: string): string {
+  const level = durability
+    ? `CASE WHEN CASE ${durability} WHEN 'never' THEN false WHEN 'if-free' THEN ${WAS_FREE} ELSE true END THEN 'on' ELSE 'off' END`
+    : "'on'";
+  return `${setLocal("synchronous_commit", level)} || ${WARN}`;
+}
+
+/**
+ * `query` can run a statement inside the application's transaction unnoticed, and the settings then outlast it. They must
+ * neither weaken that commit, nor leave the short wait for rows in place.
+ */
+const QUERY_COMMIT = [
+  setLocal(
+    "synchronous_commit",
+    "CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN 'remote_apply' ELSE 'on' END",
+  ),
+  setLocal("lock_timeout", `'${ROW_WAIT_MAX}'`),
+  WARN,
+].join(" || ");
 
 function newRow([name, , , note, , , life]: readonly string[]): string {
   return `SELECT ${name}, ${ROW_FORMAT}, ${NOW}, ${NOW} + ${life}, concat(${note}, ${NOW}, ';')`;

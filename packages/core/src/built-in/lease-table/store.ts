@@ -11,8 +11,10 @@ export interface Row {
   readonly nowUs: number;
   /** The `Date` header of the response to a write, in milliseconds. Required if the store has a `timeBound`. */
   readonly dateMs?: number | undefined;
-  /** True if a write left the row unchanged because of {@link ItemWrite.isNeeded}. Default: false. */
+  /** True if a write left the row unchanged, because of {@link ItemWrite.isNeeded} or a {@link Blocker}. Default: false. */
   readonly isSkipped?: boolean;
+  /** True if a crash can still undo the write, as its {@link Durability} allows. Default: false. */
+  readonly mayBeUndone?: boolean;
 }
 
 /** A row that could not be written or read, while other rows of the same call may have succeeded. */
@@ -66,6 +68,27 @@ export interface RowWrite {
   readonly keepUntilUs: number;
   /** The longest lifetime of an entry that the note can create. */
   readonly lifeUs: number;
+  /** When the write must be durable before the call resolves. A store may ignore it. Default: `always`. */
+  readonly durability?: Durability;
+}
+
+/**
+ * When a write must be durable. Every grant must be, so this states when the write can be one.
+ *
+ * - `always`: it probably grants or renews a lease, or it is a release that a crash must not undo.
+ * - `if-free`: only if `free_at <= next`. Otherwise, it is probably a refusal.
+ * - `never`: it grants nothing.
+ * - A {@link Blocker}: only once that entry is gone. Until then, the write is not needed at all.
+ *
+ * A store that skips a flush must return the row from `write`, with `mayBeUndone`. Its next durable write of that row
+ * must make the earlier ones durable too. The provider writes an unexpected grant again before a caller sees it.
+ */
+export type Durability = "always" | "if-free" | "never" | Blocker;
+
+/** The entry that a waiter's poll waits for. It is still in the row while the body contains `entry` and lacks `release`. */
+export interface Blocker {
+  readonly entry: string;
+  readonly release: string;
 }
 
 /** A write with hints for a store whose writes can conflict. A store may ignore them. */
@@ -90,9 +113,9 @@ export interface StoreConnection {
   readonly isOpen: boolean;
   /**
    * Applies writes to distinct rows, and resolves once they are durable. Take row locks in the given order. Returns the
-   * resulting rows that are known without another statement; the caller reads the others.
+   * resulting rows that are known without another statement, and the rows that failed; the caller reads the others.
    */
-  write(writes: readonly RowWrite[]): Promise<readonly Row[]>;
+  write(writes: readonly RowWrite[]): Promise<readonly (Row | RowFailure)[]>;
   /** Returns the rows that exist. With `isAfterWrite`, they must reflect every completed write. */
   read(names: readonly string[], isAfterWrite: boolean): Promise<readonly Row[]>;
   /** Returns the first `limit` rows whose name is `from` or greater, in byte order. */
@@ -200,6 +223,11 @@ export interface LeaseStore<Connection extends StoreConnection | ItemConnection 
    * more write, without which its outcome could be `unknown`. Default: false.
    */
   readonly readsBack?: boolean;
+  /**
+   * Set this if `write` returns the row with `isSkipped`, at about the cost of a read, while a {@link Blocker} remains. A
+   * waiter then polls with its acquire, which saves a round trip. Ignored with a `timeBound`. Default: false.
+   */
+  readonly skipsBlockedWrites?: boolean;
   /**
    * Set this if an update cannot read the server's clock, and use `timeBound.nowUs()` wherever the server's time is
    * required. Leases are then stored for `padMs` longer, and the shortest TTL is one second. Default: none.

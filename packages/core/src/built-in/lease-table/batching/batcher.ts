@@ -8,7 +8,7 @@ import type { Reading } from "../rows/views.ts";
 import { NO_OPERATION, type Operation } from "../rules.ts";
 import type { AnyStore } from "../store.ts";
 import { Lanes, NO_ROW } from "./lanes.ts";
-import type { Call, ReadCall, Receipt, RequestQueue, WriteRequest } from "./request-queue.ts";
+import type { Call, ReadRequest, Receipt, RequestQueue, WriteRequest } from "./request-queue.ts";
 import { BusyRow, RowBackoff } from "./row-backoff.ts";
 import { type OnWritten, RowJobs } from "./row-jobs.ts";
 
@@ -17,6 +17,12 @@ import { type OnWritten, RowJobs } from "./row-jobs.ts";
  * client writes again to compact it.
  */
 const NOTE_COUNT_MAX = 32;
+const COMPACTION: WriteRequest = { operation: NO_OPERATION, durability: "never" };
+
+export interface WriteOptions extends Omit<WriteRequest, "operation"> {
+  /** Rejects at once if the row is busy, instead of repeating the write. Default: false. */
+  readonly failsIfBusy?: boolean;
+}
 
 interface BatcherEvents {
   readonly onWritten: OnWritten;
@@ -41,17 +47,12 @@ export class Batcher {
     this.#lanes = new Lanes(store, settings, { jobs: this.#jobs, onIdle });
   }
 
-  async write(
-    name: string,
-    operation: Operation,
-    conditions?: Omit<WriteRequest, "operation">,
-  ): Promise<Receipt> {
-    const receipt = await this.#backoff.run(name, () =>
-      this.#append(name, { operation, ...conditions }, operation.op === "renew"),
-    );
+  async write(name: string, operation: Operation, options?: WriteOptions): Promise<Receipt> {
+    const send = () => this.#append(name, { operation, ...options }, operation.op === "renew");
+    const receipt = await this.#backoff.run(name, send, options?.failsIfBusy);
     if (receipt.view.noteCount > NOTE_COUNT_MAX) {
       // Awaited, because a short-lived process would close the provider before the write is sent.
-      await this.#append(name, { operation: NO_OPERATION }, true).catch(() => undefined);
+      await this.#append(name, COMPACTION, true).catch(() => undefined);
     }
     return receipt;
   }
@@ -67,12 +68,9 @@ export class Batcher {
     return this.#jobs.views.get(name);
   }
 
-  read(
-    name: string,
-    { needsLatest = false }: Partial<Pick<ReadCall, "needsLatest">> = {},
-  ): Promise<Reading> {
+  read(name: string, request?: ReadRequest): Promise<Reading | Receipt> {
     return this.#backoff.run(name, () =>
-      this.#submit<Reading>(name, (queue, call) => queue.addRead(name, { needsLatest, ...call })),
+      this.#submit<Reading>(name, (queue, call) => queue.addRead(name, { ...call, ...request })),
     );
   }
 

@@ -2,10 +2,11 @@ import { restated } from "../connections/errors.ts";
 import type { Session } from "../connections/session.ts";
 import type { Reading } from "../rows/views.ts";
 import type { Holder, Ledger, Operation } from "../rules.ts";
+import type { Durability } from "../store.ts";
 
 const NOTE_OPERATIONS_MAX = 1_000;
 
-/** The result of a durable operation. */
+/** The result of a write. It is durable unless `mayBeUndone` is set. */
 export interface Receipt extends Reading {
   readonly noteId: string;
   /** The number of operations in the note. Each uses one of the tokens up to its stamp. */
@@ -19,6 +20,7 @@ export interface Receipt extends Reading {
   readonly lease: Holder | undefined;
   /** True if the store only read the row, because the write was not needed. */
   readonly isSkipped: boolean;
+  readonly mayBeUndone: boolean;
 }
 
 /** Whether an operation could change the given state of its row. */
@@ -32,16 +34,22 @@ export interface Call<Result> {
 export interface WriteRequest {
   readonly operation: Operation;
   readonly isNeeded?: IsNeeded | undefined;
+  /** Default: `always`. */
+  readonly durability?: Durability;
   /** Withdraws the operation unless it has been sent. */
   readonly signal?: AbortSignal | undefined;
 }
 
 export type WriteCall = Call<Receipt> & WriteRequest;
 
-export interface ReadCall extends Call<Reading> {
+export interface ReadRequest {
   /** True if a replica, which may lag, must not serve the read. */
-  readonly needsLatest: boolean;
+  readonly needsLatest?: boolean;
+  /** A write with a `Blocker`. It replaces the read if no other read would share the statement. */
+  readonly orWrite?: WriteRequest;
 }
+
+export type ReadCall = Call<Reading | Receipt> & ReadRequest;
 
 /** A request as the queue sees it. Only writes have an operation. */
 interface Request {

@@ -35,8 +35,12 @@ export class RowBackoff {
     this.#settings = settings;
   }
 
-  async run<Result>(name: string, send: () => Promise<Result>): Promise<Result> {
-    let leftMs = Math.min(this.#settings.commandTimeoutMs, TOTAL_DELAY_MS_MAX);
+  async run<Result>(
+    name: string,
+    send: () => Promise<Result>,
+    failsIfBusy = false,
+  ): Promise<Result> {
+    let leftMs = failsIfBusy ? 0 : Math.min(this.#settings.commandTimeoutMs, TOTAL_DELAY_MS_MAX);
     for (let failureCount = 0; ; failureCount += 1) {
       try {
         return await send();

@@ -8,7 +8,15 @@ import type { TableSettings } from "../options.ts";
 import { EMPTY_VIEW, rowWrite, type View } from "../rows/row-format.ts";
 import { type Reading, readingOf, Views } from "../rows/views.ts";
 import { NO_OPERATION } from "../rules.ts";
-import type { AnyStore, ItemWrite, Row, RowFailure, RowWrite, StoreFault } from "../store.ts";
+import type {
+  AnyStore,
+  Durability,
+  ItemWrite,
+  Row,
+  RowFailure,
+  RowWrite,
+  StoreFault,
+} from "../store.ts";
 import {
   type Call,
   type Job,
@@ -28,6 +36,7 @@ const NOTE_ID_LENGTH = 10;
 
 type RowResult = Row | RowFailure;
 type RowsByName = ReadonlyMap<string, RowResult>;
+type Writes = Iterable<readonly [name: string, calls: readonly WriteCall[]]>;
 type Reads = ReadonlyMap<string, readonly ReadCall[]>;
 
 /** `newRowCount` is the number of rows that the write may have inserted. */
@@ -58,9 +67,13 @@ export class RowJobs {
 
   takeWrite(queue: RequestQueue): Job | undefined {
     if (!queue.hasWrites) return undefined;
+    return this.#writeJob(queue.takeWrites(this.#store.limits?.batchRowsMax ?? WRITE_ROWS_MAX));
+  }
+
+  #writeJob(queued: Writes): Job {
     const { clock, random } = this.#settings;
     const noteId = random.holderId().slice(-NOTE_ID_LENGTH);
-    const batch = this.#takeWrites(queue, noteId);
+    const batch = this.#batchOf(queued, noteId);
     const writes = batch.map(({ write }) => write);
     const send = async (session: Session): Promise<void> => {
       let sentAtMs = 0;
@@ -88,6 +101,9 @@ export class RowJobs {
     if (!queue.hasReads) return undefined;
     const batch = queue.takeReads(this.#store.limits?.batchRowsMax ?? READ_ROWS_MAX);
     const requests = [...batch.values()].flat();
+    const [name = ""] = batch.keys();
+    const only = requests.length === 1 ? requests[0] : undefined;
+    if (only?.orWrite) return this.#writeJob([[name, [{ ...only, ...only.orWrite }]]]);
     const needsLatest = requests.some((call) => call.needsLatest);
     const send = async (session: Session): Promise<void> => {
       const rows = await this.#read(session, batch, needsLatest);
@@ -107,11 +123,10 @@ export class RowJobs {
   }
 
   /** Sorted by name, so that concurrent batches lock rows in the same order and cannot deadlock. */
-  #takeWrites(queue: RequestQueue, id: string): readonly BatchEntry[] {
-    const rowsMax = this.#store.limits?.batchRowsMax ?? WRITE_ROWS_MAX;
+  #batchOf(queued: Writes, id: string): readonly BatchEntry[] {
     const batch: BatchEntry[] = [];
     let chars = 0;
-    for (const [name, calls] of queue.takeWrites(rowsMax)) {
+    for (const [name, calls] of queued) {
       const seen = this.views.get(name);
       const write = this.#writeOf(name, id, { seen, calls });
       batch.push({ write, seen, calls });
@@ -128,6 +143,7 @@ export class RowJobs {
         calls.some(isWithdrawn) ? this.#writeOf(name, id, { seen, calls }) : undefined,
       ...rowWrite(name, seen, { id, operations }),
       ...hintsOf(this.#backend, calls),
+      durability: durabilityOf(calls),
     };
   }
 
@@ -146,7 +162,9 @@ export class RowJobs {
       if (results === undefined && view.stamp <= seen.stamp) throw staleReadError(this.#backend);
     }
     this.views.set(write.name, view);
-    const receipt = { dateMs, isSkipped, operationCount: calls.length, ...reading, ...sent };
+    const mayBeUndone = row?.mayBeUndone === true;
+    const operationCount = calls.length;
+    const receipt = { dateMs, isSkipped, mayBeUndone, operationCount, ...reading, ...sent };
     for (const [at, call] of calls.entries()) {
       call.resolve({ result: results?.[at], lease: reading.leases[at], ...receipt });
     }
@@ -200,10 +218,16 @@ export class RowJobs {
 function callsOf(batch: Reads, needsLatest: boolean): Reads {
   const selected = new Map<string, readonly ReadCall[]>();
   for (const [name, calls] of batch) {
-    const matching = calls.filter((call) => call.needsLatest === needsLatest);
+    const matching = calls.filter((call) => (call.needsLatest ?? false) === needsLatest);
     if (matching.length > 0) selected.set(name, matching);
   }
   return selected;
+}
+
+/** A note is as durable as its operations require. Those that differ are rare, so they get the strictest value. */
+function durabilityOf(calls: readonly WriteRequest[]): Durability {
+  const durability = calls[0]?.durability ?? "always";
+  return calls.every((call) => call.durability === durability) ? durability : "always";
 }
 
 function isWithdrawn({ signal }: WriteRequest): boolean {

@@ -17,6 +17,8 @@ export class QueuePlace {
   refreshAtMs: number = Number.NEGATIVE_INFINITY;
   /** The write of the waiter's entry whose result the waiter has not yet seen. */
   write: Promise<Receipt> | undefined;
+  /** True while a poll can take the lock, and after it has. Another write could then outlive the wait. */
+  isPolling = false;
   /** How many processes were served while this one waited for the name. */
   servedCount: number;
   readonly #maxQueued: number;
@@ -43,6 +45,7 @@ export class QueuePlace {
   }
 
   isWriteDue(ledger: Ledger, nowMs: number): boolean {
+    if (this.isPolling) return false;
     const isFresh = ledger.waiters.has(this.operation.id) && nowMs < this.refreshAtMs;
     return isFresh ? ledger.admits(this.operation) : this.mayWrite(ledger);
   }

@@ -14,7 +14,7 @@ import {
   type State,
   WAITER_LIFE_US,
 } from "../rules.ts";
-import type { RowWrite } from "../store.ts";
+import type { Blocker, RowWrite } from "../store.ts";
 
 /** The value of the `format` column that this version reads and writes. */
 export const ROW_FORMAT = 1;
@@ -94,6 +94,11 @@ export function rowWrite(name: string, seen: View, note: Omit<Note, "stamp">): R
  */
 export function appendedBody(write: RowWrite, stamp: number, row: "free" | "unchanged"): string {
   return `${row === "free" ? "" : write.snapshot}${write.note}${stamp};`;
+}
+
+/** The text that shows whether the holder or waiter `id` is still in a body. A compaction removes the ID of a released entry. */
+export function blockerOf(id: string): Blocker {
+  return { entry: id, release: `{"op":"release","id":"${id}"` };
 }
 
 function keepUntilUs(state: State, operations: readonly Operation[]): number {
