@@ -120,7 +120,7 @@ export class BacklogPlace {
   wait(dueMs: number): Promise<void> | undefined {
     const backlog = this.#backlog;
     const isPrompt = backlog.clock.monotonicMs() - this.#firstFaultAtMs < OUTAGE_TIMING.promptMs;
-    if (isPrompt || dueMs <= 0) return undefined;
+    if ((isPrompt && !backlog.outage.isLasting) || dueMs <= 0) return undefined;
     backlog.request(this.#onSlot);
     if (this.#hasSlot) return undefined;
     this.#isHurried = false;

@@ -23,13 +23,13 @@ export class QuorumHoldings {
   /** A provider must tolerate a duplicate of an acquire request, so a known holder ID keeps its holding. */
   forAttempt(request: AcquireRequest): QuorumHolding {
     const holding = this.get(request.holderId) ?? new QuorumHolding(request, this.#members);
-    return this.#keep(holding, request.ttlMs);
+    return this.keep(holding, request.ttlMs);
   }
 
   /** Adopts the lock if its holder ID is unknown. */
   forLease(request: RenewRequest | ReleaseRequest): QuorumHolding {
     const holding = this.get(request.holderId) ?? QuorumHolding.adopt(request, this.#members);
-    return this.#keep(holding, request.ttlMs);
+    return this.keep(holding, request.ttlMs);
   }
 
   delete(holderId: string): void {
@@ -38,7 +38,7 @@ export class QuorumHoldings {
   }
 
   /** Stores a holding as the newest entry and evicts the oldest entries that have expired. */
-  #keep(holding: QuorumHolding, ttlMs: number): QuorumHolding {
+  keep(holding: QuorumHolding, ttlMs: number): QuorumHolding {
     const nowMs = this.#elapsed.nowMs();
     holding.endsAtMs = nowMs + 2 * ttlMs;
     if (holding === this.#youngest) return holding;
