@@ -93,8 +93,7 @@ test("G-01 a grant waits for replicas even if the client returns numbers as stri
   await client.set("replicated", "");
   await client.wait(1, 0);
   await using provider = redis({ client, replicas: 1, commandTimeoutMs: 400 });
-  // The first grant reads the server's time, so that the next request can propose a token. A new replica can take a
-  // second to send its first acknowledgement.
+  // A new replica can take a second to send its first acknowledgement.
   await until("the replica acknowledges a grant", () =>
     provider.tryAcquire(request(randomUUID())).then(
       ({ granted }) => granted,

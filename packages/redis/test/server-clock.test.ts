@@ -72,7 +72,7 @@ test.runIf(canRun)(
     await using locks = createLocks({ provider: redis({ url }), ttlMs: TTL_MS });
     const node = await cluster.masterOf("{a}");
     let last = 0n;
-    // A step back is followed by a proposed token or one from the counter, and then by more than the counter's TTL.
+    // A step back is followed by a token from the counter, and then by more than the counter's TTL.
     for (const minutes of [0, -180, 90, 0, 60, 45, -9]) {
       clock.jump(minutes * MINUTE_MS);
       const options = minutes === 0 ? { shared: true } : {};

@@ -3,8 +3,8 @@ import { type RedisServer, startRedis } from "@holdfast/test-servers";
 import { assert, property } from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { SimulatedRedis } from "../src/redis/simulated-redis.ts";
-import { batchSteps, steps } from "./differential/steps.ts";
-import { difference } from "./differential/two-servers.ts";
+import { batchSteps, type Step, steps } from "./differential/steps.ts";
+import { difference, outcomeOf } from "./differential/two-servers.ts";
 
 type RealClient = Awaited<ReturnType<RedisServer["connect"]>>;
 
@@ -54,11 +54,11 @@ describe("the simulated server", () => {
     await using client = await server.connect();
     const script = await client.command("SCRIPT", "LOAD", ACQUIRE.text);
     const keys = ["5", "lock", "fence", "none", "queue", "waiters"];
-    const acquire = ["EVALSHA", String(script), ...keys, "h:", "10000", ":0:", ""];
+    const acquire = ["EVALSHA", String(script), ...keys, "h:", "10000", ":0:"];
     await client.command("FLUSHALL");
     const replies = await pipelined(client, [["TIME"], acquire, ["TIME"]]);
     const [beforeUs, afterUs] = [microsOf(replies[0]), microsOf(replies[2])];
-    const tokenUs = Number(String(replies[1]).split("@")[0]);
+    const tokenUs = Number(String(replies[1]));
     expect(tokenUs).toBeGreaterThanOrEqual(beforeUs);
     expect(tokenUs).toBeLessThanOrEqual(afterUs);
     const simulated = new SimulatedRedis({ nowUs: () => tokenUs, runId: "run" });
@@ -83,6 +83,22 @@ describe("the simulated server", () => {
     const real = String(await server.command("INFO", "server"));
     for (const [word] of words) expect(real).toMatch(new RegExp(`^${word}:\\w+\\r$`, "m"));
   });
+});
+
+const SET_COUNTER: Step = { kind: "setFence", fence: "fence", value: { fromNowUs: -1 } };
+
+/** A skipped token would make a difference if the counter were missing or near its limit. */
+function keepsCounter(step: Step): boolean {
+  return "key" in step ? step.key !== "fence" : !["setFence", "flushAll"].includes(step.kind);
+}
+
+test("G-06 a batch has the same outcome as its items one by one", async () => {
+  const claim = property(batchSteps, (sequence) => {
+    const batched = [SET_COUNTER, ...sequence.filter(keepsCounter)];
+    const single = batched.flatMap((step) => (step.kind === "batch" ? step.parts : step));
+    expect(outcomeOf(batched)).toBe(outcomeOf(single));
+  });
+  await assert(claim, { numRuns: RUNS });
 });
 
 /**

@@ -1,4 +1,6 @@
+import { REPEAT } from "../protocol/batch-script.ts";
 import { textOf } from "../protocol/reply.ts";
+import { KEY_AT } from "../protocol/routing.ts";
 import type { Script } from "../protocol/scripts.ts";
 import type { LockCall } from "./lock-call.ts";
 import type { PendingCall, Sent } from "./sent-command.ts";
@@ -50,8 +52,6 @@ function problemOf(reply: unknown): Error | undefined {
   return text.length > 1 && text[0] === "!" ? new Error(text.slice(1)) : undefined;
 }
 
-const KEY_COUNT_AT = 2;
-
 /** Builds one command for the calls, in order. They must have the same batch header. */
 export function batchOf(pending: readonly PendingCall<unknown>[]): {
   command: string[];
@@ -60,13 +60,18 @@ export function batchOf(pending: readonly PendingCall<unknown>[]): {
   const calls = pending.map(({ call }) => call as LockCall<unknown>);
   const { sha, script, commonKey, commonArgs } = (calls[0] as LockCall<unknown>).batch;
   const command = ["evalsha", sha, "", commonKey];
+  const args = [...commonArgs];
   let letters = "";
+  let previous: LockCall<unknown> | undefined;
   for (const call of calls) {
-    call.addKeys(command);
-    letters += call.letter;
+    const isRepeat = previous !== undefined && call.repeats?.(previous) === true;
+    letters += isRepeat ? REPEAT : call.letter;
+    call.addKeys(command, isRepeat);
+    if (!isRepeat) call.addTerms(args);
+    args.push(call.holder);
+    previous = call;
   }
-  command[KEY_COUNT_AT] = String(command.length - KEY_COUNT_AT - 1);
-  command.push(letters, ...commonArgs);
-  for (const call of calls) call.addArgs(command);
+  command[KEY_AT - 1] = String(command.length - KEY_AT);
+  command.push(letters, ...args);
   return { command, script };
 }

@@ -47,6 +47,11 @@ export class VoteCall implements LockCall<Grant | Refusal | undefined> {
     return this.#request.share === undefined ? "a" : "s";
   }
 
+  get holder(): string {
+    const { holderId, share } = this.#request;
+    return share ? holderId : `${holderId}:`;
+  }
+
   get lockName(): string {
     return this.#request.name;
   }
@@ -58,12 +63,13 @@ export class VoteCall implements LockCall<Grant | Refusal | undefined> {
   get command(): string[] {
     const { acquire, share } = this.#verification;
     const command = this.#request.share === undefined ? evalsha(acquire, "4") : evalsha(share, "7");
-    this.addKeys(command, this.batch.commonKey);
-    this.addArgs(command, this.batch.commonArgs);
+    this.addKeys(command, false, this.batch.commonKey);
+    command.push(this.holder);
+    this.addTerms(command, this.batch.commonArgs);
     return command;
   }
 
-  addKeys(operands: string[], commonKey?: string): void {
+  addKeys(operands: string[], _isRepeat: boolean, commonKey?: string): void {
     const { keyspace, turns } = this.#parts;
     const { name, holderId, share } = this.#request;
     const lock = this.#lock;
@@ -73,10 +79,9 @@ export class VoteCall implements LockCall<Grant | Refusal | undefined> {
     if (share) operands.push(permitsKey(lock), turns.lock(name), detailsKey(lock, holderId));
   }
 
-  addArgs(operands: string[], commonArgs?: readonly string[]): void {
-    const { holderId, ttlMs, share, restore, proposal = restore } = this.#request;
+  addTerms(operands: string[], commonArgs?: readonly string[]): void {
+    const { ttlMs, share, restore, proposal = restore } = this.#request;
     operands.push(
-      share ? holderId : `${holderId}:`,
       String(ttlMs),
       valueTail(this.#request, this.#parts.clock),
       proposal === undefined ? "" : String(proposal),

@@ -1,6 +1,6 @@
 import { HEARTBEAT, JOIN_QUEUE } from "./queue-scripts.ts";
 import { type Script, script } from "./script.ts";
-import { FENCE_WRITE, RAISE, SET_FENCE, SWAP_FENCE } from "./script-parts.ts";
+import { SET_FENCE } from "./script-parts.ts";
 import { ACQUIRE, BREAK, RELEASE, RELEASE_IN_DOUBT } from "./scripts.ts";
 import { SHARE, SHARE_BEAT, UNSHARE } from "./share-scripts.ts";
 
@@ -36,22 +36,9 @@ const SHARED_FENCE: LockScripts = {
  */
 export function lockScripts(fenceTtlMs: number | undefined): LockScripts {
   if (fenceTtlMs === undefined) return SHARED_FENCE;
-  const expiring = (part: string, option: "PX" | "PXAT", us: string): string =>
-    part.replace(
-      FENCE_WRITE,
-      `${FENCE_WRITE}, '${option}', string.format('%.0f', ${us} / 1000 + ${fenceTtlMs})`,
-    );
-  // PXAT needs Redis 6.2, as the swap itself does. The script that restores a swapped counter goes on to raise it.
-  const swap = expiring(SWAP_FENCE, "PXAT", "token");
-  const raise = expiring(RAISE, "PX", "(token - nowUs)").trim();
-  const restore = `${FENCE_WRITE}, 'PX', ${fenceTtlMs})`;
-  const own = ({ text }: Script): Script =>
-    script(
-      text
-        .replaceAll(SWAP_FENCE, swap)
-        .replaceAll(RAISE.trim(), raise)
-        .replaceAll(SET_FENCE, restore),
-    );
+  const ttl = `string.format('%.0f', (token - nowUs) / 1000 + ${fenceTtlMs})`;
+  const expiring = SET_FENCE.replace(")", `, 'PX', ${ttl})`);
+  const own = ({ text }: Script): Script => script(text.replaceAll(SET_FENCE, expiring));
   return {
     acquire: own(ACQUIRE),
     joinQueue: own(JOIN_QUEUE),

@@ -31,7 +31,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   HDEL: (keyspace, key, names) =>
     remove(keyspace.fields(key), names, (rest) => keyspace.setFields(key, rest)),
-  ZADD: addScore,
+  ZADD: addScores,
   ZCARD: (keyspace, key) => keyspace.scores(key).size,
   ZSCORE: (keyspace, key, args) => keyspace.scores(key).get(operand(args, 0))?.toString() ?? null,
   ZRANK: (keyspace, key, [member]) => {
@@ -55,16 +55,15 @@ export function executeCommand(keyspace: Keyspace, command: readonly string[]): 
   return execute(keyspace, operand(command, 1), command.slice(2));
 }
 
-/** SET key value [NX] [GET] [PX ttlMs] */
+/** SET key value [NX] [PX ttlMs] */
 function set(keyspace: Keyspace, key: string, args: readonly string[]): unknown {
   const options = args.slice(1);
   const expiryAt = options.indexOf("PX");
   const ttlMs = expiryAt < 0 ? undefined : integerOf(operand(options, expiryAt + 1));
   if (ttlMs !== undefined && ttlMs <= 0) throw INVALID_EXPIRY;
-  const reply = options.includes("GET") ? (keyspace.get(key) ?? null) : OK;
-  if (options.includes("NX") && keyspace.has(key)) return reply === OK ? null : reply;
+  if (options.includes("NX") && keyspace.has(key)) return null;
   keyspace.set(key, operand(args, 0), ttlMs);
-  return reply;
+  return OK;
 }
 
 /** Stores only the key's type. Tests use it to provoke WRONGTYPE, and always add the same member. */
@@ -75,15 +74,18 @@ function addToSet(keyspace: Keyspace, key: string): number {
   return 1;
 }
 
-/** ZADD key [NX] score member */
-function addScore(keyspace: Keyspace, key: string, args: readonly string[]): number {
+/** ZADD key [NX] score member [score member ...] */
+function addScores(keyspace: Keyspace, key: string, args: readonly string[]): number {
   const isNx = args[0] === "NX";
-  const score = floatOf(operand(args, isNx ? 1 : 0));
-  const member = operand(args, isNx ? 2 : 1);
-  const scores = keyspace.scores(key);
-  const isNew = !scores.has(member);
-  if (isNew || !isNx) keyspace.setScores(key, new Map(scores).set(member, score));
-  return Number(isNew);
+  const given: [member: string, score: number][] = [];
+  for (let at = Number(isNx); at < args.length; at += 2) {
+    given.push([operand(args, at + 1), floatOf(operand(args, at))]);
+  }
+  const before = keyspace.scores(key);
+  const after = new Map(before);
+  for (const [member, score] of given) if (!isNx || !after.has(member)) after.set(member, score);
+  if (!isNx || after.size > before.size) keyspace.setScores(key, after);
+  return after.size - before.size;
 }
 
 /** ZRANGE key start stop [WITHSCORES] */

@@ -80,26 +80,26 @@ describe("data loss in a crash", () => {
 describe("a clock jump", () => {
   const acquire = (holder: string) => {
     const keys = ["5", "lock", "fence", `t:${holder}`, "q", "w"];
-    return evalInFull(ACQUIRE, ...keys, `${holder}:`, "1000", ":0:", "");
+    return evalInFull(ACQUIRE, ...keys, `${holder}:`, "1000", ":0:");
   };
 
   test("back: tokens continue from the counter, and locks last longer", () => {
     const { server, pass } = serverAt(1_000 * SECOND_US);
-    expect(server.execute(acquire("a"))).toBe("+1000000000@1000.0");
+    expect(server.execute(acquire("a"))).toBe("+1000000000");
     pass(-100 * SECOND_US);
     expect(server.execute(acquire("b"))).toBe("-101000");
     pass(102 * SECOND_US);
-    expect(server.execute(acquire("b"))).toBe("+1002000000@1002.0");
+    expect(server.execute(acquire("b"))).toBe("+1002000000");
   });
 
   test("forward: locks expire early, and tokens jump", () => {
     const { server, pass } = serverAt(1_000 * SECOND_US);
     server.execute(acquire("a"));
     pass(3_600 * SECOND_US);
-    expect(server.execute(acquire("b"))).toBe("+4600000000@4600.0");
+    expect(server.execute(acquire("b"))).toBe("+4600000000");
     pass(-3_600 * SECOND_US);
     expect(server.execute(["DEL", "lock"])).toBe(1);
-    expect(server.execute(acquire("c"))).toBe("+4600000001@1000.0");
+    expect(server.execute(acquire("c"))).toBe("+4600000001");
   });
 });
 

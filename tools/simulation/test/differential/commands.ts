@@ -15,6 +15,7 @@ import {
   RELEASE_IN_DOUBT,
   RENEW,
   RENEW_AND_RAISE,
+  REPEAT,
   type Script,
   SHARE,
   SHARE_AS_MEMBER,
@@ -79,10 +80,7 @@ type ScriptStep = Exclude<
 function scriptCall(step: ScriptStep, memory: Memory): Request {
   switch (step.kind) {
     case "acquire":
-      return called(ACQUIRE, acquireKeys(step), [
-        ...takeArgs(step.claim),
-        step.proposal === undefined ? "" : counterText(step.proposal, memory),
-      ]);
+      return called(ACQUIRE, acquireKeys(step), takeArgs(step.claim));
     case "acquireUnfenced":
       return called(ACQUIRE_UNFENCED, acquireKeys(step), takeArgs(step.claim));
     case "joinQueue": {
@@ -176,23 +174,32 @@ function called(script: Script, keys: readonly string[], args: readonly string[]
   return { command: evalsha(script, String(keys.length), ...keys, ...args), script };
 }
 
-/** Combines the commands into a batch. The first command supplies the common operands. */
-function batched(batch: BatchScript, parts: readonly Request[]): Request {
-  const operands = parts.map(({ command }) => {
-    const keysEnd = 3 + Number(command[2]);
-    return { keys: command.slice(3, keysEnd), args: command.slice(keysEnd) };
-  });
-  const merged = (kind: "keys" | "args", common: readonly number[]): string[] => [
-    ...common.map((at) => operands[0]?.[kind][at - 1] ?? ""),
-    ...operands.flatMap((each) => each[kind].filter((_, index) => !common.includes(index + 1))),
-  ];
-  const letters = parts.map(
-    ({ script }) => batch.parts.find((part) => part.script === script)?.letter,
-  );
-  return called(batch, merged("keys", [batch.commonKey]), [
-    letters.join(""),
-    ...merged("args", batch.commonArgs),
-  ]);
+/** Combines the commands into a batch, with every possible repeat. The first command supplies the common operands. */
+function batched(batch: BatchScript, requests: readonly Request[]): Request {
+  const keys: string[] = [];
+  const args: string[] = [];
+  let letters = "";
+  let previous = "";
+  for (const { command, script } of requests) {
+    const part = batch.parts.find((each) => each.script === script);
+    if (part === undefined) throw new Error("the batch has no such script");
+    const itemKeys = command.slice(3, 3 + part.keyCount);
+    const itemArgs = command.slice(3 + Number(command[2]));
+    const commonKey = itemKeys.splice(batch.commonKey - 1, 1);
+    if (letters === "") {
+      keys.push(...commonKey);
+      args.push(...itemArgs.filter((_, at) => batch.commonArgs.includes(at + 1)));
+    }
+    const [holder = "", ...terms] = itemArgs.filter((_, at) => !batch.commonArgs.includes(at + 1));
+    const nameKeys = itemKeys.splice(0, (part.nameKeyCount ?? 1) - 1);
+    const repeated = JSON.stringify([part.letter, nameKeys, terms]);
+    const isRepeat = repeated === previous;
+    previous = repeated;
+    letters += isRepeat ? REPEAT : part.letter;
+    keys.push(...(isRepeat ? [] : nameKeys), ...itemKeys);
+    args.push(...(isRepeat ? [] : terms), holder);
+  }
+  return called(batch, keys, [letters, ...args]);
 }
 
 function raising({ raises }: Extract<Step, { kind: "renewAndRaise" }>, memory: Memory): Request {
@@ -228,7 +235,7 @@ function memberKeys(step: { readonly claim: Claim }): string[] {
 }
 
 function shareKeys(step: { readonly claim: Claim }): string[] {
-  return [...acquireKeys(step), holdersKeyOf(step), detailsOf(step)];
+  return [...queueKeys(step), holdersKeyOf(step), detailsOf(step), tombstoneOf(step)];
 }
 
 function detailsOf(step: { readonly claim: Claim }): string {

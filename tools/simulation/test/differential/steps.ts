@@ -8,6 +8,7 @@ import {
   oneof,
   option,
   record,
+  shuffledSubarray,
 } from "fast-check";
 
 /** One operation on a server. Relative values are resolved when the step runs. */
@@ -60,7 +61,7 @@ export type Step =
   | { readonly kind: "tick"; readonly byUs: number };
 
 type OwnClaim =
-  | { readonly kind: "acquire"; readonly claim: Claim; readonly proposal?: Counter | undefined }
+  | { readonly kind: "acquire"; readonly claim: Claim }
   | { readonly kind: "acquireUnfenced"; readonly claim: Claim };
 
 export interface Claim {
@@ -165,7 +166,6 @@ const ownClaiming: Arbitrary<OwnClaim> = oneof(
   record({
     kind: constant("acquire"),
     claim,
-    proposal: option(counter, { nil: undefined }),
   }),
   record({ kind: constant("acquireUnfenced"), claim }),
 );
@@ -321,17 +321,22 @@ export const steps: Arbitrary<readonly Step[]> = array(
   { minLength: 1, maxLength: 40, size: "max" },
 );
 
+const batchItem = oneof(
+  ownClaiming,
+  releasing,
+  record({ kind: constant("share"), claim, share, waiting: constant(undefined) }),
+  record({ kind: constant("unshare"), claim, share, isDoubtful: constant(false) }),
+);
+/** An item, repeated for several holders. */
+const repeating = record({
+  item: batchItem,
+  holders: shuffledSubarray([...HOLDERS], { minLength: 1 }),
+}).map(({ item, holders }) =>
+  holders.map((holder) => ({ ...item, claim: { ...item.claim, holder } })),
+);
 const sharingTogether: Arbitrary<Step> = record({
   kind: constant("batch"),
-  parts: array(
-    oneof(
-      ownClaiming,
-      releasing,
-      record({ kind: constant("share"), claim, share, waiting: constant(undefined) }),
-      record({ kind: constant("unshare"), claim, share, isDoubtful: constant(false) }),
-    ),
-    { minLength: 1, maxLength: 6 },
-  ),
+  parts: array(repeating, { minLength: 1, maxLength: 4 }).map((items) => items.flat()),
 });
 /** The first item decides whether a batch restores locks, which needs a proposal in every item. */
 const proposing = ballot.filter(({ proposalUs }) => proposalUs !== undefined);

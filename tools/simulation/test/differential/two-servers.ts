@@ -46,6 +46,22 @@ export async function difference(
   return await keyDifference(client, server);
 }
 
+/**
+ * Returns the replies, messages and remaining keys of the steps on a simulated server. Tokens are masked, because a batch
+ * that contains a repeated request can skip some.
+ */
+export function outcomeOf(steps: readonly Step[]): string {
+  const { exchanges, server, published } = simulate(steps);
+  const replies = exchanges
+    .filter(({ reply }) => !isNoScript(reply))
+    .flatMap(({ reply }) => reply)
+    .map((reply) => (reply instanceof Error ? `!${reply.message}` : reply));
+  const keys = [...server.keys()]
+    .sort()
+    .map((key) => [key, show(server.execute(readingOf(key))), server.execute(["PTTL", key])]);
+  return JSON.stringify({ replies, published, keys }, null, 1).replaceAll(/\d{16}/g, "token");
+}
+
 interface Simulated {
   readonly exchanges: readonly Exchange[];
   readonly server: SimulatedRedis;

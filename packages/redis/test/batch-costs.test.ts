@@ -1,0 +1,175 @@
+import type { AcquireRequest, Grant } from "@holdfast/core/provider";
+import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { redis } from "../src/index.ts";
+import { type AnyRedis, request, take } from "./requests.ts";
+
+const COUNT = 40;
+const READ = { name: "book", share: { atMost: Number.POSITIVE_INFINITY, units: 1 } };
+
+let server: RedisServer;
+
+beforeAll(async () => {
+  server = await startRedis();
+});
+
+afterAll(() => server.stop());
+
+beforeEach(async () => {
+  await server.command("FLUSHALL");
+});
+
+function requests(prefix: string, more: Partial<AcquireRequest> = {}): AcquireRequest[] {
+  return Array.from({ length: COUNT }, (_, at) => request(`${prefix}-${at}`, more));
+}
+
+function takeEach(provider: AnyRedis, some: readonly AcquireRequest[]): Promise<Grant[]> {
+  return Promise.all(some.map((each) => take(provider, each)));
+}
+
+function releaseEach(provider: AnyRedis, some: readonly AcquireRequest[]) {
+  return Promise.all(some.map((each) => provider.release({ ...each, inDoubt: false })));
+}
+
+/** Returns a provider that has just seen a burst, and therefore sends the next as one command. */
+async function busyProvider(): Promise<AnyRedis> {
+  const provider = redis({ url: server.url, commandTimeoutMs: 60_000, restartGuardMs: 0 });
+  onTestFinished(() => provider[Symbol.asyncDispose]());
+  await provider.ping();
+  const warm = requests("warm");
+  await takeEach(provider, warm);
+  await releaseEach(provider, warm);
+  return provider;
+}
+
+/** Returns the result of `work`, and how often the server ran each command meanwhile. */
+async function counted<Result>(work: () => Promise<Result>) {
+  await server.command("CONFIG", "RESETSTAT");
+  const result = await work();
+  const stats = String(await server.command("INFO", "commandstats"));
+  const lines = [...stats.matchAll(/cmdstat_(?!config)(\w+):calls=(\d+)/g)];
+  return {
+    result,
+    calls: Object.fromEntries(lines.map(([, name, count]) => [name, Number(count)])),
+  };
+}
+
+function expectRising(grants: readonly Grant[]): void {
+  const tokens = grants.map(({ fencingToken }) => Number(fencingToken));
+  expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
+}
+
+test("the batches of several clients run one command per free lock", async () => {
+  const providers = [await busyProvider(), await busyProvider(), await busyProvider()];
+  const { result, calls } = await counted(() =>
+    Promise.all(providers.map((provider, at) => takeEach(provider, requests(`n${at}`)))),
+  );
+  expect(calls).toEqual({ evalsha: 3, exists: 3, mget: 3, time: 3, set: 3 * (COUNT + 1) });
+  expectRising(result.sort(([a], [b]) => Number(a?.fencingToken) - Number(b?.fencingToken)).flat());
+});
+
+test.each([
+  ["a flush", () => server.command("FLUSHALL")],
+  ["a restart", () => server.restart({ keepData: false })],
+  [
+    "a jump of the counter past the clock",
+    () => server.command("INCRBY", "holdfast:fence", "3600000000"),
+  ],
+])("G-04 the tokens of batches keep rising after %s", async (_name, happen) => {
+  const grants: Grant[] = [];
+  for (const [at, more] of [{}, READ, {}].entries()) {
+    const provider = await busyProvider();
+    grants.push(...(await takeEach(provider, requests(`before${at}`))));
+    await happen();
+    await until("it is connected", () =>
+      provider.ping().then(
+        () => true,
+        () => false,
+      ),
+    );
+    grants.push(...(await takeEach(provider, requests(`after${at}`, more))));
+    expect(await server.command("GET", "holdfast:fence")).toBe(`${grants.at(-1)?.fencingToken}`);
+  }
+  expectRising(grants);
+});
+
+test.each([{}, READ])("G-01 a batch grants nothing during a restart guard: %j", async (more) => {
+  const provider = await busyProvider();
+  const guard = "0".repeat(30) + (await server.command("GET", "holdfast:fence"));
+  await server.command("SET", "holdfast:fence", guard);
+  const responses = await Promise.all(requests("n", more).map((each) => provider.tryAcquire(each)));
+  for (const response of responses) expect(response).toMatchObject({ why: "abstaining" });
+  expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
+  expect(await server.command("GET", "holdfast:fence")).toBe(guard);
+});
+
+test("a batch of readers enters with one ZADD and leaves with one ZREM", async () => {
+  const provider = await busyProvider();
+  const readers = requests("", { ...READ, description: "reader" });
+  const entered = await counted(() => takeEach(provider, readers));
+  expect(entered.calls).toMatchObject({ evalsha: 1, zadd: 1, exists: 3, set: COUNT + 2 });
+  expectRising(entered.result);
+  const { holders, fencingToken } = await provider.inspect(READ.name);
+  expect(holders).toMatchObject(readers.map(() => ({ units: 1, description: "reader" })));
+  expect(fencingToken).toBe(entered.result[0]?.fencingToken);
+
+  const left = await counted(() => releaseEach(provider, [...readers, request("", READ)]));
+  expect(left.result).toEqual([...readers.map(() => "released"), "absent"]);
+  expect(left.calls).toMatchObject({ evalsha: 1, zrem: 1, del: 2, zscore: COUNT + 1 });
+  expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
+});
+
+test("each call of a batch keeps its own TTL and description", async () => {
+  const provider = await busyProvider();
+  const some = requests("n").map((each, at) => ({
+    ...each,
+    ...(at >= COUNT / 2 && { ...READ, name: `book-${at >> 1}` }),
+    ttlMs: at % 8 < 3 ? 60_000 : 600_000,
+    description: at % 8 < 5 ? "first" : "second",
+  }));
+  await takeEach(provider, some);
+  for (const { name, holderId, ttlMs, description, share } of some) {
+    const key = share ? `holdfast:{${name}}:s:${holderId}` : `holdfast:{${name}}`;
+    expect(await server.command("GET", key)).toMatch(new RegExp(`:${description}$`));
+    expect(Math.ceil(Number(await server.command("PTTL", key)) / 60_000) * 60_000).toBe(ttlMs);
+  }
+});
+
+test.each([
+  { firstMs: 600_000, repeatedMs: 60_000 },
+  { firstMs: 60_000, repeatedMs: 600_000 },
+])("G-01 a reader's repeated request in a batch has the longer TTL: %j", async (ttls) => {
+  const provider = await busyProvider();
+  const readers = requests("", { ...READ, ttlMs: ttls.repeatedMs });
+  const repeated = readers[COUNT / 2] as AcquireRequest;
+  await take(await busyProvider(), { ...repeated, ttlMs: ttls.firstMs });
+  await takeEach(provider, readers);
+  const endsAtMs = await server.command("ZSCORE", "holdfast:{book}:s", repeated.holderId);
+  expect(Number(endsAtMs) - Date.now()).toBeGreaterThan(500_000);
+});
+
+test("G-06 a tombstone stops only its own reader in a batch", async () => {
+  const provider = await busyProvider();
+  const readers = requests("", READ);
+  await provider.release({ ...(readers[7] as AcquireRequest), inDoubt: true });
+  const results = await Promise.allSettled(readers.map((each) => provider.tryAcquire(each)));
+  expect(results).toMatchObject(
+    readers.map((_, at) =>
+      at === 7 ? { reason: { code: "ABORTED" } } : { value: { granted: true } },
+    ),
+  );
+});
+
+test("G-07 a batch of readers does not pass a waiting writer, and hands the lock to it", async () => {
+  const provider = await busyProvider();
+  const readers = requests("", READ);
+  await takeEach(provider, readers);
+  const { signal } = new AbortController();
+  const writer = (await busyProvider()).enqueue({ ...request(READ.name), signal });
+  await until("the writer waits", async () => (await provider.inspect(READ.name)).waiters === 1);
+  const late = await Promise.all(requests("", READ).map((each) => provider.tryAcquire(each)));
+  expect(late.filter(({ granted }) => granted)).toEqual([]);
+  await releaseEach(provider, readers);
+  expect(await server.command("EXISTS", "holdfast:{book}:q")).toBe(0);
+  expect(await writer).toMatchObject({ granted: true });
+});
