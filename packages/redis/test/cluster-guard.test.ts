@@ -1,5 +1,5 @@
 import { createLocks, type LockManager } from "@holdfast/core";
-import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
+import { type RedisServer, startRedisCluster, until } from "@holdfast/test-servers";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { silenceWarning } from "../../../test/support/spy-on-warnings.ts";
 import { type RedisOptions, redis } from "../src/index.ts";
@@ -12,14 +12,14 @@ const GUARDED = /lost locks in a restart or failover, and grants none for anothe
 
 /** The only master of a cluster. */
 let master: RedisServer;
+let url: string;
 
 beforeEach(async () => {
   silenceWarning("HOLDFAST_RESTART_GUARD");
-  const args = ["--cluster-enabled", "yes", "--cluster-announce-ip", "127.0.0.1"];
-  master = await startRedis({ args, isLocalOnly: true });
-  await master.command("CLUSTER", "ADDSLOTSRANGE", 0, 16_383);
-  await isUp();
-  return () => master.stop();
+  const cluster = await startRedisCluster({ masterCount: 1, isReplicated: false });
+  master = await cluster.masterOf("{a}");
+  url = `redis+cluster://${cluster.addresses}`;
+  onTestFinished(() => cluster.stop());
 });
 
 function isUp(): Promise<unknown> {
@@ -34,7 +34,7 @@ function open({
 }: Pick<RedisOptions, "restartGuardMs" | "lockPrefix"> & {
   readonly ttlMs: number;
 } = LONG): LockManager {
-  const provider = redis({ url: master.url.replace("redis:", "redis+cluster:"), ...options });
+  const provider = redis({ url, ...options });
   const locks = createLocks({ provider, ttlMs });
   onTestFinished(async () => void (await locks.close()));
   return locks;
@@ -93,6 +93,30 @@ test("G-01 a lock that was held for longer than its counter lasts is guarded too
   await waiter.ping();
   await restart();
   await until("the guard has started", isGuarded);
+});
+
+test.each([
+  ["lacks the lock", true],
+  ["has the lock", false],
+])("G-01 a failover guards the name only after a loss: the replica %s", async (_name, isLost) => {
+  const cluster = await startRedisCluster({ masterCount: 1 });
+  onTestFinished(() => cluster.stop());
+  url = `redis+cluster://${cluster.addresses}`;
+  const old = await cluster.masterOf("{a}");
+  master = await cluster.replicaOf(old);
+  if (isLost) {
+    // The replica can neither stay connected nor connect again.
+    await old.command("ACL", "SETUSER", "default", "-psync", "-sync");
+    await old.command("CLIENT", "KILL", "TYPE", "replica");
+  }
+  const lease = await open().acquire("a");
+  const { granted } = await queue(open());
+  if (!isLost) await until("it is replicated", async () => (await master.command("DBSIZE")) === 4);
+  await old.kill();
+  await master.command("CLUSTER", "FAILOVER", "TAKEOVER");
+  if (isLost) await until("the guard has started", isGuarded);
+  else await lease.release().then(() => granted);
+  expect(await isGuarded()).toBe(isLost);
 });
 
 test("a restart that lost nothing starts no guard", async () => {

@@ -146,3 +146,10 @@ describe("servers that were just started", () => {
     expect(await locks.using("a", () => "granted", { waitMs: 0 })).toBe("granted");
   });
 });
+
+test("G-01 a server whose restarts cannot be detected does not vote, and the error names the permission", async () => {
+  for (const server of servers.all) await server.command("ACL", "SETUSER", "default", "-info");
+  const locks = servers.locks({ provider: servers.provider(guarded), ...patient });
+  expect((await faultOf(locks.tryAcquire("a"))).message).toContain("permission for INFO");
+  expect(await servers.stored("a")).toEqual([null, null, null]);
+});
