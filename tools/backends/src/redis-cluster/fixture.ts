@@ -60,7 +60,12 @@ export const fixture: BackendFixture<ClusterDeployment> = {
     faults: [...failoverFaults, slotMoved],
     skips: REPLACED_FAULTS,
     isDirect: true,
-    clientOptions: async (index) => ({ ...(await alternateDrivers(index)), replicas: 1 }),
+    // A failover can lose a grant that a waiter has seen, and the default guard would outlast the time allowed for recovery.
+    clientOptions: async (index, ttlMsMax) => ({
+      ...(await alternateDrivers(index)),
+      replicas: 1,
+      restartGuardMs: ttlMsMax,
+    }),
   },
 };
 
