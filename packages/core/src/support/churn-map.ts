@@ -32,6 +32,10 @@ export class ChurnMap<Key, Value> {
   values(): IterableIterator<Value> {
     return this.#map.values();
   }
+
+  [Symbol.iterator](): IterableIterator<[Key, Value]> {
+    return this.#map.entries();
+  }
 }
 
 /** A set for short-lived items; see {@link ChurnMap}. */

@@ -11,6 +11,7 @@ class LimitedCall implements Timer {
   previous: LimitedCall | undefined = undefined;
   next: LimitedCall | undefined = undefined;
   isOpen = true;
+  hasTimedOut = false;
   readonly #forget: (call: LimitedCall) => void;
 
   constructor(endsAtMs: number, onEnd: () => void, forget: (call: LimitedCall) => void) {
@@ -19,8 +20,9 @@ class LimitedCall implements Timer {
     this.#forget = forget;
   }
 
-  cancel(): void {
+  cancel(): boolean {
     this.#forget(this);
+    return !this.hasTimedOut;
   }
 }
 
@@ -69,8 +71,11 @@ export class TimeLimit {
     this.#timer = new SliceTimer(clock, sliceMs, (unblockedMs) => this.#end(unblockedMs));
   }
 
-  /** Calls `onEnd` when `limitMs` has passed since `nowMs`. Cancel the returned timer when the response arrives. */
-  start(onEnd: () => void, nowMs: number = this.#clock.monotonicMs()): Timer {
+  /**
+   * Calls `onEnd` when `limitMs` has passed since `nowMs`. Call `cancel` when the response arrives; it returns false if
+   * `onEnd` has been called.
+   */
+  start(onEnd: () => void, nowMs: number = this.#clock.monotonicMs()): { cancel(): boolean } {
     const endsAtMs = this.#timer.unblockedMs(nowMs) + this.limitMs;
     const call = new LimitedCall(endsAtMs, onEnd, this.#forget);
     call.previous = this.#last;
@@ -132,6 +137,7 @@ export class TimeLimit {
     while (this.#first !== undefined && this.#first.endsAtMs <= unblockedMs) {
       const call = this.#first;
       this.#unlink(call);
+      call.hasTimedOut = true;
       call.onEnd();
     }
     // An `onEnd` callback may have started a call and armed the timer for that call instead of the oldest.
