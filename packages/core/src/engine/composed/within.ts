@@ -2,7 +2,7 @@ import type { ManagedLease } from "../../api/lease.ts";
 import { checkFunction } from "../../support/validation.ts";
 import { NestedLease } from "../lease/nested-lease.ts";
 import { unwrap } from "../lease/unwrap.ts";
-import { runLocked, throwIfLostAtRelease } from "./run-locked.ts";
+import { runLocked } from "./run-locked.ts";
 
 /**
  * Runs `work` under a lease that the caller already holds, so that calls with `reentrant: true` inside it use that
@@ -36,12 +36,5 @@ export async function within<Held extends ManagedLease, Result>(
   }
   inner.assertValid();
   const nested = new NestedLease(inner instanceof NestedLease ? inner.outer : inner);
-  let result: Result;
-  try {
-    result = await runLocked([nested], () => work(lease), { reentrant: true });
-  } finally {
-    await nested.release();
-  }
-  throwIfLostAtRelease([nested], result);
-  return result;
+  return await runLocked(nested, [nested], () => work(lease), { isReentrant: true });
 }

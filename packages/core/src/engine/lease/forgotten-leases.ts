@@ -1,7 +1,4 @@
-/** The stack trace of an acquire. V8 formats it when it is first read. */
-export interface CallSite {
-  readonly stack: string;
-}
+import type { CallSite } from "../tracking/at-caller.ts";
 
 /** Capturing a stack can cost half as much as a lock on a server, so call sites are sampled at this average interval. */
 const SAMPLE_INTERVAL_MS = 100;

@@ -3,6 +3,11 @@ import type { Clock } from "../../time/clock.ts";
 import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { Activity } from "./activity.ts";
 
+/** The stack trace of an acquire. V8 formats it when it is first read. */
+export interface CallSite {
+  readonly stack: string;
+}
+
 /** Makes one call to the provider, and gives its error the stack trace of the caller. */
 export async function callProvider<Value>(
   { clock, activity }: { readonly clock: Clock; readonly activity: Activity },

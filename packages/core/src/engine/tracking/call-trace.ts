@@ -64,15 +64,23 @@ export class CallTrace {
     if (LockError.is(error)) this.publishOutcome(name, { result: "failed", code: error.code });
   }
 
-  /** Runs an acquire, which may throw synchronously, and publishes its outcome. */
-  async observe<Acquired>(name: string, acquire: () => Promise<Acquired>): Promise<Acquired> {
-    try {
-      const lease = await acquire();
-      this.publishOutcome(name, { result: lease === undefined ? "held" : "granted" });
+  /** Runs an acquire, which may throw synchronously, and publishes its outcome. Only a nested call returns no promise. */
+  observe<Result>(name: string, acquire: () => Result): Result {
+    const succeed = <Lease>(lease: Lease, result: WaitEvent["result"] = "granted"): Lease => {
+      this.publishOutcome(name, { result: lease === undefined ? "held" : result });
       return lease;
-    } catch (error) {
+    };
+    const fail = (error: unknown): never => {
       this.publishFailure(name, error);
       throw error;
+    };
+    try {
+      const lease = acquire();
+      return lease instanceof Promise
+        ? (lease.then(succeed, fail) as Result)
+        : succeed(lease, "reentered");
+    } catch (error) {
+      return fail(error);
     }
   }
 }

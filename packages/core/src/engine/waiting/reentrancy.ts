@@ -1,10 +1,11 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { Share } from "../../provider/provider.ts";
-import { admittedName } from "../../support/stored-name.ts";
 import { framesOf } from "../lease/context.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import { NestedLease } from "../lease/nested-lease.ts";
 import type { AcquireSettings, Settings } from "../options/settings.ts";
+import { abortedError } from "./aborted-error.ts";
+import { closedError } from "./closed-error.ts";
 
 /** The latest `once` that ran under each outer lease. */
 const nestedJobs = new WeakMap<HeldLease, NestedLease>();
@@ -14,20 +15,23 @@ const nestedJobs = new WeakMap<HeldLease, NestedLease>();
  * stale work a fresh fencing token.
  */
 export function outerLease(settings: Settings, name: string): HeldLease | undefined {
-  const stored = admittedName(name, settings.provider.capabilities);
-  return framesOf(settings, stored).find(({ kind }) => kind !== "plain")?.lease;
+  return framesOf(settings, name).find(({ kind }) => kind !== "plain")?.lease;
 }
 
-/** Begins a nested call. Returns undefined for a scheduled job that has already run under this lease in its period. */
+/**
+ * Begins a nested call, which bypasses the queue and the limits, and is allowed while `close()` drains. Returns undefined
+ * for a scheduled job that has already run under this lease in its period.
+ */
 export function reenter(
   outer: HeldLease,
-  { share, isScheduledJob }: AcquireSettings,
-  minHoldMs: number | undefined,
+  { share, signal, isScheduledJob, ownMinHoldMs }: AcquireSettings,
 ): NestedLease | undefined {
+  if (outer.loss?.code === "PROVIDER_CLOSED") throw closedError(outer.name);
+  if (signal?.aborted) throw abortedError(outer.name, signal, "not-applied");
   outer.assertValid();
   checkCovers(outer, share);
   if (isScheduledJob && nestedJobs.get(outer)?.isActive) return undefined;
-  const nested = new NestedLease(outer, minHoldMs);
+  const nested = new NestedLease(outer, ownMinHoldMs);
   if (isScheduledJob) nestedJobs.set(outer, nested);
   return nested;
 }

@@ -1,6 +1,5 @@
 import type { LockError } from "../../api/lock-error.ts";
 import type { Timer } from "../../time/clock.ts";
-import type { CallSite } from "../lease/forgotten-leases.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { AcquireSettings } from "../options/settings.ts";
 import { isSameShare } from "../options/share-options.ts";
@@ -22,7 +21,6 @@ export class Waiter {
   resolve!: (lease: HeldLease | Promise<never> | undefined) => void;
   /** Identifies the observations of `NameStatus` that were made during this wait. */
   readonly mark: number;
-  readonly callSite: CallSite | undefined;
   /** When `waitMs` ends, on the monotonic clock. Undefined without a timeout. */
   timeoutAtMs: number | undefined = undefined;
   /** When the call started, in `Elapsed` milliseconds. Undefined unless a local caller held the lock then. */
@@ -36,15 +34,10 @@ export class Waiter {
   #timer: Timer | undefined;
   #removeAbortListener: (() => void) | undefined;
 
-  constructor(
-    kind: WaiterKind,
-    settings: AcquireSettings,
-    { mark, callSite }: Pick<Waiter, "mark" | "callSite">,
-  ) {
+  constructor(kind: WaiterKind, settings: AcquireSettings, mark: number) {
     this.kind = kind;
     this.settings = settings;
     this.mark = mark;
-    this.callSite = callSite;
     this.promise = new Promise((resolve) => {
       this.resolve = resolve;
     });
