@@ -6,7 +6,7 @@ import {
   startPostgres,
   startRedis,
 } from "@holdfast/test-servers";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type ConfigInput, connectLocks, connectProvider } from "../src/index.ts";
 
 /** Has the characters of an Azure access key. */
@@ -38,6 +38,7 @@ test.each([
   "HOST,password=${KEY},ssl=true,defaultDatabase=2",
   "valkeys://default:ENCODED@HOST/2",
   "redis://:ENCODED@HOST/2?ssl=True",
+  "rediss://:ENCODED@HOST/2?health_check_interval=30&maxRetriesPerRequest=3&pool_size=5",
   "rediss://HOST?db=2&password=ENCODED&ssl_cert_reqs=required&protocol=3",
 ])("Redis accepts %s", async (template) => {
   const filled = (text: string) => ({
@@ -61,6 +62,38 @@ test("PostgreSQL accepts the URLs of JDBC, SQLAlchemy and Azure", { timeout: 60_
   ]) {
     await expectSameLocks({ url: server.url }, { url });
   }
+});
+
+test("PostgreSQL accepts a URL from URLSearchParams, and a host in the query or in PGHOST", async () => {
+  await using server = await startPostgres();
+  const built = new URL(server.url);
+  const { hostname, port, username, password, pathname } = built;
+  built.searchParams.set("options", "-c search_path=public -c timezone=Etc/GMT+3");
+  const login = { PGPORT: port, PGUSER: username, PGPASSWORD: password };
+  for (const [name, value] of Object.entries(login)) vi.stubEnv(name, value);
+  vi.stubEnv("PGDATABASE", pathname.slice(1));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const urls = [built.href, `${server.url}?options=-ctimezone=Etc/GMT+3`];
+  for (const url of [...urls, `postgres://?host=${hostname}`])
+    await expectSameLocks({ url: server.url }, { url });
+  vi.stubEnv("PGHOST", hostname);
+  await expectSameLocks({ url: server.url }, { url: "postgres://" });
+});
+
+test.each([
+  "postgres://127.0.0.1:1/app",
+  "postgres+table://127.0.0.1:1/app",
+  "mysql://127.0.0.1:1/app",
+  "mongodb://127.0.0.1:1/app",
+  "redis://127.0.0.1:1",
+  "redis+unix:///redis.sock",
+  "redis+cluster://127.0.0.1:1",
+  "redis+sentinel://127.0.0.1:1/main",
+])("%s accepts a parameter that a later driver adds, but no misspelled option", async (url) => {
+  await using _locks = await connectLocks(`${url}?laterFeature=1&tag=a&tag=b`, { env: {} });
+  await expect(connectLocks(`${url}?prefx=shop`, { env: {} })).rejects.toThrow(
+    /did you mean prefix/,
+  );
 });
 
 describe("the database URL of a framework", () => {
@@ -95,13 +128,15 @@ describe("the database URL of a framework", () => {
   const SELECTING =
     `dbname database dbname_suffix unix_socket service read_default_file init_command
     username assume_role passfile sslca sslcrl ssl_key ssl_cipher`.split(/\s+/);
-  const MISSPELLED = ["prefx", "ttlms", "timeout", "wait_timeout", "poolng", "prepared"];
+  const MISSPELLED = ["prefx", "ttlms", "timeout", "fencebase", "sslmod", "collection"];
 
-  test.each(["postgres", "postgres+table", "mysql", "mysql2"])(
+  test.each(["postgres", "postgres+table", "mysql", "mysql2", "redis+cluster"])(
     "is refused on %s if a parameter selects a server, a database or TLS, or is misspelled",
     async (scheme) => {
       for (const key of [...SELECTING, ...MISSPELLED]) {
-        const attempt = connectLocks(`${scheme}://127.0.0.1:1/app?pool=5&${key}=1`, { env: {} });
+        const attempt = connectLocks(`${scheme}://127.0.0.1:1/0?charset=utf8&${key}=1`, {
+          env: {},
+        });
         await expect(attempt, key).rejects.toMatchObject({
           code: "CONFIG_INVALID",
           message: expect.stringContaining(key),

@@ -58,6 +58,11 @@ const FAULTS: readonly (Omit<StoreFault, "reason"> & { readonly codes: RegExp })
     text: "the password is wrong, or the server needs TLS to check it; replace any TLS parameter in the URL with ssl-mode=REQUIRED or, on a trusted network, add allowPublicKeyRetrieval=true",
   },
   {
+    codes: /^MYSQL_CLEAR_PASSWORD_NOT_ENABLED$/,
+    kind: "permanent",
+    text: "the server needs the password in clear text, as for LDAP, PAM or IAM; add ssl-mode=VERIFY_IDENTITY and enableCleartextPlugin=true to the URL",
+  },
+  {
     codes: /^HANDSHAKE_NO_SSL_SUPPORT$/,
     kind: "permanent",
     text: "the server does not support TLS; enable it on the server, or remove the TLS settings",

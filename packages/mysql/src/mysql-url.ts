@@ -64,6 +64,7 @@ export function connectionConfig(text: string, tls: object | undefined): Connect
     socketPath: (query.get("socket") ?? query.get("socketPath"))?.replace(/^\((.*)\)$/, "$1"),
     ssl: sslOf(query, tls),
     ...(query.get("allowPublicKeyRetrieval") === "true" && { allowPublicKeyRetrieval: true }),
+    ...(query.get("enableCleartextPlugin") === "true" && { enableCleartextPlugin: true }),
     // The provider applies `connectTimeoutMs` itself.
     connectTimeout: 0,
     keepAliveInitialDelay: 5_000,

@@ -3,16 +3,18 @@ import { clusterByUrl } from "./cluster/cluster-by-url.ts";
 import { OpenedClient } from "./driver/connection-source.ts";
 import { type ClientSettings, DRIVERS, openDriver, reconnectDelays } from "./driver/open-driver.ts";
 import { parseGroupUrl } from "./driver/parse-group-url.ts";
-import { parseUrl, type RedisTarget } from "./driver/parse-url.ts";
-import type { RedisSettings, RedisUrlOptions } from "./redis-options.ts";
+import { parseUrl, type RedisTarget, withoutForeignParameters } from "./driver/parse-url.ts";
+import { REDIS_KEYS, type RedisSettings, type RedisUrlOptions } from "./redis-options.ts";
 import { sentinelByUrl } from "./sentinel/sentinel-by-url.ts";
 import { SentinelSource } from "./sentinel/sentinel-source.ts";
 import { clustered, single, type Topology } from "./topology.ts";
 
 /** Selects the topology for a URL, without connecting. Throws if the URL is invalid. */
 export function topologyByUrl(options: RedisUrlOptions, settings: RedisSettings): Topology {
-  const group = typeof options.url === "string" ? parseGroupUrl(options.url) : undefined;
-  const target = group?.node ?? parseUrl(options.url);
+  const { url: given } = options;
+  const url = typeof given === "string" ? withoutForeignParameters(given, REDIS_KEYS) : given;
+  const group = typeof url === "string" ? parseGroupUrl(url) : undefined;
+  const target = group?.node ?? parseUrl(url);
   const client = clientSettings(options, settings, target.isTls);
   if (group?.kind === "cluster") return clustered(clusterByUrl(group, client), settings);
   if (group !== undefined) {

@@ -2,50 +2,10 @@ import type { LockProvider } from "@holdfast/core";
 import type { BackendKind } from "./backend-kind.ts";
 import { oneAddress } from "./checked-url.ts";
 import { COMMAND_FIELDS } from "./command-fields.ts";
-import { FRAMEWORK_PARAMETERS } from "./framework-parameters.ts";
 import { LEASE_TABLE_FIELDS, SQL_TABLE_FIELDS } from "./table-fields.ts";
 import { TLS_FIELDS } from "./tls-fields.ts";
 
 const PORT = 3306;
-
-/** Parameters of Prisma, mysql2, JDBC and frameworks that do not affect locks. */
-const IGNORED_PARAMETERS = [
-  "connection_limit",
-  "pool_timeout",
-  "socket_timeout",
-  "statement_cache_size",
-  "max_connection_lifetime",
-  "max_idle_connection_lifetime",
-  "connectionLimit",
-  "multipleStatements",
-  "dateStrings",
-  "supportBigNumbers",
-  "bigNumberStrings",
-  "decimalNumbers",
-  "jsonStrings",
-  "namedPlaceholders",
-  "rowsAsArray",
-  "typeCast",
-  "compress",
-  "waitForConnections",
-  "queueLimit",
-  "maxIdle",
-  "idleTimeout",
-  "enableKeepAlive",
-  "keepAliveInitialDelay",
-  "serverTimezone",
-  "characterEncoding",
-  "useUnicode",
-  "autoReconnect",
-  "zeroDateTimeBehavior",
-  "rewriteBatchedStatements",
-  "read_timeout",
-  "write_timeout",
-  "strict",
-  "sql_mode",
-  "engine",
-  ...FRAMEWORK_PARAMETERS,
-];
 
 const JDBC = /^jdbc:(?=(mysql|mariadb):\/\/)/i;
 /** Rails names its adapter in the scheme. */
@@ -78,11 +38,14 @@ export const mysqlKind: BackendKind = {
     "user",
     "password",
     "allowPublicKeyRetrieval",
+    "enableCleartextPlugin",
   ],
+  otherParameters: "harmless",
   foreignParameters: {
     connect_timeout: { option: "connectTimeoutMs", factor: 1_000 },
     connectTimeout: { option: "connectTimeoutMs" },
-    ...Object.fromEntries(IGNORED_PARAMETERS.map((name) => [name, undefined])),
+    // It only resembles `ssl_mode`.
+    sql_mode: undefined,
   },
   addressesOf: (url, configPath) => oneAddress(url, PORT, configPath),
   create: (exports, { url, options, clock, random }) => {

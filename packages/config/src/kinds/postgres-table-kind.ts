@@ -21,9 +21,10 @@ export const POSTGRES_TABLE_FIELDS = {
   },
 } as const;
 
-// The advisory lock backend translates or ignores these two URL parameters. With a lease table, `schema` is an option
-// and `application_name` is passed to the driver.
-const { schema, application_name, ...foreignParameters } = postgresKind.foreignParameters ?? {};
+// The advisory lock backend translates or ignores these URL parameters. With a lease table, `schema` and `prepare` are
+// options, and `application_name` is passed to the driver.
+const { schema, prepare, application_name, ...foreignParameters } =
+  postgresKind.foreignParameters ?? {};
 
 /** A lease table in PostgreSQL: `postgres+table://user:password@host:5432/database`. */
 export const postgresTableKind: BackendKind = {

@@ -1,4 +1,7 @@
+import { isForeignParameter, nearestOption } from "@holdfast/core/provider";
 import type { BackendKind } from "../kinds/backend-kind.ts";
+import { KINDS } from "../kinds/kind-table.ts";
+import { LOCKS_FIELDS } from "../locks-fields.ts";
 import type { Environment } from "../variables.ts";
 import type { GivenOption } from "./backend-plan.ts";
 import { readOptions } from "./read-options.ts";
@@ -20,13 +23,33 @@ export function urlOf(
   if (kind === undefined) return { url: base, rest: options };
   const rest = new Map(options);
   const parts: string[] = [];
+  const pass = (key: string, option: QueryOption): void => {
+    const value = readOptions({ [key]: URL_PARAMETER }, new Map([[key, option]]), env)[key];
+    parts.push(`${key}=${encodeURIComponent(`${value}`)}`);
+  };
   for (const name of kind.urlParameters ?? []) {
-    for (const [key, option] of takeParameters(rest, name, kind)) {
-      const value = readOptions({ [key]: URL_PARAMETER }, new Map([[key, option]]), env)[key];
-      parts.push(`${key}=${encodeURIComponent(`${value}`)}`);
-    }
+    for (const [key, option] of takeParameters(rest, name, kind)) pass(key, option);
+  }
+  const foreign = Object.keys(kind.foreignParameters ?? {});
+  for (const [key, option] of rest) {
+    if (!("texts" in option) || foreign.some((name) => matches(key, name, kind))) continue;
+    if (!isOfDriver(key, kind)) continue;
+    rest.delete(key);
+    // Other tools allow a parameter to be repeated.
+    for (const text of option.texts) pass(key, { ...option, texts: [text] });
   }
   return { url: parts.length === 0 ? base : `${base}?${parts.join("&")}`, rest };
+}
+
+/** False for the option of any backend: `postgres://…?table=locks` would silently select advisory locks. */
+function isOfDriver(key: string, kind: BackendKind): boolean {
+  const { otherParameters, fields, urlParameters = [] } = kind;
+  if (otherParameters === undefined || KINDS.some((each) => Object.hasOwn(each.fields, key)))
+    return false;
+  const options = Object.keys({ ...fields, ...LOCKS_FIELDS });
+  if (otherParameters === "harmless")
+    return isForeignParameter(key, [...options, ...urlParameters]);
+  return /^\w+$/.test(key) && nearestOption(key, options) === undefined;
 }
 
 /** Translates the query parameters of other tools to Holdfast options. */
@@ -48,18 +71,25 @@ export function translated(options: Options, kind: BackendKind | undefined): Opt
 function takeParameters(
   given: Map<string, GivenOption>,
   name: string,
-  { fields, ignoresParameterCase }: BackendKind,
+  kind: BackendKind,
 ): readonly (readonly [string, QueryOption])[] {
-  const isOtherCase = (key: string): boolean =>
-    key.toLowerCase() === name.toLowerCase() && !Object.hasOwn(fields, key);
   const taken: (readonly [string, QueryOption])[] = [];
   for (const [key, option] of given) {
-    const matches = key === name || (ignoresParameterCase && isOtherCase(key));
-    if (!matches || !("texts" in option)) continue;
+    if (!matches(key, name, kind) || !("texts" in option)) continue;
     given.delete(key);
     taken.push([key, option]);
   }
   return taken;
+}
+
+function matches(
+  key: string,
+  name: string,
+  { fields, ignoresParameterCase }: BackendKind,
+): boolean {
+  if (key === name) return true;
+  const isOtherCase = key.toLowerCase() === name.toLowerCase() && !Object.hasOwn(fields, key);
+  return isOtherCase && ignoresParameterCase === true;
 }
 
 /** Other text is left for the option's own check. */

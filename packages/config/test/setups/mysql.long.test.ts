@@ -46,14 +46,12 @@ describe("parameters", () => {
       compress=true waitForConnections=false queueLimit=0 maxIdle=1 idleTimeout=1 enableKeepAlive=true
       keepAliveInitialDelay=0 serverTimezone=UTC characterEncoding=UTF-8 useUnicode=true autoReconnect=true
       zeroDateTimeBehavior=convertToNull rewriteBatchedStatements=true reconnect=true encoding=utf8mb4 pool=5
+      nestTables=true debug=true flags=-FOUND_ROWS localAddress=127.0.0.1 stringifyObjects=true maxPreparedStatements=1
+      cachePrepStmts=true socketTimeout=1 parseTime=true connection-attributes=a get-server-public-key=true
+      compression-algorithms=zlib
       ssl=false ssl-mode=DISABLED sslmode=disable useSSL=false requireSSL=false useSSL=false&allowPublicKeyRetrieval=true`,
     ),
-    ...rowsOf(
-      "foreign",
-      `nestTables=true debug=true insecureAuth=true flags=-FOUND_ROWS localAddress=127.0.0.1 stringifyObjects=true
-      maxPreparedStatements=1 cachePrepStmts=true socketTimeout=1 verifyServerCertificate=false parseTime=true
-      connection-attributes=a get-server-public-key=true compression-algorithms=zlib auth-method=AUTO`,
-    ),
+    ...rowsOf("foreign", "insecureAuth=true verifyServerCertificate=false auth-method=AUTO"),
     ...rowsOf(
       "refused",
       `ssl=maybe ssl=1 ssl=Amazon%20RDS ssl-mode=SOMETIMES ssl-cert=<CA> ssl-key=<KEY> ssl-cipher=x ssl-crl=x ssl-capath=x

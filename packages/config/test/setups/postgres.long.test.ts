@@ -70,15 +70,16 @@ describe.each([
         schema=public connection_limit=1 pool_timeout=10 socket_timeout=1 statement_cache_size=0 pgbouncer=true
         max_connection_lifetime=60 max_idle_connection_lifetime=60 sslaccept=accept_invalid_certs
         currentSchema=other search_path=other prepareThreshold=0 reWriteBatchedInserts=true supa=base-pooler.x
+        gssdelegation=0 replication=false binary=true ApplicationName=jobs loginTimeout=10 socketTimeout=1
+        tcpKeepAlive=true targetServerType=primary stringtype=unspecified pool_mode=session prepare=false useSSL=false
         ssl=false ssl=FALSE ssl=0 ssl=off ssl=disable sslmode=disable ssl=false&sslmode=disable`,
       ),
       ...rowsOf(
         "foreign",
         `hostaddr=127.0.0.1 dbname=postgres passfile=none service=none require_auth=scram-sha-256 requirepeer=postgres
         sslpassword=x sslcertmode=allow sslcrl=none sslcrldir=none sslsni=1 ssl_min_protocol_version=TLSv1.2
-        ssl_max_protocol_version=TLSv1.3 gsslib=gssapi gssdelegation=0 replication=false binary=true requiressl=0
-        sslidentity=client.p12 ApplicationName=jobs loginTimeout=10 socketTimeout=1 tcpKeepAlive=true
-        targetServerType=primary sslfactory=org.postgresql.ssl.NonValidatingFactory stringtype=unspecified`,
+        ssl_max_protocol_version=TLSv1.3 gsslib=gssapi requiressl=0 sslidentity=client.p12
+        sslfactory=org.postgresql.ssl.NonValidatingFactory`,
       ),
       ...rowsOf(
         "refused",

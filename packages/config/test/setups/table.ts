@@ -7,7 +7,7 @@ import { startTap } from "./tap.ts";
 /**
  * - `plain`, `encrypted`: the lock is taken over such connections.
  * - `refused`: `CONFIG_INVALID`, or a `TypeError` from a factory, with the name of the row's first parameter.
- * - `foreign`: refused by `connectLocks`, and harmless for the factory.
+ * - `foreign`: refused by `connectLocks`, because it selects a server, a login or TLS, and ignored by the factory.
  * - A pattern: the call fails with a matching `CODE: message`.
  */
 type Outcome = "plain" | "encrypted" | "refused" | "foreign" | RegExp;

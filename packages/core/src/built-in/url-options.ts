@@ -1,7 +1,5 @@
-import { LOCKS_KEYS } from "../engine/options/settings.ts";
+import { MANAGER_KEYS } from "../engine/options/foreign-parameter.ts";
 
-/** The options that `connectLocks` reads from a URL, and that no adapter can apply. */
-const MANAGER_KEYS = [...LOCKS_KEYS, "blockedMsMax"];
 /** Matches a URL up to its path. */
 const BEFORE_PATH = /^[^:]*:\/\/[^/]*/;
 const SECOND_QUERY = /\?[\w.-]+=/;
