@@ -130,6 +130,13 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
     expect(await open.command("EXISTS", "holdfast:{stranger}")).toBe(0);
   });
 
+  test("logs in as a user without a password", async () => {
+    await guarded.command("ACL", "SETUSER", "trusted", "on", "nopass", "~*", "&*", "+@all");
+    const url = `redis://trusted@${guarded.host}:${guarded.port}`;
+    await using locks = createLocks({ provider: redis({ url, driver }) });
+    expect(await locks.using(name, () => "ran")).toBe("ran");
+  });
+
   test("G-14 sends no lock command to a server that does not reply", async () => {
     await using proxy = await startFaultProxy({ target: open });
     proxy.drop("to-client");
@@ -219,3 +226,22 @@ describe.each(versions)("the first connection of $name", ({ name, driver, replac
     expect(await attempt).toBeUndefined();
   });
 });
+
+test("ioredis logs in through a proxy without HELLO, and the error of node-redis names that cure", async () => {
+  await using relay = await startRelay(guarded, ["INFO", "HELLO", "CLIENT"]);
+  const url = `redis://:right@${relay.host}:${relay.port}`;
+  await using locks = createLocks({ provider: redis({ url, driver: "ioredis" }) });
+  expect(await locks.using("proxied", () => "ran")).toBe("ran");
+  await using provider = redis({ url, driver: "redis" });
+  const fault = await faultOf(provider.tryAcquire(request("proxied")));
+  expect(fault.message).toContain("a password needs ioredis 6");
+});
+
+test.each(["ioredis", "redis"] as const)(
+  "%s accepts a password that the server does not require yet",
+  async (driver) => {
+    const url = `redis://:early@${open.host}:${open.port}`;
+    await using locks = createLocks({ provider: redis({ url, driver }) });
+    expect(await locks.using("early", () => "ran")).toBe("ran");
+  },
+);

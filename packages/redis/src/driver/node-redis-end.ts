@@ -17,10 +17,16 @@ export function nodeRedisEnd(client: Endable): () => void {
   let isEnded = false;
   let lastError: unknown;
   const destroy = (): void => {
-    // Version 5 throws if the client is already closed.
-    if (!client.isOpen) return;
-    if (client.destroy !== undefined) client.destroy();
-    else client.disconnect().catch(() => {});
+    if (client.destroy === undefined) {
+      if (client.isOpen) client.disconnect().catch(() => {});
+      return;
+    }
+    try {
+      // A client that has stopped reconnecting stays in the driver's metrics registry until it is destroyed.
+      client.destroy();
+    } catch {
+      // Version 5 throws if the client is already closed.
+    }
   };
   const onSocket = (isMaking: boolean) => () => {
     isMakingSocket = isMaking;
