@@ -33,37 +33,27 @@ export interface ConnectionSource {
   findings?(): Promise<readonly Finding[]>;
 }
 
-/** The user-supplied client whose settings were copied. */
-interface ParentClient {
-  readonly keyPrefix: string;
-  isEnded(): boolean;
-}
-
-const NO_PARENT: ParentClient = { keyPrefix: "", isEnded: () => false };
-
 /**
  * A client that Holdfast owns. It is opened on first use, and again after its connection has closed or been
  * discarded.
  */
 export class OpenedClient implements ConnectionSource {
   onConnect?: ConnectListener;
-  readonly #parent: ParentClient;
+  readonly keyPrefix = "";
+  readonly #isParentEnded: () => boolean;
   readonly #openNew: () => Promise<OwnClient>;
   #opened: OwnClient | undefined;
   #opening: Promise<RedisConnection> | undefined;
   #isClosed = false;
 
-  constructor(openNew: () => Promise<OwnClient>, parent: ParentClient = NO_PARENT) {
+  /** The parent is the user-supplied client whose settings `openNew` copies. */
+  constructor(openNew: () => Promise<OwnClient>, isParentEnded: () => boolean = () => false) {
     this.#openNew = openNew;
-    this.#parent = parent;
-  }
-
-  get keyPrefix(): string {
-    return this.#parent.keyPrefix;
+    this.#isParentEnded = isParentEnded;
   }
 
   get isEnded(): boolean {
-    return this.#parent.isEnded();
+    return this.#isParentEnded();
   }
 
   get connection(): RedisConnection | undefined {
