@@ -18,7 +18,7 @@ const EXTENSION_MS_MIN = 5_000;
 export class Backlog {
   readonly clock: Clock;
   readonly outage: Outage;
-  /** True if the last retry that had a slot received a response. */
+  /** True if the last retry that had a slot received a response while operations were queued. */
   isDraining = false;
   /** Each callback starts a retry, oldest first. */
   readonly #queue = new Set<() => void>();
@@ -51,7 +51,7 @@ export class Backlog {
   free(hasResponse: boolean): void {
     const nowMs = this.clock.monotonicMs();
     this.#inFlightCount -= 1;
-    this.isDraining = hasResponse;
+    this.isDraining = hasResponse && this.#queue.size > 0;
     if (hasResponse || nowMs >= this.#roundAtMs) this.#failedCount = 0;
     if (!hasResponse) this.#failedCount += 1;
     if (this.#failedCount === 1) this.#roundAtMs = nowMs + this.outage.untilRoundMs(1);

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { spyOnWarnings } from "../../../../test/support/spy-on-warnings.ts";
-import { createLocks, type LockManager } from "../../src/index.ts";
-import { faultError, sleep } from "../../src/provider.ts";
+import { createLocks, type LockManager, memory, systemClock } from "../../src/index.ts";
+import { type AcquireRequest, faultError, sleep } from "../../src/provider.ts";
 import { faultyProvider, settled } from "../support/faulty-provider.ts";
 
 const SLOT_COUNT = 128;
-const CALL_COUNT = 900;
+const CALL_COUNT = 600;
 /** The calls that arrive between two rounds of retries, at 300 a second. */
 const ROUND_CALL_COUNT = 225;
 const PATIENT = { unavailableMs: 3_600_000 };
@@ -18,7 +18,7 @@ const acquireLease: Acquire = (locks, name, limits) => locks.using(name, () => 1
 const acquireOwned: Acquire = (locks, name, limits) =>
   locks.owned(name, "me").acquire({ ttlMs: 10_000, ...limits });
 
-/** A server that responds after `responseMs`, and a service that calls it. A guard ends a minute after the start. */
+/** A server that responds after `responseMs`, and a service that calls it. A guard ends 18 seconds after the start. */
 function service(acquire: Acquire, condition: Condition) {
   spyOnWarnings();
   const provider = faultyProvider();
@@ -32,7 +32,7 @@ function service(acquire: Acquire, condition: Condition) {
     server.inFlightMax = Math.max(server.inFlightMax, inFlightCount);
     await sleep(clock, now === "silent" ? 2_000 : server.responseMs);
     inFlightCount -= 1;
-    const retryAfterMs = 60_000 - clock.monotonicMs();
+    const retryAfterMs = 18_000 - clock.monotonicMs();
     if (now === "up" || (now === "guarded" && retryAfterMs <= 0)) return real();
     if (now === "guarded") return { granted: false, why: "abstaining", retryAfterMs };
     throw faultError("faulty", { kind: "passing", reason: "TEST", text: "failed" });
@@ -61,12 +61,12 @@ describe.each([
   test("G-14 sleeps during a restart guard, and resumes 128 calls at a time", async () => {
     const { provider, server, results, callMany, advanceTo } = service(acquire, "guarded");
     await callMany();
-    await advanceTo(14_900);
+    await advanceTo(2_900);
     provider.acquires.length = 0;
     server.inFlightMax = 0;
-    await advanceTo(59_900);
-    expect(provider.acquires).toHaveLength(SLOT_COUNT * 60);
-    await advanceTo(60_700);
+    await advanceTo(17_900);
+    expect(provider.acquires).toHaveLength(SLOT_COUNT * 20);
+    await advanceTo(18_700);
     expect([results, server.inFlightMax]).toEqual([{ acquired: CALL_COUNT }, SLOT_COUNT]);
   });
 
@@ -107,11 +107,11 @@ describe.each([
   test("outlasts a fault that follows its sleep in a guard", async () => {
     const { server, results, callMany, advanceTo } = service(acquire, "guarded");
     await callMany();
-    await advanceTo(59_900);
+    await advanceTo(17_900);
     server.conditionOf = () => "down";
-    await advanceTo(69_000);
+    await advanceTo(27_000);
     server.conditionOf = () => "up";
-    await advanceTo(70_000);
+    await advanceTo(28_000);
     expect(results).toEqual({ acquired: CALL_COUNT });
   });
 
@@ -194,4 +194,29 @@ describe("a name that sleeps in the backlog", () => {
     expect((await first).error?.code).toBe("PROVIDER_CLOSED");
     expect([results, clock.pendingTimers]).toEqual([{ PROVIDER_CLOSED: CALL_COUNT }, 0]);
   });
+});
+
+test("a synchronous provider lets the event loop run while the backlog drains", async () => {
+  const inner = memory();
+  const counts = { isUp: false, sinceTurn: 0, sinceTurnMax: 0 };
+  const tryAcquire = (request: AcquireRequest) => {
+    if (!counts.isUp) return { granted: false, why: "abstaining" } as const;
+    counts.sinceTurn += 1;
+    counts.sinceTurnMax = Math.max(counts.sinceTurnMax, counts.sinceTurn);
+    for (const untilMs = performance.now() + 0.2; performance.now() < untilMs;);
+    return inner.tryAcquire(request);
+  };
+  const release = inner.release.bind(inner);
+  await using locks = createLocks({
+    provider: { ...faultyProvider(), clock: systemClock, tryAcquire, release },
+  });
+  const calls = Array.from({ length: CALL_COUNT }, (_, index) =>
+    acquireLease(locks, `name-${index}`, PATIENT),
+  );
+  // The prompt retries of the first 250 ms need no slot.
+  await sleep(systemClock, 500);
+  counts.isUp = true;
+  const ticker = setInterval(() => (counts.sinceTurn = 0), 1);
+  await Promise.all(calls).finally(() => clearInterval(ticker));
+  expect(counts.sinceTurnMax).toBeLessThan(CALL_COUNT);
 });
