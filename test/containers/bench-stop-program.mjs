@@ -31,7 +31,9 @@ try {
     return (await fetch(`${origin}/api/${route}`, { headers, ...posted })).text();
   };
   const backends = ["redlock-5", "postgres"];
-  await send("run", { workload: { backends, processes: 1, seconds: 0.2, rounds: 1_000 } });
+  await send("run", {
+    workload: { backends, commit: 2, processes: 1, seconds: 0.2, rounds: 1_000 },
+  });
   const isDue = async () =>
     how === "starting" ? (await containerCount()) > 0 : (await send("view")).includes("<svg");
   await until("the run is under way", isDue, WAIT_MS_MAX);

@@ -18,7 +18,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 test(
   "--json -, --html, --quick and --compare produce their documented output",
   async () => {
-    const quick = ["--quick", "--strategies", "memory", "--scenarios", "package", "--rounds", "1"];
+    const quick = ["--quick", "--strategies", "memory", "--scenarios", "package", "--rounds", "3"];
     const page = join(folder, "page.html");
     const first = new BenchProcess([...quick, "--json", "-", "--html", page]);
     expect(await first.exitCode(), first.stderr).toBe(0);
@@ -32,7 +32,7 @@ test(
 
     const [result] = report.results;
     if (result === undefined) throw new Error("nothing was measured");
-    const dependencies = { median: 7, min: 7, max: 7, rounds: 1 };
+    const dependencies = { median: 7, min: 7, max: 7, rounds: 3 };
     const metrics = { ...result.metrics, runtimeDependencies: dependencies };
     const file = join(folder, "older.json");
     const older = { ...report, versions: { node: "1.2.3" }, results: [{ ...result, metrics }] };

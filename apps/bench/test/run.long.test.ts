@@ -59,7 +59,7 @@ test(
       expect.objectContaining({
         strategy: "redis-ioredis",
         scenario: "uncontended",
-        params: { callers: 64 },
+        params: { callers: 64, clients: 4 },
         metrics: expect.objectContaining({ p50Us: spread, p99Us: spread, cyclesPerSecond: spread }),
         ratios: { "raw-ioredis": expect.objectContaining({ p50Us: spread }) },
       }),

@@ -1,8 +1,9 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { onTestFinished } from "vitest";
+import type { SavedResult } from "../src/report/json/read-result.ts";
 import { WebProcess } from "./web-process.ts";
 
 export const WAIT_MS_MAX = 120_000;
@@ -33,6 +34,13 @@ export async function openApp(
   }, WAIT_MS_MAX);
   await app.page.goto(server.url);
   return app;
+}
+
+/** Saves a result as a run that started at its time would, and returns its id. */
+export async function saveSample({ folder }: WebApp, result: SavedResult): Promise<string> {
+  const id = `${result.startedAt?.replaceAll(/[-:]|\.\d+/g, "")}-0a0b0c0d`;
+  await writeFile(join(folder, `${id}.json`), JSON.stringify(result));
+  return id;
 }
 
 /** Fills in the workload's fields, which are named after their flags, and clicks the start button. */

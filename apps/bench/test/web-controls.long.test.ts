@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
@@ -85,18 +85,75 @@ test("Measure and Stop act with seven tabs open", async () => {
   await stop(page);
 });
 
-test("after Ctrl-C the page shows that the run has ended, and later that its URL has expired", async () => {
+test("after Ctrl-C the page shows how to continue, and after a restart that the run has ended", async () => {
   const app = await openApp(browser, MEMORY);
   const { page, folder } = app;
   await measureWorkload(page, LONG);
   await phase(page, "Measuring");
   app.server.signalGroup("SIGINT");
-  await phase(page, "The run has ended");
-  expect(await page.locator("#connection").textContent()).not.toContain("reconnect");
+  await page.getByText("start it again and open the URL that it prints").waitFor();
   expect(await page.getByRole("button", { name: "Stop" }).count()).toBe(0);
   await app.server.exitCode();
   app.server = await WebProcess.start(folder, MEMORY);
   await page.getByText("This URL has expired").waitFor();
+  await phase(page, "The run has ended");
+});
+
+test("the page reconnects after the network was cut during a run", async () => {
+  const { page } = await openApp(browser, MEMORY);
+  await measureWorkload(page, LONG);
+  await phase(page, "Measuring");
+  await page.context().setOffline(true);
+  await phase(page, /Reconnecting|ended/);
+  expect(await page.locator("#phase").textContent()).toBe("Reconnecting");
+  await page.context().setOffline(false);
+  await phase(page, "Measuring");
+  expect(await page.locator("#connection, #problem").allTextContents()).toEqual(["", ""]);
+  await stop(page);
+});
+
+test("a double click starts one run, without an error", async () => {
+  const { page } = await openApp(browser, MEMORY);
+  const statuses: number[] = [];
+  page.on("response", (response) => {
+    if (response.url().endsWith("/api/run")) statuses.push(response.status());
+  });
+  await page.getByRole("button", { name: "Measure this workload" }).dblclick();
+  await phase(page, "Measuring");
+  await stop(page);
+  expect(statuses).toEqual([201]);
+  expect(await page.locator("#problem").textContent()).toBe("");
+});
+
+test("the refusal of a second tab's start disappears when the run ends", async () => {
+  const { page, server } = await openApp(browser, MEMORY);
+  await page.route("**/api/run", async (route) => {
+    await server.send("run", { workload: LONG });
+    await route.continue();
+  });
+  await measureWorkload(page, {});
+  await page.getByText("a run is in progress").waitFor();
+  await phase(page, "Measuring");
+  await server.send("stop", {});
+  await phase(page, "Stopped");
+  expect(await page.locator("#problem").textContent()).toBe("");
+});
+
+test("a run works after the results folder was removed, and states why if it cannot save", async () => {
+  const { page, folder } = await openApp(browser, MEMORY);
+  await rm(folder, { recursive: true });
+  await page.reload();
+  expect(await page.locator("#origin").allTextContents()).toEqual([
+    "Published example, not your run",
+  ]);
+  await measureWorkload(page, SHORT);
+  await phase(page, "Finished");
+  await page.reload();
+  expect(await page.locator("#origin").textContent()).toBe("Result of this run");
+  await rm(folder, { recursive: true });
+  await writeFile(folder, "");
+  await measureWorkload(page, {});
+  await phase(page, `Failed: cannot save the result in ${folder}`);
 });
 
 test("the form has its values after the server is started again", async () => {

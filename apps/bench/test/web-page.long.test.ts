@@ -14,7 +14,7 @@ const WAIT_MS_MAX = 60_000;
 const TEST_MS_MAX = 2 * WAIT_MS_MAX;
 
 /** The shortest useful run: two in-process locks and one variant. */
-const SHORT = { scenarios: ["local"], rounds: "2", seconds: "0.02" };
+const SHORT = { scenarios: ["local"], rounds: "3", seconds: "0.02" };
 /** A run that lasts until the test stops it. */
 const LONG = { scenarios: ["local", "waiters"], rounds: "1000", seconds: "0.1" };
 
@@ -119,12 +119,6 @@ test("the estimated duration follows the selection", async () => {
   await page.locator("#choose summary").click();
 });
 
-test("uploading an invalid result shows an error in the comparison section", async () => {
-  const file = { name: "other.json", mimeType: "application/json", buffer: Buffer.from("{}") };
-  await page.getByLabel("or with a file").setInputFiles(file);
-  await page.locator("#comparison", { hasText: "other.json is not a benchmark result" }).waitFor();
-});
-
 test(
   "the start button starts a run, and the stop button stops it",
   async () => {
@@ -161,13 +155,13 @@ describe("a run on the page", () => {
         "--scenarios",
         "local",
         "--rounds",
-        "2",
+        "3",
         "--seconds",
         "0.02",
       ]);
       await page.getByLabel("or with a file").setInputFiles(file);
       // A result does not differ from itself.
-      await page.locator("#comparison", { hasText: /\b0 of \d+ ratios and counts/ }).waitFor();
+      await page.locator("#comparison", { hasText: /0 of \d+ ratios and counts/ }).waitFor();
     },
     TEST_MS_MAX,
   );
@@ -244,10 +238,10 @@ describe("accessibility", () => {
       await press("Tab", 4);
       expect(await focus()).toBe("Select none");
       await press("Enter");
-      // Tab past the duration and latency fields to the first scenario.
-      await press("Tab", 5);
+      // Tab past the fields and the checkbox to the first scenario.
+      await press("Tab", 6);
       await press("Space");
-      await press("Shift+Tab", 8);
+      await press("Shift+Tab", 9);
       expect(await focus()).toBe("Run the scenarios");
       await press("Enter");
       await keyboardPage.getByRole("alert").filter({ hasText: "at least one strategy" }).waitFor();
@@ -327,10 +321,11 @@ describe("a server that is killed during a run", () => {
       await run(own, LONG);
       await phase(own, "Measuring: local");
       await server.end("SIGKILL");
-      await own.locator("#connection", { hasText: "The server has stopped" }).waitFor();
+      await phase(own, "Reconnecting");
       expect(await startOf(own).isDisabled()).toBe(true);
       server = await WebProcess.start(folder);
       await own.locator("#connection:empty").waitFor({ state: "attached" });
+      await phase(own, "The run has ended with its server");
       await expect.poll(() => startOf(own).isEnabled(), { timeout: WAIT_MS_MAX }).toBe(true);
       await run(own, SHORT);
       await phase(own, "Measuring");

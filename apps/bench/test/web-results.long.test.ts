@@ -1,9 +1,18 @@
-import { fileURLToPath } from "node:url";
 import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { WORKLOAD_DEFAULTS } from "../src/workload/workload-settings.ts";
 import { expectAccessible, openBrowser } from "./browser.ts";
-import { measureWorkload, openApp, phase, runScenarios, stop, WAIT_MS_MAX } from "./web-app.ts";
+import {
+  measureWorkload,
+  openApp,
+  phase,
+  runScenarios,
+  saveSample,
+  stop,
+  WAIT_MS_MAX,
+} from "./web-app.ts";
+import { sampleRow, sampleWorkload } from "./workload-sample.ts";
 
 const SHORT = { rounds: "1", seconds: "0.05" };
 
@@ -112,7 +121,7 @@ test("the page shows the wait for a restart guard, and Stop ends it", async () =
   await stop(page);
 });
 
-test("a workload is compared with an earlier run, and with the file of an earlier version", async () => {
+test("a workload is compared with an earlier run", async () => {
   const { page } = await openApp(browser, ["--url", "memory:"]);
   for (const rate of ["50", "60"]) {
     await measureWorkload(page, { rate, rounds: "3", seconds: "0.2" });
@@ -129,13 +138,48 @@ test("a workload is compared with an earlier run, and with the file of an earlie
     expect.stringMatching(/^p99\t\? [\d.]+ ms\t\? [\d.]+ ms\tunknown$/),
     "failed\t0\t0\tnone",
   ]);
-  await page
-    .getByLabel("or with a file")
-    .setInputFiles(fileURLToPath(new URL("workload-1.1.1.json", import.meta.url)));
-  await comparison.getByRole("cell", { name: "postgres-table" }).waitFor();
+});
+
+test("a backend that ended early has its own count of requests", async () => {
+  const app = await openApp(browser);
+  const { page } = app;
+  const ended = sampleRow("redis", 60, {
+    requests: 546,
+    roundP99Ms: [60],
+    inconclusive: "client-failure",
+  });
+  await saveSample(app, sampleWorkload([sampleRow("etcd", 60, { requests: 844 }), ended]));
+  await page.reload();
+  await page.getByText("Redis got only 546 requests, in 1 round.").waitFor();
+  await page.getByText(/^Each other backend got the same 844 requests/).waitFor();
+});
+
+test("the bar of an inconclusive p99 is as long as its value", async () => {
+  const app = await openApp(browser);
+  const rows = [sampleRow("redis", 142), sampleRow("etcd", 71, { inconclusive: "few-requests" })];
+  await saveSample(app, sampleWorkload(rows, { settings: { ...WORKLOAD_DEFAULTS, p99Ms: 1_500 } }));
+  await app.page.reload();
+  const bars = await app.page.locator(".wide .bar rect").all();
+  const [solid, hollow] = await Promise.all(bars.map((bar) => bar.getAttribute("width")));
+  expect(Number(solid) / Number(hollow)).toBeCloseTo(2);
+});
+
+test("the commit time is a field of the form, and each row states whether it applied", async () => {
+  const { page } = await openApp(browser);
+  for (const id of ["redlock", "postgres", "etcd"]) await page.uncheck(`#workload [value="${id}"]`);
+  await measureWorkload(page, {
+    processes: "1",
+    rate: "20",
+    commit: "20",
+    rounds: "1",
+    seconds: "0.5",
+  });
+  await phase(page, "Finished");
+  expect(await page.getByRole("rowheader").allTextContents()).toEqual([
+    "Redis (commit not set)",
+    expect.stringMatching(/^PostgreSQL table \([\d.]+ ms commit\)$/),
+    "ideal lock",
+  ]);
+  await page.getByText("--commit did not apply to Redis").waitFor();
   await expectAccessible(page);
-  // Only the control that names the compared result keeps its value.
-  expect(await page.getByLabel("Compare with").inputValue()).toBe("");
-  await page.getByLabel("Compare with").selectOption({ index: 1 });
-  expect(await page.getByLabel("or with a file").inputValue()).toBe("");
 });

@@ -140,9 +140,8 @@ describe("the API", () => {
     expect(JSON.parse(response.body)).toEqual({ why: expect.stringContaining(why) });
   });
 
-  test("rejects a comparison with a file that is not a result", async () => {
-    const body = { before: { name: "mine.json", text: "{}" }, after: "none" };
-    const response = await sendAsPage("/api/compare", { method: "POST", body });
+  test("rejects the upload of a file that is not a result", async () => {
+    const response = await sendAsPage("/api/results?name=mine.json", { method: "POST", body: {} });
     expect(response.status).toBe(400);
     expect(response.body).toContain("mine.json is not a benchmark result");
   });

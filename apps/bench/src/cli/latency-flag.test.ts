@@ -30,3 +30,10 @@ test.each([
 ])("--latency is rejected with %j", (flags, message) => {
   expect(() => parseRun(["--latency", "2ms", ...flags])).toThrow(message);
 });
+
+test("--commit takes a time, but not with a fixed plan", () => {
+  expect(parseRun(["--commit", "2ms"]).commitMs).toBe(2);
+  expect(() => parseRun(["--commit", "2"])).toThrow("--commit takes one time from 0.1ms to 100ms");
+  expect(() => parseRun(["--commit", "2ms", "--gate"])).toThrow("--gate and --commit cannot");
+  expect(() => parseRun(["--commit", "2ms", "--publish"])).toThrow("remove --commit");
+});

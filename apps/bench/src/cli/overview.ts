@@ -1,6 +1,7 @@
 import type { Gap } from "../harness/figures/outcome.ts";
 import { withTimeLimit } from "../harness/rounds/time-budget.ts";
 import { compareReports } from "../report/compare/compare-reports.ts";
+import { commitLines } from "../report/sections/commit-text.ts";
 import { comparisonSection } from "../report/sections/comparison-section.ts";
 import { gapSections, latencyLines, warningsOf } from "../report/sections/report-sections.ts";
 import { sideBySide } from "../report/sections/side-by-side.ts";
@@ -57,6 +58,7 @@ function overviewText(report: ScenarioResult): string {
   const lines = [
     ...(backends === undefined ? [] : [sectionText(sideBySideSection(backends))]),
     ...(results.some(({ params }) => "latencyMs" in params) ? latencyLines(report) : []),
+    ...commitLines(report),
     ...(comparison === undefined ? [] : [sectionText(comparisonSection(comparison))]),
     ...gapSections(failures).map(sectionText),
     ...absentLines(notMeasured),

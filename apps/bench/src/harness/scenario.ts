@@ -48,10 +48,12 @@ export interface Stage {
   readonly pinning: CorePinning;
   /** The time that `open` may spend on warming up code. Several strategies are opened at once, unpinned. */
   readonly warmUpSeconds: number;
-  /** Starts processes with one client each. They stop when the fleet is disposed of, or after the last slice. */
+  /** Starts processes, by default with one client each. They stop when the fleet is disposed of, or after the last slice. */
   start(
     processes: number,
-    options?: Pick<Target, "localHandoffMax" | "autoPipelining">,
+    options?: Pick<Target, "localHandoffMax" | "autoPipelining" | "waitMs"> & {
+      readonly clientCount?: number;
+    },
   ): Promise<Fleet>;
 }
 

@@ -1,6 +1,7 @@
 import { fixtures } from "@holdfast/backends";
 import { versionKeyOf } from "../harness/machine/versions.ts";
 import type { SavedResult } from "../report/json/read-result.ts";
+import { commitLines } from "../report/sections/commit-text.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
 import { latencyLines, warningsOf } from "../report/sections/report-sections.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
@@ -53,6 +54,7 @@ export function sourceText(report: ScenarioResult, file: string): string {
     dateText(report),
     setupText(report),
     ...latencyLines(report),
+    ...commitLines(report),
     ...warningsOf(measured),
     ...(missing.size === 0 ? [] : [`Failed or unavailable: ${[...missing].join(", ")}.`]),
     `The full results are in \`${file}\`. To repeat: \`${repeatCommand(report)}\``,

@@ -1,7 +1,7 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { otherThreadsCpuUs } from "../harness/machine/process-cpu.ts";
 import type { Scenario } from "../harness/scenario.ts";
-import { cycleOf, newName } from "./building-blocks/lock-steps.ts";
+import { type Cycle, cyclesOf, newName } from "./building-blocks/lock-steps.ts";
 import { type Round, turnProbe } from "./building-blocks/turn-probe.ts";
 import { warmCycleCountOf, warmUpCycles, warmUpFleet } from "./building-blocks/warm-up.ts";
 
@@ -9,6 +9,9 @@ import { warmCycleCountOf, warmUpCycles, warmUpFleet } from "./building-blocks/w
 const STRIDE_MAX = 64;
 /** Timing a cycle takes two clock readings. This interval keeps their cost at about 1% of the total. */
 const TIMED_EVERY_US = 15;
+
+/** The limit in the README's example. A limit can cost a timer even if the call never waits. */
+const WAIT_MS = 5_000;
 
 /** Measures a call that acquires a free lock with a new name, and releases it. */
 export const uncontended: Scenario = {
@@ -32,12 +35,13 @@ export const uncontended: Scenario = {
   ],
   variants: [
     { title: "1 caller", params: { callers: 1 }, quick: true },
-    { title: "64 callers", params: { callers: 64 } },
+    // Every service with several instances has several clients, which cannot batch their calls together.
+    { title: "64 callers", params: { callers: 64, clients: 4 } },
   ],
   paramsFor: (_strategy, variant) => variant.params,
   work: [cycles, warmUpCycles],
-  async open({ params: { callers = 1 }, meter, warmUpSeconds, start }) {
-    const fleet = await start(1, { autoPipelining: callers > 1 });
+  async open({ params: { callers = 1, clients: clientCount = 1 }, meter, warmUpSeconds, start }) {
+    const fleet = await start(1, { autoPipelining: callers > 1, waitMs: WAIT_MS, clientCount });
     const warmCount = await warmUpFleet(fleet, {
       seconds: warmUpSeconds,
       callers,
@@ -73,16 +77,17 @@ export const uncontended: Scenario = {
  * because reading the clock would otherwise be a significant part of the result.
  */
 async function cycles(
-  client: LockClient,
+  _first: LockClient,
   { callers, seconds, stride }: Readonly<Record<"callers" | "seconds" | "stride", number>>,
+  clients: readonly LockClient[],
 ) {
   const latenciesUs: number[] = [];
-  const cycle = cycleOf(client);
+  const calls = cyclesOf(clients, callers);
   const otherThreadsBeforeUs = otherThreadsCpuUs();
   const cpuBefore = process.cpuUsage();
   const beganMs = performance.now();
   const untilMs = beganMs + seconds * 1000;
-  const call = async (): Promise<number> => {
+  const call = async (cycle: Cycle): Promise<number> => {
     for (let count = 1; ; count += stride) {
       const name = newName();
       const startMs = performance.now();
@@ -93,7 +98,7 @@ async function cycles(
       for (let untimed = 1; untimed < stride; untimed += 1) await cycle(newName());
     }
   };
-  const counts = await Promise.all(Array.from({ length: callers }, call));
+  const counts = await Promise.all(calls.map(call));
   const { user, system } = process.cpuUsage(cpuBefore);
   return {
     count: counts.reduce((sum, count) => sum + count, 0),

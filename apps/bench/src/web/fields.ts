@@ -13,10 +13,12 @@ export interface Field {
   readonly initial?: number;
 }
 
-/** The fields that both forms have. */
-export function runFields(initialRounds?: number): readonly Field[] {
+/** The fields that both forms have. The commit time cannot be set on the user's servers. */
+export function runFields(hasOwnServers = true, initialRounds?: number): readonly Field[] {
+  const commit = { flag: "commit", label: "PostgreSQL commit", isTime: true, usual: "this disk" };
   return [
     { flag: "latency", label: "Added latency", isTime: true, usual: "none" },
+    ...(hasOwnServers ? [commit] : []),
     {
       flag: "rounds",
       label: "Rounds",

@@ -1,10 +1,10 @@
-import { randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { hash, randomBytes } from "node:crypto";
+import { existsSync, globSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { FIGURES_FILE, WORKLOAD_FILE } from "../publish/figures-file.ts";
 import type { SavedResult } from "../report/json/read-result.ts";
-import { ResultError, readResult } from "../report/json/read-result.ts";
+import { parseResult, ResultError, readResult } from "../report/json/read-result.ts";
 import { leftoverWarnings } from "../report/sections/given-servers.ts";
 
 export interface StoredResult {
@@ -18,9 +18,11 @@ export function isWorthShowing({ report }: StoredResult): boolean {
   return report.complete || figures.length > 0 || leftoverWarnings(report).length > 0;
 }
 
+export const UPLOAD_BYTES_MAX: number = 32 * 2 ** 20;
 /** Older results stay in the folder but are not listed. */
 const LISTED_COUNT_MAX = 50;
-const RESULT_FILE = /^\d{8}T\d{6}Z-[0-9a-f]{8}\.json$/;
+const RUN_ID = /^\d{8}T\d{6}Z-[0-9a-f]{8}$/;
+export const UPLOAD_ID: RegExp = /^upload-[0-9a-f]{16}$/;
 const RANDOM_BYTES = 4;
 /** The ids of the published results. The page shows the first until there is a local result. */
 export const PUBLISHED_IDS: readonly string[] = [WORKLOAD_FILE, FIGURES_FILE].map((file) =>
@@ -29,7 +31,21 @@ export const PUBLISHED_IDS: readonly string[] = [WORKLOAD_FILE, FIGURES_FILE].ma
 const ROOT = new URL("../../../../", import.meta.url);
 const PUBLISHED_FOLDER = fileURLToPath(new URL("docs/benchmarks", ROOT));
 
-/** Stores the result of each run as a file in a folder. */
+/** Writes atomically, so that a concurrent reader or a crash never sees a partial file. Throws a `ResultError`. */
+export function saveResult(file: string, content: string | Uint8Array): void {
+  try {
+    // The folder can be removed at any time, for example by `git clean`.
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(`${file}.unfinished`, content);
+    renameSync(`${file}.unfinished`, file);
+  } catch (error) {
+    throw new ResultError(
+      `cannot save the result in ${dirname(file)}: ${(error as Error).message}`,
+    );
+  }
+}
+
+/** Stores the result of each run, and each uploaded result, as a file in a folder. */
 export class ResultStore {
   readonly #folder: string;
 
@@ -46,15 +62,22 @@ export class ResultStore {
     return { id, file: join(this.#folder, `${id}.json`) };
   }
 
-  /** Lists the results, newest first, followed by the published results. Invalid files are skipped. */
+  /** Saves an uploaded result, so that a URL can name it, and returns its id. It is not listed. Throws a `ResultError`. */
+  addUpload(bytes: Uint8Array, name: string): string {
+    parseResult(bytes, name);
+    const id = `upload-${hash("sha256", bytes).slice(0, 16)}`;
+    saveResult(join(this.#folder, `${id}.json`), bytes);
+    return id;
+  }
+
+  /** Lists the runs' results, newest first, followed by the published results. Invalid files are skipped. */
   list(): readonly StoredResult[] {
-    const files = readdirSync(this.#folder).filter((file) => RESULT_FILE.test(file));
-    const newest = files.toSorted().toReversed().slice(0, LISTED_COUNT_MAX);
-    const ids = newest.map((file) => file.replace(".json", ""));
-    return [...ids, ...PUBLISHED_IDS].flatMap((id) => {
+    const files = globSync("*.json", { cwd: this.#folder });
+    const ids = files.map((file) => file.replace(".json", "")).filter((id) => RUN_ID.test(id));
+    const newest = ids.toSorted().toReversed().slice(0, LISTED_COUNT_MAX);
+    return [...newest, ...PUBLISHED_IDS].flatMap((id) => {
       try {
-        const report = this.reportOf(id);
-        return report === undefined ? [] : [{ id, report }];
+        return this.open(id);
       } catch (error) {
         if (!(error instanceof ResultError)) throw error;
         return [];
@@ -62,11 +85,15 @@ export class ResultStore {
     });
   }
 
-  /** Returns the result with this id, or undefined if there is none. Throws a `ResultError` if it is invalid. */
-  reportOf(id: string): SavedResult | undefined {
+  /** Returns the result with this id. Throws a `ResultError` if there is none, or if it is invalid. */
+  open(id: string): StoredResult {
     const isPublished = PUBLISHED_IDS.includes(id);
     const file = join(isPublished ? PUBLISHED_FOLDER : this.#folder, `${id}.json`);
-    if (!(isPublished || RESULT_FILE.test(`${id}.json`)) || !existsSync(file)) return undefined;
-    return readResult(file);
+    if ((isPublished || RUN_ID.test(id) || UPLOAD_ID.test(id)) && existsSync(file)) {
+      return { id, report: readResult(file) };
+    }
+    throw new MissingResultError(`the result ${id} no longer exists in ${this.#folder}`);
   }
 }
+
+export class MissingResultError extends ResultError {}

@@ -1,4 +1,3 @@
-import { renameSync, writeFileSync } from "node:fs";
 import { json } from "node:stream/consumers";
 import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { runBenchmark, type ScenarioRequest } from "../cli/run-command.ts";
@@ -11,6 +10,7 @@ import { leftoverWarnings } from "../report/sections/given-servers.ts";
 import type { Progress } from "../scenarios/run/measure.ts";
 import { runWorkload } from "../workload/run-workload.ts";
 import type { WorkloadRequest } from "../workload/workload-request.ts";
+import { saveResult } from "./result-store.ts";
 import type { RunOrder, RunView, VariantView } from "./run-view.ts";
 import { jobOf } from "./selection.ts";
 
@@ -74,10 +74,8 @@ function sendChange(change: Partial<RunView>): void {
   if (process.connected) process.send?.(change, undefined, undefined, () => {});
 }
 
-/** Writes atomically, so that a concurrent reader or a crash never sees a partial file. */
 function write(report: SavedResult): void {
-  writeFileSync(`${file}.unfinished`, reportJson(report));
-  renameSync(`${file}.unfinished`, file);
+  saveResult(file, reportJson(report));
   written += 1;
   sendChange({ written });
 }

@@ -2,6 +2,7 @@ import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import type { Result } from "../harness/figures/outcome.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
 import type { SliceProgress } from "../workload/workload-rounds.ts";
+import type { StoredResult } from "./result-store.ts";
 
 /** What the process of a run reads from its standard input. */
 export interface RunOrder {
@@ -52,6 +53,12 @@ export interface VariantView {
 
 export function isRunning(run: RunView | undefined): boolean {
   return run?.phase === "running" || run?.phase === "stopping";
+}
+
+/** Marks the result of a run that continues. Its file looks like that of an interrupted run. */
+export function withRunState(result: StoredResult, run: RunView | undefined): StoredResult {
+  if (!isRunning(run) || result.id !== run?.id) return result;
+  return { ...result, report: { ...result.report, isRunning: true } };
 }
 
 /** Changes whenever the stored results, or their relation to the run, change. */

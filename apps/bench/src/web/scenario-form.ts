@@ -25,7 +25,7 @@ export function scenarioForm(urls: readonly ServerUrl[]): Markup {
 ${given && html`<p>The scenarios ignore the selection of backends above, and can use ${given.note.urls.join(", ")}. Each strategy uses only the first servers of its backend.</p>`}
 <p class="row"><button id="start-scenarios" class="start">Run the scenarios</button> <small id="length" role="status"></small></p>
 <p class="row"><button type="reset">Defaults</button> <button type="button" value="all">Select all</button> <button type="button" value="">Select none</button></p>
-${fieldsOf(runFields(QUICK_ROUNDS))}
+${fieldsOf(runFields(!given, QUICK_ROUNDS))}
 <p><small>Latency is added to every round trip between a client and a server. Strategies without a server are then skipped.</small></p>
 <p><label><input type="checkbox" name="watch"> <span>Monitor locks <small>Shows holders, waiters and tokens during the run. The overhead distorts the results.</small></span></label></p>
 ${boxes("Scenarios", "scenarios", usableScenarios)}

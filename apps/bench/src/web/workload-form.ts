@@ -26,9 +26,9 @@ export function workloadForm(given: GivenBackends["backends"]): Markup {
 ${fieldsOf(LOAD)}
 ${checkboxes("Backends", "backends", backends)}
 ${variants.length === 0 ? undefined : html`<details><summary>Variants: other drivers, settings and a server down</summary>${checkboxes("Variants", "backends", variants)}</details>`}
-<details><summary>${offersPeers ? "Other libraries, latency" : "Latency"} and duration</summary>
+<details><summary>${offersPeers ? "Other libraries, latency" : "Latency"}${given.length === 0 ? ", commit time" : undefined} and duration</summary>
 ${offersPeers ? html`<label><input type="checkbox" name="peers"> <span>Include other libraries</span></label>` : undefined}
-${fieldsOf(runFields())}</details></form>`;
+${fieldsOf(runFields(given.length === 0))}</details></form>`;
 }
 
 export function workloadFlags(values: Readonly<Record<string, unknown>>): readonly string[] {

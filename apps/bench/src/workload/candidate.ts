@@ -48,14 +48,18 @@ export function strategyCandidate(
   missing: string | undefined,
 ): Candidate {
   const { id: strategyId, about, isPeer = false } = strategy;
-  const group = rowIdOf((isPeer && holdfastOn(strategy)) || strategy);
   return {
-    label: { id: rowIdOf(strategy), about, isPeer, group },
+    label: { id: rowIdOf(strategy), about, isPeer, group: groupIdOf(strategy) },
     source: { strategyId, target },
     isInProcess: backendOf(strategy) === undefined,
     hasAddresses: serverCountOf(strategy) > 0,
     missing,
   };
+}
+
+/** The id of the Holdfast row on the same servers as another library, or else the strategy's own. */
+export function groupIdOf(strategy: Strategy): string {
+  return rowIdOf((strategy.isPeer && holdfastOn(strategy)) || strategy);
 }
 
 function sharesServers(one: Strategy, other: ServerSetup): boolean {

@@ -10,6 +10,7 @@ import {
   listBackends,
   openClient,
   readFacts,
+  timeCommit,
   type UserSource,
   type WorkloadClient,
 } from "./open-client.ts";
@@ -32,6 +33,7 @@ interface Checked {
 export interface ClientSteps {
   listBackends(source: ConfigSource): Promise<readonly string[]>;
   describe(source: UserSource): Promise<BackendFacts>;
+  timeCommit(of: { readonly source: UserSource; readonly fixtureId: string }): Promise<number>;
   open(how: { readonly source: ClientSource; readonly routes: Routes | undefined }): Promise<void>;
   check(namePrefix: string): Promise<Checked>;
   /** Separate from `serve`, so that the transfer of a long schedule does not delay its first requests. */
@@ -55,6 +57,10 @@ const steps: ClientSteps = {
   describe(source) {
     urls = urlsOf(source);
     return readFacts(source);
+  },
+  timeCommit({ source, fixtureId }) {
+    urls = urlsOf(source);
+    return timeCommit(source, fixtureId);
   },
   async open({ source, routes }) {
     urls = urlsOf(source);

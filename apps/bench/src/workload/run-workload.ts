@@ -38,9 +38,7 @@ export async function runWorkload(
   try {
     return await measureOn(servers, request, control);
   } finally {
-    await servers.stop().catch((error: unknown) => {
-      control.progress.log(`could not stop a server: ${String(error)}`);
-    });
+    await servers.stopOrLog((text) => control.progress.log(text));
   }
 }
 
@@ -78,6 +76,7 @@ async function measureOn(
     settings,
     ...effort,
     ...(servers.relay && { latency: servers.relay.latency }),
+    commits: { requestedMs: request.commitMs, times: servers.commitTimes },
     percentiles: PERCENTILES,
   } as const;
   const rounds = new WorkloadRounds(candidates, options);

@@ -1,5 +1,7 @@
+import { fixtures } from "@holdfast/backends";
 import { UsageError } from "@holdfast/command-line";
 import { messageOf } from "../harness/rounds/rounds.ts";
+import type { CommitTime } from "../harness/servers/commit-time.ts";
 import { printable } from "../harness/servers/error-text.ts";
 import { ClientProcess } from "./client-process.ts";
 import type { BackendFacts, ConfigSource, UserSource } from "./open-client.ts";
@@ -40,6 +42,26 @@ export async function describeUserBackends(
     await reader.stop();
   }
   return backends;
+}
+
+/** Measures the commit time of each backend that has a probe, in turn. */
+export async function timeUserCommits(
+  backends: readonly UserBackend[],
+  signal: AbortSignal | undefined,
+): Promise<readonly CommitTime[]> {
+  const times: CommitTime[] = [];
+  for (const { id, source, providerName } of backends) {
+    const fixture = fixtures.find((one) => one.id === providerName);
+    if (!fixture?.bench?.openCommitProbe || signal?.aborted) continue;
+    const reader = new ClientProcess();
+    const outcome = await reader.run("timeCommit", { source, fixtureId: fixture.id }, LOAD_MS).then(
+      (measuredMs) => ({ measuredMs }),
+      (error: unknown) => ({ why: messageOf(error) }),
+    );
+    await reader.stop();
+    times.push({ id, isSet: false, ...outcome });
+  }
+  return times;
 }
 
 /** Throws a {@link UsageError} if the file is invalid, or if no backend was named. */

@@ -20,6 +20,7 @@ export interface WorkloadRequest extends OutputFiles {
   /** An older result to compare the new one with. */
   readonly compareWith: WorkloadResult | undefined;
   readonly latencyMs: number | undefined;
+  readonly commitMs: number | undefined;
   /** The flags that repeat this run, without output files, and with only the scheme of each URL. */
   readonly flags: readonly string[];
 }

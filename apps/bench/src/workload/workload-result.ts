@@ -1,6 +1,4 @@
-import type { AddedLatency } from "../harness/latency/relay.ts";
-import type { Machine } from "../harness/machine/machine.ts";
-import type { Versions } from "../harness/machine/versions.ts";
+import type { RunRecord } from "../harness/run-record.ts";
 import type { WorkloadSettings } from "./workload-settings.ts";
 
 /** The time from a request's scheduled arrival to its grant. Null if the request failed, which ranks above every time. */
@@ -71,25 +69,18 @@ export interface Conclusion {
 }
 
 /** The result of `--workload`, as written by `--json`. */
-export interface WorkloadResult {
+export interface WorkloadResult extends RunRecord {
   /** Distinguishes it from the result of the scenarios. */
   readonly kind: "workload";
   readonly startedAt: string;
-  readonly machine: Machine;
-  readonly versions: Versions;
-  /** The measured commit. Absent outside a git clone. */
-  readonly commit?: string;
   /** The flags that repeat the run, with only the scheme of each URL. */
   readonly flags: readonly string[];
-  /** False if the run was interrupted. */
-  readonly complete: boolean;
   readonly settings: WorkloadSettings;
   /** The length of a slice. */
   readonly seconds: number;
   /** The complete rounds. */
   readonly rounds: number;
   readonly waitMsMax: number;
-  readonly latency?: AddedLatency;
   /** Ascending, from 0 to 99.9. */
   readonly percentiles: readonly number[];
   readonly rows: readonly WorkloadRow[];

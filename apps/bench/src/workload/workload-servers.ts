@@ -4,10 +4,11 @@ import type { Strategy } from "@holdfast/backends/bench/strategy";
 import type { ServerAddress } from "@holdfast/test-servers";
 import { CorePinning } from "../harness/machine/core-pinning.ts";
 import { messageOf } from "../harness/rounds/rounds.ts";
+import type { CommitTime } from "../harness/servers/commit-time.ts";
 import { Servers } from "../harness/servers/servers.ts";
 import { newNamePrefix, UnreachableError } from "../harness/servers/user-servers.ts";
-import { type Candidate, strategyCandidate, withPeers } from "./candidate.ts";
-import { describeUserBackends } from "./user-backends.ts";
+import { type Candidate, groupIdOf, strategyCandidate, withPeers } from "./candidate.ts";
+import { describeUserBackends, timeUserCommits } from "./user-backends.ts";
 import { startedStrategies, type WorkloadRequest } from "./workload-request.ts";
 import type { Cleanup } from "./workload-result.ts";
 import { WorkloadUserServer } from "./workload-user-server.ts";
@@ -20,6 +21,8 @@ type Log = (text: string) => void;
 /** The servers of a workload: those that the run starts, and the user's. */
 export class WorkloadServers extends Servers {
   readonly namePrefix: string = newNamePrefix();
+  /** Filled by {@link open}. */
+  readonly commitTimes: CommitTime[] = [];
   #given: readonly WorkloadUserServer[] = [];
   /** The servers of the strategies that have one down. Each has its own, so that it does not disturb other rows. */
   readonly #separate = new Map<Strategy, Servers>();
@@ -27,15 +30,21 @@ export class WorkloadServers extends Servers {
   /** Starts or connects to the requested servers, and returns the candidates to measure. */
   async open(request: WorkloadRequest, log: Log): Promise<readonly Candidate[]> {
     const { strategies, sources, hasPeers, latencyMs } = request;
+    const started = startedStrategies(request);
     const candidates = [
       ...(await this.#reachGiven(request, log)),
-      ...(await this.#startFor(startedStrategies(request), log)),
+      ...(await this.#startFor(started, log)),
     ];
     const isDefault = strategies === undefined && sources.length === 0 && !this.signal?.aborted;
     if (isDefault && candidates.every(({ missing }) => missing !== undefined)) {
       log("using file locks, which need no server");
       const files = strategiesOf(fixtureOf("file")).slice(0, 1);
       candidates.push(...(await this.#startFor(withPeers(files, hasPeers), log)));
+    }
+    for (const time of await this.timeCommits(started, request.commitMs)) {
+      const users = started.filter(({ backend }) => backend === time.id);
+      const groups = new Set(users.map(groupIdOf));
+      this.commitTimes.push(...Array.from(groups, (id) => ({ ...time, id })));
     }
     if (latencyMs === undefined) return withUniqueIds(candidates);
     await this.addLatency(latencyMs, UNPINNED).catch((error: unknown) => {
@@ -117,6 +126,7 @@ export class WorkloadServers extends Servers {
     this.#given = await Promise.all(
       backends.map((one) => WorkloadUserServer.reach(one, this.namePrefix)),
     );
+    this.commitTimes.push(...(await timeUserCommits(backends, this.signal)));
     const isGiven = (strategy: Strategy) =>
       this.#given.some((server) => server.supports(strategy)) ||
       backends.some(({ providerName }) => providerName === strategy.id);

@@ -31,9 +31,20 @@ export interface BenchProfile<Started extends HasServers = HasServers> {
   ): Promise<{ readonly value: Value; readonly commands: ReadonlySet<string> }>;
   /** Terminates the sessions that hold locks, calling `onSend` just before. Enables scenario `loss`. */
   endHolders?(server: Started["servers"][number], onSend: () => void): Promise<void>;
+  /** Enables the measurement of the commit time. `url` and `tls` are those of the driver, and can be a user's. */
+  openCommitProbe?(url: string, tls?: object): Promise<CommitProbe>;
+  /** Lengthens each flush of the connections that open afterwards. Enables `--commit`. */
+  delayCommits?(server: Started["servers"][number], delayMs: number): Promise<void>;
   /** Enables `--url`. */
   readonly userServer?: UserServer;
   readonly workload?: WorkloadProfile;
+}
+
+/** Two requests that leave no data behind, and whose durations differ by the commit time. */
+export interface CommitProbe {
+  flushed(): Promise<unknown>;
+  unflushed(): Promise<unknown>;
+  close(): void;
 }
 
 /** How `--workload` uses a backend. A user's backend gets the profile of the fixture whose id is its provider's name. */

@@ -84,6 +84,8 @@ export interface Target {
   readonly localHandoffMax?: number;
   /** Enables ioredis's auto-pipelining for other libraries and raw drivers. Holdfast batches its calls without it. */
   readonly autoPipelining?: boolean;
+  /** Limits the wait of `using`, or of `acquire` without it, if the library has such an option. Default: the library's. */
+  readonly waitMs?: number;
 }
 
 /** The options of one acquire call. */

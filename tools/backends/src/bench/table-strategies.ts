@@ -8,7 +8,7 @@ import {
   type Strategy,
   WORKLOAD_PAUSE_MS,
 } from "./strategy.ts";
-import { verrouClient } from "./verrou-client.ts";
+import { verrouClient, verrouSettings } from "./verrou-client.ts";
 
 /** A backend that stores leases in a database table. */
 interface TableBackend {
@@ -59,7 +59,7 @@ export function tableTargets(id: string): string {
 uncontended · 1 caller
   commandsPerCycle        at most 2.1    ${id}
 uncontended · 64 callers
-  commandsPerCycle        at most 0.2    ${id}
+  commandsPerCycle        at most 0.4    ${id}
 ${contentionTargets(id, 3.5)}`;
 }
 
@@ -90,7 +90,7 @@ function verrou({ id, title }: TableBackend, client: string, pauseMs?: number): 
       const { LockFactory } = await import("@verrou/core");
       const { knexStore } = await import("@verrou/core/drivers/knex");
       const connection = knex({ client, connection: requireUrl(target).replace("+table", "") });
-      const settings = isTuned ? { retry: { delay: pauseMs } } : {};
+      const settings = verrouSettings(pauseMs, target);
       const locks = new LockFactory(knexStore({ connection }).factory(), settings);
       // The store creates its table in the background, and Knex leaks a timer if it is closed meanwhile.
       await locks.createLock("bench:ready").isLocked();

@@ -1,5 +1,13 @@
 import type { Lock, LockFactory } from "@verrou/core";
-import { LEASE_TTL_MS, type LockClient } from "./strategy.ts";
+import { LEASE_TTL_MS, type LockClient, type Target } from "./strategy.ts";
+
+/** The options of verrou's `LockFactory`. Without `pauseMs`, it has its default delay between attempts. */
+export function verrouSettings(
+  pauseMs: number | undefined,
+  { waitMs }: Target,
+): { readonly retry: { readonly delay?: number; readonly timeout?: number } } {
+  return { retry: { ...(pauseMs && { delay: pauseMs }), ...(waitMs && { timeout: waitMs }) } };
+}
 
 /** Adapts verrou to the benchmark, on any of its stores. */
 export function verrouClient(locks: LockFactory, close: () => Promise<void>): LockClient<Lock> {

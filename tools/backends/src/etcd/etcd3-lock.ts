@@ -39,16 +39,20 @@ function strategy(id: string, how: string, polling: Polling): Strategy {
   };
 }
 
-async function open({ urls }: Target, polling: Polling): Promise<LockClient<Lock>> {
+async function open(
+  { urls, waitMs = Infinity }: Target,
+  polling: Polling,
+): Promise<LockClient<Lock>> {
   const { Etcd3, EtcdLockFailedError } = await import("etcd3");
   const client = new Etcd3({ hosts: [...urls] });
   return {
     async acquire(name, { ttlMs = LEASE_TTL_MS, signal } = {}) {
-      for (;;) {
+      for (const untilMs = performance.now() + waitMs; ;) {
         try {
           return await lockOf(client, name, ttlMs).acquire();
         } catch (error) {
           if (!(error instanceof EtcdLockFailedError) || signal?.aborted === true) throw error;
+          if (performance.now() > untilMs) throw error;
         }
         await sleepMs(pauseMs(polling));
       }

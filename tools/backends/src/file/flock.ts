@@ -21,11 +21,16 @@ export const flock: Strategy = {
   holdsFewLocks: true,
   async open(target): Promise<LockClient<Command>> {
     const folder = requireUrl(target);
+    const limit = target.waitMs ? ["--timeout", String(target.waitMs / 1_000)] : [];
     return {
       async acquire(name) {
-        const command = spawn("flock", [path.join(folder, encodeURIComponent(name)), "cat"], {
-          stdio: ["pipe", "pipe", "inherit"],
-        });
+        const command = spawn(
+          "flock",
+          [...limit, path.join(folder, encodeURIComponent(name)), "cat"],
+          {
+            stdio: ["pipe", "pipe", "inherit"],
+          },
+        );
         // If `flock` is missing, the error is reported through the child process instead.
         command.stdin.on("error", () => {});
         // `cat` echoes this byte once the lock is acquired.

@@ -13,7 +13,7 @@ interface Held {
   listener: () => void;
 }
 
-type Retries = LockOptions["retries"];
+type Retries = Exclude<LockOptions["retries"], number | undefined>;
 
 /**
  * The proper-lockfile package, whose lock is a directory with a periodically updated mtime. It does not retry by
@@ -21,7 +21,7 @@ type Retries = LockOptions["retries"];
  * ms.
  */
 export const properLockfile: readonly Strategy[] = [
-  strategy("proper-lockfile", "with 10 retries", 10),
+  strategy("proper-lockfile", "with 10 retries", { retries: 10 }),
   strategy("proper-lockfile-tuned", "tuned", {
     forever: true,
     retries: 1,
@@ -59,7 +59,7 @@ async function open(target: Target, retries: Retries): Promise<LockClient<Held>>
     async acquire(name, { ttlMs = LEASE_TTL_MS } = {}) {
       let held: Held | undefined;
       const release = await lock(path.join(folder, encodeURIComponent(name)), {
-        retries,
+        retries: { ...retries, ...(target.waitMs && { maxRetryTime: target.waitMs }) },
         stale: ttlMs,
         realpath: false,
         onCompromised: () => held?.listener(),

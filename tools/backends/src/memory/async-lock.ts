@@ -15,9 +15,9 @@ export const asyncLock: Strategy = {
   comparedWith: [],
   waits: true,
   packageName: "async-lock",
-  async open(): Promise<LockClient<Done>> {
+  async open({ waitMs = 0 }): Promise<LockClient<Done>> {
     const { default: AsyncLock } = await import("async-lock");
-    const lock = new AsyncLock({ maxPending: Number.POSITIVE_INFINITY });
+    const lock = new AsyncLock({ maxPending: Number.POSITIVE_INFINITY, timeout: waitMs });
     return {
       acquire: (name) =>
         new Promise((resolve, reject) => {

@@ -11,13 +11,13 @@ export const asyncMutex: Strategy = {
   comparedWith: [],
   waits: true,
   packageName: "async-mutex",
-  async open(): Promise<LockClient<MutexInterface.Releaser>> {
-    const { Mutex } = await import("async-mutex");
+  async open({ waitMs }): Promise<LockClient<MutexInterface.Releaser>> {
+    const { Mutex, withTimeout } = await import("async-mutex");
     const mutexes = new Map<string, MutexInterface>();
     const mutexOf = (name: string): MutexInterface => {
       const known = mutexes.get(name);
       if (known !== undefined) return known;
-      const created = new Mutex();
+      const created = waitMs === undefined ? new Mutex() : withTimeout(new Mutex(), waitMs);
       mutexes.set(name, created);
       return created;
     };

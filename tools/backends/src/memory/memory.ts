@@ -17,13 +17,13 @@ export const memory: Strategy = {
   shares: true,
   acquiresSets: true,
   packageName: "@holdfast/core",
-  async open(): Promise<LockClient<ManagedLease>> {
+  async open(target): Promise<LockClient<ManagedLease>> {
     const { createLocks, memory: memoryProvider } = await import("@holdfast/core");
     const locks = createLocks({
       provider: memoryProvider(),
       ttlMs: LEASE_TTL_MS,
       limits: { waitersPerNameMax: WAITER_COUNT_MAX, waitersMax: WAITER_COUNT_MAX },
     });
-    return clientOfLocks(locks);
+    return clientOfLocks(locks, target);
   },
 };

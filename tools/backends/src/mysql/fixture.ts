@@ -5,7 +5,12 @@ import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.t
 import { OUTAGE_CONNECTION_COUNT_MAX } from "../outage-profile.ts";
 import { mysqlOutages } from "./outages.ts";
 
-const DURABLE = { "innodb-flush-log-at-trx-commit": "1", "sync-binlog": "1" };
+/** Production durability, and connections for the pools of all strategies at once. */
+const BENCH_SETTINGS = {
+  "max-connections": "300",
+  "innodb-flush-log-at-trx-commit": "1",
+  "sync-binlog": "1",
+};
 const OUTAGE_SETTINGS = { "max-connections": OUTAGE_CONNECTION_COUNT_MAX };
 const BENCH_SETUP = "CREATE TABLE raw_locks (name VARBINARY(512) PRIMARY KEY)";
 const COUNT =
@@ -27,7 +32,7 @@ export function mysqlFixture(
     programs: [kind],
     async start({ purpose } = {}) {
       const settings = {
-        ...(purpose === "bench" && DURABLE),
+        ...(purpose === "bench" && BENCH_SETTINGS),
         ...(purpose === "outage" && OUTAGE_SETTINGS),
       };
       // No adjustable clock: if it is behind the kernel's, InnoDB's timed waits end at once and its watchdog aborts.

@@ -7,11 +7,16 @@ import {
 import type { LockClient } from "../bench/strategy.ts";
 import { TABLE_WORKLOAD, tableStrategies, tableTargets } from "../bench/table-strategies.ts";
 import { type BackendFixture, type Deployment, deploymentOf } from "../fixture.ts";
+import { delayCommits, openCommitProbe } from "../postgres/commit.ts";
 import { OUTAGE_SETTINGS } from "../postgres/outages.ts";
 import { postgresTableOutages } from "./outages.ts";
 
 const id = "postgres-table";
-const BENCH_SETTINGS = { fsync: "on", shared_preload_libraries: "pg_stat_statements" };
+const BENCH_SETTINGS = {
+  fsync: "on",
+  max_connections: "300",
+  shared_preload_libraries: "pg_stat_statements",
+};
 const BENCH_SETUP =
   "CREATE EXTENSION pg_stat_statements; CREATE TABLE raw_locks (name text PRIMARY KEY)";
 /** `pg_stat_statements` omits failed statements, such as verrou's refused inserts. Each of them is a rollback. */
@@ -61,6 +66,8 @@ export const fixture: BackendFixture<Deployment<PostgresServer>> = {
     },
     packages: ["pg", "knex"],
     targets: tableTargets(id),
+    openCommitProbe,
+    delayCommits,
     async calls(server) {
       const [row] = await server.query(COUNT);
       return new Map([["statement", Number(row?.["calls"])]]);

@@ -39,6 +39,7 @@ async function open(target: Target): Promise<LockClient<void>> {
       // The package requires a password even if the server does not.
       password: decodeURIComponent(password) || "none",
     },
+    ...(target.waitMs && { timeout: target.waitMs, retryCount: 1 }),
   });
   return {
     acquire: async (name) => {

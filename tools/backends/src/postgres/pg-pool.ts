@@ -15,7 +15,11 @@ export const pgPool: Strategy = {
   async open(target): Promise<LockClient<PoolClient>> {
     const { default: pg } = await import("pg");
     // The pool would otherwise close its connections while other strategies are measured.
-    const pool = new pg.Pool({ connectionString: requireUrl(target), idleTimeoutMillis: 0 });
+    const pool = new pg.Pool({
+      connectionString: requireUrl(target),
+      idleTimeoutMillis: 0,
+      lock_timeout: target.waitMs,
+    });
     return {
       async acquire(name) {
         const client = await pool.connect();

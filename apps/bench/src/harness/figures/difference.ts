@@ -24,9 +24,27 @@ export function differsClearly(one: Result, other: Result, metric: string): bool
 }
 
 /** With fewer rounds, the ranges of two runs can be disjoint by chance. */
-export const COMPARED_ROUNDS_MIN = 3;
+const COMPARED_ROUNDS_MIN = 3;
+/** Identical runs differ by up to this fraction, for example because a slice can end mid-operation. */
+const CHANGE_SHARE_MIN = 0.05;
 
-/** Whether two ranges across rounds do not overlap. The rounds of two runs cannot be paired, so `--compare` uses this. */
-export function areApart(a: Spread, b: Spread): boolean {
+export const CHANGE_RULE: string = `A figure has changed if its ranges across rounds do not overlap and it moved by more than ${100 * CHANGE_SHARE_MIN}%, if each run has a constant but different value, or if it counts a fault that only one run had. A figure with fewer than ${COMPARED_ROUNDS_MIN} rounds in either run gets no verdict.`;
+
+/** The only rule by which two runs are compared, as {@link CHANGE_RULE} states it. Their rounds cannot be paired. */
+export function changeBetween(
+  before: Spread,
+  after: Spread,
+  isFault: boolean,
+): "higher" | "lower" | "noise" | "unknown" {
+  if (Math.min(before.rounds, after.rounds) < COMPARED_ROUNDS_MIN) return "unknown";
+  const direction = after.max > before.max ? "higher" : "lower";
+  if (isFault && (before.max === 0) !== (after.max === 0)) return direction;
+  const isConstant = before.min === before.max && after.min === after.max;
+  const size = Math.max(Math.abs(before.median), Math.abs(after.median));
+  const isLarge = Math.abs(after.median - before.median) > CHANGE_SHARE_MIN * size;
+  return areApart(before, after) && (isConstant || isLarge) ? direction : "noise";
+}
+
+function areApart(a: Spread, b: Spread): boolean {
   return a.min > b.max || a.max < b.min;
 }

@@ -18,6 +18,7 @@ export type AgentRequest =
       readonly scenarioId: string;
       readonly strategyId: string;
       readonly target: Target;
+      readonly clientCount: number;
       /** Present if connections go through the latency relay. */
       readonly routes: Routes | undefined;
       /** Whether the agent reports its locks periodically. */

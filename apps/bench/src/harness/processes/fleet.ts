@@ -6,8 +6,12 @@ const REPLY_GRACE_MS = 30_000;
 /** The time that an agent has to close before it is killed. */
 const CLOSE_MS_MAX = 2_000;
 
-/** A function that runs in an agent process. Its argument and result must be serializable. */
-export type Step<Argument, Reply> = (client: LockClient, argument: Argument) => Promise<Reply>;
+/** A function that runs in an agent process. Its argument and result must be serializable. `client` is the first of `clients`. */
+export type Step<Argument, Reply> = (
+  client: LockClient,
+  argument: Argument,
+  clients: readonly LockClient[],
+) => Promise<Reply>;
 
 /** A scenario's handle for one agent process. */
 interface AgentHandle {
@@ -23,7 +27,7 @@ interface AgentHandle {
 
 let fleetCount = 0;
 
-/** A group of agent processes, each with one client of the same strategy. */
+/** A group of agent processes, with clients of the same strategy. */
 export class Fleet implements AsyncDisposable {
   /** Unique within the run. Lock names include it, because an earlier fleet's locks may not have expired yet. */
   readonly id: number = fleetCount++;

@@ -40,6 +40,8 @@ export interface Plan {
    * processes of earlier items, whose code is already compiled.
    */
   readonly budgetSeconds?: number | undefined;
+  /** The commit time of the servers that the run starts, where it can be set. Default: that of the disk. */
+  readonly commitMs?: number | undefined;
 }
 
 /** Returns an item for every variant of every scenario, each with all strategies. */

@@ -31,6 +31,8 @@ export interface ServerUnderTest {
   heal(): Promise<void>;
   /** Terminates the sessions that hold locks. Resolves with the host time at which the command was sent. */
   endHolders(): Promise<number>;
+  /** Lengthens each flush of later connections. Undefined if the backend has no such setting. */
+  readonly delayCommits: ((delayMs: number) => Promise<void>) | undefined;
   stop(): Promise<void>;
 }
 
@@ -85,6 +87,7 @@ export async function startUnderTest(
       if (first !== undefined) await bench.endHolders?.(first, onSend);
       return sentUs;
     },
+    delayCommits: first && bench.delayCommits?.bind(bench, first),
     stop: async () => await deployment[Symbol.asyncDispose](),
   };
 }

@@ -1,11 +1,14 @@
 import { type BackendFixture, fixtures } from "@holdfast/backends";
-import { serverCountOf } from "@holdfast/backends/bench/strategies";
+import { backendOf, serverCountOf } from "@holdfast/backends/bench/strategies";
 import type { Strategy, Target } from "@holdfast/backends/bench/strategy";
 import type { ServerAddress } from "@holdfast/test-servers";
 import { type Relay, startRelay } from "../latency/relay.ts";
 import type { CorePinning } from "../machine/core-pinning.ts";
 import { versionKeyOf } from "../machine/versions.ts";
+import { messageOf } from "../rounds/rounds.ts";
 import type { Scenario } from "../scenario.ts";
+import { type CommitTime, measureCommitMs, setCommitMs } from "./commit-time.ts";
+import { errorText } from "./error-text.ts";
 import { type ServerUnderTest, startUnderTest } from "./server-under-test.ts";
 
 /** The user's servers, and the outcome of removing the run's keys from them. */
@@ -52,7 +55,7 @@ export class Servers {
         await this.#startBackend(fixture, count, pinning);
         if (fixture.programs.length > 0) log(`started ${count} × ${fixture.title}`);
       } catch (error) {
-        this.#missing.set(fixture.id, lineOf(error));
+        this.#missing.set(fixture.id, messageOf(error).replaceAll(/\s*\n\s*/g, " "));
         if (!this.signal?.aborted) log(`skipping ${fixture.title}: no server is available`);
       }
     });
@@ -62,6 +65,32 @@ export class Servers {
   /** Starts a relay that adds `latencyMs` to each round trip. Direct connections remain possible. */
   async addLatency(latencyMs: number, pinning: CorePinning): Promise<void> {
     this.relay = await startRelay(this.addresses(), latencyMs, pinning);
+  }
+
+  /** Measures the commit time of each backend in turn. `requestedMs` applies only to servers that the run started. */
+  async timeCommits(
+    strategies: readonly Strategy[],
+    requestedMs: number | undefined,
+  ): Promise<readonly CommitTime[]> {
+    const usable = strategies.filter((strategy) => this.missing(strategy) === undefined);
+    const times: CommitTime[] = [];
+    for (const [id, strategy] of new Map(usable.map((one) => [one.backend, one]))) {
+      const open = backendOf(strategy)?.bench?.openCommitProbe;
+      const [url] = this.targetOf(strategy).urls;
+      if (open === undefined || url === undefined || this.signal?.aborted) continue;
+      const measureMs = async () => measureCommitMs(await open(url));
+      const setDelay = this.of(strategy)[0]?.delayCommits;
+      const isSet = requestedMs !== undefined && setDelay !== undefined;
+      try {
+        const measuredMs = await (isSet
+          ? setCommitMs(requestedMs, measureMs, setDelay)
+          : measureMs());
+        times.push({ id, isSet, measuredMs });
+      } catch (error) {
+        times.push({ id, isSet: false, why: errorText(error, [url]) });
+      }
+    }
+    return times;
   }
 
   protected addresses(): readonly ServerAddress[] {
@@ -94,6 +123,11 @@ export class Servers {
     await Promise.all(this.#started.map((server) => server.stop()));
   }
 
+  /** Only logs a failure to stop a server, so that the results are not lost. */
+  async stopOrLog(log: (text: string) => void): Promise<void> {
+    await this.stop().catch((error: unknown) => log(`could not stop a server: ${String(error)}`));
+  }
+
   async #startBackend(fixture: BackendFixture, count: number, pinning: CorePinning): Promise<void> {
     const [program] = fixture.programs;
     for (let index = 0; index < count; index += 1) {
@@ -107,9 +141,4 @@ export class Servers {
   #deploymentsOf({ backend, servers = 1 }: Strategy): readonly ServerUnderTest[] {
     return this.#started.filter(({ fixture }) => fixture.id === backend).slice(0, servers);
   }
-}
-
-function lineOf(error: unknown): string {
-  const text = error instanceof Error ? error.message : String(error);
-  return text.replaceAll(/\s*\n\s*/g, " ");
 }

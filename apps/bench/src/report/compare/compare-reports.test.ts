@@ -91,10 +91,15 @@ describe("a comparison of two runs", () => {
     );
   });
 
-  test("compares counts after one round, but ratios only after three", () => {
-    const [two, three] = [spreadOf([2]), spreadOf([3])];
-    expect(changes({ commandsPerCycle: two }, { commandsPerCycle: three })).toHaveLength(1);
-    expect(changes({ ratio: two }, { ratio: three })).toEqual([]);
+  test("gives neither a count nor a ratio a verdict with fewer than three rounds", () => {
+    const figures = (spread: Spread) => report({ commandsPerCycle: spread, ratio: spread });
+    expect(
+      compareReports({ before: figures(low), after: figures(spreadOf([8, 9])) }),
+    ).toMatchObject({
+      changes: [],
+      comparedCount: 0,
+      unknownCount: 2,
+    });
   });
 
   test("ignores absolute times, different params and results missing from either run", () => {
@@ -104,14 +109,18 @@ describe("a comparison of two runs", () => {
     expect(changes({}, { ratio: low })).toEqual([]);
   });
 
-  test("ignores small changes in counts, and counts from much shorter slices", () => {
+  test("ignores small changes in counts that vary, and counts from much shorter slices", () => {
     const counts = (before: number, after: number, ...flags: readonly string[]) => {
-      const figures = (count: number): Figures => ({ commandsPerCycle: spreadOf([count]) });
+      const figures = (count: number): Figures => ({
+        commandsPerCycle: spreadOf([count, count, 1.01 * count]),
+      });
       const pair = { before: report(figures(before)), after: report(figures(after), { flags }) };
       return compareReports(pair);
     };
     expect(counts(0.032, 0.033).changes).toEqual([]);
     expect(counts(0.033, 0.032).changes).toEqual([]);
+    const constant = (count: number) => ({ commandsPerCycle: spreadOf([count, count, count]) });
+    expect(changes(constant(100), constant(101))).toHaveLength(1);
     expect(counts(0, 1).changes).toHaveLength(1);
     expect(counts(2, 2.2).changes).toHaveLength(1);
     expect(counts(2, 3, "--seconds", "0.2").changes).toHaveLength(1);
@@ -157,16 +166,14 @@ describe("a comparison of two runs", () => {
       {
         machine: { ...before.machine, cpu: "b", loadBefore: 9 },
         versions: { node: "22.1.0", redis: "6.3.1" },
-        notForGating: true,
         complete: false,
       },
     );
     expect(compareReports({ before, after }).differences).toEqual([
       "machine: cpu a → b",
       "node 20.20.0 → 22.1.0",
-      "the newer run used --quick",
-      "the newer run was interrupted",
     ]);
+    expect(compareReports({ before, after }).runs?.[1]).toMatch(/^After: .* Interrupted\.$/);
     expect(compareReports({ before, after: before }).differences).toEqual([]);
   });
 });

@@ -1,21 +1,15 @@
-import { areApart, COMPARED_ROUNDS_MIN } from "../../harness/figures/difference.ts";
+import { changeBetween } from "../../harness/figures/difference.ts";
 import { isFault } from "../../harness/figures/faults.ts";
 import type { Result } from "../../harness/figures/outcome.ts";
 import type { MetricKind } from "../../harness/scenario.ts";
-import type {
-  Change,
-  Comparison,
-  Figure,
-  ScenarioResult,
-} from "../../scenarios/run/scenario-result.ts";
+import type { Comparison, Figure, ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { metricOf } from "../sections/metric-of.ts";
-import { change, latencyChange, setupChanges } from "./setup.ts";
-import { defaultSeconds, effortSettings, haveSimilarSlices } from "./slices.ts";
+import { faultWarnings } from "../sections/report-sections.ts";
+import { change, linesOfBoth, measuredLine, setupChanges } from "./setup.ts";
+import { effortSettings, haveSimilarSlices } from "./slices.ts";
 
 /** These kinds do not depend on machine speed. All others are compared only as ratios. */
 const EXACT_KINDS: readonly (MetricKind | undefined)[] = ["count", "index", "kib"];
-/** Counts vary by up to this fraction between identical runs, because a slice can end mid-operation. */
-const COUNT_SHARE_MAX = 0.05;
 
 /** The fields in which two results must match to be comparable, in the order in which they are checked. */
 const COMMON: Readonly<Record<string, (result: Result) => string>> = {
@@ -35,7 +29,7 @@ export interface ReportPair {
 }
 
 /**
- * Finds the figures whose ranges across rounds do not overlap between two runs. Only ratios and counts with the same
+ * Finds the figures that changed between two runs. Only ratios and counts with the same
  * params are compared, and counts only if the slice lengths are similar. Absolute times are never compared.
  */
 export function compareReports(pair: ReportPair): Comparison {
@@ -48,19 +42,22 @@ export function compareReports(pair: ReportPair): Comparison {
     if (isCount && !haveSimilarSlices(figure.scenario, pair.before, pair.after)) return [];
     return [{ ...figure, before, after }];
   });
+  const verdicts = figures.map(({ before, after, metric }) =>
+    changeBetween(before, after, isFault(metric)),
+  );
+  const unknownCount = verdicts.filter((verdict) => verdict === "unknown").length;
   return {
-    changes: figures.filter(isChanged),
-    comparedCount: figures.length,
+    changes: figures.filter((_, at) => verdicts[at] === "higher" || verdicts[at] === "lower"),
+    comparedCount: figures.length - unknownCount,
+    unknownCount,
+    runs: linesOfBoth(pair.before, pair.after, runLines),
     differences: [...(figures.length === 0 ? mismatchOf(pair) : []), ...differencesOf(pair)],
   };
 }
 
-function isChanged({ before, after, scenario, metric, dividedBy }: Change): boolean {
-  if (isFault(metric) && (before.max === 0) !== (after.max === 0)) return true;
-  if (!areApart(before, after)) return false;
-  if (dividedBy !== undefined || defaultSeconds(scenario) === 0) return true;
-  const [low, high] = [before.median, after.median].map(Math.abs).toSorted((a, b) => a - b);
-  return (high ?? 0) - (low ?? 0) > COUNT_SHARE_MAX * (high ?? 0);
+function runLines(run: ScenarioResult): readonly string[] {
+  const unfinished = run.isRunning ? " Still running." : " Interrupted.";
+  return [`${measuredLine(run)}${run.complete ? "" : unfinished}`, ...faultWarnings(run)];
 }
 
 /** Describes the first field in which two runs have no results in common. */
@@ -82,9 +79,7 @@ function comparableIn({ strategy, scenario, variant, params, metrics, ratios }: 
     .filter(([metric]) => EXACT_KINDS.includes(metricOf(scenario, metric)?.kind))
     .map(([metric, spread]) => ({ metric, spread, more: {} }));
   const quotients = Object.entries(ratios).flatMap(([dividedBy, spreads]) =>
-    Object.entries(spreads)
-      .filter(([, { rounds }]) => rounds >= COMPARED_ROUNDS_MIN)
-      .map(([metric, spread]) => ({ metric, spread, more: { dividedBy } })),
+    Object.entries(spreads).map(([metric, spread]) => ({ metric, spread, more: { dividedBy } })),
   );
   return [...counts, ...quotients].map(({ metric, spread, more }) => {
     const figure: Figure = { strategy, scenario, variant, metric, ...more };
@@ -99,16 +94,7 @@ function differencesOf({ before, after }: ReportPair): readonly string[] {
     ...change("measuring method:", before.method ?? 1, after.method ?? 1).map(
       (text) => `${text}; figures can change without a change in the measured code`,
     ),
-    ...latencyChange(before, after).map(
-      (text) => `${text}; results with different latencies are not compared`,
-    ),
     ...setupChanges(before, after),
     ...Object.entries(effortBefore).flatMap(([what, old]) => change(what, old, effortAfter[what])),
-    ...Object.entries({ older: before, newer: after }).flatMap(
-      ([which, { notForGating, complete }]) => [
-        ...(notForGating ? [`the ${which} run used --quick`] : []),
-        ...(complete ? [] : [`the ${which} run was interrupted`]),
-      ],
-    ),
   ];
 }

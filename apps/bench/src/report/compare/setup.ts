@@ -1,5 +1,9 @@
 import type { Machine } from "../../harness/machine/machine.ts";
+import { waitText } from "../../workload/conclusion.ts";
+import { BY_ID, type Naming } from "../../workload/naming.ts";
 import type { SavedResult } from "../json/read-result.ts";
+import { isSameCommitTime } from "../sections/commit-text.ts";
+import { startText } from "../sections/start-text.ts";
 
 /** The machine properties that affect results. The load before a run is treated as noise. */
 const TRAITS: readonly (keyof Machine)[] = [
@@ -16,14 +20,41 @@ export function change(what: string, old: unknown, now: unknown): readonly strin
   return (old ?? now) === (now ?? old) ? [] : [`${what} ${old} → ${now}`];
 }
 
-export function latencyChange(before: SavedResult, after: SavedResult): readonly string[] {
-  const textOf = ({ latency }: SavedResult) => (latency ? `${latency.requestedMs} ms` : "none");
-  return change("added latency:", textOf(before), textOf(after));
+/** Returns the lines of both runs, each after the name of its side. */
+export function linesOfBoth<Result>(
+  before: Result,
+  after: Result,
+  linesOf: (result: Result) => readonly string[],
+): readonly string[] {
+  return [
+    ...linesOf(before).map((text) => `Before: ${text}`),
+    ...linesOf(after).map((text) => `After: ${text}`),
+  ];
 }
 
-/** Describes the differences in machine and versions. */
-export function setupChanges(before: SavedResult, after: SavedResult): readonly string[] {
+export function measuredLine(result: SavedResult): string {
+  return `measured ${startText(result)}.`;
+}
+
+/** Describes the differences in latency, commit times, machine and versions. */
+export function setupChanges(
+  before: SavedResult,
+  after: SavedResult,
+  naming: Naming = BY_ID,
+): readonly string[] {
+  const msText = (ms: number | undefined) => (ms === undefined ? "none" : `${ms} ms`);
   return [
+    ...change(
+      "added latency:",
+      msText(before.latency?.requestedMs),
+      msText(after.latency?.requestedMs),
+    ),
+    ...change("--commit:", msText(before.commits?.requestedMs), msText(after.commits?.requestedMs)),
+    ...(before.commits?.times ?? []).flatMap(({ id, measuredMs: oldMs }) => {
+      const nowMs = after.commits?.times.find((time) => time.id === id)?.measuredMs;
+      if (oldMs === undefined || nowMs === undefined || isSameCommitTime(oldMs, nowMs)) return [];
+      return `commit time of ${naming.backend(id)}: ${waitText(oldMs)} → ${waitText(nowMs)}`;
+    }),
     ...TRAITS.flatMap((trait) =>
       change(`machine: ${trait}`, before.machine[trait], after.machine[trait]),
     ),

@@ -19,17 +19,13 @@ export function effortSettings(
 
 /** Returns whether two runs' slice lengths are similar enough to compare the counts of a scenario. */
 export function haveSimilarSlices(scenarioId: string, before: RunFlags, after: RunFlags): boolean {
-  const own = defaultSeconds(scenarioId);
+  // An untimed scenario has 0.
+  const own = scenarios.find(({ id }) => id === scenarioId)?.secondsDefault ?? 0;
   if (own === 0) return true;
   const [shorter = 0, longer = 0] = [before, after]
     .map((run) => secondsOf(run) ?? own)
     .toSorted((a, b) => a - b);
   return longer <= shorter * LENGTH_RATIO_MAX;
-}
-
-/** Returns a scenario's default slice length, or 0 if the scenario is untimed or no longer exists. */
-export function defaultSeconds(scenarioId: string): number {
-  return scenarios.find(({ id }) => id === scenarioId)?.secondsDefault ?? 0;
 }
 
 function secondsOf(run: RunFlags): number | undefined {

@@ -32,8 +32,8 @@ function barOf(row: WorkloadRow): Omit<P99Bar, "label"> {
   const failed = { state: "failed", p99Ms: Number.POSITIVE_INFINITY, roundsMs: [] } as const;
   if (overlaps > 0) return { ...failed, figure: counted(overlaps, "overlap") };
   if (p99Ms === null) {
-    const figure = failures > 0 ? `${counted(failures, "request")} failed` : "no requests";
-    return { ...failed, figure };
+    if (failures === 0) return { ...failed, p99Ms: 0, figure: "no requests" };
+    return { ...failed, figure: `${counted(failures, "request")} failed` };
   }
   const verdict = meetsTarget === false ? "missed" : "measured";
   const state = inconclusive ? "inconclusive" : verdict;

@@ -124,17 +124,15 @@ function anchorAt(axisShare: number): "start" | "middle" | "end" {
 
 type Row = P99Bar & { readonly y: number };
 
-/** The bar of a failed or inconclusive row spans the axis, because its p99 could be anywhere. */
+/** The bar of a failed row spans the axis, because its p99 counts as infinite. */
 function barMarks({ state, p99Ms, roundsMs, y }: Row, axisMs: number): Markish {
   const { ink, ...style } = STYLES[state];
-  const isInconclusive = state === "inconclusive";
-  const endMs = isInconclusive ? axisMs : Math.min(p99Ms, axisMs);
-  const box = { x1: 0, x2: endMs, y1: y - HALF_BAR, y2: y + HALF_BAR };
+  const box = { x1: 0, x2: Math.min(p99Ms, axisMs), y1: y - HALF_BAR, y2: y + HALF_BAR };
   const bar = rect([y], { ...box, ...style, className: "bar" });
   if (roundsMs.length === 0) return bar;
   const x1 = Math.min(axisMs, ...roundsMs);
   const x2 = Math.min(axisMs, Math.max(...roundsMs));
-  const stroke = isInconclusive ? ink : "var(--ink)";
+  const stroke = state === "inconclusive" ? ink : "var(--ink)";
   return [
     bar,
     ruleY([y], { x1, x2, stroke, className: "rounds" }),

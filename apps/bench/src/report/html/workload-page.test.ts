@@ -31,7 +31,7 @@ function concluded(result: WorkloadResult): WorkloadResult {
   return { ...result, conclusion: conclusionOf(result) };
 }
 
-test("a failed or inconclusive row comes last, with the longest bar and its reason", () => {
+test("a failed or inconclusive row comes last with its reason, and a failed row has the longest bar", () => {
   const rows = [
     sampleRow("file", 5, { overlaps: 3 }),
     sampleRow("mysql", null, { failures: 100 }),
@@ -48,7 +48,7 @@ test("a failed or inconclusive row comes last, with the longest bar and its reas
     Number,
   );
   expect(slow / fast).toBeCloseTo(2);
-  expect(others.map((width) => width > slow)).toEqual([true, true, true]);
+  expect(others.map((width) => width > slow)).toEqual([false, true, true]);
 });
 
 test("the line on a bar spans the lowest and the highest round", () => {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ResultError, readResult } from "./read-result.ts";
+import { parseResult, ResultError, readResult } from "./read-result.ts";
 
 const spread = { median: 1, min: 1, max: 1, rounds: 1 };
 const result = {
@@ -64,3 +64,12 @@ test.each<[RegExp, unknown]>([
   expect(() => read(JSON.stringify(value))).toThrow(ResultError);
   expect(() => read(JSON.stringify(value))).toThrow(message);
 });
+
+test.each(["utf-8", "utf-16le"] as const)(
+  "a report in %s with a byte order mark is read",
+  (encoding) => {
+    expect(parseResult(Buffer.from(`\ufeff${JSON.stringify(report)}`, encoding), "a")).toEqual(
+      report,
+    );
+  },
+);

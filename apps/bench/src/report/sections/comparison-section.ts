@@ -1,3 +1,5 @@
+import { counted } from "@holdfast/command-line";
+import { CHANGE_RULE } from "../../harness/figures/difference.ts";
 import { formatNumber, spreadText } from "../../harness/figures/format-number.ts";
 import { flatTitle, variantLabel } from "../../scenarios/plans/labels.ts";
 import type { Change, Comparison } from "../../scenarios/run/scenario-result.ts";
@@ -5,14 +7,13 @@ import { metricOf } from "./metric-of.ts";
 import type { Section, StyledText } from "./section.ts";
 
 /** Lists the figures that changed between two runs, and the differences in their setup. */
-export function comparisonSection({ changes, comparedCount, differences }: Comparison): Section {
-  const count: StyledText | string =
-    comparedCount === 0
-      ? {
-          text: "Nothing could be compared: ratios need two strategies and three rounds in both runs, and counts need similar slice lengths.",
-          tone: "doubt",
-        }
-      : `${changes.length} of ${comparedCount} ratios and counts changed beyond the noise.`;
+export function comparisonSection(comparison: Comparison): Section {
+  const { changes, comparedCount, unknownCount = 0, runs = [], differences } = comparison;
+  const doubt = (text: string): StyledText => ({ text, tone: "doubt" });
+  const count = `${changes.length} of ${comparedCount} ratios and counts changed beyond the noise.`;
+  const unknown = `Too few rounds for a verdict on ${counted(unknownCount, "figure")}; raise --rounds.`;
+  const nothing =
+    "Nothing could be compared: both runs need the same latency, ratios need two strategies, and counts need similar slice lengths.";
   const table = {
     name: "What changed",
     head: ["strategy", "metric", "before", "after", "×"],
@@ -20,12 +21,16 @@ export function comparisonSection({ changes, comparedCount, differences }: Compa
     hasTextColumn: true,
   };
   return {
-    title: "Compared with the older run",
+    title: "Scenarios compared",
     content: [
+      ...runs,
+      ...differences.map((text) => doubt(`Differs: ${text}`)),
       ...(changes.length === 0 ? [] : [table]),
-      count,
+      ...(comparedCount > 0 ? [count] : []),
+      ...(unknownCount > 0 ? [doubt(unknown)] : []),
+      ...(comparedCount + unknownCount === 0 ? [doubt(nothing)] : []),
+      { text: CHANGE_RULE, tone: "quiet" },
       "Absolute times and rates are not compared, because they depend on the machine. A change that affects all strategies equally does not appear here.",
-      ...differences.map((text): StyledText => ({ text: `Differs: ${text}`, tone: "doubt" })),
     ],
   };
 }

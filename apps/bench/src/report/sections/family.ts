@@ -1,4 +1,4 @@
-import { strategies } from "@holdfast/backends/bench/strategies";
+import { backendOf, strategies } from "@holdfast/backends/bench/strategies";
 import type { Strategy } from "@holdfast/backends/bench/strategy";
 
 /** Holdfast, another library, or a raw driver (the baseline). */
@@ -17,4 +17,10 @@ export function familyOf(strategyId: string): Family {
 /** Returns the strategy with this id, or undefined if it no longer exists. */
 export function strategyOf(strategyId: string): Strategy | undefined {
   return strategies.find(({ id }) => id === strategyId);
+}
+
+/** Returns the id of a strategy's backend, or its own id if it has none. */
+export function backendIdOf(strategyId: string): string {
+  const strategy = strategyOf(strategyId);
+  return (strategy && backendOf(strategy)?.id) ?? strategyId;
 }

@@ -1,12 +1,14 @@
 import { medianText, rangeText, spreadText } from "../../harness/figures/format-number.ts";
-import type { Control, Outcome, Result, ResultKey } from "../../harness/figures/outcome.ts";
+import type { Control, Result, ResultKey } from "../../harness/figures/outcome.ts";
 import type { Metric, Scenario } from "../../harness/scenario.ts";
 import { asRunBy, flatTitle, variantLabel } from "../../scenarios/plans/labels.ts";
-import { familyOf } from "./family.ts";
+import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
+import { withCommitNote } from "./commit-text.ts";
+import { backendIdOf, familyOf } from "./family.ts";
 import type { Section, StyledText, Table } from "./section.ts";
 import { sparkline } from "./sparkline.ts";
 
-type Found = Pick<Outcome, "results" | "noise" | "cannot">;
+type Found = Pick<ScenarioResult, "results" | "noise" | "cannot" | "commits">;
 
 const SPARKLINE_ROUNDS_MIN = 3;
 
@@ -19,7 +21,8 @@ export function figureSections(
   found: Found,
   sparklines = false,
 ): readonly Section[] {
-  return scenarios.flatMap(({ id, about, appliesTo, metrics, variants }) => {
+  return scenarios.flatMap(({ id, about, appliesTo, metrics, variants, usesServer }) => {
+    const commits = usesServer ? found.commits : undefined;
     const measured = found.results.filter(({ scenario }) => scenario === id);
     // An older result may contain variants that no longer exist.
     const titles = [...variants.map(({ title }) => title), ...measured.map((row) => row.variant)];
@@ -40,7 +43,7 @@ export function figureSections(
       if (results.length === 0)
         return ids.length === 0 ? [] : [{ title, scenario: id, content: unable }];
       const content = [
-        metricTable(title, metrics, { results, cannot, sparklines }),
+        metricTable(title, metrics, { results, cannot, sparklines, commits }),
         ...ratioTable(title, metrics, results),
         ...measuredIds.flatMap((one) => {
           const own = variantLabel(variant, [one]);
@@ -62,7 +65,11 @@ function metricTable(
     results,
     cannot,
     sparklines,
-  }: Pick<Found, "results" | "cannot"> & { readonly sparklines: boolean },
+    commits,
+  }: Pick<Found, "results" | "cannot"> & {
+    readonly sparklines: boolean;
+    readonly commits: Found["commits"];
+  },
 ): Table {
   const isUnable = (id: string, strategy: string): boolean =>
     cannot.some((row) => row.strategy === strategy && row.metrics?.includes(id));
@@ -86,7 +93,7 @@ function metricTable(
       ...last.map(({ title }) => `${flatTitle(title)}\nby round`),
     ],
     rows: results.map((row) => [
-      nameOf(row.strategy),
+      nameOf(row.strategy, withCommitNote(row.strategy, { commits }, backendIdOf(row.strategy))),
       ...shown.map((metric) => cellOf(metric, row)),
       ...last.map(({ id }) => sparkline(row.values[id] ?? [])),
     ]),
@@ -119,7 +126,7 @@ function ratioTable(
   ];
 }
 
-function nameOf(strategy: string, text: string = strategy): StyledText {
+function nameOf(strategy: string, text: string): StyledText {
   return { text, tone: familyOf(strategy) };
 }
 

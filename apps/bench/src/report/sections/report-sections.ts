@@ -6,7 +6,9 @@ import { scenarios } from "../../scenarios/all.ts";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../../workload/workload-result.ts";
 import { byReason } from "./by-reason.ts";
+import { commitLines, commitWarnings } from "./commit-text.ts";
 import { comparisonSection } from "./comparison-section.ts";
+import { backendIdOf } from "./family.ts";
 import { figureSections } from "./figure-sections.ts";
 import { isTooShort } from "./findings.ts";
 import { givenServerLines, leftoverWarnings, unusedServerWarnings } from "./given-servers.ts";
@@ -34,6 +36,7 @@ export function noteSections(report: ScenarioResult): readonly Section[] {
       content: [
         ...givenServerLines(report),
         ...latencyLines(report),
+        ...commitLines(report),
         ...machineLines(report),
         `To repeat: ${repeatCommand(report)}`,
       ],
@@ -62,6 +65,10 @@ export function warningsOf(report: ScenarioResult): readonly string[] {
     ...faultWarnings(report),
     ...leftoverWarnings(report),
     ...unusedServerWarnings(report),
+    ...commitWarnings(
+      report,
+      results.map(({ strategy }) => backendIdOf(strategy)),
+    ),
     ...(notForGating ? ["Quick run: small differences are not significant."] : []),
     ...(Math.max(...rounds) === 1
       ? [`A single round cannot estimate noise. Use ${moreRounds} or more.`]
@@ -73,7 +80,9 @@ export function warningsOf(report: ScenarioResult): readonly string[] {
       : []),
     ...busyWarnings(machine),
     ...(watched ? ["Live lock monitoring was enabled, and all figures include its overhead."] : []),
-    ...(complete ? [] : ["Interrupted: only finished rounds are shown."]),
+    ...(complete
+      ? []
+      : [`${report.isRunning ? "Still running" : "Interrupted"}: only finished rounds are shown.`]),
     ...(report.refused ?? []).map((reason) => `Not publishable. ${reason}`),
   ];
 }
@@ -85,7 +94,7 @@ export function busyWarnings({ loadBefore, cores }: Machine): readonly string[] 
   ];
 }
 
-function faultWarnings({ results, notMeasured }: ScenarioResult): readonly string[] {
+export function faultWarnings({ results, notMeasured }: ScenarioResult): readonly string[] {
   const overlapped = new Set(
     results
       .filter(({ metrics }) => (metrics["overlaps"]?.max ?? 0) > 0)

@@ -1,5 +1,6 @@
 import { WARM_CYCLE_COUNT } from "../../scenarios/building-blocks/warm-up.ts";
 import { oneCaller } from "../../scenarios/plans/named-variants.ts";
+import { withCommitNote } from "./commit-text.ts";
 import { figureText } from "./figure-text.ts";
 import type { Section, Table } from "./section.ts";
 import { type SideBySide, seriesOf } from "./side-by-side.ts";
@@ -9,13 +10,13 @@ export const SIDE_BY_SIDE_TITLE = "Backends side by side";
 type PlainTable = Omit<Table, "rows"> & { readonly rows: readonly (readonly string[])[] };
 
 /** A row for each backend, and a column for each measure on loopback and with latency. */
-export function figureTable({ backends, panels, labels }: SideBySide): PlainTable {
+export function figureTable({ backends, panels, labels, commits }: SideBySide): PlainTable {
   const columns = panels.flatMap((panel) => seriesOf(panel).map((series) => ({ panel, series })));
   return {
     name: "Figures by backend",
     head: ["Backend", ...columns.map(({ panel, series }) => `${panel.title},\n${labels[series]}`)],
-    rows: backends.map(({ title }, row) => [
-      title,
+    rows: backends.map(({ title, strategy }, row) => [
+      withCommitNote(title, { commits }, strategy.backend),
       ...columns.map(({ panel, series }) =>
         figureText(panel.readings[row]?.[series], panel.metric),
       ),

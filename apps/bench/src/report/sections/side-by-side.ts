@@ -44,6 +44,7 @@ export interface Panel extends Measure {
 
 /** The measured backends, and their figures on common axes. */
 export interface SideBySide {
+  readonly commits: ScenarioResult["commits"];
   readonly backends: readonly Backend[];
   readonly panels: readonly Panel[];
   readonly recovery: Panel | undefined;
@@ -111,7 +112,7 @@ const BACKENDS: readonly Backend[] = [
 
 /** Arranges a run's results by backend. Undefined if fewer than two backends have any of the figures. */
 export function sideBySide(
-  report: Pick<ScenarioResult, "results" | "latency" | "givenServers">,
+  report: Pick<ScenarioResult, "results" | "latency" | "givenServers" | "commits">,
 ): SideBySide | undefined {
   const delay = `${report.latency?.requestedMs} ms latency`;
   const readingOf = ({ namedVariant, metric }: Measure, backend: Backend): Reading => {
@@ -138,6 +139,7 @@ export function sideBySide(
     panels: MEASURES.flatMap((measure) => panelOf(measure) ?? []),
     recovery: panelOf(RECOVERY),
     labels: { loopback: report.givenServers ? "direct" : "loopback", delayed: delay },
+    commits: report.commits,
     givenUrls: [...strategiesByServer(report).keys()],
   };
 }

@@ -23,6 +23,7 @@ test.each<[Partial<WorkloadRow>, string]>([
   [{ p99Ms: 25, roundP99Ms: [20, 25, 39], inconclusive: "few-requests" }, "? 25.0 ms unknown"],
   [{ p99Ms: null, roundP99Ms: [null, null, null] }, "p99 50.0 ms failed higher \n"],
   [{ failures: 1, roundFailures: [0, 1, 0] }, "failed 0 1 of 2000 higher"],
+  [{ failures: 1, roundFailures: [1], roundP99Ms: [50] }, "failed 0 1 of 2000 unknown"],
   [{ id: "etcd" }, "p99 – 50.0 ms –"],
   [{ requests: 0, p50Ms: null }, "median 2.00 ms – –"],
   [{ p50Ms: 9, roundP50Ms: [null, null, 9] }, "median 2.00 ms 9.00 ms unknown"],
@@ -40,8 +41,8 @@ test("a median without its rounds, as earlier versions saved it, gets no verdict
 
 test("another load, latency or version is named above the table, but another target is the same load", () => {
   const withLoad = (load: object) => textOf({}, { settings: { ...WORKLOAD_DEFAULTS, ...load } });
-  expect(withLoad({ rate: 50 })).toMatch(/loads differ.*Before: 100 requests.*After: 50 requests/s);
-  expect(withLoad({ p99Ms: 50 })).not.toMatch(/differ/i);
+  expect(withLoad({ rate: 50 })).toMatch(/loads differ.*before: 100 requests.*after: 50 requests/s);
+  expect(withLoad({ p99Ms: 50 })).not.toMatch(/loads differ|Differs/);
   const latency = { requestedMs: 2, measuredMs: 2.1 };
   expect(textOf({}, { latency, versions: { node: "26.0.0" } })).toMatch(
     /latency: none → 2 ms.*node 24\.0\.0 → 26\.0\.0.*median/s,
@@ -50,4 +51,16 @@ test("another load, latency or version is named above the table, but another tar
 
 test("another limit for a wait is named, because it decides which requests fail", () => {
   expect(textOf({}, { waitMsMax: 20_000 })).toContain("a wait fails after: 5.00 s → 20.0 s");
+});
+
+test("another commit time is named, whether or not --commit caused it", () => {
+  const withCommit = (measuredMs: number, requestedMs?: number) =>
+    sampleWorkload([], {
+      commits: { requestedMs, times: [{ id: "postgres", isSet: !!requestedMs, measuredMs }] },
+    });
+  const textTo = (after: WorkloadResult) => sectionText(workloadComparison(withCommit(1), after));
+  expect(textTo(withCommit(2, 2))).toMatch(/--commit: none → 2 ms.*postgres: 1\.00 ms → 2\.00 ms/s);
+  expect(textTo(withCommit(3))).toContain("commit time of postgres: 1.00 ms → 3.00 ms");
+  expect(textTo(withCommit(1.1))).not.toContain("Differs");
+  expect(textTo(before)).not.toContain("Differs");
 });

@@ -1,10 +1,10 @@
-import { areApart, COMPARED_ROUNDS_MIN } from "../../harness/figures/difference.ts";
+import { CHANGE_RULE, changeBetween } from "../../harness/figures/difference.ts";
 import { formatNumber } from "../../harness/figures/format-number.ts";
 import { spreadOf } from "../../harness/figures/spread.ts";
 import { DOUBTS, waitText } from "../../workload/conclusion.ts";
 import { BY_ID, type Naming } from "../../workload/naming.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
-import { change, latencyChange, setupChanges } from "../compare/setup.ts";
+import { change, linesOfBoth, measuredLine, setupChanges } from "../compare/setup.ts";
 import type { Section, StyledText, Table } from "./section.ts";
 import { caveatsOf, loadText } from "./workload-section.ts";
 
@@ -31,16 +31,18 @@ const FIGURES: Readonly<Record<string, (row: WorkloadRow) => Figure>> = {
     rounds: roundP99Ms,
     isInconclusive: inconclusive !== undefined,
   }),
-  failed: ({ failures, requests, roundFailures, inconclusive }) => ({
+  failed: ({ failures, requests, roundFailures, roundP99Ms, inconclusive }) => ({
     text: failures === 0 ? "0" : `${failures} of ${requests}`,
     value: failures / requests,
-    rounds: roundFailures?.map((count) => (count * roundFailures.length) / requests),
+    // Earlier versions saved only the total.
+    rounds:
+      failures === 0
+        ? roundP99Ms.map(() => 0)
+        : roundFailures?.map((count) => (count * roundFailures.length) / requests),
     // The requests of a process that failed are not counted.
     isInconclusive: inconclusive === "client-failure",
   }),
 };
-
-const RULE = `A figure has changed if its ranges across rounds do not overlap, or if requests failed in only one run. The verdict is unknown if a run saved the figure for fewer than ${COMPARED_ROUNDS_MIN} rounds, or is inconclusive (?).`;
 
 /** Shows each backend's waits and failures in two runs side by side, and what else differs between the runs. */
 export function workloadComparison(
@@ -67,30 +69,29 @@ export function workloadComparison(
   const [oldLoad, newLoad] = [loadText(before.settings), loadText(after.settings)];
   const loads = [
     "The loads differ, so a change need not come from the backend.",
-    `Before: ${oldLoad}`,
-    `After: ${newLoad}`,
+    `Load before: ${oldLoad}`,
+    `Load after: ${newLoad}`,
   ];
   const differences = [
     // The description of one of the benchmark's own backends can be reworded between versions.
     ...pairs.flatMap(({ name, old, now }) =>
       before.cleanup || after.cleanup ? change(`${name}:`, old?.about, now?.about) : [],
     ),
-    ...latencyChange(before, after),
     ...change("seconds per slice:", before.seconds, after.seconds),
     ...change("rounds:", before.rounds, after.rounds),
     ...change("a wait fails after:", waitText(before.waitMsMax), waitText(after.waitMsMax)),
-    ...setupChanges(before, after),
+    ...setupChanges(before, after, naming),
   ];
   const doubt = (text: string): StyledText => ({ text, tone: "doubt" });
   return {
     title: "Workloads compared",
     content: [
+      ...linesOfBoth(before, after, (result) => [measuredLine(result)]),
       ...(oldLoad === newLoad ? [newLoad] : loads.map(doubt)),
       ...differences.map((text) => doubt(`Differs: ${text}`)),
       pairs.length === 0 ? doubt("Neither run has figures.") : table,
-      { text: RULE, tone: "quiet" },
-      ...warningsOf(before, naming).map((text) => doubt(`Before: ${text}`)),
-      ...warningsOf(after, naming).map((text) => doubt(`After: ${text}`)),
+      { text: `${CHANGE_RULE} Neither does an inconclusive figure (?).`, tone: "quiet" },
+      ...linesOfBoth(before, after, (result) => warningsOf(result, naming)).map(doubt),
     ],
   };
 }
@@ -102,22 +103,17 @@ function cellsOf(title: string, old?: Figure, now?: Figure): Table["rows"][numbe
 }
 
 function verdictOf(old: Figure, now: Figure, isFault: boolean): StyledText | string {
-  const unknown: StyledText = { text: "unknown", tone: "doubt" };
-  if (old.isInconclusive || now.isInconclusive) return unknown;
-  const rank = (value: WaitMs): number => value ?? Number.MAX_VALUE;
-  const ratio = rank(now.value) / rank(old.value);
-  const factor = old.value && now.value ? ` (${formatNumber(ratio, "ratio")} ×)` : "";
-  const changed: StyledText =
-    ratio > 1
-      ? { text: `higher${factor}`, tone: "misses" }
-      : { text: `lower${factor}`, tone: "holds" };
-  if (isFault && (old.value === 0 || now.value === 0))
-    return old.value === now.value ? "none" : changed;
-  const [a, b] = [old, now].map(({ rounds = [] }) =>
-    rounds.length < COMPARED_ROUNDS_MIN ? undefined : spreadOf(rounds.map(rank)),
+  const [before, after] = [old, now].map(({ rounds, isInconclusive }) =>
+    rounds?.length && !isInconclusive
+      ? spreadOf(rounds.map((value) => value ?? Number.MAX_VALUE))
+      : undefined,
   );
-  if (a === undefined || b === undefined) return unknown;
-  return areApart(a, b) ? changed : "within the noise";
+  const verdict = before && after ? changeBetween(before, after, isFault) : "unknown";
+  if (verdict === "unknown") return { text: verdict, tone: "doubt" };
+  if (verdict === "noise") return old.value === 0 && now.value === 0 ? "none" : "within the noise";
+  const factor =
+    old.value && now.value ? ` (${formatNumber(now.value / old.value, "ratio")} ×)` : "";
+  return { text: `${verdict}${factor}`, tone: verdict === "higher" ? "misses" : "holds" };
 }
 
 function warningsOf(result: WorkloadResult, naming: Naming): readonly string[] {

@@ -62,7 +62,7 @@ test("a saved result without lags opens, and is not called busy", () => {
   const saved = JSON.stringify(resultWith([40, 50]), (key, value) =>
     key === "lagP99Ms" ? undefined : value,
   );
-  const result = parseResult(saved, "old.json") as WorkloadResult;
+  const result = parseResult(Buffer.from(saved), "old.json") as WorkloadResult;
   expect(workloadText(result) + workloadPage(result)).not.toContain(BUSY);
 });
 

@@ -70,10 +70,19 @@ export function newName(): string {
   return `bench:${process.pid}:${nameCount}`;
 }
 
+export type Cycle = (name: string) => Promise<void>;
+
 const nothingToDo = async (): Promise<void> => {};
 
+/** Returns a {@link cycleOf} for each caller. The callers are spread evenly over the clients. */
+export function cyclesOf(clients: readonly LockClient[], callerCount: number): readonly Cycle[] {
+  return clients.flatMap((client) =>
+    Array.from({ length: callerCount / clients.length }, () => cycleOf(client)),
+  );
+}
+
 /** Returns a function that acquires and immediately releases a lock, using `using` if the client has it. */
-export function cycleOf(client: LockClient): (name: string) => Promise<void> {
+export function cycleOf(client: LockClient): Cycle {
   const { using } = client;
   if (using !== undefined) return (name) => using(name, nothingToDo);
   return async (name) => {

@@ -1,6 +1,6 @@
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import type { Fleet } from "../../harness/processes/fleet.ts";
-import { cycleOf, newName } from "./lock-steps.ts";
+import { cyclesOf, newName } from "./lock-steps.ts";
 
 /** The CPU time of a cycle falls severalfold until V8 has optimized the code, which takes about this many cycles. */
 export const WARM_CYCLE_COUNT = 6_000;
@@ -33,11 +33,11 @@ export async function warmUpFleet(fleet: Fleet, request: WarmUpRequest): Promise
 export async function warmUpCycles(
   client: LockClient,
   { seconds, callers = 1, cycleCount = WARM_CYCLE_COUNT }: WarmUpRequest,
+  clients: readonly LockClient[] = [client],
 ): Promise<number> {
-  const cycle = cycleOf(client);
   const untilMs = performance.now() + seconds * 1000;
   let count = 0;
-  const calls = Array.from({ length: callers }, async () => {
+  const calls = cyclesOf(clients, callers).map(async (cycle) => {
     do {
       await cycle(newName());
       count += 1;

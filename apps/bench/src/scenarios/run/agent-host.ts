@@ -63,13 +63,14 @@ export class AgentHost {
       pinning: this.#pinning,
       meter: new ServerMeter(effort.isTimeOnly ? [] : servers),
       warmUpSeconds: effort.warmUpSeconds ?? 0,
-      start: (processes, options) => {
+      start: (processes, { clientCount = 1, ...options } = {}) => {
         const ids = { scenarioId: scenario.id, strategyId: strategy.id };
         const watch = this.#onLocks !== undefined;
         return this.#start(processes, {
           kind: "open",
           ...ids,
           target: { ...target, ...options },
+          clientCount,
           routes,
           watch,
         });

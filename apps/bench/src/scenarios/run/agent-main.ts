@@ -1,3 +1,4 @@
+import type { LockSight } from "@holdfast/backends/bench/lock-sight";
 import { strategies } from "@holdfast/backends/bench/strategies";
 import type { LockClient } from "@holdfast/backends/bench/strategy";
 import { routeConnections } from "../../harness/latency/routing.ts";
@@ -7,11 +8,11 @@ import { scenarios } from "../all.ts";
 import { watchedClient } from "./watched-client.ts";
 
 /**
- * The child process in which a strategy is measured. It runs one client of one strategy, so that neither other
+ * The child process in which a strategy is measured. It runs only that strategy, so that neither other
  * libraries nor the progress bar affect the results.
  */
 
-let client: LockClient | undefined;
+let clients: readonly LockClient[] = [];
 let scenario: Scenario | undefined;
 
 /** Ctrl-C reaches the whole process group, but the parent decides when agents stop. */
@@ -26,19 +27,29 @@ process.on("message", (request: AgentRequest) => {
 });
 
 async function handle(request: AgentRequest): Promise<unknown> {
-  if (request.kind === "close") return client?.close();
+  if (request.kind === "close") return Promise.all(clients.map((one) => one.close()));
   if (request.kind === "work") {
     const step = scenario?.work?.find(({ name }) => name === request.step);
+    const [client] = clients;
     if (step === undefined || client === undefined) throw new Error(`no step ${request.step}`);
-    return step(client, request.argument as never);
+    return step(client, request.argument as never, clients);
   }
-  const { scenarioId, strategyId, target, routes, watch } = request;
+  const { scenarioId, strategyId, target, clientCount, routes, watch } = request;
   routeConnections(routes);
   const strategy = strategies.find(({ id }) => id === strategyId);
   if (strategy === undefined) throw new Error(`no strategy ${strategyId}`);
   scenario = scenarios.find(({ id }) => id === scenarioId);
-  client = prefixed(await strategy.open(target), target.namePrefix);
-  if (watch) client = watchedClient(client, strategyId, (locks) => send({ locks }));
+  const reports: (readonly LockSight[])[] = [];
+  const reportOf = (index: number) => (locks: readonly LockSight[]) => {
+    reports[index] = locks;
+    send({ locks: reports.flat() });
+  };
+  clients = [];
+  // Clients open in turn, because some libraries fail if two of them create their table at once.
+  for (let index = 0; index < clientCount; index += 1) {
+    const client = prefixed(await strategy.open(target), target.namePrefix);
+    clients = [...clients, watch ? watchedClient(client, strategyId, reportOf(index)) : client];
+  }
   return undefined;
 }
 

@@ -46,7 +46,7 @@ export async function measure(
   urls: readonly ServerUrl[],
   { signal, progress, onPartialResult, onLocks }: RunControl,
 ): Promise<Measured> {
-  const { items, budgetSeconds } = plan;
+  const { items, budgetSeconds, commitMs } = plan;
   const endMs = budgetSeconds && performance.now() + budgetSeconds * 1000;
   const pinning = CorePinning.find();
   const idleMachine = describeMachine(pinning.core);
@@ -55,6 +55,10 @@ export async function measure(
   const users = serverUsers(items).filter((one) => urls.length === 0 || serverCountOf(one) === 0);
   await servers.start(users, pinning, (text) => progress.log(text));
   if (servers.note) progress.log(`keys of this run contain ${servers.note.namePrefix}`);
+  const commits = {
+    requestedMs: commitMs,
+    times: await servers.timeCommits(serverUsers(items), commitMs),
+  };
   const seconds = sliceSeconds(plan);
   if (seconds > 0 && !endMs) progress.log(`measuring takes at least ${durationText(seconds)}`);
   const machine = { ...idleMachine, serverPinned: servers.pinned ?? null };
@@ -77,6 +81,7 @@ export async function measure(
     ),
     ...(servers.note && { givenServers: servers.note }),
     ...(servers.relay && { latency: servers.relay.latency }),
+    commits,
     ...(onLocks && { watched: true }),
   });
   const host = new AgentHost(pinning, servers, onLocks);
@@ -99,17 +104,8 @@ export async function measure(
     }
   } finally {
     await host.kill();
-    await stopServers(servers, progress);
+    await servers.stopOrLog((text) => progress.log(text));
     process.off("exit", end);
   }
   return soFar(!signal.aborted);
-}
-
-/** Only logs a failure to stop a server, so that the results are not lost. */
-async function stopServers(servers: Servers, progress: Progress): Promise<void> {
-  try {
-    await servers.stop();
-  } catch (error) {
-    progress.log(`could not stop a server: ${String(error)}`);
-  }
 }

@@ -1,8 +1,6 @@
 import type { Outcome, ResultKey } from "../../harness/figures/outcome.ts";
 import type { Spread } from "../../harness/figures/spread.ts";
-import type { AddedLatency } from "../../harness/latency/relay.ts";
-import type { Machine } from "../../harness/machine/machine.ts";
-import type { Versions } from "../../harness/machine/versions.ts";
+import type { RunRecord } from "../../harness/run-record.ts";
 import type { GivenServersNote } from "../../harness/servers/servers.ts";
 import type { Judgement } from "../gates/judgement.ts";
 
@@ -19,23 +17,23 @@ export interface Change extends Figure {
   readonly after: Spread;
 }
 
-/** The result of comparing a run with an older run. */
+/** The result of comparing a run with another run. */
 export interface Comparison {
   readonly changes: readonly Change[];
-  /** The number of figures that were compared. */
+  /** The number of figures that have a verdict. */
   readonly comparedCount: number;
+  /** The number of figures with too few rounds for a verdict. Absent in older results, like `runs`. */
+  readonly unknownCount?: number;
+  /** Names both runs, and states their faults. */
+  readonly runs?: readonly string[];
   /** Descriptions of the differences in method, machine, versions and duration. */
   readonly differences: readonly string[];
 }
 
 /** The complete result of a run, as written by `--json`. */
-export interface ScenarioResult extends Outcome {
-  readonly machine: Machine;
-  readonly versions: Versions;
+export interface ScenarioResult extends Outcome, RunRecord {
   /** The version of the measuring method. Absent for method 1. */
   readonly method?: number;
-  /** False when the run was interrupted. */
-  readonly complete: boolean;
   /** True for a `--quick` run, which is too short to be conclusive. */
   readonly notForGating: boolean;
   /** True if lock monitoring was enabled, which adds overhead. */
@@ -44,12 +42,8 @@ export interface ScenarioResult extends Outcome {
   readonly startedAt?: string;
   /** The flags that repeat the run, without passwords. Absent in older results. */
   readonly flags?: readonly string[];
-  /** The measured commit. Present with `--publish`. */
-  readonly commit?: string;
   /** Why `--publish` refused the run. Absent if it accepted the run, and in older results. */
   readonly refused?: readonly string[];
-  /** Present with `--latency`. It applies to the results that have `latencyMs` in their `params`. */
-  readonly latency?: AddedLatency;
   /** Present with `--url`. */
   readonly givenServers?: GivenServersNote;
   /** Present with `--gate`. */

@@ -16,7 +16,7 @@ export interface IoredisPeer<Settings> {
   /** The tuned delay between attempts. */
   readonly pauseMs?: number;
   readonly tuned: (pauseMs: number, servers: number) => Settings;
-  open(clients: readonly Redis[], settings: Settings): Promise<LockClient>;
+  open(clients: readonly Redis[], settings: Settings, target: Target): Promise<LockClient>;
 }
 
 /** A quorum that waits for all members needs each request to complete or fail in bounded time. */
@@ -46,13 +46,13 @@ export function ioredisPeer<Settings>(peer: IoredisPeer<Settings>): readonly Str
       ...common(peer),
       id,
       about: `${about}, default settings`,
-      open: (target) => open(target, {}, (clients) => peer.open(clients, defaults)),
+      open: (target) => open(target, {}, (clients) => peer.open(clients, defaults, target)),
     },
     {
       ...common(peer),
       id: `${id}-tuned`,
       about: `${about}, tuned`,
-      open: (target) => open(target, tunedMember, (clients) => peer.open(clients, tuned)),
+      open: (target) => open(target, tunedMember, (clients) => peer.open(clients, tuned, target)),
     },
   ];
 }

@@ -5,6 +5,7 @@ import {
   LEASE_TTL_MS,
   type LockClient,
   type Strategy,
+  type Target,
   WORKLOAD_PAUSE_MS,
 } from "../../bench/strategy.ts";
 import { type IoredisPeer, ioredisPeer } from "./ioredis-peer.ts";
@@ -64,9 +65,11 @@ export const redisSemaphoreOnThree: readonly Strategy[] = ioredisPeer<SemaphoreS
 
 async function open(
   clients: readonly Redis[],
-  { refreshesPerTtl, ...settings }: SemaphoreSettings,
+  { refreshesPerTtl, ...tuning }: SemaphoreSettings,
+  { waitMs }: Target,
 ): Promise<LockClient<Holding>> {
   const { MultiSemaphore, Mutex, RedlockMutex, Semaphore } = await import("redis-semaphore");
+  const settings = { ...tuning, ...(waitMs && { acquireTimeout: waitMs }) };
   const [only, second] = clients;
   const create = (name: string, options: LockOptions, share: Share): Holding["mutex"] => {
     if (only === undefined || second !== undefined)

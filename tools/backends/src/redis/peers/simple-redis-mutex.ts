@@ -50,9 +50,10 @@ async function open(target: Target, pollingInterval: number): Promise<LockClient
   const client = createClient({ url: requireUrl(target) });
   client.on("error", reportToStderr);
   await client.connect();
+  const limit = target.waitMs && { failAfter: target.waitMs };
   return {
     acquire: (name, { ttlMs = LEASE_TTL_MS } = {}) =>
-      lock(client, name, { timeout: ttlMs, pollingInterval }),
+      lock(client, name, { timeout: ttlMs, pollingInterval, ...limit }),
     release: (_name, releaseLock) => releaseLock(),
     token: ({ fencingToken }) => BigInt(fencingToken),
     // Closing the client also closes the package's subscriber.

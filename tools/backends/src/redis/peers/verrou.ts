@@ -1,11 +1,11 @@
 import type { Lock } from "@verrou/core";
 import type { Redis } from "ioredis";
-import type { LockClient, Strategy } from "../../bench/strategy.ts";
-import { verrouClient } from "../../bench/verrou-client.ts";
+import type { LockClient, Strategy, Target } from "../../bench/strategy.ts";
+import { verrouClient, verrouSettings } from "../../bench/verrou-client.ts";
 import { ioredisPeer } from "./ioredis-peer.ts";
 
 interface VerrouSettings {
-  readonly retry?: { readonly delay: number };
+  readonly pauseMs?: number;
 }
 
 /**
@@ -25,17 +25,21 @@ export const verrou: readonly Strategy[] = ioredisPeer<VerrouSettings>({
     fairness: false,
   },
   defaults: {},
-  tuned: (pauseMs) => ({ retry: { delay: pauseMs } }),
+  tuned: (pauseMs) => ({ pauseMs }),
   open,
 });
 
 async function open(
   [connection]: readonly Redis[],
-  settings: VerrouSettings,
+  { pauseMs }: VerrouSettings,
+  target: Target,
 ): Promise<LockClient<Lock>> {
   const { LockFactory } = await import("@verrou/core");
   const { redisStore } = await import("@verrou/core/drivers/redis");
   if (connection === undefined) throw new Error("verrou needs a connection");
-  const locks = new LockFactory(redisStore({ connection }).factory(), settings);
+  const locks = new LockFactory(
+    redisStore({ connection }).factory(),
+    verrouSettings(pauseMs, target),
+  );
   return verrouClient(locks, async () => {});
 }

@@ -1,0 +1,57 @@
+import type { CommitProbe } from "@holdfast/backends/bench/bench-profile";
+import pTimeout from "p-timeout";
+import { medianTimeMs } from "../figures/median-time.ts";
+
+const SAMPLE_COUNT_MAX = 50;
+const MEASURE_MS_MAX = 10_000;
+/** A delay is corrected until the commit time is this close to the setting, relative to it. */
+const TOLERANCE = 0.05;
+const CORRECTION_COUNT_MAX = 4;
+
+/** How long one backend's server took to make a write durable, before the load. */
+export interface CommitTime {
+  /** The backend of a scenario's strategy, or the `group` of a workload's row. */
+  readonly id: string;
+  /** Whether `--commit` applied to this server. */
+  readonly isSet: boolean;
+  /** Absent if the measurement failed. */
+  readonly measuredMs?: number;
+  /** Why the measurement failed. */
+  readonly why?: string;
+}
+
+/** The commit times of a run. */
+export interface Commits {
+  /** The value of `--commit`. */
+  readonly requestedMs?: number | undefined;
+  /** Omits the backends that have no probe. */
+  readonly times: readonly CommitTime[];
+}
+
+/** Returns the median time of a flushed request minus that of an unflushed request, and closes the probe. */
+export async function measureCommitMs(probe: CommitProbe): Promise<number> {
+  const measure = async (): Promise<number> => {
+    await probe.flushed();
+    // The two kinds do not alternate, because the background flush of one would delay the other.
+    const flushedMs = await medianTimeMs(probe.flushed, SAMPLE_COUNT_MAX);
+    return Math.max(0, flushedMs - (await medianTimeMs(probe.unflushed, SAMPLE_COUNT_MAX)));
+  };
+  const message = `no response within ${MEASURE_MS_MAX / 1000} s`;
+  return await pTimeout(measure(), { milliseconds: MEASURE_MS_MAX, message }).finally(probe.close);
+}
+
+/** Delays commits by what the disk's own time lacks of `requestedMs`, and returns the commit time that results. */
+export async function setCommitMs(
+  requestedMs: number,
+  measureMs: () => Promise<number>,
+  setDelay: (delayMs: number) => Promise<void>,
+): Promise<number> {
+  let [delayMs, measuredMs] = [0, await measureMs()];
+  for (let count = 0; count < CORRECTION_COUNT_MAX; count += 1) {
+    if (Math.abs(measuredMs - requestedMs) <= TOLERANCE * requestedMs) break;
+    delayMs = Math.min(requestedMs, Math.max(0, delayMs + requestedMs - measuredMs));
+    await setDelay(delayMs);
+    measuredMs = await measureMs();
+  }
+  return measuredMs;
+}

@@ -1,0 +1,65 @@
+import { counted } from "@holdfast/command-line";
+import { startText } from "../report/sections/start-text.ts";
+import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
+import { pageNaming } from "../workload/naming.ts";
+import type { WorkloadResult } from "../workload/workload-result.ts";
+import { WORKLOAD_DEFAULTS } from "../workload/workload-settings.ts";
+import { PUBLISHED_IDS, type StoredResult } from "./result-store.ts";
+
+/** A result's title shows only the number of scenarios or backends if there are more than this. */
+const NAMED_COUNT_MAX = 3;
+
+type Facts = readonly (string | false | undefined)[];
+
+/** Describes a result in one line, with the settings that distinguish it from other runs. */
+export function titleOf({ id, report }: StoredResult): string {
+  const { latency, commits, complete, isRunning } = report;
+  const isEmpty =
+    "kind" in report ? report.conclusion.kind === "nothing" : report.results.length === 0;
+  const facts: Facts = [
+    PUBLISHED_IDS.includes(id) && "Published example",
+    startText(report),
+    ...("kind" in report ? workloadFacts(report) : scenarioFacts(report)),
+    latency && `${latency.requestedMs} ms latency`,
+    commits?.times.some(({ isSet }) => isSet) && `${commits.requestedMs} ms commit on PostgreSQL`,
+  ];
+  const state = [
+    isEmpty && "nothing measured",
+    !complete && (isRunning ? "running" : "incomplete"),
+  ];
+  return [
+    facts.filter(Boolean).join(", "),
+    ...state.filter(Boolean).map((text) => `(${text})`),
+  ].join(" ");
+}
+
+function workloadFacts(result: WorkloadResult): Facts {
+  const { processes, rate, holdMs, holdP99Ms, names, hot, hotPercent, p99Ms } = result.settings;
+  const own = result.rows.filter(({ isPeer }) => !isPeer);
+  const spread = holdP99Ms === undefined ? "" : ` (p99: ${holdP99Ms} ms)`;
+  const hasUsualSkew = hot === WORKLOAD_DEFAULTS.hot && hotPercent === WORKLOAD_DEFAULTS.hotPercent;
+  return [
+    `workload of ${rate} requests/s`,
+    processes !== WORKLOAD_DEFAULTS.processes && counted(processes, "process", "processes"),
+    `${holdMs} ms hold${spread}`,
+    counted(names, "name"),
+    !hasUsualSkew && (hot === 0 ? "none hot" : `${hotPercent}% on ${hot} hot`),
+    p99Ms !== undefined && `${p99Ms} ms target`,
+    `${counted(result.rounds, "round")} of ${result.seconds} s`,
+    ...namedOrCounted(own.map(pageNaming(result).row), "backends"),
+    own.length < result.rows.length && "other libraries",
+  ];
+}
+
+function scenarioFacts({ results }: ScenarioResult): Facts {
+  if (results.length === 0) return ["scenarios"];
+  const locks = [...new Set(results.map(({ strategy }) => strategy))];
+  return [
+    locks.length === 1 ? locks.join() : `${locks.length} strategies`,
+    ...namedOrCounted([...new Set(results.map(({ scenario }) => scenario))], "scenarios"),
+  ];
+}
+
+function namedOrCounted(names: readonly string[], plural: string): readonly string[] {
+  return names.length > NAMED_COUNT_MAX ? [`${names.length} ${plural}`] : names;
+}

@@ -1,0 +1,34 @@
+import type { PostgresServer } from "@holdfast/test-servers";
+import type { Client } from "pg";
+import type { CommitProbe } from "../bench/bench-profile.ts";
+
+/**
+ * A transaction flushes only if it wrote something. An empty large object needs no privilege, also works where logical
+ * messages are disabled, and reaches no consumer of logical replication.
+ */
+const WRITE = "SELECT lo_unlink(lo_create(0))";
+
+export async function openCommitProbe(url: string, tls?: object): Promise<CommitProbe> {
+  const { clientOfUrl } = await import("@holdfast/postgres/url-client");
+  const client = (await clientOfUrl(url, tls)) as unknown as Client;
+  // A lost connection also rejects the pending query.
+  client.on("error", () => {});
+  let connected: Promise<unknown> | undefined;
+  const write = async (mode: "on" | "off") => {
+    connected ??= client.connect();
+    await connected;
+    await client.query(`SET LOCAL synchronous_commit = ${mode}; ${WRITE}`);
+  };
+  return {
+    flushed: () => write("on"),
+    unflushed: () => write("off"),
+    close: () => void client.end().catch(() => {}),
+  };
+}
+
+/** With `commit_siblings = 0`, the server sleeps before every flush, also if no other transaction is active. */
+export async function delayCommits(server: PostgresServer, delayMs: number): Promise<void> {
+  await server.query(`
+    ALTER ROLE ALL SET commit_siblings = 0;
+    ALTER ROLE ALL SET commit_delay = ${Math.round(delayMs * 1_000)}`);
+}
