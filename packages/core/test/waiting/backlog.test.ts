@@ -210,11 +210,11 @@ test("a synchronous provider lets the event loop run while the backlog drains", 
   await using locks = createLocks({
     provider: { ...faultyProvider(), clock: systemClock, tryAcquire, release },
   });
-  const calls = Array.from({ length: CALL_COUNT }, (_, index) =>
+  const calls = Array.from({ length: 2 * CALL_COUNT }, (_, index) =>
     acquireLease(locks, `name-${index}`, PATIENT),
   );
-  // The prompt retries of the first 250 ms need no slot.
-  await sleep(systemClock, 500);
+  // The calls enter the backlog in the first round after their prompt retries.
+  await sleep(systemClock, 1_500);
   counts.isUp = true;
   const ticker = setInterval(() => (counts.sinceTurn = 0), 1);
   await Promise.all(calls).finally(() => clearInterval(ticker));
