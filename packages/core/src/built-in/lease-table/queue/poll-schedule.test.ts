@@ -29,7 +29,14 @@ test.each([
 ])(
   "behind $position waiters, with writes of $writeMs ms, a waiter polls after $intervalMs ms",
   ({ position, writeMs, intervalMs }) => {
-    const waiter = { id: String(position), writeMs, waitedMs: 0, nameCount: 1, maxQueued: 8 };
+    const waiter = {
+      id: String(position),
+      writeMs,
+      waitedMs: 0,
+      polledAtMs: 0,
+      nameCount: 1,
+      maxQueued: 8,
+    };
     expect(new PollSchedule(0).pollAtMs(0, waiter, READING)).toBe(intervalMs);
   },
 );
@@ -41,7 +48,14 @@ test.each([
 ])(
   "with maxQueued $maxQueued, the fourth waiter polls after $intervalMs ms if the last grant was $sinceGrantMs ms ago",
   ({ maxQueued, sinceGrantMs, intervalMs }) => {
-    const waiter = { id: "3", writeMs: 1, waitedMs: sinceGrantMs, nameCount: 1, maxQueued };
+    const waiter = {
+      id: "3",
+      writeMs: 1,
+      waitedMs: sinceGrantMs,
+      polledAtMs: 0,
+      nameCount: 1,
+      maxQueued,
+    };
     const reading = { ...READING, nowUs: sinceGrantMs * 1_000 };
     expect(new PollSchedule(0).pollAtMs(0, waiter, reading)).toBe(intervalMs);
   },
@@ -54,7 +68,14 @@ test.each([
 ])(
   "outside the queue, a waiter that has waited for $waitedMs ms polls after $intervalMs ms",
   ({ waitedMs, intervalMs }) => {
-    const waiter = { id: "outside", writeMs: 1, waitedMs, nameCount: 1, maxQueued: 8 };
+    const waiter = {
+      id: "outside",
+      writeMs: 1,
+      waitedMs,
+      polledAtMs: 0,
+      nameCount: 1,
+      maxQueued: 8,
+    };
     expect(new PollSchedule(0).pollAtMs(0, waiter, READING)).toBe(intervalMs);
   },
 );
@@ -66,8 +87,19 @@ test.each([
 ])(
   "400 ms after a grant, waiter $id polls after $intervalMs ms if the store's intervals are $intervalsMs",
   ({ id, intervalsMs, intervalMs }) => {
-    const waiter = { id, writeMs: 1, waitedMs: 0, nameCount: 1, maxQueued: 8 };
+    const waiter = { id, writeMs: 1, waitedMs: 0, polledAtMs: 0, nameCount: 1, maxQueued: 8 };
     const reading = { ...READING, nowUs: 400_000 };
     expect(new PollSchedule(0, intervalsMs).pollAtMs(0, waiter, reading)).toBe(intervalMs);
+  },
+);
+
+test.each([
+  { id: "0", dueMs: 2 },
+  { id: "1", dueMs: 8 },
+])(
+  "after a poll from 0 to 5 ms, the next poll of waiter $id is due at $dueMs ms",
+  ({ id, dueMs }) => {
+    const waiter = { id, writeMs: 1, waitedMs: 0, polledAtMs: 0, nameCount: 1, maxQueued: 8 };
+    expect(new PollSchedule(0).pollAtMs(5, waiter, READING)).toBe(dueMs);
   },
 );

@@ -18,6 +18,8 @@ interface Waiter {
   /** The duration of the waiter's first request. */
   readonly writeMs: number;
   readonly waitedMs: number;
+  /** When the last poll started. */
+  readonly polledAtMs: number;
   /** The number of names that the process waits for. With many names, it polls less often. */
   readonly nameCount: number;
   readonly maxQueued: number;
@@ -53,8 +55,12 @@ export class PollSchedule {
     return this.#nextMultiple(sentAtMs, this.#refreshMs);
   }
 
+  /** The result can be in the past. */
   pollAtMs(nowMs: number, waiter: Waiter, reading: Reading): number {
-    return this.#nextMultiple(nowMs, this.#intervalMs(waiter, reading));
+    const intervalMs = this.#intervalMs(waiter, reading);
+    // A round trip often outlasts the shortest interval. Skipping the next multiple would then double the delay.
+    const isShortest = intervalMs === INTERVALS_MS[0];
+    return this.#nextMultiple(isShortest ? waiter.polledAtMs : nowMs, intervalMs);
   }
 
   /** Polls are frequent only near the front of a queue that has moved recently. */
