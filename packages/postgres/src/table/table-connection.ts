@@ -7,7 +7,6 @@ import type {
   StoreConnection,
 } from "@holdfast/core/lease-table";
 import type { Finding } from "@holdfast/core/provider";
-import { isStatementError } from "../protocol/severity.ts";
 import type { LockedRows } from "./locked-rows.ts";
 import { doctorSql, tableFindings } from "./table-doctor.ts";
 import { codedError, type TableSession, type TextRow } from "./table-session.ts";
@@ -24,6 +23,8 @@ const AGE_MS_MIN = 250;
  */
 const UNUSABLE_STATEMENT = ["26000", "42P05", "0A000"];
 const LOCK_TIMEOUT = "55P03";
+/** The role may not call a function, or a compatible server lacks it. */
+const UNAVAILABLE_CHECK = /^(42|0A)/;
 
 /** How a connection prepares its statements for one row. */
 export interface Preparation {
@@ -162,8 +163,8 @@ export class TableConnection implements StoreConnection {
     try {
       return (await this.#session.query(RUNNING_SQL, values)).length > 0;
     } catch (error) {
-      // The role may be denied access to the view.
-      if (isStatementError(error)) return false;
+      // Without the check, blocked statements can accumulate, but refusing every request would never end.
+      if (UNAVAILABLE_CHECK.test(Object(error).code)) return false;
       throw error;
     }
   }

@@ -58,10 +58,17 @@ export async function* heldLocks(
   } while (cursor !== undefined);
 }
 
-export async function findings(connection: AnyConnection): Promise<readonly Finding[]> {
+export async function findings(
+  store: AnyStore,
+  connection: AnyConnection,
+): Promise<readonly Finding[]> {
   const found = await connection.doctor();
-  // The check fails if the table is missing or inaccessible, which the store's own findings cover.
-  const what = await connection.checkTable?.().catch(() => undefined);
+  const what = await connection.checkTable?.().catch((error: unknown) => {
+    // The store's own findings cover a missing or inaccessible table. After any other failure, it must not pass as sound.
+    const isCovered = found.some(({ severity }) => severity === "error");
+    if (isCovered || store.classify(error).recovery === "create-table") return undefined;
+    throw error;
+  });
   if (what === undefined) return found;
   return [{ severity: "error", what, remedy: INVALID_TABLE_REMEDY }, ...found];
 }
