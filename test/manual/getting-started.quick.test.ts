@@ -109,6 +109,17 @@ describe("the guide", () => {
     await run(`node "${tsc}" --strict --module nodenext --types node --skipLibCheck server.mts`);
   });
 
+  test("a server that starts during a restart guard waits for it", async () => {
+    await using backend = await startRedis();
+    const url = `${backend.url}?restartGuardMs=3000`;
+    await using locks = await connectLocks(url);
+    const lease = await locks.acquire("lost", { ttlMs: 60_000 });
+    await backend.restart({ keepData: false });
+    await expect.poll(() => lease.signal.aborted, POLL).toBe(true);
+    const { child } = await startService(url);
+    expect(child.exitCode).toBeNull();
+  });
+
   test.for([
     { scheme: "redis:", signal: "SIGINT" as const, start: () => startRedis() },
     { scheme: "postgres+table:", signal: "SIGTERM" as const, start: () => startPostgres() },
