@@ -103,11 +103,11 @@ test.each([{}, READ])("G-01 a batch grants nothing during a restart guard: %j", 
   expect(await server.command("GET", "holdfast:fence")).toBe(guard);
 });
 
-test("a batch of readers enters with one ZADD and leaves with one ZREM", async () => {
+test("a batch of readers enters with one ZADD, and costs one command per reader in each direction", async () => {
   const provider = await busyProvider();
   const readers = requests("", { ...READ, description: "reader" });
   const entered = await counted(() => takeEach(provider, readers));
-  expect(entered.calls).toMatchObject({ evalsha: 1, zadd: 1, exists: 3, set: COUNT + 2 });
+  expect(entered.calls).toMatchObject({ evalsha: 1, zadd: 1, exists: 2, set: COUNT + 2 });
   expectRising(entered.result);
   const { holders, fencingToken } = await provider.inspect(READ.name);
   expect(holders).toMatchObject(readers.map(() => ({ units: 1, description: "reader" })));
@@ -115,7 +115,8 @@ test("a batch of readers enters with one ZADD and leaves with one ZREM", async (
 
   const left = await counted(() => releaseEach(provider, [...readers, request("", READ)]));
   expect(left.result).toEqual([...readers.map(() => "released"), "absent"]);
-  expect(left.calls).toMatchObject({ evalsha: 1, zrem: 1, del: 2, zscore: COUNT + 1 });
+  expect(left.calls).toMatchObject({ evalsha: 1, zrem: COUNT + 1, del: 1, zrange: 2 });
+  expect(left.calls).not.toHaveProperty("zscore");
   expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
 });
 

@@ -78,6 +78,17 @@ test("G-01 one reader's minimum hold does not shorten the lock of another", asyn
   }
 });
 
+test("G-01 a release behind more expired permits than it can remove keeps the other readers", async () => {
+  await using locks = locksOf("a reader");
+  await using other = locksOf("another");
+  await other.acquire("e", { shared: true });
+  const leaving = await locks.acquire("e", { shared: true });
+  const expired = Array.from({ length: 10_001 }, (_, at) => ["1", `crashed-${at}`]);
+  await server.command("ZADD", "holdfast:{e}:s", ...expired.flat());
+  expect(await leaving.release()).toBe("released");
+  expect(await locks.tryAcquire("e")).toBeUndefined();
+});
+
 test("G-07 a request for many permits is not overtaken, and a lower limit counts all holders", async () => {
   await using small = locksOf("small");
   await using large = locksOf("large");
