@@ -8,7 +8,7 @@ import { ProgramProcess, until } from "../../tools/test-servers/dist/index.js";
 
 /**
  * Starts a workload in the benchmark's web app, and ends it as the first argument describes. Prints the engine's
- * containers, and the run's last phase, as JSON. The engine must have no other user.
+ * containers, the run's last phase and its skipped backends, as JSON. The engine must have no other user.
  */
 const MAIN_FILE = fileURLToPath(new URL("../../apps/bench/dist/web/web-main.js", import.meta.url));
 const WAIT_MS_MAX = 120_000;
@@ -42,8 +42,11 @@ try {
     web.signalGroup("SIGHUP");
     return web.exitCode().then(() => "{}");
   };
-  const { phase, log } = JSON.parse(await (how === "hang-up" ? hangUp() : send("stop", {})));
-  process.stdout.write(JSON.stringify({ during, after: await containerCount(), phase, log }));
+  const ended = JSON.parse(await (how === "hang-up" ? hangUp() : send("stop", {})));
+  const { phase, log, workload: { notMeasured } = {} } = ended;
+  process.stdout.write(
+    JSON.stringify({ during, after: await containerCount(), phase, log, notMeasured }),
+  );
 } finally {
   web.child.kill("SIGINT");
   await web.exitCode();

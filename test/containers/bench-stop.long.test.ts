@@ -12,7 +12,12 @@ async function endRun(how: string): Promise<{ readonly log?: readonly string[] }
 }
 
 test("Stop in the benchmark's page removes every container", async () => {
-  expect(await endRun("measuring")).toMatchObject({ during: 6, after: 0, phase: "stopped" });
+  expect(await endRun("measuring")).toMatchObject({
+    notMeasured: [],
+    during: 6,
+    after: 0,
+    phase: "stopped",
+  });
 });
 
 test("Stop while the servers start removes their containers, and starts no more", async () => {

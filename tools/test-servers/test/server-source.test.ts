@@ -1,8 +1,10 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
+import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { promisify } from "node:util";
 import { afterEach, expect, test, vi } from "vitest";
+import { findDockerEngine } from "../src/harness/docker-engine.ts";
 import { findServer } from "../src/harness/find-server.ts";
 import { ensureServers, kubernetesKind, Stopwatch, startRedis } from "../src/index.ts";
 import { redisKind } from "../src/redis/plan.ts";
@@ -80,6 +82,17 @@ test("a Docker engine that accepts but never responds costs less than a second",
   expect(found).toHaveProperty("explanation", expect.stringContaining("not reachable"));
   for (const socket of sockets) socket.destroy();
   engine.close();
+});
+
+test("a Docker engine that has responded is not pinged again", async () => {
+  let pingCount = 0;
+  await using engine = createHttpServer((_request, response) => response.end(String(++pingCount)));
+  await once(engine.listen(0, "127.0.0.1"), "listening");
+  const address = `tcp://127.0.0.1:${(engine.address() as AddressInfo).port}`;
+  vi.stubEnv("DOCKER_HOST", address);
+  const found = await Promise.all([findDockerEngine(), findDockerEngine()]);
+  expect([...found, await findDockerEngine()]).toEqual([address, address, address]);
+  expect(pingCount).toBe(1);
 });
 
 const onDocker = test.runIf(redisSource === "docker");

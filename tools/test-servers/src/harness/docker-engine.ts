@@ -6,6 +6,9 @@ import { join } from "node:path";
 /** Timeout for pinging an engine. If an engine hangs, every test process waits this long once. */
 const PING_TIMEOUT_MS = 800;
 
+/** The pending and successful pings. A second ping could time out while the first one's caller loads Testcontainers. */
+const pings = new Map<string, Promise<boolean>>();
+
 /**
  * Returns the address of a Docker engine that responds, or undefined.
  *
@@ -14,8 +17,15 @@ const PING_TIMEOUT_MS = 800;
  */
 export async function findDockerEngine(): Promise<string | undefined> {
   const addresses = engineAddresses();
-  const responded = await Promise.all(addresses.map((address) => responds(address)));
+  const responded = await Promise.all(addresses.map(respondsOnce));
   return addresses.find((_address, index) => responded[index]);
+}
+
+async function respondsOnce(address: string): Promise<boolean> {
+  const ping = pings.get(address) ?? responds(address);
+  pings.set(address, ping);
+  if (!(await ping)) pings.delete(address);
+  return await ping;
 }
 
 /** Candidate engine addresses, in order of preference. */
