@@ -12,7 +12,7 @@ import { connectLocks } from "../src/index.ts";
 
 /** After a notice that it has asked for, a driver reconnects only to the announced node. */
 const REQUEST = "MAINT_NOTIFICATIONS";
-/** Without a login, a single server is used with RESP2, which has no notices anyway. */
+/** Only RESP3 has notices. A single server is used with it only by node-redis, and only with a password alone. */
 const password = "secret";
 const TOPOLOGIES = ["a single server", "Redlock", "Sentinel", "Cluster"] as const;
 
@@ -66,7 +66,8 @@ describe.each(["ioredis", "redis"])("with the driver %s", (driver) => {
     );
     await lease.release();
     await waiting;
-    expect(sent().includes("HELLO\r\n$1\r\n3\r\n")).toBe(true);
+    const usesResp3 = driver === "redis" || topology === "Sentinel" || topology === "Cluster";
+    expect(sent().includes("HELLO\r\n$1\r\n3\r\n")).toBe(usesResp3);
     expect(sent().includes(REQUEST)).toBe(false);
   });
 
