@@ -19,8 +19,8 @@ interface BatchedScript {
   readonly keyCount: number;
   /** In a batch, any later argument of the script is nil. */
   readonly argCount: number;
-  /** The number of leading keys that a repeat shares, because it is for the same name. Default: none. */
-  readonly nameKeyCount?: number;
+  /** The number of final keys that a repeat has of its own. If it shares any others, it is for the same name. */
+  readonly holderKeyCount: number;
 }
 
 /** The scripts of a batch, and the operands that are sent once for all items. Positions start at 1, as in Lua. */
@@ -46,12 +46,13 @@ export interface BatchHeader {
  * except that they use offsets into KEYS and ARGV and share one reading of the clock.
  *
  * KEYS: the common key, then each item's other keys. ARGV: a string with one letter per item, the common arguments,
- * then each item's terms and holder. A repeat has only its holder and that holder's keys. Each item returns its script's reply, or '!' and an error.
+ * then each item's terms and holder. A repeat has only its holder and that holder's keys. Each item returns its
+ * script's reply, or '!' and an error.
  */
 export function batchScript(layout: BatchLayout, fastPath = ""): BatchScript {
   const { parts, commonArgs } = layout;
   const entries = parts.map((part) => {
-    const counts = [part.keyCount - 1, holderKeyCount(part), part.argCount - commonArgs.length];
+    const counts = [part.keyCount - 1, part.holderKeyCount, part.argCount - commonArgs.length];
     const isTogether = part.script.text.includes(TOGETHER);
     return `${part.letter} = {${asFunction(part, layout)}, ${counts}, ${isTogether}}`;
   });
@@ -81,16 +82,13 @@ ${each("item")}`;
   return { ...script(source), ...layout };
 }
 
-function holderKeyCount({ keyCount, nameKeyCount = 1 }: BatchedScript): number {
-  return keyCount - nameKeyCount;
-}
-
 /** Rewrites a script as a Lua function that takes an item's offsets into KEYS and ARGV, and the holders to serve. */
 function asFunction(part: BatchedScript, { commonKey, commonArgs }: BatchLayout): string {
   const key = (at: number): string => {
     if (at === commonKey) return "KEYS[1]";
-    const ofHolder = at > (part.nameKeyCount ?? 0) ? ` + nth * ${holderKeyCount(part)}` : "";
-    return `KEYS[k + ${at > commonKey ? at - 1 : at}${ofHolder}]`;
+    const offset = at > commonKey ? at - 1 : at;
+    if (offset < part.keyCount - part.holderKeyCount) return `KEYS[k + ${offset}]`;
+    return `KEYS[k + ${offset} + nth * ${part.holderKeyCount}]`;
   };
   const arg = (at: number): string => {
     if (at === 1) return `ARGV[a + ${part.argCount - commonArgs.length} + nth]`;

@@ -191,7 +191,7 @@ function batched(batch: BatchScript, requests: readonly Request[]): Request {
       args.push(...itemArgs.filter((_, at) => batch.commonArgs.includes(at + 1)));
     }
     const [holder = "", ...terms] = itemArgs.filter((_, at) => !batch.commonArgs.includes(at + 1));
-    const nameKeys = itemKeys.splice(0, (part.nameKeyCount ?? 1) - 1);
+    const nameKeys = itemKeys.splice(0, itemKeys.length - part.holderKeyCount);
     const repeated = JSON.stringify([part.letter, nameKeys, terms]);
     const isRepeat = repeated === previous;
     previous = repeated;
