@@ -72,8 +72,19 @@ test("waiters are counted across all names", async () => {
   queues.renewer.stop();
 });
 
-test("the queues of a burst are evicted when they become idle", async () => {
+test("the queue of a free name is removed with its lease", async () => {
   const { queues, settings } = made();
+  const lease = await queues.open("a").join("wait", settings.defaults);
+  expect(queues.find("a")).toBeDefined();
+  await lease?.release();
+  expect(queues.find("a")).toBeUndefined();
+});
+
+test("the queues of a burst are evicted when they become idle, although they have a history", async () => {
+  const provider = memory();
+  // On a backend with a polled queue, every name remembers its last release.
+  const capabilities = { ...provider.capabilities, waiting: "poll" };
+  const { queues, settings } = made(Object.assign(provider, { capabilities }));
   const names = Array.from({ length: 10_000 }, (_, index) => `${index}`);
   const leases = await Promise.all(
     names.map((name) => queues.open(name).join("wait", settings.defaults)),

@@ -4,7 +4,6 @@ import type { HeldLease } from "../lease/held-lease.ts";
 import type { AcquireSettings } from "../options/settings.ts";
 import { isSameShare } from "../options/share-options.ts";
 import { rejectedForCaller } from "../tracking/at-caller.ts";
-import { onAbort } from "./on-abort.ts";
 import type { Repeats } from "./repeats.ts";
 
 /**
@@ -31,8 +30,9 @@ export class Waiter {
   repeats: Repeats | undefined = undefined;
   previous: Waiter | undefined = undefined;
   next: Waiter | undefined = undefined;
-  #timer: Timer | undefined;
-  #removeAbortListener: (() => void) | undefined;
+  timer: Timer | undefined = undefined;
+  /** Stops listening to the caller's signal. */
+  unsubscribe: (() => void) | undefined = undefined;
 
   constructor(kind: WaiterKind, settings: AcquireSettings, mark: number) {
     this.kind = kind;
@@ -49,7 +49,7 @@ export class Waiter {
 
   /** True if the wait has a timeout or an abort signal. */
   get isCancellable(): boolean {
-    return this.#timer !== undefined || this.#removeAbortListener !== undefined;
+    return this.timeoutAtMs !== undefined || this.settings.signal !== undefined;
   }
 
   /** True once the caller's signal has aborted, even before its listeners have run. */
@@ -64,24 +64,5 @@ export class Waiter {
   accepts(lock: Pick<AcquireSettings, "ttlMs" | "renewable" | "share">): boolean {
     const { ttlMs, renewable, share } = this.settings;
     return lock.ttlMs === ttlMs && lock.renewable === renewable && isSameShare(lock.share, share);
-  }
-
-  /** Stores the timeout's timer and listens to the caller's signal. */
-  watch(timer: Timer | undefined, abort: () => void): void {
-    this.#timer = timer;
-    const { signal } = this.settings;
-    if (signal !== undefined) this.#removeAbortListener = onAbort(signal, abort);
-  }
-
-  /** Call it only after the previous timer has fired. */
-  replaceTimer(timer: Timer): void {
-    this.#timer = timer;
-  }
-
-  unwatch(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
-    this.#removeAbortListener?.();
-    this.#removeAbortListener = undefined;
   }
 }

@@ -1,0 +1,81 @@
+import { expect, test, vi } from "vitest";
+import { createLocks, manualClock, memory } from "../../src/index.ts";
+import { faultyProvider, settled } from "../support/faulty-provider.ts";
+
+const NEVER = new Promise<never>(() => undefined);
+
+test("calls for free names share one timer for their waitMs", async () => {
+  const provider = faultyProvider();
+  provider.faults.acquire = async (_, real) => real();
+  const locks = createLocks({ provider, waitMs: 5_000 });
+  await locks.using("first", () => undefined);
+  // A manual clock sets a new timer where the system's is only referenced again.
+  const { setTimer } = provider.clock;
+  const spy = vi.spyOn(provider.clock, "setTimer");
+  spy.mockImplementation((...args) => {
+    const timer = setTimer.apply(provider.clock, args);
+    return { cancel: () => timer.cancel(), keepAlive: () => true };
+  });
+  for (let index = 0; index < 100; index += 1) await locks.using(`${index}`, () => undefined);
+  await locks.usingAll(["a", "b", "c"], () => undefined);
+  expect(spy.mock.calls.length).toBeLessThanOrEqual(1);
+});
+
+test("G-20 unanswered calls end at their own waitMs, whichever began first", async () => {
+  const provider = faultyProvider();
+  const { clock } = provider;
+  provider.faults.acquire = () => NEVER;
+  const locks = createLocks({ provider });
+  const waits = [5_000, 40, 1, 1_200, 333];
+  const tookMs: Promise<number>[] = [];
+  for (const waitMs of waits) {
+    const startedAtMs = clock.monotonicMs();
+    const call = settled(locks.acquire(`${waitMs}`, { waitMs }));
+    tookMs.push(call.then(() => clock.monotonicMs() - startedAtMs));
+    await clock.advance(7);
+  }
+  await clock.advance(10_000);
+  expect(await Promise.all(tookMs)).toEqual(waits);
+});
+
+test("G-20 a block of the event loop that ends before waitMs does not extend it", async () => {
+  const provider = faultyProvider();
+  const { clock } = provider;
+  provider.faults.acquire = () => NEVER;
+  const timers: (() => void)[] = [];
+  const held = vi.spyOn(clock, "setTimer").mockImplementation((_, callback) => {
+    timers.push(callback);
+    return { cancel: () => undefined };
+  });
+  const startedAtMs = clock.monotonicMs();
+  const call = settled(createLocks({ provider }).acquire("a", { waitMs: 2_000 }));
+  const tookMs = call.then(() => clock.monotonicMs() - startedAtMs);
+  held.mockRestore();
+  await clock.advance(1_900);
+  for (const fire of timers) fire();
+  await clock.advance(5_000);
+  expect(await tookMs).toBe(2_000);
+});
+
+test("a refused call times out under fake timers that leave the clock alone", async () => {
+  const provider = memory();
+  const locks = createLocks({ provider, waitMs: 5_000 });
+  await locks.using("warm", () => undefined);
+  await using _held = await createLocks({ provider }).acquire("a", { ttlMs: 60_000 });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  try {
+    const call = settled(locks.acquire("a"));
+    await vi.advanceTimersByTimeAsync(5_000);
+    expect((await call).error?.code).toBe("WAIT_TIMEOUT");
+  } finally {
+    vi.useRealTimers();
+  }
+});
+
+test("close() leaves no timer", async () => {
+  const clock = manualClock();
+  const locks = createLocks({ provider: memory({ clock }), waitMs: 5_000 });
+  await locks.using("a", () => undefined);
+  await locks.close();
+  expect(clock.pendingTimers).toBe(0);
+});
