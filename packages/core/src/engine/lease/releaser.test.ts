@@ -24,7 +24,8 @@ test("a release request has the required fields and the grant's state, if any", 
       deadlineMs: 900,
       renewAtMs: 300,
     });
-    expect({ ...new NewRelease(holding) }).toStrictEqual({ ...REQUEST, ...more });
+    const expected = { ...REQUEST, mayBeUndone: true, ...more };
+    expect({ ...new NewRelease(holding) }).toStrictEqual(expected);
   }
 });
 
