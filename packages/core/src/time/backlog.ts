@@ -72,9 +72,11 @@ export class Backlog {
       this.#roundTimer?.cancel();
       this.#roundTimer = undefined;
     } else if (this.#failedCount > 0) {
+      const roundAtMs = this.#roundAtMs;
       const onRound = (): void => {
         this.#roundTimer = undefined;
-        this.#failedCount = 0;
+        // A timer can fire slightly early, or after another retry has started this round.
+        if (this.#roundAtMs === roundAtMs) this.#failedCount = 0;
         this.#serve();
       };
       this.#roundTimer ??= withoutAsyncContext(() =>

@@ -30,7 +30,7 @@ function service(acquire: Acquire, condition: Condition) {
     const now = server.conditionOf(name);
     inFlightCount += 1;
     server.inFlightMax = Math.max(server.inFlightMax, inFlightCount);
-    await sleep(clock, now === "silent" ? 2_000 : server.responseMs);
+    if (server.responseMs > 0) await sleep(clock, now === "silent" ? 2_000 : server.responseMs);
     inFlightCount -= 1;
     const retryAfterMs = 18_000 - clock.monotonicMs();
     if (now === "up" || (now === "guarded" && retryAfterMs <= 0)) return real();
@@ -102,6 +102,16 @@ describe.each([
     expect(results).toEqual({ BACKEND_UNAVAILABLE: CALL_COUNT });
     expect(Math.min(...durationsMs)).toBeGreaterThanOrEqual(10_000);
     expect(Math.max(...durationsMs)).toBeLessThanOrEqual(msMax);
+  });
+
+  test("G-21 has 128 retries in a round if they fail at once", async () => {
+    const { provider, server, callMany, advanceTo } = service(acquire, "down");
+    server.responseMs = 0;
+    await callMany(PATIENT);
+    await advanceTo(3_100);
+    provider.acquires.length = 0;
+    await advanceTo(6_100);
+    expect(provider.acquires).toHaveLength(SLOT_COUNT * 4);
   });
 
   test("outlasts a fault that follows its sleep in a guard", async () => {
