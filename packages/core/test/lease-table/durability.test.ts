@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createLocks, type Lease } from "../../src/index.ts";
+import { createLocks, type ManagedLease } from "../../src/index.ts";
 import {
   applyWrite,
   leaseTable,
@@ -40,7 +40,7 @@ class LazyRow {
     return createLocks({ provider, localHandoffMax: 0 });
   }
 
-  isDurable({ fencingToken }: Lease): boolean {
+  isDurable({ fencingToken }: ManagedLease): boolean {
     const holders = this.durable ? summarizeBody(this.durable.body).holders : [];
     return holders.some(({ token }) => BigInt(token) * TOKENS_PER_GRANT === fencingToken);
   }
