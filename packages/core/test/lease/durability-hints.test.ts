@@ -22,7 +22,8 @@ describe("a release", () => {
     ["an extension", (locks) => locks.using("a", (lease) => lease.extend(60_000))],
     [
       "a failed job of once",
-      (locks) => settled(locks.once("a", () => Promise.reject(new Error("failed")), { everyMs: 60_000 })),
+      (locks) =>
+        settled(locks.once("a", () => Promise.reject(new Error("failed")), { everyMs: 60_000 })),
     ],
     [
       "a ticket",
@@ -30,6 +31,20 @@ describe("a release", () => {
     ],
   ])("after %s must be durable", async (_, use) => {
     expect(await mayBeUndone(use)).toEqual([false]);
+  });
+
+  test("of a grant whose caller has left must be durable", async () => {
+    const provider = faultyProvider();
+    const locks = createLocks({ provider });
+    const caller = new AbortController();
+    provider.faults.acquire = async (_, real) => {
+      const grant = await Promise.resolve(real());
+      caller.abort();
+      return grant;
+    };
+    await settled(locks.once("a", work, { everyMs: 60_000, ttlMs: 1_000, signal: caller.signal }));
+    await locks.close();
+    expect(provider.releases).toMatchObject([{ inDoubt: false, mayBeUndone: false }]);
   });
 
   test("after a minimum hold must be durable", async () => {
