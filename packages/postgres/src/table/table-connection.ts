@@ -122,7 +122,7 @@ export class TableConnection implements StoreConnection {
 
   async read(names: readonly string[], isAfterWrite: boolean): Promise<readonly Row[]> {
     const rows =
-      names.length === 1
+      names.length === 1 && this.#prepared !== undefined
         ? await this.#queryOne(isAfterWrite ? "readOneLatest" : "readOne", names)
         : await this.#session.query(this.#sql[isAfterWrite ? "readLatest" : "read"], [names]);
     return rows.map(rowOf);

@@ -66,8 +66,8 @@ export function tableSql(schema: string, name: string, isQuery: boolean): TableS
   const table = `${quote(schema)}.${quote(name)}`;
   const parameter = isQuery ? textParameter : typedParameter;
   const names = parameter(1, "text[]");
-  const select = `SELECT name, format, body, ${NOW} AS now FROM ${table} WHERE name =`;
-  const [read, readOne] = [`${select} ANY(${names})`, `${select} ${parameter(1, "text")}`];
+  const select = `SELECT name, format, body, ${NOW} AS now`;
+  const read = `${select} FROM ${table} WHERE name = ANY(${names})`;
   // A standby may lag, so it returns no rows. The write that follows then reports that the server is read-only.
   const isPrimary = "current_setting('transaction_read_only') = 'off'";
   return {
@@ -82,8 +82,8 @@ export function tableSql(schema: string, name: string, isQuery: boolean): TableS
     ...writeSql(table, isQuery),
     read,
     readLatest: `${read} AND ${isPrimary}`,
-    readOne,
-    readOneLatest: `${readOne} AND ${isPrimary}`,
+    readOne: `${select} ${fromIndex(table)}`,
+    readOneLatest: `${select} ${fromIndex(table, isPrimary)}`,
     scan: `SELECT name, ${NOW} - free_at AS idle FROM ${table} WHERE name >= $1
       ORDER BY name LIMIT ${parameter(2, "bigint")}`,
     remove: `DELETE FROM ${table} WHERE name = ANY(ARRAY(SELECT name FROM ${table}
@@ -113,8 +113,8 @@ function writeSql(table: string, isQuery: boolean): WriteSql {
     writeOne: one(waitsBriefly, eighth),
     writeMany: many(waitsBriefly, eighth),
     // A plain read takes neither a row lock nor a transaction ID, unlike an upsert whose condition fails.
-    poll: `WITH skipped AS (SELECT name, format, body, ${NOW} AS now, 'skipped'::text AS outcome FROM ${table}
-      WHERE name = ${scalars[0]} AND strpos(body, ${eighth}) > 0 AND strpos(body, ${parameter(9, "text")}) = 0),
+    poll: `WITH skipped AS (SELECT name, format, body, ${NOW} AS now, 'skipped'::text AS outcome
+      ${fromIndex(table, `strpos(body, ${eighth}) > 0 AND strpos(body, ${parameter(9, "text")}) = 0`)}),
     written AS (${one(`NOT EXISTS (TABLE skipped) AND ${waitsBriefly}`)})
     TABLE skipped UNION ALL TABLE written`,
     writeUnlocked: `WITH unmoved AS (SELECT name, format, stamp FROM ${table}
@@ -125,6 +125,16 @@ function writeSql(table: string, isQuery: boolean): WriteSql {
     written AS (${many(`w.name <> ALL(ARRAY(SELECT name FROM locked)) AND ${waitsLong}`)})
     TABLE locked UNION ALL TABLE written`,
   };
+}
+
+/**
+ * Selects the row `$1` in a prepared statement. For `name = $1`, the server would cache a sequential scan while the table is
+ * small, and keep it until the next `ANALYZE`. The planner expects 1,000 rows from this series, so it picks the plan that
+ * returns the first row soonest, which is the index.
+ */
+function fromIndex(table: string, condition = "true"): string {
+  return `FROM ${table}, generate_series(1, (SELECT 1))
+    WHERE name BETWEEN $1::text AND $1::text AND ${condition} ORDER BY name LIMIT 1`;
 }
 
 /** Changes a setting until the end of the transaction. The expression's value is the new setting. */
