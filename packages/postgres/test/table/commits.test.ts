@@ -24,6 +24,7 @@ await server.query(`${postgresTable({ url }).schema()}
 /** Long enough that a stalled test still hands off by a read, and sends no renewal. */
 const SETTINGS = { ttlMs: 30_000, localHandoffMaxMs: 10_000 };
 const work = (): void => undefined;
+const realQuery = pg.Client.prototype.query;
 let name = "";
 beforeEach(({ task }) => {
   name = task.id;
@@ -131,9 +132,14 @@ test("the first waiter's poll writes nothing, and takes the lock once it is rele
     await until("the waiter has polled", async () => polls().length > 10);
   });
   expect(flushes).not.toContain(true);
-  await lease.release();
+  // The release directly precedes a poll. Otherwise, the waiter's refresh of its entry could take the lock.
+  vi.mocked(pg.Client.prototype.query).mockImplementation(function (this: pg.Client, ...args) {
+    const send = () => Reflect.apply(realQuery, this, args);
+    return Object(args[0]).name?.endsWith("_poll") ? lease.release().then(send) : send();
+  });
   await waiting;
-  expect(statements().at(-1)).toBe(polls().at(-1));
+  const acquires = statements().filter(({ values }) => `${values?.[3]}`.includes('"acquire"'));
+  expect(acquires.at(-1)).toBe(polls().at(-1));
 });
 
 test("without a prepared statement, a waiter polls by reading", async () => {
