@@ -29,6 +29,10 @@ export interface Client {
 /** The codes with which MongoDB and Atlas reject a user that lacks a privilege. */
 const UNAUTHORIZED = [13, 8000];
 
+/** The messages of version 8 and of earlier drivers. */
+const UNKNOWN_PARAMETER = /unsupported options, at position|^options? .* not supported$/s;
+const SECRET_BEFORE_PARAMETER = /[?&](\w*password|authMechanismProperties)=[^&]*&/i;
+
 export function isUnauthorized(error: unknown): boolean {
   return UNAUTHORIZED.includes(Object(error).code);
 }
@@ -47,15 +51,23 @@ export async function createClient(url: string, options: object): Promise<Client
   try {
     return new MongoClient(url, options);
   } catch (error) {
-    const reason = String(Object(error).message)
-      .replace(/mongodb(\+srv)?:\/\/.*/s, "<url>")
-      .replace("other proxy options are", "proxyPort, proxyUsername or proxyPassword is")
-      .replace(/(?<=options, at position: )\d+/, (position) => withName(url, position));
+    const reason = reasonOf(String(Object(error).message), url);
     throw new LockError(
       "CONFIG_INVALID",
       `mongodb: the driver rejected the connection settings: ${reason}`,
     );
   }
+}
+
+/** Rewrites the driver's message so that it contains no secret. */
+function reasonOf(message: string, url: string): string {
+  if (UNKNOWN_PARAMETER.test(message) && SECRET_BEFORE_PARAMETER.test(url)) {
+    return "url has an unknown parameter, whose name may be part of a password; check the names, and write an & in a password as %26";
+  }
+  return message
+    .replace(/mongodb(\+srv)?:\/\/.*/s, "<url>")
+    .replace("other proxy options are", "proxyPort, proxyUsername or proxyPassword is")
+    .replace(/(?<=options, at position: )\d+/, (position) => withName(url, position));
 }
 
 /** Adds the name of a parameter to its position. An @ in the query suggests that the name is part of a password. */

@@ -16,3 +16,14 @@ test.each([
   expect(create).toThrow(message);
   expect(create).not.toThrow("secret");
 });
+
+test.each([
+  ["ordinary=1", "(ordinary)"],
+  ["proxyPassword=a&secret=b", "write an & in a password as %26"],
+  ["tlsCertificateKeyFilePassword=a&secret", "write an & in a password as %26"],
+])("an unknown parameter in ?%s is reported without a password", async (query, message) => {
+  await using provider = mongodb({ url: `mongodb://127.0.0.1:1/app?${query}` });
+  const error = await provider.ping?.().catch((reason) => reason);
+  expect(error.message).toContain(message);
+  expect(error.message).not.toContain("secret");
+});
