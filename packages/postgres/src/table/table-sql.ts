@@ -51,6 +51,8 @@ const WAS_FREE = "strpos(substr(body, 2), chr(10)) = 0";
 const FIRST_ROW_WAIT = "500ms";
 /** Limits every wait for a row, so that a statement that the client has abandoned does not keep occupying a connection. */
 const ROW_WAIT_MAX = "5s";
+/** A timeout aborts the whole transaction, so `query` does not wait briefly if the application has already written in it. */
+const QUERY_ROW_WAIT = `(SELECT CASE WHEN txid_current_if_assigned() IS NULL THEN '${FIRST_ROW_WAIT}' ELSE '${ROW_WAIT_MAX}' END)`;
 
 /** Returns the expression for the parameter with this number and type. */
 type Parameter = (number: number, type: string) => string;
@@ -106,7 +108,7 @@ function writeSql(table: string, isQuery: boolean): WriteSql {
     `${newRow(fields.map((field) => `w.${field}`))} FROM unnest(${arrays.join()}) AS w(${fields.join()})`,
     `SELECT ${updatedColumns(arrays.map((array) => `(${array})[at]`))} FROM array_position(${names}, t.name) AS at`,
   );
-  const waitsBriefly = `${setLocal("lock_timeout", `'${FIRST_ROW_WAIT}'`)} IS NOT NULL`;
+  const waitsBriefly = `${setLocal("lock_timeout", isQuery ? QUERY_ROW_WAIT : `'${FIRST_ROW_WAIT}'`)} IS NOT NULL`;
   const waitsLong = `${setLocal("lock_timeout", `'${ROW_WAIT_MAX}'`)} IS NOT NULL`;
   const eighth = parameter(8, "text");
   return {

@@ -199,6 +199,21 @@ describe("through query", () => {
     expect(cost).toEqual({ roundTrips: 2, flushes: [true, true] });
   });
 
+  test("a short wait for a row does not roll back the application's writes", async () => {
+    const { client, locks } = await onOneConnection();
+    await locks.using(name, work);
+    const other = await server.connect();
+    onTestFinished(() => other.end());
+    await other.query("BEGIN; SELECT FROM holdfast_locks FOR UPDATE");
+    await client.query("BEGIN; CREATE TABLE orders ()");
+    const attempt = Promise.allSettled([locks.tryUsing(name, work)]);
+    const waiting = "SELECT FROM pg_locks WHERE NOT granted";
+    await until("the statement waits", async () => (await server.query(waiting)).length > 0);
+    await other.query("SELECT pg_sleep(0.6); ROLLBACK");
+    await attempt;
+    expect(await client.query("COMMIT")).toMatchObject({ command: "COMMIT" });
+  });
+
   test.each(["on", "remote_apply"])(
     "the application's commit keeps the level %s",
     async (level) => {
