@@ -34,7 +34,7 @@ async function select(page: Page, ids: readonly string[]): Promise<void> {
 
 /** Starts a short run with the keyboard, and returns the sorted labels of its bars. */
 async function measure(page: Page): Promise<readonly string[]> {
-  await page.getByText("Other libraries, latency and duration").press("Enter");
+  await page.getByText("Other libraries, latency").press("Enter");
   for (const [name, value] of Object.entries(SHORT)) {
     await page.getByRole("textbox", { name }).fill(value);
   }

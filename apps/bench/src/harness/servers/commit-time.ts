@@ -6,7 +6,7 @@ const SAMPLE_COUNT_MAX = 50;
 const MEASURE_MS_MAX = 10_000;
 /** A delay is corrected until the commit time is this close to the setting, relative to it. */
 const TOLERANCE = 0.05;
-const CORRECTION_COUNT_MAX = 4;
+const CORRECTION_COUNT_MAX = 8;
 
 /** How long one backend's server took to make a write durable, before the load. */
 export interface CommitTime {
