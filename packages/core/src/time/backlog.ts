@@ -8,6 +8,8 @@ import { OUTAGE_TIMING } from "./timeouts.ts";
 const SLOT_COUNT = 128;
 /** While the backlog drains, an operation that is due keeps its position for at least this much longer. */
 const EXTENSION_MS_MIN = 5_000;
+/** The last retry of a call is due this long before its `waitMs` ends, which leaves time for a round and a response. */
+export const LAST_RETRY_MS: number = OUTAGE_TIMING.roundMs + 250;
 
 /**
  * Limits the retries of all operations that an outage or a restart guard has delayed.

@@ -1,6 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { spyOnWarnings } from "../../../../test/support/spy-on-warnings.ts";
-import { createLocks, type LockManager, memory, systemClock } from "../../src/index.ts";
+import {
+  type AcquireOptions,
+  createLocks,
+  type LockManager,
+  memory,
+  systemClock,
+} from "../../src/index.ts";
 import { type AcquireRequest, faultError, sleep } from "../../src/provider.ts";
 import { faultyProvider, settled } from "../support/faulty-provider.ts";
 
@@ -10,7 +16,7 @@ const CALL_COUNT = 600;
 const ROUND_CALL_COUNT = 225;
 const PATIENT = { unavailableMs: 3_600_000 };
 
-type Limits = { readonly unavailableMs?: number; readonly signal?: AbortSignal };
+type Limits = Pick<AcquireOptions, "waitMs" | "unavailableMs" | "signal">;
 type Acquire = (locks: LockManager, name: string, limits: Limits) => Promise<unknown>;
 type Condition = "up" | "down" | "silent" | "guarded";
 
@@ -133,6 +139,21 @@ describe.each([
     await advanceTo(9_000);
     expect(results).toEqual({ acquired: CALL_COUNT / 10 });
   });
+
+  test.each([3_000, 3_250, 3_500])(
+    "G-19 retries before a waitMs of %i ends, although a silent shard occupies every slot",
+    async (waitMs) => {
+      const { clock, locks, server, callMany } = service(acquire, "silent");
+      await callMany(PATIENT);
+      await clock.advance(3_000);
+      const upAtMs = clock.monotonicMs() + 1_000;
+      const conditionNow = () => (clock.monotonicMs() < upAtMs ? "down" : "up");
+      server.conditionOf = (name) => (name === "a" ? conditionNow() : "silent");
+      const call = settled(acquire(locks, "a", { waitMs }));
+      await clock.advance(waitMs + 500);
+      expect((await call).error).toBeUndefined();
+    },
+  );
 
   test("does not delay the first request of a new call", async () => {
     const { clock, locks, server, callMany } = service(acquire, "down");

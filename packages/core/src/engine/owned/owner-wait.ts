@@ -1,6 +1,6 @@
 import { LockError } from "../../api/lock-error.ts";
 import type { OwnedGrant } from "../../api/owned-lock.ts";
-import { BacklogPlace } from "../../time/backlog.ts";
+import { BacklogPlace, LAST_RETRY_MS } from "../../time/backlog.ts";
 import { Backoff } from "../../time/backoff.ts";
 import type { Timer } from "../../time/clock.ts";
 import { FaultBackoff } from "../../time/outage.ts";
@@ -129,7 +129,8 @@ export class OwnerWait {
     const leftMs = (): number => endsAtMs - clock.monotonicMs();
     this.#place = faults && (this.#place ?? new BacklogPlace(backlog));
     await sleep(clock, Math.min(delayMs, leftMs()), { signal });
-    if (faults && !signal.aborted) await this.#place?.wait(Math.min(faults.retryDueMs, leftMs()));
+    if (faults === undefined || signal.aborted) return;
+    await this.#place?.wait(Math.min(faults.retryDueMs, leftMs() - LAST_RETRY_MS));
   }
 
   /** Ends a wait whose request is not answered. */
