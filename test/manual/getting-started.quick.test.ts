@@ -78,11 +78,11 @@ async function runLines(script: string): Promise<void> {
   for (const command of script.trim().split("\n")) expect(await run(command)).not.toBe("");
 }
 
-/** Starts the guide's compiled server. `ship` resolves with the status and the body of a response. */
+/** Starts the guide's server. `ship` resolves with the status and the body of a response. */
 async function startService(url: string) {
   const port = await freePort();
   const env = { HOLDFAST_URL: url, PORT: String(port) };
-  const child = spawn(process.execPath, ["server.mjs"], { cwd: project, env });
+  const child = spawn(process.execPath, ["server.mts"], { cwd: project, env });
   onTestFinished(() => void child.kill("SIGKILL"));
   const exited = once(child, "close");
   const failure = child.stderr.toArray().then((chunks) => chunks.join(""));
@@ -106,7 +106,8 @@ describe("the guide", () => {
   beforeAll(async () => {
     save(block("ts app"));
     const tsc = path.join(rootFolder, "node_modules/typescript/bin/tsc");
-    await run(`node "${tsc}" --strict --module nodenext --types node --skipLibCheck server.mts`);
+    const flags = "--noEmit --strict --module nodenext --types node --skipLibCheck";
+    await run(`node "${tsc}" ${flags} server.mts`);
   });
 
   test("a server that starts during a restart guard waits for it", async () => {
