@@ -75,6 +75,18 @@ test("the commit time of a user's server is measured over its TLS settings, and 
   ).toEqual([]);
 });
 
+test("the commit time of advisory locks excludes a synchronous standby, for which they do not wait", async () => {
+  await using server = await startPostgres({
+    settings: { synchronous_standby_names: "absent", synchronous_commit: "local" },
+  });
+  const bench = new WorkloadProcess([...SHORT, "--url", server.url]);
+  expect((await bench.result()).commits?.times).toEqual([
+    { id: "postgres", isSet: false, measuredMs: expect.any(Number) },
+  ]);
+  const waiting = "SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+  expect(await server.query(waiting)).toEqual([]);
+});
+
 test("the scenarios print a user's commit time without the flag, or why it is unknown", async () => {
   await using server = await startPostgres({ settings: SLOW });
   await server.query("CREATE ROLE shop LOGIN; REVOKE ALL ON FUNCTION lo_create FROM PUBLIC");

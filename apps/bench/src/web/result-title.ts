@@ -1,6 +1,7 @@
 import { counted } from "@holdfast/command-line";
 import { startText } from "../report/sections/start-text.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
+import { waitText } from "../workload/conclusion.ts";
 import { pageNaming } from "../workload/naming.ts";
 import type { WorkloadResult } from "../workload/workload-result.ts";
 import { WORKLOAD_DEFAULTS } from "../workload/workload-settings.ts";
@@ -14,6 +15,8 @@ type Facts = readonly (string | false | undefined)[];
 /** Describes a result in one line, with the settings that distinguish it from other runs. */
 export function titleOf({ id, report }: StoredResult): string {
   const { latency, commits, complete, isRunning } = report;
+  // A slow disk keeps its own commit time, whatever was requested.
+  const commitMs = commits?.times.find(({ isSet }) => isSet)?.measuredMs;
   const isEmpty =
     "kind" in report ? report.conclusion.kind === "nothing" : report.results.length === 0;
   const facts: Facts = [
@@ -21,7 +24,7 @@ export function titleOf({ id, report }: StoredResult): string {
     startText(report),
     ...("kind" in report ? workloadFacts(report) : scenarioFacts(report)),
     latency && `${latency.requestedMs} ms latency`,
-    commits?.times.some(({ isSet }) => isSet) && `${commits.requestedMs} ms commit on PostgreSQL`,
+    commitMs !== undefined && `${waitText(commitMs)} commit on PostgreSQL`,
   ];
   const state = [
     isEmpty && "nothing measured",

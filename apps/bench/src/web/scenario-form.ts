@@ -19,7 +19,7 @@ export function scenarioForm(urls: readonly ServerUrl[]): Markup {
   const given = urls.length > 0 ? new ScenarioUserServers(urls) : undefined;
   const usableStrategies = strategies.filter((strategy) => !given?.missing(strategy));
   const usableScenarios = scenarios.filter(({ destructive }) => !(given && destructive));
-  const groups = new Set(usableStrategies.map(({ id }) => groupOf(id)?.title ?? ""));
+  const groups = Map.groupBy(usableStrategies, ({ id }) => groupOf(id)?.title ?? "");
   return html`<details id="choose"><summary>Scenarios: free locks, contention, crashes and more</summary>
 <form id="choices" autocomplete="off">
 ${given && html`<p>The scenarios ignore the selection of backends above, and can use ${given.note.urls.join(", ")}. Each strategy uses only the first servers of its backend.</p>`}
@@ -29,13 +29,7 @@ ${fieldsOf(runFields(!given, QUICK_ROUNDS))}
 <p><small>Latency is added to every round trip between a client and a server. Strategies without a server are then skipped.</small></p>
 <p><label><input type="checkbox" name="watch"> <span>Monitor locks <small>Shows holders, waiters and tokens during the run. The overhead distorts the results.</small></span></label></p>
 ${boxes("Scenarios", "scenarios", usableScenarios)}
-${[...groups].map((title) =>
-  boxes(
-    title,
-    "strategies",
-    usableStrategies.filter(({ id }) => groupOf(id)?.title === title),
-  ),
-)}</form></details>`;
+${Array.from(groups, ([title, members]) => boxes(title, "strategies", members))}</form></details>`;
 }
 
 function boxes(

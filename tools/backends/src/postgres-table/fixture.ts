@@ -66,7 +66,7 @@ export const fixture: BackendFixture<Deployment<PostgresServer>> = {
     },
     packages: ["pg", "knex"],
     targets: tableTargets(id),
-    openCommitProbe,
+    openCommitProbe: (url, tls) => openCommitProbe("table", url, tls),
     delayCommits,
     async calls(server) {
       const [row] = await server.query(COUNT);

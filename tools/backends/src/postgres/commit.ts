@@ -8,20 +8,31 @@ import type { CommitProbe } from "../bench/bench-profile.ts";
  */
 const WRITE = "SELECT lo_unlink(lo_create(0))";
 
-export async function openCommitProbe(url: string, tls?: object): Promise<CommitProbe> {
+/** The `synchronous_commit` of each provider's grants. Advisory locks wait for no standby, except for Neon's storage. */
+const GRANT_LEVELS = {
+  advisory:
+    "CASE WHEN current_setting('synchronous_standby_names') LIKE '%walproposer%' THEN 'on' ELSE 'local' END",
+  table: "'on'",
+} as const;
+
+export async function openCommitProbe(
+  provider: keyof typeof GRANT_LEVELS,
+  url: string,
+  tls?: object,
+): Promise<CommitProbe> {
   const { clientOfUrl } = await import("@holdfast/postgres/url-client");
   const client = (await clientOfUrl(url, tls)) as unknown as Client;
   // A lost connection also rejects the pending query.
   client.on("error", () => {});
   let connected: Promise<unknown> | undefined;
-  const write = async (mode: "on" | "off") => {
+  const write = async (level: string) => {
     connected ??= client.connect();
     await connected;
-    await client.query(`SET LOCAL synchronous_commit = ${mode}; ${WRITE}`);
+    await client.query(`SELECT set_config('synchronous_commit', ${level}, true); ${WRITE}`);
   };
   return {
-    flushed: () => write("on"),
-    unflushed: () => write("off"),
+    flushed: () => write(GRANT_LEVELS[provider]),
+    unflushed: () => write("'off'"),
     close: () => void client.end().catch(() => {}),
   };
 }

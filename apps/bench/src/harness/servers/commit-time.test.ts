@@ -13,3 +13,13 @@ test.each([
   });
   expect({ delayMs, measuredMs }).toEqual(expected);
 });
+
+test("a failed measurement removes the delay, because the rows then state that it is not set", async () => {
+  let delayMs = 0;
+  const measureMs = async () => (delayMs === 0 ? 0.5 : Promise.reject(new Error("no response")));
+  const setting = setCommitMs(2, measureMs, async (ms) => {
+    delayMs = ms;
+  });
+  await expect(setting).rejects.toThrow("no response");
+  expect(delayMs).toBe(0);
+});

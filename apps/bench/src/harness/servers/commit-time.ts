@@ -40,7 +40,7 @@ export async function measureCommitMs(probe: CommitProbe): Promise<number> {
   return await pTimeout(measure(), { milliseconds: MEASURE_MS_MAX, message }).finally(probe.close);
 }
 
-/** Delays commits by what the disk's own time lacks of `requestedMs`, and returns the commit time that results. */
+/** Delays commits by what the disk's own time lacks of `requestedMs`, and returns the commit time that results. A failure removes the delay. */
 export async function setCommitMs(
   requestedMs: number,
   measureMs: () => Promise<number>,
@@ -51,7 +51,10 @@ export async function setCommitMs(
     if (Math.abs(measuredMs - requestedMs) <= TOLERANCE * requestedMs) break;
     delayMs = Math.min(requestedMs, Math.max(0, delayMs + requestedMs - measuredMs));
     await setDelay(delayMs);
-    measuredMs = await measureMs();
+    measuredMs = await measureMs().catch(async (error: unknown) => {
+      await setDelay(0);
+      throw error;
+    });
   }
   return measuredMs;
 }

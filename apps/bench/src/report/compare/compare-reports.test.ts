@@ -159,6 +159,13 @@ describe("a comparison of two runs", () => {
     expect(differences(report(figures), withFlags("--quick"))).toEqual([]);
   });
 
+  test("names the backends to which the --commit of a run did not apply", () => {
+    const after = report({}, { commits: { requestedMs: 2, times: [] } });
+    const { differences, runs } = compareReports({ before: report({}), after });
+    expect(differences).toEqual(["--commit: none → 2 ms"]);
+    expect(runs?.at(-1)).toMatch(/^After: --commit did not apply to redis:/);
+  });
+
   test("reports differences in machine, versions and completeness", () => {
     const before = report({});
     const after = report(

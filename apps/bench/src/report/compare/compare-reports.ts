@@ -4,7 +4,7 @@ import type { Result } from "../../harness/figures/outcome.ts";
 import type { MetricKind } from "../../harness/scenario.ts";
 import type { Comparison, Figure, ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { metricOf } from "../sections/metric-of.ts";
-import { faultWarnings } from "../sections/report-sections.ts";
+import { figureWarnings } from "../sections/report-sections.ts";
 import { change, linesOfBoth, measuredLine, setupChanges } from "./setup.ts";
 import { effortSettings, haveSimilarSlices } from "./slices.ts";
 
@@ -42,12 +42,13 @@ export function compareReports(pair: ReportPair): Comparison {
     if (isCount && !haveSimilarSlices(figure.scenario, pair.before, pair.after)) return [];
     return [{ ...figure, before, after }];
   });
-  const verdicts = figures.map(({ before, after, metric }) =>
-    changeBetween(before, after, isFault(metric)),
-  );
-  const unknownCount = verdicts.filter((verdict) => verdict === "unknown").length;
+  const having = (...verdicts: readonly ReturnType<typeof changeBetween>[]) =>
+    figures.filter(({ before, after, metric }) =>
+      verdicts.includes(changeBetween(before, after, isFault(metric))),
+    );
+  const unknownCount = having("unknown").length;
   return {
-    changes: figures.filter((_, at) => verdicts[at] === "higher" || verdicts[at] === "lower"),
+    changes: having("higher", "lower"),
     comparedCount: figures.length - unknownCount,
     unknownCount,
     runs: linesOfBoth(pair.before, pair.after, runLines),
@@ -57,7 +58,7 @@ export function compareReports(pair: ReportPair): Comparison {
 
 function runLines(run: ScenarioResult): readonly string[] {
   const unfinished = run.isRunning ? " Still running." : " Interrupted.";
-  return [`${measuredLine(run)}${run.complete ? "" : unfinished}`, ...faultWarnings(run)];
+  return [`${measuredLine(run)}${run.complete ? "" : unfinished}`, ...figureWarnings(run)];
 }
 
 /** Describes the first field in which two runs have no results in common. */

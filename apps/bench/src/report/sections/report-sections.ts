@@ -5,7 +5,6 @@ import type { Machine } from "../../harness/machine/machine.ts";
 import { scenarios } from "../../scenarios/all.ts";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import type { WorkloadResult } from "../../workload/workload-result.ts";
-import { byReason } from "./by-reason.ts";
 import { commitLines, commitWarnings } from "./commit-text.ts";
 import { comparisonSection } from "./comparison-section.ts";
 import { backendIdOf } from "./family.ts";
@@ -47,7 +46,8 @@ export function noteSections(report: ScenarioResult): readonly Section[] {
 /** Lists the requested measurements that have no result, grouped by reason. */
 export function gapSections(gaps: readonly Gap[]): readonly Section[] {
   if (gaps.length === 0) return [];
-  const content = byReason(gaps).map(([why, same]): StyledText => {
+  const reasons = Map.groupBy(gaps, ({ why }) => why);
+  const content = Array.from(reasons, ([why, same]): StyledText => {
     const strategies = [...new Set(same.map(({ strategy }) => strategy))].join(", ");
     const scenarioIds = [...new Set(same.map(({ scenario }) => scenario))].join(", ");
     return { text: `${strategies} (${scenarioIds}): ${why}`, tone: "doubt" };
@@ -62,13 +62,9 @@ export function warningsOf(report: ScenarioResult): readonly string[] {
   const rounds = results.flatMap(({ metrics }) => Object.values(metrics).map((one) => one.rounds));
   return [
     ...(results.length === 0 ? ["Nothing was measured."] : []),
-    ...faultWarnings(report),
+    ...figureWarnings(report),
     ...leftoverWarnings(report),
     ...unusedServerWarnings(report),
-    ...commitWarnings(
-      report,
-      results.map(({ strategy }) => backendIdOf(strategy)),
-    ),
     ...(notForGating ? ["Quick run: small differences are not significant."] : []),
     ...(Math.max(...rounds) === 1
       ? [`A single round cannot estimate noise. Use ${moreRounds} or more.`]
@@ -94,7 +90,10 @@ export function busyWarnings({ loadBefore, cores }: Machine): readonly string[] 
   ];
 }
 
-export function faultWarnings({ results, notMeasured }: ScenarioResult): readonly string[] {
+/** The warnings that also apply to a comparison of the figures. */
+export function figureWarnings(report: ScenarioResult): readonly string[] {
+  const { results, notMeasured } = report;
+  const backendIds = results.map(({ strategy }) => backendIdOf(strategy));
   const overlapped = new Set(
     results
       .filter(({ metrics }) => (metrics["overlaps"]?.max ?? 0) > 0)
@@ -108,6 +107,7 @@ export function faultWarnings({ results, notMeasured }: ScenarioResult): readonl
     ...(failedCount > 0
       ? [`${counted(failedCount, "measurement")} failed; see “Not measured”.`]
       : []),
+    ...commitWarnings(report, backendIds),
   ];
 }
 

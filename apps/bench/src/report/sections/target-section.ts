@@ -6,7 +6,6 @@ import {
   type Judgement,
   type Verdict,
 } from "../../scenarios/gates/judgement.ts";
-import { byReason } from "./by-reason.ts";
 import { metricOf } from "./metric-of.ts";
 import type { Section, StyledText, Tone } from "./section.ts";
 
@@ -37,13 +36,15 @@ export function targetSection(judgements: readonly Judgement[]): Section {
     rows,
     hasTextColumn: true,
   };
+  const reasons = [...Map.groupBy(judgements, ({ why }) => why)].flatMap<StyledText>(
+    ([why, same]) =>
+      why ? { text: `${same.map(({ row }) => row.id).join(", ")}: ${why}`, tone: "quiet" } : [],
+  );
   return {
     title: "Performance targets",
     content: [
       ...(rows.length === 0 ? [] : [table]),
-      ...byReason(judgements).map(([why, same]): StyledText => {
-        return { text: `${same.map(({ row }) => row.id).join(", ")}: ${why}`, tone: "quiet" };
-      }),
+      ...reasons,
       `${counts.join(" · ")}. ${endOf(judgements)}`,
     ],
   };
