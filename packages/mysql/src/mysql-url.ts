@@ -47,8 +47,8 @@ export function isTlsOptional({ ssl }: ConnectionConfig): boolean {
 
 /** Converts a URL to mysql2 options. The driver would ignore most TLS parameters and connect in plain text. */
 export function connectionConfig(text: string, tls: object | undefined): ConnectionConfig {
-  const url = /^(mysql|mariadb):\/\//.test(text) && URL.canParse(text) ? new URL(text) : undefined;
-  if (url === undefined || url.hostname === "" || url.pathname.length < 2) {
+  const url = /^(mysql|mariadb):\/\//.test(text) ? URL.parse(text) : null;
+  if (url === null || url.hostname === "" || url.pathname.length < 2) {
     throw new TypeError(
       "url must be mysql://user:password@host:port/database, with special characters percent-encoded",
     );
