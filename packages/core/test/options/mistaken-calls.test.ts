@@ -53,6 +53,7 @@ test.each([
   ["acquire", [["a", "b"]], "acquireAll"],
   ["using", ["a", work, { timeout: 5_000 }], "did you mean waitMs?"],
   ["acquire", ["a", { retryCount: 3 }], "did you mean waitMs?"],
+  ["using", ["a", work, { ifAvailable: true }], "use tryUsing"],
   ["acquire", ["a", 5_000], "{ ttlMs }"],
   ["acquire", ["a", { reentrant: true }], "reentrant (only for calls with a callback)"],
 ])("%s(%j) rejects with advice", async (method, args, advice) => {
