@@ -86,7 +86,7 @@ test("the work runs without its lock while the server is down", async () => {
 
 test("a failed set of owned locks is rolled back, except for the names held before", async () => {
   const scenario = `
-    await locks.owned("d", "competitor").acquire();
+    await locks.owned("d", "competitor").acquire({ ttlMs });
     await acquireNames(["b"], "cart", 0);
     console.log(await acquireNames(["e", "d", "c", "b", "a", "a"], "cart", 0).catch(({ code }) => code));
     for await (const { name } of locks.list()) console.log(name);
