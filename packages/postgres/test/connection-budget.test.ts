@@ -42,7 +42,7 @@ test("G-14 unresponsive server processes are limited to twice connectionCountMax
   expect(await locks.using("after", () => "locked")).toBe("locked");
 });
 
-test("G-12 a wait that has no connection rejects if its lock keeps passing to others, but not behind one long holder", async () => {
+test("G-12 a wait that has no connection rejects if its lock keeps passing to others, but not early, with waitMs or behind one long holder", async () => {
   const open = (options = {}) => createLocks({ provider: providerOf(server, options) });
   const untilWaiting = (count: number) =>
     until("the calls wait", async () => {
@@ -55,7 +55,7 @@ test("G-12 a wait that has no connection rejects if its lock keeps passing to ot
   const occupying = worker.acquire("occupying");
   await untilWaiting(1);
   await first.release();
-  await occupying;
+  const occupied = await occupying;
 
   const stop = new AbortController();
   const loops = Array.from({ length: 4 }, async () => {
@@ -65,14 +65,20 @@ test("G-12 a wait that has no connection rejects if its lock keeps passing to ot
   const rivalTurn = rival.using("long", () => undefined);
   await untilWaiting(4);
   const patient = worker.using("long", () => "served");
-  const error = await faultOf(worker.acquire("busy", { waitMs: 60_000 })).finally(() =>
-    stop.abort(),
-  );
+  const startMs = performance.now();
+  const starved = faultOf(worker.acquire("busy"));
+  const bounded = worker.using("busy", () => "served", { waitMs: 120_000 }).catch((error) => error);
+  const error = await starved;
+  const starvedMs = performance.now() - startMs;
+  await occupied.release();
+  stop.abort();
+  expect(starvedMs).toBeGreaterThan(19_000);
+  expect(await bounded).toBe("served");
   expect(error).toMatchObject({ code: "LIMIT_EXCEEDED", lockName: "busy" });
   expect(error.message).toContain("raise connectionCountMax");
   await Promise.all([long.release(), rivalTurn, ...loops]);
   expect(await patient).toBe("served");
-});
+}, 120_000);
 
 test("G-14 replacing unresponsive sessions stays within connectionCountMax", async () => {
   await using proxy = await startFaultProxy({ target: server });

@@ -11,14 +11,17 @@ type Queued = ReadonlyMap<WaiterSession, WaiterGroup>;
 
 /** A polled request is starved once checks have found its lock passed on this many times. */
 const PASSED_COUNT_MAX = 10;
+/** About 20 seconds of checks, in which ordinary work ends and frees a session. */
+const CHECK_COUNT_MIN = 40;
 
 /** Watches waits from a lock session, and interrupts them when necessary. */
 export class WaitMonitor {
   readonly #sessions: LockSessions;
   /** The index builds that were waiting for older statements at the last check. */
   #builds: ReadonlySet<unknown> = new Set();
-  /** The successive holders of each polled request's lock. Clear it when a session becomes free. */
-  holdersSeen: WeakMap<Wait, readonly unknown[]> = new WeakMap();
+  /** What the checks have found for each polled request's lock. Clear it when a session becomes free. */
+  holdersSeen: WeakMap<Wait, { holders?: unknown; passedCount: number; checkCount: number }> =
+    new WeakMap();
 
   constructor(sessions: LockSessions) {
     this.#sessions = sessions;
@@ -35,11 +38,14 @@ export class WaitMonitor {
   async starved(polled: readonly Wait[]): Promise<readonly Wait[]> {
     const { result } = await this.#query(contendedHolders(polled.map(({ lock }) => lock.key)));
     return polled.filter((wait) => {
-      const seen = this.holdersSeen.get(wait) ?? [];
+      const seen = this.holdersSeen.get(wait) ?? { passedCount: 0, checkCount: 0 };
+      this.holdersSeen.set(wait, seen);
+      seen.checkCount += 1;
       const holders = result.rows.find(([key]) => key === wait.lock.key)?.[1];
-      if (!holders || holders === seen.at(-1)) return false;
-      this.holdersSeen.set(wait, [...seen, holders]);
-      return seen.length >= PASSED_COUNT_MAX;
+      if (!holders || holders === seen.holders) return false;
+      seen.holders = holders;
+      seen.passedCount += 1;
+      return seen.passedCount > PASSED_COUNT_MAX && seen.checkCount >= CHECK_COUNT_MIN;
     });
   }
 
