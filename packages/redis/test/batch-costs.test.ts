@@ -1,8 +1,9 @@
+import { createLocks } from "@holdfast/core";
 import type { AcquireRequest, Grant } from "@holdfast/core/provider";
 import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { redis } from "../src/index.ts";
-import { type AnyRedis, request, take } from "./requests.ts";
+import { type AnyRedis, faultOf, request, take } from "./requests.ts";
 
 const COUNT = 40;
 const READ = { name: "book", share: { atMost: Number.POSITIVE_INFINITY, units: 1 } };
@@ -107,7 +108,7 @@ test("a batch of readers enters with one ZADD, and costs one command per reader 
   const provider = await busyProvider();
   const readers = requests("", { ...READ, description: "reader" });
   const entered = await counted(() => takeEach(provider, readers));
-  expect(entered.calls).toMatchObject({ evalsha: 1, zadd: 1, exists: 2, set: COUNT + 2 });
+  expect(entered.calls).toMatchObject({ evalsha: 1, zadd: 1, exists: 1, set: COUNT + 2 });
   expectRising(entered.result);
   const { holders, fencingToken } = await provider.inspect(READ.name);
   expect(holders).toMatchObject(readers.map(() => ({ units: 1, description: "reader" })));
@@ -115,9 +116,84 @@ test("a batch of readers enters with one ZADD, and costs one command per reader 
 
   const left = await counted(() => releaseEach(provider, [...readers, request("", READ)]));
   expect(left.result).toEqual([...readers.map(() => "released"), "absent"]);
-  expect(left.calls).toMatchObject({ evalsha: 1, zrem: COUNT + 1, del: 1, zrange: 2 });
+  expect(left.calls).toMatchObject({ evalsha: 1, zrem: COUNT + 1, del: 2, zrange: 2 });
   expect(left.calls).not.toHaveProperty("zscore");
   expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
+});
+
+test("the first permit of a name costs 9 commands, and its release 7", async () => {
+  const provider = await busyProvider();
+  const permits = requests("n", { share: { atMost: 3, units: 1 }, ttlMs: 60_000 });
+  const perPermit = ({ evalsha, time, ...calls }: Record<string, number>): number => {
+    expect([evalsha, time]).toEqual([1, 1]);
+    return Object.values(calls).reduce((sum, count) => sum + count) / COUNT;
+  };
+  expect(perPermit((await counted(() => takeEach(provider, permits))).calls)).toBe(9);
+  for (const key of ["holdfast:{n-0}", "holdfast:{n-0}:s"]) {
+    expect(Math.ceil(Number(await server.command("PTTL", key)) / 30_000)).toBe(2);
+  }
+  expect(perPermit((await counted(() => releaseEach(provider, permits))).calls)).toBe(7);
+  expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
+});
+
+test("concurrent acquires of owned locks share one command", async () => {
+  await using locks = createLocks({ provider: await busyProvider() });
+  const owned = requests("n").map(({ name }) => locks.owned(name, "owner"));
+  const { calls } = await counted(() =>
+    Promise.all(owned.map((lock) => lock.acquire({ ttlMs: 60_000 }))),
+  );
+  expect(calls).toEqual({ evalsha: 1, exists: 1, mget: 1, time: 1, set: COUNT + 1 });
+});
+
+test("a batch that is resent after NOSCRIPT omits the aborted acquire of an owner", async () => {
+  const provider = await busyProvider();
+  await server.command("SCRIPT", "FLUSH");
+  const controller = new AbortController();
+  const aborted = request("aborted", { isOwned: true, signal: controller.signal });
+  const fault = faultOf(provider.tryAcquire(aborted));
+  const others = requests("n", { isOwned: true });
+  const granted = takeEach(provider, others);
+  // Any other command sends the batch first.
+  const pinged = provider.ping();
+  controller.abort();
+  expect(await fault).toMatchObject({ code: "ABORTED", outcome: "unknown" });
+  for (const { name, holderId, fencingToken } of await granted) {
+    expect(await server.command("GET", `holdfast:{${name}}`)).toContain(
+      `${holderId}:${fencingToken}:`,
+    );
+  }
+  await pinged;
+  expect(await server.command("EXISTS", "holdfast:{aborted}")).toBe(0);
+});
+
+test.each([{}, { atMost: 3 }])(
+  "concurrent calls of once set their holds with one command: %j",
+  async (share) => {
+    await using locks = createLocks({ provider: await busyProvider() });
+    const everyMsOf = (at: number): number => 60_000 * (at + 1);
+    const runEach = (prefix: string) =>
+      Promise.all(
+        requests(prefix).map(({ name }, at) =>
+          locks.once(name, () => {}, { ...share, everyMs: everyMsOf(at) }),
+        ),
+      );
+    await runEach("cached");
+    expect((await counted(() => runEach("n"))).calls.evalsha).toBe(2);
+    for (let at = 0; at < COUNT; at += 1) {
+      const leftMs = Number(await server.command("PTTL", `holdfast:{n-${at}}`));
+      expect(Math.round(leftMs / 60_000) * 60_000).toBe(everyMsOf(at));
+    }
+  },
+);
+
+test("each of several final renewals gets its own outcome", async () => {
+  const provider = await busyProvider();
+  const some = requests("n");
+  await takeEach(provider, some.slice(1));
+  const outcomes = await Promise.all(
+    some.map((each) => provider.renew([{ ...each, isFinal: true }])),
+  );
+  expect(outcomes).toMatchObject(some.map((_, at) => [{ status: at === 0 ? "lost" : "renewed" }]));
 });
 
 test("each call of a batch keeps its own TTL and description", async () => {

@@ -54,6 +54,25 @@ test.each([3, 5])("an uncontended cycle runs two scripts on each of %i members",
   }
 });
 
+test("concurrent calls of once set their holds with one script on each member", async () => {
+  servers = await Servers.start(3);
+  const locks = servers.locks({ provider: servers.provider(PATIENT) });
+  await locks.doctor();
+  const { promise: allRunning, resolve: finish } = Promise.withResolvers<void>();
+  const calls = Array.from({ length: CYCLES }, (_, at) =>
+    locks.once(`job/${at}`, () => allRunning, { everyMs: 5_000 }),
+  );
+  await until("every member has granted the locks", async () => {
+    const keys = servers.all.map((server) => server.command("KEYS", "holdfast:{job/*}"));
+    return (await Promise.all(keys)).every((each) => (each as unknown[]).length === CYCLES);
+  });
+  for (const server of servers.all) await server.command("CONFIG", "RESETSTAT");
+  finish();
+  await Promise.all(calls);
+  await until("every member has set the holds", () => allHaveCalled("pexpire", CYCLES));
+  for (const server of servers.all) expect((await callsOf(server)).get("evalsha")).toBe(1);
+});
+
 test("G-14 queued processes send one command a second each, and the first reads each server ten times", async () => {
   servers = await Servers.start(3);
   const open = async () => {

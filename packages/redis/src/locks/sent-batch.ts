@@ -5,26 +5,23 @@ import type { Script } from "../protocol/scripts.ts";
 import type { LockCall } from "./lock-call.ts";
 import type { PendingCall, Sent } from "./sent-command.ts";
 
-/** One call in a batch, with any result type. */
-type Item = Pick<
-  PendingCall<unknown>,
-  "isSettled" | "succeed" | "fail" | "failTogether" | "expire"
->;
-
 /** Several calls in flight as one command. Each call settles with its own outcome. */
 export class SentBatch implements Sent {
-  readonly #items: readonly Item[];
+  readonly callerCount: number;
+  #items: readonly PendingCall<unknown>[];
 
-  constructor(items: readonly Item[]) {
+  constructor(items: readonly PendingCall<unknown>[]) {
+    this.callerCount = items.length;
     this.#items = items;
-  }
-
-  get callerCount(): number {
-    return this.#items.length;
   }
 
   get isSettled(): boolean {
     return this.#items.every(({ isSettled }) => isSettled);
+  }
+
+  dropSettled(): ReturnType<typeof batchOf> {
+    this.#items = this.#items.filter(({ isSettled }) => !isSettled);
+    return batchOf(this.#items);
   }
 
   succeed(reply: unknown): void {
