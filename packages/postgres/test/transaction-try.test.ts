@@ -52,7 +52,7 @@ test.each([
     await withTransactionLock({ query }, ["a", "b"], work, options);
     expect(await advisoryLocks(server)).toHaveLength(2);
     expect(query).toHaveBeenCalledTimes(count);
-    expect(query.mock.calls.join()).not.toContain("pg_locks");
+    expect(query.mock.calls.join()).not.toMatch(/pg_locks|pg_lock_status/);
   },
 );
 
