@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from "vitest";
 import type { WorkloadResult } from "../../apps/bench/src/workload/workload-result.ts";
 import { BUILD_MS_MAX, preparePrivateEngine, runWithDocker, WITH_ENGINE } from "./with-engine.ts";
 
-const BENCH = fileURLToPath(new URL("../../apps/bench/dist/main.js", import.meta.url));
+const BENCH = fileURLToPath(new URL("../../apps/bench/src/main.ts", import.meta.url));
 /** Long enough that the noise of a busy machine stays below a quarter of it. */
 const COMMIT_MS = 40;
 

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { startRedis } from "../../tools/test-servers/dist/index.js";
+import { startRedis } from "../../tools/test-servers/src/index.ts";
 import { Installations, VERSIONS } from "./installations.ts";
 import { Participant } from "./participant.ts";
 

@@ -12,7 +12,7 @@ const NO_SERVER = /^NO [A-Z]+ SERVER\b/;
 /** The timeout for one benchmark run in these tests. */
 export const RUN_MS_MAX = 120_000;
 
-/** Runs the compiled benchmark and returns its results. Fails the test if the run fails or skips a measurement. */
+/** Runs the benchmark and returns its results. Fails the test if the run fails or skips a measurement. */
 export async function measured(...args: readonly string[]): Promise<readonly Result[]> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-bench-"));
   try {

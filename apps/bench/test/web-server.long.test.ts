@@ -116,8 +116,8 @@ describe("access control", () => {
   });
 
   test.each([
-    "/assets/web-main.js",
-    "/assets/..%2fweb%2fweb-main.js",
+    "/assets/web-main.ts",
+    "/assets/..%2f..%2fsrc%2fweb%2fweb-main.ts",
     "/api/results/..%2fsession.json",
   ])("does not serve the unrelated file %s", async (path) => {
     expect((await sendAsPage(path)).status).toBe(404);

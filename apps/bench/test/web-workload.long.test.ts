@@ -120,7 +120,7 @@ test(
       const { pid } = server.child;
       const children = await readFile(`/proc/${pid}/task/${pid}/children`, "utf8");
       const args = await readFile(`/proc/${children.trim().split(" ").at(-1)}/cmdline`, "utf8");
-      expect(args).toContain("run-main.js");
+      expect(args).toContain("run-main.ts");
       expect(args).not.toContain(PASSWORD);
     }
     await page.getByRole("button", { name: "Stop" }).click();

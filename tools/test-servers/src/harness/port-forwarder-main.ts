@@ -1,6 +1,6 @@
 import { connect, createServer, type Socket } from "node:net";
 
-/** Usage: port-forwarder-main.js PORT TARGET_HOST TARGET_PORT. `port-forwarder.ts` starts this program. */
+/** Usage: port-forwarder-main.ts PORT TARGET_HOST TARGET_PORT. `port-forwarder.ts` starts this program. */
 const [port, host, targetPort] = process.argv.slice(2);
 const OPTIONS = { allowHalfOpen: true, noDelay: true };
 

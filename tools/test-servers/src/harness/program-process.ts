@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 
-/** A compiled program under test, running in its own process group. */
+/** A program under test, running in its own process group. */
 export class ProgramProcess {
   readonly child: ChildProcess;
   /** The output so far. */
