@@ -1,7 +1,7 @@
 import { clientOfLocks } from "@holdfast/backends/bench/holdfast-strategy";
 import { createLocks, memory } from "@holdfast/core";
 import { expect, test, vi } from "vitest";
-import type { Fleet, Step } from "../harness/processes/fleet.ts";
+import { Fleet, type Step } from "../harness/processes/fleet.ts";
 import type { Stage } from "../harness/scenario.ts";
 import { ServerMeter } from "../harness/servers/server-meter.ts";
 import { uncontended } from "./uncontended.ts";
@@ -13,12 +13,13 @@ test("64 callers use four clients evenly, and pass waitMs as the README does", a
     const clients = managers
       .slice(0, clientCount)
       .map((locks) => clientOfLocks(locks, { urls: [], ...options }));
-    const run = (step: Step<unknown, unknown>, argument: unknown) =>
-      step(clients[0] as never, argument, clients);
-    return {
-      at: () => ({ run }),
-      runAll: async (...args: Parameters<typeof run>) => [await run(...args)],
-    } as unknown as Fleet;
+    const [first = expect.unreachable()] = clients;
+    const run = <Argument, Reply>(step: Step<Argument, Reply>, argument: Argument) =>
+      step(first, argument, clients);
+    const fleet = new Fleet([]);
+    fleet.at = () => ({ run, signal: () => {} });
+    fleet.runAll = async (step, argument) => [await run(step, argument)];
+    return fleet;
   };
   const params = uncontended.variants[1]?.params ?? {};
   const probe = await uncontended.open({

@@ -1,5 +1,4 @@
 import type { PostgresServer } from "@holdfast/test-servers";
-import type { Client } from "pg";
 import type { CommitProbe } from "../bench/bench-profile.ts";
 
 /**
@@ -21,14 +20,18 @@ export async function openCommitProbe(
   tls?: object,
 ): Promise<CommitProbe> {
   const { clientOfUrl } = await import("@holdfast/postgres/url-client");
-  const client = (await clientOfUrl(url, tls)) as unknown as Client;
+  const client = await clientOfUrl(url, tls);
   // A lost connection also rejects the pending query.
   client.on("error", () => {});
   let connected: Promise<unknown> | undefined;
   const write = async (level: string) => {
     connected ??= client.connect();
     await connected;
-    await client.query(`SELECT set_config('synchronous_commit', ${level}, true); ${WRITE}`);
+    const text = `SELECT set_config('synchronous_commit', ${level}, true); ${WRITE}`;
+    const statement = { text, rowMode: "array", types: { getTypeParser: () => String } } as const;
+    await new Promise<void>((resolve, reject) => {
+      client.query(statement, (error) => (error ? reject(error) : resolve()));
+    });
   };
   return {
     flushed: () => write(GRANT_LEVELS[provider]),
