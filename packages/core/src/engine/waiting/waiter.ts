@@ -1,5 +1,6 @@
 import type { LockError } from "../../api/lock-error.ts";
-import type { Timer } from "../../time/clock.ts";
+import type { Clock, Timer } from "../../time/clock.ts";
+import { eventLoopTurn } from "../../time/event-loop.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { AcquireSettings } from "../options/settings.ts";
 import { isSameShare } from "../options/share-options.ts";
@@ -19,9 +20,9 @@ export class Waiter {
   readonly promise: Promise<HeldLease | undefined>;
   resolve!: (lease: HeldLease | Promise<never> | undefined) => void;
   /** Identifies the observations of `NameStatus` that were made during this wait. */
-  readonly mark: number;
+  mark = 0;
   /** When `waitMs` ends, on the monotonic clock. Undefined without a timeout. */
-  timeoutAtMs: number | undefined = undefined;
+  readonly timeoutAtMs: number | undefined;
   /** When the call started, in `Elapsed` milliseconds. Undefined unless a local caller held the lock then. */
   joinedHolderAtMs: number | undefined = undefined;
   /** True if a callback was running under the lock when the call started. */
@@ -34,13 +35,21 @@ export class Waiter {
   /** Stops listening to the caller's signal. */
   unsubscribe: (() => void) | undefined = undefined;
 
-  constructor(kind: WaiterKind, settings: AcquireSettings, mark: number) {
+  constructor(kind: WaiterKind, settings: AcquireSettings, clock: Clock) {
     this.kind = kind;
     this.settings = settings;
-    this.mark = mark;
+    const { waitMs } = settings;
+    const hasTimeout = waitMs !== undefined && (kind === "wait" || kind === "timed-try");
+    this.timeoutAtMs = hasTimeout ? clock.monotonicMs() + waitMs : undefined;
     this.promise = new Promise((resolve) => {
       this.resolve = resolve;
     });
+  }
+
+  serve(lease: HeldLease | undefined, clock: Clock): void {
+    const turn = eventLoopTurn(clock);
+    if (turn === undefined) this.resolve(lease);
+    else void turn.then(() => this.resolve(lease));
   }
 
   reject(error: LockError): void {
