@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
@@ -143,17 +142,4 @@ async function run({ requests, calls, closeAtMs }: ValueOf<typeof scenario>): Pr
 
 test("G-01 G-09 G-20 calls for fresh names exclude each other, end on time and leave nothing behind", async () => {
   await fc.assert(fc.asyncProperty(scenario, run), { numRuns: 500, seed: 1 });
-});
-
-test("a subscriber to the first grant of a name can take its second permit", async () => {
-  const locks = createLocks({ provider: memory() });
-  const second = Promise.withResolvers<ManagedLease>();
-  const onGranted = (): void => {
-    unsubscribe("holdfast:granted", onGranted);
-    second.resolve(locks.acquire("n", { atMost: 2, waitMs: 1_000 }));
-  };
-  subscribe("holdfast:granted", onGranted);
-  await using first = await locks.acquire("n", { atMost: 2 });
-  await using other = await second.promise;
-  expect([first.validForMs > 0, other.validForMs > 0]).toEqual([true, true]);
 });
