@@ -72,6 +72,30 @@ test("a refused call times out under fake timers that leave the clock alone", as
   }
 });
 
+test("repeated calls time out exactly under fake timers that each test installs anew", async () => {
+  const provider = memory();
+  const locks = createLocks({ provider, waitMs: 1_000 });
+  await using _held = await createLocks({ provider }).acquire("a", { ttlMs: 60_000 });
+  for (let round = 0; round < 2; round += 1) {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] });
+    try {
+      const startedAtMs = Date.now();
+      const timeouts: number[] = [];
+      const retry = async (): Promise<void> => {
+        while (timeouts.length < 3) {
+          await locks.acquire("a").catch(() => timeouts.push(Date.now() - startedAtMs));
+        }
+      };
+      void retry();
+      await vi.advanceTimersByTimeAsync(3_000);
+      expect(timeouts).toEqual([1_000, 2_000, 3_000]);
+      await locks.using("free", () => undefined);
+    } finally {
+      vi.useRealTimers();
+    }
+  }
+});
+
 test("close() leaves no timer", async () => {
   const clock = manualClock();
   const locks = createLocks({ provider: memory({ clock }), waitMs: 5_000 });

@@ -24,6 +24,8 @@ export class FirstAttempt implements AttemptListener {
   readonly controller: AbortController | undefined;
   /** Receives the result of `watchAttempt`. */
   watcher: ((isGranted: boolean | Promise<boolean>) => void) | undefined = undefined;
+  /** False until `send` returns. An in-process provider responds before that. */
+  hasWaited = false;
   readonly #owner: FirstAttemptOwner;
   #unsubscribe: (() => void) | undefined;
 
@@ -43,6 +45,7 @@ export class FirstAttempt implements AttemptListener {
       services.deferredTimers.add(this, timeoutAtMs - Math.ceil(waitMs / 2));
     if (signal !== undefined) this.#unsubscribe = onAbort(signal, () => this.#owner.startWaiting());
     services.acquirer.send(name, this.sent);
+    this.hasWaited = true;
   }
 
   /** Stops watching the caller's timeout and signal. */
