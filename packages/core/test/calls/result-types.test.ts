@@ -25,6 +25,16 @@ test("the leases of a set are an array if its names are computed", async () => {
   expect(await locks.usingAll<number>(["c", "d"], ({ leases }) => leases.length)).toBe(2);
 });
 
+test("the leases of a set are an array if its names have a subtype of Array", async () => {
+  await using locks = createLocks({ provider: memory() });
+  await using set = await locks.acquireAll("a b".match(/\w/g) as RegExpMatchArray);
+  expect(set.leases.map(({ name }) => name)).toEqual(["a", "b"]);
+  const branded = ["c"] as string[] & { readonly brand?: "ids" };
+  await locks.usingAll(branded, ({ leases }) =>
+    expectTypeOf(leases).toEqualTypeOf<readonly Lease[]>(),
+  );
+});
+
 test("a wait event always has a result", () => {
   expectTypeOf<WaitEvent["result"]>().toEqualTypeOf<"granted" | "reentered" | "held" | "failed">();
 });
