@@ -57,6 +57,25 @@ test("G-20 a block of the event loop that ends before waitMs does not extend it"
   expect(await tookMs).toBe(2_000);
 });
 
+test.each([300, 900])(
+  "G-20 a provider that blocks for %i ms does not extend waitMs",
+  async (ms) => {
+    const provider = faultyProvider();
+    const { clock } = provider;
+    await using _held = await createLocks({ provider }).acquire("a");
+    provider.faults.acquire = (_, real) => {
+      provider.faults.acquire = undefined;
+      clock.stall(ms);
+      return real();
+    };
+    const startedAtMs = clock.monotonicMs();
+    const call = settled(createLocks({ provider }).acquire("a", { waitMs: 1_000 }));
+    const tookMs = call.then(() => clock.monotonicMs() - startedAtMs);
+    await clock.advance(2_000);
+    expect(await tookMs).toBe(1_000);
+  },
+);
+
 test("a refused call times out under fake timers that leave the clock alone", async () => {
   const provider = memory();
   const locks = createLocks({ provider, waitMs: 5_000 });
