@@ -8,6 +8,8 @@ import { mint, NOW_US, RELEASED, TAKEN } from "./script-parts.ts";
  *
  * Requires the Lua local `letters`. `usual` returns exactly the replies that the individual scripts
  * would return. If the batch is not typical, it writes nothing and returns nil, and the items run one by one.
+ *
+ * A token is formatted as two integers, which is faster than '%.0f' and also fits a 32-bit server.
  */
 export const BATCH_FAST_PATH: string = `
 local function usual()
@@ -57,7 +59,10 @@ local function usual()
         replies[i], k = ${RELEASED}, k + 3
       else
         local token = ''
-        if letter == 'a' then last, token = last + 1, string.format('%.0f', last + 1) end
+        if letter == 'a' then
+          last = last + 1
+          token = string.format('%d%08d', (last - last % 1e8) / 1e8, last % 1e8)
+        end
         local problem = redis.pcall('SET', KEYS[k + 1], ARGV[a] .. token .. tail, 'PX', ttlMs).err
         replies[i], k = problem and '!' .. problem or letter == 'u' and ${TAKEN} or '+' .. token, k + 4
       end
