@@ -64,7 +64,7 @@ test.each([300, 900])(
     const { clock } = provider;
     await using _held = await createLocks({ provider }).acquire("a");
     provider.faults.acquire = (_, real) => {
-      provider.faults.acquire = undefined;
+      delete provider.faults.acquire;
       clock.stall(ms);
       return real();
     };
