@@ -22,11 +22,13 @@ test("the committed result is not from a quick run", () => {
 });
 
 test("the README and the benchmarks page show the default workload", () => {
-  const { settings } = JSON.parse(committed("docs/benchmarks/workload.json"));
-  expect(settings).toEqual(WORKLOAD_DEFAULTS);
+  for (const file of ["workload.json", "hosted.json"]) {
+    expect(JSON.parse(committed(`docs/benchmarks/${file}`)).settings).toEqual(WORKLOAD_DEFAULTS);
+  }
   expect(committed("README.md")).toContain("<!-- bench:comparison -->");
   expect(committed("README.md")).toContain("](docs/workload.svg)");
   expect(committed("docs/internals/benchmarks.md")).toContain("<!-- bench:workloadBackends -->");
+  expect(committed("docs/internals/benchmarks.md")).toContain("<!-- bench:workloadHosted -->");
 });
 
 test("the published scenarios have no flaw other than noise, because the README shows no warning", () => {

@@ -8,7 +8,7 @@ import type { WorkloadResult } from "../workload/workload-result.ts";
 import { backendBlocks } from "./backend-blocks.ts";
 import { backendsChart, contentionChart, workloadChart } from "./charts.ts";
 import { figureBlocks } from "./figure-blocks.ts";
-import { FIGURES_FILE, WORKLOAD_FILE } from "./figures-file.ts";
+import { FIGURES_FILE, HOSTED_FILE, WORKLOAD_FILE } from "./figures-file.ts";
 import { withBlocks } from "./generated-blocks.ts";
 import { readmeComparison } from "./readme-comparison.ts";
 import { isOnlyNoisy } from "./refusal.ts";
@@ -18,6 +18,7 @@ import { checkPublishable, workloadBlock } from "./workload-blocks.ts";
 const ROOT: URL = new URL("../../../../", import.meta.url);
 const RESULT = `docs/benchmarks/${FIGURES_FILE}`;
 const WORKLOAD = `docs/benchmarks/${WORKLOAD_FILE}`;
+const HOSTED = `docs/benchmarks/${HOSTED_FILE}`;
 
 /** A path from the repository root, and its expected contents. */
 export interface GeneratedFile {
@@ -25,7 +26,7 @@ export interface GeneratedFile {
   readonly text: string;
 }
 
-/** The charts, pages and conclusion that are generated from the committed results. Throws if either has a flaw other than noise. */
+/** The charts, pages and conclusion that are generated from the committed results. Throws if one has a flaw other than noise. */
 export function generatedFiles(
   report: ScenarioResult = asScenarioResult(readPublished(RESULT), RESULT),
 ): readonly GeneratedFile[] {
@@ -34,7 +35,8 @@ export function generatedFiles(
       `--publish refused ${RESULT}. ${report.refused.join(" ")} Restore the file with git, or repeat the run on an idle machine.`,
     );
   }
-  const workloadResult = publishedWorkload();
+  const workloadResult = publishedWorkload(WORKLOAD);
+  const hostedResult = publishedWorkload(HOSTED);
   const backends = sideBySide(report);
   if (backends === undefined) throw new Error(`${RESULT} must have results for several backends`);
   const page = (path: string, blocks: Readonly<Record<string, string>>): GeneratedFile => ({
@@ -55,11 +57,12 @@ export function generatedFiles(
       measured: measuredText(charted),
     }),
     page("README.md", {
-      comparison: `${readmeComparison(workloadResult, report)}\n${versionsText(workloadResult, report)}`,
+      comparison: `${readmeComparison(workloadResult, report, hostedResult)}\n${versionsText([workloadResult, hostedResult], report)}`,
     }),
     page("docs/internals/benchmarks.md", {
       source: sourceText(report, RESULT),
       workloadBackends: workloadBlock(workloadResult, WORKLOAD),
+      workloadHosted: workloadBlock(hostedResult, HOSTED),
       ...figureBlocks(report),
       ...backendBlocks(backends),
     }),
@@ -70,14 +73,12 @@ function readPublished(path: string): SavedResult {
   return readResult(fileURLToPath(new URL(path, ROOT)));
 }
 
-function publishedWorkload(): WorkloadResult {
-  const result = readPublished(WORKLOAD);
+function publishedWorkload(path: string): WorkloadResult {
+  const result = readPublished(path);
   if (!("kind" in result)) {
-    throw new Error(
-      `${WORKLOAD} is not a workload's result; write it with --workload --peers --json`,
-    );
+    throw new Error(`${path} is not a workload's result; write it with --workload --peers --json`);
   }
-  checkPublishable(result, WORKLOAD);
+  checkPublishable(result, path, path === HOSTED);
   return result;
 }
 

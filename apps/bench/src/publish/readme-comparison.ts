@@ -16,9 +16,19 @@ const FREE_LOCK = { namedVariant: oneCaller, metric: "p50Us" };
 const SEVERAL_NAMES = { namedVariant: severalNames, metric: "setsPerSecond" };
 
 /** The README's figures. The results decide every verdict, so the text stays true whichever library wins. */
-export function readmeComparison(workload: WorkloadResult, scenarios: Figures): string {
-  const costs = [...costTexts(scenarios), ...advisoryTexts(scenarios)];
-  return [leadText(workload), waitTable(workload), ...costs].join("\n\n");
+export function readmeComparison(
+  workload: WorkloadResult,
+  scenarios: Figures,
+  hosted?: WorkloadResult,
+): string {
+  const waits = [leadText(workload), waitTable(workload), ...(hosted ? hostedTexts(hosted) : [])];
+  return [...waits, ...costTexts(scenarios), ...advisoryTexts(scenarios)].join("\n\n");
+}
+
+function hostedTexts(result: WorkloadResult): readonly string[] {
+  const { latency, commits } = result;
+  const times = `a round trip of ${latency?.requestedMs} ms and a commit of ${commits?.requestedMs} ms`;
+  return [`The same load on a simulated hosted server, with ${times}:`, waitTable(result)];
 }
 
 function leadText({ settings: { rate, holdMs, hot }, ideal }: WorkloadResult): string {

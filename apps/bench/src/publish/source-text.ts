@@ -28,8 +28,10 @@ export function dateText({ startedAt, commit, versions }: SavedResult): string {
 }
 
 /** Names the version of each published result, because a release may measure only the workload again. */
-export function versionsText(workload: SavedResult, scenarios: SavedResult): string {
-  const [waits, others] = [workload, scenarios].map(({ versions }) => versions["@holdfast/core"]);
+export function versionsText(workloads: readonly SavedResult[], scenarios: SavedResult): string {
+  const versionOf = ({ versions }: SavedResult) => versions["@holdfast/core"];
+  const waits = [...new Set(workloads.map(versionOf))].join(" and ");
+  const others = versionOf(scenarios);
   return waits === others
     ? `Measured with Holdfast ${waits}.`
     : `The waits were measured with Holdfast ${waits}, and the other figures with ${others}.`;

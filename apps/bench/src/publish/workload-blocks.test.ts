@@ -59,6 +59,7 @@ test("another library's faults do not prevent publishing", () => {
 test.each([
   ["was interrupted", { complete: false }],
   ["--latency", { latency: { requestedMs: 2, measuredMs: 2 } }],
+  ["--commit", { commits: { requestedMs: 2, times: [] } }],
   ["the other libraries", { rows: rows.slice(0, 1) }],
   ["etcd was not measured", { notMeasured: [{ id: "etcd", why: "no server" }] }],
   [
@@ -68,4 +69,32 @@ test.each([
   ["etcd has overlaps", { rows: [...rows, sampleRow("etcd", 90, { overlaps: 1 })] }],
 ])("a flawed result is refused: %s", (why, flaw) => {
   expect(() => checkPublishable({ ...result, ...flaw }, "w.json")).toThrow(why);
+});
+
+const commitsOf = (measuredMs: number) => ({
+  requestedMs: 2,
+  times: ["postgres", "postgres-table"].map((id) => ({ id, isSet: true, measuredMs })),
+});
+const hosted = {
+  ...result,
+  rows: [
+    ...rows.slice(3),
+    sampleRow("postgres-table", 80),
+    sampleRow("verrou", 90, { group: "postgres-table" }),
+  ],
+  latency: { requestedMs: 1, measuredMs: 1.2 },
+  commits: commitsOf(2.1),
+};
+
+test("a hosted result is published with its measured round trip and commit time", () => {
+  expect(() => checkPublishable(hosted, "h.json", true)).not.toThrow();
+  expect(workloadBlock(hosted, "h.json")).toMatch(/added 1\.20 ms .*\nA commit took 2\.10 ms/);
+});
+
+test.each([
+  ["must use --latency and --commit", { commits: { times: [] } }],
+  ["did not take its set time", { commits: commitsOf(5) }],
+  ["the other libraries on postgres-table", { rows: hosted.rows.slice(0, -1) }],
+])("a flawed hosted result is refused: %s", (why, flaw) => {
+  expect(() => checkPublishable({ ...hosted, ...flaw }, "h.json", true)).toThrow(why);
 });

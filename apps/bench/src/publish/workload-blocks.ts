@@ -1,5 +1,6 @@
 import { counted, markdownTable } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
+import { commitLines, commitWarnings } from "../report/sections/commit-text.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
 import { libraryTitleOf, loadText, longestText } from "../report/sections/workload-section.ts";
 import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
@@ -8,18 +9,25 @@ import { dateText, setupText } from "./source-text.ts";
 
 /** The row that the README's chart shows, with the other libraries on its server. */
 const HEADLINE_GROUP = "redis";
+const HOSTED_GROUPS = ["postgres", "postgres-table"];
 const LIST = new Intl.ListFormat("en-GB");
 const NONE = "–";
 
 /** Throws unless the result can be published. Another library's failures are a finding, not a flaw. */
-export function checkPublishable(result: WorkloadResult, file: string): void {
-  const { complete, cleanup, latency, rows, notMeasured } = result;
+export function checkPublishable(result: WorkloadResult, file: string, isHosted = false): void {
+  const { complete, cleanup, latency, commits, rows, notMeasured } = result;
+  const groups = isHosted ? HOSTED_GROUPS : [HEADLINE_GROUP];
+  const isAsExpected = [latency, commits?.requestedMs].every((set) => Boolean(set) === isHosted);
   const flaws = [
     ...(complete ? [] : ["the run was interrupted"]),
-    ...((cleanup ?? latency) ? ["the run used --url, --config or --latency"] : []),
-    ...(new Set(headlineRows(result).map(({ isPeer }) => isPeer)).size === 2
-      ? []
-      : ["it lacks Holdfast or the other libraries on Redis"]),
+    ...(cleanup ? ["the run used --url or --config"] : []),
+    ...(isAsExpected ? [] : [`the run must ${isHosted ? "use" : "omit"} --latency and --commit`]),
+    ...(commitWarnings(result, groups).length > 0 ? ["a commit did not take its set time"] : []),
+    ...groups.flatMap((group) =>
+      rivalsOn(result, group)?.peers.length
+        ? []
+        : `it lacks Holdfast or the other libraries on ${group}`,
+    ),
     ...notMeasured.map(({ id }) => `${id} was not measured`),
     ...rows.flatMap(({ id, inconclusive }) =>
       inconclusive ? `${id} is inconclusive (${inconclusive})` : [],
@@ -145,10 +153,12 @@ function rangeText(waitsMs: readonly WaitMs[]): string {
 }
 
 function sourceText(result: WorkloadResult, file: string): string {
-  const { rows, rounds, seconds, waitMsMax } = result;
+  const { rows, rounds, seconds, waitMsMax, latency } = result;
   return [
     `Each row got the same ${counted(rows[0]?.requests ?? 0, "request")}, in ${counted(rounds, "interleaved round")} of ${seconds} s.`,
     `A request failed if its library gave up, or after a wait of ${waitMsMax / 1_000} s.`,
+    ...(latency ? [`A relay added ${waitText(latency.measuredMs)} to each round trip.`] : []),
+    ...commitLines(result),
     dateText(result),
     setupText(result),
     `The full results are in \`${file}\`. To repeat: \`${repeatCommand(result)}\``,
