@@ -182,6 +182,15 @@ describe.each(Object.entries(FAILURES))("if the server %s", (_failure, onConnect
     }));
 });
 
+test("errors with redis name its address while a new client waits for the reconnect delay", () =>
+  withCleanUps(async (defer) => {
+    const server = await listen((socket) => socket.destroy(), defer);
+    const locks = on(redis({ url: `redis://${server.address}`, connectTimeoutMs: 30 }));
+    defer(() => locks.close({ timeoutMs: 100 }));
+    // The delay doubles with each closed connection, and soon exceeds the timeout.
+    for (let count = 0; count < 10; count += 1) await expectAddress(locks.ping(), server);
+  }));
+
 /** Replies to every Redis command as a server does to a wrong password. */
 function rejectRedisLogin(socket: Socket): void {
   socket.on("data", (data) => {

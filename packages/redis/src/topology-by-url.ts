@@ -20,9 +20,9 @@ export function topologyByUrl(options: RedisUrlOptions, settings: RedisSettings)
   if (group !== undefined) {
     return single(new SentinelSource(sentinelByUrl(group, client), settings), settings);
   }
-  const topology = single(reconnectingClient(client, target, settings), settings);
-  // There is no connection until the driver has loaded.
-  return { ...topology, address: () => topology.address() ?? addressInUrl(options.url) };
+  const source = reconnectingClient(client, target, settings);
+  source.address = addressInUrl(options.url);
+  return single(source, settings);
 }
 
 /** A client that replaces an ended one waits for the rest of its reconnect delay (G-21). */

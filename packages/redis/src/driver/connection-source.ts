@@ -26,7 +26,7 @@ export interface ConnectionSource {
   /** Closes the connections that Holdfast opened. A user-supplied client stays open. */
   close(): void;
   /** What `open()` is connecting to, for timeout errors. */
-  readonly destination?: string;
+  readonly destination?: string | undefined;
   /** Called before each command. Returns false if the connection may be out of date, so the command must wait for `open()`. */
   revalidate?(): boolean;
   /** Problems with how the server is discovered, for `doctor()`. */
@@ -39,6 +39,8 @@ export interface ConnectionSource {
  */
 export class OpenedClient implements ConnectionSource {
   onConnect?: ConnectListener;
+  /** The server's address, if it is known without a client. */
+  address: string | undefined = undefined;
   readonly keyPrefix = "";
   readonly #isParentEnded: () => boolean;
   readonly #openNew: () => Promise<OwnClient>;
@@ -59,6 +61,11 @@ export class OpenedClient implements ConnectionSource {
   get connection(): RedisConnection | undefined {
     if (this.#opened?.connection.isEnded) this.giveUp();
     return this.#opened?.connection;
+  }
+
+  /** There is no connection while the driver loads, or during a reconnect delay. */
+  get destination(): string | undefined {
+    return this.connection === undefined ? this.address : undefined;
   }
 
   open(): Promise<RedisConnection> {
