@@ -32,7 +32,8 @@ test("a refused connection is reported immediately, even without an error listen
   await using gone = await startRedis();
   const { port } = gone;
   await gone.stop();
-  const client = new Redis({ port, host: "127.0.0.1" });
+  // Each repeat of the call waits for the driver's next attempt, and its default delays are random.
+  const client = new Redis({ port, host: "127.0.0.1", retryStrategy: () => 50 });
   const locks = createLocks({ provider: redis({ client }) });
   using stopwatch = new Stopwatch();
   await expect(locks.tryAcquire("a")).rejects.toMatchObject({ code: "BACKEND_UNAVAILABLE" });
