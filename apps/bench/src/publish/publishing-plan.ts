@@ -28,9 +28,9 @@ import { ROUNDS_MIN } from "./refusal.ts";
 type Strategies = readonly Strategy[];
 
 /** The time that a publishing run plans for. It has slack, because a run whose rounds are cut short is refused. */
-export const PUBLISHING_BUDGET_SECONDS: number = 28 * 60;
-/** The run stops after this time even within a round. The rest of 30 minutes is for the build and the shutdown. */
-export const PUBLISHING_MS_MAX: number = 29 * 60_000;
+export const PUBLISHING_BUDGET_SECONDS: number = 33 * 60;
+/** The run stops after this time even within a round. The rest of 35 minutes is for the build and the shutdown. */
+export const PUBLISHING_MS_MAX: number = 34 * 60_000;
 
 /** Redlock is measured on five servers, as the other libraries are. */
 const own = named(...backendStrategyIds.map((id) => (id === "redlock" ? "redlock-5" : id)));
