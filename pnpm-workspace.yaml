@@ -22,6 +22,8 @@ allowBuilds:
   ssh2: false
 strictPeerDependencies: true
 autoInstallPeers: false
+# The npm commands decide when to install. pnpm would install again after the clone has moved, which hangs without a network.
+verifyDepsBeforeRun: false
 overrides:
   # Here it is hoisted from `tools/toolchain`.
   "mysql2>@types/node:peer": "-"
