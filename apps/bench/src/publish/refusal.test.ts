@@ -7,7 +7,7 @@ import { spreadOf } from "../harness/figures/spread.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import { generatedFiles } from "./generated-files.ts";
 import { HEADLINE_ROWS } from "./headline.ts";
-import { isOnlyNoisy } from "./refusal.ts";
+import { isOnlyNoisy, noiseIn } from "./refusal.ts";
 import { measuredText } from "./source-text.ts";
 
 const keyed = HEADLINE_ROWS.map(({ namedVariant: { scenario, variant }, strategyIds }) => ({
@@ -82,6 +82,17 @@ test.each<[string, ScenarioResult]>([
   expect(judged.refused).toEqual([expect.stringContaining(reason)]);
   expect(exitCodeOf(judged)).toBe(1);
   expect(() => generatedFiles(judged)).toThrow(reason);
+});
+
+test("metrics with the same noise are reported once", () => {
+  const ratio = spreadOf([0.6, 0.9, 1.1]);
+  const metrics = ["acquired", "newHolders"];
+  const change = { ratios: { acquired: ratio, newHolders: ratio }, tooNoisy: metrics };
+  const noise = sound.noise.slice(0, 1).map((control) => ({ ...control, ...change }));
+  const rows = HEADLINE_ROWS.slice(0, 1).map((row) => ({ ...row, metrics }));
+  expect(rows.flatMap((row) => noiseIn({ noise }, row))).toEqual([
+    expect.stringContaining("0.90 (0.60–1.10)"),
+  ]);
 });
 
 test("--publish refuses a noisy run, whose other rows can be published only if it has no other flaw", () => {

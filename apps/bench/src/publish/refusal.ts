@@ -52,7 +52,7 @@ export function noiseIn(
   { namedVariant, metrics }: HeadlineRow,
 ): readonly string[] {
   const controls = noise.filter((control) => isOf(control, namedVariant));
-  return controls.flatMap(({ strategy, ratios, tooNoisy }) =>
+  const details = controls.flatMap(({ strategy, ratios, tooNoisy }) =>
     Object.entries(ratios)
       .filter(([id]) => metrics.includes(id) && tooNoisy.includes(id))
       .map(
@@ -60,6 +60,8 @@ export function noiseIn(
           `the ratio between two measurements of ${strategy} was ${spreadText(ratio, "ratio")} in “${namedVariant.label}”`,
       ),
   );
+  // Two metrics can have the same values, such as acquisitions and new holders in a fair lock.
+  return [...new Set(details)];
 }
 
 /** Only free locks have a count of warm-up cycles. A table with latency reuses the processes of the table on loopback. */
