@@ -503,6 +503,28 @@ describe("a shared lock", () => {
     expect(checkAll(run("other"), bounds).map(({ checker }) => checker)).toEqual(["lost-wake-up"]);
   });
 
+  test("G-07 counts a reader's turn from the grant of its own client's earlier writer", () => {
+    const run = (process: string) =>
+      inOrder(
+        history(`
+          0 ${process}:w acquire invoke ttl=100
+          5 p:r acquire invoke ttl=100 units=1
+          10 a acquire invoke ttl=100 units=1
+          11 a acquire ok token=1
+          12 a release invoke
+          13 a release ok
+          30 ${process}:w acquire ok token=2
+          31 ${process}:w release invoke
+          32 ${process}:w release ok
+          60 b acquire invoke ttl=100 units=1
+          61 b acquire ok token=3
+          62 p:r acquire ok token=4`),
+      );
+    const bounds = { wakeUpMs: 500, turnMs: 40 };
+    expect(checkAll(run("p"), bounds)).toEqual([]);
+    expect(checkAll(run("other"), bounds).map(({ checker }) => checker)).toEqual(["lost-wake-up"]);
+  });
+
   test("G-07 admits a reader if all holders are readers", () => {
     const late = (share: string) => `${reads("a", 0)}
       10 b acquire invoke ttl=100 ${share}

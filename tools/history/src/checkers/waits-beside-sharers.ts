@@ -32,7 +32,7 @@ export function waitsBesideSharers(
     return holds.flatMap((hold) => {
       const wait = waitOf(hold, conditions);
       const idle = isReader(hold) ? gaps(wait, taken) : [];
-      const excused = merged([...conditions.faults, ...behindOwnSharers(hold, wait, sharing)]);
+      const excused = merged([...conditions.faults, ...behindOwnCalls(hold, wait, holds)]);
       const passed = gaps(wait, excused).flatMap((calm) => overtaking(calm, sharing));
       return [
         ...longer(idle, wakeUpMs).map(found(hold, "for a lock that had only shared holders")),
@@ -48,15 +48,15 @@ function isReader({ share }: Hold): boolean {
 
 /**
  * The calls of one client are served in FIFO order. A writer therefore joins the backend's queue only once its client's
- * earlier shared calls have released, and a shared call only once those of another kind have stopped waiting.
+ * earlier shared calls have released, and a shared call only once earlier calls of another kind have stopped waiting.
  */
-function behindOwnSharers(
+function behindOwnCalls(
   { share, requested: own }: Hold,
   { startNs, endNs }: Interval,
-  sharing: readonly Hold[],
+  holds: readonly Hold[],
 ): readonly Interval[] {
   if (own === undefined) return [];
-  return sharing.flatMap((other) => {
+  return holds.flatMap((other) => {
     const { requested, granted, finalNs } = other;
     const isAhead = requested?.client === own.client && requested.atNs < own.atNs;
     const isSameKind = other.share?.atMost === share?.atMost && other.share?.units === share?.units;
