@@ -250,6 +250,8 @@ describe("accessibility", () => {
       await keyboardPage.getByRole("textbox", { name: "Rounds" }).focus();
       await press("ControlOrMeta+A");
       await keyboardPage.keyboard.type("1000");
+      // After the refused start, the button is disabled until the page's next poll, and cannot take the focus.
+      await expect.poll(() => scenarioStartOf(keyboardPage).isEnabled()).toBe(true);
       await scenarioStartOf(keyboardPage).focus();
       await press("Enter");
       await phase(keyboardPage, "Measuring");
