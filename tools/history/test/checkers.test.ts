@@ -503,7 +503,11 @@ describe("a shared lock", () => {
     expect(checkAll(run("other"), bounds).map(({ checker }) => checker)).toEqual(["lost-wake-up"]);
   });
 
-  test("G-07 counts a reader's turn from the grant of its own client's earlier writer", () => {
+  test.each([
+    ["grant", "ok token=2"],
+    ["timeout", "fail detail=WAIT_TIMEOUT"],
+  ])("G-07 counts a reader's turn from the %s of its own client's earlier writer", (_how, end) => {
+    const release = (hold: string) => `\n 31 ${hold} release invoke\n 32 ${hold} release ok`;
     const run = (process: string) =>
       inOrder(
         history(`
@@ -513,9 +517,7 @@ describe("a shared lock", () => {
           11 a acquire ok token=1
           12 a release invoke
           13 a release ok
-          30 ${process}:w acquire ok token=2
-          31 ${process}:w release invoke
-          32 ${process}:w release ok
+          30 ${process}:w acquire ${end}${end.startsWith("ok") ? release(`${process}:w`) : ""}
           60 b acquire invoke ttl=100 units=1
           61 b acquire ok token=3
           62 p:r acquire ok token=4`),

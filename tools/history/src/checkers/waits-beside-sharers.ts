@@ -57,11 +57,11 @@ function behindOwnCalls(
 ): readonly Interval[] {
   if (own === undefined) return [];
   return holds.flatMap((other) => {
-    const { requested, granted, finalNs } = other;
+    const { requested, completed, granted, finalNs } = other;
     const isAhead = requested?.client === own.client && requested.atNs < own.atNs;
     const isSameKind = other.share?.atMost === share?.atMost && other.share?.units === share?.units;
     if (!isAhead || isSameKind) return [];
-    const untilNs = share === undefined ? finalNs : (granted?.atNs ?? finalNs);
+    const untilNs = share === undefined && granted ? finalNs : (completed?.atNs ?? finalNs);
     return untilNs > startNs && untilNs < endNs ? [{ startNs, endNs: untilNs }] : [];
   });
 }
