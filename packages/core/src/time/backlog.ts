@@ -17,7 +17,7 @@ export const LAST_RETRY_MS: number = OUTAGE_TIMING.roundMs + 250;
  * A retry needs a slot. A response passes that slot to the next operation at once, so the backlog drains as fast as the
  * backend serves it. After a fault, the slot stays unused until the next round, so the other operations sleep.
  */
-export class Backlog {
+export class RetryBacklog {
   readonly clock: Clock;
   readonly outage: Outage;
   /** True if the last retry that had a slot received a response while operations were queued. */
@@ -100,9 +100,9 @@ export class Backlog {
   }
 }
 
-/** One operation's use of a {@link Backlog}. Create it at the first fault, and discard it after a response. */
+/** One operation's use of a {@link RetryBacklog}. Create it at the first fault, and discard it after a response. */
 export class BacklogPlace {
-  readonly #backlog: Backlog;
+  readonly #backlog: RetryBacklog;
   readonly #firstFaultAtMs: number;
   #hasSlot = false;
   #timer: Timer | undefined;
@@ -110,7 +110,7 @@ export class BacklogPlace {
   #resolve: (() => void) | undefined;
   #isHurried = false;
 
-  constructor(backlog: Backlog) {
+  constructor(backlog: RetryBacklog) {
     this.#backlog = backlog;
     this.#firstFaultAtMs = backlog.clock.monotonicMs();
   }

@@ -2,7 +2,7 @@ import type { HeldLock } from "../locks/held-lock.ts";
 import type { Wait } from "./wait.ts";
 
 /** The FIFO queue of requests that have no session to wait on. */
-export class Backlog {
+export class SessionBacklog {
   readonly #waits = new Set<Wait>();
   readonly #byKey = new Map<string, Set<Wait>>();
   #pollOffset = 0;

@@ -14,7 +14,7 @@ import type { LockSessions } from "../locks/lock-sessions.ts";
 import type { LockTable } from "../locks/lock-table.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
 import { faultAt, noAnswer, notOpened } from "../protocol/classify-error.ts";
-import { Backlog } from "./backlog.ts";
+import { SessionBacklog } from "./backlog.ts";
 import { Gates } from "./gates.ts";
 import { starvedError, tryOn, waitFault } from "./poll.ts";
 import { waitInSlices } from "./slices.ts";
@@ -61,7 +61,7 @@ export class WaiterPool {
   readonly #host: PoolHost;
   readonly #idle: WaiterSession[] = [];
   readonly #busy = new Map<WaiterSession, WaiterGroup>();
-  readonly #backlog = new Backlog();
+  readonly #backlog = new SessionBacklog();
   readonly #gates: Gates;
   readonly #monitor: WaitMonitor;
   #pollCount = 0;
