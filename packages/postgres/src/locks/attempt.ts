@@ -40,7 +40,7 @@ const HELD: Refusal = { granted: false, why: "held" };
  * One non-blocking attempt on a key already claimed in the local table. It ends on a response, timeout,
  * abort or release.
  */
-export class Attempt implements TryCall {
+export class AdvisoryAttempt implements TryCall {
   readonly key: string;
   readonly way: AdvisoryMode;
   readonly permits: Permits | undefined;
@@ -67,7 +67,7 @@ export class Attempt implements TryCall {
     request: AcquireRequest & { readonly classMs: number },
   ): Promise<Grant | Refusal> {
     return new Promise((resolve, reject) => {
-      new Attempt(host, [lock, request], { resolve, reject }).#begin(request.classMs);
+      new AdvisoryAttempt(host, [lock, request], { resolve, reject }).#begin(request.classMs);
     });
   }
 

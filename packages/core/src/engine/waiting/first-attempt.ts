@@ -1,7 +1,12 @@
 import type { LockError } from "../../api/lock-error.ts";
 import { Holding } from "../lease/holding.ts";
 import type { Cleanup } from "../lease/in-doubt.ts";
-import { type Acquirer, Attempt, type AttemptListener, type AttemptResult } from "./acquirer.ts";
+import {
+  AcquireAttempt,
+  type Acquirer,
+  type AttemptListener,
+  type AttemptResult,
+} from "./acquirer.ts";
 import type { DeferredTimers } from "./deferred-timers.ts";
 import { onAbort } from "./on-abort.ts";
 import type { Waiter } from "./waiter.ts";
@@ -20,7 +25,7 @@ export interface FirstAttemptOwner {
  * creates its dispatcher, which takes over the call and the attempt.
  */
 export class FirstAttempt implements AttemptListener {
-  readonly sent: Attempt;
+  readonly sent: AcquireAttempt;
   readonly controller: AbortController | undefined;
   /** Receives the result of `watchAttempt`. */
   watcher: ((isGranted: boolean | Promise<boolean>) => void) | undefined = undefined;
@@ -31,7 +36,7 @@ export class FirstAttempt implements AttemptListener {
 
   constructor(owner: FirstAttemptOwner, waiter: Waiter) {
     this.#owner = owner;
-    this.sent = new Attempt(waiter, this);
+    this.sent = new AcquireAttempt(waiter, this);
     this.controller = waiter.isCancellable ? new AbortController() : undefined;
     this.sent.signal = this.controller?.signal;
   }
@@ -59,14 +64,14 @@ export class FirstAttempt implements AttemptListener {
     this.#owner.startWaiting();
   }
 
-  onResponse(sent: Attempt, result: AttemptResult): void {
+  onResponse(sent: AcquireAttempt, result: AttemptResult): void {
     if (result instanceof Holding && !sent.waiter.isAborted && this.#owner.serveFirst(result))
       return;
     this.#owner.startWaiting();
     sent.listener.onResponse(sent, result);
   }
 
-  onFault(sent: Attempt, error: LockError, cleanup?: Cleanup): void {
+  onFault(sent: AcquireAttempt, error: LockError, cleanup?: Cleanup): void {
     this.#owner.startWaiting();
     sent.listener.onFault(sent, error, cleanup);
   }
