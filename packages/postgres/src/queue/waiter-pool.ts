@@ -1,9 +1,8 @@
-import { LockError, type Timer } from "@holdfast/core";
+import type { LockError } from "@holdfast/core";
 import {
   closedError,
   type Grant,
   type ReleaseOutcome,
-  startPatientTimer,
   type TimeLimit,
 } from "@holdfast/core/provider";
 import type { ConnectionBudget } from "../driver/connection-budget.ts";
@@ -13,15 +12,16 @@ import type { HeldLock } from "../locks/held-lock.ts";
 import type { LockSessions } from "../locks/lock-sessions.ts";
 import type { LockTable } from "../locks/lock-table.ts";
 import type { PostgresSettings } from "../postgres-options.ts";
-import { faultAt, noAnswer, notOpened } from "../protocol/classify-error.ts";
+import { notOpened } from "../protocol/classify-error.ts";
 import { SessionBacklog } from "./backlog.ts";
 import { Gates } from "./gates.ts";
-import { starvedError, tryOn, waitFault } from "./poll.ts";
+import { HealthChecks } from "./health-checks.ts";
+import { Poller } from "./poller.ts";
 import { waitInSlices } from "./slices.ts";
 import { Wait } from "./wait.ts";
-import { WaitMonitor } from "./wait-monitor.ts";
+import { waitFault } from "./wait-errors.ts";
 import { WaiterGroup } from "./waiter-group.ts";
-import { silenceMsMax, type Turn, WaiterSession } from "./waiter-session.ts";
+import { type Turn, WaiterSession } from "./waiter-session.ts";
 
 interface PoolHost {
   readonly settings: PostgresSettings;
@@ -35,22 +35,7 @@ interface PoolHost {
   startRelease(lock: HeldLock): void;
 }
 
-/** The polling interval for requests that have no session. */
-const POLL_INTERVAL_MS = 100;
-/** On a full server, whole fleets may have to poll. They do so less often, and close gates only once per period. */
-const POLL_INTERVAL_FULL_MS = 750;
-const GATE_PERIOD_FULL = 4;
-/** The maximum number of requests polled per interval, in addition to those that hold a gate. */
-const TRY_COUNT_MAX = 64;
-/** The interval between checks for unresponsive sessions, idle sessions and blocked index builds. */
-const CHECK_INTERVAL_MS = 500;
-/** An idle session stays open for this long, or for `KEEP_WARM_SHARE` of its idle timeout if that is shorter. */
-const KEEP_WARM_MS = 30_000;
-const KEEP_WARM_SHARE = 1 / 3;
-/** How long any unused session stays open while all waits are parked. */
-const KEEP_WARM_PARKED_MS = 3_000;
 const IDLE_TIMEOUT = "57P05";
-const SILENT = "the server did not respond";
 
 /**
  * A bounded pool of sessions that block on locks. Requests without a session wait in a FIFO backlog. A lock
@@ -63,19 +48,31 @@ export class WaiterPool {
   readonly #busy = new Map<WaiterSession, WaiterGroup>();
   readonly #backlog = new SessionBacklog();
   readonly #gates: Gates;
-  readonly #monitor: WaitMonitor;
-  #pollCount = 0;
+  readonly #poller: Poller;
+  readonly #checks: HealthChecks;
   #openingCount = 0;
-  /** For how long the checks have found the server silent. Blocks of the event loop do not count. */
-  #silentMs = 0;
   #isClosed = false;
-  #checkTimer: Timer | undefined;
-  #pollTimer: Timer | undefined;
 
   constructor(host: PoolHost) {
     this.#host = host;
     this.#gates = new Gates(host.sessions);
-    this.#monitor = new WaitMonitor(host.sessions);
+    this.#poller = new Poller({
+      ...host,
+      backlog: this.#backlog,
+      gates: this.#gates,
+      notOpened: (error) => this.#notOpened(error),
+      granted: (lock) => this.vacated(lock),
+      tried: (wait) => this.#tried(wait),
+    });
+    this.#checks = new HealthChecks({
+      ...host,
+      backlog: this.#backlog,
+      busy: this.#busy,
+      idle: this.#idle,
+      needsLockSession: () => this.needsLockSession,
+      listenOn: (holder) => this.#listenOn(holder),
+      fail: (wait, error) => this.#failInBacklog(wait, error),
+    });
   }
 
   /** True while a request is waiting and is not parked, or a session of this pool holds a lock. */
@@ -94,7 +91,7 @@ export class WaiterPool {
     if (this.#joins(wait)) return wait.promise;
     this.#serve();
     // No session is available, but the lock may be free.
-    if (this.#backlog.has(wait) && !this.#backlog.isBehind(lock, wait)) void this.#try(wait);
+    if (this.#backlog.has(wait) && !this.#backlog.isBehind(lock, wait)) void this.#poller.try(wait);
     return wait.promise;
   }
 
@@ -108,13 +105,13 @@ export class WaiterPool {
     const isSpent = host instanceof WaiterSession && host.isListener && !this.#busy.has(host);
     if (isSpent) void host.session.close();
     const next = permits === undefined ? undefined : this.#backlog.firstOf(key);
-    if (next !== undefined && !next.isTried && !this.#isClosed) void this.#try(next);
+    if (next !== undefined && !next.isTried && !this.#isClosed) void this.#poller.try(next);
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#checkTimer?.cancel();
-    this.#pollTimer?.cancel();
+    this.#checks.close();
+    this.#poller.close();
     const waits = [...this.#backlog, ...[...this.#busy.values()].flatMap((group) => group.waits)];
     for (const wait of waits) {
       this.#backlog.delete(wait);
@@ -137,9 +134,9 @@ export class WaiterPool {
       void this.#run(waiter, group);
     }
     if (this.#backlog.size === 0) return;
-    this.#checkTimer ??= this.#scheduleCheck();
+    this.#checks.schedule();
     if (this.#mayOpen()) void this.#open();
-    else this.#schedulePoll();
+    else this.#poller.schedule();
   }
 
   /** Adds a reader to a group that is already waiting for the same lock. Returns false if there is no such group. */
@@ -195,7 +192,7 @@ export class WaiterPool {
       session.onEnd(() => this.#freed(waiter));
       if (this.#isClosed) return await session.close();
       this.#idle.push(waiter);
-      this.#checkTimer ??= this.#scheduleCheck();
+      this.#checks.schedule();
     } catch (error) {
       this.#notOpened(error);
     } finally {
@@ -277,7 +274,7 @@ export class WaiterPool {
 
   #freed(waiter: WaiterSession): void {
     this.#busy.delete(waiter);
-    this.#monitor.holdersSeen = new WeakMap();
+    this.#checks.sessionFreed();
     if (!waiter.session.isEnded && !waiter.isListener) this.#idle.push(waiter);
     this.#serve();
   }
@@ -290,117 +287,12 @@ export class WaiterPool {
     else this.#end(wait, "absent");
   }
 
-  #scheduleCheck(): Timer {
-    const check = (): void => {
-      this.#endSilent();
-      this.#checkBusy();
-      void this.#failStarved();
-      this.#closeUnused();
-      const isInUse = this.#busy.size + this.#idle.length + this.#backlog.size > 0;
-      this.#checkTimer = isInUse ? this.#scheduleCheck() : undefined;
-    };
-    return startPatientTimer(this.#host.settings.clock, CHECK_INTERVAL_MS, check, { ref: false });
-  }
-
-  /** Ends the sessions whose statement has timed out. If the whole server is silent, all waits fail together. */
-  #endSilent(): void {
-    const { budget, settings } = this.#host;
-    const isOutage = budget.isSilent && this.#silentMs >= silenceMsMax(settings.commandTimeoutMs);
-    this.#silentMs = budget.isSilent ? this.#silentMs + CHECK_INTERVAL_MS : 0;
-    for (const wait of isOutage ? this.#backlog : []) {
-      const fault = faultAt(settings.address, noAnswer(SILENT));
-      this.#failInBacklog(wait, waitFault(wait.lock, fault, wait.isTried));
-    }
-    for (const [waiter, { isQueued }] of [...this.#busy]) {
-      if (!waiter.isUnresponsive && !(isOutage && isQueued)) continue;
-      // The idle sessions are probably dead too, and each would fail another wait.
-      for (const idle of this.#idle.splice(0)) void idle.session.close();
-      waiter.session.destroy(SILENT);
-    }
-  }
-
-  #checkBusy(): void {
-    const { sessions, budget } = this.#host;
-    for (const [waiter, { cancel }] of this.#busy) if (cancel === undefined) this.#listenOn(waiter);
-    const queued = [...this.#busy].filter(([, group]) => group.isQueued);
-    if (queued.length === 0 || (!sessions.isOpen && budget.server.isBackingOff)) return;
-    // Without PL/pgSQL, every slice of a parked wait would write an error to the server's log.
-    const hasBlocks = queued.every(([{ session }]) => session.facts.hasBlocks);
-    void this.#monitor.check(new Map(queued), hasBlocks && this.#backlog.size === 0);
-  }
-
-  /** While every session holds a lock, the backlog cannot join the server's queue. */
-  async #failStarved(): Promise<void> {
-    const isAnyWaiting = this.#busy.values().some(({ cancel }) => cancel !== undefined);
-    if (this.#backlog.size === 0 || this.#host.budget.left > 0 || isAnyWaiting) return;
-    const polled = [...this.#backlog].slice(0, TRY_COUNT_MAX);
-    for (const wait of await this.#monitor.starved(polled).catch(() => [])) {
-      if (this.#backlog.has(wait)) this.#failInBacklog(wait, starvedError(wait.lock));
-    }
-  }
-
-  #closeUnused(): void {
-    const { settings, sessions } = this.#host;
-    const onlyWaits = this.#busy.size > 0 && !this.needsLockSession;
-    if (onlyWaits) sessions.closeUnused(KEEP_WARM_PARKED_MS);
-    const keptMsMax = onlyWaits ? KEEP_WARM_PARKED_MS : KEEP_WARM_MS;
-    const nowMs = settings.clock.monotonicMs();
-    for (const waiter of this.#idle.splice(0)) {
-      const keptMs = Math.min(keptMsMax, waiter.validMs * KEEP_WARM_SHARE);
-      if (nowMs - waiter.idleSinceMs < keptMs) this.#idle.push(waiter);
-      else void waiter.session.close();
-    }
-  }
-
   /** A holder must receive `inspect` and `breakLock` requests, even if no lock session is open. */
   #listenOn(holder: WaiterSession): void {
     const channel = this.#host.channel();
     if (channel.isListening) return;
     channel.listenOn(holder.session);
     holder.isListener = true;
-  }
-
-  #schedulePoll(): void {
-    if (this.#pollTimer !== undefined || this.#isClosed) return;
-    const { settings, budget } = this.#host;
-    const { isFull } = budget.server;
-    const fraction = settings.random.fraction();
-    const delayMs = isFull
-      ? POLL_INTERVAL_FULL_MS + POLL_INTERVAL_MS * fraction
-      : POLL_INTERVAL_MS * (0.5 + fraction);
-    this.#pollTimer = settings.clock.setTimer(delayMs, () => {
-      this.#pollTimer = undefined;
-      this.#pollCount += 1;
-      const waits = this.#backlog.nextToPoll(TRY_COUNT_MAX);
-      for (const wait of waits) void this.#try(wait);
-      if (!isFull || this.#pollCount % GATE_PERIOD_FULL === 0) void this.#gates.close(waits);
-      if (this.#backlog.size > 0) this.#schedulePoll();
-    });
-  }
-
-  async #try(wait: Wait): Promise<void> {
-    const { table, sessions } = this.#host;
-    const { lock, classMs } = wait;
-    if (!table.claim(lock)) return;
-    wait.isTried = true;
-    try {
-      const session = await sessions.get(classMs).catch((error) => this.#notOpened(error));
-      const grant = session && !wait.isOver ? await tryOn(session, wait) : undefined;
-      if (!session || !grant) return table.unclaim(lock);
-      const { fault, facts } = session.session;
-      if (fault !== undefined) throw waitFault(lock, fault);
-      this.#backlog.delete(wait);
-      table.grant(lock, session, tokenOf(grant.position, facts.timeline));
-      if (lock.isUnwanted) this.#host.startRelease(lock);
-      else wait.granted(session, grant.sentAtMs);
-      this.vacated(lock);
-    } catch (error) {
-      table.unclaim(lock);
-      if (!LockError.is(error)) throw error;
-      if (error.outcome === "unknown") wait.isInDoubt = true;
-    } finally {
-      this.#tried(wait);
-    }
   }
 
   /** Applies what happened to a request while its attempt was in flight. */

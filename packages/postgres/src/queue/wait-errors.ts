@@ -1,10 +1,7 @@
 import { LockError } from "@holdfast/core";
 import { faultError } from "@holdfast/core/provider";
 import type { HeldLock } from "../locks/held-lock.ts";
-import type { LockSession } from "../locks/lock-session.ts";
-import type { TryCall } from "../locks/try-call.ts";
 import type { PostgresFault } from "../protocol/classify-error.ts";
-import type { Wait } from "./wait.ts";
 
 /** The outcome is `not-applied` if nothing was sent or the server reported the failure, and otherwise `unknown`. */
 export function waitFault(
@@ -22,30 +19,4 @@ export function starvedError({ name: lockName }: HeldLock): LockError {
     "postgres: the lock keeps passing to other waiters, and no connection is free to join their queue; " +
     "raise connectionCountMax, because each lock that was waited for keeps a connection until its release";
   return new LockError("LIMIT_EXCEEDED", message, { lockName, why: "starved" });
-}
-
-interface Tried {
-  readonly position: string;
-  readonly sentAtMs: number;
-}
-
-/** Makes one non-blocking attempt. Resolves undefined if the lock is unavailable. Rejects with a `LockError`. */
-export function tryOn(session: LockSession, { lock }: Wait): Promise<Tried | undefined> {
-  return new Promise((resolve, reject) => {
-    const call: TryCall = {
-      key: lock.key,
-      way: lock.way,
-      permits: lock.permits,
-      hasGate: lock.hasGate,
-      isCancelled: false,
-      isSent: false,
-      answered: (position, sentAtMs) => {
-        resolve(position === null ? undefined : { position, sentAtMs });
-      },
-      failed: (fault) => {
-        reject(waitFault(lock, fault, call.isSent));
-      },
-    };
-    session.try(call);
-  });
 }
