@@ -95,3 +95,26 @@ test("the queues of a burst are evicted when they become idle, although they hav
   for (const { held } of queues.all()) held.releaseAll();
   queues.renewer.stop();
 });
+
+test("queries about a name neither create nor run its dispatcher", async () => {
+  const provider: LockProvider = memory();
+  const response = Promise.withResolvers<void>();
+  const tryAcquire = provider.tryAcquire.bind(provider);
+  provider.tryAcquire = (request) => response.promise.then(() => tryAcquire(request));
+  const { queues, settings } = made(provider);
+  const queue = queues.open("a");
+  using startWaiting = vi.spyOn(queue, "startWaiting");
+  const reader = { atMost: Number.POSITIVE_INFINITY, units: 1 };
+  const query = () => ({
+    hasWaiter: queue.hasWaiter(() => true, 1),
+    wouldWait: [queue.wouldWait(undefined), queue.wouldWait(reader)],
+    defersRequest: queue.defersRequest(reader),
+  });
+  const pending = queue.join("wait", { ...settings.defaults, share: reader });
+  expect(query()).toEqual({ hasWaiter: true, wouldWait: [true, false], defersRequest: true });
+  response.resolve();
+  const lease = await pending;
+  expect(query()).toEqual({ hasWaiter: false, wouldWait: [true, false], defersRequest: false });
+  expect(startWaiting).not.toHaveBeenCalled();
+  await lease?.release();
+});
