@@ -41,6 +41,7 @@ export class Node extends EventEmitter {
     this.#shutdown.abort();
   }
 
+  /** Must catch the transient errors of any work that it adds, because an error ends `lead`. */
   async #serveTerm({ fencingToken, signal }: ManagedLease<bigint>): Promise<void> {
     this.#fencingToken = fencingToken;
     console.log(`node ${this.#name} leads`);
