@@ -12,7 +12,7 @@ catalog:
   iovalkey: 0.4.0
   mongodb: 8.0.0
   mysql2: 3.27.0
-  node-zookeeper-client: 1.1.3
+  node-zookeeper-client: 1.2.1
   pg: 8.23.1
   redis: 6.4.0
 allowBuilds:

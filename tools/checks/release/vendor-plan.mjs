@@ -88,7 +88,7 @@ function dependenciesOf(project) {
 function defaultDriver({ folder, manifest, drivers: [name] }) {
   if (name === undefined) return [];
   const { version } = readJson(path.join(folder, "node_modules", name, "package.json"));
-  const isPinned = manifest.peerDependencies?.[name] === version;
+  const isPinned = manifest.peerDependencies?.[name]?.split(" || ").includes(version);
   return [`${name}@${isPinned ? version : version.split(".")[0]}`];
 }
 

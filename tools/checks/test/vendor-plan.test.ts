@@ -28,7 +28,7 @@ test("a name selects core, config, the package, its peers and a driver", () => {
 });
 
 test("a pinned driver is installed in exactly that version", () => {
-  expect(planFor(["zookeeper"]).drivers).toEqual(["node-zookeeper-client@1.1.3"]);
+  expect(planFor(["zookeeper"]).drivers).toEqual(["node-zookeeper-client@1.2.1"]);
 });
 
 test("a project's packages are written again, and its own driver is kept", () => {

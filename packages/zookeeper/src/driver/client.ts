@@ -37,7 +37,7 @@ export interface Client {
     remove(path: string): void;
     commit(done: Callback<unknown>): void;
   };
-  /** Undocumented, so the peer dependency is an exact version. Only this file uses it. */
+  /** Undocumented, so the peer dependency lists exact versions. Only this file uses it. */
   readonly connectionManager: {
     readonly socket: Socket;
     readonly zxid: Buffer;
