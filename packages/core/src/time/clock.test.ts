@@ -22,3 +22,10 @@ test("the system clock reports milliseconds", () => {
   expect(Math.abs(systemClock.wallMs() - Date.now())).toBeLessThan(1_000);
   expect(systemClock.bootMs()).toBeGreaterThanOrEqual(systemClock.monotonicMs() - 1_000);
 });
+
+// Node.js warns only once in each process, so the test checks the cause of the warning.
+test("a timer whose deadline has passed fires without passing a negative delay to Node.js", async () => {
+  using setTimeoutSpy = vi.spyOn(globalThis, "setTimeout");
+  await new Promise<void>((resolve) => systemClock.setTimer(-0.5, resolve));
+  expect(setTimeoutSpy).toHaveBeenNthCalledWith(1, expect.any(Function), 0);
+});

@@ -13,8 +13,9 @@ export interface Clock {
   /** Milliseconds since the machine booted, including suspend. A call takes microseconds; avoid it on hot paths. */
   bootMs(): number;
   /**
-   * Calls `callback` once after at least `delayMs` milliseconds (0 or more, no upper limit). The timer keeps the process
-   * alive unless `ref` is `false`. Cancelling a timer that has fired or was already cancelled has no effect.
+   * Calls `callback` once after at least `delayMs` milliseconds. The delay has no upper limit, and is negative if a
+   * deadline has already passed. The timer keeps the process alive unless `ref` is `false`. Cancelling a timer that has
+   * fired or was already cancelled has no effect.
    */
   setTimer(delayMs: number, callback: () => void, options?: { readonly ref?: boolean }): Timer;
 }
@@ -36,7 +37,8 @@ class SystemTimer implements Timer {
 
   constructor(delayMs: number, callback: () => void, ref: boolean) {
     this.#isKept = ref;
-    this.#handle = this.#arm(delayMs, callback);
+    // Node.js prints a warning for a negative delay.
+    this.#handle = this.#arm(Math.max(0, delayMs), callback);
   }
 
   cancel(): void {
