@@ -128,7 +128,8 @@ describe("the database URL of a framework", () => {
   const SELECTING =
     `dbname database dbname_suffix unix_socket service read_default_file init_command
     username assume_role passfile sslca sslcrl ssl_key ssl_cipher
-    scheme ca cafile defaultDatabase redis_db tableName lock_table schema_name`.split(/\s+/);
+    scheme ca cafile defaultDatabase redis_db tableName lock_table schema_name
+    socketFactory redis_sentinel redis_cluster`.split(/\s+/);
   const MISSPELLED = ["prefx", "ttlms", "timeout", "fencebase", "sslmod", "collection"];
 
   test.each(["postgres", "postgres+table", "mysql", "mysql2", "redis+cluster"])(
